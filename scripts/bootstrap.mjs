@@ -25,6 +25,7 @@ const COMMANDS = {
   test: { script: 'scripts/test.ts', needsBuild: true },
   e2e: { script: 'scripts/e2e.ts', needsBuild: true },
   chaos: { script: 'scripts/chaos.ts' },
+  simulate: { script: 'e2e/simulation/simulate.ts' },
   interop: { script: 'scripts/interop.ts' },
   'ksql-cases': { script: 'scripts/ksql-cases.ts' },
   bench: { script: 'scripts/bench.ts', needsBuild: true },

@@ -1,0 +1,200 @@
+/** The invariants of replication. They are checked after every event of a broker, and after every change of an ISR. */
+import { assert } from '../../../base/assert.ts'
+import type { ClusterImage } from '../../../metadata/cluster-image.ts'
+import type { PartitionImage, TopicImage } from '../../../metadata/topics.ts'
+import type { Partition } from '../../../replication/partition.ts'
+import { decodeMarker } from '../../../wire/control-record.ts'
+import { EVENTS, SCRATCH } from '../scenario.ts'
+import type { SimulatedNode } from '../simulated-node.ts'
+import type { World } from '../world/world.ts'
+import type { CommittedLog } from './committed-log.ts'
+import type { Ledger } from './ledger.ts'
+import { readBatches, type StoredBatch } from './read-batches.ts'
+
+interface CheckedCluster {
+  readonly world: World
+  readonly ledger: Ledger
+  readonly image: ClusterImage
+  readonly brokers: readonly SimulatedNode[]
+}
+
+/** A replica at its last check. */
+interface ReplicaState {
+  readonly image: PartitionImage
+  readonly logStartOffset: number
+  readonly highWatermark: number
+  readonly logEndOffset: number
+  /** The uncommitted batches of a leader. */
+  readonly tail: readonly StoredBatch[]
+}
+
+/** Compares the replicas with the committed logs, and extends these logs when a leader commits records. */
+export class ReplicaChecks {
+  readonly #cluster: CheckedCluster
+  readonly #states = new WeakMap<Partition, ReplicaState>()
+  readonly #partitions = new Map<CommittedLog, PartitionImage>()
+  /** The broker epoch, a metadata offset, in which a replica last caught up with a leader, by log name and broker id. */
+  readonly #joinEpochs = new Map<string, number>()
+
+  constructor(cluster: CheckedCluster) {
+    this.#cluster = cluster
+  }
+
+  /** Handles a committed change of a partition. */
+  onChange(topic: TopicImage, after: PartitionImage): void {
+    const { ledger, image } = this.#cluster
+    const committed = ledger.logOf(topic.name, after.partition, topic.topicId)
+    const before = this.#partitions.get(committed) ?? after
+    this.#partitions.set(committed, after)
+    const { leaderId } = after
+    if (leaderId === before.leaderId) {
+      const joinedIds = after.inSyncReplicas.filter((id) => !before.inSyncReplicas.includes(id))
+      for (const id of joinedIds)
+        this.#joinEpochs.set(`${committed.name}/${id}`, image.brokers.get(id)?.brokerEpoch ?? 0)
+    } else if (after.inSyncReplicas.includes(leaderId)) {
+      assert(after.leaderEpoch > before.leaderEpoch, 'a leader epoch has one leader', { log: committed.name })
+      const isClean = [...before.inSyncReplicas, ...before.eligibleLeaderReplicas].includes(leaderId)
+      if (topic.name === SCRATCH && !isClean) this.#allowLoss(topic.name, committed)
+    }
+    this.#checkCandidates(topic.name, committed)
+  }
+
+  inspect(node: SimulatedNode, replica: Partition): void {
+    const { log, image } = replica
+    const { logStartOffset, highWatermark, logEndOffset } = log
+    const before = this.#states.get(replica)
+    const isSame =
+      before?.image === image &&
+      before.logStartOffset === logStartOffset &&
+      before.highWatermark === highWatermark &&
+      before.logEndOffset === logEndOffset
+    if (isSame) return
+    const committed = this.#cluster.ledger.logOf(replica.topic, replica.partition, replica.topicId)
+    if (log.isClosed || node.process === null) {
+      // A leader can commit records and then stop or die within one event. Its log cannot be read any more.
+      for (const batch of committed.mayHaveLoss ? [] : (before?.tail ?? []))
+        if (batch.header.baseOffset === committed.endOffset && committed.endOffset < highWatermark)
+          committed.append(batch)
+      return
+    }
+    const tail = replica.isLeader ? readBatches(log, { from: highWatermark, to: logEndOffset }) : []
+    this.#states.set(replica, { image, logStartOffset, highWatermark, logEndOffset, tail })
+    committed.isCompacted = log.config.cleanupPolicy.isCompact
+    const where = { host: node.host, log: committed.name, logStartOffset, highWatermark, logEndOffset }
+    this.#cluster.world.trace(
+      `${replica.isLeader ? 'leader' : 'follower'} in epoch ${image.leaderEpoch}`,
+      where,
+    )
+    assert(logStartOffset <= highWatermark, 'the log starts at or below the high watermark', where)
+    const isNewEpoch = before?.image.leaderEpoch !== image.leaderEpoch
+    if (replica.isLeader && isNewEpoch) this.#checkNewLeader(node, replica, committed)
+    if (committed.mayHaveLoss) return
+    const from = before?.highWatermark ?? 0
+    assert(
+      highWatermark >= from || !replica.isLeader,
+      'the high watermark of a leader never decreases',
+      where,
+    )
+    for (const batch of readBatches(log, { from, to: highWatermark })) {
+      const { baseOffset } = batch.header
+      if (replica.isLeader && baseOffset >= committed.endOffset) {
+        committed.append(batch)
+        committed.leaderEpoch = Math.max(committed.leaderEpoch, image.leaderEpoch)
+      }
+      assert(committed.matches(batch.header), 'replicas are equal below the high watermark', {
+        ...where,
+        baseOffset,
+      })
+    }
+    this.#checkRetention(replica, committed)
+    checkStableOffset(replica, committed)
+    this.#checkCandidates(replica.topic, committed)
+  }
+
+  #checkNewLeader(node: SimulatedNode, replica: Partition, committed: CommittedLog): void {
+    if (committed.mayHaveLoss || replica.leaderEpoch < committed.leaderEpoch) return
+    const isComplete = containsAll(replica, committed)
+    if (!isComplete && this.#isDamaged(node, committed)) return this.#allowLoss(replica.topic, committed)
+    assert(isComplete, 'a new leader has all committed records', { host: node.host, log: committed.name })
+  }
+
+  /** Checks the replicas that the controller may elect at any moment. */
+  #checkCandidates(topic: string, committed: CommittedLog): void {
+    const image = this.#partitions.get(committed)
+    if (image === undefined || committed.mayHaveLoss) return
+    // If a controller dies in the event of a commit, brokers learn of the change before the checks do.
+    const {
+      brokers,
+      image: { lastOffset },
+    } = this.#cluster
+    if (brokers.some(({ parts }) => (parts.image?.lastOffset ?? -1) > lastOffset)) return
+    for (const id of [...image.inSyncReplicas, ...image.eligibleLeaderReplicas]) {
+      const node = this.#cluster.brokers[id - 1]
+      const replica = node?.parts.replicas?.find(topic, image.partition)
+      if (node === undefined || replica === undefined || replica.log.logEndOffset >= committed.endOffset)
+        continue
+      if (this.#cluster.ledger.logOf(topic, image.partition, replica.topicId) !== committed) continue
+      // A restart removes a broker from the ISR, unless it is the last member.
+      const isLastResort = image.inSyncReplicas.length === 1 || !image.inSyncReplicas.includes(id)
+      assert(
+        isLastResort && this.#isDamaged(node, committed),
+        'in-sync and eligible replicas have all committed records',
+        {
+          host: node.host,
+          log: committed.name,
+          logEndOffset: replica.log.logEndOffset,
+          committedEndOffset: committed.endOffset,
+        },
+      )
+    }
+  }
+
+  #checkRetention({ log, topic }: Partition, committed: CommittedLog): void {
+    if (log.logStartOffset <= committed.startOffset) return
+    const where = { log: committed.name, logStartOffset: log.logStartOffset }
+    assert(log.logStartOffset <= committed.endOffset, 'retention deletes only committed records', where)
+    if (topic === EVENTS && log.config.retentionBytes < 0) {
+      const deletedBefore = this.#cluster.ledger.deletedBefore.get(committed) ?? 0
+      const isKept = ({ offset }: { readonly offset: number }): boolean =>
+        offset < deletedBefore || offset >= log.logStartOffset
+      assert(committed.requiredRecords().every(isKept), 'only expired records are deleted', where)
+    }
+    committed.startOffset = log.logStartOffset
+  }
+
+  /** True if the node's disk has lost data, and the replica has not caught up since. */
+  #isDamaged(node: SimulatedNode, committed: CommittedLog): boolean {
+    return node.damagedAtOffset >= (this.#joinEpochs.get(`${committed.name}/${node.plan.nodeId}`) ?? 0)
+  }
+
+  #allowLoss(topic: string, committed: CommittedLog): void {
+    this.#cluster.world.trace(`${committed.name} may lose committed records`)
+    committed.mayHaveLoss = true
+    if (topic !== SCRATCH) this.#cluster.ledger.mayHaveLoss = true
+  }
+}
+
+function containsAll({ log }: Partition, committed: CommittedLog): boolean {
+  return (
+    log.logEndOffset >= committed.endOffset &&
+    readBatches(log, { from: log.highWatermark, to: log.logEndOffset }).every(
+      ({ header }) => header.baseOffset >= committed.endOffset || committed.matches(header),
+    )
+  )
+}
+
+/**
+ * As in Kafka, a producer snapshot omits transactions whose marker is written but not replicated. Their outcome is
+ * decided, so a replica that has loaded a snapshot may show it.
+ */
+function checkStableOffset({ log }: Partition, committed: CommittedLog): void {
+  const { lastStableOffset } = log
+  for (const record of committed.openRecords) {
+    if (record.offset < committed.startOffset || record.offset >= lastStableOffset) continue
+    const marker = readBatches(log, { from: record.offset, to: log.logEndOffset }).find(
+      ({ header }) => header.isControl && header.producerId === record.producerId,
+    )
+    assert(marker !== undefined, 'no open transaction is stable', { log: committed.name, lastStableOffset })
+    record.state = decodeMarker(marker.bytes, marker.header)?.isCommit ? 'committed' : 'aborted'
+  }
+}

@@ -1,0 +1,26 @@
+/**
+ * Seeds that have found a bug. A change of the timing can lead a seed past its bug, so each fix also has a test of its
+ * own.
+ */
+export const KEPT_SEEDS: readonly number[] = [
+  6, // a power failure damages the epoch checkpoint
+  117, // a waiting fetch wakes itself during a leader change
+  119, // a power failure follows the first start of a broker
+  140, // a log opens on a full disk
+  155, // the producer id changes after a leader has answered NOT_LEADER_OR_FOLLOWER
+  206, // a broker dies after a topic was re-created
+  279, // a replica moves to another directory after a power failure
+  416, // for the checks: a leader dies in the event of a commit
+  727, // a follower of a quiet partition truncates its log
+  836, // a transaction completes on a full disk
+  1107, // a quiet partition with flush.messages is recovered
+  2115, // a new replica starts where DeleteRecords has cut a batch
+  4382, // for the checks: a controller dies in the event of a commit
+  4844, // a producer changes its transaction version within one epoch
+  5139, // a directory fails before the controller knows its replicas
+  6782, // a power failure loses the topic id, and the topic is re-created
+  6839, // the epochs are rebuilt from a compacted log
+  6971, // the topic id is lost on one of two directories
+  7399, // a follower loses the topic id before its first sync
+  8183, // a leader has lost the end of the copy in which its local part begins
+]
