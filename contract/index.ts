@@ -11,6 +11,7 @@ import { connect } from './connect.ts'
 import { connections } from './connections.ts'
 import { copy } from './copy.ts'
 import type { Client, Implements } from './define.ts'
+import { experiments } from './experiments.ts'
 import { flow } from './flow.ts'
 import { groups } from './groups.ts'
 import { history } from './history.ts'
@@ -38,6 +39,7 @@ import { workspace } from './workspace.ts'
 export const contract = {
   connections,
   localCluster,
+  experiments,
   brokers,
   balancer,
   topics,

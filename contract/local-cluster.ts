@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
+import { RemoteTier, SecretAccessKey } from './remote-tier.ts'
 import { BrokerId, ConnectionId, SizeBytes, TimestampMs } from './values.ts'
 
 /** Maximum number of brokers of the local cluster. */
@@ -40,6 +41,16 @@ export type KafkaVersion = z.infer<typeof KafkaVersion>
 
 const Name = z.string().trim().min(1, 'Enter a name.').max(MAX_LOCAL_NAME_CHARACTERS)
 
+/** Rack names, which are assigned to the brokers round-robin. */
+export const Racks = z
+  .array(
+    z.string().regex(/^[\p{L}\p{N}_.:/-]{1,40}$/u, 'A rack name has up to 40 letters, digits or _ . : / -'),
+  )
+  .max(MAX_LOCAL_BROKERS, `Enter at most ${MAX_LOCAL_BROKERS} racks.`)
+
+/** Maximum simulated delay between racks, in milliseconds per direction. */
+export const MAX_RACK_DELAY_MS = 1_000
+
 /** What a local cluster starts with. */
 export const LocalClusterSettings = z.object({
   name: Name,
@@ -51,11 +62,19 @@ export const LocalClusterSettings = z.object({
   isSecured: z.boolean(),
   /** The address on which the cluster listens for containers; null if they have no access. */
   containerBindHost: z.ipv4().nullable(),
+  racks: Racks,
+  remoteTier: RemoteTier,
 })
 export type LocalClusterSettings = z.infer<typeof LocalClusterSettings>
 
 /** The settings of a new cluster. Without a port, Loupe selects free ports, which the cluster keeps. */
-export const NewLocalCluster = LocalClusterSettings.omit({ containerBindHost: true }).partial({ port: true })
+export const NewLocalCluster = LocalClusterSettings.omit({
+  containerBindHost: true,
+  racks: true,
+  remoteTier: true,
+}).partial({
+  port: true,
+})
 export type NewLocalCluster = z.infer<typeof NewLocalCluster>
 
 /** Identifies a snapshot of a cluster. */
@@ -90,6 +109,7 @@ export type NodeState = z.infer<typeof NodeState>
 export const LocalNode = z.object({
   id: BrokerId,
   role: z.enum(['broker', 'controller', 'combined']),
+  rack: z.string().nullable(),
   state: NodeState,
   /** True when the node was killed without a clean shutdown and has not started again. */
   isKilled: z.boolean(),
@@ -184,7 +204,7 @@ export type BrokerRemoval = z.infer<typeof BrokerRemoval>
 export const LocalClusterStatus = z.object({
   connectionId: ConnectionId,
   settings: LocalClusterSettings,
-  /** The latest job that saves or restores a snapshot; null if there has been none. */
+  /** The latest job that copies a snapshot or the remote tier; null if there has been none. */
   snapshotJobId: z.string().nullable(),
   state: z.enum(['stopped', 'starting', 'running', 'degraded', 'stopping', 'failed']),
   clusterId: z.string().nullable(),
@@ -224,6 +244,8 @@ export const LocalClusterStatus = z.object({
    * partition is being simulated.
    */
   isolatedNodeGroups: z.array(z.array(BrokerId)),
+  /** The simulated delay between racks in each direction, or 0. */
+  rackDelayMs: z.number(),
 })
 export type LocalClusterStatus = z.infer<typeof LocalClusterStatus>
 
@@ -406,6 +428,40 @@ export const localCluster = {
       nodeId: BrokerId,
       latencyMs: z.number().int().min(0).max(MAX_DISK_LATENCY_MS),
     }),
+    output: LocalClusterStatus,
+    errors: ['cluster-error', 'not-found'],
+  }),
+  setRacks: mutation({
+    doc: 'Assigns racks to the brokers, saves this setting and restarts the cluster. No replica moves.',
+    effect: 'cluster-change',
+    input: OfCluster.extend({ racks: Racks }),
+    output: LocalClusterStatus,
+    errors: ['cluster-error', 'not-found'],
+  }),
+  setRemoteTier: mutation({
+    doc: 'Checks a store, and starts a job that makes it the remote tier. A running cluster is stopped meanwhile.',
+    effect: 'cluster-change',
+    input: OfCluster.extend({
+      tier: RemoteTier,
+      /** If empty, the saved secret is used, but only for the same endpoint and access key. */
+      secretAccessKey: SecretAccessKey,
+      /** If true, the job first copies the objects of the cluster from its current remote tier. */
+      copiesObjects: z.boolean(),
+    }),
+    output: z.object({ jobId: z.string() }),
+    errors: ['cluster-error', 'invalid-input', 'not-found'],
+  }),
+  delayRacks: mutation({
+    doc: 'Delays the traffic between racks in each direction; 0 removes the delay.',
+    effect: 'cluster-change',
+    input: OfCluster.extend({ delayMs: z.int().min(0).max(MAX_RACK_DELAY_MS) }),
+    output: LocalClusterStatus,
+    errors: ['cluster-error', 'not-found'],
+  }),
+  rack: mutation({
+    doc: 'Kills all nodes of a rack at once, or starts them again.',
+    effect: 'cluster-change',
+    input: OfCluster.extend({ rack: z.string(), action: z.enum(['lose', 'restore']) }),
     output: LocalClusterStatus,
     errors: ['cluster-error', 'not-found'],
   }),

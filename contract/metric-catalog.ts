@@ -225,6 +225,21 @@ export const METRICS = {
   producer_ids: sum('Producer ids', 'count', gauge(`${REPLICA_MANAGER}ProducerIdCount`)),
   verification_time: max('Verification time, p99', 'ms', p99(`${VERIFICATION_METRICS}TimeMs`)),
   verification_failures: sum('Failed verifications', '/s', counter(`${VERIFICATION_METRICS}FailureRate`)),
+  remote_size: sum(
+    'Size in the remote tier',
+    'bytes',
+    gauge(`${TOPIC_METRICS}RemoteLogSizeBytes,topic=*`, { itemKey: 'topic' }),
+  ),
+  remote_copy_lag: sum(
+    'Segments waiting for the remote tier',
+    'count',
+    gauge(`${TOPIC_METRICS}RemoteCopyLagSegments,topic=*`, { itemKey: 'topic' }),
+  ),
+  remote_failing_replicas: sum(
+    'Replicas with a failing remote tier',
+    'count',
+    gauge('loupe:type=RemoteLogManager,name=FailingReplicas,topic=*', { itemKey: 'topic' }),
+  ),
   heap_used: max('Heap used', 'bytes', gauge('java.lang:type=Memory', { attribute: 'HeapMemoryUsage.used' })),
   non_heap_used: max(
     'Non-heap memory',

@@ -194,6 +194,12 @@ export const metrics = {
     output: z.array(z.object({ attribute: z.string(), text: z.string(), isNumber: z.boolean() })),
     errors: ['not-found', 'broker-error'],
   }),
+  remoteTier: query({
+    doc: 'The size of a topic in the remote tier, and why its tiered storage fails. Both are null without a metrics endpoint.',
+    input: ConnectionRequest.extend({ topic: z.string() }),
+    output: z.object({ sizeBytes: z.number().nullable(), problem: z.string().nullable() }),
+    errors: [],
+  }),
   addEndpoint: mutation({
     doc: 'Tests an endpoint and saves it. If the node already has an endpoint, the new endpoint replaces it. The credentials are stored encrypted.',
     effect: 'local-setting',

@@ -1,6 +1,8 @@
 /** User settings. The back end stores them, so they are the same in Electron and in a browser. */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
+import { Racks } from './local-cluster.ts'
+import { DEFAULT_REMOTE_TIER, RemoteTier } from './remote-tier.ts'
 
 /** Maximum number of entries in each list of `MaskingRules`. */
 const MAX_MASKING_RULES = 100
@@ -33,6 +35,10 @@ export const Settings = z.object({
   startsLocalCluster: z.boolean(),
   /** Number of brokers that the local cluster will have the next time it starts. */
   localBrokerCount: z.number().int().min(1).max(9),
+  /** The racks of the local cluster. To change them for a running cluster, call `localCluster.setRacks`. */
+  localRacks: Racks,
+  /** To change it, call `localCluster.setRemoteTier`. */
+  localRemoteTier: RemoteTier,
   demoData: z.boolean(),
   /**
    * Whether the local cluster uses TLS, SASL and ACLs. To change this setting for a running cluster, call
@@ -65,6 +71,8 @@ export const DEFAULT_SETTINGS: Settings = {
   timeZone: 'local',
   startsLocalCluster: true,
   localBrokerCount: 3,
+  localRacks: [],
+  localRemoteTier: DEFAULT_REMOTE_TIER,
   demoData: true,
   isLocalClusterSecured: false,
   containerBindHost: null,

@@ -83,6 +83,16 @@ export const TopicRates = z.object({
 })
 export type TopicRates = z.infer<typeof TopicRates>
 
+/** Where the records of a tiered partition are. An offset is null if the leader did not report it. */
+export const PartitionTiers = z.object({
+  /** The first offset on the disk of the leader. */
+  localStartOffset: Offset.nullable(),
+  /** The last offset in the remote tier, or -1 if there is none. */
+  lastCopiedOffset: Offset.nullable(),
+  error: z.string().nullable(),
+})
+export type PartitionTiers = z.infer<typeof PartitionTiers>
+
 /** A partition with its replicas, offsets and size. */
 export const PartitionDetail = z.object({
   partition: PartitionIndex,
@@ -95,6 +105,7 @@ export const PartitionDetail = z.object({
   startOffset: Offset.nullable(),
   endOffset: Offset.nullable(),
   sizeBytes: SizeBytes.nullable(),
+  tiers: PartitionTiers.optional(),
   error: z.string().nullable(),
 })
 export type PartitionDetail = z.infer<typeof PartitionDetail>
@@ -106,6 +117,8 @@ export const TopicDetail = z.object({
   isInternal: z.boolean(),
   replicationFactor: z.number().int(),
   cleanupPolicy: z.string().nullable(),
+  /** Omitted for a topic without tiered storage. A `read-only` remote tier receives no more segments. */
+  tiering: z.enum(['copying', 'read-only']).optional(),
   partitions: z.array(PartitionDetail),
 })
 export type TopicDetail = z.infer<typeof TopicDetail>

@@ -2,7 +2,7 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import { createClientRuntime, type PortChange, systemRuntime } from '#broker'
+import { createClientRuntime, type PortChange, releaseStartupMemory, systemRuntime } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { DisposableStack } from '#broker/base/disposable'
 import { describeError, type Logger } from '#broker/base/logger'
@@ -27,6 +27,7 @@ import { createConfigFilesService } from './services/config-files/config-files-s
 import { createConnectService } from './services/connect/connect-service.ts'
 import { Connections } from './services/connections/connections-service.ts'
 import { CopyService } from './services/copy/copy-service.ts'
+import { createExperimentsService } from './services/experiments/experiments-service.ts'
 import { createFlowService } from './services/flow/flow-service.ts'
 import { KsqlUse } from './services/flow/ksql-use.ts'
 import { createGroupsService } from './services/groups/groups-service.ts'
@@ -43,6 +44,7 @@ import { openDefaultSettings } from './services/local-cluster/cluster-settings.t
 import { createLocalClusterService } from './services/local-cluster/local-cluster-service.ts'
 import { type HostPlace, LocalClusters } from './services/local-cluster/local-clusters.ts'
 import { logActions } from './services/local-cluster/log-actions.ts'
+import { toRemoteTierConfigs } from './services/local-cluster/remote-tier-configs.ts'
 import { createMessagesService } from './services/messages/messages-service.ts'
 import { ReaderThread } from './services/messages/reader-thread.ts'
 import { Collector } from './services/metrics/collector.ts'
@@ -137,6 +139,7 @@ export async function createApp(options: AppOptions): Promise<App> {
   const { logger } = options
   const resources = new DisposableStack()
   const context = { ...options, clock: systemRuntime.clock, resources }
+  if (options.isCommand !== true) resources.defer(releaseStartupMemory(context.clock))
   const stores = await openStores(context)
   const clusters = createLocalClusters(context, stores, () => connections)
   const connections: Connections = createConnections(context, stores, clusters)
@@ -171,7 +174,6 @@ export async function createApp(options: AppOptions): Promise<App> {
     startLocalCluster: async () => {
       void clusters.deleteLeftovers()
       if (stores.settings.value.startsLocalCluster) await clusters.startWithApp()
-      reader.prepare()
       balancer.resumeInterrupted()
       await copies.resumeInterrupted()
     },
@@ -227,7 +229,7 @@ function createLocalClusters(
 
 function createClusterHost(
   context: AppContext,
-  { settings, secrets }: Stores,
+  { settings, secrets, workspace }: Stores,
   { id, ...place }: HostPlace & { readonly id: ConnectionId },
 ): ClusterHost {
   const { platform, logger, clock } = context
@@ -238,6 +240,7 @@ function createClusterHost(
     isEphemeral: false,
     onPortsChanged: (portChange) => context.printNotice(formatPortChangeNotice(portChange)),
     passwordStore: secrets.clusterPasswords(id),
+    readConfigs: () => toRemoteTierConfigs(place.settings.read().remoteTier, secrets.remoteTierSecret(id)),
     isDemoEnabled: id === LOCAL_CONNECTION_ID && context.isDemoAllowed && settings.value.demoData,
     serviceNames: ['schemaRegistry', 'connect', 'ksql', 'restProxy'],
     ksql: toKsqlOptions(undefined, platform.dataDirectory),
@@ -253,6 +256,7 @@ function createClusterHost(
         bootstrap: bootstrapServers.join(','),
         runtime: createClientRuntime(credentials),
         schemaRegistry: clusterHost.registryEndpoint,
+        isWatched: () => workspace.windowCount > 0,
         findUnusedConnectWorker: () => clusterHost.unusedConnectWorker,
         onError: (message) => logger.warn('demo', { message }),
       }),
@@ -391,10 +395,11 @@ function createServices(
   const services: AppServices = protectServices(connections, {
     connections: connections.service,
     localCluster: logActions(
-      createLocalClusterService(clusters, { jobs, clock }),
+      createLocalClusterService(clusters, { jobs, clock, secrets: core.secrets }),
       clusters,
       connections.recordActivity,
     ),
+    experiments: createExperimentsService({ dataDirectory: platform.dataDirectory, jobs, clock, logger }),
     brokers: createBrokersService(connections, watches),
     balancer: core.balancer,
     topics,
@@ -439,7 +444,7 @@ function createServices(
     activity: activity.service,
     settings: createSettingsService(settings),
     system: createSystemService({ platform, database, changelog: readChangelog() }),
-    workspace: createWorkspaceService(workspace),
+    workspace: createWorkspaceService(workspace, () => reader.prepare()),
   })
   return { services, copies }
 }

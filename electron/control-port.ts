@@ -1,8 +1,14 @@
 /**
  * The control port of `npm run cluster`: an HTTP API on 127.0.0.1 for test suites. It can start, stop, kill, freeze
- * and unfreeze nodes, add and remove brokers, simulate network partitions and slow down disks.
+ * and unfreeze nodes, add and remove brokers, and simulate network partitions, slow disks and distant or lost racks.
  */
-import { KafkaError, type LocalCluster, MAX_DISK_LATENCY_MS, NodeStartError } from '#broker'
+import {
+  KafkaError,
+  type LocalCluster,
+  MAX_DISK_LATENCY_MS,
+  MAX_RACK_DELAY_MS,
+  NodeStartError,
+} from '#broker'
 import { createLogger } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
 import { HttpError } from '#broker/http/http-error'
@@ -36,6 +42,9 @@ export type ControlledCluster = Pick<
   | 'cancellableRemovalId'
   | 'cutOff'
   | 'slowDisk'
+  | 'delayRacks'
+  | 'loseRack'
+  | 'restoreRack'
   | 'faults'
   | 'isFenced'
   | 'quorumLeader'
@@ -89,10 +98,19 @@ function createRoutes(cluster: ControlledCluster): HttpRoute[] {
     ...NODE_ACTIONS.map((action) => nodeRoute(action, (nodeId) => cluster.act(nodeId, action))),
     nodeRoute('freeze', (nodeId, request) => freeze(cluster, nodeId, request), ['seconds']),
     nodeRoute('thaw', (nodeId) => unfreeze(cluster, nodeId)),
-    nodeRoute('slow-disk', (nodeId, { query }) => cluster.slowDisk(nodeId, parseDiskLatency(query)), ['ms']),
+    nodeRoute(
+      'slow-disk',
+      (nodeId, { query }) => cluster.slowDisk(nodeId, parseDelay(query, MAX_DISK_LATENCY_MS)),
+      ['ms'],
+    ),
     nodeRoute('keep', (nodeId) => cancelRemoval(cluster, nodeId)),
     route('POST', '/partitions', ({ query }) => cluster.cutOff(parseNodeGroups(cluster, query)), ['nodes']),
     route('DELETE', '/partitions', () => cluster.cutOff([])),
+    route('POST', '/racks/delay', ({ query }) => cluster.delayRacks(parseDelay(query, MAX_RACK_DELAY_MS)), [
+      'ms',
+    ]),
+    route('POST', '/racks/{rack}/lose', (request) => cluster.loseRack(parseRack(cluster, request))),
+    route('POST', '/racks/{rack}/restore', (request) => cluster.restoreRack(parseRack(cluster, request))),
   ]
 }
 
@@ -147,10 +165,16 @@ async function unfreeze(cluster: ControlledCluster, nodeId: number): Promise<voi
   await cluster.act(nodeId, 'unfreeze')
 }
 
-function parseDiskLatency(query: URLSearchParams): number {
+function parseRack(cluster: ControlledCluster, request: HttpRequest): string {
+  const rack = request.param('rack')
+  if (cluster.nodes.some((node) => node.rack === rack)) return rack
+  throw new HttpError(404, `No broker is in the rack "${rack}". The flag --racks assigns racks.`)
+}
+
+function parseDelay(query: URLSearchParams, maxMs: number): number {
   const ms = query.get('ms') ?? ''
-  if (/^\d{1,5}$/.test(ms) && Number(ms) <= MAX_DISK_LATENCY_MS) return Number(ms)
-  const expectedRange = `a whole number from 0 (full speed) to ${MAX_DISK_LATENCY_MS}`
+  if (/^\d{1,5}$/.test(ms) && Number(ms) <= maxMs) return Number(ms)
+  const expectedRange = `a whole number from 0 (full speed) to ${maxMs}`
   throw new HttpError(400, `ms must be ${expectedRange}, not "${ms}".`)
 }
 
@@ -194,6 +218,7 @@ function describeClusterStatus(cluster: ControlledCluster) {
     nodes: cluster.nodes.map((node) => ({
       id: node.nodeId,
       role: node.role,
+      rack: node.rack,
       state: getNodeState(cluster, node.nodeId),
       fenced: cluster.isFenced(node.nodeId),
       sinceMs: node.stateChangedAtMs,
@@ -206,6 +231,7 @@ function describeClusterStatus(cluster: ControlledCluster) {
       cutFrom: cluster.faults.getUnreachableNodeIds(node.nodeId),
     })),
     partitions: cluster.faults.groups,
+    rackDelayMs: cluster.faults.rackDelayMs,
     removal: cluster.removal,
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Tests changes to a running cluster: adding and removing brokers, network partitions, and slow disks.
+ * Tests changes to a running cluster: adding and removing brokers, network partitions, slow disks and racks.
  */
 import fs from 'node:fs'
 import http from 'node:http'
@@ -11,6 +11,7 @@ import type { HttpServer } from '#broker/http/http-server'
 import { openLocalCluster } from '#broker/start-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { openControlPort } from '../../electron/control-port.ts'
+import { REQUIRES_KCAT, runKcat } from './kcat.ts'
 
 const POLL_OPTIONS = { timeout: scaleTimeout(30_000), interval: 50 }
 const TEST_TIMEOUT_MS = scaleTimeout(90_000)
@@ -332,6 +333,49 @@ describe('a cluster with combined nodes', () => {
         Array.from({ length: 6 }, (_, partition) => ({ topic: 'orders', partition, timestampMs: -1 })),
       )
       expect(offsets.reduce((sum, { offset }) => sum + offset, 0)).toBe(40)
+    },
+    TEST_TIMEOUT_MS,
+  )
+})
+
+describe('a cluster that is stretched over racks', REQUIRES_KCAT, () => {
+  it(
+    'replicates with the delay, serves a consumer from its rack, and survives the loss of a rack',
+    async () => {
+      const testCluster = await startTestCluster({ racks: ['east', 'west'] })
+      const { client, cluster } = testCluster
+      const post = (route: string) => callControlPort(testCluster, 'POST', `/racks/${route}`)
+      const assignments = [{ partition: 0, brokerIds: [1, 2, 3] }]
+      await client.admin.createTopics([
+        { name: 'far', partitionCount: -1, replicationFactor: -1, assignments },
+      ])
+      const producer = client.producer()
+      const values = ['a', 'b'.repeat(500_000), 'c']
+      const send = (index: number) =>
+        producer.send({ topic: 'far', key: null, value: Buffer.from(values[index] ?? '') })
+      const consume = (count: number) =>
+        runKcat([
+          '-b',
+          cluster.bootstrapServers,
+          ...`-C -t far -c ${count} -X client.rack=west -d fetch`.split(' '),
+        ])
+      await send(0)
+      expect((await post('delay?ms=150')).body).toMatchObject({ rackDelayMs: 150 })
+      const startedAtMs = performance.now()
+      await send(1)
+      expect(performance.now() - startedAtMs).toBeGreaterThan(290)
+      expect((await consume(2)).stderr).toMatch(/\/2: Enqueue \d+ message/)
+
+      const { body } = await post('east/lose')
+      expect(body.nodes?.filter(({ state }) => state === 'killed').map(({ id }) => id)).toEqual([1, 3])
+      await send(2)
+      expect((await consume(3)).stdout).toBe(`${values.join('\n')}\n`)
+      expect((await post('east/restore')).body.nodes?.every(({ state }) => state === 'running')).toBe(true)
+
+      expect((await post('south/lose')).code).toBe(404)
+      expect((await post('delay?ms=1001')).code).toBe(400)
+      await expect(cluster.loseRack('south')).rejects.toThrow('the racks are east, west')
+      expect(() => cluster.delayRacks(Number.NaN)).toThrow('must be from 0')
     },
     TEST_TIMEOUT_MS,
   )

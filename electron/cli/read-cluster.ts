@@ -7,6 +7,7 @@ import { AppError } from '#contract/errors'
 import { MAX_SUMMARY_GROUPS } from '#contract/groups'
 import type { ResetStrategy } from '#contract/offsets'
 import type { SchemaType } from '#contract/schemas'
+import type { PartitionTiers } from '#contract/topics'
 import type { ConnectionId } from '#contract/values'
 import { parseStart, withTopicSuggestion } from './read-records.ts'
 
@@ -41,9 +42,9 @@ export async function describeTopic(context: ClusterContext, name: string, withD
     warnings.push(error.message)
     return []
   })
-  const { topicId, replicationFactor, cleanupPolicy } = topic
+  const { topicId, replicationFactor, cleanupPolicy, tiering } = topic
   return {
-    facts: { name, topicId, replicationFactor, cleanupPolicy },
+    facts: { name, topicId, replicationFactor, cleanupPolicy, ...(tiering && { tiering }) },
     partitions: topic.partitions.map(({ partition, leaderId, replicas, inSyncReplicas, ...log }) => ({
       partition,
       leader: leaderId < 0 ? null : leaderId,
@@ -52,16 +53,29 @@ export async function describeTopic(context: ClusterContext, name: string, withD
       startOffset: log.startOffset,
       endOffset: log.endOffset,
       sizeBytes: log.sizeBytes,
+      ...(tiering && describeTiers(log.tiers)),
     })),
     configs: configs
       .filter(({ source }) => withDefaults || source === 'topic')
       .map(({ name: config, value, source }) => ({ config, value, source })),
     warnings: [
       ...warnings,
-      ...topic.partitions.flatMap(({ partition, error }) =>
-        error === null ? [] : `Partition ${partition}: ${error}`,
-      ),
+      ...topic.partitions.flatMap(({ partition, error, tiers }) => {
+        if (error !== null) return `Partition ${partition}: ${error}`
+        // Before Kafka 3.9, brokers report only the local start. This must not fail the command.
+        return tiers?.error && tiers.localStartOffset === null
+          ? `The tiers of partition ${partition} are unknown: ${tiers.error}`
+          : []
+      }),
     ],
+  }
+}
+
+/** An offset is null if it is unknown. As in ListOffsets, -1 means that the remote tier is empty. */
+function describeTiers(tiers: PartitionTiers | undefined) {
+  return {
+    localStartOffset: tiers?.localStartOffset ?? null,
+    lastRemoteOffset: tiers?.lastCopiedOffset ?? null,
   }
 }
 

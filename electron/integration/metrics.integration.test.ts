@@ -94,7 +94,8 @@ describe('the collector', () => {
     await addEndpoint('j', 'jolokia', `${url}/jolokia`)
     await addEndpoint('p', 'prometheus', `${url}/metrics`)
     const client = connections.client(connectionId)
-    await client.admin.createTopics([{ name: 'orders', partitionCount: 1, replicationFactor: 1 }])
+    const configs = new Map([['remote.storage.enable', 'true']])
+    await client.admin.createTopics([{ name: 'orders', partitionCount: 1, replicationFactor: 1, configs }])
     const producer = client.producer()
     for (const count of [1, 20]) {
       for (let index = 0; index < count; index += 1)

@@ -7,14 +7,19 @@ import path from 'node:path'
 import { z } from 'zod'
 import { NEWEST_RELEASE } from '#broker'
 import type { Logger } from '#broker/base/logger'
-import { LocalClusterSettings, MAX_LOCAL_CLUSTERS } from '#contract/local-cluster'
+import { LocalClusterSettings, MAX_LOCAL_CLUSTERS, Racks } from '#contract/local-cluster'
+import { DEFAULT_REMOTE_TIER, RemoteTier } from '#contract/remote-tier'
 import { ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { JsonStore } from './json-store.ts'
 
 const DELETED_SUFFIX = '.deleted'
 
 const StoredCluster = z.object({
-  settings: LocalClusterSettings,
+  // Older files lack these fields.
+  settings: LocalClusterSettings.extend({
+    racks: Racks.default([]),
+    remoteTier: RemoteTier.default(DEFAULT_REMOTE_TIER),
+  }),
   /** Selects the colour and the default ports. The cluster `local` has the slot 0. */
   slot: z.int().min(1).max(MAX_LOCAL_CLUSTERS),
   /** True from a start until the user stops the cluster. */
@@ -49,7 +54,13 @@ export class LocalClusterStore {
       file: path.join(this.#root, id, 'settings.json'),
       schema: StoredCluster,
       initialValue: {
-        settings: { ...settings, isSecured: false, containerBindHost: null },
+        settings: {
+          ...settings,
+          isSecured: false,
+          containerBindHost: null,
+          racks: [],
+          remoteTier: DEFAULT_REMOTE_TIER,
+        },
         slot: MAX_LOCAL_CLUSTERS,
         startsWithApp: false,
       },

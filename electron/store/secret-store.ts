@@ -18,6 +18,8 @@ type EncryptedSecrets = z.infer<typeof EncryptedSecrets>
 /** A reserved id under which the passwords of a local cluster are stored. */
 const toClusterPasswordsId = (id: ConnectionId) => `${id}-cluster-passwords`
 
+const toRemoteTierId = (id: ConnectionId) => `remote-tier/${id}`
+
 const toConnectorPrefix = (id: ConnectionId) => `connector/${id}/`
 
 export class SecretStore {
@@ -82,6 +84,15 @@ export class SecretStore {
     }
   }
 
+  /** The secret access key for the remote tier of a local cluster; empty if there is none. */
+  remoteTierSecret(id: ConnectionId): string {
+    return this.get(toRemoteTierId(id)).password ?? ''
+  }
+
+  putRemoteTierSecret(id: ConnectionId, password: string): Promise<void> {
+    return this.put(toRemoteTierId(id), { password })
+  }
+
   /** Returns the passwords that the connectors of a connection refer to, by name. */
   connectorSecrets(id: ConnectionId): ReadonlyMap<string, string> {
     const prefix = toConnectorPrefix(id)
@@ -111,7 +122,9 @@ export class SecretStore {
 
   remove(id: ConnectionId): void {
     const keys = [...this.#secrets.keys()].filter(
-      (key) => key === id || key === toClusterPasswordsId(id) || key.startsWith(toConnectorPrefix(id)),
+      (key) =>
+        [id, toClusterPasswordsId(id), toRemoteTierId(id)].includes(key) ||
+        key.startsWith(toConnectorPrefix(id)),
     )
     if (keys.length === 0) return
     for (const key of keys) this.#secrets.delete(key)

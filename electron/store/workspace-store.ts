@@ -41,6 +41,8 @@ export class WorkspaceStore {
   #version = 0
   #loadPromise: Promise<void> | null = null
   #lastWrite: Promise<void> = Promise.resolve()
+  /** The number of windows that watch the workspace. */
+  windowCount = 0
 
   constructor(dataDirectory: string, logger: Logger) {
     this.#directory = path.join(dataDirectory, 'workspace')

@@ -1,6 +1,7 @@
 /** The settings of a local cluster on free ports, kept in memory. */
 import { NEWEST_RELEASE } from '#broker'
 import type { LocalClusterSettings } from '#contract/local-cluster'
+import { DEFAULT_REMOTE_TIER } from '#contract/remote-tier'
 
 export function createClusterSettings(brokerCount: number) {
   let settings: LocalClusterSettings = {
@@ -10,6 +11,8 @@ export function createClusterSettings(brokerCount: number) {
     port: 0,
     isSecured: false,
     containerBindHost: null,
+    racks: [],
+    remoteTier: DEFAULT_REMOTE_TIER,
   }
   return {
     read: () => settings,

@@ -93,7 +93,7 @@ export const routes = {
   acls: (
     connectionId: string,
     search: {
-      readonly view?: 'acls' | 'users' | 'quotas'
+      readonly view?: 'acls' | 'roles' | 'users' | 'quotas'
       readonly dialog?: 'add'
       readonly q?: string
     } = {},

@@ -10,6 +10,7 @@ export function fakeLocalNode(id: number, overrides: Partial<LocalNode> = {}): L
     isFenced: false,
     cutFrom: [],
     diskLatencyMs: 0,
+    rack: null,
     host: '127.0.0.1',
     port: 9092,
     dataDirectory: '/',

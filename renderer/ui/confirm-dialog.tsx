@@ -13,6 +13,7 @@ export interface ConfirmDialogProps {
   readonly onCancel: () => void
   /** Receives the typed name, or an empty string if no name is required. */
   readonly onConfirm: (typedName: string) => void
+  readonly width?: number | undefined
   readonly isBusy?: boolean
   readonly problem?: string | null
   /** An alternative action, which is shown to the left of the buttons. */
@@ -37,6 +38,7 @@ export function ConfirmDialog(props: ConfirmDialogProps) {
     <Dialog
       isOpen
       title={title}
+      {...(props.width === undefined ? {} : { width: props.width })}
       onClose={onCancel}
       onSubmit={submit}
       result={problem !== null && problem !== undefined && <DialogProblem>{problem}</DialogProblem>}

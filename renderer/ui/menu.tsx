@@ -8,7 +8,7 @@ export interface MenuAction {
   readonly icon?: ReactNode
   readonly shortcut?: string
   readonly isDanger?: boolean
-  /** If defined, the entry is a check box. A menu that has check boxes stays open after a click. */
+  /** If defined, the entry is a check box. The menu stays open after a click on it. */
   readonly isChecked?: boolean
   /** If set, the entry is disabled and shows this reason. */
   readonly disabledReason?: string | null | undefined
@@ -27,9 +27,8 @@ export interface MenuButtonProps {
 }
 
 export function MenuButton({ entries, children, position = 'bottom-start', label }: MenuButtonProps) {
-  const staysOpenOnClick = entries.some((entry) => isAction(entry) && entry.isChecked !== undefined)
   return (
-    <MantineMenu position={position} closeOnItemClick={!staysOpenOnClick} {...MENU_DEFAULTS}>
+    <MantineMenu position={position} {...MENU_DEFAULTS}>
       <MantineMenu.Target>{children}</MantineMenu.Target>
       <MantineMenu.Dropdown aria-label={label}>
         <MenuEntries entries={entries} />
@@ -105,6 +104,7 @@ function MenuActionItem({ action }: { readonly action: MenuAction }) {
       aria-disabled={isDisabled}
       role={isChecked === undefined ? 'menuitem' : 'menuitemcheckbox'}
       aria-checked={isChecked}
+      closeMenuOnClick={isChecked === undefined}
       leftSection={isChecked === undefined ? icon : <CheckMark isChecked={isChecked} />}
       rightSection={shortcut === undefined ? undefined : <KeyHint keys={shortcut} />}
       onClick={() => {

@@ -13,7 +13,13 @@ const CATCH_UP_PHASE_MS = 15_000
 /** Runs both groups until `signal` aborts. Rejects if a consumer fails with an unrecoverable error. */
 export async function runConsumers(client: KafkaClient, signal: AbortSignal): Promise<void> {
   const createConsumer = (groupId: string) =>
-    client.consumer({ groupId, autoOffsetReset: 'earliest', sessionTimeoutMs: 10_000, maxPollRecords: 200 })
+    client.consumer({
+      groupId,
+      autoOffsetReset: 'earliest',
+      sessionTimeoutMs: 10_000,
+      maxPollRecords: 200,
+      fetchMaxWaitMs: COMMIT_INTERVAL_MS,
+    })
   await Promise.all([
     consume(createConsumer('order-fulfilment'), ['orders', 'payments'], {
       signal,
@@ -48,7 +54,7 @@ async function consume(
     let committedAtMs = clock.monotonicMs()
     let hasUncommittedOffsets = false
     while (!signal.aborted) {
-      const records = await consumer.poll({ maxWaitMs: 500, signal })
+      const records = await consumer.poll({ maxWaitMs: COMMIT_INTERVAL_MS, signal })
       hasUncommittedOffsets ||= records.length > 0
       if (hasUncommittedOffsets && clock.monotonicMs() - committedAtMs >= COMMIT_INTERVAL_MS) {
         await consumer.commit()

@@ -20,8 +20,10 @@ const EVENTS_PER_SECOND = { clicks: 250, purchases: 5, customers: 0.5 } as const
 /** An empty shop starts with this much history, at a lower rate, so that searches and resets by time have an effect. */
 const PAST = { spanMs: HOUR_MS, clickIntervalMs: 2_000, clicksPerPurchase: 3 } as const
 
-const TICK_MS = 100
-const TICKS_PER_SECOND = 1_000 / TICK_MS
+/** Each tick costs a round of produce and fetch requests. The failure chart needs two ticks per step. */
+const TICK_MS = 150
+const UNWATCHED_TICK_MS = 1_000
+const RATE_SECONDS = 3
 
 /** With a fixed seed, every run generates the same data, except for timestamps and order ids. */
 const SEED = 20_26
@@ -88,6 +90,8 @@ export function startDemo(options: {
   readonly schemaRegistry: HttpEndpoint | null
   /** Asked each second. The demo does not start Connect, but adds its connectors when something else has. */
   readonly findUnusedConnectWorker?: () => UnusedWorker | null
+  /** While this returns false, the demo sends the same records in fewer, larger batches. Default: true. */
+  readonly isWatched?: () => boolean
   readonly onError: (message: string) => void
 }): Demo {
   const stopController = new AbortController()
@@ -100,6 +104,7 @@ export function startDemo(options: {
     sentAtMsByRecord: new Map<ShopRecord, number>(),
   }
   const { clock } = systemRuntime
+  let recentCounts: readonly number[] = []
   let addingConnectors: Promise<void> | null = null
   const stopRateTimer = clock.every(1_000, () => {
     const worker = addingConnectors === null ? options.findUnusedConnectWorker?.() : null
@@ -107,7 +112,9 @@ export function startDemo(options: {
       addingConnectors = addDemoConnectors(worker, stopController.signal).catch((error: unknown) =>
         options.onError(describeError(error)),
       )
-    status.recordsPerSec = status.ackedThisSecond
+    // An average, because the number of ticks differs from second to second.
+    recentCounts = [...recentCounts, status.ackedThisSecond].slice(-RATE_SECONDS)
+    status.recordsPerSec = recentCounts.reduce((sum, count) => sum + count) / recentCounts.length
     status.ackedThisSecond = 0
   })
   const runWithRetries = async () => {
@@ -156,7 +163,8 @@ async function runUntilError(
     bootstrap,
     schemaRegistry,
     runtime = systemRuntime,
-  }: Pick<Parameters<typeof startDemo>[0], 'bootstrap' | 'schemaRegistry' | 'runtime'>,
+    isWatched = () => true,
+  }: Pick<Parameters<typeof startDemo>[0], 'bootstrap' | 'schemaRegistry' | 'runtime' | 'isWatched'>,
   status: DemoStatus,
   signal: AbortSignal,
 ): Promise<void> {
@@ -174,7 +182,7 @@ async function runUntilError(
     const encode = await openShopEncoder(schemaRegistry, signal)
     status.error = null
     await Promise.all([
-      produceShopRecords(client, { status, encode, isNewShop, signal: attemptController.signal }),
+      produceShopRecords(client, { status, encode, isNewShop, isWatched, signal: attemptController.signal }),
       runConsumers(client, attemptController.signal),
     ]).catch((error: unknown) => {
       attemptController.abort(error)
@@ -222,6 +230,7 @@ async function produceShopRecords(
     readonly status: DemoStatus
     readonly encode: ShopEncoder
     readonly isNewShop: boolean
+    readonly isWatched: () => boolean
     readonly signal: AbortSignal
   },
 ): Promise<void> {
@@ -231,7 +240,7 @@ async function produceShopRecords(
   const shop = new Shop(random, clock.nowMs())
   const producer = client.producer({
     compression: 'lz4',
-    lingerMs: 100,
+    lingerMs: 0,
     deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
   })
   let failure: { readonly error: unknown } | null = null
@@ -260,28 +269,30 @@ async function produceShopRecords(
       send(shop.nextCustomer(index, customerMs), customerMs)
     const dueEventCounts = { clicks: 0, purchases: 0, customers: 0 }
     while (!signal.aborted) {
+      const tickMs = options.isWatched() ? TICK_MS : UNWATCHED_TICK_MS
+      const tickSeconds = tickMs / 1_000
       const nowMs = clock.nowMs()
       for (
-        dueEventCounts.clicks += EVENTS_PER_SECOND.clicks / TICKS_PER_SECOND;
+        dueEventCounts.clicks += EVENTS_PER_SECOND.clicks * tickSeconds;
         dueEventCounts.clicks >= 1;
         dueEventCounts.clicks -= 1
       )
         send(shop.nextClick(nowMs))
       for (
-        dueEventCounts.purchases += EVENTS_PER_SECOND.purchases / TICKS_PER_SECOND;
+        dueEventCounts.purchases += EVENTS_PER_SECOND.purchases * tickSeconds;
         dueEventCounts.purchases >= 1;
         dueEventCounts.purchases -= 1
       ) {
         for (const record of shop.nextPurchase(nowMs)) send(record)
       }
       for (
-        dueEventCounts.customers += EVENTS_PER_SECOND.customers / TICKS_PER_SECOND;
+        dueEventCounts.customers += EVENTS_PER_SECOND.customers * tickSeconds;
         dueEventCounts.customers >= 1;
         dueEventCounts.customers -= 1
       ) {
         send(shop.nextCustomer(random.below(CUSTOMER_COUNT), nowMs))
       }
-      await delay(clock, TICK_MS, signal).catch(() => {}) // Rejects only on abort, which ends the loop.
+      await delay(clock, tickMs, signal).catch(() => {}) // Rejects only on abort, which ends the loop.
       if (failure !== null) throw (failure as { readonly error: unknown }).error // TypeScript cannot see that a callback sets `failure`.
     }
   } finally {

@@ -139,8 +139,11 @@ async function printRecords(call: ConsumeCall, input: ScanInput): Promise<number
   terminal.progress('')
   if (progress === null) return 0
   for (const note of describeUndecoded(progress)) terminal.note(note)
-  if (progress.matchedRecords === 0 && !flags.follow) terminal.note(describeEmptyResult(flags, progress))
-  const exitCode = reportWarnings(call, describeGaps(progress))
+  const gaps = describeGaps(progress)
+  // After an incomplete read, it is unknown whether the range is empty.
+  if (progress.matchedRecords === 0 && gaps.length === 0 && !flags.follow)
+    terminal.note(describeEmptyResult(flags, progress))
+  const exitCode = reportWarnings(call, gaps)
   if (!flags.follow || remainingCount === 0) return exitCode
   // The tail starts at the offsets where the scan has ended, so that no record is missed or repeated.
   const ranges = progress.partitions.map(({ partition, toOffset, position, error }) => ({

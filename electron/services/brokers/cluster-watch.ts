@@ -41,6 +41,7 @@ const STOPPED_PAUSE_MS = 24 * 3_600_000
 
 /** How often the coordinator of each group is looked up. */
 const COORDINATOR_REFRESH_INTERVAL_MS = 5_000
+const UNWATCHED_COORDINATOR_REFRESH_INTERVAL_MS = 30_000
 
 /** Timeout of a poll. After a timeout, the next poll uses another broker. */
 const POLL_TIMEOUT_MS = 1_500
@@ -93,7 +94,7 @@ export class ClusterWatch {
 
   /** Tracks coordinator moves. Null for a remote cluster, which can have too many groups to track. */
   readonly #coordinatorTracker: CoordinatorTracker | null
-  #nextCoordinatorRefreshAtMs = 0
+  #coordinatorsRefreshedAtMs = Number.NEGATIVE_INFINITY
 
   constructor(options: ClusterWatchOptions) {
     this.#options = options
@@ -278,12 +279,15 @@ export class ClusterWatch {
   /** Periodically looks up the group coordinators again. Does nothing if a node has recently changed state. */
   #refreshCoordinators(signal: AbortSignal): void {
     const nowMs = this.#options.clock.monotonicMs()
+    const intervalMs = this.#isWatched
+      ? COORDINATOR_REFRESH_INTERVAL_MS
+      : UNWATCHED_COORDINATOR_REFRESH_INTERVAL_MS
     if (
-      nowMs < this.#nextCoordinatorRefreshAtMs ||
+      nowMs < this.#coordinatorsRefreshedAtMs + intervalMs ||
       nowMs < this.#fastPollingUntilMs + COORDINATOR_REFRESH_INTERVAL_MS
     )
       return
-    this.#nextCoordinatorRefreshAtMs = nowMs + COORDINATOR_REFRESH_INTERVAL_MS
+    this.#coordinatorsRefreshedAtMs = nowMs
     void this.#coordinatorTracker?.refresh(signal)
   }
 

@@ -11,16 +11,13 @@ import {
   type ConnectOptions,
   type ContainerOptions,
   containerAddressesOf,
-  DataDirectoryError,
   defaultContainerPort,
   findPortRange,
   hasUsedConnect,
   internalAccessOf,
-  KafkaError,
   type KafkaRelease,
   type KsqlOptions,
   type LocalCluster,
-  NodeStartError,
   openLocalCluster,
   type PasswordStore,
   type PortChange,
@@ -38,6 +35,7 @@ import type { RegistryEndpoint } from '../shared/payloads/registry-client.ts'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { createEmptyStatus, type HostStatus, toClusterStatus } from './cluster-status.ts'
 import { type DemoDelays, TrafficLog } from './traffic.ts'
+import { withClusterErrors } from './with-cluster-errors.ts'
 
 /** A handle to the running demo data generator (`resources/demo`). */
 export interface RunningDemo {
@@ -68,6 +66,8 @@ export interface ClusterHostOptions {
   readonly ksql?: KsqlOptions
   readonly isDemoEnabled: boolean
   readonly passwordStore?: PasswordStore
+  /** Returns the static broker configs. */
+  readonly readConfigs?: () => Readonly<Record<string, string>>
 }
 
 export class ClusterHost {
@@ -259,7 +259,7 @@ export class ClusterHost {
    * fails. @throws the error of the task, or AppError with code `cluster-error`.
    */
   async whileStopped(
-    access: 'read' | 'replace',
+    access: 'read' | 'configure' | 'replace',
     task: (cluster: LocalCluster) => Promise<void>,
   ): Promise<void> {
     let result = Promise.resolve()
@@ -274,12 +274,10 @@ export class ClusterHost {
         .then(() => task(cluster))
       await result.catch(() => {}) // returned below, because it is no failure of the cluster
       this.#isDataInUse = false
-      if (access === 'replace') {
-        this.#dataId = randomUUID()
-        await this.#closeCluster()
-      }
+      if (access === 'replace') this.#dataId = randomUUID()
+      if (access !== 'read') await this.#closeCluster()
       if (wasRunning && !this.#isDisposed)
-        await this.#start(access === 'read' ? cluster.options.brokerCount : settings.read().brokerCount)
+        await this.#start(access === 'replace' ? settings.read().brokerCount : cluster.options.brokerCount)
     })
     return result
   }
@@ -311,6 +309,14 @@ export class ClusterHost {
     if (bindHost !== null) await this.#planContainers(bindHost, 1)
     await this.#enqueue(async () => {
       this.#options.settings.update({ containerBindHost: bindHost })
+      await this.#reopen()
+    })
+  }
+
+  /** Restarts the cluster with these racks. The data is kept. @throws AppError with code `cluster-error`. */
+  setRacks(racks: string[]): Promise<void> {
+    return this.#enqueue(async () => {
+      this.#options.settings.update({ racks })
       await this.#reopen()
     })
   }
@@ -404,6 +410,19 @@ export class ClusterHost {
     await this.#withCluster((cluster) => cluster.slowDisk(nodeId, latencyMs))
   }
 
+  /** @throws AppError with code `cluster-error`. */
+  delayRacks(delayMs: number): Promise<void> {
+    return this.#withCluster((cluster) => cluster.delayRacks(delayMs))
+  }
+
+  /** @throws AppError with code `cluster-error`. */
+  async actOnRack(rack: string, action: 'lose' | 'restore'): Promise<void> {
+    this.#refuseDuringSnapshot()
+    await this.#withCluster((cluster) =>
+      action === 'lose' ? cluster.loseRack(rack) : cluster.restoreRack(rack),
+    )
+  }
+
   async #withCluster(act: (cluster: LocalCluster) => Promise<void> | void): Promise<void> {
     const cluster = this.#cluster
     if (cluster === null) throw new AppError('cluster-error', 'The local cluster has not been started.')
@@ -415,12 +434,16 @@ export class ClusterHost {
     const cluster = this.#cluster
     if (cluster === null || !cluster.hasNode(nodeId))
       throw new AppError('not-found', `Node ${nodeId} does not exist.`)
+    this.#refuseDuringSnapshot()
+    return cluster
+  }
+
+  #refuseDuringSnapshot(): void {
     if (this.#isDataInUse)
       throw new AppError(
         'cluster-error',
-        'A snapshot is being saved or restored. Wait until that ends, or stop it.',
+        'The data of the cluster is being copied. Wait until that ends, or stop it.',
       )
-    return cluster
   }
 
   async setDemo(isEnabled: boolean): Promise<void> {
@@ -438,7 +461,7 @@ export class ClusterHost {
   }
 
   async #openCluster(brokerCount: number): Promise<LocalCluster> {
-    const { port, kafkaVersion, isSecured, containerBindHost } = this.#options.settings.read()
+    const { port, kafkaVersion, isSecured, containerBindHost, racks } = this.#options.settings.read()
     this.#containerProblem = null
     // The address of a bridge is missing while Docker is not running. The cluster is still useful without it.
     const containers =
@@ -456,6 +479,8 @@ export class ClusterHost {
       dataDir: this.#options.dataDirectory,
       ephemeral: this.#options.isEphemeral,
       profile: 'fast',
+      racks,
+      configs: this.#options.readConfigs?.() ?? {},
       security: isSecured ? 'sasl_ssl' : undefined,
       containers,
       passwordStore: this.#options.passwordStore,
@@ -567,22 +592,4 @@ function isCutOffFromQuorum({ controllers, faults }: LocalCluster, nodeId: numbe
 
 function getNodeState(cluster: LocalCluster, nodeId: number): string | undefined {
   return cluster.nodes.find((node) => node.nodeId === nodeId)?.state
-}
-
-/** Converts errors of the supervisor to `AppError`. Other errors are rethrown. */
-async function withClusterErrors(task: () => Promise<void>): Promise<void> {
-  try {
-    await task()
-  } catch (error) {
-    if (error instanceof DataDirectoryError || error instanceof NodeStartError) {
-      throw new AppError('cluster-error', error.message, { detail: { reason: error.code }, cause: error })
-    }
-    if (error instanceof KafkaError) {
-      throw new AppError('cluster-error', error.message, {
-        detail: { reason: error.errorName },
-        cause: error,
-      })
-    }
-    throw error
-  }
 }

@@ -24,6 +24,8 @@ export function openDefaultSettings(
       brokerCount: brokerCountFlag ?? store.value.localBrokerCount,
       isSecured: store.value.isLocalClusterSecured,
       containerBindHost: store.value.containerBindHost,
+      racks: store.value.localRacks,
+      remoteTier: store.value.localRemoteTier,
     }),
     update: (change) => {
       if (
@@ -33,13 +35,15 @@ export function openDefaultSettings(
           'invalid-input',
           'The name, version and port of this cluster are fixed. Add a cluster instead.',
         )
-      const { brokerCount, isSecured, containerBindHost } = change
+      const { brokerCount, isSecured, containerBindHost, racks, remoteTier } = change
       const isNewCount = brokerCount !== undefined && brokerCount !== brokerCountFlag
       if (isNewCount) brokerCountFlag = undefined
       store.update({
         localBrokerCount: isNewCount ? brokerCount : undefined,
         isLocalClusterSecured: isSecured,
         containerBindHost,
+        localRacks: racks,
+        localRemoteTier: remoteTier,
       })
     },
   }

@@ -40,6 +40,7 @@ export function createEmptyStatus(options: {
     demo: NO_DEMO,
     removal: null,
     isolatedNodeGroups: [],
+    rackDelayMs: 0,
   }
 }
 
@@ -67,6 +68,7 @@ export function toClusterStatus(cluster: LocalCluster): HostStatus {
     demo: NO_DEMO,
     removal: cluster.removal,
     isolatedNodeGroups: cluster.faults.groups.map((group) => [...group]),
+    rackDelayMs: cluster.faults.rackDelayMs,
   }
 }
 
@@ -75,6 +77,7 @@ function toLocalNode(cluster: LocalCluster, node: LocalCluster['nodes'][number])
   return {
     id: node.nodeId,
     role: node.role,
+    rack: node.rack,
     state: node.state,
     isKilled: node.isKilled,
     isFenced: cluster.isFenced(node.nodeId),

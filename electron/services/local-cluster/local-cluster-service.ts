@@ -8,6 +8,7 @@ import type { ConnectionId } from '#contract/values'
 import { watchEvents, watchValue } from '../shared/runtime/watch.ts'
 import type { ClusterHost } from './cluster-host.ts'
 import type { LocalClusters, ManagedCluster } from './local-clusters.ts'
+import { createSetRemoteTier, type RemoteTierDependencies } from './remote-tier.ts'
 import { createSnapshotMethods, type SnapshotDependencies } from './snapshot-methods.ts'
 import { TRAFFIC_STEP_MS } from './traffic.ts'
 
@@ -18,7 +19,7 @@ type RecentLogLine = ReturnType<LocalCluster['recentLogs']>[number]
 
 export function createLocalClusterService(
   clusters: LocalClusters,
-  dependencies: SnapshotDependencies,
+  dependencies: SnapshotDependencies & RemoteTierDependencies,
 ): AppServices['localCluster'] {
   /** Creates a method that acts on the cluster of its input, and returns the status. */
   const onCluster =
@@ -63,6 +64,10 @@ export function createLocalClusterService(
     cancelBrokerRemoval: onCluster(({ host }) => host.cluster?.cancelRemoval()),
     cutOff: onCluster(({ host }, { groups }) => host.cutOff(groups)),
     slowDisk: onCluster(({ host }, { nodeId, latencyMs }) => host.slowDisk(nodeId, latencyMs)),
+    setRacks: onCluster(({ host }, { racks }) => host.setRacks(racks)),
+    setRemoteTier: createSetRemoteTier(clusters, dependencies),
+    delayRacks: onCluster(({ host }, { delayMs }) => host.delayRacks(delayMs)),
+    rack: onCluster(({ host }, { rack, action }) => host.actOnRack(rack, action)),
     reset: onCluster(({ host }, { confirmation }) => {
       requireConfirmation(confirmation, host.cluster?.clusterId, 'cluster id')
       return host.reset()

@@ -13,6 +13,7 @@ import {
   MAX_LOCAL_CLUSTERS,
   type NewLocalCluster,
 } from '#contract/local-cluster'
+import { DEFAULT_REMOTE_TIER } from '#contract/remote-tier'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { JsonStore } from '../../store/json-store.ts'
 import type { LocalClusterStore, StoredCluster } from '../../store/local-cluster-store.ts'
@@ -110,6 +111,8 @@ export class LocalClusters {
       ...input,
       port: port ?? (await this.#findPort(input.brokerCount)),
       containerBindHost: null,
+      racks: [],
+      remoteTier: DEFAULT_REMOTE_TIER,
     }
     const slot = this.#findSlot()
     this.#check(settings, null)

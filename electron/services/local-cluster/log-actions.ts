@@ -88,6 +88,12 @@ export function logActions(
       CLUSTER,
       bindHost ?? 'off',
     ]),
+    setRacks: logged(service.setRacks, ({ racks }) => ['Set racks', CLUSTER, racks.join(', ') || 'none']),
+    delayRacks: logged(service.delayRacks, ({ delayMs }) => ['Delay racks', CLUSTER, `${delayMs} ms`]),
+    rack: logged(service.rack, ({ rack, action }) => [
+      action === 'lose' ? 'Lose rack' : 'Restore rack',
+      rack,
+    ]),
     reset: logged(service.reset, () => ['Delete all data', CLUSTER]),
     secure: logged(service.secure, ({ isSecured }) => ['Secure cluster', CLUSTER, isSecured ? 'on' : 'off']),
   }

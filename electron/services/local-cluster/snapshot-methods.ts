@@ -1,12 +1,9 @@
-/** The methods of the `localCluster` service that save, restore and delete snapshots. A cluster runs one such job at a time. */
-import { DataDirectoryError } from '#broker'
+/** The methods of the `localCluster` service that save, restore and delete snapshots. */
 import type { Clock } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import type { JobContext, JobRunner } from '../shared/runtime/job-runner.ts'
-import { asSentence } from '../shared/runtime/sentence.ts'
-import type { LocalClusters, ManagedCluster } from './local-clusters.ts'
+import { createClusterJobs, explain, type Jobs } from './cluster-jobs.ts'
+import type { LocalClusters } from './local-clusters.ts'
 
 type SnapshotMethods = Pick<
   AppServices['localCluster'],
@@ -14,7 +11,7 @@ type SnapshotMethods = Pick<
 >
 
 export interface SnapshotDependencies {
-  readonly jobs: JobRunner & { isRunning(id: string): boolean }
+  readonly jobs: Jobs
   readonly clock: Clock
 }
 
@@ -22,24 +19,7 @@ export function createSnapshotMethods(
   clusters: LocalClusters,
   { jobs, clock }: SnapshotDependencies,
 ): SnapshotMethods {
-  const startJob = (
-    cluster: ManagedCluster,
-    title: string,
-    run: (context: JobContext) => Promise<string>,
-  ) => {
-    const { id } = jobs.start({ connectionId: cluster.id, title, run })
-    clusters.setSnapshotJob(cluster, id)
-    return { jobId: id }
-  }
-  const getIdle = (input: Parameters<SnapshotMethods['snapshots']>[0]) => {
-    const cluster = clusters.get(input.connectionId)
-    if (cluster.snapshotJobId !== null && jobs.isRunning(cluster.snapshotJobId))
-      throw new AppError(
-        'cluster-error',
-        'A snapshot is being saved or restored. Wait until that ends, or stop it.',
-      )
-    return cluster
-  }
+  const { startJob, getIdle } = createClusterJobs(clusters, jobs)
   return {
     snapshots: async ({ connectionId }) => clusters.get(connectionId).snapshots.list(),
     saveSnapshot: async ({ name, ...input }) => {
@@ -73,14 +53,5 @@ export function createSnapshotMethods(
       await snapshots.remove(snapshots.get(snapshotId))
       return {}
     },
-  }
-}
-
-function explain(effect: string): (cause: unknown) => never {
-  return (cause) => {
-    if (cause instanceof DataDirectoryError) throw cause
-    const isFull = cause instanceof Error && 'code' in cause && cause.code === 'ENOSPC'
-    const reason = isFull ? 'The disk is full.' : asSentence(describeError(cause))
-    throw new AppError('cluster-error', `${effect} ${reason}`, { cause })
   }
 }

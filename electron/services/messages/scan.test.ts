@@ -310,13 +310,15 @@ describe('a partition that cannot be read', () => {
   const healthyPartition = { timestamps: [10, 30, 50] }
 
   it('is reported, and the other partitions are read', async () => {
-    const error = new KafkaError('KAFKA_STORAGE_ERROR', 'The disk failed')
+    const error = new KafkaError('KAFKA_STORAGE_ERROR')
     const { recordIds, errors, reason } = await runScan(
       createFakeClient([healthyPartition, { timestamps: [20], error }]),
       {},
     )
     expect(recordIds).toEqual(['0@0', '0@1', '0@2'])
-    expect(errors).toMatchObject([{ partition: 1, error: 'The disk failed' }])
+    expect(errors).toMatchObject([
+      { partition: 1, error: expect.stringContaining('offset 0 cannot be read from the disk') },
+    ])
     expect(reason).toBe('end')
   })
 

@@ -9,6 +9,7 @@ import { activityToMetricEvents } from './action-events.ts'
 import type { Collector } from './collector.ts'
 import { createTimeGrid, MAX_EVENTS } from './metric-store.ts'
 import { toPromql } from './promql.ts'
+import { describeRemoteTier } from './remote-tier.ts'
 import { getMetricDefinition, matchesQuery } from './sample.ts'
 import { createEndpointReader, mbeanSourcesFor } from './scrape.ts'
 
@@ -27,6 +28,7 @@ export function createMetricsService(collector: Collector, activity: AppServices
     ...endpointMethods(collector),
     ...collector.alerts.service,
     status: ({ connectionId }) => getMetricsStatus(collector, connectionId),
+    remoteTier: (input, { signal }) => describeRemoteTier(collector, input, signal),
     series: async ({ connectionId, queries, ...range }, { signal }) => {
       const grid = createTimeGrid(range)
       const sampler = collector.getOrCreateSampler(connectionId)

@@ -5,7 +5,7 @@ import type { Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { MetricId } from '#contract/metric-catalog'
 import { Alert, AlertRule, MetricsEndpoint, PinnedChart } from '#contract/metrics'
-import { type ConnectionId, isLocalId } from '#contract/values'
+import { ConnectionId, isLocalId } from '#contract/values'
 import { JsonStore } from '../../store/json-store.ts'
 
 const ClusterSettings = z.object({
@@ -23,10 +23,11 @@ const ClusterSettings = z.object({
 })
 type ClusterSettings = z.infer<typeof ClusterSettings>
 
+const MAX_RULES = 100
 const MAX_LIST_LENGTHS = [
   ['endpoints', 100],
   ['pins', 30],
-  ['rules', 100],
+  ['rules', MAX_RULES],
 ] as const
 
 function createRule(metric: MetricId, name: string, overrides: Partial<AlertRule> = {}): AlertRule {
@@ -67,7 +68,22 @@ export function defaultRules(id: ConnectionId): AlertRule[] {
       forMs: 300_000,
       isEnabled: !isLocalId(id),
     }),
+    tieringRule(id),
   ]
+}
+
+/** Apache Kafka has no gauge for failures, so its copies count as stuck once they lag for 15 minutes. */
+function tieringRule(id: ConnectionId): AlertRule {
+  return isLocalId(id)
+    ? createRule('remote_failing_replicas', 'Tiered storage fails', { forMs: 20_000 })
+    : createRule('remote_copy_lag', 'Tiered storage falls behind', { forMs: 900_000 })
+}
+
+function addTieringRule(data: unknown): unknown {
+  const clusters = z.record(z.string(), z.looseObject({ rules: z.array(z.unknown()) })).parse(data)
+  for (const [id, { rules }] of Object.entries(clusters))
+    if (rules.length < MAX_RULES) rules.push(tieringRule(ConnectionId.parse(id)))
+  return clusters
 }
 
 export class MetricsSettings {
@@ -78,7 +94,7 @@ export class MetricsSettings {
       file: path.join(dataDirectory, 'metrics.json'),
       schema: z.record(z.string(), ClusterSettings),
       initialValue: {},
-      migrations: [],
+      migrations: [addTieringRule],
       logger,
     })
   }

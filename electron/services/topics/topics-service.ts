@@ -22,6 +22,7 @@ import { readTopicConsumers } from './topic-consumers.ts'
 import { readTopicLags } from './topic-lags.ts'
 import { readTopicRates } from './topic-rates.ts'
 import { ProduceRateTracker, readTopicStats } from './topic-stats.ts'
+import { readPartitionTiers } from './topic-tiers.ts'
 
 /** Maximum number of topics in the list. */
 const MAX_TOPICS = 50_000
@@ -178,8 +179,17 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
       metadata.brokers.map(({ brokerId }) => brokerId),
       { ...options, partitions: topic.partitions.map(({ partition }) => ({ topic: name, partition })) },
     ),
-    client.admin.describeConfigs([{ type: 'topic', name, keys: ['cleanup.policy'] }], options),
+    client.admin.describeConfigs(
+      [{ type: 'topic', name, keys: ['cleanup.policy', 'remote.storage.enable', 'remote.log.copy.disable'] }],
+      options,
+    ),
   ])
+  const configValue = (key: string) =>
+    configs[0]?.configs.find((config) => config.name === key)?.value ?? null
+  const isOn = (key: string) => configValue(key)?.trim().toLowerCase() === 'true'
+  const tiers = isOn('remote.storage.enable')
+    ? await readPartitionTiers(client, offsetQueries(EARLIEST), signal)
+    : null
   const sizeByReplica = new Map(
     logDirs.flatMap(({ brokerId, replicas }) =>
       replicas
@@ -192,7 +202,8 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
     topicId: topic.topicId,
     isInternal: topic.isInternal,
     replicationFactor: replicationFactorOf(topic),
-    cleanupPolicy: configs[0]?.configs.find((config) => config.name === 'cleanup.policy')?.value ?? null,
+    cleanupPolicy: configValue('cleanup.policy'),
+    ...(tiers && { tiering: isOn('remote.log.copy.disable') ? 'read-only' : 'copying' }),
     partitions: [...topic.partitions]
       .sort((a, b) => a.partition - b.partition)
       .map((partition): PartitionDetail => {
@@ -209,6 +220,7 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
           startOffset: start?.error === null ? start.offset : null,
           endOffset: end?.error === null ? end.offset : null,
           sizeBytes: sizeByReplica.get(`${partition.leaderId}/${partition.partition}`) ?? null,
+          ...(tiers?.has(partition.partition) && { tiers: tiers.get(partition.partition) }),
           error: formatItemError(error),
         }
       }),

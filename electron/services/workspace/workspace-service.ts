@@ -3,9 +3,14 @@ import type { AppServices } from '#contract'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
 
-export function createWorkspaceService(store: WorkspaceStore): AppServices['workspace'] {
+/** Every window watches the workspace from its start, which calls `onWindowOpened`. */
+export function createWorkspaceService(
+  store: WorkspaceStore,
+  onWindowOpened = () => {},
+): AppServices['workspace'] {
   return {
     watch: async function* (_input, { signal }) {
+      onWindowOpened()
       await store.load()
       let sentVersion = 0
       const readChanges = () => {
@@ -13,7 +18,12 @@ export function createWorkspaceService(store: WorkspaceStore): AppServices['work
         sentVersion = store.version
         return changes
       }
-      yield* watchValue(readChanges, (listener) => store.onChange(listener), signal)
+      store.windowCount += 1
+      try {
+        yield* watchValue(readChanges, (listener) => store.onChange(listener), signal)
+      } finally {
+        store.windowCount -= 1
+      }
     },
     read: ({ name }) => store.read(name),
     write: async ({ values }) => {

@@ -1,13 +1,15 @@
-import { Plus } from 'lucide-react'
+import { FlaskConical, Plus } from 'lucide-react'
 import { z } from 'zod'
 import { MAX_LOCAL_CLUSTERS } from '#contract/local-cluster'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { useLocalClusterId, useLocalClusters } from '../../domain/local-cluster/local-cluster-context.tsx'
-import { useSearchState } from '../../navigation/navigation.tsx'
+import { useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
+import { linkTo } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { ClusterDialog } from './cluster-dialog.tsx'
+import { experimentsRoute } from './experiments/route.ts'
 import { clusterStatusBadge } from './node-status.ts'
 
 const SearchParams = z.object({ dialog: z.literal('create').optional().catch(undefined) })
@@ -18,6 +20,7 @@ export function ClusterBar() {
   const { select } = useConnections()
   const selectedId = useLocalClusterId()
   const [{ dialog }, setParams] = useSearchState(SearchParams)
+  const openPage = useOpenPage()
   const isFull = clusters.length >= MAX_LOCAL_CLUSTERS
   return (
     <div className="page-toolbar cluster-bar">
@@ -47,6 +50,15 @@ export function ClusterBar() {
         onClick={() => setParams({ dialog: 'create' })}
       >
         New cluster
+      </Button>
+      <span className="fill" />
+      <Button
+        isSmall
+        variant="quiet"
+        icon={<FlaskConical size={14} />}
+        onClick={() => openPage(linkTo(experimentsRoute))}
+      >
+        Experiments
       </Button>
       {dialog === 'create' && (
         <ClusterDialog status={null} onClose={() => setParams({ dialog: undefined })} />

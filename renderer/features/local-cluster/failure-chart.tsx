@@ -57,6 +57,7 @@ function leaderlessDurationMs(
 export function FailureChart(props: FailureChartProps) {
   const { failure, timeline, highlightedId, onHighlight, nowMs, traffic } = props
   const { cause, lanes, leaderlessCount } = failure
+  const formerLeaderIds = new Set(lanes.map(({ spans }) => spans[0]?.leaderId ?? cause.nodeId))
   const { rows, hiddenCount } = buildChartRows(lanes)
   const laneCount = rows.reduce((sum, row) => sum + row.heightInLanes, 0)
   const laneHeight = Math.min(
@@ -79,7 +80,10 @@ export function FailureChart(props: FailureChartProps) {
     <figure className="lanes" aria-label="Leaders of the affected partitions over time">
       <div className="lanes-head" aria-hidden="true">
         <span>
-          led by <BrokerChip id={cause.nodeId} />
+          led by{' '}
+          {[...formerLeaderIds].map((id) => (
+            <BrokerChip key={id} id={id} />
+          ))}
         </span>
         {dropOverlappingMarkers(eventMarkers).map(({ id, axisFraction, label }) => (
           <strong key={id} style={{ left: `${axisFraction * 100}%` }}>

@@ -48,6 +48,7 @@ const KILL_EVENTS = createEvents([
 interface FakePartition {
   readonly leaderId: number
   readonly inSync: number[]
+  readonly replicas?: number[]
 }
 
 const createClusterMap = (
@@ -229,6 +230,11 @@ describe('buildTimeline', () => {
   })
 })
 
+it('sees no failure in the fencing of a broker while the cluster shuts down', () => {
+  const stops = [3, 2, 1].map((nodeId) => [100, { kind: 'node', nodeId, change: 'stopped' }] as const)
+  expect(latestFailure(createEvents([[0, brokerFenced()], ...stops]), undefined)).toBeNull()
+})
+
 describe('describeFaultTolerance', () => {
   const partition = (inSync: number[]) => ({ leaderId: inSync[0] ?? -1, inSync })
 
@@ -238,6 +244,17 @@ describe('describeFaultTolerance', () => {
       tone: 'notice',
       title: 'All 2 partitions are under-replicated',
       text: 'If another broker stops, writes with acks=all fail on 2 partitions: min.insync.replicas is 2',
+    })
+  })
+
+  it('does not call a partition with a single replica safe', () => {
+    const partitions = [partition([1, 2, 3]), { ...partition([2]), replicas: [2] }]
+    expect(describeFaultTolerance(createClusterMap(partitions), () => 1).text).toContain(
+      'except 1 with a single replica',
+    )
+    expect(describeFaultTolerance(createClusterMap(partitions, [2]), () => 1)).toMatchObject({
+      tone: 'bad',
+      title: '1 partition is offline',
     })
   })
 
@@ -306,4 +323,18 @@ describe('buildChartRows', () => {
   it('counts the partitions that do not fit into the chart', () => {
     expect(buildChartRows(createLanes('orders', 45)).hiddenCount).toBe(5)
   })
+})
+
+it('treats the brokers of a lost rack as one failure', () => {
+  const events = createEvents([
+    [0, nodeKilled(1)],
+    [5, nodeKilled(3)],
+  ])
+  const map = createClusterMap(
+    [1, 3].map((leaderId) => ({ leaderId, inSync: [1, 2, 3] })),
+    [1, 3],
+  )
+  const failure = latestFailure(events, map)
+  expect(failure?.events).toEqual(events)
+  expect(failure && [...leaderCountsBeforeFailure(failure, leaderCounts(map)).values()]).toEqual([1, 0, 1])
 })

@@ -12,6 +12,9 @@ const AFTER_RECOVERY_MS = 60_000
 /** If several nodes stop within this time, the stops count as a cluster shutdown, not as a failure. */
 const CLUSTER_STOP_WINDOW_MS = 10_000
 
+/** Nodes that are killed within this time, such as the brokers of a rack, count as one failure. */
+const JOINT_KILL_WINDOW_MS = 500
+
 export type FailureKind = 'killed' | 'failed' | 'frozen' | 'stopped' | 'fenced'
 
 export interface FailureCause {
@@ -113,11 +116,9 @@ export function leaderCountsBeforeFailure(
   }
   // A partition that is still waiting for an election has no leader change to undo. Add such partitions to the count of
   // the failed broker.
-  const leaderlessCount = failure.lanes.filter(
-    ({ topic, partition, spans }) =>
-      spans.at(-1)?.leaderId === null && !partitionsWithLeaderChange.has(`${topic}/${partition}`),
-  ).length
-  addToCount(failure.cause.nodeId, leaderlessCount)
+  for (const { topic, partition, spans } of failure.lanes)
+    if (spans.at(-1)?.leaderId === null && !partitionsWithLeaderChange.has(`${topic}/${partition}`))
+      addToCount(spans[0]?.leaderId ?? failure.cause.nodeId, 1)
   return countsBefore
 }
 
@@ -145,9 +146,20 @@ function failureCauseAt(events: readonly ClusterEvent[], index: number): Failure
     const { nodeId, change } = what
     if (change === 'started' || change === 'unfrozen') return null
     if (isClusterStop(events, event)) return null
+    const previous = events[index - 1]
+    const followsKill = previous?.what.kind === 'node' && previous.what.change === 'killed'
+    if (change === 'killed' && followsKill && timeMs - previous.timeMs < JOINT_KILL_WINDOW_MS) return null
     return { nodeId, kind: change, timeMs }
   }
   if (what.kind !== 'broker' || what.change !== 'fenced') return null
+  // While the cluster shuts down, a broker is fenced just before it stops.
+  const nextNodeEvent = events.slice(index).find((later) => later.what.kind === 'node')
+  if (
+    nextNodeEvent !== undefined &&
+    nextNodeEvent.timeMs - timeMs < CLUSTER_STOP_WINDOW_MS &&
+    isClusterStop(events, nextNodeEvent)
+  )
+    return null
   // Fencing usually follows a node failure. In that case, report the node failure as the cause.
   const lastNodeEvent = events
     .slice(0, index)

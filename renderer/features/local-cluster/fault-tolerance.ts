@@ -39,6 +39,7 @@ export function describeFaultTolerance(
   const underReplicatedCount = partitions.filter(
     ({ replicas, inSync }) => inSync.length < replicas.length,
   ).length
+  const offlineCount = allPartitions.filter(({ inSync }) => inSync.length === 0).length
   const tone = underReplicatedCount === 0 ? 'good' : 'notice'
   const title = replicasText(underReplicatedCount, partitions.length)
   const effects = map.brokers
@@ -58,7 +59,9 @@ export function describeFaultTolerance(
         ),
       }
     })
-  return { tone, title, text: effectText(effects) }
+  const text = effectText(effects, allPartitions.length - partitions.length)
+  if (offlineCount === 0) return { tone, title, text }
+  return { tone: 'bad', title: `${plural(offlineCount, 'partition is', 'partitions are')} offline`, text }
 }
 
 function replicasText(underReplicatedCount: number, partitionCount: number): string {
@@ -69,7 +72,7 @@ function replicasText(underReplicatedCount: number, partitionCount: number): str
   return `${formatInteger(underReplicatedCount)} of ${formatInteger(partitionCount)} partitions are under-replicated`
 }
 
-function effectText(effects: readonly BrokerFailureEffect[]): string {
+function effectText(effects: readonly BrokerFailureEffect[], unreplicatedCount: number): string {
   const [worstEffect] = effects.toSorted(
     (left, right) =>
       right.leaderlessCount - left.leaderlessCount || right.underMinIsrCount - left.underMinIsrCount,
@@ -84,5 +87,7 @@ function effectText(effects: readonly BrokerFailureEffect[]): string {
     return `${condition}, ${plural(leaderlessCount, 'partition has', 'partitions have')} no leader`
   if (underMinIsrCount > 0)
     return `${condition}, writes with acks=all fail on ${plural(underMinIsrCount, 'partition')}: min.insync.replicas is ${minInSyncReplicas}`
-  return 'If another broker stops, all partitions stay available'
+  const exception =
+    unreplicatedCount === 0 ? '' : `, except ${formatInteger(unreplicatedCount)} with a single replica`
+  return `If another broker stops, all partitions stay available${exception}`
 }

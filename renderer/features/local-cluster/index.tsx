@@ -1,11 +1,13 @@
-import { Boxes } from 'lucide-react'
+import { Boxes, FlaskConical } from 'lucide-react'
 import type { LocalNode } from '#contract/local-cluster'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { openNodeDialog } from '../../domain/local-cluster/node-action-dialog.tsx'
 import { nodesByRole } from '../../domain/local-cluster/node-name.ts'
 import type { Command, CommandContext, Feature } from '../../navigation/feature.ts'
-import { pageRoutes, routes } from '../../navigation/routes.ts'
+import { linkTo, pageRoutes, routes } from '../../navigation/routes.ts'
+import { ExperimentsPage } from './experiments/experiments-page.tsx'
+import { experimentsRoute } from './experiments/route.ts'
 import { LocalClusterBadge } from './local-cluster-badge.tsx'
 import { LocalClusterPage } from './local-cluster-page.tsx'
 import { canBeStarted } from './node-status.ts'
@@ -19,6 +21,12 @@ export const localClusterFeature: Feature = {
       component: LocalClusterPage,
       title: () => 'Local cluster',
       icon: <Boxes />,
+    },
+    {
+      route: experimentsRoute,
+      component: ExperimentsPage,
+      title: () => 'Experiments',
+      icon: <FlaskConical />,
     },
   ],
   navItem: {
@@ -63,6 +71,12 @@ function useCommands({ openPage }: CommandContext): readonly Command[] {
       id: 'cluster.create',
       title: 'New local cluster…',
       run: () => openPage(routes.localCluster({ dialog: 'create' })),
+    },
+    {
+      id: 'cluster.experiments',
+      title: 'Run an experiment…',
+      keywords: 'failure lab acks idempotence',
+      run: () => openPage(linkTo(experimentsRoute)),
     },
     ...nodesByRole(isStopped ? [] : (status?.nodes ?? [])).brokers.flatMap((broker) =>
       brokerCommands(broker, () => node.mutate({ nodeId: broker.id, action: 'start' })),

@@ -35,6 +35,9 @@ import { LogTail } from './log-tail.tsx'
 import { clusterStateText, clusterStatusBadge, describeStartButton } from './node-status.ts'
 import { NodeTable } from './node-table.tsx'
 import { useClusterActions } from './queries.ts'
+import { RackStrip } from './rack-strip.tsx'
+import { RacksDialog } from './racks-dialog.tsx'
+import { RemoteTierDialog } from './remote-tier-dialog.tsx'
 import { SecuritySwitch } from './security-switch.tsx'
 import { SaveSnapshotDialog } from './snapshot-dialogs.tsx'
 import { SnapshotJobStrip } from './snapshot-job-strip.tsx'
@@ -43,7 +46,17 @@ import { useLatestFailure } from './use-latest-failure.ts'
 import './local-cluster.css'
 
 type BottomTab = 'events' | 'log' | 'all' | 'snapshots'
-type DialogName = 'reset' | 'connect' | 'compose' | 'elect' | 'add' | 'settings' | 'snapshot' | 'delete'
+type DialogName =
+  | 'reset'
+  | 'connect'
+  | 'compose'
+  | 'elect'
+  | 'add'
+  | 'settings'
+  | 'snapshot'
+  | 'delete'
+  | 'racks'
+  | 'remoteTier'
 
 export function LocalClusterPage() {
   return (
@@ -119,6 +132,7 @@ function ClusterPage() {
       )}
       {status !== undefined && <SnapshotJobStrip status={status} />}
       <ClusterBanners status={status} />
+      {status !== undefined && <RackStrip status={status} onEdit={() => setDialog('racks')} />}
       {status !== undefined && nodes.length === 0 ? (
         <EmptyState title="The local cluster is stopped">
           The local cluster is a Kafka cluster that runs inside Loupe. It needs no installation or download.
@@ -181,6 +195,8 @@ function OpenDialog({
     add: AddBrokerDialog,
     elect: ElectLeadersDialog,
     reset: ResetDialog,
+    racks: RacksDialog,
+    remoteTier: RemoteTierDialog,
     settings: ClusterDialog,
     snapshot: SaveSnapshotDialog,
     delete: DeleteClusterDialog,
@@ -288,6 +304,8 @@ function listMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
       disabledReason: hasNoAddress(status) ? 'The cluster is stopped.' : null,
       onSelect: () => onOpen('elect'),
     },
+    { id: 'racks', label: 'Racks and delay…', onSelect: () => onOpen('racks') },
+    { id: 'remoteTier', label: 'Tiered storage…', onSelect: () => onOpen('remoteTier') },
     { id: 'snapshot', label: 'Save snapshot…', onSelect: () => onOpen('snapshot') },
     ...ifAdded({ id: 'settings', label: 'Name, version and ports…', onSelect: () => onOpen('settings') }),
     'divider',

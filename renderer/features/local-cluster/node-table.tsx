@@ -81,6 +81,7 @@ function NodeRow(props: NodeRowProps) {
           <NodeChip id={node.id} role={node.role} isDown={isDown(node)} />
           {isController ? 'Controller' : nodeName(node)}
         </span>
+        {node.rack !== null && <span className="muted"> in {node.rack}</span>}
       </td>
       <td>
         <span className="node-state">

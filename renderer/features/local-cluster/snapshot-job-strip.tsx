@@ -8,7 +8,7 @@ import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Progress } from '../../ui/progress.tsx'
 
-/** Returns the latest job that saves or restores a snapshot of the cluster, until the user dismisses it. */
+/** Returns the latest job that copies a snapshot or the remote tier of the cluster, until the user dismisses it. */
 export function useSnapshotJob(status: LocalClusterStatus): Job | undefined {
   return useJobs().find(({ id }) => id === status.snapshotJobId)
 }
@@ -37,11 +37,7 @@ export function SnapshotJobStrip({ status }: { readonly status: LocalClusterStat
     >
       <strong className="truncate">{job.title}</strong>
       <span className="fill">
-        {isRunning ? (
-          <Progress ratio={total ? done / total : 0} label="Progress of the snapshot" />
-        ) : (
-          job.result
-        )}
+        {isRunning ? <Progress ratio={total ? done / total : 0} label="Progress of the copy" /> : job.result}
       </span>
       <Button isSmall isBusy={end.isPending} onClick={() => end.mutate(job.id)}>
         {isRunning ? 'Stop' : 'Dismiss'}

@@ -28,7 +28,7 @@ export function SnapshotList({
   })
   const [dialog, setDialog] = useState<{ kind: 'restore' | 'delete'; snapshot: ClusterSnapshot } | null>(null)
   const busyReason =
-    useSnapshotJob(status)?.state === 'running' ? 'A snapshot is being saved or restored.' : null
+    useSnapshotJob(status)?.state === 'running' ? 'The data of the cluster is being copied.' : null
   const close = () => {
     setDialog(null)
     void query.refetch()

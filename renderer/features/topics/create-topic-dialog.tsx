@@ -6,7 +6,7 @@ import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { NumberField, TextArea, TextField } from '../../ui/text-field.tsx'
-import { RETENTION_OPTIONS } from './create-topic-form.ts'
+import { LOCAL_RETENTION_OPTIONS, RETENTION_OPTIONS } from './create-topic-form.ts'
 import { type TopicTemplate, useCreateTopicForm } from './use-create-topic-form.ts'
 import './topics.css'
 
@@ -108,6 +108,12 @@ export function CreateTopicDialog({ template, onClose }: CreateTopicDialogProps)
           options={RETENTION_OPTIONS}
         />
       </div>
+      <SelectField
+        label="Tiered storage"
+        value={draft.localRetention}
+        onChange={(localRetention) => updateDraft({ localRetention })}
+        options={LOCAL_RETENTION_OPTIONS}
+      />
       <TextArea
         label="More configs"
         value={draft.moreConfigs}

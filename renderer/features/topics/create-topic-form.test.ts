@@ -12,6 +12,7 @@ const draft = (overrides: Partial<TopicDraft> = {}): TopicDraft => ({
   replicationFactor: 3,
   cleanupPolicy: 'delete',
   retention: '',
+  localRetention: '',
   minInSyncReplicas: null,
   moreConfigs: '',
   ...overrides,

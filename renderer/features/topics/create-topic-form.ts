@@ -10,6 +10,7 @@ export interface TopicDraft {
   readonly replicationFactor: number | null
   readonly cleanupPolicy: 'delete' | 'compact' | 'compact,delete'
   readonly retention: string
+  readonly localRetention: string
   readonly minInSyncReplicas: number | null
   /** Additional configs, one `name=value` per line. */
   readonly moreConfigs: string
@@ -27,6 +28,14 @@ export const RETENTION_OPTIONS = [
   { value: '2592000000', label: '30 days' },
   { value: '31536000000', label: '1 year' },
   { value: '-1', label: 'No limit' },
+] as const
+
+/** The options for `local.retention.ms`. An empty value means no tiered storage. */
+export const LOCAL_RETENTION_OPTIONS = [
+  { value: '', label: 'Off' },
+  { value: '60000', label: 'Keep 1 minute locally' },
+  { value: '3600000', label: 'Keep 1 hour locally' },
+  { value: '86400000', label: 'Keep 1 day locally' },
 ] as const
 
 const MAX_PARTITIONS = 10_000
@@ -69,6 +78,14 @@ export function configOverrides(draft: TopicDraft): Record<string, string> {
   return {
     ...(draft.cleanupPolicy === 'delete' ? {} : { 'cleanup.policy': draft.cleanupPolicy }),
     ...(draft.retention === '' ? {} : { 'retention.ms': draft.retention }),
+    // Only closed segments move, and a busy partition would keep its segment open for a week.
+    ...(draft.localRetention === ''
+      ? {}
+      : {
+          'remote.storage.enable': 'true',
+          'local.retention.ms': draft.localRetention,
+          'segment.ms': draft.localRetention,
+        }),
     ...(draft.minInSyncReplicas === null ? {} : { 'min.insync.replicas': String(draft.minInSyncReplicas) }),
     ...Object.fromEntries(extraConfigs),
   }

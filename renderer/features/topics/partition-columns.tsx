@@ -1,12 +1,56 @@
-import type { PartitionDetail } from '#contract/topics'
+import type { PartitionDetail, TopicDetail } from '#contract/topics'
 import { BrokerChip, ReplicaChips } from '../../domain/cluster/broker-chip.tsx'
 import { Bytes, Count, MissingValue, OffsetText } from '../../domain/values/values.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { RatioBar } from '../../ui/progress.tsx'
+import { TierBar } from './tiers.tsx'
 import { relativeSize } from './topic-totals.ts'
 
-export function partitionColumns(partitions: readonly PartitionDetail[]): readonly Column<PartitionDetail>[] {
-  return [...perPartitionColumns, relativeSizeColumn(partitions)]
+export function partitionColumns(detail: TopicDetail | undefined): readonly Column<PartitionDetail>[] {
+  if (detail?.tiering === undefined)
+    return [...perPartitionColumns, relativeSizeColumn(detail?.partitions ?? [])]
+  return perPartitionColumns.flatMap((column) => {
+    if (column.id === 'start') return [column, ...tierOffsetColumns]
+    return column.id === 'size' ? [{ ...column, header: 'Local size', width: 96 }, tierBarColumn] : column
+  })
+}
+
+const tierOffsetColumns: readonly Column<PartitionDetail>[] = [
+  {
+    id: 'localStart',
+    header: 'Local start',
+    hint: 'The first offset on the disk of the leader. Earlier records are read from the remote tier',
+    width: 116,
+    isNumeric: true,
+    sortBy: ({ tiers }) => tiers?.localStartOffset ?? null,
+    cell: ({ tiers }) => <OffsetText value={tiers?.localStartOffset ?? null} />,
+  },
+  {
+    id: 'lastCopied',
+    header: 'Last remote',
+    hint: 'The last offset that is copied to the remote tier',
+    width: 116,
+    isNumeric: true,
+    sortBy: ({ tiers }) => tiers?.lastCopiedOffset ?? null,
+    cell: ({ tiers, error }) => {
+      const offset = tiers?.lastCopiedOffset ?? -1
+      return offset < 0 ? (
+        <MissingValue reason={tiers?.error ?? error ?? 'Nothing is copied yet'} />
+      ) : (
+        <OffsetText value={offset} />
+      )
+    },
+  },
+]
+
+const tierBarColumn: Column<PartitionDetail> = {
+  id: 'tiers',
+  header: 'Tiers',
+  hint: 'Where the offsets are stored, from the oldest to the newest',
+  width: 140,
+  minWidth: 90,
+  isFlexible: true,
+  cell: (row) => <TierBar partition={row} />,
 }
 
 /** Columns whose cells depend only on the partition in the same row. */

@@ -11,6 +11,7 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { partitionColumns } from './partition-columns.tsx'
 import { PartitionHeatMap } from './partition-heat-map.tsx'
+import { TierLegend } from './tiers.tsx'
 
 const SearchParams = z.object({ view: z.enum(['table', 'brokers']).catch('table') })
 
@@ -21,7 +22,7 @@ export function PartitionsTab({ detail }: { readonly detail: TopicDetail | undef
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const partitions = detail?.partitions ?? []
-  const columns = useMemo(() => partitionColumns(detail?.partitions ?? []), [detail])
+  const columns = useMemo(() => partitionColumns(detail), [detail])
   const openMessages = ({ partition }: PartitionDetail) => {
     if (detail !== undefined)
       openPage(routes.topic(connectionId, detail.name, { tab: 'messages', parts: String(partition) }))
@@ -38,6 +39,7 @@ export function PartitionsTab({ detail }: { readonly detail: TopicDetail | undef
             { value: 'brokers', label: 'By broker' },
           ]}
         />
+        {detail?.tiering !== undefined && <TierLegend detail={detail} />}
       </div>
       {view === 'brokers' && detail !== undefined ? (
         <PartitionHeatMap partitions={partitions} />

@@ -27,6 +27,7 @@ import { ConsumersTab } from './consumers-tab.tsx'
 import { PartitionsTab } from './partitions-tab.tsx'
 import { LatestValuesTab } from './statistics/latest-values-tab.tsx'
 import { StatisticsTab } from './statistics/statistics-tab.tsx'
+import { RemoteSize, TierProblem } from './tiers.tsx'
 import { TopicFailure } from './topic-failure.tsx'
 import { calculateTopicTotals, describeTopicHealth, type Total } from './topic-totals.ts'
 import { TopicDialogs, useTopicActions } from './use-topic-actions.tsx'
@@ -122,10 +123,11 @@ function TopicPageContent({ name }: { readonly name: string }) {
       }
     >
       {isDeleted && detail !== undefined && (
-        <p className="topic-deleted" role="alert">
+        <p className="topic-notice" role="alert">
           Topic {name} was deleted. This page shows the data from before the deletion.
         </p>
       )}
+      {detail?.tiering !== undefined && !isDeleted && <TierProblem topic={name} />}
       <TabPanel id="topic" value={tab}>
         {hasLoadFailed ? (
           <TopicFailure name={name} error={topicQuery.error} onRetry={() => void topicQuery.refetch()} />
@@ -202,9 +204,15 @@ function TopicSummaryLine({
   const hasOffsetGaps =
     detail.cleanupPolicy?.includes('compact') === true || stats?.isRecordCountExact === false
   const totals = calculateTopicTotals(detail)
+  const size = (
+    <AtLeast isPartial={isLowerBound(totals.bytes)}>
+      <Bytes value={totals.bytes.value} />
+    </AtLeast>
+  )
   return (
     <>
       {detail.isInternal && <Badge>internal</Badge>}
+      {detail.tiering !== undefined && <Badge>tiered</Badge>}
       {DEAD_LETTER_TOPIC_PATTERN.test(name) && (
         <PageLink to={routes.deadLetters(connectionId, name)}>Dead letters</PageLink>
       )}
@@ -218,9 +226,14 @@ function TopicSummaryLine({
           <Count value={totals.records.value} />
         </AtLeast>
       </Stat>
-      <AtLeast isPartial={isLowerBound(totals.bytes)}>
-        <Bytes value={totals.bytes.value} />
-      </AtLeast>
+      {detail.tiering === undefined ? (
+        size
+      ) : (
+        <>
+          <Stat label="local">{size}</Stat>
+          <RemoteSize topic={name} />
+        </>
+      )}
     </>
   )
 }

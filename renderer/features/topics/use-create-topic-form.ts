@@ -116,6 +116,7 @@ function createInitialDraft(template: TopicTemplate | undefined): TopicDraft {
     replicationFactor: template?.replicationFactor ?? DEFAULT_REPLICATION_FACTOR,
     cleanupPolicy: 'delete',
     retention: '',
+    localRetention: '',
     minInSyncReplicas: null,
     moreConfigs: '',
   }

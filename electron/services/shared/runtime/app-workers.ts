@@ -9,6 +9,11 @@ export const APP_WORKERS = {
   },
   balancer: { bundle: 'balancer', source: 'electron/services/balancer/planner-worker.ts', heap: 'large' },
   copier: { bundle: 'copier', source: 'electron/services/copy/copy-worker.ts', heap: 'reader' },
+  experiment: {
+    bundle: 'experiment',
+    source: 'electron/services/experiments/experiment-worker.ts',
+    heap: 'large',
+  },
   mirrorReader: {
     bundle: 'mirror-reader',
     source: 'electron/services/mirror/mirror-worker.ts',

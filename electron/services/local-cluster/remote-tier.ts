@@ -1,0 +1,136 @@
+/** Changes the remote tier of a local cluster. Its brokers get it as static configs, which stay out of the metadata log. */
+import { randomUUID } from 'node:crypto'
+import os from 'node:os'
+import path from 'node:path'
+import { systemRuntime } from '#broker'
+import { REMOTE_STORAGE_FOLDER } from '#broker/base/object-store'
+import { FolderStore } from '#broker/log/remote/folder-store'
+import { RemoteStore } from '#broker/log/remote/remote-store'
+import { createNodeDisk } from '#broker/node/node-disk'
+import type { AppServices } from '#contract'
+import { AppError } from '#contract/errors'
+import { describePlace, haveSameLogin, type RemoteTier } from '#contract/remote-tier'
+import type { SecretStore } from '../../store/secret-store.ts'
+import type { JobContext } from '../shared/runtime/job-runner.ts'
+import { createClusterJobs, explain, type Jobs } from './cluster-jobs.ts'
+import type { LocalClusters } from './local-clusters.ts'
+
+const NOT_CHANGED = 'The remote tier was not changed.'
+
+export interface RemoteTierDependencies {
+  readonly jobs: Jobs
+  readonly secrets: SecretStore
+}
+
+interface TierAccess {
+  readonly tier: RemoteTier
+  readonly secret: string
+  readonly dataDirectory: string
+}
+
+export function createSetRemoteTier(
+  clusters: LocalClusters,
+  { jobs, secrets }: RemoteTierDependencies,
+): AppServices['localCluster']['setRemoteTier'] {
+  const { startJob, getIdle } = createClusterJobs(clusters, jobs)
+  return async (input, { signal }) => {
+    const { id, host, settings } = getIdle(input)
+    const { dataDirectory } = host.status()
+    const readCurrent = (): TierAccess => ({
+      tier: settings.read().remoteTier,
+      secret: secrets.remoteTierSecret(id),
+      dataDirectory,
+    })
+    const tier = resolveFolder(input.tier, dataDirectory)
+    const next = { tier, secret: selectSecret(tier, input.secretAccessKey, readCurrent()), dataDirectory }
+    if (tier.type !== 'default') await checkAccess(openStore(next, '', signal)).catch(explain(NOT_CHANGED))
+    signal.throwIfAborted()
+    return startJob(getIdle(input), 'Change the remote tier', async (context) => {
+      const change = host.whileStopped('configure', async ({ clusterId }) => {
+        const current = readCurrent()
+        const open = (access: TierAccess) => openStore(access, `${clusterId}/`, context.signal)
+        if (input.copiesObjects && describePlace(tier) !== describePlace(current.tier))
+          await copyObjects({ from: open(current), to: open(next) }, context).catch(explain(NOT_CHANGED))
+        context.signal.throwIfAborted()
+        await secrets.putRemoteTierSecret(id, next.secret).catch(explain(NOT_CHANGED))
+        try {
+          settings.update({ remoteTier: tier })
+        } catch (error) {
+          await secrets.putRemoteTierSecret(id, current.secret)
+          explain(NOT_CHANGED)(error)
+        }
+      })
+      try {
+        await change
+      } catch (error) {
+        if (!context.signal.aborted) throw error
+        // A stop can also come too late, so the result always names the store.
+        return `Stopped. Tiered topics use ${describePlace(settings.read().remoteTier)}.`
+      }
+      return `Tiered topics use ${describePlace(tier)}.`
+    })
+  }
+}
+
+function resolveFolder(tier: RemoteTier, dataDirectory: string): RemoteTier {
+  if (tier.type !== 'folder') return tier
+  // "Copy as path" on Windows adds the quotes.
+  const typedPath = tier.folder.replace(/^"(.*)"$/, '$1').replace(/^~(?=$|[\\/])/, () => os.homedir())
+  if (!path.isAbsolute(typedPath)) throw new AppError('invalid-input', 'Enter the full path of the folder.')
+  const folder = path.resolve(typedPath)
+  if ((folder + path.sep).startsWith(path.resolve(dataDirectory) + path.sep))
+    throw new AppError('invalid-input', 'Choose a folder outside the data directory of the cluster.')
+  return { type: 'folder', folder }
+}
+
+function selectSecret(tier: RemoteTier, typedSecret: string, current: TierAccess): string {
+  if (tier.type !== 's3') return ''
+  const secret = typedSecret || (haveSameLogin(tier, current.tier) ? current.secret : '')
+  if (secret === '') throw new AppError('invalid-input', 'Enter the secret access key.')
+  return secret
+}
+
+function openStore(
+  { tier, secret, dataDirectory }: TierAccess,
+  prefix: string,
+  signal: AbortSignal,
+): RemoteStore {
+  const create = async () => {
+    if (tier.type !== 's3') {
+      const root = tier.type === 'folder' ? tier.folder : path.join(dataDirectory, REMOTE_STORAGE_FOLDER)
+      return new FolderStore({ ...systemRuntime, disk: createNodeDisk() }, root, 0)
+    }
+    const { S3Store } = await import('#broker/log/remote/s3-store')
+    const { bucket: name, endpoint: url, region, accessKeyId } = tier
+    return new S3Store(systemRuntime, { name, url, region, accessKeyId, secretAccessKey: secret })
+  }
+  signal.throwIfAborted()
+  const objects = create()
+  const store = new RemoteStore(systemRuntime.clock, prefix, () => objects)
+  signal.addEventListener('abort', () => store.close(), { once: true })
+  return store
+}
+
+/** Tries each call that the brokers need. */
+async function checkAccess(store: RemoteStore): Promise<void> {
+  const key = `loupe-check-${randomUUID()}`
+  await store.list(`${key}/`)
+  await store.put(key)
+  await store.get(key).finally(() => store.delete(key))
+}
+
+/**
+ * Objects never change, so those of an earlier attempt are skipped. In the sorted list, chunks precede their manifests;
+ * an interrupted copy thus leaves no segment that only seems complete.
+ */
+async function copyObjects(
+  { from, to }: Record<'from' | 'to', RemoteStore>,
+  { report }: JobContext,
+): Promise<void> {
+  const copiedKeys = new Set(await to.list(''))
+  const keys = (await from.list('')).filter((key) => !copiedKeys.has(key))
+  for (const [index, key] of keys.entries()) {
+    await to.put(key, await from.get(key))
+    report({ done: index + 1, total: keys.length, unit: 'objects' })
+  }
+}

@@ -1,0 +1,73 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { type LocalClusterStatus, MAX_RACK_DELAY_MS, Racks } from '#contract/local-cluster'
+import { useClient } from '../../bridge/client-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { NumberField, TextField } from '../../ui/text-field.tsx'
+
+/** Assigns racks to the brokers, and sets the delay between the racks. */
+export function RacksDialog({
+  status,
+  onClose,
+}: {
+  readonly status: LocalClusterStatus
+  readonly onClose: () => void
+}) {
+  const { connectionId, settings } = status
+  const client = useClient()
+  const [text, setText] = useState(settings.racks.join(', '))
+  const [typedDelayMs, setTypedDelayMs] = useState<number | null>(status.rackDelayMs)
+  const racks = text.split(/[\s,]+/).filter((rack) => rack !== '')
+  const delayMs = racks.length === 0 ? 0 : (typedDelayMs ?? 0)
+  const needsRestart = racks.join() !== settings.racks.join() || status.state === 'stopped'
+  const racksProblem = Racks.safeParse(racks).error?.issues[0]?.message ?? null
+  const delayProblem = findDelayProblem(delayMs, new Set(racks.slice(0, status.brokerCount)).size)
+  const apply = useMutation({
+    mutationFn: async () => {
+      if (needsRestart) await client.localCluster.setRacks({ connectionId, racks })
+      await client.localCluster.delayRacks({ connectionId, delayMs })
+    },
+    onSuccess: onClose,
+  })
+  return (
+    <ConfirmDialog
+      title="Racks and delay"
+      confirmLabel={needsRestart ? 'Restart cluster' : 'Apply'}
+      isBusy={apply.isPending}
+      problem={apply.isError ? errorMessage(apply.error) : null}
+      onCancel={onClose}
+      onConfirm={() => {
+        if (racksProblem === null && delayProblem === null) apply.mutate()
+      }}
+    >
+      <TextField
+        label="Racks"
+        placeholder="east, west, north"
+        help="The brokers get these racks in turn. The data is kept, and no replica moves."
+        isData
+        autoFocus
+        value={text}
+        onChange={setText}
+        error={racksProblem}
+      />
+      <NumberField
+        label="Delay between racks (ms)"
+        help="In each direction. Clients and the controller are not delayed."
+        value={typedDelayMs}
+        onChange={setTypedDelayMs}
+        min={0}
+        max={MAX_RACK_DELAY_MS}
+        error={delayProblem}
+      />
+      <p className="secondary">
+        A consumer with <span className="mono">client.rack</span> reads from an in-sync replica in that rack.
+      </p>
+    </ConfirmDialog>
+  )
+}
+
+function findDelayProblem(delayMs: number, rackCount: number): string | null {
+  if (delayMs < 0 || delayMs > MAX_RACK_DELAY_MS) return `Enter 0 to ${MAX_RACK_DELAY_MS}.`
+  return delayMs > 0 && rackCount < 2 ? 'A delay needs brokers in at least two racks.' : null
+}
