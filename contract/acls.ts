@@ -276,3 +276,9 @@ export function aclText(acl: Acl): string {
 export function listPrincipals({ acls, superUsers }: ListedAcls): readonly string[] {
   return [...new Set([...acls.map(({ principal }) => principal), ...(superUsers ?? [])])].sort()
 }
+
+/** Adds the prefix `User:` if the name has no principal type. */
+export function toPrincipal(text: string): string {
+  const name = text.trim()
+  return name === '' || name.includes(':') ? name : `User:${name}`
+}

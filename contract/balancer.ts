@@ -84,11 +84,26 @@ export const Pace = z.object({
 })
 export type Pace = z.infer<typeof Pace>
 
+/** A plan that is ready to run. The change `reassign` starts it. */
+export const Reassignment = z.object({
+  title: z.string().max(200),
+  moves: z.array(Move).min(1).max(MAX_MOVES),
+  limits: z.object({ ignoresRacks: z.boolean(), diskLimitPercent: Limits.shape.diskLimitPercent.unwrap() }),
+  pace: Pace,
+})
+export type Reassignment = z.infer<typeof Reassignment>
+
+/** What `cancel` does to a run that is already cancelling. */
+export const FORCE_CANCEL_EFFECT =
+  'The run ends without waiting for a broker that is down, and rolls nothing back. Such a broker keeps its throttle until you restore it.'
+
 /** The last plan that was started on a cluster. */
 export const BalanceRun = z.object({
   title: z.string(),
   /** `interrupted`: the process that ran it has ended. Its last wave goes on in Kafka, and stays throttled. */
   state: z.enum(['running', 'pausing', 'cancelling', 'paused', 'interrupted', 'cancelled', 'done']),
+  /** Set while the run is cancelling, also if that was interrupted. Another `cancel` has `FORCE_CANCEL_EFFECT`. */
+  stopsFor: z.enum(['cancel', 'rollBack']).nullable(),
   /** What the run waits for, or why it has paused. */
   message: z.string().nullable(),
   pace: Pace,
@@ -141,20 +156,6 @@ export const balancer = {
       others: z.array(Place.extend({ from: BrokerIds, to: BrokerIds })),
     }),
     errors: [...ERRORS],
-  }),
-  start: mutation({
-    doc: 'Checks the moves against the cluster again, and runs them in throttled waves. A cluster has one run at a time.',
-    effect: 'cluster-change',
-    input: OfConnection.extend({
-      title: z.string().max(200),
-      moves: z.array(Move).min(1).max(MAX_MOVES),
-      limits: Limits,
-      pace: Pace,
-      confirmation: Confirmation,
-    }),
-    label: (_input, connectionName) => ({ action: 'move replicas', objectName: connectionName }),
-    output: z.object({}),
-    errors: [...ERRORS, 'already-exists', 'read-only', 'confirmation-required'],
   }),
   control: mutation({
     doc: 'Changes the last run. pause ends the run after its wave. cancel stops the wave. rollBack moves all partitions back. setPace also applies to the current wave. dismiss forgets a run that has ended.',

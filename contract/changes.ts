@@ -4,10 +4,12 @@
  */
 import { z } from 'zod'
 import { Acl } from './acls.ts'
+import { Reassignment } from './balancer.ts'
 import { ConnectorConfig, ConnectorName, ConnectorOffset, ConnectUrlChoice } from './connect.ts'
 import { mutation, query, stream } from './define.ts'
 import { MAX_RESET_PARTITIONS } from './offsets.ts'
 import { formatQuotaEntity, QuotaEntity, QuotaName } from './quotas.ts'
+import { RoleDefinition, RoleName } from './roles.ts'
 import { CompatibilityLevel, RegistryMode, SchemaText, SubjectName } from './schemas.ts'
 import { ScramMechanism, UserName } from './users.ts'
 import { Confirmation, ConnectionId, GroupId, Int64, PartitionIndex, TopicName } from './values.ts'
@@ -147,6 +149,27 @@ export const ClusterChange = z.discriminatedUnion('type', [
     ...OfConnector,
     offsets: z.array(ConnectorOffset).min(1).max(MAX_RESET_PARTITIONS).nullable(),
   }),
+  /** Saves a role, and creates and deletes its ACLs. */
+  z.object({
+    type: z.literal('role'),
+    role: RoleName,
+    /** Null deletes the role. */
+    definition: RoleDefinition.nullable(),
+    /** `formatRole` of the role that was edited, or null for a new one. The change is refused if it has changed since. */
+    basedOn: z.string().nullable().optional(),
+    /** The `aclKey` of ACLs that stay even if the role no longer needs them. */
+    keptKeys: z.array(z.string()).optional(),
+  }),
+  /** Creates or replaces a stream, a table or an INSERT query of the built-in streaming SQL. */
+  z.object({
+    type: z.literal('streamingSql'),
+    sqlName: z.string().min(1),
+    /** Null drops the object. Its topic stays. */
+    statement: z.string().nullable(),
+    startAt: z.enum(['earliest', 'latest']),
+  }),
+  /** Checks moves against the cluster again, and starts a run of the balancer. A cluster has one run at a time. */
+  Reassignment.extend({ type: z.literal('reassign') }),
 ])
 export type ClusterChange = z.infer<typeof ClusterChange>
 
@@ -229,6 +252,8 @@ export const changes = {
         )
         .min(1)
         .max(MAX_CHANGES),
+      /** True if the changes are the `undo` of entries in the activity log, which then count as undone. */
+      isUndo: z.boolean().optional(),
       confirmation: Confirmation,
     }),
     label: ({ changes }, connectionName) => ({
@@ -243,8 +268,11 @@ export const changes = {
   }),
 } as const
 
-/** The name of the changed object; null if the change applies to the whole schema registry. */
+/** The name of the changed object; null if the change applies to the whole cluster or schema registry. */
 export function getChangedObjectName(change: ClusterChange): string | null {
+  if (change.type === 'reassign') return null
+  if ('role' in change) return change.role
+  if ('sqlName' in change) return change.sqlName
   if ('acl' in change) return change.acl.principal
   if ('entity' in change) return formatQuotaEntity(change.entity)
   if ('user' in change) return change.user

@@ -56,6 +56,8 @@ export type ColumnMapping = z.infer<typeof ColumnMapping>
 export const TopicSource = RangeInput.extend({
   type: z.literal('topic'),
   formats: ScanInput.shape.formats,
+  /** Limits the range to its newest offsets, which the partitions share by their sizes. */
+  newestCount: z.int().min(1).optional(),
   /** If set, only these records are read, and the range is ignored. */
   records: z.array(SelectedRecord).min(1).max(MAX_SELECTED_RECORDS).optional(),
 })

@@ -25,6 +25,7 @@ import { offsets } from './offsets.ts'
 import { producing } from './producing.ts'
 import { quotas } from './quotas.ts'
 import { recovery } from './recovery.ts'
+import { roles } from './roles.ts'
 import { schemas } from './schemas.ts'
 import { settings } from './settings.ts'
 import { sql } from './sql.ts'
@@ -62,6 +63,7 @@ export const contract = {
   acls,
   users,
   quotas,
+  roles,
   changes,
   configFiles,
   jobs,

@@ -45,6 +45,13 @@ describe('the flags of the cluster command', () => {
     expect(parseSettings('--config', 'super.users=User:CN=a').configs).toEqual({ 'super.users': 'User:CN=a' })
   })
 
+  it('read the value of a config from the environment', () => {
+    expect(parseSettings(`--config=rsm.config.storage.root=\${env:PATH}`).configs).toEqual({
+      'rsm.config.storage.root': process.env['PATH'],
+    })
+    expect(() => parseSettings(`--config=super.users=\${env:LOUPE_UNSET}`)).toThrow('LOUPE_UNSET is not set')
+  })
+
   it('accept a comma-separated list of racks', () => {
     expect(parseSettings('--racks', 'a, b,a').racks).toEqual(['a', 'b', 'a'])
   })
@@ -106,5 +113,20 @@ describe('advice on the number of controllers', () => {
 
   it.each([1, 3, 5])('gives no advice for an odd number (%i)', (count) => {
     expect(evenQuorumHint(count)).toBeNull()
+  })
+})
+
+it('takes several files after --apply, and lets flags win over them', () => {
+  const project = {
+    brokers: 2,
+    release: '3.9',
+    configs: { 'num.partitions': '2', 'min.insync.replicas': '2' },
+  } as const
+  expect(
+    parseClusterFlags('--apply a b --config num.partitions=5 --apply c'.split(' '), {}, project),
+  ).toMatchObject({
+    ...project,
+    configs: { ...project.configs, 'num.partitions': '5' },
+    apply: { paths: ['a', 'b', 'c'], brokerCount: undefined },
   })
 })

@@ -31,6 +31,7 @@ import {
   UsageError,
 } from './options.ts'
 import { defaultDataDirectory } from './platform/data-directory.ts'
+import type { ServerSettings } from './services/config-files/server-resources.ts'
 
 const MAX_CONTROLLERS = 5
 
@@ -60,6 +61,8 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --container-bind IP    listen for containers on this address instead of 127.0.0.1. Docker Engine on Linux needs it, usually
                     with 172.17.0.1. Everyone who reaches this address reaches the cluster
   --config K=V      a broker config, for example audit.log.enable=true; repeat the flag for more configs
+  --apply FILES     start with the topics, schemas, users and connectors of these YAML files or folders. A Strimzi Kafka
+                    resource gives defaults for --brokers, --kafka-version and --config; see docs/guides/config-as-code.md
   --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/control-port.md;
                     0 picks a free port and prints it in the JSON line
   --control-token T the control port requires the header "Authorization: Bearer T" (default: the environment variable
@@ -122,6 +125,8 @@ export interface ClusterSettings {
   readonly ksql: KsqlOptions | null
   /** Null with `--no-rest-proxy`. */
   readonly restProxy: RestProxyOptions | null
+  /** Null without `--apply`. `brokerCount` is set only by `--brokers`. */
+  readonly apply: { readonly paths: readonly string[]; readonly brokerCount: number | undefined } | null
   readonly demo: boolean
   readonly verbose: boolean
 }
@@ -130,9 +135,11 @@ export interface ClusterSettings {
 export function parseClusterFlags(
   argv: readonly string[],
   environment: NodeJS.ProcessEnv = {},
+  project?: ServerSettings,
 ): ClusterSettings | 'help' | 'version' {
-  const values = parseOptions(argv, {
-    brokers: { type: 'string', default: '3' },
+  const values = parseOptions(repeatApplyFlag(argv), {
+    apply: { type: 'string', multiple: true },
+    brokers: { type: 'string' },
     controllers: { type: 'string' },
     combined: { type: 'boolean', default: false },
     port: { type: 'string', default: '9092' },
@@ -143,7 +150,7 @@ export function parseClusterFlags(
     'log-dirs': { type: 'string', default: '1' },
     racks: { type: 'string' },
     otlp: { type: 'string' },
-    'kafka-version': { type: 'string', default: NEWEST_RELEASE },
+    'kafka-version': { type: 'string', default: project?.release ?? NEWEST_RELEASE },
     security: { type: 'string' },
     listener: { type: 'string', multiple: true },
     containers: { type: 'boolean', default: false },
@@ -172,7 +179,11 @@ export function parseClusterFlags(
   if (values.ephemeral && values['data-dir'] !== undefined) {
     throw new UsageError('--ephemeral uses a temporary directory and cannot be combined with --data-dir.')
   }
-  const brokers = parseIntegerOption(values.brokers, { name: 'brokers', min: 1, max: 9 })
+  const brokers = parseIntegerOption(values.brokers ?? String(project?.brokers ?? 3), {
+    name: 'brokers',
+    min: 1,
+    max: 9,
+  })
   const port = parseFirstPortOption(values.port, brokers)
   const dataDir = values.ephemeral ? null : parseDataDirectoryOption(values['data-dir'], defaultDataDirectory)
   const connectFlags = {
@@ -198,7 +209,11 @@ export function parseClusterFlags(
         : parseChoiceOption(values.security, 'security', CLUSTER_PROTOCOLS),
     listeners: (values.listener ?? []).map(parseListenerOption),
     containers: parseContainerOptions(values),
-    configs: parseConfigOptions(values.config ?? []),
+    configs: { ...project?.configs, ...parseConfigOptions(values.config ?? []) },
+    apply:
+      values.apply === undefined
+        ? null
+        : { paths: values.apply, brokerCount: values.brokers === undefined ? undefined : brokers },
     controlPort: parseControlPortOption(values['control-port'], { port, brokerCount: brokers }),
     controlToken: parseControlToken(values, environment),
     hasRegistry: !values['no-registry'],
@@ -209,6 +224,15 @@ export function parseClusterFlags(
       : { dialect: parseChoiceOption(values['rest-proxy-dialect'], 'rest-proxy-dialect', DIALECTS) },
     demo: values.demo,
     verbose: values.verbose,
+  })
+}
+
+/** A shell turns `--apply *.yaml` into one flag with several values. */
+function repeatApplyFlag(argv: readonly string[]): string[] {
+  let flagIndex = -1
+  return argv.flatMap((text, index) => {
+    if (text.startsWith('-')) flagIndex = index
+    return argv[flagIndex] === '--apply' && index > flagIndex + 1 ? ['--apply', text] : [text]
   })
 }
 
@@ -292,7 +316,13 @@ function parseConfigOptions(pairs: readonly string[]): Readonly<Record<string, s
   const entries = pairs.map((pair) => {
     const separatorIndex = pair.indexOf('=')
     if (separatorIndex < 1) throw new UsageError(`--config expects name=value, not "${pair}".`)
-    return [pair.slice(0, separatorIndex), pair.slice(separatorIndex + 1)] as const
+    // A variable keeps a secret out of the list of processes.
+    const text = pair.slice(separatorIndex + 1)
+    const variable = /^\$\{env:(\w+)\}$/.exec(text)?.[1]
+    const value = variable === undefined ? text : process.env[variable]
+    if (value === undefined)
+      throw new UsageError(`--config: the environment variable ${variable} is not set.`)
+    return [pair.slice(0, separatorIndex), value] as const
   })
   const configs = Object.fromEntries(entries)
   try {

@@ -57,10 +57,12 @@ import { SnapshotStore } from './services/offsets/snapshot-store.ts'
 import { ProducingService } from './services/producing/producing-service.ts'
 import { createQuotasService } from './services/quotas/quotas-service.ts'
 import { createRecoveryService } from './services/recovery/recovery-service.ts'
+import { createRolesService } from './services/roles/roles-service.ts'
 import { schemasContract } from './services/schemas/schemas-contract.ts'
 import { createSchemasService } from './services/schemas/schemas-service.ts'
 import { createSettingsService } from './services/settings/settings-service.ts'
 import { protectServices } from './services/shared/cluster/write-protection.ts'
+import { createKsqlRequests } from './services/shared/ksql-requests.ts'
 import { readTopicFormats } from './services/shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from './services/shared/runtime/app-workers.ts'
 import { ServiceThread } from './services/shared/runtime/service-thread.ts'
@@ -421,6 +423,7 @@ function createServices(
     metrics: createMetricsService(collector, activity.service),
     transactions: createTransactionsService(connections, clock),
     acls: createAclsService(connections),
+    roles: createRolesService(connections),
     quotas: createQuotasService(connections),
     users: createUsersService(connections),
     schemas: createSchemasService(connections, schemaThread),
@@ -428,9 +431,13 @@ function createServices(
     mirror: createMirror(context, core, () => services),
     changes: createChangesService(connections, {
       plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
+      runners: { balancer: core.balancer, ksql: createKsqlRequests(ksqlServers) },
       clock,
     }),
     configFiles: createConfigFilesService({
+      jobs,
+      readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),
+      hasSql: (id) => ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
       access: connections,
       services: () => services,
       hasConnect: (id) => listConnectUrls(core, id).length > 0,

@@ -1,10 +1,9 @@
 #!/usr/bin/env node
 /** The `loupe` command. Each part is loaded only when it is needed, because scripts call the command many times. */
-import module from 'node:module'
 import path from 'node:path'
+import { useCompileCache } from './platform/compile-cache.ts'
 
-// Node 22.1 and later can keep compiled code between runs.
-module.enableCompileCache?.()
+useCompileCache()
 
 const args = process.argv.slice(2)
 // The app and the cluster print their own help.

@@ -7,7 +7,7 @@ export const entries = {
   headless: 'electron/headless.ts',
   cluster: 'electron/cluster.ts',
   loupe: 'electron/loupe.ts',
-  library: 'broker/library.ts',
+  library: 'electron/library.ts',
   streams: 'broker/streams-library.ts',
   ...Object.fromEntries(
     Object.values({ ...CLUSTER_WORKERS, ...APP_WORKERS }).map(({ bundle, source }) => [bundle, source]),

@@ -22,25 +22,37 @@ export const FILE_GROUPS = {
     exceptions: [
       'balancer',
       'config-commands',
+      'configuration',
       'copy-commands',
       'databases',
       'development-security',
+      'experiments',
       'large-json-schemas',
       'local-cluster-service',
       'local-clusters',
       'mirror-service',
       'offset-failover',
+      'own-access',
       'postgres',
+      'remote-tier',
       'rest-proxy',
       'storage-servers',
       'web-and-files',
     ],
   },
-  /** The fast tier has one file for each third-party client, and the checks of the released versions. */
+  /** The fast tier has one file for each third-party client, the checks of the released versions, and the simulation. */
   wire: {
     pattern: 'e2e/wire/**/*.test.ts',
     defaultTier: 'slow',
-    exceptions: ['kafkajs', 'kcat', 'platformatic', 'schema-clients', 'released-data', 'released-names'],
+    exceptions: [
+      'kafkajs',
+      'kcat',
+      'platformatic',
+      'schema-clients',
+      'released-data',
+      'released-names',
+      'simulation',
+    ],
   },
   /** The fast tier has the main user journeys. */
   browser: {

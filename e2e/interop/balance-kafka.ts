@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { KafkaClient } from '../../broker/index.ts'
+import { type KafkaClient, startCluster } from '../../broker/index.ts'
 import { addedBy, readReassignmentFile } from '../../contract/logic/reassignment.ts'
 import { commandScript } from '../../electron/testing/command-script.ts'
 import { startApacheKafka } from './apache-kafka.ts'
@@ -28,26 +28,33 @@ export const balanceKafkaProgram: Program = {
   timeoutMs: 600_000,
   isSingleBroker: true,
   run: async (context) => {
+    const cluster = await startCluster({ brokers: 6 })
+    const sixBrokers = { ...context, bootstrap: cluster.bootstrap }
+    await withLoupeClient(sixBrokers, (client) => compareWithGenerate(sixBrokers, client)).finally(() =>
+      cluster.stop(),
+    )
     const run = { ...context, bootstrap: await startApacheKafka({ ...context, brokerCount: 3 }) }
     await withLoupeClient(run, (client) => check(run, client))
   },
 }
 
+function runBalancer({ commands, bootstrap, folder }: RunContext, args: readonly string[]): Promise<string> {
+  return commands.run({
+    file: process.execPath,
+    args: [
+      commandScript('loupe'),
+      'balancer',
+      ...args,
+      '--disk-limit=100',
+      '--bootstrap',
+      bootstrap,
+      '--data-dir',
+      path.join(folder, 'data'),
+    ],
+  })
+}
+
 async function check(run: RunContext, client: KafkaClient): Promise<void> {
-  const loupe = (...args: string[]) =>
-    run.commands.run({
-      file: process.execPath,
-      args: [
-        commandScript('loupe'),
-        'balancer',
-        ...args,
-        '--disk-limit=100',
-        '--bootstrap',
-        run.bootstrap,
-        '--data-dir',
-        path.join(run.folder, 'data'),
-      ],
-    })
   const assignments = Array.from({ length: PARTITION_COUNT }, (_, partition) => ({
     partition,
     brokerIds: partition % 2 === 0 ? [1, 2] : [2, 1],
@@ -74,7 +81,6 @@ async function check(run: RunContext, client: KafkaClient): Promise<void> {
         value: randomBytes(RECORD_BYTES),
       })),
     )
-  await compareWithGenerate(run, await loupe('balance', '--export'))
   const load = new AbortController()
   const writing = (async () => {
     while (!load.signal.aborted) await send(randomBytes(100)).then(() => sleep(5))
@@ -86,7 +92,7 @@ async function check(run: RunContext, client: KafkaClient): Promise<void> {
       ['replication-factor', '3', TOPIC],
     ]) {
       const startedAtMs = performance.now()
-      await loupe(...task, `--throttle=${THROTTLE_MIB}`, '--yes')
+      await runBalancer(run, [...task, `--throttle=${THROTTLE_MIB}`, '--yes'])
       const mibPerSecond =
         (PARTITION_COUNT * RECORDS_PER_PARTITION * RECORD_BYTES * 1_000) /
         2 ** 20 /
@@ -132,18 +138,36 @@ async function check(run: RunContext, client: KafkaClient): Promise<void> {
     throw new CheckFailure(`${acknowledged.size} acknowledged records are not at their offsets`)
 }
 
-/** Broker 3 is empty, and must receive a third of the replicas, which all have the same size. */
-async function compareWithGenerate(run: RunContext, loupePlan: string): Promise<void> {
+/**
+ * Broker 6 is empty, and must receive a sixth of the replicas, which all have the same size. Kafka's tool plans in its
+ * own process, so the brokers can be Loupe's.
+ */
+async function compareWithGenerate(run: RunContext, client: KafkaClient): Promise<void> {
+  const replicasOf = (partition: number) => [0, 1, 2].map((index) => 1 + ((partition + index) % 5))
+  const assignments = Array.from({ length: 60 }, (_, partition) => ({
+    partition,
+    brokerIds: replicasOf(partition),
+  }))
+  await client.admin.createTopics([{ name: TOPIC, partitionCount: -1, replicationFactor: -1, assignments }])
+  await client.producer().sendBatch(
+    TOPIC,
+    assignments.map(({ partition }) => ({ partition, key: null, value: randomBytes(RECORD_BYTES) })),
+  )
+  const loupePlan = await runBalancer(run, ['balance', '--onto=6', '--export'])
   const file = path.join(run.folder, 'topics.json')
   fs.writeFileSync(file, JSON.stringify({ version: 1, topics: [{ topic: TOPIC }] }))
   const generated = await runTool(
     run,
     'kafka-reassign-partitions',
-    `--generate --topics-to-move-json-file ${file} --broker-list 1,2,3`,
+    `--generate --topics-to-move-json-file ${file} --broker-list 1,2,3,4,5,6`,
   )
   const countCopies = (text: string) =>
-    readReassignmentFile(text).flatMap(({ replicas }) => addedBy({ from: [1, 2], to: replicas })).length
-  const [loupe, kafka] = [loupePlan, generated].map((text) => countCopies(text) / ((2 * PARTITION_COUNT) / 3))
+    readReassignmentFile(text).flatMap(({ partition, replicas }) =>
+      addedBy({ from: replicasOf(partition), to: replicas }),
+    ).length
+  const [loupe, kafka] = [loupePlan, generated].map(
+    (text) => countCopies(text) / ((3 * assignments.length) / 6),
+  )
   process.stdout.write(
     `balancer: copies relative to the share of a new broker: Loupe ${loupe}, --generate ${kafka}\n`,
   )

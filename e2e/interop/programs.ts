@@ -3,6 +3,7 @@
 import { apacheKafkaProgram } from './apache-kafka.ts'
 import { balanceKafkaProgram } from './balance-kafka.ts'
 import type { Command } from './commands.ts'
+import { configureKafkaProgram } from './configure-kafka.ts'
 import { transformsProgram } from './connect/compare-transforms.ts'
 import { manageJavaMirrorProgram } from './connect/manage-java-mirror.ts'
 import { manageJavaWorkerProgram } from './connect/manage-java-worker.ts'
@@ -165,6 +166,7 @@ export const programs: readonly Program[] = [
   apacheKafkaProgram,
   killedCopyProgram,
   balanceKafkaProgram,
+  configureKafkaProgram,
   oldKafkaProgram,
   ...metricsPrograms,
   ...metricsAgentPrograms,

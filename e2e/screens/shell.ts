@@ -9,6 +9,8 @@ export const NAVIGATION_LABELS = [
   'Topics',
   'Consumer groups',
   'Brokers',
+  'ACLs',
+  'Configuration',
   'Schemas',
   'Connect',
   'Streams',

@@ -4,6 +4,7 @@ import { type Command, type CommandGroup, plainCommand } from './command.ts'
 import { acls } from './commands/acls.ts'
 import { activity, undo } from './commands/activity.ts'
 import { balancer } from './commands/balancer.ts'
+import { compare, localCopy, promote } from './commands/compare.ts'
 import { apply, exportConfig, plan } from './commands/config-files.ts'
 import { connect } from './commands/connect.ts'
 import { connections } from './commands/connections.ts'
@@ -16,6 +17,7 @@ import { mcp } from './commands/mcp.ts'
 import { mirror } from './commands/mirror.ts'
 import { produce } from './commands/produce.ts'
 import { restProxy } from './commands/rest-proxy.ts'
+import { roles } from './commands/roles.ts'
 import { schemas } from './commands/schemas.ts'
 import { sql } from './commands/sql.ts'
 import { topics } from './commands/topics.ts'
@@ -45,11 +47,15 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   schemas,
   connectors,
   acls,
+  roles,
   sql,
   ksql,
   plan,
   apply,
   exportConfig,
+  compare,
+  promote,
+  localCopy,
   balancer,
   restProxy,
   connections,

@@ -123,3 +123,39 @@ it('deletes only what is in a scope', async () => {
     'Delete topic orders.old',
   ])
 }, 60_000)
+
+it('takes back all that a partly failed apply has changed', async () => {
+  const before = (await run('export-config')).stdout
+  const text = EXAMPLE + resource('KafkaTopic', 'a', {}) + resource('KafkaTopic', 'b', {})
+  const broken = resource('KafkaConnector', 'broken', { class: 'Missing' })
+  const { stderr } = await run('apply - --yes --new-passwords more.env', text + broken)
+  expect(stderr).toContain('loupe undo --last 10')
+  expect(await listActions('undo --last 10 --yes', '')).toHaveLength(10)
+  expect((await run('export-config')).stdout).toBe(before)
+  // An undo would hit an earlier change.
+  expect((await run('apply - --yes', broken)).stderr).toContain('Apply again to continue.')
+}, 90_000)
+
+it('undoes a change that happens to restore an earlier value', async () => {
+  const withConfig = resource('KafkaTopic', 'other', { config: { 'retention.ms': 7_000_000 } })
+  await listActions('apply - --yes', withConfig)
+  await listActions('apply - --yes', resource('KafkaTopic', 'other', {}))
+  expect(await listActions('undo --yes', '')).toEqual(['Change config other'])
+  expect(await listActions('undo --yes', '')).toEqual(['Reset config other'])
+}, 60_000)
+
+it('saves a connection with the login of a secured Connect cluster', async () => {
+  const { clientProperties, connect } = JSON.parse(cluster.output.stdout)
+  const password = /password="(.*?)"/.exec(fs.readFileSync(clientProperties, 'utf8'))?.[1]
+  Object.assign(loupe.env, { LOUPE_CONNECT_USERNAME: 'admin', LOUPE_CONNECT_PASSWORD: password })
+  await loupe.run([
+    'connections',
+    'add',
+    'ci',
+    '--command-config',
+    clientProperties,
+    '--connect-url',
+    connect,
+  ])
+  expect(await run('export-config --only connector:* -c ci')).toMatchObject({ status: 0 })
+}, 60_000)

@@ -60,7 +60,11 @@ async function showPlan(call: PlanCall, { rows, notes = [] }: Omit<Plan, 'object
 }
 
 /** Previews, confirms and applies changes. If the preview finds a problem, none is applied. Returns the exit code. */
-export async function applyChanges(call: ChangeCall, changes: readonly ClusterChange[]): Promise<number> {
+export async function applyChanges(
+  call: ChangeCall,
+  changes: readonly ClusterChange[],
+  { isUndo = false }: { readonly isUndo?: boolean } = {},
+): Promise<number> {
   const { client, connectionId, terminal } = call
   const previews = await client.changes.preview({ connectionId, changes: [...changes] }, call.options)
   const problems = previews.flatMap(({ problem }) => problem ?? [])
@@ -83,7 +87,7 @@ export async function applyChanges(call: ChangeCall, changes: readonly ClusterCh
   if (confirmation === null) return 0
   const checkedChanges = changes.map((change, index) => ({ change, expectedBefore: previews[index]?.before }))
   const results = await terminal.withoutInterruption(() =>
-    client.changes.apply({ connectionId, changes: checkedChanges, confirmation }),
+    client.changes.apply({ connectionId, changes: checkedChanges, isUndo, confirmation }),
   )
   const resultRows = rows.map((row, index) => ({
     ...row,

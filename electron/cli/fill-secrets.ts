@@ -2,8 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import { describeError } from '#broker/base/logger'
-import type { ClusterChange } from '#contract/changes'
-import { type ConfigPlan, SECRET_PLACEHOLDER } from '#contract/config-files'
+import { type ConfigPlan, fillPlaceholders } from '#contract/config-files'
 import { AppError } from '#contract/errors'
 
 const GENERATED_PASSWORD_BYTES = 24
@@ -14,18 +13,17 @@ export function fillSecrets(steps: ConfigPlan['steps'], canGenerate: boolean) {
   const problems: string[] = []
   const filledSteps = steps.map(({ change, ...step }): ConfigPlan['steps'][number] => {
     const isUser = change.type === 'setPassword'
-    const fill = (text: string) =>
-      text.replace(SECRET_PLACEHOLDER, (_, variable: string) => {
-        if (!process.env[variable] && isUser && canGenerate && !generated.has(variable))
-          generated.set(variable, randomBytes(GENERATED_PASSWORD_BYTES).toString('base64url'))
-        const value = process.env[variable] || generated.get(variable)
-        if (value === undefined)
-          problems.push(
-            `${step.source}: ${step.preview.objectName} needs a password. Set ${variable}${isUser ? ', or pass --new-passwords FILE' : ''}.`,
-          )
-        return value ?? ''
-      })
-    return { ...step, change: mapSecrets(change, fill) }
+    const fill = (variable: string) => {
+      if (!process.env[variable] && isUser && canGenerate && !generated.has(variable))
+        generated.set(variable, randomBytes(GENERATED_PASSWORD_BYTES).toString('base64url'))
+      const value = process.env[variable] || generated.get(variable)
+      if (value === undefined)
+        problems.push(
+          `${step.source}: ${step.preview.objectName} needs a password. Set ${variable}${isUser ? ', or pass --new-passwords FILE' : ''}.`,
+        )
+      return value ?? ''
+    }
+    return { ...step, change: fillPlaceholders(change, fill) }
   })
   return { steps: filledSteps, generated, problems }
 }
@@ -42,14 +40,5 @@ export function savePasswords(file: string, passwords: ReadonlyMap<string, strin
       `Nothing was changed, because ${file} cannot be written: ${describeError(cause)}`,
       { cause },
     )
-  }
-}
-
-function mapSecrets(change: ClusterChange, fill: (text: string) => string): ClusterChange {
-  if (change.type === 'setPassword') return { ...change, password: fill(change.password ?? '') }
-  if (change.type !== 'saveConnector') return change
-  return {
-    ...change,
-    config: Object.fromEntries(Object.entries(change.config).map(([name, value]) => [name, fill(value)])),
   }
 }

@@ -45,10 +45,8 @@ export async function selectConnection(
     throw new UsageError('--ksql-url needs --bootstrap or --command-config.')
   if (address !== null) {
     const localServers = listServers(backend.localAddress?.bootstrapServers ?? '')
-    const connectUrls: unknown = Reflect.get(flags, 'connect-url') // only the commands for connectors have this flag
     if (typeof ksqlUrl === 'string') return backend.client.connections.attach({ ...address, ksqlUrl })
-    if (typeof connectUrls === 'string')
-      return backend.client.connections.attach({ ...address, security: { ...address.security, connectUrls } })
+    if (address.security.connectUrls) return backend.client.connections.attach(address)
     const isLocal =
       (flags['command-config'] ?? flags['schema-registry']) === undefined &&
       listServers(address.bootstrapServers).every((server) => localServers.includes(server)) &&
@@ -151,7 +149,16 @@ export async function readAddress(call: Call<typeof ADDRESS_FLAGS>): Promise<Add
     if (value && !value.includes('-----BEGIN')) security[field] = path.resolve(value)
   }
   const schemaRegistry = registry ?? settings?.schemaRegistry ?? null
-  return { bootstrapServers, schemaRegistry, security, secrets: settings?.secrets ?? {} }
+  const secrets: Address['secrets'] = { ...settings?.secrets }
+  const connectUrls: unknown = Reflect.get(call.flags, 'connect-url') // only some commands have this flag
+  if (typeof connectUrls === 'string') {
+    // A client.properties has no setting for this login, and other users can see flags.
+    const { LOUPE_CONNECT_USERNAME: username, LOUPE_CONNECT_PASSWORD: password } = process.env
+    security.connectUrls = connectUrls
+    if (username) security.connectUsername = username
+    if (password) secrets.connectPassword = password
+  }
+  return { bootstrapServers, schemaRegistry, security, secrets }
 }
 
 async function readCommandConfig(file: string, { terminal }: Pick<Call<never>, 'terminal'>) {
@@ -171,7 +178,7 @@ async function readCommandConfig(file: string, { terminal }: Pick<Call<never>, '
 }
 
 /** Reads the admin credentials from the files that a secured local cluster writes (`docs/internals/security.md`). */
-function toLocalSettings({
+export function toLocalSettings({
   bootstrapServers,
   schemaRegistry,
   connect,

@@ -82,11 +82,12 @@ const plan = (request: object) =>
   )
 const drain = async (topic: string, ontoId: number) =>
   (await plan({ task: { type: 'drain', brokerIds: [1] }, topics: [topic], ontoBrokerIds: [ontoId] })).moves
-const start = (moves: Awaited<ReturnType<typeof drain>>, pace: Pace, id = connectionId) =>
-  app.services.balancer.start(
-    { connectionId: id, title: 'test', moves, limits: { ignoresRacks: false, diskLimitPercent: 100 }, pace },
-    context,
-  )
+async function start(moves: Awaited<ReturnType<typeof drain>>, pace: Pace, id = connectionId) {
+  const limits = { ignoresRacks: false, diskLimitPercent: 100 }
+  const change = { type: 'reassign', title: 'test', moves, limits, pace } as const
+  const [result] = await app.services.changes.apply({ connectionId: id, changes: [{ change }] }, context)
+  return result?.error
+}
 const control = (action: Parameters<App['services']['balancer']['control']>[0]['action'], pace?: Pace) =>
   app.services.balancer.control({ connectionId, action, pace }, context)
 const readRun = async () => (await app.services.balancer.status({ connectionId }, context)).run
@@ -126,7 +127,7 @@ it('continues after a restart, pauses after its wave, and rolls back', async () 
   })
   await start(moves, SLOW)
   await expectCopying()
-  await expect(start(moves, SLOW)).rejects.toMatchObject({ code: 'already-exists' })
+  expect(await start(moves, SLOW)).toContain('has a run on this cluster')
   await app.dispose()
   await startApp()
   await expectRun({ state: 'running', finishedCount: 0 })
@@ -136,7 +137,7 @@ it('continues after a restart, pauses after its wave, and rolls back', async () 
   await control('resume')
   await expectRun({ state: 'done', finishedCount: 2, skippedCount: 0 })
   await expectReplicas('orders', [[2], [2]])
-  await expect(start(moves, FAST)).rejects.toThrow('has changed since the plan')
+  expect(await start(moves, FAST)).toContain('has changed since the plan')
   await control('rollBack')
   await expectRun({ title: 'Roll back: test', state: 'done' })
   await expectReplicas('orders', [[1], [1]])
@@ -202,4 +203,43 @@ it('raises a replication factor with the command, after which a broker can stop'
   })
   expect((await run('check-stop', '1')).status).toBe(0)
   await expectEarlierThrottles('orders')
+})
+
+it('fails a command whose run somebody else cancels', async () => {
+  await createTopic('slow')
+  const line = 'balancer drain 1 --topic slow --throttle 1 --wave 1 --disk-limit 100 -c shop -y'
+  const result = loupe.run(line.split(' '))
+  await expectRun({ state: 'running' })
+  await control('cancel')
+  expect(await result).toMatchObject({ status: 1, stderr: expect.stringContaining('is cancelled') })
+})
+
+it('gives up a broker that stays down at the second cancel, and then drains it', async () => {
+  await createTopic('stranded')
+  await client.admin.createTopics([
+    {
+      name: 'copied',
+      partitionCount: -1,
+      replicationFactor: -1,
+      assignments: [{ partition: 0, brokerIds: [1, 3] }],
+    },
+  ])
+  await start(await drain('stranded', 3), SLOW)
+  await expectCopying()
+  await cluster.supervisor.act(3, 'kill')
+  await expectRun({ message: expect.stringContaining('Broker 3 is down') })
+  await control('cancel')
+  await expectRun({ state: 'cancelling', message: expect.stringContaining('cancel the run again') })
+  await control('rollBack')
+  await expectRun({ state: 'cancelling', stopsFor: 'rollBack' })
+  expect(await loupe.run('balancer cancel -c shop -y'.split(' '))).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining('rolls nothing back'),
+  })
+  await expectRun({ state: 'cancelled', message: expect.stringContaining(`delete ${RATE} on broker 3`) })
+  const { moves } = await plan({ task: { type: 'drain', brokerIds: [3] }, topics: ['copied'] })
+  expect(await start(moves, FAST)).toBeNull()
+  await expectRun({ state: 'done', message: null })
+  // Broker 1 leads most partitions, so the plan also moves the leader.
+  await expectReplicas('copied', [[2, 1]])
 })

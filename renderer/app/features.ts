@@ -3,6 +3,7 @@
 import { aclsFeature } from '../features/acls/index.tsx'
 import { activityFeature } from '../features/activity/index.tsx'
 import { brokersFeature } from '../features/brokers/index.tsx'
+import { configurationFeature } from '../features/configuration/index.tsx'
 import { connectFeature } from '../features/connect/index.tsx'
 import { copyFeature } from '../features/copy/index.tsx'
 import { dataFlowFeature } from '../features/data-flow/index.tsx'
@@ -31,6 +32,7 @@ export const features: readonly Feature[] = [
   streamsFeature,
   sqlFeature,
   aclsFeature,
+  configurationFeature,
   localClusterFeature,
   messagesFeature,
   deadLettersFeature,

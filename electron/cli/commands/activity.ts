@@ -1,11 +1,13 @@
 /** `loupe activity` and `loupe undo` */
 import { type ActivityEntry, MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { AppError } from '#contract/errors'
+import { UsageError } from '../../options.ts'
 import { changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
 import { integerFlag, textFlag } from '../flags.ts'
-import { printRows } from '../output.ts'
+import { countText, printRows } from '../output.ts'
 import type { ClusterContext } from '../read-cluster.ts'
+import { EXIT_CODES } from '../terminal.ts'
 
 const DEFAULT_ENTRY_COUNT = 20
 
@@ -36,31 +38,43 @@ export const activity = readCommand({
 export const undo = changeCommand({
   usage: 'undo [id]',
   summary: 'undo the latest change, or the one with this id in loupe activity',
-  examples: ['undo', 'undo 42 --connection Staging'],
-  flags: {},
+  examples: ['undo', 'undo 42 --connection Staging', 'undo --last 5'],
+  flags: {
+    last: integerFlag('undo this many of the latest changes, newest first', {
+      min: 1,
+      max: MAX_ACTIVITY_ENTRIES,
+    }),
+  },
   run: async (call) => {
     const [id] = call.args
+    if (id !== undefined && call.flags.last !== undefined)
+      throw new UsageError('Pass either an id or --last.')
+    const count = call.flags.last ?? 1
     const entries = await readEntries(call, '')
     const undoIds = new Set(entries.map(({ undoneBy }) => undoneBy?.id))
     // Skipping the undos themselves lets repeated calls go back step by step.
     const isInEffect = (entry: ActivityEntry) =>
       entry.undoneBy === null && !undoIds.has(entry.id) && (entry.error === null || entry.undo !== null)
-    const entry = entries.find((candidate) =>
-      id === undefined ? isInEffect(candidate) : String(candidate.id) === id,
-    )
-    if (entry === undefined)
+    const selected = entries
+      .filter((entry) => (id === undefined ? isInEffect(entry) : String(entry.id) === id))
+      .slice(0, count)
+    if (selected.length < count) {
+      const found = selected.length === 0 ? 'no change' : `only ${countText(selected.length, 'change')}`
       throw new AppError(
         'not-found',
-        `The latest ${MAX_ACTIVITY_ENTRIES} entries of ${call.connection.name} contain no ${id === undefined ? 'change to undo' : `entry ${id}`}.`,
+        `The latest ${MAX_ACTIVITY_ENTRIES} entries of ${call.connection.name} contain ${id === undefined ? `${found} to undo` : `no entry ${id}`}.`,
       )
-    const name = `Entry ${entry.id} (${entry.action} ${entry.objectName})`
-    if (entry.undoneBy !== null) throw new AppError('invalid-input', `${name} is already undone.`)
-    if (entry.undo === null)
-      throw new AppError(
-        'invalid-input',
-        `${name} cannot be undone. To undo another change, pass its id from loupe activity.`,
-      )
-    return applyChanges(call, [entry.undo])
+    }
+    const changes = selected.flatMap((entry) => {
+      const name = `Entry ${entry.id} (${entry.action} ${entry.objectName})`
+      if (entry.undoneBy !== null) throw new AppError('invalid-input', `${name} is already undone.`)
+      if (entry.undo === null) call.terminal.note(`${name} cannot be undone.`)
+      return entry.undo ?? []
+    })
+    if (changes.length === 0)
+      throw new AppError('invalid-input', 'To undo another change, pass its id from loupe activity.')
+    const exitCode = await applyChanges(call, changes, { isUndo: true })
+    return changes.length < count ? EXIT_CODES.failed : exitCode
   },
 })
 

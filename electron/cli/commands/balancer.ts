@@ -1,7 +1,7 @@
 /** `loupe balancer` */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { z } from 'zod'
-import { BalanceRequest, MAX_WAVE_REPLICAS, type Pace } from '#contract/balancer'
+import { BalanceRequest, FORCE_CANCEL_EFFECT, MAX_WAVE_REPLICAS, type Pace } from '#contract/balancer'
 import { AppError } from '#contract/errors'
 import {
   bytesToCopy,
@@ -21,6 +21,8 @@ import { readUserFile } from '../read-input.ts'
 import { EXIT_CODES } from '../terminal.ts'
 
 const MIB = 2 ** 20
+const INTERRUPTED_ADVICE =
+  'The current wave goes on, and stays throttled. Run `loupe balancer resume` or `loupe balancer cancel`.'
 const POLL_MS = 500
 
 const PACE_FLAGS = {
@@ -108,22 +110,21 @@ async function planAndRun(
     objectName: connection.name,
   })
   if (confirmation === null) return
-  await client.balancer.start({
-    connectionId,
-    title: titleOf(request),
-    moves,
-    limits: request,
-    pace,
-    confirmation,
-  })
+  const change = { type: 'reassign', title: titleOf(request), moves, limits: request, pace } as const
+  const [result] = await client.changes.apply({ connectionId, changes: [{ change }], confirmation })
+  if (typeof result?.error === 'string') throw new AppError('invalid-input', result.error)
   return follow(call)
 }
 
-/** Shows the progress until the run has ended or paused. The exit code is 1 if a move was skipped. */
-async function follow({ client, connectionId, terminal, backend }: ClusterCall): Promise<number> {
-  const advice = backend.isApp
-    ? 'The app goes on with the run.'
-    : 'The current wave goes on, and stays throttled. Run `loupe balancer resume` or `loupe balancer cancel`.'
+/**
+ * Shows the progress until the run has ended or paused. The exit code is 1 if a move was skipped, or if somebody else
+ * stopped the run, because a script may stop a broker after it has drained it.
+ */
+async function follow(
+  { client, connectionId, terminal, backend }: ClusterCall,
+  wantedState = 'done',
+): Promise<number> {
+  const advice = backend.isApp ? 'The app goes on with the run.' : INTERRUPTED_ADVICE
   terminal.signal.addEventListener('abort', () => terminal.note(advice), { once: true })
   for (
     let lastMessage: string | null = null;
@@ -150,7 +151,7 @@ async function follow({ client, connectionId, terminal, backend }: ClusterCall):
     terminal.note(
       `The run is ${state}: ${finishedCount - skippedCount} of ${moveCount} partitions are reassigned.`,
     )
-    return skippedCount > 0 || state === 'interrupted' ? EXIT_CODES.failed : 0
+    return skippedCount > 0 || (state !== 'done' && state !== wantedState) ? EXIT_CODES.failed : 0
   }
 }
 
@@ -170,11 +171,12 @@ function controlCommand(usage: string, action: 'pause' | 'resume' | 'cancel' | '
       if (run === null) throw new AppError('not-found', 'The balancer has no run on this cluster.')
       const confirmation = await confirmPlan(call, {
         rows: [{ action: usage, run: run.title, state: run.state }],
+        notes: action === 'cancel' && run.stopsFor !== null ? [FORCE_CANCEL_EFFECT] : [],
         objectName: connection.name,
       })
       if (confirmation === null) return 0
       await client.balancer.control({ connectionId, action, pace: paceOf(call, run.pace), confirmation })
-      return follow(call)
+      return follow(call, { pause: 'paused', cancel: 'cancelled', resume: 'done', rollBack: 'done' }[action])
     },
   })
 }
@@ -285,6 +287,7 @@ export const balancer: CommandGroup = {
           { title, state, message, finishedCount, moveCount, copiedBytes, totalBytes },
           { reassignments },
         )
+        if (state === 'interrupted') call.terminal.note(INTERRUPTED_ADVICE)
       },
     }),
     controlCommand('pause', 'pause', 'stop after the current wave'),

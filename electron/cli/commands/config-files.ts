@@ -1,24 +1,31 @@
 /** `loupe plan`, `loupe apply` and `loupe export-config` */
-import { type ChangeResult, getConfirmationText, MAX_CHANGES } from '#contract/changes'
-import { type ConfigPlan, ObjectKind, type ObjectScope } from '#contract/config-files'
+import { MAX_ACTIVITY_ENTRIES } from '#contract/activity'
+import { getConfirmationText } from '#contract/changes'
+import { type ConfigPlan, ObjectKind, type ObjectScope, parseScope } from '#contract/config-files'
 import { AppError } from '#contract/errors'
 import { UsageError } from '../../options.ts'
+import { listConfigFiles } from '../../services/config-files/disk-files.ts'
+import { applySteps, type Step } from '../apply-steps.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { changeCommand, clusterCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { fillSecrets, savePasswords } from '../fill-secrets.ts'
-import { type Flag, listFlag, parseChoice, switchFlag, textFlag } from '../flags.ts'
+import { type Flag, listFlag, switchFlag, textFlag } from '../flags.ts'
 import { countText, printRows } from '../output.ts'
-import { readConfigFiles } from '../read-config-files.ts'
+import { readUserFile } from '../read-input.ts'
 import { EXIT_CODES } from '../terminal.ts'
-
-type Step = ConfigPlan['steps'][number]
 
 const MAX_PRINTED_PROBLEMS = 100
 const FIELDS = ['action', 'object', 'property', 'before', 'after', 'source'] as const
 
 const CONNECT_FLAGS = {
   'connect-url': textFlag('URL', 'the Kafka Connect cluster (default: the first of the connection)'),
+}
+export const PASSWORD_FLAGS = {
+  'new-passwords': textFlag(
+    'FILE',
+    'generate the missing passwords of new users, and append them to this file',
+  ),
 }
 const PLAN_FLAGS = {
   prune: scopeFlag('delete the objects in this scope that no file defines'),
@@ -43,47 +50,15 @@ export const apply = changeCommand({
   summary: 'make a cluster match YAML files or folders',
   examples: ['apply kafka/', "apply kafka/ --prune 'topic:orders.*' --yes"],
   flags: {
-    'new-passwords': textFlag(
-      'FILE',
-      'generate the missing passwords of new users, and append them to this file',
-    ),
+    ...PASSWORD_FLAGS,
     ...PLAN_FLAGS,
   },
-  run: async (call) => {
-    const { flags, terminal, connection } = call
-    const passwordFile = flags['new-passwords']
-    const { steps, generated, problems } = fillSecrets(
-      (await readPlan(call)).steps,
-      passwordFile !== undefined,
-    )
-    if (steps.length === 0) return flags.format === 'table' ? 0 : printRows(call, FIELDS, [])
-    if (!flags['dry-run']) refuseProblems(call, problems)
-    const objectName = getConfirmationText(
-      steps.map(({ change }) => change),
-      connection.name,
-    )
-    if ((await confirmPlan(call, { rows: steps.map(toRow), notes: listNotes(steps), objectName })) === null)
-      return 0
-    if (passwordFile !== undefined && generated.size > 0) savePasswords(passwordFile, generated)
-    const results = await terminal.withoutInterruption(() => applySteps(call, steps))
-    const rows = steps.map((step, index) => ({
-      ...toRow(step),
-      result: results[index]?.state ?? 'skipped',
-      error: results[index]?.error ?? null,
-    }))
-    await printRows(call, ['action', 'object', 'property', 'source', 'result', 'error'], rows)
-    const failedCount = rows.filter(({ result }) => result !== 'done').length
-    if (failedCount === 0) return 0
-    terminal.note(
-      `${failedCount} of ${rows.length} changes were not applied. Apply again to continue, or go back with loupe undo.`,
-    )
-    return EXIT_CODES.failed
-  },
+  run: async (call) => confirmAndApply(call, (await readPlan(call)).steps),
 })
 
 export const exportConfig = clusterCommand({
   usage: 'export-config',
-  summary: 'print the topics, schemas, users and connectors as YAML, without passwords',
+  summary: 'print the configuration of a cluster as YAML, without passwords',
   examples: ['export-config > kafka.yaml', "export-config --only 'topic:orders.*' --only 'user:*'"],
   flags: { only: scopeFlag('export only this scope'), ...CONNECT_FLAGS },
   run: async ({ client, connectionId, flags, options, terminal }) => {
@@ -95,22 +70,25 @@ export const exportConfig = clusterCommand({
   },
 })
 
-function scopeFlag(description: string): Flag<ObjectScope[]> {
+export function scopeFlag(description: string): Flag<ObjectScope[]> {
   return {
     ...listFlag('KIND:PATTERN', `${description}, such as 'topic:orders.*'`),
     parse: (texts, name) =>
       texts.map((text) => {
-        const [, kind, pattern = ''] = /^(\w+?)s?:(.+)$/.exec(text) ?? []
-        if (kind === undefined)
-          throw new UsageError(`--${name} needs a scope such as 'topic:orders.*', not "${text}".`)
-        return { kind: parseChoice(kind, ObjectKind.options, `The kind in --${name}`), pattern }
+        const scope = parseScope(text)
+        if (scope !== null) return scope
+        throw new UsageError(
+          `--${name} needs a scope such as 'topic:orders.*', not "${text}". The kinds are ${ObjectKind.options.join(', ')}.`,
+        )
       }),
   }
 }
 
 async function readPlan(call: ClusterCall<typeof PLAN_FLAGS>): Promise<ConfigPlan> {
   const { client, connectionId, flags, terminal } = call
-  const files = await readConfigFiles(call.args, terminal)
+  const files = []
+  for (const name of await listConfigFiles(call.args))
+    files.push({ name: name === '-' ? 'stdin' : name, text: await readUserFile(name, terminal) })
   const input = { connectionId, connectUrl: flags['connect-url'], files, prune: flags.prune }
   const result = await client.configFiles.plan(input, call.options)
   for (const note of [...result.warnings, ...result.manualSteps]) terminal.note(note)
@@ -120,7 +98,10 @@ async function readPlan(call: ClusterCall<typeof PLAN_FLAGS>): Promise<ConfigPla
   return result
 }
 
-function refuseProblems({ terminal }: Pick<ClusterCall, 'terminal'>, problems: readonly string[]): void {
+export function refuseProblems(
+  { terminal }: Pick<ClusterCall, 'terminal'>,
+  problems: readonly string[],
+): void {
   for (const problem of problems.slice(0, MAX_PRINTED_PROBLEMS)) terminal.note(problem)
   if (problems.length > 0)
     throw new AppError('invalid-input', `${countText(problems.length, 'problem')}. Nothing was changed.`)
@@ -137,41 +118,37 @@ function listNotes(steps: readonly Step[]): string[] {
     .map(({ preview }) => `${preview.objectName}: ${preview.consequence}`)
 }
 
-/** Stops after a batch with a failure, so that nothing is deleted then. The user has confirmed all steps. */
-async function applySteps(
-  { client, connectionId, connection }: ChangeCall,
-  steps: readonly Step[],
-): Promise<ChangeResult[]> {
-  const results: ChangeResult[] = []
-  for (const batch of splitIntoBatches(steps)) {
-    const changes = batch.map(({ change, preview }) => ({ change, expectedBefore: preview.before }))
-    const confirmation = getConfirmationText(
-      batch.map(({ change }) => change),
-      connection.name,
-    )
-    results.push(...(await client.changes.apply({ connectionId, changes, confirmation })))
-    if (results.some(({ state }) => state !== 'done')) break
-  }
-  return results
-}
-
-/** A batch is checked before any of it is applied. So a schema that depends on an earlier change starts a batch. */
-function splitIntoBatches(steps: readonly Step[]): Step[][] {
-  const batches: Step[][] = []
-  for (const step of steps) {
-    const { change } = step
-    const batch = batches.at(-1)
-    const isDependent =
-      change.type === 'deleteSchema' ||
-      (change.type === 'registerSchema' && change.schema.references.length > 0)
-    const isFirstDeletion = isPruning(step) && !batch?.some(isPruning)
-    if (batch === undefined || batch.length === MAX_CHANGES || isDependent || isFirstDeletion)
-      batches.push([step])
-    else batch.push(step)
-  }
-  return batches
-}
-
-function isPruning({ source }: Step): boolean {
-  return source === 'prune'
+/** Returns the exit code. */
+export async function confirmAndApply(
+  call: ChangeCall<typeof PASSWORD_FLAGS>,
+  plannedSteps: Step[],
+): Promise<number | void> {
+  const { flags, terminal, connection } = call
+  const passwordFile = flags['new-passwords']
+  const { steps, generated, problems } = fillSecrets(plannedSteps, passwordFile !== undefined)
+  if (steps.length === 0) return flags.format === 'table' ? 0 : printRows(call, FIELDS, [])
+  if (!flags['dry-run']) refuseProblems(call, problems)
+  const objectName = getConfirmationText(
+    steps.map(({ change }) => change),
+    connection.name,
+  )
+  if ((await confirmPlan(call, { rows: steps.map(toRow), notes: listNotes(steps), objectName })) === null)
+    return 0
+  if (passwordFile !== undefined && generated.size > 0) savePasswords(passwordFile, generated)
+  const results = await terminal.withoutInterruption(() => applySteps(call, steps))
+  const rows = steps.map((step, index) => ({
+    ...toRow(step),
+    result: results[index]?.state ?? 'skipped',
+    error: results[index]?.error ?? null,
+  }))
+  await printRows(call, ['action', 'object', 'property', 'source', 'result', 'error'], rows)
+  const failedCount = rows.filter(({ result }) => result !== 'done').length
+  if (failedCount === 0) return 0
+  const doneCount = rows.length - failedCount
+  const canUndo = doneCount > 0 && results.length <= MAX_ACTIVITY_ENTRIES
+  const undoAdvice = canUndo ? `, or go back with loupe undo --last ${doneCount} on the same connection` : ''
+  terminal.note(
+    `${failedCount} of ${rows.length} changes were not applied. Apply again to continue${undoAdvice}.`,
+  )
+  return EXIT_CODES.failed
 }

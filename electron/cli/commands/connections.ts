@@ -5,7 +5,7 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../options.ts'
 import { backendCommand, type CommandGroup } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
-import { ADDRESS_FLAGS, CHANGE_FLAGS, choiceFlag, FORMAT_FLAGS } from '../flags.ts'
+import { ADDRESS_FLAGS, CHANGE_FLAGS, choiceFlag, FORMAT_FLAGS, textFlag } from '../flags.ts'
 import { printRows, reportWarnings } from '../output.ts'
 import { findConnection, findSavedConnection, readAddress } from '../select-connection.ts'
 
@@ -43,6 +43,10 @@ const add = backendCommand({
   use: 'save',
   flags: {
     ...ADDRESS_FLAGS,
+    'connect-url': textFlag(
+      'URL',
+      'a Kafka Connect cluster; its login comes from LOUPE_CONNECT_USERNAME and LOUPE_CONNECT_PASSWORD',
+    ),
     environment: choiceFlag('the environment', Environment.options, 'development'),
     writes: choiceFlag(
       'the write protection (default: type-name for production, else confirm)',

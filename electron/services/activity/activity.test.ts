@@ -124,10 +124,20 @@ describe('the activity log', () => {
       (await readActivityLog(activityLog)).entries.map((entry) => entry.undoneBy)
     activityLog.record({ ...configChange, change: retentionChange('60000'), undo: retentionChange(null) })
     clock.advance(1_000)
-    activityLog.record({ ...configChange, change: retentionChange(null), undo: retentionChange('60000') })
+    activityLog.record({
+      ...configChange,
+      change: retentionChange(null),
+      undo: retentionChange('60000'),
+      isUndo: true,
+    })
     await activityLog.close()
     await expect(readUndoneBy()).resolves.toEqual([null, { id: 2, timeMs: 2_000 }])
-    activityLog.record({ ...configChange, change: retentionChange('60000'), undo: retentionChange(null) })
+    activityLog.record({
+      ...configChange,
+      change: retentionChange('60000'),
+      undo: retentionChange(null),
+      isUndo: true,
+    })
     await activityLog.close()
     await expect(readUndoneBy()).resolves.toEqual([null, { id: 3, timeMs: 2_000 }, null])
   })

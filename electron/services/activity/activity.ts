@@ -132,7 +132,8 @@ export class ActivityLog {
         entry.undo ? JSON.stringify(entry.undo) : null,
       ],
     )
-    if (entry.change !== undefined) await this.#markUndone(entry, Number(insertedRow?.['id']))
+    if (entry.isUndo === true && entry.change !== undefined)
+      await this.#markUndone(entry, Number(insertedRow?.['id']))
     if (entry.change?.type === 'deleteTopic')
       await this.#removeConfigUndo(entry.connectionId, entry.change.topic)
     this.#insertsUntilPrune -= 1

@@ -2,11 +2,12 @@
 import type { Clock } from '#broker/base/clock'
 import type { Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
-import { BalanceRequest, type BalanceRun } from '#contract/balancer'
+import { BalanceRequest, type BalanceRun, type Reassignment } from '#contract/balancer'
 import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { bytesToCopy, estimateMs } from '#contract/logic/reassignment'
 import type { ConnectionId } from '#contract/values'
+import type { ChangeContext } from '../shared/cluster/change-handler.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
 import type { JobContext, JobRunner } from '../shared/runtime/job-runner.ts'
@@ -93,11 +94,13 @@ export class BalancerService implements Service {
     return { run, others }
   }
 
-  readonly start: Service['start'] = async ({ connectionId, title, moves, limits, pace }, context) => {
-    const { folder, clusterId } = await this.#findCluster(connectionId, context.signal)
+  /** @throws AppError if the cluster has a run, or has changed since the plan was made. */
+  async check({ moves, limits }: Reassignment, { connectionId, signal }: ChangeContext) {
+    const { folder, clusterId } = await this.#findCluster(connectionId, signal)
+    refuseSecondRun(this.#runs.get(folder)?.stored ?? new StoredRun(folder, this.#parts.logger))
     const assignments = moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to }))
     const request = BalanceRequest.parse({ ...limits, task: { type: 'assign', assignments } })
-    const checked = await this.plan({ connectionId, request }, context)
+    const checked = await this.plan({ connectionId, request }, { signal })
     const current = new Map(checked.moves.map((move) => [nameOf(move), move]))
     const stale = moves.find(
       ({ from, topicId, ...place }) =>
@@ -106,18 +109,18 @@ export class BalancerService implements Service {
     )
     const problem =
       checked.problems[0] ?? (stale && `The partition ${nameOf(stale)} has changed since the plan was made.`)
+    if (problem !== undefined)
+      throw new AppError('invalid-input', `${problem} Nothing was moved. Plan again.`)
+    return { folder, clusterId, brokers: checked.brokers }
+  }
+
+  async start(plan: Reassignment, context: ChangeContext): Promise<void> {
+    const { title, moves, pace } = plan
+    const { folder, clusterId, brokers } = await this.check(plan, context)
     this.#change(folder, (stored) => {
-      const state = stored.value?.progress.state ?? 'done'
-      if (state !== 'done' && state !== 'cancelled')
-        throw new AppError(
-          'already-exists',
-          'The balancer has a run on this cluster. Let it finish, or cancel it.',
-        )
-      if (problem !== undefined)
-        throw new AppError('invalid-input', `${problem} Nothing was moved. Plan again.`)
-      stored.begin({ title, moves, brokers: checked.brokers }, { clusterId, connectionId, pace })
+      refuseSecondRun(stored)
+      stored.begin({ title, moves, brokers }, { clusterId, connectionId: context.connectionId, pace })
     })
-    return {}
   }
 
   readonly control: Service['control'] = async ({ connectionId, action, pace }, { signal }) => {
@@ -128,12 +131,20 @@ export class BalancerService implements Service {
       const hasEnded = state === 'done' || state === 'cancelled'
       if (action === 'dismiss' && hasEnded) return stored.remove()
       if (action === 'rollBack')
-        return stored.update({ connectionId, state: 'cancelling', rollsBack: true, ...(pace && { pace }) })
+        return stored.update({
+          connectionId,
+          state: 'cancelling',
+          message: null,
+          rollsBack: true,
+          ...(pace && { pace }),
+        })
       if (hasEnded || action === 'dismiss')
         throw new AppError(
           'invalid-input',
           hasEnded ? 'The run has ended.' : 'The run has not ended. Cancel it first.',
         )
+      if (action === 'cancel' && state === 'cancelling')
+        return stored.update({ connectionId, skipsDownBrokers: true, rollsBack: false })
       const next = {
         pause: state === 'paused' ? state : 'pausing',
         resume: 'running',
@@ -143,6 +154,7 @@ export class BalancerService implements Service {
       stored.update({
         connectionId,
         state: state === 'cancelling' ? state : next[action],
+        ...(action === 'cancel' && { message: null }),
         ...(pace && { pace }),
       })
     })
@@ -243,6 +255,14 @@ export class BalancerService implements Service {
   }
 }
 
+function refuseSecondRun({ value }: StoredRun): void {
+  if (value !== null && value.progress.state !== 'done' && value.progress.state !== 'cancelled')
+    throw new AppError(
+      'already-exists',
+      'The balancer has a run on this cluster. Let it finish, or cancel it.',
+    )
+}
+
 function unknownRun(): never {
   throw new AppError('not-found', 'The run was removed.')
 }
@@ -266,6 +286,7 @@ function describeRun(
   return {
     title,
     state,
+    stopsFor: state !== 'cancelling' ? null : progress.rollsBack ? 'rollBack' : 'cancel',
     message,
     pace,
     brokers,

@@ -43,6 +43,8 @@ const Progress = z.object({
   throttles: z.object({ throttled: Settings, previous: Settings }).nullable(),
   /** If true, a cancelled run is followed by the reverse plan. */
   rollsBack: z.boolean(),
+  /** Set by a second cancel: the run ends without restoring the throttles of brokers that are down. */
+  skipsDownBrokers: z.boolean().optional(),
   skippedCount: z.int(),
   skipped: z.array(z.string()),
 })

@@ -1,6 +1,7 @@
 /**
  * Runs a stored plan, wave by wave. Each step compares the plan with the cluster and does what is missing, so it can be
- * repeated after any error or crash. A run never ends, pauses or is cancelled before it has restored the throttles.
+ * repeated after any error or crash. A run never ends, pauses or is cancelled before it has restored the throttles,
+ * unless the user gives up a broker that is down.
  */
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
@@ -98,7 +99,7 @@ export class WaveRunner {
       const settings = progress.throttles?.throttled.map((item) =>
         item.resource.type === 'broker' ? { ...item, value: String(pace.bytesPerSecond) } : item,
       )
-      await client.admin.setThrottles(settings ?? [], { signal })
+      await client.admin.setThrottles(settings?.filter((item) => isReachable(item, upIds)) ?? [], { signal })
       this.#appliedRate = pace.bytesPerSecond
     }
     if (waiting.length > 0)
@@ -145,8 +146,8 @@ export class WaveRunner {
 
   async #endRun(plan: StoredPlan, progress: Progress): Promise<void> {
     const { stored } = this.#parts
-    await this.#restoreThrottles(progress)
-    stored.update({ state: 'cancelled', throttles: null, message: null })
+    const message = await this.#restoreThrottles(progress)
+    stored.update({ state: 'cancelled', throttles: null, message })
     // The user can have asked for this while the throttles were restored.
     if (stored.value?.progress.rollsBack !== true) return
     const moves = plan.moves
@@ -156,12 +157,19 @@ export class WaveRunner {
     stored.begin({ title: `Roll back: ${plan.title}`, moves: moves.toReversed(), brokers }, progress)
   }
 
-  async #restoreThrottles({ throttles }: Progress): Promise<void> {
-    if (throttles === null) return
+  /** Returns what the user must restore later, or null. */
+  async #restoreThrottles({ throttles, state, skipsDownBrokers }: Progress): Promise<string | null> {
+    if (throttles === null) return null
     this.#appliedRate = null
-    await this.#parts
-      .client()
-      .admin.setThrottles(throttles.previous, { signal: this.#parts.signal })
+    const { signal } = this.#parts
+    const client = this.#parts.client()
+    const { brokers } = await client.metadata({ topics: [], fresh: true, signal })
+    const upIds = new Set(brokers.map(({ brokerId }) => brokerId))
+    await client.admin
+      .setThrottles(
+        throttles.previous.filter((item) => isReachable(item, upIds)),
+        { signal },
+      )
       .catch((cause: unknown) => {
         throw new AppError(
           'broker-error',
@@ -169,6 +177,18 @@ export class WaveRunner {
           { cause },
         )
       })
+    const remaining = throttles.previous.filter((item) => !isReachable(item, upIds))
+    if (remaining[0] === undefined) return null
+    if (skipsDownBrokers !== true)
+      throw new AppError(
+        'broker-error',
+        `Broker ${remaining[0].resource.name} is down, so its throttle cannot be restored. If it will not come back, cancel the run${state === 'cancelling' ? ' again (in the app: Force cancel)' : ''}.`,
+      )
+    const steps = remaining.map(
+      ({ resource, name, value }) =>
+        `${value === null ? `delete ${name}` : `set ${name}=${value}`} on broker ${resource.name}`,
+    )
+    return `A broker that is down keeps its throttle. If it comes back, ${steps.join(', ')}.`
   }
 
   async #readStates(client: KafkaClient, wave: readonly Move[], expectedClusterId: string) {
@@ -247,6 +267,14 @@ async function alter(
   const harmless = ['UNKNOWN_TOPIC_OR_PARTITION', 'NO_REASSIGNMENT_IN_PROGRESS']
   for (const { error } of await admin.alterReassignments(reassignments, { signal }))
     if (error !== null && !harmless.includes(error.errorName)) throw error
+}
+
+/** Kafka changes the configs of a broker only through that broker. */
+function isReachable(
+  { resource }: { readonly resource: { readonly type: string; readonly name: string } },
+  upIds: ReadonlySet<number>,
+): boolean {
+  return resource.type !== 'broker' || upIds.has(Number(resource.name))
 }
 
 function haveSameBrokers(first: readonly number[], second: readonly number[]): boolean {

@@ -2,6 +2,8 @@
  * The `changes` service: stages and applies changes. A change does not have to be staged before it is applied.
  * The activity log contains every applied or failed change.
  */
+
+import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import {
@@ -14,7 +16,12 @@ import {
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
 import type { StagedChangesStore } from '../../store/staged-changes-store.ts'
-import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
+import type {
+  ChangeContext,
+  ChangeDescription,
+  ChangeHandler,
+  ChangeRunners,
+} from '../shared/cluster/change-handler.ts'
 import { type ClusterAccess, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
@@ -32,11 +39,14 @@ import { deleteSchema } from './delete-schema.ts'
 import { deleteTopic } from './delete-topic.ts'
 import { groupOffsets } from './group-offsets.ts'
 import { quota } from './quota.ts'
+import { reassign } from './reassign.ts'
 import { registerSchema } from './register-schema.ts'
 import { restoreSchema } from './restore-schema.ts'
+import { role } from './role.ts'
 import { schemaCompatibility } from './schema-compatibility.ts'
 import { schemaMode } from './schema-mode.ts'
 import { StagedPasswords, withoutPassword } from './staged-passwords.ts'
+import { streamingSql } from './streaming-sql.ts'
 import { topicConfig } from './topic-config.ts'
 import { deleteUser, setPassword } from './user-changes.ts'
 
@@ -65,6 +75,9 @@ const HANDLERS: Handlers = {
   restartConnector,
   deleteConnector,
   connectorOffsets,
+  role,
+  streamingSql,
+  reassign,
 }
 
 /**
@@ -83,11 +96,13 @@ type ApplyInput = Parameters<ChangesService['apply']>[0]
 export interface ChangesOptions {
   readonly plans: StagedChangesStore
   readonly clock: Clock
+  /** Only the changes `reassign` and `streamingSql` need them. */
+  readonly runners?: ChangeRunners
 }
 
 export function createChangesService(
   access: ClusterAndConnectAccess,
-  { plans, clock }: ChangesOptions,
+  { plans, clock, runners }: ChangesOptions,
 ): ChangesService {
   const passwords = new StagedPasswords()
   const createContext = (
@@ -95,6 +110,11 @@ export function createChangesService(
     changes: readonly ClusterChange[],
     signal: AbortSignal,
   ): ChangeContext => ({
+    connectionId,
+    runners: () => {
+      assert(runners !== undefined, 'the service has runners')
+      return runners
+    },
     client: access.client(connectionId),
     address: access.address(connectionId),
     connect: access.connect(connectionId),
@@ -184,7 +204,7 @@ function toPreview(change: ClusterChange, description: ChangeDescription | undef
 /** Applies all changes. Permanent deletions run last, and only if all other changes succeeded. */
 async function applyChanges(
   access: ClusterAccess,
-  { connectionId, changes }: ApplyInput,
+  { connectionId, changes, isUndo }: ApplyInput,
   context: ChangeContext,
 ): Promise<ChangeResult[]> {
   const descriptions = await describeChanges(context)
@@ -221,6 +241,7 @@ async function applyChanges(
       error,
       command: description.command,
       undo,
+      isUndo,
       ...(error === null ? { change: withoutPassword(change) } : {}),
     })
     results.set(index, {

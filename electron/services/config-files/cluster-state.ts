@@ -3,8 +3,10 @@ import type { Acl } from '#contract/acls'
 import type { ObjectKind, ObjectScope } from '#contract/config-files'
 import type { ConnectorConfig } from '#contract/connect'
 import type { EntityQuotas } from '#contract/quotas'
+import type { RoleDefinition } from '#contract/roles'
 import type { CompatibilityLevel, SchemaType } from '#contract/schemas'
 import type { ScramMechanism } from '#contract/users'
+import type { SqlObject } from '../shared/sql-objects.ts'
 
 /** Null leaves a value as it is, or to the default of the brokers. */
 export interface TopicState {
@@ -44,12 +46,25 @@ export interface ConnectorState {
   readonly state: 'RUNNING' | 'PAUSED' | 'STOPPED'
 }
 
+export interface RoleState {
+  readonly definition: RoleDefinition
+  /** Only a cluster knows it: the number of ACLs that are missing or left over. */
+  readonly driftCount?: number
+}
+
+export interface SqlState extends SqlObject {
+  /** Only files know it. */
+  readonly startAt?: 'earliest' | 'latest'
+}
+
 /** The objects by their names in Kafka. A user's name is the principal without `User:`. */
 export interface ClusterState {
   readonly topic: Map<string, TopicState>
   readonly schema: Map<string, SchemaState>
   readonly user: Map<string, UserState>
   readonly connector: Map<string, ConnectorState>
+  readonly role: Map<string, RoleState>
+  readonly sql: Map<string, SqlState>
 }
 
 export type ObjectFilter = (kind: ObjectKind, name: string) => boolean
@@ -59,7 +74,14 @@ const SERVICE_TOPIC =
   /^(__|_schemas$|_loupe-|_confluent|mm2-.*\.internal$)|\.checkpoints\.internal$|(^|[._-])connect([._-].*)?[._-](configs?|offsets|status(es)?)$|ksql_processing_log$/
 
 export function createEmptyState(): ClusterState {
-  return { topic: new Map(), schema: new Map(), user: new Map(), connector: new Map() }
+  return {
+    topic: new Map(),
+    schema: new Map(),
+    user: new Map(),
+    connector: new Map(),
+    role: new Map(),
+    sql: new Map(),
+  }
 }
 
 /** A topic of a service is in no scope. */

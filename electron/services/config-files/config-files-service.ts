@@ -1,54 +1,71 @@
-/** The `configFiles` service. It keeps no state and changes nothing: the `changes` service applies its plans. */
+/** The `configFiles` service. It keeps no state, and the `changes` service applies its plans. */
 import type { AppServices } from '#contract'
 import { ObjectKind } from '#contract/config-files'
 import type { ConnectionId } from '#contract/values'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { toScopeFilter } from './cluster-state.ts'
-import { type LiveCluster, readLiveState } from './read-live-state.ts'
+import type { LocalCopyParts } from './compare/local-copy.ts'
+import { openPath, saveDiskFile } from './disk-files.ts'
+import type { LiveCluster } from './read-live-state.ts'
 
-interface Dependencies {
+interface Dependencies extends LocalCopyParts {
   readonly access: LiveCluster['access']
   readonly services: () => LiveCluster['services']
   readonly hasConnect: (connectionId: ConnectionId) => boolean
+  readonly hasSql: (connectionId: ConnectionId) => boolean
 }
 
-/** The YAML code is loaded on demand, because every command starts the services. */
-export function createConfigFilesService({
-  access,
-  services,
-  hasConnect,
-}: Dependencies): AppServices['configFiles'] {
+/** Most code is loaded on demand, because every command starts the services. */
+export function createConfigFilesService(parts: Dependencies): AppServices['configFiles'] {
+  const { access, services, hasConnect, hasSql } = parts
+  const toCluster = (
+    connectionId: ConnectionId,
+    context: LiveCluster['context'],
+    connectUrl?: string,
+  ): LiveCluster => {
+    const kinds = ObjectKind.options.filter(
+      (kind) =>
+        (kind !== 'schema' || access.address(connectionId).schemaRegistry !== null) &&
+        (kind !== 'connector' || connectUrl !== undefined || hasConnect(connectionId)) &&
+        (kind !== 'sql' || hasSql(connectionId)),
+    )
+    return { access, services: services(), connectionId, connectUrl, context, kinds }
+  }
   return {
-    plan: ({ connectionId, connectUrl, files, prune }, context) =>
+    plan: ({ connectionId, connectUrl, files, ...options }, context) =>
       withAppErrors('Comparing the files with the cluster', async () => {
         const [{ planFiles }, { ConfigFiles }] = await Promise.all([
           import('./plan-files.ts'),
           import('./read-files.ts'),
         ])
-        const cluster = { access, services: services(), connectionId, connectUrl, context }
-        return planFiles(cluster, new ConfigFiles(files), prune)
+        return planFiles(toCluster(connectionId, context, connectUrl), new ConfigFiles(files), options)
       }),
     export: ({ connectionId, connectUrl, scopes }, context) =>
-      withAppErrors('Reading the configuration', async () => {
-        const { formatState } = await import('./format-state.ts')
-        const isAvailable = (kind: ObjectKind) =>
-          (kind !== 'schema' || access.address(connectionId).schemaRegistry !== null) &&
-          (kind !== 'connector' || connectUrl !== undefined || hasConnect(connectionId))
-        const selection =
-          scopes.length > 0
-            ? scopes
-            : ObjectKind.options.filter(isAvailable).map((kind) => ({ kind, pattern: '*' }))
-        const state = await readLiveState(
-          { access, services: services(), connectionId, connectUrl, context },
-          { kinds: [...new Set(selection.map(({ kind }) => kind))], filter: toScopeFilter(selection) },
+      withAppErrors('Reading the configuration', async () =>
+        (await import('./export-cluster.ts')).exportCluster(
+          toCluster(connectionId, context, connectUrl),
+          scopes,
+        ),
+      ),
+    check: async (file) => (await import('./editor-help.ts')).checkFile(file),
+    completions: async () => (await import('./editor-help.ts')).listCompletions(),
+    open: ({ path }) => openPath(path),
+    save: (file) => saveDiskFile(file).then(() => ({})),
+    compare: ({ sourceId, connectionId, scopes }, context) =>
+      withAppErrors('Comparing the clusters', async () => {
+        const { compareClusters } = await import('./compare/compare-clusters.ts')
+        return compareClusters(
+          { source: toCluster(sourceId, context), target: toCluster(connectionId, context) },
+          scopes,
         )
-        const warnings = [...state.user]
-          .filter(([, { mechanisms }]) => mechanisms.length > 0 && !mechanisms.includes('SCRAM-SHA-512'))
-          .map(
-            ([name]) =>
-              `${name} has no authentication in the export, because a KafkaUser cannot express SCRAM-SHA-256.`,
-          )
-        return { text: formatState(state), warnings: [...state.omissions, ...warnings] }
+      }),
+    copyToLocal: (input, context) =>
+      withAppErrors('Reading the clusters', async () => {
+        const { startLocalCopy } = await import('./compare/local-copy.ts')
+        return startLocalCopy(
+          { source: toCluster(input.sourceId, context), target: toCluster(input.connectionId, context) },
+          input,
+          parts,
+        )
       }),
   }
 }

@@ -1,20 +1,24 @@
-/** Finds the changes that turn one state into another. It does no I/O, and either state can come from files or a cluster. */
+/** Finds the changes that turn one state into another. It does no I/O, and the wanted state can come from files or a cluster. */
 import { aclKey } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/config-files'
 import { maskSecrets } from '#contract/logic/connector-secrets'
 import { QuotaName } from '#contract/quotas'
+import { expandRole, formatRole } from '#contract/roles'
 import {
   type ClusterState,
   type ConnectorState,
   matchesParts,
   type ObjectFilter,
+  type RoleState,
   type SchemaState,
+  type SqlState,
   type TopicState,
   toSecretPlaceholder,
   type UserState,
 } from './cluster-state.ts'
 import type { FieldPath } from './read-documents.ts'
+import type { LiveState } from './read-live-state.ts'
 
 /** `path` is the field of the resource's `spec` that causes it. */
 type Finding = { readonly path?: FieldPath } & (
@@ -35,7 +39,7 @@ const NO_USER: UserState = { mechanisms: [], acls: [], quotas: {} }
 
 /** Deletions come last. An object that only `actual` has is deleted if `isPruned` selects it. */
 export function diffStates(
-  { wanted, actual }: { readonly wanted: ClusterState; readonly actual: ClusterState },
+  { wanted, actual }: { readonly wanted: ClusterState; readonly actual: LiveState },
   { isPruned, connectUrl }: { readonly isPruned: ObjectFilter; readonly connectUrl?: string | undefined },
 ): Difference[] {
   const compare = <State>(
@@ -58,15 +62,29 @@ export function diffStates(
     names
       .filter((name) => !wanted[kind].has(name) && isPruned(kind, name))
       .flatMap((name) => remove(name).map((finding) => ({ ...finding, kind, name })))
-  return [
+  const differences: Difference[] = [
     ...compare('topic', ({ topic }) => topic, diffTopic),
     ...compare('schema', ({ schema }) => schema, diffSchema),
     ...compare('user', ({ user }) => user, diffUser),
+    ...compare('role', ({ role }) => role, diffRole),
     ...compare(
       'connector',
       ({ connector }) => connector,
       (pair) => diffConnector(pair, connectUrl),
     ),
+    ...compare(
+      'sql',
+      (state) => (state === wanted ? new Map(sortByNeeds(state.sql, ({ needs }) => needs)) : state.sql),
+      diffSql,
+    ),
+    ...prune(
+      'sql',
+      (sqlName) => [{ change: { type: 'streamingSql', sqlName, statement: null, startAt: 'earliest' } }],
+      sortByNeeds(actual.sql, ({ needs }) => needs)
+        .map(([name]) => name)
+        .reverse(),
+    ),
+    ...prune('role', (role) => [{ change: { type: 'role', role, definition: null } }]),
     ...prune('connector', (connector) => [{ change: { type: 'deleteConnector', connector, connectUrl } }]),
     ...prune(
       'schema',
@@ -83,18 +101,65 @@ export function diffStates(
     ]),
     ...prune('topic', (topic) => [{ change: { type: 'deleteTopic', topic } }]),
   ]
+  return protectSharedAcls(differences, { wanted, actual })
+}
+
+/** A user and a role can need the same ACL. It is created once, and deleted only if neither needs it. */
+function protectSharedAcls(
+  differences: readonly Difference[],
+  { wanted, actual }: Parameters<typeof diffStates>[0],
+): Difference[] {
+  const definitions = new Map(actual.roles.map(({ name, definition }) => [name, [definition]]))
+  for (const each of differences)
+    if ('change' in each && each.change.type === 'role')
+      definitions.set(each.name, each.change.definition === null ? [] : [each.change.definition])
+  const keysOfRoles = new Set(
+    [...definitions.values()].flat().flatMap((each) => [...expandRole(each).keys()]),
+  )
+  const keysOfUsers = new Set([...wanted.user.values()].flatMap(({ acls }) => acls.map(aclKey)))
+  const existingKeys = new Set(actual.acls.map(aclKey))
+  return differences.flatMap((difference) => {
+    const change = 'change' in difference ? difference.change : null
+    if (change?.type === 'createAcl' && existingKeys.has(aclKey(change.acl))) return []
+    if (change?.type === 'deleteAcl' && keysOfRoles.has(aclKey(change.acl))) return []
+    if (change?.type !== 'role') return [difference]
+    const keptKeys = actual.roles
+      .find(({ name }) => name === change.role)
+      ?.ownedKeys.filter((key) => keysOfUsers.has(key))
+    return [{ ...difference, change: { ...change, keptKeys } }]
+  })
 }
 
 /** Puts each subject after those that it references. */
 export function sortByReferences(schemas: ClusterState['schema']): [string, SchemaState][] {
-  const visitedSubjects = new Set<string>()
-  const visit = (subject: string): [string, SchemaState][] => {
-    const schema = schemas.get(subject)
-    if (schema === undefined || visitedSubjects.has(subject)) return []
-    visitedSubjects.add(subject)
-    return [...schema.references.flatMap((reference) => visit(reference.subject)), [subject, schema]]
+  return sortByNeeds(schemas, ({ references }) => references.map(({ subject }) => subject))
+}
+
+function sortByNeeds<State>(
+  objects: ReadonlyMap<string, State>,
+  needsOf: (state: State) => readonly string[],
+): [string, State][] {
+  const visitedNames = new Set<string>()
+  const visit = (name: string): [string, State][] => {
+    const state = objects.get(name)
+    if (state === undefined || visitedNames.has(name)) return []
+    visitedNames.add(name)
+    return [...needsOf(state).flatMap(visit), [name, state]]
   }
-  return [...schemas.keys()].flatMap(visit)
+  return [...objects.keys()].flatMap(visit)
+}
+
+function diffRole({ name: role, wanted: { definition }, actual }: Pair<RoleState>): Finding[] {
+  const isSame =
+    actual !== undefined && !actual.driftCount && formatRole(definition) === formatRole(actual.definition)
+  return isSame ? [] : [{ change: { type: 'role', role, definition } }]
+}
+
+function diffSql({ name: sqlName, wanted, actual }: Pair<SqlState>): Finding[] {
+  const { statement, startAt = 'earliest' } = wanted
+  return wanted.fingerprint === actual?.fingerprint
+    ? []
+    : [{ change: { type: 'streamingSql', sqlName, statement, startAt } }]
 }
 
 function diffTopic({ name: topic, wanted, actual }: Pair<TopicState>): Finding[] {
@@ -124,7 +189,7 @@ function diffTopic({ name: topic, wanted, actual }: Pair<TopicState>): Finding[]
 }
 
 /** Kafka reports a parsed value: `0.50` as `0.5`, `1` as `1.0`, and lists without spaces. */
-function normalize(value: string | null): string | null {
+export function normalize(value: string | null): string | null {
   const text = value?.trim().replaceAll(/ ?, */g, ',') ?? null
   if (text !== null && /^\d*\.\d+(e-?\d+)?$/i.test(text)) return String(Number(text))
   return text?.replace(/^(true|false)$/i, (word) => word.toLowerCase()) ?? null

@@ -3,22 +3,34 @@ import { stringify } from 'yaml'
 import { type Acl, toKafkaCliName } from '#contract/acls'
 import { replaceSecrets, STORED_SECRET } from '#contract/logic/connector-secrets'
 import { groupBy } from '#contract/logic/group-by'
+import { RoleResourceType } from '#contract/roles'
 import {
   type ClusterState,
   type ConnectorState,
+  type RoleState,
   type SchemaState,
   type TopicState,
   toSecretPlaceholder,
   type UserState,
 } from './cluster-state.ts'
-import { LOUPE_VERSION, QUOTA_FIELDS, RESOURCE_TYPES, STRIMZI_VERSIONS } from './resource-kinds.ts'
+import {
+  LOUPE_KINDS,
+  LOUPE_VERSION,
+  QUOTA_FIELDS,
+  RESOURCE_TYPES,
+  STRIMZI_VERSIONS,
+} from './resource-kinds.ts'
 
 export function formatState(state: ClusterState): string {
   const resources = [
     ...sortByName(state.topic).map(([name, topic]) => toTopic(name, topic)),
     ...sortByName(state.schema).map(([name, schema]) => toSchema(name, schema, state)),
     ...sortByName(state.user).map(([name, user]) => toUser(name, user)),
+    ...sortByName(state.role).map(([name, role]) => toRole(name, role)),
     ...sortByName(state.connector).map(([name, connector]) => toConnector(name, connector)),
+    ...sortByName(state.sql).map(([name, { statement }]) =>
+      toResource('StreamingSql', name, { sql: `${statement}\n` }),
+    ),
   ]
   // Kubernetes reads YAML 1.1, in which words such as `no` need quotes.
   return resources
@@ -32,7 +44,7 @@ function sortByName<Value>(entries: Iterable<[string, Value]>): [string, Value][
 
 function toResource(kind: string, name: string, spec: object) {
   return {
-    apiVersion: kind === 'Schema' ? LOUPE_VERSION : STRIMZI_VERSIONS[0],
+    apiVersion: LOUPE_KINDS.includes(kind) ? LOUPE_VERSION : STRIMZI_VERSIONS[0],
     kind,
     metadata: { name },
     spec,
@@ -108,18 +120,38 @@ function toRule({ resourceType, resourceName, pattern, permission, host }: Acl) 
   }
 }
 
-function toConnector(owner: string, { config, state }: ConnectorState) {
-  const entries = Object.entries(replaceSecrets(config, (_, key) => toSecretPlaceholder({ owner, key }))).map(
-    ([key, value]): [string, string] => [
+function toRole(name: string, { definition: { permissions, bindings } }: RoleState) {
+  return toResource('Role', name, {
+    permissions: Object.fromEntries(
+      RoleResourceType.options.map((type) => [
+        RESOURCE_TYPES.get(type),
+        unlessEmpty(permissions[type]?.map(toKafkaCliName) ?? []),
+      ]),
+    ),
+    bindings: bindings.map(({ principal, patterns: { TOPIC = [], GROUP = [], TRANSACTIONAL_ID = [] } }) => ({
+      principal,
+      topics: unlessEmpty(TOPIC),
+      groups: unlessEmpty(GROUP),
+      transactionalIds: unlessEmpty(TRANSACTIONAL_ID),
+    })),
+  })
+}
+
+/** Returns the sorted config of a connector, with a placeholder for each password. */
+export function toPortableConfig(owner: string, config: ConnectorState['config']): ConnectorState['config'] {
+  const entries = sortByName(
+    Object.entries(replaceSecrets(config, (_, key) => toSecretPlaceholder({ owner, key }))),
+  )
+  return Object.fromEntries(
+    entries.map(([key, value]) => [
       key,
       value.replace(STORED_SECRET, () => toSecretPlaceholder({ owner, key })),
-    ],
+    ]),
   )
-  const {
-    'connector.class': className,
-    'tasks.max': tasksMax,
-    ...settings
-  } = Object.fromEntries(sortByName(entries))
+}
+
+function toConnector(owner: string, { config, state }: ConnectorState) {
+  const { 'connector.class': className, 'tasks.max': tasksMax, ...settings } = toPortableConfig(owner, config)
   return toResource('KafkaConnector', owner, {
     class: className,
     tasksMax: tasksMax === undefined ? undefined : Number(tasksMax),

@@ -3,8 +3,12 @@ import { topicConfigs } from '#broker/config/topic-configs'
 import { ClusterChange, MAX_CHANGES } from '#contract/changes'
 import { type ConfigPlan, ObjectKind, type ObjectScope } from '#contract/config-files'
 import { findNearestName } from '#contract/logic/nearest-name'
-import { type ObjectFilter, toScopeFilter } from './cluster-state.ts'
+import { type ClusterState, type ObjectFilter, toScopeFilter } from './cluster-state.ts'
 import { type Difference, diffStates } from './diff-states.ts'
+import { findLockout } from './find-lockout.ts'
+import { fitTopic } from './fit-topic.ts'
+import { findOwnPrincipal, type OwnPrincipal } from './own-principal.ts'
+import { readBrokerConfigs } from './read-broker-configs.ts'
 import type { ConfigFiles } from './read-files.ts'
 import { type LiveCluster, readLiveState, THROTTLE_CONFIG } from './read-live-state.ts'
 import { resolveSchemas } from './resolve-schemas.ts'
@@ -14,7 +18,10 @@ type PlannedChange = Extract<Difference, { change: ClusterChange }>
 export async function planFiles(
   cluster: LiveCluster,
   files: ConfigFiles,
-  prune: readonly ObjectScope[],
+  {
+    prune,
+    localBrokerCount,
+  }: { readonly prune: readonly ObjectScope[]; readonly localBrokerCount?: number | undefined },
 ): Promise<ConfigPlan> {
   const plan: ConfigPlan = {
     steps: [],
@@ -22,6 +29,15 @@ export async function planFiles(
     problems: [...files.problems],
     warnings: [...files.warnings],
   }
+  if (localBrokerCount !== undefined) plan.warnings.push(...fitTopics(files, localBrokerCount))
+  else
+    for (const each of files.servers)
+      plan.warnings.push(
+        `${each.locate(['kind'])}: Skipped, because only loupe cluster --apply uses the kind ${each.kind}.`,
+      )
+  // With a scope to prune, an empty folder would delete everything.
+  if (files.isEmpty && plan.problems.length === 0)
+    plan.problems.push(`The files define none of ${files.kinds.join(', ')}.`)
   if (plan.problems.length > 0) return plan
   const isInScope = toScopeFilter(prune)
   const isPruned: ObjectFilter = (kind, name) => isInScope(kind, name) && files.locate(kind, name) === null
@@ -33,18 +49,26 @@ export async function planFiles(
   })
   const { schemas, uncheckedSubjects, problems, warnings } = await resolveSchemas(cluster, files, actual)
   plan.problems.push(...problems)
-  plan.warnings.push(...warnings)
+  plan.warnings.push(...actual.warnings, ...warnings)
   const wanted = { ...files.state, schema: schemas }
+  const own = await readOwnPrincipal(cluster, actual)
   const changes: PlannedChange[] = []
   for (const difference of diffStates({ wanted, actual }, { isPruned, connectUrl: cluster.connectUrl })) {
     const source = locate(files, difference)
-    if ('problem' in difference) plan.problems.push(`${source}: ${difference.problem}`)
+    const { kind, name } = difference
+    const lockout = 'change' in difference ? findLockout(difference.change, actual, own) : null
+    if (source === 'prune' && (lockout?.principal || (kind === 'user' && own.names.includes(name))))
+      plan.warnings.push(
+        `The ${kind} ${name} is not deleted, because this connection ${kind === 'user' ? 'logs in with it' : 'is bound to it'}.`,
+      )
+    else if ('problem' in difference) plan.problems.push(`${source}: ${difference.problem}`)
     else if ('manualStep' in difference) plan.manualSteps.push(`${source}: ${difference.manualStep}`)
     else {
       const { change } = difference
+      if (lockout !== null) plan.warnings.push(`${source}: ${lockout.warning}`)
       const [issue] = ClusterChange.safeParse(change).error?.issues ?? []
       if (issue !== undefined) plan.problems.push(`${source}: ${issue.path.join('.')}: ${issue.message}`)
-      else if (change.type === 'createAcl' && !actual.hasAuthorizer)
+      else if ((change.type === 'createAcl' || change.type === 'role') && !actual.hasAuthorizer)
         plan.warnings.push(
           `${source}: The ACLs of ${difference.name} are skipped, because the cluster has no authorizer.`,
         )
@@ -60,13 +84,32 @@ export async function planFiles(
       const preview = previews[index]
       if (preview === undefined) continue
       const { change } = difference
-      const problem =
-        change.type === 'registerSchema' && uncheckedSubjects.has(change.subject) ? null : preview.problem
+      // A statement can need what an earlier batch creates.
+      const isUnchecked =
+        change.type === 'registerSchema'
+          ? uncheckedSubjects.has(change.subject)
+          : change.type === 'streamingSql' && start > 0
+      const problem = isUnchecked ? null : preview.problem
       plan.steps.push({ change, preview: { ...preview, problem }, source: locate(files, difference) })
       if (problem !== null) plan.problems.push(explainProblem(files, difference, problem))
     }
   }
   return { ...plan, warnings: [...new Set(plan.warnings)] }
+}
+
+async function readOwnPrincipal(cluster: LiveCluster, { user, role }: ClusterState): Promise<OwnPrincipal> {
+  if (user.size + role.size === 0) return { names: [], doubt: null } // nobody can lose access
+  const { values } = await readBrokerConfigs(cluster)
+  return findOwnPrincipal(cluster.access.address(cluster.connectionId).access, values)
+}
+
+/** Returns what it has changed. */
+function fitTopics(files: ConfigFiles, brokerCount: number): string[] {
+  return [...files.state.topic].flatMap(([name, original]) => {
+    const { topic, notes } = fitTopic(original, { brokerCount, dropsUnknown: false })
+    files.state.topic.set(name, topic)
+    return notes
+  })
 }
 
 function locate(files: ConfigFiles, { kind, name, path }: Difference): string {

@@ -1,5 +1,6 @@
 /** Splits YAML and JSON files into resources, and finds the line of each field. */
 import { type Document, isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments, visit } from 'yaml'
+import { unwrapText } from '#contract/logic/text-file'
 
 /** Limits how far the aliases of one document can expand it. */
 const MAX_ALIAS_COUNT = 1_000
@@ -18,13 +19,17 @@ export function readDocuments(file: { readonly name: string; readonly text: stri
   const problems: string[] = []
   const lineCounter = new LineCounter()
   const at = (offset: number) => `${file.name}:${lineCounter.linePos(offset).line}`
-  const text = file.text.replaceAll('\ufeff', '').replaceAll(/\r\n?/g, '\n')
+  const text = unwrapText(file.text).replaceAll('\ufeff', '').replaceAll(/\r\n?/g, '\n')
   for (const document of parseAllDocuments(text, { lineCounter, merge: true, prettyErrors: false })) {
     const locate = (path: FieldPath) => at(findOffset(document, path))
     const error = document.errors[0] ?? document.warnings.find(({ code }) => code === 'TAG_RESOLVE_FAILED')
     if (error !== undefined) {
       // The message of the parser is not shown, because it can quote a password.
-      const advice = ADVICE[error.code] ?? 'Check the indentation and the quotes.'
+      const advice =
+        ADVICE[error.code] ??
+        (text.includes('\u00a0')
+          ? 'The file contains no-break spaces. Replace them with spaces.'
+          : 'Check the indentation and the quotes.')
       problems.push(
         `${at(error.pos[0] + Number(text[error.pos[0]] === '\n'))}: This is not valid YAML. ${advice}`,
       )

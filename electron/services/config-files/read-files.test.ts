@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
 import { toScopeFilter } from './cluster-state.ts'
+import { checkFile, listCompletions } from './editor-help.ts'
 import { formatState } from './format-state.ts'
 import { ConfigFiles } from './read-files.ts'
+import { readServerSettings } from './server-resources.ts'
 
 const head = (kind: string) =>
   `apiVersion: kafka.strimzi.io/v1beta2\nkind: ${kind}\nmetadata:\n  name: a\nspec:\n`
@@ -28,9 +30,18 @@ it.each([
     `${USER}  authentication: {type: scram-sha-512, password: hunter22}`,
     'A password does not belong in the file.',
   ],
+  [
+    `${head('KafkaMirrorMaker2')}  clusters: [{alias: east, bootstrapServers: x}]\n  mirrors:\n  - sourceCluster: eats`,
+    'f:8: spec.mirrors[0].sourceCluster: Unknown cluster eats. Did you mean east?',
+  ],
+  [
+    'apiVersion: loupe/v1\nkind: StreamingSql\nmetadata: {name: a}\nspec:\n  sql: |\n    -- first\n    DROP STREAM a;',
+    'f:7: Only CREATE STREAM',
+  ],
+  [TOPIC.replace(': ', ':\u00a0'), 'no-break spaces'],
+  [`\`\`\`yaml\n${TOPIC}  replicas: 0\n\`\`\``, 'f:7: spec.replicas'],
   [ALIAS_BOMB, 'aliases expand too far'],
   ['a: &a [*a]', 'aliases expand too far'],
-  ['', 'The files define none'],
 ])('reports the problem of %j', (text, problem) => {
   expect(read(text).problems[0]).toContain(problem)
 })
@@ -59,4 +70,37 @@ it('matches whole names, and never the topic of a service', () => {
   ])
   const names = ['orders', '_schemas', 'connect-offsets', '__consumer_offsets', 'a.a', 'a.b.a', 'axb.a']
   expect(names.filter((name) => isSelected('topic', name))).toEqual(['orders', 'a.b.a'])
+})
+
+it('skips the Role of Kubernetes', () => {
+  expect(read('apiVersion: rbac.authorization.k8s.io/v1\nkind: Role')).toMatchObject({
+    problems: [],
+    isEmpty: true,
+  })
+})
+
+it('takes the brokers from node pools, and lists what a local cluster does not use', () => {
+  const pool = (role: string) => `---\n${head('KafkaNodePool')}  replicas: 2\n  roles: [${role}]\n`
+  const files = read(
+    `${head('Kafka')}  kafka:\n    version: 3.9.1\n    listeners: []\n    config: {min.insync.replicas: 3, log.dirs: /x, num.partitons: 1}\n  entityOperator: {}\n${pool('broker')}${pool('controller')}`,
+  )
+  expect(readServerSettings(files, undefined)).toEqual({
+    brokers: 2,
+    release: '3.9',
+    configs: { 'min.insync.replicas': '2' },
+  })
+  expect(files.warnings.join()).toMatch(
+    /kafka.listeners, entityOperator.*f:9: log.dirs is left out.*Did you mean num.partitions/,
+  )
+  expect(readServerSettings(files, 1).brokers).toBe(1)
+})
+
+it('gives the editor the values of nested fields, and warns about a topic config', () => {
+  expect(listCompletions()['KafkaUser/spec/authorization/acls/resource/patternType']).toMatchObject([
+    { label: 'literal' },
+    { label: 'prefix' },
+  ])
+  expect(checkFile({ name: 'f', text: `${TOPIC}  config:\n    retension.ms: 1` }).warnings).toEqual([
+    'f:7: Apache Kafka has no config retension.ms. Did you mean retention.ms?',
+  ])
 })

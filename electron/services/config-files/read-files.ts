@@ -1,20 +1,29 @@
 /** Turns files into the state that they describe. It does no I/O. */
 import { z } from 'zod'
+import { splitStatements } from '#broker/ecosystem/ksql/language/tokens'
+import { KsqlError } from '#broker/ecosystem/ksql/types/ksql-error'
 import type { ObjectKind } from '#contract/config-files'
 import { replaceSecrets } from '#contract/logic/connector-secrets'
+import { lineNumberAt } from '#contract/logic/text-file'
+import { findRoleProblem } from '#contract/roles'
 import { TopicName } from '#contract/values'
+import { parseSqlObject } from '../shared/sql-objects.ts'
 import { type ConnectorState, createEmptyState, toSecretPlaceholder } from './cluster-state.ts'
+import { KafkaMirrorMaker2, listMirrorConnectors } from './mirror-resource.ts'
 import { type FieldPath, type Resource, readDocuments } from './read-documents.ts'
 import { describeUnknown } from './resource-fields.ts'
 import {
   KafkaConnector,
   KafkaTopic,
   KafkaUser,
+  LOUPE_KINDS,
   LOUPE_VERSION,
   QUOTA_FIELDS,
+  Role,
   Schema,
   Secret,
   STRIMZI_VERSIONS,
+  StreamingSql,
   toConnectorState,
 } from './resource-kinds.ts'
 
@@ -26,7 +35,6 @@ const SERVER_KINDS = [
   'KafkaBridge',
   'KafkaRebalance',
   'KafkaMirrorMaker',
-  'KafkaMirrorMaker2',
 ]
 
 const Header = z.object({ apiVersion: z.string(), kind: z.string() })
@@ -42,7 +50,13 @@ export class ConfigFiles {
     ['KafkaUser', (resource) => this.#readUser(resource)],
     ['KafkaConnector', (resource) => this.#readConnector(resource)],
     ['Schema', (resource) => this.#readSchema(resource)],
+    ['KafkaMirrorMaker2', (resource) => this.#readMirrors(resource)],
+    ['Role', (resource) => this.#readRole(resource)],
+    ['StreamingSql', (resource) => this.#readSql(resource)],
   ])
+  readonly kinds = [...this.#readers.keys()]
+  /** The `Kafka` and `KafkaNodePool` resources. Only a cluster that is about to start can use them. */
+  readonly servers: (Resource & { readonly kind: string })[] = []
 
   constructor(files: readonly { readonly name: string; readonly text: string }[]) {
     const documents = files.map(readDocuments)
@@ -51,9 +65,10 @@ export class ConfigFiles {
     const isSecret = ({ value }: Resource) => Header.safeParse(value).data?.kind === 'Secret'
     for (const resource of resources) if (isSecret(resource)) this.#readSecret(resource)
     for (const resource of resources) if (!isSecret(resource)) this.#read(resource)
-    // With a scope to prune, an empty folder would delete everything.
-    if (this.#resources.size === 0 && this.problems.length === 0)
-      this.problems.push(`The files define none of ${[...this.#readers.keys()].join(', ')}.`)
+  }
+
+  get isEmpty(): boolean {
+    return this.#resources.size === 0
   }
 
   /** Returns `FILE:LINE` of a field of `spec`, or null if no file defines the object. */
@@ -62,11 +77,11 @@ export class ConfigFiles {
   }
 
   #read(resource: Resource): void {
-    const header = this.#parse(Header, resource)
+    const header = this.parse(Header, resource)
     if (header === null) return
     const { apiVersion, kind } = header
-    const read = this.#readers.get(kind)
-    const versions: readonly string[] = kind === 'Schema' ? [LOUPE_VERSION] : STRIMZI_VERSIONS
+    const read = apiVersion.includes('.k8s.io/') ? undefined : this.#readers.get(kind) // Kubernetes has a Role too
+    const versions: readonly string[] = LOUPE_KINDS.includes(kind) ? [LOUPE_VERSION] : STRIMZI_VERSIONS
     const place = resource.locate(['kind'])
     if (read !== undefined && versions.includes(apiVersion)) read(resource)
     else if (read !== undefined)
@@ -74,12 +89,13 @@ export class ConfigFiles {
         `${resource.locate(['apiVersion'])}: ${kind} needs the apiVersion ${versions.join(' or ')}.`,
       )
     else if (/^(kafka\.strimzi\.io|loupe)\//.test(apiVersion) && !SERVER_KINDS.includes(kind))
-      this.problems.push(`${place}: ${describeUnknown(`kind ${kind}`, kind, [...this.#readers.keys()])}`)
+      this.problems.push(`${place}: ${describeUnknown(`kind ${kind}`, kind, this.kinds)}`)
+    else if (kind === 'Kafka' || kind === 'KafkaNodePool') this.servers.push({ ...resource, kind })
     else this.warnings.push(`${place}: Skipped, because Loupe does not apply the kind ${kind}.`)
   }
 
   #readSecret(resource: Resource): void {
-    const secret = this.#parse(Secret, resource)
+    const secret = this.parse(Secret, resource)
     if (secret === null) return
     const decoded = Object.entries(secret.data).map(
       ([key, text]) => [key, Buffer.from(text, 'base64').toString()] as const,
@@ -96,7 +112,7 @@ export class ConfigFiles {
   }
 
   #readTopic(resource: Resource): void {
-    const topic = this.#parse(KafkaTopic, resource)
+    const topic = this.parse(KafkaTopic, resource)
     if (topic === null) return
     const { topicName: name = topic.metadata.name, partitions = null, replicas = null, config } = topic.spec
     const [issue] = TopicName.safeParse(name).error?.issues ?? []
@@ -112,7 +128,7 @@ export class ConfigFiles {
   }
 
   #readUser(resource: Resource): void {
-    const user = this.#parse(KafkaUser, resource)
+    const user = this.parse(KafkaUser, resource)
     if (user === null) return
     const { authentication, authorization, quotas } = user.spec
     const name = `${authentication?.type.startsWith('tls') ? 'CN=' : ''}${user.metadata.name}`
@@ -132,7 +148,7 @@ export class ConfigFiles {
   }
 
   #readConnector(resource: Resource): void {
-    const connector = this.#parse(KafkaConnector, resource)
+    const connector = this.parse(KafkaConnector, resource)
     if (connector === null) return
     const { metadata, spec } = connector
     this.#addConnector(metadata.name, toConnectorState(spec, { 'connector.class': spec.class }), resource)
@@ -151,7 +167,7 @@ export class ConfigFiles {
   }
 
   #readSchema(resource: Resource): void {
-    const schema = this.#parse(Schema, resource)
+    const schema = this.parse(Schema, resource)
     if (schema === null) return
     const {
       subject = schema.metadata.name,
@@ -164,6 +180,46 @@ export class ConfigFiles {
     this.state.schema.set(subject, { type, text, references, compatibility })
   }
 
+  #readMirrors(resource: Resource): void {
+    const mirrors = this.parse(KafkaMirrorMaker2, resource)?.spec ?? []
+    for (const { name, path, state } of listMirrorConnectors(mirrors, (each) => this.#findSecret(each)))
+      this.#addConnector(name, state, {
+        ...resource,
+        locate: (field) => resource.locate([...path, ...field.slice(1)]),
+      })
+  }
+
+  #readRole(resource: Resource): void {
+    const role = this.parse(Role, resource)
+    if (role === null) return
+    const problem = findRoleProblem(role.spec)
+    if (problem !== null) this.problems.push(`${resource.locate(['spec'])}: ${problem}`)
+    this.#define('role', role.metadata.name, resource)
+    this.state.role.set(role.metadata.name, { definition: role.spec })
+  }
+
+  #readSql(resource: Resource): void {
+    const spec = this.parse(StreamingSql, resource)?.spec
+    if (spec === undefined) return
+    const { sql, startAt } = spec
+    // A text of several lines starts below its field.
+    const placeOf = (offset: number) =>
+      resource
+        .locate(['spec', 'sql'])
+        .replace(/\d+$/, (line) =>
+          String(Number(line) + (sql.includes('\n') ? lineNumberAt(sql, offset) : 0)),
+        )
+    for (const span of splitStatements(sql))
+      try {
+        const object = parseSqlObject(sql, span)
+        this.#define('sql', object.name, { ...resource, locate: () => placeOf(span.start) })
+        this.state.sql.set(object.name, { ...object, startAt })
+      } catch (error) {
+        if (!(error instanceof KsqlError)) throw error
+        this.problems.push(`${placeOf((error.span ?? span).start)}: ${error.message}`)
+      }
+  }
+
   #define(kind: ObjectKind, name: string, resource: Resource): void {
     const firstPlace = this.locate(kind, name)
     if (firstPlace === null) this.#resources.set(`${kind} ${name}`, resource)
@@ -171,7 +227,8 @@ export class ConfigFiles {
       this.problems.push(`${resource.locate([])}: The ${kind} ${name} is already defined at ${firstPlace}.`)
   }
 
-  #parse<Format extends z.ZodType>(format: Format, resource: Resource): z.output<Format> | null {
+  /** Returns null after it has added the problems. */
+  parse<Format extends z.ZodType>(format: Format, resource: Resource): z.output<Format> | null {
     const result = format.safeParse(resource.value, { error: describeWrongType })
     for (const issue of result.error?.issues ?? []) {
       const path =

@@ -1,28 +1,38 @@
 /** Reads the configuration of a cluster. If a part cannot be read, the call fails: a gap would look like a difference. */
 import { z } from 'zod'
 import type { AppServices } from '#contract'
+import { type Acl, aclKey } from '#contract/acls'
 import type { ObjectKind } from '#contract/config-files'
 import { AppError } from '#contract/errors'
 import { groupBy } from '#contract/logic/group-by'
+import type { EntityQuotas } from '#contract/quotas'
+import { countRoleDrift, type Role } from '#contract/roles'
 import type { ConnectionId } from '#contract/values'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
+import { ROLES_DENIED } from '../shared/cluster/role-topic.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { RegistryClient } from '../shared/payloads/registry-client.ts'
 import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
+import { listSqlObjects } from '../shared/sql-objects.ts'
 import { type ClusterState, createEmptyState, type ObjectFilter } from './cluster-state.ts'
 import { RESOURCE_TYPES } from './resource-kinds.ts'
 
 export const MAX_PARALLEL_REQUESTS = 8
 const MAX_TOPICS_PER_REQUEST = 500
 
+const ACLS_DENIED =
+  'Users and ACLs cannot be read. The connection needs the Describe permission on the cluster.'
+
 /** The balancer sets these while it moves replicas. */
 export const THROTTLE_CONFIG = /^(leader|follower)\.replication\.throttled\.replicas$/
 
 export interface LiveCluster {
-  readonly access: ClusterAndConnectAccess
-  readonly services: Pick<AppServices, 'topics' | 'acls' | 'users' | 'quotas' | 'schemas' | 'changes'>
+  readonly access: ClusterAndConnectAccess & { profileOf(id: ConnectionId): { readonly name: string } }
+  readonly services: AppServices
+  /** The kinds whose servers the connection has, and which can be read without starting one. */
+  readonly kinds: readonly ObjectKind[]
   readonly connectionId: ConnectionId
   readonly connectUrl: string | undefined
   readonly context: Parameters<AppServices['topics']['list']>[1]
@@ -30,8 +40,13 @@ export interface LiveCluster {
 
 export interface LiveState extends ClusterState {
   hasAuthorizer: boolean
-  /** What the cluster has, but a state cannot express. */
-  readonly omissions: string[]
+  /** All roles and ACLs, if users were read. The ACLs of a user lack those that came from a role. */
+  roles: readonly Role[]
+  acls: readonly Acl[]
+  /** What the cluster has, but a user cannot express. */
+  otherAcls: readonly Acl[]
+  otherQuotas: readonly EntityQuotas[]
+  readonly warnings: string[]
 }
 
 type Reader = (cluster: LiveCluster, state: LiveState, isSelected: (name: string) => boolean) => Promise<void>
@@ -39,11 +54,41 @@ type Reader = (cluster: LiveCluster, state: LiveState, isSelected: (name: string
 /** Contacts only the servers that `kinds` needs. */
 export async function readLiveState(
   cluster: LiveCluster,
-  { kinds, filter }: { readonly kinds: readonly ObjectKind[]; readonly filter: ObjectFilter },
+  {
+    kinds,
+    filter,
+    onError,
+  }: {
+    readonly kinds: readonly ObjectKind[]
+    readonly filter: ObjectFilter
+    /** If set, the call does not fail, and the caller must ignore this kind. */
+    readonly onError?: (kind: ObjectKind, error: unknown) => void
+  },
 ): Promise<LiveState> {
-  const state: LiveState = { ...createEmptyState(), hasAuthorizer: true, omissions: [] }
-  const readers = { topic: readTopics, schema: readSchemas, user: readUsers, connector: readConnectors }
-  await Promise.all(kinds.map((kind) => readers[kind](cluster, state, (name) => filter(kind, name))))
+  const state: LiveState = {
+    ...createEmptyState(),
+    hasAuthorizer: true,
+    roles: [],
+    acls: [],
+    otherAcls: [],
+    otherQuotas: [],
+    warnings: [],
+  }
+  const readers = {
+    topic: readTopics,
+    schema: readSchemas,
+    user: readUsers,
+    connector: readConnectors,
+    role: readRoles,
+    sql: readSql,
+  }
+  await Promise.all(
+    kinds.map((kind) =>
+      readers[kind](cluster, state, (name) => filter(kind, name)).catch(
+        onError && ((error: unknown) => onError(kind, error)),
+      ),
+    ),
+  )
   return state
 }
 
@@ -104,17 +149,16 @@ const readUsers: Reader = async ({ services, connectionId, context }, state, isS
     services.acls.list({ connectionId }, context),
     services.quotas.list({ connectionId }, context),
   ])
-  if (users === null || listing.state === 'denied')
-    throw new AppError(
-      'broker-error',
-      'Users and ACLs cannot be read. The connection needs the Describe permission on the cluster.',
-    )
+  if (users === null || listing.state === 'denied') throw new AppError('broker-error', ACLS_DENIED)
   state.hasAuthorizer = listing.state === 'listed'
-  const allAcls = listing.state === 'listed' ? listing.acls : []
-  const acls = allAcls.filter(
-    (acl) => acl.principal.startsWith('User:') && RESOURCE_TYPES.has(acl.resourceType),
-  )
-  const aclsByUser = groupBy(acls, ({ principal }) => principal.slice('User:'.length))
+  state.acls = listing.state === 'listed' ? listing.acls : []
+  const roles = state.hasAuthorizer ? await services.roles.list({ connectionId }, context) : []
+  if (roles === null) state.warnings.push(ROLES_DENIED)
+  state.roles = roles ?? []
+  const keysOfRoles = new Set(state.roles.flatMap(({ ownedKeys }) => ownedKeys))
+  const plainAcls = state.acls.filter((acl) => !keysOfRoles.has(aclKey(acl)))
+  const fitsUser = (acl: Acl) => acl.principal.startsWith('User:') && RESOURCE_TYPES.has(acl.resourceType)
+  const aclsByUser = groupBy(plainAcls.filter(fitsUser), ({ principal }) => principal.slice('User:'.length))
   const quotasByUser = new Map(
     quotas.flatMap(({ entity: { user, ...others }, values }) =>
       typeof user === 'string' && Object.keys(others).length === 0 ? [[user, values] as const] : [],
@@ -128,14 +172,42 @@ const readUsers: Reader = async ({ services, connectionId, context }, state, isS
         acls: aclsByUser.get(name) ?? [],
         quotas: quotasByUser.get(name) ?? {},
       })
-  if (acls.length < allAcls.length)
-    state.omissions.push(
-      `ACLs that a KafkaUser cannot express are left out: ${allAcls.length - acls.length}.`,
-    )
-  if (quotasByUser.size < quotas.length)
-    state.omissions.push(
-      `Quotas of client ids, addresses and defaults are left out: ${quotas.length - quotasByUser.size}.`,
-    )
+  state.otherAcls = plainAcls.filter((acl) => !fitsUser(acl))
+  state.otherQuotas = quotas.filter(
+    ({ entity }) => typeof entity.user !== 'string' || Object.keys(entity).length > 1,
+  )
+}
+
+const readRoles: Reader = async ({ services, connectionId, context }, state, isSelected) => {
+  const listing = await services.acls.list({ connectionId }, context)
+  state.hasAuthorizer = listing.state !== 'no-authorizer'
+  if (listing.state === 'no-authorizer') return
+  if (listing.state === 'denied') throw new AppError('broker-error', ACLS_DENIED)
+  const roles = await services.roles.list({ connectionId }, context)
+  // Kafka also denies a topic that does not exist, so most such clusters have no roles. Changing one is refused later.
+  if (roles === null) state.warnings.push(ROLES_DENIED)
+  else
+    for (const role of roles.filter(({ name }) => isSelected(name)))
+      state.role.set(role.name, {
+        definition: role.definition,
+        driftCount: countRoleDrift(role, { roles, acls: listing.acls }),
+      })
+}
+
+/** Without a command topic there is no statement. It starts no server, unlike a request for the catalog. */
+export async function hasSqlCommandTopic({ access, connectionId, context }: LiveCluster): Promise<boolean> {
+  const { topics } = await access.client(connectionId).metadata({ fresh: true, signal: context.signal })
+  return [...topics.keys()].some((name) => /^_loupe-ksql-.*-commands$/.test(name))
+}
+
+const readSql: Reader = async (cluster, state, isSelected) => {
+  const { services, connectionId, context } = cluster
+  if (!(await hasSqlCommandTopic(cluster))) return
+  for (const object of listSqlObjects(await services.ksql.catalog({ connectionId }, context))) {
+    if (state.sql.has(object.name))
+      state.warnings.push(`A second query that fills ${object.name} is left out. Give it a QUERY_ID.`)
+    else if (isSelected(object.name)) state.sql.set(object.name, object)
+  }
 }
 
 const readConnectors: Reader = async ({ access, connectionId, connectUrl, context }, state, isSelected) => {

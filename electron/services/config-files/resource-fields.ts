@@ -36,11 +36,14 @@ export function fields<Shape extends z.ZodRawShape>(shape: Shape) {
 
 /** Ignores letter case. */
 export function choice<const Name extends string>(names: readonly Name[]) {
-  return z.string().transform((text, context) => {
-    const name = names.find((each) => each.toLowerCase() === text.toLowerCase())
-    if (name === undefined) context.addIssue(describeUnknown(`value ${text}`, text, names))
-    return name ?? z.NEVER
-  })
+  return z
+    .string()
+    .meta({ enum: [...names] })
+    .transform((text, context) => {
+      const name = names.find((each) => each.toLowerCase() === text.toLowerCase())
+      if (name === undefined) context.addIssue(describeUnknown(`value ${text}`, text, names))
+      return name ?? z.NEVER
+    })
 }
 
 export function wholeNumber(max: number) {

@@ -1,12 +1,14 @@
-/** The formats of the resources: Strimzi's for topics, users and connectors, and Loupe's for schemas. */
+/** The formats of the resources: Strimzi's for topics, users and connectors, and Loupe's for schemas, roles and streaming SQL. */
 import { z } from 'zod'
-import { Acl, CLUSTER_RESOURCE_NAME, toKafkaCliName } from '#contract/acls'
+import { Acl, CLUSTER_RESOURCE_NAME, toKafkaCliName, toPrincipal } from '#contract/acls'
+import type { RoleDefinition } from '#contract/roles'
 import { CompatibilityLevel, SchemaType } from '#contract/schemas'
 import type { ConnectorState } from './cluster-state.ts'
 import { choice, fields, Ignored, resource, Settings, wholeNumber } from './resource-fields.ts'
 
 export const STRIMZI_VERSIONS = ['kafka.strimzi.io/v1', 'kafka.strimzi.io/v1beta2'] as const
 export const LOUPE_VERSION = 'loupe/v1'
+export const LOUPE_KINDS = ['Schema', 'Role', 'StreamingSql']
 
 const MAX_INT32 = 2_147_483_647
 
@@ -120,6 +122,45 @@ export const Schema = resource(
       .array(fields({ name: z.string(), subject: z.string(), version: wholeNumber(MAX_INT32).optional() }))
       .default([]),
     schema: z.string({ error: 'Expected the text of the schema, after "schema: |".' }),
+  }),
+)
+
+const Operations = z.array(Operation).default([])
+const Patterns = z.array(z.string().min(1)).default([])
+
+export const Role = resource(
+  fields({
+    permissions: fields({
+      topic: Operations,
+      group: Operations,
+      transactionalId: Operations,
+      cluster: Operations,
+    }),
+    bindings: z
+      .array(
+        fields({
+          principal: z.string().min(1),
+          topics: Patterns,
+          groups: Patterns,
+          transactionalIds: Patterns,
+        }),
+      )
+      .default([]),
+  }).transform(
+    ({ permissions: { topic, group, transactionalId, cluster }, bindings }): RoleDefinition => ({
+      permissions: { TOPIC: topic, GROUP: group, TRANSACTIONAL_ID: transactionalId, CLUSTER: cluster },
+      bindings: bindings.map(({ principal, topics, groups, transactionalIds }) => ({
+        principal: toPrincipal(principal),
+        patterns: { TOPIC: topics, GROUP: groups, TRANSACTIONAL_ID: transactionalIds },
+      })),
+    }),
+  ),
+)
+
+export const StreamingSql = resource(
+  fields({
+    startAt: choice(['earliest', 'latest']).default('earliest'),
+    sql: z.string({ error: 'Expected statements, after "sql: |".' }),
   }),
 )
 

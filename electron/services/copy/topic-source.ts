@@ -46,7 +46,7 @@ export async function planSourceRanges(
   source: TopicSource,
   options: { readonly signal: AbortSignal; readonly readLimit?: number; readonly ranges?: OffsetRange[] },
 ): Promise<readonly OffsetRange[]> {
-  const { signal, readLimit = null, ranges } = options
+  const { signal, ranges, readLimit = source.newestCount ?? null } = options
   if (source.from.type === 'live') throw new AppError('invalid-input', 'A copy needs a range with an end.')
   const scan = { ...source, order: 'newest', limit: 1, readLimit, filters: [], predicate: '' } as const
   const plan = await planScan(client, { ...scan, filters: [], ...(ranges && { ranges }) }, signal)

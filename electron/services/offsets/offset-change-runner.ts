@@ -28,6 +28,7 @@ export interface PermittedChange {
   readonly groupId: string
   /** The action in the activity log; `Reset offsets` by default. */
   readonly action?: string
+  readonly isUndo?: boolean
   readonly reason: string
   readonly changes: readonly OffsetChange[]
   readonly rejectedChanges: readonly RejectedChange[]
@@ -115,7 +116,7 @@ export class OffsetChangeRunner {
   }
 
   #logActivity(
-    { connectionId, groupId, action = 'Reset offsets', reason, changes, command }: PermittedChange,
+    { connectionId, groupId, action = 'Reset offsets', isUndo, reason, changes, command }: PermittedChange,
     {
       before,
       partitions,
@@ -136,6 +137,7 @@ export class OffsetChangeRunner {
           ? null
           : `${failedPartitions.length} of ${partitions.length} partitions failed: ${failedPartitions[0]?.error}`,
       command,
+      isUndo,
       undo: toOffsetsChange(groupId, { from: changes, to: before }),
       ...(failedPartitions.length === 0
         ? { change: toOffsetsChange(groupId, { from: before, to: changes }) }

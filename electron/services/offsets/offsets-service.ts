@@ -232,6 +232,7 @@ async function restoreSnapshot(
     return {
       ...checkSnapshot(groupState, snapshotOffsets),
       action: 'Restore offsets',
+      isUndo: true,
       reason: 'Restore snapshot',
       groupState,
       command,

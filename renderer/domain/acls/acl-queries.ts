@@ -13,6 +13,7 @@ export const aclQueries = {
       ...contractQuery(client, 'acls.list', { connectionId: id }),
       refetchInterval: REFETCH_INTERVAL_MS,
     }),
+  roles: (client: AppClient, id: ConnectionId) => contractQuery(client, 'roles.list', { connectionId: id }),
   users: (client: AppClient, id: ConnectionId) =>
     queryOptions({
       ...contractQuery(client, 'users.list', { connectionId: id }),

@@ -17,6 +17,7 @@ export interface ChangeDialogProps {
    * user first tries to confirm.
    */
   readonly problem?: string | null
+  readonly width?: number
   readonly children: ReactNode
   readonly onClose: () => void
   /** Called after the changes are applied or staged. */
@@ -47,6 +48,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
   return (
     <ConfirmDialog
       title={title}
+      width={props.width}
       confirmLabel={confirmLabel}
       isDanger={hasDeletion}
       {...(problem === null && (hasDeletion || guard === 'typed') ? { nameToType: confirmationName } : {})}

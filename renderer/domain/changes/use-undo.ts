@@ -24,7 +24,12 @@ export function useUndo() {
         objectName: getConfirmationText([change], name),
       })
       if (answer === null) return false
-      const [result] = await client.changes.apply({ connectionId: id, changes: [{ change }], ...answer })
+      const [result] = await client.changes.apply({
+        connectionId: id,
+        changes: [{ change }],
+        isUndo: true,
+        ...answer,
+      })
       if (typeof result?.error === 'string') throw new AppError('broker-error', result.error)
       return true
     },

@@ -101,6 +101,6 @@ export function ShowFileButton({ path }: { readonly path: string }) {
   )
 }
 
-function useIsDesktop(): boolean {
+export function useIsDesktop(): boolean {
   return useQuery(contractQuery(useClient(), 'system.info', {})).data?.host === 'electron'
 }

@@ -2,6 +2,7 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useRef, useState } from 'react'
 import type { Acl, ListedAcls } from '#contract/acls'
+import type { Role } from '#contract/roles'
 import { useClient } from '../../bridge/client-context.tsx'
 import { aclQueries } from '../../domain/acls/acl-queries.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
@@ -18,7 +19,7 @@ import { FilterBox } from '../../ui/filter-box.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { type AclRow, matchingAclRows, toAclRows } from './acl-row.ts'
-import { aclColumns } from './columns.tsx'
+import { aclColumns, roleColumn } from './columns.tsx'
 import { DecisionSteps } from './decision-steps.tsx'
 import { DeleteDialog } from './delete-dialog.tsx'
 import { AclMatrix } from './matrix/acl-matrix.tsx'
@@ -35,6 +36,7 @@ const NO_SELECTION: ReadonlySet<string> = new Set()
 export interface AclListProps {
   /** Undefined while the ACLs are loading. */
   readonly listing: ListedAcls | undefined
+  readonly roles: readonly Role[] | undefined
   readonly isMatrix: boolean
   readonly principals: readonly string[]
   readonly updatedAtMs: number
@@ -44,7 +46,7 @@ export interface AclListProps {
  * Shows the permission check form above the ACLs. The ACLs appear either as a matrix or as a list ordered by principal
  * or resource.
  */
-export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListProps) {
+export function AclList({ listing, roles, isMatrix, principals, updatedAtMs }: AclListProps) {
   const acls = listing?.acls
   const [order, setOrder] = usePageState<keyof typeof aclColumns>('order', 'principal')
   const [filter, setFilter] = useFilterText()
@@ -60,7 +62,7 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
   const checkResult = checkRequest === null ? undefined : checkQuery.data
   const { readOnlyReason } = useGuardedAction()
   const tableRef = useRef<DataTableHandle>(null)
-  const allRows = useMemo(() => toAclRows(acls ?? NO_ACLS), [acls])
+  const allRows = useMemo(() => toAclRows(acls ?? NO_ACLS, roles), [acls, roles])
   const rows = useMemo(() => matchingAclRows(allRows, filter), [allRows, filter])
   const selectedAcls = rows.filter(({ key }) => selectedKeys.has(key)).flatMap((row) => row.acls)
   const reversal = checkResult === undefined ? null : findReversal(checkResult.question, checkResult.answer)
@@ -116,7 +118,7 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
               label="ACLs"
               rows={rows}
               rowKey={({ key }) => key}
-              columns={aclColumns[order]}
+              columns={roles?.length ? [...aclColumns[order], roleColumn] : aclColumns[order]}
               storageKey={`acls.${order}`}
               defaultSort={{ columnId: order, isDescending: false }}
               isLoading={acls === undefined}

@@ -1,21 +1,27 @@
-/** The rows of the ACL list. ACLs that differ only in their operation share a row. */
+/** The rows of the ACL list. ACLs that differ only in their operation share a row, if they came from the same roles. */
 import { type Acl, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
+import type { Role } from '#contract/roles'
 
 export interface AclRow {
   readonly key: string
   /** One or more ACLs that differ only in their operation. */
   readonly acls: readonly [Acl, ...Acl[]]
+  /** The names of the roles that the ACLs came from. */
+  readonly roles: readonly string[]
 }
 
-export function toAclRows(acls: readonly Acl[]): readonly AclRow[] {
-  const aclsByRowKey = new Map<string, [Acl, ...Acl[]]>()
+export function toAclRows(acls: readonly Acl[], allRoles: readonly Role[] = []): readonly AclRow[] {
+  const rolesByAcl = new Map<string, string[]>()
+  for (const { name, ownedKeys } of allRoles)
+    for (const key of ownedKeys) rolesByAcl.set(key, [...(rolesByAcl.get(key) ?? []), name])
+  const rows = new Map<string, AclRow>()
   for (const acl of acls) {
-    const key = aclKey({ ...acl, operation: 'ALL' })
-    const existingAcls = aclsByRowKey.get(key)
-    if (existingAcls === undefined) aclsByRowKey.set(key, [acl])
-    else existingAcls.push(acl)
+    const roles = rolesByAcl.get(aclKey(acl)) ?? []
+    const key = aclKey({ ...acl, operation: 'ALL' }) + roles.join()
+    const row = rows.get(key)
+    rows.set(key, { key, roles, acls: row === undefined ? [acl] : [...row.acls, acl] })
   }
-  return [...aclsByRowKey].map(([key, rowAcls]) => ({ key, acls: rowAcls }))
+  return [...rows.values()]
 }
 
 export function operationsText({ acls }: AclRow): string {
@@ -28,7 +34,14 @@ export function matchingAclRows(rows: readonly AclRow[], filter: string): readon
   if (words.length === 0) return rows
   return rows.filter((row) => {
     const [{ principal, permission, host }] = row.acls
-    const text = [principal, permission, operationsText(row), resourceText(row.acls[0]), host]
+    const text = [
+      principal,
+      permission,
+      operationsText(row),
+      resourceText(row.acls[0]),
+      host,
+      ...row.roles.map((name) => `role:${name}`),
+    ]
       .join(' ')
       .toLowerCase()
     return words.every((word) => text.includes(word))

@@ -15,17 +15,24 @@ import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { AclList } from './acl-list.tsx'
 import { AddDialog } from './add-dialog.tsx'
 import { QuotaList } from './quotas/quota-list.tsx'
+import { RoleList } from './roles/role-list.tsx'
 import { TransferMenu } from './transfer/transfer-menu.tsx'
 import { UserList } from './user-list.tsx'
 import './acls.css'
 
 const SearchParams = z.object({
-  view: z.enum(['matrix', 'acls', 'users', 'quotas']).catch('matrix'),
+  view: z.enum(['matrix', 'acls', 'roles', 'users', 'quotas']).catch('matrix'),
   dialog: z.enum(['add']).optional().catch(undefined),
 })
 
 const TABS_ID = 'acls'
-const ADD_LABELS = { matrix: 'Add ACLs', acls: 'Add ACLs', users: 'Add user', quotas: 'Add quota' } as const
+const ADD_LABELS = {
+  matrix: 'Add ACLs',
+  acls: 'Add ACLs',
+  roles: 'Add role',
+  users: 'Add user',
+  quotas: 'Add quota',
+} as const
 
 /** The ACLs, SCRAM users and quotas of the cluster. */
 export function AclsPage() {
@@ -37,11 +44,23 @@ export function AclsPage() {
   const [{ view, dialog }, setSearch] = useSearchState(SearchParams)
   const { readOnlyReason } = useGuardedAction()
   const aclListing = aclsQuery.data?.state === 'listed' ? aclsQuery.data : undefined
+  const rolesQuery = useQuery({
+    ...aclQueries.roles(client, connectionId),
+    enabled: aclListing !== undefined,
+  })
   const principals = aclListing === undefined ? [] : listPrincipals(aclListing)
   const closeDialog = () => setSearch({ dialog: undefined })
-  const activeQuery = { matrix: aclsQuery, acls: aclsQuery, users: usersQuery, quotas: quotasQuery }[view]
+  const activeQuery = {
+    matrix: aclsQuery,
+    acls: aclsQuery,
+    roles: aclsQuery,
+    users: usersQuery,
+    quotas: quotasQuery,
+  }[view]
   const showsAcls = view === 'matrix' || view === 'acls'
-  const canAdd = showsAcls ? aclListing !== undefined : Array.isArray(activeQuery.data)
+  const canAdd = showsAcls
+    ? aclListing !== undefined
+    : Array.isArray((view === 'roles' ? rolesQuery : activeQuery).data)
   return (
     <Page
       title="ACLs"
@@ -58,6 +77,7 @@ export function AclsPage() {
               label: 'List',
               ...(aclListing === undefined ? {} : { count: aclListing.acls.length }),
             },
+            { value: 'roles', label: 'Roles', ...(rolesQuery.data ? { count: rolesQuery.data.length } : {}) },
             { value: 'users', label: 'Users', ...(usersQuery.data ? { count: usersQuery.data.length } : {}) },
             {
               value: 'quotas',
@@ -98,8 +118,17 @@ export function AclsPage() {
           <MissingPermissionNotice resourceLabel="ACLs" />
         ) : aclsQuery.data?.state === 'no-authorizer' ? (
           <NoAuthorizerNotice />
+        ) : view === 'roles' ? (
+          <RoleList
+            query={rolesQuery}
+            acls={aclListing?.acls}
+            principals={principals}
+            isAdding={dialog === 'add'}
+            onAddDialogClose={closeDialog}
+          />
         ) : (
           <AclList
+            roles={rolesQuery.data ?? undefined}
             listing={aclListing}
             isMatrix={view === 'matrix'}
             principals={principals}

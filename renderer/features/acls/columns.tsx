@@ -60,6 +60,19 @@ const otherColumns: readonly Column<AclRow>[] = [
   },
 ]
 
+export const roleColumn: Column<AclRow> = {
+  id: 'role',
+  header: 'Role',
+  hint: 'The role that these ACLs came from',
+  width: 140,
+  sortBy: ({ roles }) => roles.join(),
+  cell: ({ roles }) => (
+    <span className="truncate" title={roles.join(', ')}>
+      {roles.join(', ')}
+    </span>
+  ),
+}
+
 /** The columns of the ACL list for each sort order: by principal and by resource. */
 export const aclColumns = {
   principal: [principalColumn, resourceColumn, ...otherColumns],

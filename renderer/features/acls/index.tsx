@@ -28,6 +28,12 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
       run: () => openPage(routes.acls(connectionId, { dialog: 'add' })),
     },
     {
+      id: 'acl.roles',
+      title: 'Show roles',
+      keywords: 'rbac permission binding',
+      run: () => openPage(routes.acls(connectionId, { view: 'roles' })),
+    },
+    {
       id: 'acl.users',
       title: 'Show users',
       keywords: 'scram password',

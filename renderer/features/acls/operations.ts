@@ -22,9 +22,3 @@ export function supportedOperation(type: AclResourceType, operation: AclOperatio
     ? operation
     : OPERATIONS_BY_RESOURCE_TYPE[type][0]
 }
-
-/** Adds the prefix `User:` if the name has no principal type. */
-export function toPrincipal(text: string): string {
-  const name = text.trim()
-  return name === '' || name.includes(':') ? name : `User:${name}`
-}

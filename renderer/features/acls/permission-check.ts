@@ -8,9 +8,10 @@ import {
   CLUSTER_RESOURCE_NAME,
   resourceNoun,
   resourceText,
+  toPrincipal,
 } from '#contract/acls'
 import { ALL_USERS, fullyOverrides } from './matrix/findings.ts'
-import { supportedOperation, toPrincipal } from './operations.ts'
+import { supportedOperation } from './operations.ts'
 
 /** The values of the form fields. An empty host means any host. */
 export type PermissionCheckForm = AccessCheckRequest

@@ -8,6 +8,7 @@ export interface TextRange {
 
 export interface TextProblem extends TextRange {
   readonly message: string
+  readonly isWarning?: boolean
   /** Applies a quick fix for the problem. Called when the user presses `Ctrl+.` or `Cmd+.`. */
   readonly onFix?: (() => void) | undefined
 }
@@ -37,7 +38,7 @@ export interface CodeEditorProps {
   readonly value: string
   /** Omit this prop to make the editor read-only. */
   readonly onChange?: (value: string) => void
-  readonly language: 'json' | 'protobuf' | 'sql' | 'plaintext'
+  readonly language: 'json' | 'protobuf' | 'sql' | 'yaml' | 'plaintext'
   /** The accessible name of the editor. */
   readonly label: string
   /** Height in px. By default, the editor fills its parent element. */
@@ -66,7 +67,11 @@ export interface CodeEditorProps {
   readonly textSchema?: string | undefined
   /**
    * Returns completion suggestions for the cursor position in a line. Called when the user types `{` or presses
-   * Ctrl+Space. In SQL, it is called while the user types.
+   * Ctrl+Space. In SQL and YAML, it is called while the user types. The first line has the index 0.
    */
-  readonly suggest?: (line: string, caret: number) => Suggestions | null
+  readonly suggest?: (
+    line: string,
+    caret: number,
+    text: { readonly lines: readonly string[]; readonly lineIndex: number },
+  ) => Suggestions | null
 }

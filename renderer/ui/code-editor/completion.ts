@@ -18,7 +18,12 @@ export function setEditorProviders(model: monaco.editor.ITextModel, providers: E
 export function registerCompletion({ languages }: typeof monaco): void {
   const provider: monaco.languages.CompletionItemProvider = {
     provideCompletionItems: (model, { lineNumber, column }) => {
-      const completions = providersByModel.get(model)?.suggest?.(model.getLineContent(lineNumber), column - 1)
+      const completions = providersByModel
+        .get(model)
+        ?.suggest?.(model.getLineContent(lineNumber), column - 1, {
+          lines: model.getLinesContent(),
+          lineIndex: lineNumber - 1,
+        })
       if (completions === undefined || completions === null) return { suggestions: [] }
       const range = {
         startLineNumber: lineNumber,
@@ -40,6 +45,7 @@ export function registerCompletion({ languages }: typeof monaco): void {
   }
   languages.registerCompletionItemProvider(['json', 'plaintext'], { ...provider, triggerCharacters: ['{'] })
   languages.registerCompletionItemProvider('sql', { ...provider, triggerCharacters: ['.'] })
+  languages.registerCompletionItemProvider('yaml', provider)
   languages.registerHoverProvider('sql', {
     provideHover: (model, position) => {
       const paragraphs =

@@ -161,7 +161,7 @@ function showAnnotations(editor: Editor, annotations: Annotations | null, props:
   const problems = (props.problems ?? []).map((problem) => ({
     ...toMonacoRange(problem),
     message: problem.message,
-    severity: MarkerSeverity.Error,
+    severity: problem.isWarning === true ? MarkerSeverity.Warning : MarkerSeverity.Error,
   }))
   api.setModelMarkers(model, 'loupe', problems)
   const { addedLineNumbers, removedBlocks } = cachedLineChanges(annotations, props)
@@ -194,7 +194,8 @@ function showAnnotations(editor: Editor, annotations: Annotations | null, props:
       options: { isWholeLine: true, className: 'code-added', linesDecorationsClassName: 'code-added-mark' },
     })),
   ])
-  const notes = props.showsInlineProblems === true ? (props.problems ?? []) : []
+  const notes =
+    props.showsInlineProblems === true ? (props.problems ?? []).filter(({ isWarning }) => !isWarning) : []
   annotations.zones.show(
     removedBlocks,
     notes.map((problem) => ({
@@ -254,8 +255,8 @@ function optionsFromProps(props: CodeEditorProps) {
     wordWrap: props.wrapsLines === true ? ('on' as const) : ('off' as const),
     lineNumbers: props.hidesLineNumbers === true ? ('off' as const) : ('on' as const),
     lineNumbersMinChars: 3,
-    quickSuggestions: props.language === 'sql',
-    acceptSuggestionOnEnter: props.language === 'sql' ? ('smart' as const) : ('on' as const),
+    quickSuggestions: props.language === 'yaml' ? { other: true, strings: true } : props.language === 'sql',
+    acceptSuggestionOnEnter: ['sql', 'yaml'].includes(props.language) ? ('smart' as const) : ('on' as const),
     placeholder: props.placeholder ?? '',
   }
 }

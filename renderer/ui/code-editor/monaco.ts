@@ -1,5 +1,5 @@
 /**
- * Monaco with all editor features, but only three languages: JSON, Protobuf and SQL. `code-editor.tsx` imports this
+ * Monaco with all editor features, but only four languages: JSON, Protobuf, SQL and YAML. `code-editor.tsx` imports this
  * file lazily, so that the main bundle does not contain Monaco.
  */
 import * as monaco from 'monaco-editor/editor/editor.api'
@@ -16,6 +16,7 @@ import 'monaco-editor/features/codicon/register'
 import 'monaco-editor/languages/features/json/jsonMode'
 import 'monaco-editor/languages/definitions/protobuf/register'
 import 'monaco-editor/languages/definitions/sql/register'
+import 'monaco-editor/languages/definitions/yaml/register'
 import { registerCompletion } from './completion.ts'
 
 let isInitialized = false

@@ -24,6 +24,7 @@ export function defineLoupeTheme(editor: typeof monaco.editor): void {
       createTokenRule('keyword', '--code-word'),
       createTokenRule('keyword.json', '--code-word'),
       createTokenRule('string.sql', '--code-string'),
+      createTokenRule('string.yaml', '--code-string'),
       createTokenRule('operator.sql', '--code-word'),
       createTokenRule('predefined.sql', '--code-key'),
       createTokenRule('type', '--code-key'),

@@ -27,6 +27,8 @@ export interface ClusterFacts {
 }
 
 export interface Broker extends BrokerFacts {
+  /** Its position in `Placement.brokers`. */
+  readonly index: number
   readonly isDrained: boolean
   /** True if it is up and stays. Only such brokers count for the averages. */
   readonly isActive: boolean
@@ -45,6 +47,8 @@ export interface Partition {
   readonly obstacle: string | null
   /** True if the soft goals may change it. */
   readonly isMovable: boolean
+  /** The replicas of its topic on each broker, by the broker's index. All partitions of a topic share it. */
+  readonly topicCounts: Int32Array
   replicas: Broker[]
   reason: string | null
 }
@@ -60,12 +64,13 @@ export class Placement {
   constructor(facts: ClusterFacts, request: BalanceRequest) {
     const { task, ontoBrokerIds } = request
     this.#diskLimit = request.diskLimitPercent / 100
-    this.brokers = facts.brokers.map((broker) => {
+    this.brokers = facts.brokers.map((broker, index) => {
       const isDrained = task.type === 'drain' && task.brokerIds.includes(broker.id)
       const isActive = broker.isUp && !isDrained
       const canReceive = isActive && (ontoBrokerIds.length === 0 || ontoBrokerIds.includes(broker.id))
       return {
         ...broker,
+        index,
         isDrained,
         isActive,
         canReceive,
@@ -80,6 +85,7 @@ export class Placement {
     this.rackCount = hasRacks ? new Set(facts.brokers.flatMap(({ rack }) => rack ?? [])).size : 0
     const topics = new Set(request.topics)
     const pinned = new Set(request.pinned.map(nameOf))
+    const countsByTopic = new Map<string, Int32Array>()
     this.partitions = facts.partitions
       .map((partition): Partition => {
         const replicas = this.brokersOf(partition.replicas)
@@ -87,8 +93,12 @@ export class Placement {
         const obstacle =
           pinned.size > 0 && pinned.has(nameOf(partition)) ? 'is kept in place' : partition.obstacle
         const isMovable = isSelected && obstacle === null && replicas.every(({ isUp }) => isUp)
+        const topicCounts = countsByTopic.get(partition.topic) ?? new Int32Array(this.brokers.length)
+        countsByTopic.set(partition.topic, topicCounts)
+        for (const { index } of replicas) topicCounts[index] = (topicCounts[index] ?? 0) + 1
         return {
           facts: partition,
+          topicCounts,
           sizeBytes: partition.sizeBytes,
           isSelected,
           obstacle,
@@ -166,7 +176,8 @@ export function findBySize(partitions: readonly Partition[], sizeBytes: number):
 }
 
 function count(broker: Broker, partition: Partition, sign: 1 | -1): void {
-  const { sizeBytes, facts, isMovable } = partition
+  const { sizeBytes, facts, isMovable, topicCounts } = partition
+  topicCounts[broker.index] = (topicCounts[broker.index] ?? 0) + sign
   broker.replicaCount += sign
   broker.sizeBytes += sign * sizeBytes
   if (!facts.replicas.includes(broker.id)) broker.incomingBytes += sign * sizeBytes

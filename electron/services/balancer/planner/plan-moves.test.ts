@@ -115,6 +115,18 @@ it.each([1, 2, 3, 4, 5])(
   },
 )
 
+it.each([
+  ['different', (sizeBytes: number) => sizeBytes],
+  ['equal', () => 0],
+])('gives a new broker no whole topic, with %s sizes', (_, resize) => {
+  const facts = cluster({ brokerCount: 6, newBrokerCount: 1, partitionCount: 600, replicaCount: 3 })
+  const partitions = facts.partitions.map((each) => ({ ...each, sizeBytes: resize(each.sizeBytes) }))
+  const { moves } = plan({ ...facts, partitions }, { ...BALANCE, ontoBrokerIds: [7] })
+  const topics = moves.filter(({ to }) => to.includes(7)).map(({ topic }) => topic)
+  // Each old broker has 6 of the 12 partitions of a topic.
+  expect(Math.max(...topics.map((topic) => topics.filter((other) => other === topic).length))).toBe(6)
+})
+
 it('evens out leaders without a copy', () => {
   const facts = cluster({ replicaCount: 3 })
   const { moves, brokers } = plan(

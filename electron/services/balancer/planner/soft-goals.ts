@@ -48,9 +48,7 @@ export function evenReplicas(placement: Placement, tolerance: number): void {
     if (!to.canReceive || from.replicaCount - to.replicaCount < 2) return false
     // With replicas of this size, the broker reaches its share of the replicas and of the bytes together.
     const idealBytes = (subject.sizeBytes - bytes.average) / (subject.replicaCount - counts.average)
-    const partition = findNearest(from.movable, idealBytes, (candidate) =>
-      placement.canMove(candidate, from, to),
-    )
+    const partition = choose(placement, { from, to, idealBytes })
     if (partition !== null)
       placement.move(partition, { from, to, reason: `Replica count of broker ${subject.id}` })
     return partition !== null
@@ -62,20 +60,14 @@ export function evenReplicas(placement: Placement, tolerance: number): void {
     const gapBytes = from.sizeBytes - to.sizeBytes
     const keepsCounts =
       (from.replicaCount > counts.low && to.replicaCount < counts.high) || from.replicaCount > to.replicaCount
-    const back = keepsCounts
-      ? null
-      : findNearest(to.movable, 0, (candidate) => placement.canMove(candidate, to, from))
+    const back = keepsCounts ? null : choose(placement, { from: to, to: from, idealBytes: 0 })
     if (!keepsCounts && back === null) return false
     const backBytes = back?.sizeBytes ?? 0
     const isWorthIt = ({ sizeBytes }: Partition) =>
       sizeBytes > backBytes &&
       Math.min(sizeBytes - backBytes, gapBytes - sizeBytes + backBytes) >= MIN_GAIN * (sizeBytes + backBytes)
     const idealBytes = backBytes + Math.min(gapBytes / 2, Math.abs(subject.sizeBytes - bytes.average))
-    const partition = findNearest(
-      from.movable,
-      idealBytes,
-      (candidate) => isWorthIt(candidate) && placement.canMove(candidate, from, to),
-    )
+    const partition = choose(placement, { from, to, idealBytes }, isWorthIt)
     if (partition === null) return false
     const reason = `Bytes of broker ${subject.id}`
     placement.move(partition, { from, to, reason })
@@ -134,6 +126,24 @@ function evenOut(
     )
       partners.delete(partner)
   }
+}
+
+/**
+ * Prefers a topic of which `to` has fewer replicas than `from`. The partitions of a topic have similar sizes, so the
+ * size alone would put a whole topic, with all its traffic, on one broker.
+ */
+function choose(
+  placement: Placement,
+  { from, to, idealBytes }: { readonly from: Broker; readonly to: Broker; readonly idealBytes: number },
+  isWorthIt: (partition: Partition) => boolean = () => true,
+): Partition | null {
+  const isAllowed = (partition: Partition) => isWorthIt(partition) && placement.canMove(partition, from, to)
+  const keepsSpread = ({ topicCounts }: Partition) =>
+    (topicCounts[to.index] ?? 0) < (topicCounts[from.index] ?? 0)
+  return (
+    findNearest(from.movable, idealBytes, (partition) => keepsSpread(partition) && isAllowed(partition)) ??
+    findNearest(from.movable, idealBytes, isAllowed)
+  )
 }
 
 /** Returns the allowed partition whose size is nearest to `sizeBytes`. `partitions` is sorted by size. */

@@ -64,8 +64,7 @@ function createReplacer(rule: PartRule, hasher: Hasher): Replacer {
       return { json: () => toJson(rule.value), text: () => rule.value, bytes: () => Buffer.from(rule.value) }
     case 'mask':
       return {
-        json: (node) =>
-          mapScalars(node, ({ kind }) => ({ string: `"${MASK}"`, number: '0', boolean: 'false' })[kind]),
+        json: maskScalars,
         text: (text) => (/^-?\d+$/.test(text) ? '0' : MASK),
         bytes: (bytes) => Buffer.alloc(bytes.length),
       }
@@ -121,10 +120,16 @@ function compileHeaderRule(rule: PartRule, name: string, replacer: Replacer): Ru
 /** Binary data is hidden completely, as on the screen. */
 function compileMasking(masker: Masker): RuleStep {
   const hidden = Buffer.from(MASK)
+  const maskText = (draft: Draft, part: PayloadPart, text: string) => {
+    const masked = masker.mask(text)
+    const fits = masked === text || !draft.isEncodedJson(part) || draft.accepts(part, masked)
+    return fits ? masked : maskWithTypes(parse(text), masker, false)
+  }
   return (draft) => {
     for (const part of PARTS) {
       const content = draft.read(part)
-      if (content !== null) draft.write(part, typeof content === 'string' ? masker.mask(content) : hidden)
+      if (content !== null)
+        draft.write(part, typeof content === 'string' ? maskText(draft, part, content) : hidden)
     }
     draft.headers = draft.headers.map(({ key, value }) => {
       if (value === null || /^__(key|value)_schema_id$/.test(key)) return { key, value }
@@ -136,6 +141,29 @@ function compileMasking(masker: Masker): RuleStep {
     })
     return 'applied'
   }
+}
+
+function maskScalars(node: JsonNode): string {
+  return mapScalars(node, ({ kind }) => ({ string: `"${MASK}"`, number: '0', boolean: 'false' })[kind])
+}
+
+/** The masker turns a hidden number or object into a string, which a schema refuses. */
+function maskWithTypes(node: JsonNode, masker: Masker, isHidden: boolean): string {
+  if (node.kind === 'array')
+    return `[${node.items.map((item) => maskWithTypes(item, masker, isHidden)).join()}]`
+  if (node.kind === 'object') {
+    const fields = node.entries.map(
+      ({ key, value }) =>
+        `${JSON.stringify(masker.mask(key))}:${maskWithTypes(value, masker, isHidden || masker.hidesField(key))}`,
+    )
+    return `{${fields.join()}}`
+  }
+  if (isHidden) return maskScalars(node)
+  return mapScalars(node, (scalar) => {
+    if (scalar.kind === 'string') return JSON.stringify(masker.mask(scalar.value))
+    const text = scalar.kind === 'number' ? scalar.text : String(scalar.value)
+    return masker.mask(text) === text ? text : maskScalars(scalar)
+  })
 }
 
 function toJson(text: string): string {

@@ -52,6 +52,17 @@ export class Draft {
     return decoded !== null && 'kind' in decoded && decoded.kind === 'json'
   }
 
+  /** False if the schema or format of the part refuses this text. */
+  accepts(part: PayloadPart, text: string): boolean {
+    try {
+      this.#payloads.encode(part, text)
+      return true
+    } catch (error) {
+      if (error instanceof BadRecordError) return false
+      throw error
+    }
+  }
+
   write(part: PayloadPart, content: string | Buffer | null): void {
     if (content !== this.read(part)) this.#changes[part] = content
   }

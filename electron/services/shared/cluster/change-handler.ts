@@ -1,11 +1,26 @@
 /** A change handler describes and applies one type of change. The `changes` service lists the handlers. */
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import type { Reassignment } from '#contract/balancer'
 import type { ClusterChange } from '#contract/changes'
+import type { ConnectionId } from '#contract/values'
 import type { ConnectAccess } from '../connect/connect-access.ts'
+import type { createKsqlRequests } from '../ksql-requests.ts'
 import type { ClusterAddress } from './cluster-access.ts'
 
+/** The parts of other services that carry out changes. They neither check the write protection nor log. */
+export interface ChangeRunners {
+  readonly balancer: {
+    /** @throws AppError if the moves cannot start. */
+    check(plan: Reassignment, context: ChangeContext): Promise<object>
+    start(plan: Reassignment, context: ChangeContext): Promise<void>
+  }
+  readonly ksql: ReturnType<typeof createKsqlRequests>
+}
+
 export interface ChangeContext {
+  readonly connectionId: ConnectionId
+  readonly runners: () => ChangeRunners
   readonly client: KafkaClient
   readonly address: ClusterAddress
   readonly connect: ConnectAccess

@@ -51,8 +51,10 @@ export interface NewActivityEntry {
   readonly command: string | null
   /** The change that restores the previous value. */
   readonly undo?: ClusterChange | null
-  /** The applied change. If it equals the `undo` of an earlier entry, that entry is marked as undone. */
+  /** The applied change. */
   readonly change?: ClusterChange
+  /** If true, the latest entry whose `undo` equals `change` is marked as undone. */
+  readonly isUndo?: boolean | undefined
 }
 
 /** Writes an entry to the activity log. Never fails and returns immediately. */

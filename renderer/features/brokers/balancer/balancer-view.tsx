@@ -32,7 +32,7 @@ export function BalancerView() {
           {errorMessage(error)}
         </p>
       )}
-      {data.run === null ? <PlanView onStarted={refetch} /> : <RunView run={data.run} onChanged={refetch} />}
+      {data.run === null ? <PlanView /> : <RunView run={data.run} onChanged={refetch} />}
       {data.others.length > 0 && (
         <section className="balancer-others">
           <h2>Another tool is reassigning {plural(data.others.length, 'partition')}</h2>

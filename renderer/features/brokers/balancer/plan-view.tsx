@@ -1,5 +1,5 @@
-import { keepPreviousData, skipToken, useMutation, useQuery } from '@tanstack/react-query'
-import { useMemo } from 'react'
+import { keepPreviousData, skipToken, useQuery } from '@tanstack/react-query'
+import { useMemo, useState } from 'react'
 import type { BalancePlan, BalanceRequest } from '#contract/balancer'
 import {
   addedBy,
@@ -10,9 +10,10 @@ import {
   writeReassignmentFile,
 } from '#contract/logic/reassignment'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
-import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
+import { LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { formatBytes } from '../../../lib/format-bytes.ts'
 import { formatDuration } from '../../../lib/format-duration.ts'
 import { formatInteger, plural } from '../../../lib/format-number.ts'
@@ -30,7 +31,7 @@ import { MOVE_COLUMNS, moveKey } from './move-columns.tsx'
 import { PaceFields } from './pace-fields.tsx'
 
 /** Plans again after every change of the draft. The old plan is dimmed meanwhile. */
-export function PlanView({ onStarted }: { readonly onStarted: () => unknown }) {
+export function PlanView() {
   const client = useClient()
   const { id: connectionId } = useConnection()
   const props = useBalancerDraft()
@@ -69,7 +70,6 @@ export function PlanView({ onStarted }: { readonly onStarted: () => unknown }) {
             request={request}
             draft={draft}
             isStale={isFetching}
-            onStarted={onStarted}
             onPlanAgain={() => void refetch()}
           />
           <LoadTable brokers={plan.brokers} />
@@ -111,53 +111,27 @@ function Summary(
     readonly plan: BalancePlan
     readonly request: BalanceRequest
     readonly isStale: boolean
-    readonly onStarted: () => unknown
     readonly onPlanAgain: () => void
   },
 ) {
-  const { plan, request, isStale, onStarted, onPlanAgain } = props
+  const { plan, request, isStale, onPlanAgain } = props
   const { pace } = props.draft
   const { moves, problems, notes, goals } = plan
-  const client = useClient()
-  const { id: connectionId, name: objectName } = useConnection()
-  const { confirm, readOnlyReason } = useGuardedAction()
+  const { readOnlyReason } = useGuardedAction()
+  const [isReviewing, setIsReviewing] = useState(false)
   const replicaCount = moves.reduce((total, move) => total + addedBy(move).length, 0)
   const size = formatBytes(bytesToCopy(moves))
   const time = useMemo(
     () => formatDuration(Math.ceil(estimateMs(moves, pace) / 1_000) * 1_000),
     [moves, pace],
   )
-  const start = useMutation({
-    mutationFn: async () => {
-      const consent = await confirm({
-        title: `Reassign ${plural(moves.length, 'partition')}`,
-        description: [
-          `This copies ${size} in ${plural(toWaves(moves, pace).length, 'wave')}, which takes about ${time}. An old replica is deleted only when the new one is in sync. You can pause, cancel and roll back.`,
-          ...notes,
-        ].join(' '),
-        confirmLabel: 'Start',
-        objectName,
-        alwaysNeedsConfirmation: true,
-      })
-      if (consent === null) return
-      await client.balancer.start({
-        connectionId,
-        title: titleOf(request),
-        moves,
-        limits: request,
-        pace,
-        ...consent,
-      })
-      await onStarted()
-    },
-  })
   const exportEntry = (side: 'from' | 'to', label: string, name: string) => ({
     id: side,
     label,
     onSelect: () => saveFile(name, writeReassignmentFile(moves, side)),
   })
   const isEven = request.task.type === 'balance' && goals.every(({ isMet }) => isMet)
-  const problem = start.error ? errorMessage(start.error) : problems.join(' ')
+  const problem = problems.join(' ')
   return (
     <div className="balancer-summary">
       <div className="fill">
@@ -205,13 +179,24 @@ function Summary(
           </MenuButton>
           <Button
             variant="primary"
-            isBusy={start.isPending}
             disabledReason={isStale ? 'The plan is being made.' : readOnlyReason}
-            onClick={() => start.mutate()}
+            onClick={() => setIsReviewing(true)}
           >
             Review and start
           </Button>
         </>
+      )}
+      {isReviewing && (
+        <ChangeDialog
+          title={`Reassign ${plural(moves.length, 'partition')}`}
+          confirmLabel="Start"
+          changes={[{ type: 'reassign', title: titleOf(request), moves, limits: request, pace }]}
+          onClose={() => setIsReviewing(false)}
+        >
+          This copies {size} in {plural(toWaves(moves, pace).length, 'wave')}, which takes about {time}. An
+          old replica is deleted only when the new one is in sync. You can pause, cancel and roll back.{' '}
+          {notes.join(' ')}
+        </ChangeDialog>
       )}
     </div>
   )

@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { AppClient } from '#contract'
-import type { BalanceRun } from '#contract/balancer'
+import { type BalanceRun, FORCE_CANCEL_EFFECT } from '#contract/balancer'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
@@ -34,7 +34,7 @@ const ACTIONS: Readonly<Record<Action, readonly [label: string, description: str
 const STATES: Readonly<Record<BalanceRun['state'], readonly [label: string, ...Action[]]>> = {
   running: ['Running', 'pause', 'cancel', 'rollBack'],
   pausing: ['Pausing after this wave', 'resume', 'cancel', 'rollBack'],
-  cancelling: ['Cancelling'],
+  cancelling: ['Cancelling', 'cancel'],
   paused: ['Paused', 'resume', 'cancel', 'rollBack'],
   interrupted: ['Interrupted', 'resume', 'cancel', 'rollBack'],
   cancelled: ['Cancelled', 'rollBack', 'dismiss'],
@@ -57,9 +57,13 @@ export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly
   const { id: connectionId, name: objectName } = useConnection()
   const { confirm, readOnlyReason } = useGuardedAction()
   const [pace, setPace] = useState(run.pace)
+  const describe = (action: Action) =>
+    action === 'cancel' && run.stopsFor !== null
+      ? (['Force cancel', FORCE_CANCEL_EFFECT] as const)
+      : ACTIONS[action]
   const control = useMutation({
     mutationFn: async (action: Action) => {
-      const [title, description] = ACTIONS[action]
+      const [title, description] = describe(action)
       const consent = await confirm({
         title,
         description,
@@ -84,11 +88,12 @@ export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly
       isBusy={control.isPending && control.variables === action}
       onClick={() => control.mutate(action)}
     >
-      {ACTIONS[action][0]}
+      {describe(action)[0]}
     </Button>
   )
   const { state, finishedCount, moveCount, copiedBytes, totalBytes, skipped, skippedCount } = run
   const [label, ...actions] = STATES[state]
+  const isStopping = state === 'cancelling'
   const hasEnded = state === 'done' || state === 'cancelled'
   const message =
     state === 'interrupted'
@@ -99,10 +104,13 @@ export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly
       <div className="balancer-summary">
         <div className="fill stack">
           <p>
-            <b role="status">{label}</b> {run.title}
+            <b role="status">{isStopping && run.stopsFor === 'rollBack' ? 'Stopping to roll back' : label}</b>{' '}
+            {run.title}
             <b>{formatInteger(finishedCount - skippedCount)}</b> of {plural(moveCount, 'partition')}
             <b>{formatBytes(copiedBytes)}</b> of {formatBytes(totalBytes)}
-            {!hasEnded && `, about ${formatDuration(Math.ceil(run.remainingMs / 1_000) * 1_000)} left`}
+            {!hasEnded &&
+              run.stopsFor === null &&
+              `, about ${formatDuration(Math.ceil(run.remainingMs / 1_000) * 1_000)} left`}
           </p>
           <Progress
             label="Copied"
@@ -124,7 +132,8 @@ export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly
             </p>
           )}
         </div>
-        {actions.map(button)}
+        {/* A cancel can be forced only if it waits for something. */}
+        {(!isStopping || message !== null) && actions.map(button)}
       </div>
       <LoadTable brokers={run.brokers} />
       <div className="balancer-body">

@@ -1,0 +1,188 @@
+/** `loupe compare`, `loupe promote` and `loupe local-copy` */
+import { MAX_CHANGES } from '#contract/changes'
+import { MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
+import { BootstrapServers, type ConnectionProfile } from '#contract/connections'
+import { AppError } from '#contract/errors'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { UsageError } from '../../options.ts'
+import type { Step } from '../apply-steps.ts'
+import type { BackendCall } from '../call.ts'
+import { backendCommand } from '../command.ts'
+import { confirmPlan } from '../confirm-plan.ts'
+import { CHANGE_FLAGS, FORMAT_FLAGS, integerFlag, switchFlag } from '../flags.ts'
+import { countText, printRows } from '../output.ts'
+import { selectConnection } from '../select-connection.ts'
+import { EXIT_CODES } from '../terminal.ts'
+import { confirmAndApply, PASSWORD_FLAGS, refuseProblems, scopeFlag } from './config-files.ts'
+
+const MAX_CELL_CHARACTERS = 60
+const FLAGS = { only: scopeFlag('only this scope'), ...FORMAT_FLAGS }
+
+export const compare = backendCommand({
+  usage: 'compare <source> <target>',
+  summary: 'list the differences of two clusters; each is a saved connection or HOST:PORT',
+  examples: ['compare Staging Production', "compare local Staging --only 'topic:orders.*' --exit-code"],
+  flags: { ...FLAGS, 'exit-code': switchFlag(`exit with ${EXIT_CODES.drift} if there is a difference`) },
+  run: async (call) => {
+    const { client, flags, terminal } = call
+    const { differences, gaps, notes } = await client.configFiles.compare(
+      (await selectSides(call)).input,
+      call.options,
+    )
+    const toCell = (text: string | null) => {
+      if (text === null || flags.format !== 'table') return text
+      const line = text.replaceAll(/\s+/g, ' ')
+      return line.length > MAX_CELL_CHARACTERS ? `${line.slice(0, MAX_CELL_CHARACTERS)}…` : line
+    }
+    const rows = differences.map(({ kind, name, property, source, target, note }) => ({
+      kind,
+      name,
+      property,
+      source: toCell(source),
+      target: toCell(target),
+      note,
+    }))
+    await printRows(call, ['kind', 'name', 'property', 'source', 'target', 'note'], rows)
+    for (const note of [...notes, ...gaps]) terminal.note(note)
+    if (gaps.length > 0) return EXIT_CODES.failed
+    return flags['exit-code'] && rows.length > 0 ? EXIT_CODES.drift : 0
+  },
+})
+
+export const promote = backendCommand({
+  usage: 'promote <source> <target>',
+  summary: 'make the target like the source',
+  examples: ["promote Staging Production --only 'topic:orders*' --only 'schema:orders*'"],
+  use: 'change',
+  flags: {
+    ...FLAGS,
+    prune: switchFlag('also remove what only the target has; needs --only'),
+    ...PASSWORD_FLAGS,
+    ...CHANGE_FLAGS,
+  },
+  run: async (call) => {
+    const { client, flags, terminal, options } = call
+    if (flags.prune && flags.only.length === 0)
+      throw new UsageError("--prune needs a scope, such as --only 'topic:orders.*'.")
+    const { input, source, connection } = await selectSides(call)
+    const { connectionId } = input
+    const { differences, gaps, notes } = await client.configFiles.compare(input, options)
+    refuseProblems(call, gaps)
+    const removals = differences.filter((each) => each.source === null)
+    const selected = [...differences.filter((each) => each.source !== null), ...(flags.prune ? removals : [])]
+    if (!flags.prune && removals.length > 0)
+      notes.push(
+        `Without --prune, what only ${connection.name} has stays: ${countText(removals.length, 'difference')}.`,
+      )
+    const planned = selected.flatMap(({ name, note, change, source: value }) => {
+      // A second run would otherwise start the connector that the first has created stopped.
+      const isStart = change?.type === 'connectorState' && change.state !== 'STOPPED'
+      if (note !== null || isStart)
+        notes.push(`${name}: ${note ?? 'Check its settings, and change its state with loupe connectors.'}`)
+      return change === null || isStart ? [] : [{ change, source: value === null ? 'prune' : source.name }]
+    })
+    for (const note of new Set(planned.length === 0 ? [...notes, 'There is nothing to promote.'] : notes))
+      terminal.note(note)
+    const steps: Step[] = []
+    for (let start = 0; start < planned.length; start += MAX_CHANGES) {
+      const batch = planned.slice(start, start + MAX_CHANGES)
+      const previews = await client.changes.preview(
+        { connectionId, changes: batch.map(({ change }) => change) },
+        options,
+      )
+      steps.push(
+        ...previews.flatMap((preview, index) =>
+          batch[index] === undefined ? [] : [{ ...batch[index], preview }],
+        ),
+      )
+    }
+    refuseProblems(
+      call,
+      steps.flatMap(({ preview: { objectName, problem } }) =>
+        problem === null ? [] : `${objectName}: ${problem}`,
+      ),
+    )
+    return confirmAndApply({ ...call, connection, connectionId }, steps)
+  },
+})
+
+export const localCopy = backendCommand({
+  usage: 'local-copy <source> [target]',
+  summary: 'create the topics, schemas, ACLs and quotas of a cluster in a local cluster',
+  examples: [
+    'local-copy Production',
+    "local-copy Production --records 1000 --only 'topic:orders*' --only 'schema:orders*'",
+  ],
+  use: 'change',
+  flags: {
+    ...FLAGS,
+    records: integerFlag('also copy up to this many of the newest records of each topic, masked', {
+      min: 0,
+      max: MAX_LOCAL_COPY_RECORDS,
+    }),
+    ...CHANGE_FLAGS,
+  },
+  run: async (call) => {
+    const { client, terminal } = call
+    const { input, source, connection } = await selectSides(call)
+    const recordCount = call.flags.records ?? 0
+    const { fields, patterns } = (await client.settings.get({})).maskingRules
+    const confirmation = await confirmPlan(
+      { ...call, connection },
+      {
+        rows: [{ action: 'Make a local copy', source: source.name, recordsPerTopic: recordCount }],
+        notes:
+          recordCount === 0
+            ? []
+            : [
+                `Only the masking rules hide data: ${[...fields, countText(patterns.length, 'pattern')].join(', ')}.`,
+              ],
+        objectName: connection.name,
+      },
+    )
+    if (confirmation === null) return 0
+    const { jobId: id } = await client.configFiles.copyToLocal({ ...input, recordCount, confirmation })
+    terminal.signal.addEventListener('abort', () => void client.jobs.cancel({ id }).catch(() => {}), {
+      once: true,
+    }) // the stream reports a lost app
+    return terminal.withoutInterruption(async () => {
+      for await (const jobs of client.jobs.watch({})) {
+        const job = jobs.find((each) => each.id === id)
+        if (job === undefined) break
+        const { state, progress, result } = job
+        if (progress !== null) terminal.progress(`${progress.done} of ${progress.total} ${progress.unit}`)
+        if (state === 'running') continue
+        for (const line of result?.split('\n') ?? []) terminal.note(line)
+        return state === 'done' ? 0 : EXIT_CODES.failed
+      }
+      throw new AppError('not-found', 'The job was removed. See its result in loupe activity.')
+    })
+  },
+})
+
+async function selectSides(call: BackendCall<typeof FLAGS>) {
+  const profiles = await call.client.connections.list({})
+  const select = (text: string = LOCAL_CONNECTION_ID): Promise<ConnectionProfile> => {
+    const isAddress =
+      /:\d+$/.test(text) &&
+      BootstrapServers.safeParse(text).success &&
+      !profiles.some(({ name }) => name === text)
+    const [connection, bootstrap] = isAddress ? [undefined, text] : [text, undefined]
+    return selectConnection({
+      ...call,
+      flags: {
+        ...call.flags,
+        connection,
+        bootstrap,
+        'command-config': undefined,
+        'schema-registry': undefined,
+      },
+    })
+  }
+  const [source, connection] = [await select(call.args[0]), await select(call.args[1])]
+  return {
+    source,
+    connection,
+    input: { sourceId: source.id, connectionId: connection.id, scopes: call.flags.only },
+  }
+}

@@ -1,0 +1,96 @@
+/** The configuration files with which a local cluster starts: `loupe cluster --apply`, and the library's option `apply`. */
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import type { LocalCluster, RunningCluster } from '#broker'
+import { AppError } from '#contract/errors'
+import { applySteps } from './cli/apply-steps.ts'
+import { fillSecrets, savePasswords } from './cli/fill-secrets.ts'
+import { startOwnServices } from './cli/own-services.ts'
+import { toLocalSettings } from './cli/select-connection.ts'
+import { listConfigFiles, readDiskFiles } from './services/config-files/disk-files.ts'
+import { ConfigFiles } from './services/config-files/read-files.ts'
+import { readServerSettings, type ServerSettings } from './services/config-files/server-resources.ts'
+
+type ServiceName = 'schemaRegistry' | 'connect' | 'ksql'
+
+export interface Project extends ServerSettings {
+  /** The services that the files need. */
+  readonly services: Readonly<Record<ServiceName, boolean>>
+  /** Returns the file with the generated passwords, if there is one. @throws AppError. */
+  applyTo(
+    cluster: LocalCluster,
+    urls: Partial<Pick<RunningCluster, ServiceName>>,
+  ): Promise<string | undefined>
+}
+
+/** Reads and checks the files before anything starts. Warnings go to stderr. @throws AppError with a line for each problem. */
+export async function openProject(
+  paths: readonly string[],
+  brokerCount: number | undefined,
+): Promise<Project> {
+  const files = await readDiskFiles(await listConfigFiles(paths))
+  const parsed = new ConfigFiles(files)
+  const settings = readServerSettings(parsed, brokerCount)
+  refuse(parsed.problems)
+  if (parsed.isEmpty && parsed.servers.length === 0)
+    refuse([`The files define none of Kafka, ${parsed.kinds.join(', ')}.`])
+  warn([...files.flatMap(({ note }) => note ?? []), ...parsed.warnings])
+  const { schema, connector, sql } = parsed.state
+  const services = { schemaRegistry: schema.size > 0, connect: connector.size > 0, ksql: sql.size > 0 }
+  return {
+    ...settings,
+    // Connectors and queries often use formats with schemas.
+    services: { ...services, schemaRegistry: Object.values(services).includes(true) },
+    applyTo: async (cluster, urls) => {
+      if (parsed.isEmpty) return undefined
+      refuse(
+        (['schemaRegistry', 'connect', 'ksql'] as const)
+          .filter((name) => services[name] && urls[name] === undefined)
+          .map((name) => `The files need the service ${name}, which does not run.`),
+      )
+      const passwordsFile = path.resolve(cluster.options.dataDirectory, 'user-passwords.env')
+      // The services get a folder of their own, so that a test leaves nothing in the user's data directory.
+      const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-apply-'))
+      const backend = await startOwnServices(folder, 'read')
+      try {
+        const { client } = backend
+        const connection = await client.connections.attach(
+          toLocalSettings({
+            ...urls,
+            schemaRegistry: urls.schemaRegistry ?? null,
+            bootstrapServers: cluster.bootstrapServers,
+            propertiesFile: cluster.options.client?.propertiesFile,
+          }),
+        )
+        const connectionId = connection.id
+        const plan = await client.configFiles.plan({
+          connectionId,
+          files,
+          prune: [],
+          localBrokerCount: cluster.brokers.length,
+        })
+        warn([...plan.warnings.filter((text) => !parsed.warnings.includes(text)), ...plan.manualSteps])
+        const { steps, generated, problems } = fillSecrets(plan.steps, true)
+        refuse([...plan.problems, ...problems])
+        if (generated.size > 0) savePasswords(passwordsFile, generated)
+        const results = await applySteps({ client, connection, connectionId }, steps)
+        refuse(
+          results.flatMap(({ error }, index) => (error === null ? [] : `${steps[index]?.source}: ${error}`)),
+        )
+        return fs.existsSync(passwordsFile) ? passwordsFile : undefined
+      } finally {
+        await backend.close()
+        fs.rmSync(folder, { recursive: true, force: true })
+      }
+    },
+  }
+}
+
+function warn(lines: readonly string[]): void {
+  for (const line of lines) process.stderr.write(`loupe: ${line}\n`)
+}
+
+function refuse(problems: readonly string[]): void {
+  if (problems.length > 0) throw new AppError('invalid-input', problems.join('\n'))
+}

@@ -1,0 +1,211 @@
+/**
+ * `npm run cluster`, which runs the local cluster without the app. Prints one JSON line when every
+ * broker accepts requests, and runs until it receives a signal. Logs, hints and errors go to stderr.
+ */
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import {
+  type ClusterServices,
+  containerAddressesOf,
+  createClientRuntime,
+  DataDirectoryError,
+  exposureWarnings,
+  internalAccessOf,
+  type LocalCluster,
+  NodeStartError,
+  openLocalCluster,
+  printServiceError,
+  startServices,
+} from '#broker'
+import { describeError } from '#broker/base/logger'
+import type { HttpServer } from '#broker/http/http-server'
+import type { Demo } from '../resources/demo/demo.ts'
+import { CLUSTER_HELP, type ClusterSettings, evenQuorumHint, parseClusterFlags } from './cluster-flags.ts'
+import { openControlPort } from './control-port.ts'
+import { onStopRequest } from './lifetime.ts'
+import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './options.ts'
+import { lockDataDirectory, resolveClusterDirectory } from './platform/data-directory.ts'
+import { createLocalAddressWriter } from './platform/local-address.ts'
+import { readVersion } from './platform/version.ts'
+import { withSavedRemoteTier } from './saved-remote-tier.ts'
+
+async function main(): Promise<void> {
+  const flags = parseClusterFlags(process.argv.slice(2), process.env)
+  const project =
+    typeof flags === 'string' || flags.apply === null ? undefined : await readProject(flags.apply)
+  const settings =
+    project === undefined ? flags : parseClusterFlags(process.argv.slice(2), process.env, project)
+  if (settings === 'help' || settings === 'version') {
+    process.stdout.write(settings === 'help' ? CLUSTER_HELP : `${readVersion()}\n`)
+    return
+  }
+  const { dataDir } = settings
+  const configs =
+    dataDir === null
+      ? settings.configs
+      : await withSavedRemoteTier(resolveClusterDirectory(dataDir), settings.configs)
+  const releaseDataDirectory = dataDir === null ? () => {} : lockDataDirectory(dataDir)
+  const writeAddress = dataDir === null ? null : createLocalAddressWriter(dataDir)
+  const cluster = openCluster({ ...settings, configs })
+  const hint = evenQuorumHint(cluster.options.controllerCount)
+  if (hint !== null) process.stderr.write(`loupe: ${hint}\n`)
+  for (const warning of exposureWarnings(cluster)) process.stderr.write(`loupe: ${warning}\n`)
+  printLogs(cluster, settings.verbose)
+  let demo: Demo | null = null
+  let controlServer: HttpServer | null = null
+  let services: ClusterServices | null = null
+  let isStopping = false
+  const stop = async (exitCode: number) => {
+    if (isStopping) return
+    isStopping = true
+    writeAddress?.(null)
+    await controlServer?.close()
+    await demo?.stop()
+    await services?.stop()
+    await cluster.dispose()
+    releaseDataDirectory()
+    process.exit(exitCode)
+  }
+  onStopRequest(() => void stop(0))
+  try {
+    await cluster.start()
+  } catch (error) {
+    if (!(error instanceof NodeStartError)) throw error
+    const portFlags = settings.containers === undefined ? '--port' : '--port or --container-port'
+    const hint =
+      error.code === 'ADDRESS_IN_USE' ? `. Choose another port with ${portFlags}; 0 picks free ports.` : ''
+    process.stderr.write(`loupe: ${error.message}${hint}\n`)
+    return stop(1)
+  }
+  if (settings.controlPort !== null) {
+    try {
+      controlServer = await openControlPort(cluster, settings.controlPort, settings.controlToken)
+    } catch (error) {
+      process.stderr.write(
+        `loupe: The control port ${settings.controlPort} cannot be opened: ${describeError(error)}. Choose another port with --control-port; 0 selects a free port.\n`,
+      )
+      return stop(1)
+    }
+  }
+  services = await startServices(cluster, {
+    names: (['schemaRegistry', 'connect', 'ksql', 'restProxy'] as const).filter((name) =>
+      name === 'schemaRegistry' ? settings.hasRegistry : settings[name],
+    ),
+    ksql: settings.ksql ?? undefined,
+    restProxy: settings.restProxy ?? undefined,
+    connect: settings.connect ?? undefined,
+    port: null,
+    onError: printServiceError,
+  })
+  let passwordsFile: string | undefined
+  try {
+    passwordsFile = await project?.applyTo(cluster, services.urls)
+  } catch (error) {
+    if (!isStopping) printProblems(error)
+    return stop(1)
+  }
+  writeAddress?.({
+    bootstrapServers: cluster.bootstrapServers,
+    schemaRegistry: services.urls.schemaRegistry ?? null,
+    connect: services.urls.connect,
+    ksql: services.urls.ksql,
+    propertiesFile: cluster.options.client?.propertiesFile,
+  })
+  process.stdout.write(
+    `${JSON.stringify({ ...describeCluster(cluster, services, controlServer), passwordsFile })}\n`,
+  )
+  if (settings.demo) demo = await startClusterDemo(cluster, services)
+}
+
+async function readProject({ paths, brokerCount }: NonNullable<ClusterSettings['apply']>) {
+  const { openProject } = await import('./project.ts') // it loads all services of the app
+  return openProject(paths, brokerCount).catch((error: unknown) => {
+    printProblems(error)
+    return process.exit(1)
+  })
+}
+
+function printProblems(error: unknown): void {
+  process.stderr.write(`${describeError(error).replaceAll(/^/gm, 'loupe: ')}\n`)
+}
+
+function openCluster(settings: ClusterSettings): LocalCluster {
+  const { dataDir } = settings
+  return openLocalCluster({
+    brokers: settings.brokers,
+    controllers: settings.controllers,
+    combined: settings.combined,
+    port: settings.port,
+    isPortStrict: true,
+    dataDir:
+      dataDir === null
+        ? fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-cluster-'))
+        : resolveClusterDirectory(dataDir),
+    ephemeral: dataDir === null,
+    profile: settings.profile,
+    isolation: settings.isolation,
+    logDirs: settings.logDirs,
+    racks: settings.racks,
+    otlp: settings.otlp,
+    release: settings.release,
+    security: settings.security,
+    listeners: settings.listeners,
+    containers: settings.containers,
+    configs: settings.configs,
+  })
+}
+
+/** Failures of the remote tier are always printed, because no producer notices them while the disk fills. */
+function printLogs(cluster: LocalCluster, isVerbose: boolean): void {
+  cluster.onLog(({ record: { timeMs, level, source, message, fields } }) => {
+    if (!isVerbose && !(level === 'error' && source.endsWith('remote'))) return
+    const time = new Date(timeMs).toISOString()
+    process.stderr.write(`${time} ${level} ${source}: ${message} ${JSON.stringify(fields)}\n`)
+  })
+}
+
+/** Returns the content of the JSON line that the command prints when the cluster is ready. */
+function describeCluster(
+  cluster: LocalCluster,
+  clusterServices: ClusterServices,
+  controlServer: HttpServer | null,
+) {
+  const { client } = cluster.options
+  const { bootstrapServers: bootstrap, clusterId, readyMs, listenerServers: listeners } = cluster
+  const brokers = cluster.brokers.map(({ nodeId, port, pid, metricsUrl }) => ({
+    id: nodeId,
+    host: cluster.options.host,
+    port,
+    pid,
+    dataDir: cluster.directory.nodeDirectory(nodeId),
+    metrics: metricsUrl,
+  }))
+  const services = {
+    controllers: cluster.controllers.map(({ nodeId, metricsUrl }) => ({ id: nodeId, metrics: metricsUrl })),
+    clientProperties: client?.propertiesFile,
+    listeners: client === null && Object.keys(listeners).length === 0 ? undefined : listeners,
+    containers: containerAddressesOf(cluster, clusterServices),
+    ...clusterServices.urls,
+    ...(controlServer === null ? {} : { controlPort: controlServer.port }),
+  }
+  return { bootstrap, clusterId, readyMs, brokers, ...services }
+}
+
+async function startClusterDemo(cluster: LocalCluster, { schemaRegistry }: ClusterServices) {
+  const { startDemo } = await import('../resources/demo/demo.ts') // its codecs would slow every start
+  const access = internalAccessOf(cluster)
+  return startDemo({
+    bootstrap: access.bootstrapServers.join(','),
+    runtime: createClientRuntime(access.credentials),
+    schemaRegistry: schemaRegistry?.endpoint ?? null,
+    onError: (message) => process.stderr.write(`loupe: demo: ${message}\n`),
+  })
+}
+
+main().catch((error: unknown) => {
+  if (!(error instanceof UsageError) && !(error instanceof DataDirectoryError)) throw error
+  const isUsageError = error instanceof UsageError
+  process.stderr.write(`loupe: ${isUsageError ? formatUsageError(error) : error.message}\n`)
+  process.exitCode = isUsageError ? USAGE_EXIT_CODE : 1
+})

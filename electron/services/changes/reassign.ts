@@ -1,0 +1,42 @@
+/** Starts a run of the balancer. It has no undo, because the run has its own roll back. */
+import { MIB } from '#broker/base/units'
+import type { ClusterChange } from '#contract/changes'
+import { bytesToCopy } from '#contract/logic/reassignment'
+import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { resultOrErrorMessage } from './result-or-error-message.ts'
+
+export const reassign: ChangeHandler<Extract<ClusterChange, { type: 'reassign' }>> = {
+  targetOf: () => 'reassign',
+  describe: (changes, context) =>
+    Promise.all(
+      changes.map(async (change) => {
+        const { title, moves, pace } = change
+        const result = await resultOrErrorMessage(
+          'Checking the moves',
+          context.runners().balancer.check(change, context),
+          context.signal,
+        )
+        return {
+          action: 'Start reassignment',
+          objectName: title,
+          property: 'partitions to move',
+          before: null,
+          after: String(moves.length),
+          consequence: `Copies ${Math.ceil(bytesToCopy(moves) / MIB)} MiB in throttled waves. Follow it, or roll it back, in the balancer.`,
+          isPermanent: false,
+          command: formatKafkaCommand(context.address, [
+            'kafka-reassign-partitions.sh',
+            '--execute',
+            '--reassignment-json-file',
+            'reassignment.json',
+            '--throttle',
+            String(pace.bytesPerSecond),
+          ]),
+          undo: null,
+          problem: typeof result === 'string' ? result : null,
+        }
+      }),
+    ),
+  apply: (change, context) => context.runners().balancer.start(change, context),
+}

@@ -1,0 +1,99 @@
+/** Saves or deletes a role, together with its ACLs. After a failure at any step, the same change finishes the work. */
+import { delay } from '#broker/base/clock'
+import { type Acl, aclCommand, aclKey } from '#contract/acls'
+import type { ClusterChange } from '#contract/changes'
+import { AppError } from '#contract/errors'
+import { findRoleProblem, formatRole, planRole } from '#contract/roles'
+import { fromKafkaAcl, toKafkaAcl } from '../shared/cluster/acl-values.ts'
+import type { ChangeContext, ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { MAX_ROLES, ROLES_DENIED, readRoles, writeRole } from '../shared/cluster/role-topic.ts'
+import { resultOrErrorMessage } from './result-or-error-message.ts'
+
+const MAX_POLLS = 30
+const POLL_MS = 100
+
+export const role: ChangeHandler<Extract<ClusterChange, { type: 'role' }>> = {
+  targetOf: (change) => `role/${change.role}`,
+  describe: async (changes, context) => {
+    const result = await resultOrErrorMessage(
+      'Reading the roles and ACLs',
+      readCluster(context),
+      context.signal,
+    )
+    const cluster = typeof result === 'string' ? { roles: [], acls: [] } : result
+    const toCommands = (action: '--add' | '--remove', acls: readonly Acl[]) =>
+      acls.map((acl) => formatKafkaCommand(context.address, aclCommand(action, acl)))
+    return changes.map((change) => {
+      const { role: name, definition } = change
+      const current = cluster.roles.find((each) => each.name === name)?.definition ?? null
+      const { created, deleted } = planRole(change, cluster)
+      const problem =
+        definition === null
+          ? current === null
+            ? `The role ${name} does not exist.`
+            : null
+          : findRoleProblem(definition)
+      const [before, after] = [current && formatRole(current), definition && formatRole(definition)]
+      const isOutdated = change.basedOn !== undefined && before !== change.basedOn && before !== after
+      const conflict = isOutdated ? `The role ${name} has changed meanwhile. Edit it again.` : null
+      return {
+        action: `${definition === null ? 'Delete' : current === null ? 'Create' : 'Change'} role`,
+        objectName: name,
+        property: 'role',
+        before,
+        after,
+        consequence: `Creates ${created.length} and deletes ${deleted.length} ACLs.`,
+        isPermanent: false,
+        command: [...toCommands('--add', created), ...toCommands('--remove', deleted)].join('\n'),
+        undo: { type: 'role', role: name, definition: current, basedOn: after },
+        problem: typeof result === 'string' ? result : (conflict ?? problem),
+      }
+    })
+  },
+  apply: async (change, context) => {
+    const { client, signal } = context
+    const { role: name, definition } = change
+    const cluster = await readCluster(context)
+    const current = cluster.roles.find((each) => each.name === name)
+    if (current === undefined && cluster.roles.length >= MAX_ROLES)
+      throw new AppError('invalid-input', `A cluster has at most ${MAX_ROLES} roles.`)
+    const { created, deleted, ownedKeys } = planRole(change, cluster)
+    // The role owns the old and the new ACLs meanwhile. Creations come first, so that no client loses access in between.
+    const allKeys = [...new Set([...ownedKeys, ...(current?.ownedKeys ?? [])])]
+    if (definition !== null) await writeRole(context, name, { definition, ownedKeys: allKeys })
+    for (const [method, acls] of [
+      ['createAcls', created],
+      ['deleteAcls', deleted],
+    ] as const) {
+      const errors = acls.length === 0 ? [] : await client.admin[method](acls.map(toKafkaAcl), { signal })
+      for (const error of errors) if (error) throw error
+    }
+    if (definition === null || allKeys.length > ownedKeys.length)
+      await writeRole(context, name, definition && { definition, ownedKeys })
+    await waitForAcls(context, { created, deleted })
+  },
+}
+
+async function readCluster(context: ChangeContext) {
+  const [roles, acls] = await Promise.all([readRoles(context.client, context.signal), readAcls(context)])
+  if (roles === null) throw new AppError('broker-error', ROLES_DENIED)
+  return { roles, acls }
+}
+
+async function readAcls({ client, signal }: ChangeContext): Promise<Acl[]> {
+  return (await client.admin.describeAcls({ signal })).flatMap((acl) => fromKafkaAcl(acl) ?? [])
+}
+
+/** Brokers learn of ACLs after the controller has answered, and the next role may need the same ACL. */
+async function waitForAcls(
+  context: ChangeContext,
+  { created, deleted }: Record<'created' | 'deleted', readonly Acl[]>,
+): Promise<void> {
+  for (let pollCount = 0; pollCount < MAX_POLLS; pollCount += 1) {
+    const keys = new Set((await readAcls(context)).map(aclKey))
+    const exists = (acl: Acl) => keys.has(aclKey(acl))
+    if (created.every(exists) && !deleted.some(exists)) return
+    await delay(context.clock, POLL_MS, context.signal)
+  }
+}

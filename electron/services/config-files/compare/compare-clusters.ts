@@ -1,0 +1,123 @@
+/** Compares two clusters, and adapts each change to the target. */
+import type { ClusterDifference, ObjectScope } from '#contract/config-files'
+import type { ClusterState } from '../cluster-state.ts'
+import { sortByReferences } from '../diff-states.ts'
+import { findLockout } from '../find-lockout.ts'
+import { findOwnPrincipal } from '../own-principal.ts'
+import { readBrokerConfigs } from '../read-broker-configs.ts'
+import type { LiveCluster } from '../read-live-state.ts'
+import { compareSettings } from './compare-settings.ts'
+import { listDifferences } from './list-differences.ts'
+import { readBoth, type Sides } from './read-both.ts'
+import { RegistryPair } from './registry-pair.ts'
+
+export async function compareClusters(clusters: Sides<LiveCluster>, scopes: readonly ObjectScope[]) {
+  const { source, target, gaps, notes } = await readBoth(clusters, scopes)
+  const { schemas, obstacles } = await translateSchemas(clusters, { source, target })
+  const { brokerCount, values } = await readBrokerConfigs(clusters.target)
+  const defaultReplicaCount = Number(values.get('default.replication.factor') ?? USUAL_REPLICA_COUNT)
+  const { access, connectionId } = clusters.target
+  const own = await findOwnPrincipal(access.address(connectionId).access, values)
+  const differences = listDifferences({ source: { ...source, schema: schemas }, target }).map(
+    (difference): ClusterDifference => {
+      const { change, name } = difference
+      const lockout = change && findLockout(change, target, own)
+      if (lockout?.principal)
+        return {
+          ...difference,
+          change: null,
+          note: `It stays, because the connection logs in as ${lockout.principal}.`,
+        }
+      if (lockout !== null) {
+        if (!notes.includes(lockout.warning)) notes.push(lockout.warning)
+        return difference
+      }
+      if (change?.type === 'registerSchema' && obstacles.has(name))
+        return { ...difference, change: null, note: obstacles.get(name) ?? null }
+      if (change?.type === 'saveConnector') {
+        const note = 'Its settings may point to the systems of the source.'
+        return change.createAs === undefined
+          ? { ...difference, note }
+          : {
+              ...difference,
+              change: { ...change, createAs: 'STOPPED' },
+              note: `It is created stopped. ${note}`,
+            }
+      }
+      if (change?.type !== 'createTopic') return difference
+      // The single replica of a development cluster must not reach production.
+      const replicationFactor = Math.min(
+        brokerCount,
+        Math.max(defaultReplicaCount, change.replicationFactor ?? 1),
+      )
+      if (replicationFactor === change.replicationFactor) return difference
+      const isUnwritable = Number(change.configs['min.insync.replicas']) > replicationFactor
+      const configs = {
+        ...change.configs,
+        ...(isUnwritable && { 'min.insync.replicas': String(replicationFactor) }),
+      }
+      return {
+        ...difference,
+        change: { ...change, replicationFactor, configs },
+        note: `It is created with the replication factor${isUnwritable ? ' and min.insync.replicas' : ''} ${replicationFactor}.`,
+      }
+    },
+  )
+  if (scopes.length > 0) return { differences, gaps, notes }
+  const settings = await compareSettings(clusters)
+  // They come last, so that schemas are registered under the level with which the preview has checked them.
+  return {
+    differences: [...differences, ...settings.differences],
+    gaps: [...gaps, ...settings.gaps],
+    notes: [...notes, ...settings.notes],
+  }
+}
+
+/** Hosted clusters hide the default, and require three replicas. */
+const USUAL_REPLICA_COUNT = 3
+
+/** Returns the schemas of the source with the version numbers of the target, and why a subject cannot be promoted. */
+async function translateSchemas(clusters: Sides<LiveCluster>, { source, target }: Sides<ClusterState>) {
+  const schemas: ClusterState['schema'] = new Map()
+  const obstacles = new Map<string, string>()
+  if (source.schema.size === 0) return { schemas, obstacles }
+  const registries = new RegistryPair(clusters)
+  for (const [subject, schema] of sortByReferences(source.schema)) {
+    const current = target.schema.get(subject)
+    const isSameText =
+      current?.text === schema.text && current.type === schema.type && schema.references.length === 0
+    const found =
+      current === undefined
+        ? null
+        : isSameText
+          ? current.version
+          : await registries.find({ subject, version: schema.version ?? 1 })
+    if (current !== undefined && found === current.version) {
+      schemas.set(subject, { ...current, compatibility: schema.compatibility })
+      continue
+    }
+    if (found !== null)
+      obstacles.set(
+        subject,
+        `The target is ahead: this schema is its version ${found} of ${current?.version}.`,
+      )
+    const references = []
+    for (const { version = 1, ...reference } of schema.references) {
+      const existing = await registries.find({ ...reference, version })
+      if (
+        existing === null &&
+        (source.schema.get(reference.subject)?.version !== version || obstacles.has(reference.subject))
+      )
+        obstacles.set(
+          subject,
+          `It references version ${version} of ${reference.subject}, which the target lacks.`,
+        )
+      references.push({
+        ...reference,
+        version: existing ?? (await registries.nextVersion(reference.subject)),
+      })
+    }
+    schemas.set(subject, { ...schema, references })
+  }
+  return { schemas, obstacles }
+}

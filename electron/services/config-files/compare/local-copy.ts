@@ -1,0 +1,188 @@
+/** "Make a local copy". It only adds, and fills only empty topics, so a second run continues the first. */
+import { describeError } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import { type ClusterChange, getChangedObjectName, getConfirmationText, MAX_CHANGES } from '#contract/changes'
+import { CopySpec, MAX_SKIPPED_RECORDS, TopicTarget } from '#contract/copy'
+import { AppError } from '#contract/errors'
+import type { PayloadFormats } from '#contract/messages'
+import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
+import { toAppError } from '../../shared/cluster/cluster-access.ts'
+import { planScan } from '../../shared/records/scan-ranges.ts'
+import type { JobContext, JobRunner } from '../../shared/runtime/job-runner.ts'
+import { fitTopic } from '../fit-topic.ts'
+import type { LiveCluster } from '../read-live-state.ts'
+import { listDifferences } from './list-differences.ts'
+import { nameOf, readBoth, readMetadata, type Sides } from './read-both.ts'
+import { RegistryPair } from './registry-pair.ts'
+
+const MAX_LISTED_PROBLEMS = 20
+/** Small, so that the progress moves. */
+const CHANGES_PER_CALL = MAX_CHANGES / 10
+/** A connector would work on the systems of the source. */
+const KINDS = ['topic', 'schema', 'user', 'role'] as const
+
+export interface LocalCopyParts {
+  readonly jobs: JobRunner
+  readonly readFormats: (connectionId: ConnectionId, topic: string) => Promise<PayloadFormats>
+}
+
+type Input = Parameters<AppServices['configFiles']['copyToLocal']>[0]
+type Run = Sides<LiveCluster> & Input & LocalCopyParts & JobContext
+
+export async function startLocalCopy(
+  { source, target }: Sides<LiveCluster>,
+  input: Input,
+  parts: LocalCopyParts,
+): Promise<{ jobId: string }> {
+  if (!isLocalId(withoutVariant(target.connectionId)))
+    throw new AppError('invalid-input', `${nameOf(target)} is not a local cluster. Use promote instead.`)
+  if (!input.scopes.every((scope) => KINDS.some((kind) => kind === scope.kind)))
+    throw new AppError('invalid-input', `A local copy has only the kinds ${KINDS.join(', ')}.`)
+  if ((await readMetadata(source)).clusterId === (await readMetadata(target)).clusterId)
+    throw new AppError('invalid-input', 'The source and the target are the same cluster.')
+  const { id } = parts.jobs.start({
+    connectionId: target.connectionId,
+    title: `Copy ${nameOf(source)} to ${nameOf(target)}`,
+    run: (context) =>
+      copyCluster({
+        ...input,
+        ...parts,
+        ...context,
+        source: { ...source, context },
+        target: { ...target, context },
+      }),
+  })
+  return { jobId: id }
+}
+
+async function copyCluster(run: Run): Promise<string> {
+  const { source, target, gaps: problems, notes } = await readBoth(run, run.scopes, KINDS)
+  const brokerCount = (await readMetadata(run.target)).brokers.length
+  const changes = listDifferences({ source, target }).flatMap(
+    ({ change, target: value }): ClusterChange[] => {
+      if (change?.type !== 'createTopic')
+        return change !== null && value === null && ['createAcl', 'quota', 'role'].includes(change.type)
+          ? [change]
+          : []
+      const fitted = fitTopic(change, { brokerCount, dropsUnknown: true })
+      notes.push(...fitted.notes)
+      return [{ ...change, ...fitted.topic }]
+    },
+  )
+  const applied = await applyChanges(run, changes, problems)
+  const newTopics = applied.flatMap((change) => (change.type === 'createTopic' ? change.topic : []))
+  /** Returns the sum of the results. One failure does not end the copy. */
+  const forEach = async (unit: string, names: readonly string[], work: (name: string) => Promise<number>) => {
+    let sum = 0
+    for (const [done, name] of names.entries()) {
+      run.signal.throwIfAborted()
+      run.report({ done, total: names.length, unit, text: name })
+      await work(name).then(
+        (count) => (sum += count),
+        (error: unknown) => problems.push(`${name}: ${describeError(toAppError(error, 'Copying'))}`),
+      )
+    }
+    return sum
+  }
+  let registries: RegistryPair | undefined
+  const subjectCount = await forEach('subjects', [...source.schema.keys()], async (subject) => {
+    registries ??= new RegistryPair(run)
+    await registries.copy(subject)
+    return Number(!target.schema.has(subject))
+  })
+  const topics = [...newTopics, ...[...source.topic.keys()].filter((name) => target.topic.has(name))]
+  const recordCount = await forEach('topics', run.recordCount === 0 ? [] : topics, (topic) =>
+    copyRecords(run, topic, { problems, notes }),
+  )
+  const summary = [
+    `New topics: ${newTopics.length}. New subjects: ${subjectCount}. ACLs, roles and quotas: ${applied.length - newTopics.length}. Masked records: ${recordCount}.`,
+    ...new Set(notes),
+  ]
+  if (problems.length === 0) return summary.join('\n')
+  const rest =
+    problems.length > MAX_LISTED_PROBLEMS ? [`And ${problems.length - MAX_LISTED_PROBLEMS} more.`] : []
+  throw new AppError(
+    'broker-error',
+    ['The copy is incomplete.', ...problems.slice(0, MAX_LISTED_PROBLEMS), ...rest, ...summary].join('\n'),
+  )
+}
+
+/** Returns the changes that succeeded. The user has confirmed the whole copy. */
+async function applyChanges(
+  { target, connectionId, report }: Run,
+  changes: readonly ClusterChange[],
+  problems: string[],
+): Promise<ClusterChange[]> {
+  const applied: ClusterChange[] = []
+  for (let done = 0; done < changes.length; done += CHANGES_PER_CALL) {
+    report({ done, total: changes.length, unit: 'changes' })
+    const batch = changes.slice(done, done + CHANGES_PER_CALL)
+    const confirmation = getConfirmationText(batch, nameOf(target))
+    const results = await target.services.changes.apply(
+      { connectionId, confirmation, changes: batch.map((change) => ({ change })) },
+      target.context,
+    )
+    for (const [index, change] of batch.entries())
+      if (results[index]?.state === 'done') applied.push(change)
+      else problems.push(`${getChangedObjectName(change)}: ${results[index]?.error}`)
+  }
+  return applied
+}
+
+/** Returns the number of written records. */
+async function copyRecords(
+  run: Run,
+  topic: string,
+  { problems, notes }: Record<'problems' | 'notes', string[]>,
+): Promise<number> {
+  const { sourceId, connectionId, signal } = run
+  const { access, services, context } = run.target
+  const range = {
+    topic,
+    from: { type: 'earliest' } as const,
+    to: { type: 'latest' } as const,
+    isolation: 'readCommitted' as const,
+    partitions: [],
+    formats: await run.readFormats(sourceId, topic),
+  }
+  const isEmpty = async (id: ConnectionId) => {
+    const {
+      ranges,
+      unreadable: [failure],
+    } = await planScan(
+      access.client(id),
+      { ...range, connectionId: id, order: 'newest', limit: 1, readLimit: null, filters: [], predicate: '' },
+      signal,
+    )
+    if (failure !== undefined) throw new AppError('broker-error', failure.error)
+    return ranges.every(({ from, to }) => from === to)
+  }
+  if (await isEmpty(sourceId)) return 0
+  if (!(await isEmpty(connectionId))) {
+    notes.push('Local topics that already had records got none.')
+    return 0
+  }
+  const target = TopicTarget.parse({ type: 'topic', connectionId, topic })
+  const source = { ...range, type: 'topic', connectionId: sourceId, newestCount: run.recordCount }
+  const spec = CopySpec.parse({
+    source,
+    target,
+    rules: [{ action: 'maskingRules' }],
+    maxSkipped: MAX_SKIPPED_RECORDS,
+  })
+  const { id } = await services.copy.start({ ...spec, target, connectionId, confirmation: topic }, context)
+  try {
+    for await (const copies of services.copy.watch({}, context)) {
+      const copy = copies.find((each) => each.id === id)
+      if (copy === undefined) break
+      if (['running', 'waiting', 'paused'].includes(copy.state)) continue
+      const [skipped] = (await services.copy.get({ id }, context)).skipped
+      if (copy.state !== 'done' || skipped !== undefined)
+        problems.push(`${topic}: ${copy.message} ${skipped?.reason ?? ''}`.trim())
+      return copy.progress.counts.written
+    }
+    throw new AppError('cancelled', 'The copy was stopped.')
+  } finally {
+    if (signal.aborted) await services.copy.control({ id, action: 'cancel' }, context)
+  }
+}

@@ -1,0 +1,98 @@
+/** Reads the same objects of two clusters. A kind that one side cannot give is left out of both, because it would look deleted. */
+import { describeError } from '#broker/base/logger'
+import { ObjectKind, type ObjectScope } from '#contract/config-files'
+import { toAppError, withAppErrors } from '../../shared/cluster/cluster-access.ts'
+import { ROLES_DENIED } from '../../shared/cluster/role-topic.ts'
+import { toScopeFilter } from '../cluster-state.ts'
+import { hasSqlCommandTopic, type LiveCluster, type LiveState, readLiveState } from '../read-live-state.ts'
+
+export type Sides<Value> = Readonly<Record<'source' | 'target', Value>>
+
+const NOUNS = {
+  topic: 'Topics',
+  schema: 'Schemas',
+  user: 'Users, ACLs and quotas',
+  role: 'Roles',
+  connector: 'Connectors',
+  sql: 'Streams and tables',
+}
+
+export function nameOf({ access, connectionId }: LiveCluster): string {
+  return access.profileOf(connectionId).name
+}
+
+/** @throws AppError that names the cluster. */
+export function readMetadata(cluster: LiveCluster) {
+  const { access, connectionId, context } = cluster
+  return withAppErrors(`Reading ${nameOf(cluster)}`, () =>
+    access.client(connectionId).metadata({ topics: [], fresh: true, signal: context.signal }),
+  )
+}
+
+/** Without scopes, it reads those of `defaultKinds` that either side has. Streaming SQL is personal, so both must have it. */
+export async function readBoth(
+  clusters: Sides<LiveCluster>,
+  scopes: readonly ObjectScope[],
+  defaultKinds: readonly ObjectKind[] = ObjectKind.options,
+) {
+  const gaps: string[] = []
+  const notes: string[] = []
+  const failedKinds = new Set<ObjectKind>()
+  const both = [clusters.source, clusters.target]
+  await Promise.all(both.map(readMetadata))
+  const isOffered = (kind: ObjectKind) =>
+    kind === 'sql'
+      ? both.every(({ kinds }) => kinds.includes(kind))
+      : both.some(({ kinds }) => kinds.includes(kind))
+  const selection =
+    scopes.length > 0 ? scopes : defaultKinds.filter(isOffered).map((kind) => ({ kind, pattern: '*' }))
+  if (scopes.length === 0 && defaultKinds.includes('sql')) notes.push(...(await explainMissingSql(both)))
+  const read = (cluster: LiveCluster) =>
+    readLiveState(cluster, {
+      kinds: [...new Set(selection.map(({ kind }) => kind))],
+      filter: toScopeFilter(selection),
+      onError: (kind, error) => {
+        cluster.context.signal.throwIfAborted()
+        failedKinds.add(kind)
+        if (scopes.length === 0 && !cluster.kinds.includes(kind))
+          notes.push(`${NOUNS[kind]} are left out, because ${nameOf(cluster)} has no server for them.`)
+        else
+          gaps.push(
+            `${NOUNS[kind]} are left out. ${nameOf(cluster)}: ${describeError(toAppError(error, 'Reading them'))}`,
+          )
+      },
+    })
+  const [source, target] = await Promise.all([read(clusters.source), read(clusters.target)])
+  for (const [cluster, state] of [
+    [clusters.source, source],
+    [clusters.target, target],
+  ] as const) {
+    notes.push(...[...new Set(state.warnings)].map((text) => `${nameOf(cluster)}: ${text}`))
+    if (state.warnings.includes(ROLES_DENIED)) failedKinds.add('role')
+    if (!state.hasAuthorizer && source.hasAuthorizer !== target.hasAuthorizer)
+      notes.push(`ACLs and roles are left out, because ${nameOf(cluster)} has no authorizer.`)
+  }
+  const hasAllUsers =
+    !failedKinds.has('user') && selection.some(({ kind, pattern }) => kind === 'user' && pattern === '*')
+  for (const state of [source, target]) {
+    for (const kind of failedKinds) state[kind].clear()
+    if (!hasAllUsers) Object.assign(state, { otherAcls: [], otherQuotas: [] })
+    if (!source.hasAuthorizer || !target.hasAuthorizer) removeAcls(state)
+  }
+  return { source, target, gaps, notes }
+}
+
+/** If neither side has ever run a statement, nothing is missing. */
+async function explainMissingSql(both: readonly LiveCluster[]): Promise<string[]> {
+  const names = both.filter(({ kinds }) => !kinds.includes('sql')).map(nameOf)
+  if (names.length === 0 || !(await Promise.all(both.map(hasSqlCommandTopic))).includes(true)) return []
+  return [
+    `${NOUNS.sql} are left out, because streaming SQL is not running on ${names.join(' and ')}. Open Streams there, or give the command --only 'sql:*'.`,
+  ]
+}
+
+function removeAcls(state: LiveState): void {
+  state.role.clear()
+  state.otherAcls = []
+  for (const [name, user] of state.user) state.user.set(name, { ...user, acls: [] })
+}

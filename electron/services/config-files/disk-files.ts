@@ -1,0 +1,119 @@
+/** Finds, reads and saves configuration files. Every function throws AppError with code `invalid-input`. */
+import { createHash } from 'node:crypto'
+import fs from 'node:fs/promises'
+import os from 'node:os'
+import path from 'node:path'
+import { describeError } from '#broker/base/logger'
+import { MIB } from '#broker/base/units'
+import { MAX_CONFIG_FILES } from '#contract/config-files'
+import { AppError } from '#contract/errors'
+import { decodeTextFile } from '#contract/logic/text-file'
+
+const MAX_TOTAL_BYTES = 32 * MIB
+/** Ends the search in a wrong folder, such as the home folder. */
+const MAX_FOLDERS = 10_000
+const YAML_NAME = /\.ya?ml$/i
+
+/** Replaces each folder with its YAML files. A file that is named twice is listed once. */
+export async function listConfigFiles(paths: readonly string[]): Promise<string[]> {
+  const names = new Map<string, string>()
+  let folderCount = 0
+  const visit = async (name: string, isFolder: boolean): Promise<void> => {
+    if (isFolder) folderCount += 1
+    else names.set(path.resolve(name), name)
+    if (names.size > MAX_CONFIG_FILES || folderCount > MAX_FOLDERS)
+      throw new AppError(
+        'invalid-input',
+        `A plan has at most ${MAX_CONFIG_FILES} files in ${MAX_FOLDERS} folders.`,
+      )
+    const entries = isFolder
+      ? await fs.readdir(name, { withFileTypes: true }).catch(refuse(name, 'read'))
+      : []
+    for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1)))
+      if (
+        !/^(\.|node_modules$|kustomization\.ya?ml$)/.test(entry.name) &&
+        (entry.isDirectory() || YAML_NAME.test(entry.name))
+      )
+        await visit(path.join(name, entry.name), entry.isDirectory())
+  }
+  // Reading reports a file that is missing.
+  for (const name of paths) await visit(name, (await fs.stat(name).catch(() => null))?.isDirectory() === true)
+  return [...names.values()]
+}
+
+export async function readDiskFiles(names: readonly string[]) {
+  const files = []
+  let totalBytes = 0
+  for (const name of names) {
+    const stats = await fs.stat(name).catch(refuse(name, 'read'))
+    totalBytes += stats.size
+    if (!stats.isFile()) throw new AppError('invalid-input', `${name} is not a file.`)
+    if (totalBytes > MAX_TOTAL_BYTES)
+      throw new AppError(
+        'invalid-input',
+        `With ${name}, the files are larger than ${MAX_TOTAL_BYTES / MIB} MiB.`,
+      )
+    const bytes = await fs.readFile(name).catch(refuse(name, 'read'))
+    files.push({
+      name,
+      hash: createHash('sha256').update(bytes).digest('hex'),
+      ...decodeTextFile(name, bytes),
+    })
+  }
+  return files
+}
+
+/** Opens a path as people paste it: with `~`, or with the quotes of Windows' "Copy as path". */
+export async function openPath(text: string) {
+  const root = text
+    .trim()
+    .replace(/^"(.*)"$/, '$1')
+    .replace(/^~(?=$|[\\/])/, () => os.homedir())
+  if (!path.isAbsolute(root)) throw new AppError('invalid-input', `Enter the whole path of ${root}.`)
+  await fs.access(root).catch(refuse(root, 'read'))
+  const names = (await listConfigFiles([root])).filter((name) => YAML_NAME.test(name))
+  if (names.length === 0) throw new AppError('invalid-input', `There is no .yaml or .yml file at ${root}.`)
+  return (await readDiskFiles(names)).map((file) => ({
+    ...file,
+    path: file.name,
+    name: path.relative(root, file.name) || path.basename(root),
+  }))
+}
+
+/** Writes UTF-8 to a second file first, so that a full disk leaves the file whole. */
+export async function saveDiskFile(file: {
+  readonly path: string
+  readonly hash: string
+  readonly text: string
+}): Promise<void> {
+  const [current] = await openPath(file.path)
+  if (current?.hash !== file.hash)
+    throw new AppError(
+      'invalid-input',
+      `Another program has changed ${file.path}. Copy your text, and discard your edits to see the change.`,
+    )
+  const realPath = await fs.realpath(current.path)
+  const temporaryPath = `${realPath}.${process.pid}.tmp`
+  try {
+    await fs.access(realPath, fs.constants.W_OK)
+    await fs.writeFile(temporaryPath, file.text, {
+      mode: (await fs.stat(realPath)).mode,
+      flag: 'wx',
+      flush: true,
+    })
+    await fs.rename(temporaryPath, realPath)
+  } catch (error) {
+    await fs.rm(temporaryPath, { force: true })
+    refuse(file.path, 'written')(error)
+  }
+}
+
+function refuse(name: string, verb: 'read' | 'written') {
+  return (cause: unknown): never => {
+    throw new AppError(
+      'invalid-input',
+      `${name} cannot be ${verb}: ${describeError(cause).replace(/^E[A-Z]+: (.*?),.*/, '$1.')}`,
+      { cause },
+    )
+  }
+}

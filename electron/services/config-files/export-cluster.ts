@@ -1,0 +1,27 @@
+/** Writes a cluster as YAML, and says what the files cannot express. */
+import type { ObjectScope } from '#contract/config-files'
+import { toScopeFilter } from './cluster-state.ts'
+import { formatState } from './format-state.ts'
+import { type LiveCluster, readLiveState } from './read-live-state.ts'
+
+export async function exportCluster(
+  cluster: LiveCluster,
+  scopes: readonly ObjectScope[],
+): Promise<{ text: string; warnings: string[] }> {
+  const selection = scopes.length > 0 ? scopes : cluster.kinds.map((kind) => ({ kind, pattern: '*' }))
+  const state = await readLiveState(cluster, {
+    kinds: [...new Set(selection.map(({ kind }) => kind))],
+    filter: toScopeFilter(selection),
+  })
+  const warnings = [...new Set(state.warnings)]
+  if (state.otherAcls.length > 0)
+    warnings.push(`ACLs that a KafkaUser cannot express are left out: ${state.otherAcls.length}.`)
+  if (state.otherQuotas.length > 0)
+    warnings.push(`Quotas of client ids, addresses and defaults are left out: ${state.otherQuotas.length}.`)
+  for (const [name, { mechanisms }] of state.user)
+    if (mechanisms.length > 0 && !mechanisms.includes('SCRAM-SHA-512'))
+      warnings.push(
+        `${name} has no authentication in the export, because a KafkaUser cannot express SCRAM-SHA-256.`,
+      )
+  return { text: formatState(state), warnings }
+}

@@ -1,0 +1,40 @@
+/** Finds the changes that take access from the connection, without which Loupe could neither finish nor undo a plan. */
+import type { Acl } from '#contract/acls'
+import type { ClusterChange } from '#contract/changes'
+import { expandRole } from '#contract/roles'
+import type { ClusterState } from './cluster-state.ts'
+import type { OwnPrincipal } from './own-principal.ts'
+
+export interface Lockout {
+  /** The principal of the connection that loses something. Null if the change is only a risk. */
+  readonly principal: string | null
+  readonly warning: string
+}
+
+export function findLockout(
+  change: ClusterChange,
+  actual: ClusterState,
+  { names, doubt }: OwnPrincipal,
+): Lockout | null {
+  const losers =
+    change.type === 'deleteUser'
+      ? [`User:${change.user}`]
+      : listLostAcls(change, actual).map(({ principal }) => principal)
+  const principal = losers.find((each) => names.some((name) => each === `User:${name}`)) ?? null
+  if (principal !== null || losers.includes('User:*'))
+    return { principal, warning: `Removing ACLs of ${principal ?? 'User:*'} can lock this connection out.` }
+  if (doubt === null || losers.length === 0) return null
+  return {
+    principal,
+    warning: `Removing a password or an ACL can lock this connection out. Loupe cannot be sure of its principal (${doubt}).`,
+  }
+}
+
+function listLostAcls(change: ClusterChange, actual: ClusterState): Acl[] {
+  if (change.type === 'deleteAcl') return [change.acl]
+  if (change.type !== 'role') return []
+  const [before, after] = [actual.role.get(change.role)?.definition, change.definition].map(
+    (each) => each && expandRole(each),
+  )
+  return [...(before ?? [])].flatMap(([key, acl]) => (after?.has(key) ? [] : [acl]))
+}

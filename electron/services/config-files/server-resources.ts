@@ -1,0 +1,92 @@
+/** Turns Strimzi's `Kafka` and `KafkaNodePool` into the settings of a local cluster. It does no I/O. */
+import { z } from 'zod'
+import { checkConfigs, KafkaError, type KafkaRelease, parseRelease } from '#broker'
+import { brokerConfigs } from '#broker/config/broker-configs'
+import { MAX_LOCAL_BROKERS } from '#contract/local-cluster'
+import { findNearestName } from '#contract/logic/nearest-name'
+import type { ConfigFiles } from './read-files.ts'
+import { choice, resource, Settings } from './resource-fields.ts'
+
+const Count = z
+  .string()
+  .regex(/^\d{1,6}$/, 'Expected a whole number.')
+  .transform(Number)
+const Kafka = resource(
+  z.looseObject({
+    kafka: z.looseObject({ replicas: Count.optional(), version: z.string().optional(), config: Settings }),
+  }),
+)
+const NodePool = resource(
+  z.looseObject({ replicas: Count, roles: z.array(choice(['broker', 'controller'])) }),
+)
+
+const DEFAULT_BROKER_COUNT = 3
+const REPLICA_CONFIG = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/
+/** Strimzi ignores most of these too. The files of a project must not change who reaches the cluster, or where it writes. */
+const DEPLOYMENT_CONFIG =
+  /^(listener|advertised\.|inter\.broker\.listener|controller\.listener|sasl\.|ssl\.|security\.|authorizer\.|super\.users|remote\.log\.|rsm\.|rlmm\.|strimzi\.|inter\.broker\.protocol)|\.(dirs?|path|file)$/
+
+export interface ServerSettings {
+  readonly brokers: number
+  readonly release: KafkaRelease | undefined
+  readonly configs: Record<string, string>
+}
+
+/** Adds its problems and warnings to `files`. `chosenCount` wins over the brokers of the files. */
+export function readServerSettings(files: ConfigFiles, chosenCount: number | undefined): ServerSettings {
+  const listUnused = (place: string, names: readonly string[]) =>
+    names.length > 0 &&
+    files.warnings.push(`${place}: Without meaning in a local cluster: ${names.join(', ')}.`)
+  let poolCount = 0
+  for (const pool of files.servers.filter(({ kind }) => kind === 'KafkaNodePool')) {
+    const { replicas = 0, roles = [], ...others } = files.parse(NodePool, pool)?.spec ?? {}
+    if (roles.includes('broker')) poolCount += replicas
+    listUnused(pool.locate(['spec']), [
+      ...Object.keys(others),
+      ...(roles.includes('controller') ? ['the role controller'] : []),
+    ])
+  }
+  const [first, second] = files.servers.filter(({ kind }) => kind === 'Kafka')
+  if (second !== undefined)
+    files.problems.push(`${second.locate([])}: The cluster is already defined at ${first?.locate([])}.`)
+  const locate = (...path: string[]) => (first ?? files.servers[0])?.locate(['spec', 'kafka', ...path]) ?? ''
+  const { kafka, ...operators } = (first && files.parse(Kafka, first))?.spec ?? {}
+  const { replicas, version, config = {}, ...others } = kafka ?? {}
+  listUnused(locate(), [...Object.keys(others).map((name) => `kafka.${name}`), ...Object.keys(operators)])
+  const wantedCount = chosenCount ?? (poolCount || replicas || DEFAULT_BROKER_COUNT)
+  const brokers = Math.min(wantedCount, MAX_LOCAL_BROKERS)
+  if (brokers < wantedCount)
+    files.warnings.push(`${locate('replicas')}: A local cluster has at most ${brokers} brokers.`)
+  const release = version === undefined ? undefined : parseRelease(version)
+  if (release === null)
+    files.warnings.push(
+      `${locate('version')}: Loupe cannot act as Kafka ${version}, and uses its newest version.`,
+    )
+  const configs: Record<string, string> = {}
+  for (const [name, text] of Object.entries(config)) {
+    const value = REPLICA_CONFIG.test(name) && Number(text) > brokers ? String(brokers) : text
+    const reason = findReasonToSkip(name, value)
+    if (reason === null) configs[name] = value
+    if (reason !== null || value !== text)
+      files.warnings.push(
+        `${locate('config', name)}: ${name} is ${reason === null ? `lowered to ${brokers}, the number of brokers.` : `left out. ${reason}`}`,
+      )
+    else if (brokerConfigs.get(name)?.hasEffect === false) listUnused(locate('config', name), [name])
+  }
+  return { brokers, release: release ?? undefined, configs }
+}
+
+function findReasonToSkip(name: string, value: string): string | null {
+  if (DEPLOYMENT_CONFIG.test(name)) return 'It belongs to the deployment.'
+  if (!brokerConfigs.has(name)) {
+    const nearestName = findNearestName(name, [...brokerConfigs.keys()])
+    return nearestName === null ? 'Loupe does not have this config.' : `Did you mean ${nearestName}?`
+  }
+  try {
+    checkConfigs({ [name]: value })
+    return null
+  } catch (error) {
+    if (error instanceof KafkaError) return error.message
+    throw error
+  }
+}

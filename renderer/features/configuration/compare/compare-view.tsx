@@ -1,0 +1,153 @@
+import { useQuery } from '@tanstack/react-query'
+import { ArrowLeftRight } from 'lucide-react'
+import { useMemo, useState } from 'react'
+import type { ConnectionProfile } from '#contract/connections'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { useConnection, useConnections } from '../../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { plural } from '../../../lib/format-number.ts'
+import { useOpenPage } from '../../../navigation/navigation.tsx'
+import { linkTo } from '../../../navigation/routes.ts'
+import { useFilterText } from '../../../navigation/use-filter-text.ts'
+import { Button, IconButton } from '../../../ui/button.tsx'
+import { EmptyState, ErrorState } from '../../../ui/empty-state.tsx'
+import { FilterBox } from '../../../ui/filter-box.tsx'
+import { SelectField } from '../../../ui/select-field.tsx'
+import { Checkbox } from '../../../ui/text-field.tsx'
+import { route } from '../route.ts'
+import { StageChangesButton } from '../stage-changes-button.tsx'
+import { DifferenceTable, differenceKey } from './difference-table.tsx'
+
+/** The target is the current connection, so the window has its colour, its write protection and its staged changes. */
+export function CompareView({ sourceId }: { readonly sourceId: string | undefined }) {
+  const { profiles, currentId } = useConnections()
+  const openPage = useOpenPage()
+  const source = profiles.find(({ id }) => id === sourceId && id !== currentId)
+  const show = (sides: { readonly from: string | undefined; readonly to: string }) =>
+    openPage(linkTo(route, { connectionId: sides.to }, { view: 'compare', source: sides.from }))
+  const options = profiles.map(({ id, name }) => ({ value: String(id), label: name }))
+  return (
+    <>
+      <div className="configuration-bar">
+        From
+        <SelectField
+          ariaLabel="Source"
+          width={220}
+          value={source?.id ?? ''}
+          options={[
+            { value: '', label: 'Choose a connection' },
+            ...options.filter(({ value }) => value !== currentId),
+          ]}
+          onChange={(from) => show({ from, to: currentId })}
+        />
+        to
+        <SelectField
+          ariaLabel="Target"
+          width={220}
+          value={String(currentId)}
+          options={options}
+          onChange={(to) =>
+            show({ from: source === undefined || source.id === to ? currentId : source.id, to })
+          }
+        />
+        {source !== undefined && (
+          <IconButton
+            label="Swap source and target"
+            icon={<ArrowLeftRight size={14} />}
+            onClick={() => show({ from: currentId, to: source.id })}
+          />
+        )}
+      </div>
+      {source === undefined ? (
+        <EmptyState title={profiles.length < 2 ? 'Add a second connection to compare' : 'Choose a source'}>
+          Loupe lists how topics, configs, schemas, ACLs, quotas and connectors differ. You select
+          differences, and stage them on the target.
+        </EmptyState>
+      ) : (
+        <Comparison key={source.id} source={source} />
+      )}
+    </>
+  )
+}
+
+function Comparison({ source }: { readonly source: ConnectionProfile }) {
+  const { id: connectionId, name } = useConnection()
+  const { data, error, isFetching, refetch } = useQuery({
+    ...contractQuery(useClient(), 'configFiles.compare', { sourceId: source.id, connectionId, scopes: [] }),
+    refetchOnWindowFocus: false,
+    retry: false,
+    gcTime: 0,
+  })
+  const [filter, setFilter] = useFilterText()
+  // Hidden at first, so that selecting all rows deletes nothing.
+  const [showsRemovals, setShowsRemovals] = useState(false)
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set())
+  const rows = useMemo(() => {
+    const words = filter.toLowerCase().split(/\s+/)
+    return (data?.differences ?? []).filter(
+      (row) =>
+        (showsRemovals || row.source !== null) &&
+        words.every((word) => `${row.kind} ${row.name} ${row.property}`.toLowerCase().includes(word)),
+    )
+  }, [data, filter, showsRemovals])
+  if (error !== null)
+    return (
+      <ErrorState
+        title="The clusters cannot be compared"
+        message={errorMessage(error)}
+        onRetry={() => void refetch()}
+      />
+    )
+  if (data === undefined) return <EmptyState title="Comparing…" />
+  const { differences, gaps, notes } = data
+  const changes = rows.flatMap((row) => (selected.has(differenceKey(row)) ? (row.change ?? []) : []))
+  return (
+    <>
+      {[...gaps, ...notes].map((text) => (
+        <p key={text} className="notice-strip">
+          {text}
+        </p>
+      ))}
+      <div className="configuration-bar">
+        <FilterBox
+          label="Filter differences"
+          placeholder="Kind, name or property"
+          width={240}
+          value={filter}
+          onChange={setFilter}
+        />
+        <Checkbox
+          label={`Show what only ${name} has (${differences.filter((row) => row.source === null).length})`}
+          isChecked={showsRemovals}
+          onChange={setShowsRemovals}
+        />
+        <span className="fill" />
+        <span className="secondary nowrap" role="status">
+          {plural(rows.length, 'difference')}
+        </span>
+        <Button isBusy={isFetching} onClick={() => void refetch()}>
+          Compare again
+        </Button>
+        <StageChangesButton
+          changes={changes}
+          disabledReason={changes.length === 0 ? 'Select differences that can be promoted.' : null}
+        />
+      </div>
+      <DifferenceTable
+        rows={rows}
+        names={{ source: source.name, target: name }}
+        selection={{ selected, onChange: setSelected }}
+        empty={
+          <EmptyState
+            title={
+              differences.length === 0
+                ? 'No differences'
+                : `The filters hide ${plural(differences.length, 'difference')}`
+            }
+          />
+        }
+      />
+    </>
+  )
+}

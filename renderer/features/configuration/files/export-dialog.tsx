@@ -1,0 +1,59 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { AppError } from '#contract/errors'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { useConnection } from '../../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
+import { TextField } from '../../../ui/text-field.tsx'
+import { parseScopes, SCOPES_EXAMPLE } from '../scopes.ts'
+import { addFiles } from './files-draft.ts'
+
+/** Opens the configuration of the cluster as a new file. What it leaves out stands in comments at the top. */
+export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
+  const client = useClient()
+  const { id: connectionId, name } = useConnection()
+  const [scopes, setScopes] = useState('')
+  const [cancellation] = useState(() => new AbortController())
+  const exporting = useMutation({
+    mutationFn: async () => {
+      const { text, warnings } = await client.configFiles.export(
+        { connectionId, scopes: parseScopes(scopes) },
+        { signal: cancellation.signal },
+      )
+      if (text === '') throw new AppError('not-found', ['There is nothing to export.', ...warnings].join(' '))
+      const comments = warnings.map((warning) => `# ${warning.replaceAll(/[\s\u0085]/g, ' ')}\n`)
+      addFiles([
+        {
+          name: `${name.toLowerCase().replaceAll(/[^\p{L}\d]+/gu, '-')}.yaml`,
+          text: comments.join('') + text,
+        },
+      ])
+    },
+    onSuccess: onClose,
+  })
+  const cancel = () => {
+    cancellation.abort()
+    onClose()
+  }
+  return (
+    <ConfirmDialog
+      title={`Export ${name}`}
+      confirmLabel="Export"
+      isBusy={exporting.isPending}
+      problem={exporting.error && errorMessage(exporting.error)}
+      onCancel={cancel}
+      onConfirm={() => exporting.mutate()}
+    >
+      <TextField
+        label="Only"
+        isData
+        autoFocus
+        placeholder={SCOPES_EXAMPLE}
+        help="Leave it empty for everything. The export opens as a new file, and contains no password."
+        value={scopes}
+        onChange={setScopes}
+      />
+    </ConfirmDialog>
+  )
+}

@@ -1,0 +1,81 @@
+/** The open files. All connections share them, because the same files go to one cluster after the other. */
+import { z } from 'zod'
+import { listSecrets } from '#contract/logic/connector-secrets'
+import { createStore, type Store } from '../../../lib/create-store.ts'
+import { readStored, writeStored } from '../../../lib/local-store.ts'
+
+const STORAGE_KEY = 'configuration.files'
+
+/** `id` is the path. `hash` is that of the file before the edit, or null for a file that is not on disk. */
+const OpenFile = z.object({ id: z.string(), name: z.string(), text: z.string(), hash: z.string().nullable() })
+export type OpenFile = z.infer<typeof OpenFile>
+
+const FilesDraft = z.object({
+  version: z.literal(1),
+  path: z.string().nullable(),
+  activeId: z.string(),
+  unsaved: z.array(OpenFile),
+})
+type FilesDraft = z.infer<typeof FilesDraft>
+
+let store: Store<FilesDraft> | undefined
+
+export function draftStore(): Store<FilesDraft> {
+  store ??= createStore<FilesDraft>(
+    readStored(STORAGE_KEY, (value) => FilesDraft.safeParse(value).data ?? null) ?? {
+      version: 1,
+      path: null,
+      activeId: '',
+      unsaved: [],
+    },
+  )
+  return store
+}
+
+export function updateDraft(change: Partial<FilesDraft>): void {
+  const draft = { ...draftStore().get(), ...change }
+  draftStore().set(draft)
+  writeStored(STORAGE_KEY, { ...draft, unsaved: draft.unsaved.filter(({ text }) => !mayContainSecret(text)) })
+}
+
+/** Null discards the edits. */
+export function editFile({ id, name, hash }: OpenFile, text: string | null): void {
+  const unsaved = new Map(
+    draftStore()
+      .get()
+      .unsaved.map((file) => [file.id, file]),
+  )
+  if (text === null) unsaved.delete(id)
+  else unsaved.set(id, { id, name, hash, text })
+  updateDraft({ unsaved: [...unsaved.values()] })
+}
+
+export function addFiles(files: readonly Pick<OpenFile, 'name' | 'text'>[]): void {
+  const added = files.map(({ name, text }) => ({ id: crypto.randomUUID(), name, text, hash: null }))
+  updateDraft({ unsaved: [...draftStore().get().unsaved, ...added], activeId: added[0]?.id ?? '' })
+}
+
+/** Returns the files on disk with their edits, and then the others. Messages find a file by its name, so each is unique. */
+export function mergeFiles(
+  onDisk: readonly (Omit<OpenFile, 'id'> & { readonly path: string })[],
+  unsaved: readonly OpenFile[],
+): OpenFile[] {
+  const names = new Set<string>()
+  return [
+    ...new Map(
+      [...onDisk.map((file) => ({ ...file, id: file.path })), ...unsaved].map((file) => [file.id, file]),
+    ).values(),
+  ].map((file, index) => {
+    const name = names.has(file.name) ? `${index + 1}-${file.name}` : file.name
+    names.add(name)
+    return { ...file, name }
+  })
+}
+
+/** Looks at single lines, because a text is rarely valid YAML while it is typed. */
+export function mayContainSecret(text: string): boolean {
+  return [...text.matchAll(/(?<![\w.-])([\w.-]+)["']?:[ \t]*(?=(\S.{0,500}))/g)].some(
+    ([, name = '', value = '']) =>
+      name === 'kind' ? /^["']?Secret\b/.test(value) : listSecrets({ [name]: value }).length > 0,
+  )
+}

@@ -1,0 +1,134 @@
+import { MAX_CHANGES } from '#contract/changes'
+import type { ConfigPlan } from '#contract/config-files'
+import { ValueChange } from '../../../domain/changes/value-change.tsx'
+import { useConnection } from '../../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { plural } from '../../../lib/format-number.ts'
+import { Badge, StateDot } from '../../../ui/badge.tsx'
+import { Button } from '../../../ui/button.tsx'
+import { EmptyState, ErrorState } from '../../../ui/empty-state.tsx'
+import { SelectField } from '../../../ui/select-field.tsx'
+import { TextField } from '../../../ui/text-field.tsx'
+import { SCOPES_EXAMPLE } from '../scopes.ts'
+import { StageChangesButton } from '../stage-changes-button.tsx'
+import type { Planning } from './use-plan.ts'
+
+const MAX_MESSAGES = 200
+
+export function PlanPane({
+  planning,
+  onShowLine,
+}: {
+  readonly planning: Planning
+  readonly onShowLine: (message: string) => void
+}) {
+  const { plan, error, isFetching, isOutdated, options, setOptions, connectUrls, start, cancel } = planning
+  const { name } = useConnection()
+  return (
+    <section className="configuration-plan" aria-label="Plan">
+      <div className="configuration-bar">
+        <strong className="truncate fill">Plan for {name}</strong>
+        <Button onClick={isFetching ? cancel : start}>{isFetching ? 'Cancel' : 'Plan'}</Button>
+        <StageChangesButton
+          changes={plan?.steps.map(({ change }) => change) ?? []}
+          disabledReason={findObstacle(planning)}
+        />
+      </div>
+      {plan !== undefined && isOutdated && (
+        <p className="notice-strip">This plan is older than your edits.</p>
+      )}
+      <div
+        className="configuration-plan-lines"
+        aria-live="polite"
+        tabIndex={0}
+        role="group"
+        aria-label="Differences"
+      >
+        {isFetching ? (
+          <EmptyState title="Planning…" />
+        ) : error !== null ? (
+          <ErrorState title="No plan" message={errorMessage(error)} onRetry={start} />
+        ) : plan === undefined ? (
+          <EmptyState title="No plan yet">
+            A plan compares all open files with the cluster, and changes nothing.
+          </EmptyState>
+        ) : (
+          <PlanLines plan={plan} onShowLine={onShowLine} />
+        )}
+      </div>
+      <footer className="stack">
+        {connectUrls.length > 1 && (
+          <SelectField
+            label="Connect cluster"
+            value={options.connectUrl ?? connectUrls[0] ?? ''}
+            options={connectUrls.map((value) => ({ value, label: value }))}
+            onChange={(connectUrl) => setOptions({ ...options, connectUrl })}
+          />
+        )}
+        <TextField
+          label="Delete what no file defines, in these scopes"
+          isData
+          placeholder={`None. Example: ${SCOPES_EXAMPLE}`}
+          value={options.prune}
+          onChange={(prune) => setOptions({ ...options, prune })}
+          onKeyDown={({ key }) => key === 'Enter' && start()}
+        />
+      </footer>
+    </section>
+  )
+}
+
+function findObstacle({ plan, isOutdated, isFetching }: Planning): string | null {
+  if (plan === undefined || isOutdated || isFetching) return 'Plan first.'
+  if (plan.problems.length > 0) return 'Solve the problems first.'
+  return plan.steps.length === 0 ? 'The plan has no changes.' : null
+}
+
+function PlanLines({
+  plan: { steps, problems, manualSteps, warnings },
+  onShowLine,
+}: {
+  readonly plan: ConfigPlan
+  readonly onShowLine: (message: string) => void
+}) {
+  const messages = [...problems, ...manualSteps, ...warnings]
+  const hiddenCount = Math.max(0, steps.length - MAX_CHANGES) + Math.max(0, messages.length - MAX_MESSAGES)
+  return (
+    <>
+      {messages.slice(0, MAX_MESSAGES).map((message, index) => (
+        <button key={index} type="button" className="configuration-line" onClick={() => onShowLine(message)}>
+          <StateDot
+            isLabelHidden
+            {...(index < problems.length
+              ? { tone: 'bad', label: 'Problem' }
+              : { tone: 'notice', label: 'Warning' })}
+          />{' '}
+          {message}
+        </button>
+      ))}
+      {steps.slice(0, MAX_CHANGES).map(({ preview, source }) => (
+        <button
+          key={preview.target}
+          type="button"
+          className="configuration-line"
+          title={preview.consequence}
+          onClick={() => onShowLine(source)}
+        >
+          <span className="row">
+            <Badge tone={/^(Delete|Drop)/.test(preview.action) ? 'bad' : 'neutral'}>{preview.action}</Badge>
+            <span className="mono truncate fill">{preview.objectName}</span>
+            <span className="muted truncate">{source}</span>
+          </span>
+          <span className="row">
+            <span className="secondary nowrap">{preview.property}</span>
+            <ValueChange {...preview} />
+          </span>
+        </button>
+      ))}
+      {hiddenCount > 0 && <p className="configuration-line">And {plural(hiddenCount, 'more line')}.</p>}
+      {steps.length + problems.length + manualSteps.length === 0 && (
+        <EmptyState title="No changes">The cluster matches the files.</EmptyState>
+      )}
+    </>
+  )
+}

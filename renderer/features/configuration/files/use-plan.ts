@@ -1,0 +1,47 @@
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { splitConnectUrls } from '#contract/connections'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { connectionKey } from '../../../bridge/contract-requests.ts'
+import { useConnection } from '../../../domain/connection/connection-context.tsx'
+import { parseScopes } from '../scopes.ts'
+import type { OpenFile } from './files-draft.ts'
+
+export type Planning = ReturnType<typeof usePlan>
+
+/** Plans on request, and again after a change of the cluster. `readFiles` reads the disk again. */
+export function usePlan(files: readonly OpenFile[], readFiles: () => Promise<OpenFile[]>) {
+  const client = useClient()
+  const { id: connectionId, profile } = useConnection()
+  const connectUrls = splitConnectUrls(profile?.security.connectUrls)
+  const [options, setOptions] = useState<{ readonly prune: string; readonly connectUrl?: string }>({
+    prune: '',
+  })
+  const [requestId, setRequestId] = useState<string | null>(null)
+  const { data, error, isFetching } = useQuery({
+    queryKey: [...connectionKey(connectionId), 'configFiles', requestId],
+    queryFn: async ({ signal }) => {
+      const input = { ...options, connectionId, prune: parseScopes(options.prune), files: await readFiles() }
+      return { options, files: input.files, plan: await client.configFiles.plan(input, { signal }) }
+    },
+    enabled: requestId !== null,
+    structuralSharing: false,
+    refetchOnWindowFocus: false,
+    retry: false,
+    gcTime: 0,
+  })
+  return {
+    plan: error === null ? data?.plan : undefined,
+    error,
+    isFetching,
+    isOutdated:
+      data?.options !== options ||
+      data.files.length !== files.length ||
+      data.files.some(({ text }, index) => text !== files[index]?.text),
+    connectUrls,
+    options,
+    setOptions,
+    start: () => setRequestId(crypto.randomUUID()),
+    cancel: () => setRequestId(null),
+  }
+}

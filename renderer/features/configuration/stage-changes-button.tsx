@@ -1,0 +1,86 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { type ClusterChange, MAX_CHANGES } from '#contract/changes'
+import { fillPlaceholders } from '#contract/config-files'
+import { AppError } from '#contract/errors'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { plural } from '../../lib/format-number.ts'
+import { Button } from '../../ui/button.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { TextArea, TextField } from '../../ui/text-field.tsx'
+
+/** A field for one line would drop the line breaks of PEM. */
+const PEM_VARIABLE = /_(CRT|PEM|KEY)$/
+
+/** Stages changes, after it has asked for the passwords that their placeholders stand for. */
+export function StageChangesButton(props: {
+  readonly changes: readonly ClusterChange[]
+  readonly disabledReason: string | null
+}) {
+  const changes = props.changes.slice(0, MAX_CHANGES)
+  const { stage } = useStagedChanges()
+  const { readOnlyReason } = useGuardedAction()
+  const [secrets, setSecrets] = useState<Readonly<Record<string, string>> | null>(null)
+  const readSecret = (variable: string) => {
+    if (secrets?.[variable]) return secrets[variable]
+    throw new AppError('invalid-input', `Enter ${variable}.`)
+  }
+  const staging = useMutation({
+    mutationFn: async () => stage(changes.map((change) => fillPlaceholders(change, readSecret))),
+    onSuccess: () => setSecrets(null),
+  })
+  const start = () => {
+    const blanks: Record<string, string> = {}
+    for (const change of changes) fillPlaceholders(change, (variable) => (blanks[variable] = ''))
+    if (Object.keys(blanks).length > 0) setSecrets(blanks)
+    else staging.mutate()
+  }
+  const close = () => {
+    setSecrets(null)
+    staging.reset()
+  }
+  return (
+    <>
+      <Button
+        variant="primary"
+        isBusy={staging.isPending}
+        disabledReason={readOnlyReason ?? props.disabledReason}
+        onClick={start}
+      >
+        Stage {props.changes.length > changes.length && 'the first '}
+        {changes.length === 0 ? 'changes' : plural(changes.length, 'change')}
+      </Button>
+      {(secrets !== null || staging.isError) && (
+        <ConfirmDialog
+          title="Stage changes"
+          confirmLabel="Stage"
+          isBusy={staging.isPending}
+          problem={staging.error && errorMessage(staging.error)}
+          onCancel={close}
+          onConfirm={() => staging.mutate()}
+        >
+          {secrets !== null && (
+            <p className="secondary">
+              The changes need these passwords. Loupe writes them into no YAML file.
+            </p>
+          )}
+          {Object.entries(secrets ?? {}).map(([label, value], index) => {
+            const field = {
+              label,
+              value,
+              autoFocus: index === 0,
+              onChange: (text: string) => setSecrets({ ...secrets, [label]: text }),
+            }
+            return PEM_VARIABLE.test(label) ? (
+              <TextArea key={label} isData {...field} />
+            ) : (
+              <TextField key={label} isSecret {...field} />
+            )
+          })}
+        </ConfirmDialog>
+      )}
+    </>
+  )
+}
