@@ -18,7 +18,15 @@ export default defineConfig({
     rolldownOptions: {
       input: { ...entries },
       external: [...externalPackages],
-      output: { format: 'es', entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
+      output: {
+        // Every thread keeps the text of its modules, and one character beyond Latin-1 doubles the size of a file's text.
+        // Names and line breaks stay, for stack traces.
+        minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+        comments: false,
+        format: 'es',
+        entryFileNames: '[name].js',
+        chunkFileNames: '[name]-[hash].js',
+      },
     },
   },
 })

@@ -1,6 +1,6 @@
 /**
- * Compares one Loupe broker with one Apache Kafka broker in the same run: start, memory, produce and consume. Each
- * server is one process that is also the controller, and gets the same load from kcat. Reads `/proc`, so it needs Linux.
+ * Compares one Loupe broker with one Apache Kafka broker in the same run: start, memory, produce, consume and latency.
+ * Each server is one process that is also the controller, and gets the same load from kcat. Reads `/proc`, so it needs Linux.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -14,6 +14,7 @@ import { findFreePort, formatKafkaNode } from '../e2e/interop/apache-kafka.ts'
 import { type Command, CommandRunner } from '../e2e/interop/commands.ts'
 import { CACHE_FOLDER, fetchAndBuild, findUnavailableReason, javaCommand } from '../e2e/interop/toolchains.ts'
 import { KCAT_PRODUCE_ARGS, type RecordFile, runProcess, writeRecordFile } from './kcat-load.ts'
+import { measureBuilds, nodeArguments, readCpuMs } from './loupe-process.ts'
 import { type Metric, median, readResidentMemoryMb } from './metric.ts'
 
 const MB = 1_000_000
@@ -22,10 +23,10 @@ const RECORD_SIZES = [100, 1_024] as const
 /** The first run of each load only warms up the compilers. */
 const RUNS = ['warm-up', 'a', 'b', 'c'] as const
 const IDLE_MS = 3_000
-const POLL_INTERVAL_MS = 20
+const POLL_INTERVAL_MS = 10
+const START_COUNT = 3
 const START_TIMEOUT_MS = 120_000
-/** The unit of the CPU times in `/proc/PID/stat`. */
-const CLOCK_TICK_MS = 10
+const LATENCY_SAMPLE_COUNT = 2_000
 /** The heap and the collector that `kafka-server-start.sh` selects. */
 const KAFKA_JVM_OPTIONS = ['-Xms1G', '-Xmx1G', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20']
 
@@ -49,24 +50,23 @@ export async function run(): Promise<readonly Metric[] | null> {
       port,
       files,
     )
-    const loupePort = await findFreePort()
-    const script = path.resolve(import.meta.dirname, '../dist/main/cluster.js')
-    const flags = [
-      '--brokers',
-      '1',
-      '--combined',
-      '--port',
-      String(loupePort),
-      '--data-dir',
-      path.join(folder, 'loupe'),
-    ]
-    const loupe = await measureServer({ file: process.execPath, args: [script, ...flags] }, loupePort, files)
-    return loupe.flatMap(({ metric, unit, value }, index): Metric[] => {
+    const loupe = await measureBuilds(async (build) => {
+      const loupePort = await findFreePort()
+      const flags = `--brokers 1 --combined --port ${loupePort} --data-dir`.split(' ')
+      const args = [...(await nodeArguments(build.checkout, 'cluster')), ...flags, build.folder]
+      return measureServer({ file: process.execPath, args }, loupePort, files)
+    })
+    return (loupe ?? []).flatMap(({ metric, unit, value, baseline }, index): Metric[] => {
       const kafkaValue = kafka[index]?.value ?? Number.NaN
       return [
-        { metric: `${metric}, Loupe`, unit, value },
+        { metric: `${metric}, Loupe`, unit, value, baseline },
         { metric: `${metric}, Apache Kafka`, unit, value: kafkaValue },
-        { metric: `${metric}, Loupe relative to Apache Kafka`, unit: '×', value: value / kafkaValue },
+        {
+          metric: `${metric}, Loupe relative to Apache Kafka`,
+          unit: '×',
+          value: value / kafkaValue,
+          baseline: baseline && baseline / kafkaValue,
+        },
       ]
     })
   } finally {
@@ -76,26 +76,26 @@ export async function run(): Promise<readonly Metric[] | null> {
 }
 
 async function measureServer(
-  { file, args }: Pick<Command, 'file' | 'args'>,
+  command: Pick<Command, 'file' | 'args'>,
   port: number,
   files: readonly RecordFile[],
 ): Promise<readonly Metric[]> {
   const bootstrap = `127.0.0.1:${port}`
   const client = new KafkaClient({ bootstrapServers: [bootstrap], clientId: 'bench', runtime: systemRuntime })
-  const startedAtMs = performance.now()
-  const server = spawn(file, args, { stdio: 'ignore' })
-  const whenExited = once(server, 'exit')
+  const startTimesMs: number[] = []
+  for (let index = 1; index < START_COUNT; index += 1) {
+    const { startMs, stop } = await startServer(command, port)
+    startTimesMs.push(startMs)
+    await stop('SIGTERM')
+  }
+  const { server, startMs, stop } = await startServer(command, port)
   const memory = (metric: string): Metric => ({
     metric,
     unit: 'MB',
     value: readResidentMemoryMb(server.pid) ?? Number.NaN,
   })
   try {
-    while (!(await isServing(port))) {
-      if (performance.now() - startedAtMs > START_TIMEOUT_MS) throw new TypeError(`${file} did not start`)
-      await sleep(POLL_INTERVAL_MS)
-    }
-    const metrics: Metric[] = [{ metric: 'start', unit: 'ms', value: performance.now() - startedAtMs }]
+    const metrics: Metric[] = [{ metric: 'start', unit: 'ms', value: median([...startTimesMs, startMs]) }]
     await sleep(IDLE_MS)
     metrics.push(memory('resident memory, idle'))
     for (const { file: recordFile, recordSizeBytes: size } of files) {
@@ -110,12 +110,52 @@ async function measureServer(
       metrics.push(...(await measureLoad(`produce ${size} B`, { server, names }, produce)))
       metrics.push(...(await measureLoad(`consume ${size} B`, { server, names }, consume)))
     }
-    return [...metrics, memory('resident memory after the load')]
+    return [...metrics, ...(await measureLatency(client)), memory('resident memory after the load')]
   } finally {
     await client.close()
-    server.kill('SIGKILL')
+    await stop('SIGKILL')
+  }
+}
+
+async function startServer({ file, args }: Pick<Command, 'file' | 'args'>, port: number) {
+  const startedAtMs = performance.now()
+  const server = spawn(file, args, { stdio: 'ignore' })
+  const whenExited = once(server, 'exit')
+  const stop = async (signal: NodeJS.Signals) => {
+    server.kill(signal)
     await whenExited
   }
+  while (!(await isServing(port))) {
+    if (server.exitCode !== null || performance.now() - startedAtMs > START_TIMEOUT_MS) {
+      await stop('SIGKILL')
+      throw new TypeError(`${file} did not start`)
+    }
+    await sleep(POLL_INTERVAL_MS)
+  }
+  return { server, stop, startMs: performance.now() - startedAtMs }
+}
+
+/** The time from sending a record until a waiting consumer has it. As many records before these warm up. */
+async function measureLatency(client: KafkaClient): Promise<readonly Metric[]> {
+  const topic = 'latency'
+  await client.admin.createTopics([{ name: topic, partitionCount: 1, replicationFactor: 1 }])
+  const producer = client.producer({ lingerMs: 0 })
+  const send = () => producer.send({ topic, key: null, value: Buffer.alloc(100) })
+  const consumer = client.consumer()
+  consumer.assign([{ topic, partition: 0, offset: (await send()).offset + 1 }])
+  const timesMs: number[] = []
+  while (timesMs.length < 2 * LATENCY_SAMPLE_COUNT) {
+    const startedAtMs = performance.now()
+    const [records] = await Promise.all([consumer.poll({ maxWaitMs: 10_000 }), send()])
+    if (records.length !== 1) throw new TypeError('The consumer did not receive the record')
+    timesMs.push(performance.now() - startedAtMs)
+  }
+  const sortedMs = timesMs.slice(LATENCY_SAMPLE_COUNT).sort((a, b) => a - b)
+  return [50, 99].map((percentile) => ({
+    metric: `end-to-end latency, p${percentile}`,
+    unit: 'ms',
+    value: sortedMs[(LATENCY_SAMPLE_COUNT * percentile) / 100] ?? Number.NaN,
+  }))
 }
 
 /** Asks kcat only when the port is open, because after a refused connection kcat waits for a whole second. */
@@ -165,10 +205,4 @@ async function measureLoad(
       value: median(measuredRuns.map(({ cpuMs }) => cpuMs / megabytes)),
     },
   ]
-}
-
-function readCpuMs({ pid }: ChildProcess): number {
-  // After the process name, the 12th and 13th fields are the user time and the system time.
-  const fields = fs.readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)?.split(' ') ?? []
-  return (Number(fields[11]) + Number(fields[12])) * CLOCK_TICK_MS
 }

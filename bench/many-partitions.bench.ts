@@ -2,8 +2,10 @@
  * Measures the longest produce latency of one producer while another client creates and deletes 10,000 partitions.
  * A single broker hosts every partition, which is the worst case.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { KafkaClient, startCluster, systemRuntime } from '#broker'
 import type { Metric } from './metric.ts'
+import { measureLongestDelayMs } from './produce-delay.ts'
 
 const PARTITION_COUNT = 10_000
 const TOPIC_LAYOUTS = ['one', 'many'] as const
@@ -46,7 +48,7 @@ export async function run(): Promise<readonly Metric[]> {
       replicationFactor: REPLICATION_FACTOR,
     }))
     const measureDuring = (operation: string, change: () => Promise<unknown>) =>
-      measureLongestProduceLatencyMs(producerClient, change).then((value) =>
+      measureLongestDelayMs(producerClient, () => change().then(() => sleep(SETTLE_MS))).then((value) =>
         metrics.push({
           metric: `longest produce latency while 10,000 partitions of ${topicCount} topics are ${operation}`,
           unit: 'ms',
@@ -59,27 +61,4 @@ export async function run(): Promise<readonly Metric[]> {
   await Promise.all([producerClient.close(), adminClient.close()])
   await cluster.stop()
   return metrics
-}
-
-/**
- * Sends records one by one during `change` and for `SETTLE_MS` after it. Returns the longest latency in milliseconds.
- */
-async function measureLongestProduceLatencyMs(
-  client: KafkaClient,
-  change: () => Promise<unknown>,
-): Promise<number> {
-  const producer = client.producer({ lingerMs: 0 })
-  const send = () => producer.send({ topic: 'busy', key: null, value: Buffer.from('x') })
-  await send()
-  let endMs = Number.POSITIVE_INFINITY
-  const whenChanged = change().finally(() => (endMs = performance.now() + SETTLE_MS))
-  let longestMs = 0
-  while (performance.now() < endMs) {
-    const startedAtMs = performance.now()
-    await send()
-    longestMs = Math.max(longestMs, performance.now() - startedAtMs)
-  }
-  await whenChanged
-  await producer.close()
-  return longestMs
 }

@@ -20,6 +20,8 @@ export interface Metric {
   readonly value: number
   /** The limit for `value`: a maximum for costs such as time or memory, and a minimum for rates. */
   readonly budget?: number
+  /** The value of the checkout in `LOUPE_BENCH_BASELINE`. */
+  readonly baseline?: number | undefined
 }
 
 /**

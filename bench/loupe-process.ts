@@ -1,0 +1,98 @@
+/** Runs a build of Loupe in its own process, and reads its cost from `/proc`, which needs Linux. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { KafkaClient, systemRuntime } from '#broker'
+import type { Metric } from './metric.ts'
+
+const CHECKOUT = path.resolve(import.meta.dirname, '..')
+/** Another built checkout, to compare with in the same run. */
+const BASELINE = process.env['LOUPE_BENCH_BASELINE']
+
+/** The unit of the CPU times in `/proc/PID/stat`. */
+const CLOCK_TICK_MS = 10
+
+export interface Build {
+  readonly checkout: string
+  /** A temporary folder, which is also the data directory. */
+  readonly folder: string
+}
+
+export interface LoupeProcess {
+  readonly pid: number | undefined
+  /** The bootstrap servers of `cluster`. */
+  readonly bootstrap: string
+  /** The client is closed with the process. */
+  readonly openClient: () => KafkaClient
+}
+
+/** Measures the baseline, if there is one, and then this checkout. Returns null on systems other than Linux. */
+export async function measureBuilds(
+  measure: (build: Build) => Promise<readonly Metric[]>,
+): Promise<readonly Metric[] | null> {
+  if (process.platform !== 'linux') return null
+  // Deleting many files slows the file system down, so that waits until all results are printed.
+  const root = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
+  const measureIn = (checkout: string) =>
+    measure({ checkout, folder: fs.mkdtempSync(path.join(root, 'build-')) })
+  process.once('exit', () => fs.rmSync(root, { recursive: true, force: true }))
+  const baseline = BASELINE === undefined ? [] : await measureIn(BASELINE)
+  return (await measureIn(CHECKOUT)).map((metric, index) => ({ ...metric, baseline: baseline[index]?.value }))
+}
+
+/** The arguments with which the launcher of a checkout starts Node. */
+export async function nodeArguments(checkout: string, bundle: string): Promise<readonly string[]> {
+  const launcher: { readonly LONG_RUNNING_NODE_FLAGS: readonly string[] } = await import(
+    path.join(checkout, 'electron/launcher/run-program.mjs')
+  )
+  return [...launcher.LONG_RUNNING_NODE_FLAGS, path.join(checkout, `dist/main/${bundle}.js`)]
+}
+
+/** Runs a command such as `cluster --port 0` from its first line of output until `use` ends. Then stops it cleanly. */
+export async function withLoupe<Result>(
+  { checkout, folder }: Build,
+  command: string,
+  use: (loupe: LoupeProcess) => Promise<Result>,
+): Promise<Result> {
+  const [bundle = '', ...flags] = command.split(' ')
+  const args = [...(await nodeArguments(checkout, bundle)), ...flags, '--data-dir', folder]
+  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] })
+  const whenExited = once(child, 'exit')
+  const clients: KafkaClient[] = []
+  try {
+    const [line] = await Promise.race([once(child.stdout, 'data'), whenExited])
+    if (!Buffer.isBuffer(line)) throw new TypeError(`${command} did not start`)
+    const bootstrap = /"bootstrap":"(.*?)"/.exec(String(line))?.[1] ?? ''
+    const openClient = () => {
+      const client = new KafkaClient({
+        bootstrapServers: bootstrap.split(','),
+        clientId: 'bench',
+        runtime: systemRuntime,
+        requestTimeoutMs: 60_000,
+      })
+      clients.push(client)
+      return client
+    }
+    return await use({ pid: child.pid, bootstrap, openClient })
+  } finally {
+    for (const client of clients) await client.close()
+    child.kill('SIGTERM')
+    await whenExited
+  }
+}
+
+export function readCpuMs({ pid }: { readonly pid?: number | undefined }): number {
+  // After the process name, the 12th and 13th fields are the user time and the system time.
+  const fields = fs.readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)?.split(' ') ?? []
+  return (Number(fields[11]) + Number(fields[12])) * CLOCK_TICK_MS
+}
+
+/** Returns the CPU milliseconds per second; 1,000 is one core. */
+export async function measureCpuRate(loupe: LoupeProcess, durationMs: number): Promise<number> {
+  const beforeMs = readCpuMs(loupe)
+  await sleep(durationMs)
+  return (1_000 * (readCpuMs(loupe) - beforeMs)) / durationMs
+}
