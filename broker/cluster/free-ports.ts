@@ -6,6 +6,9 @@ const MAX_PORT_ATTEMPTS = 20
 
 const MAX_PORT = 65_535
 
+/** Timeout for the connection that reserves a port. A firewall might drop it. */
+const RESERVATION_TIMEOUT_MS = 1_000
+
 /**
  * Returns the candidate ports for broker 1: the port that was used in the previous run, then the configured port, then
  * higher ports.
@@ -20,18 +23,32 @@ export function portsToTry(
   )
 }
 
-/**
- * Returns `count` different free ports. The ports are not reserved, so another program might bind one of them before
- * the node starts.
- */
+/** Returns `count` different free ports, reserved by `reservePort`. */
 export async function findFreePorts(host: string, count: number): Promise<readonly number[]> {
   const servers = await Promise.all(Array.from({ length: count }, () => listen(host))) // `count` is small, so all servers can listen at once
-  const ports = servers.map((server) => {
-    const address = server.address()
-    return typeof address === 'object' && address !== null ? address.port : 0
-  })
+  const ports = servers.map((server) => addressOf(server).port)
+  await Promise.all(servers.map(reservePort)) // `count` is small
   await closeAll(servers)
   return ports
+}
+
+/**
+ * Leaves a connection in TIME_WAIT on the port of `server`. For that minute, Linux gives the port only to a program that
+ * asks for it by number, so a node that starts or restarts finds it free. The server's listeners do not see the connection.
+ */
+export async function reservePort(server: net.Server): Promise<void> {
+  const { address: host, port } = addressOf(server)
+  const listeners = server.listeners('connection')
+  const client = net.connect({ host, port, timeout: RESERVATION_TIMEOUT_MS })
+  server.removeAllListeners('connection').on('connection', (socket) => {
+    // The side that closes first enters TIME_WAIT.
+    if (!client.destroyed && socket.remotePort === client.localPort) socket.destroy()
+    else if (listeners.length === 0) socket.destroy()
+    else for (const listener of listeners) listener(socket)
+  })
+  client.on('error', () => {}) // the port then works, but is not reserved
+  client.on('timeout', () => client.destroy())
+  await new Promise((resolve) => client.on('close', resolve).resume())
 }
 
 /**
@@ -53,6 +70,10 @@ export async function findPortRange(
     if (servers.length === count) return port
   }
   return 0
+}
+
+function addressOf(server: net.Server): net.AddressInfo {
+  return server.address() as net.AddressInfo // a listening TCP server always has one
 }
 
 async function closeAll(servers: readonly net.Server[]): Promise<void> {

@@ -1,3 +1,4 @@
+import fs from 'node:fs'
 import net from 'node:net'
 import { Worker } from 'node:worker_threads'
 import { afterEach, describe, expect, it } from 'vitest'
@@ -80,6 +81,21 @@ describe('listenOnPort', () => {
     canSharePorts(),
     'this version of Node or this system cannot share a port',
   )
+  it('leaves an unused port in TIME_WAIT, so that a restart finds it free', requiresSharedPorts, async () => {
+    const listener = await listenOnPort({ host: HOST, port: 0, onSocket: (socket) => socket.destroy() })
+    const hexPort = listener.port.toString(16).toUpperCase().padStart(4, '0')
+    const timeWaitRow = new RegExp(`: 0100007F:${hexPort} \\S+ 06 `)
+    await expect.poll(() => timeWaitRow.test(fs.readFileSync('/proc/net/tcp', 'utf8'))).toBe(true)
+    await listener.close()
+    expect((await listen(listener.port)).port).toBe(listener.port)
+  })
+
+  it('waits a moment for a port that is about to be released', requiresSharedPorts, async () => {
+    const holder = await listenAsOtherProgram({ reusePort: false })
+    setTimeout(() => void holder.close(), 40)
+    expect((await listen(holder.port)).port).toBe(holder.port)
+  })
+
   it('accepts several connections in one turn of the event loop', requiresSharedPorts, async () => {
     let acceptedCount = 0
     const { port } = await listen(0, (socket) => {

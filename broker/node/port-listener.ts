@@ -7,7 +7,9 @@
  * lock (an abstract Unix socket named after the port), then checks that the port is free.
  */
 import net from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { assert } from '../base/assert.ts'
+import { reservePort } from '../cluster/free-ports.ts'
 
 /** Number of sockets per port. The process accepts up to this many connections in one turn of the event loop. */
 const SOCKETS_PER_PORT = 16
@@ -15,11 +17,14 @@ const SOCKETS_PER_PORT = 16
 /** Number of connections that the operating system queues for each socket. */
 const LISTEN_BACKLOG = 511
 
-/**
- * Maximum attempts to find a free port. An attempt fails only if another process opens the same port at the
- * same time.
- */
+/** Maximum attempts to open a port. */
 const MAX_PORT_ATTEMPTS = 10
+
+/**
+ * Pause before a requested port is tried again. A closed port stays in use for a moment if another thread is starting a
+ * program, because the new process holds a copy of each socket until its `exec`.
+ */
+const PORT_RETRY_MS = 25
 
 /** The first Node version with the option `reusePort`. */
 const FIRST_NODE_VERSION_WITH_REUSE_PORT = [23, 1] as const
@@ -63,6 +68,7 @@ async function openSharedPort(request: PortRequest): Promise<PortListener | null
   if (firstSocket === null) return null
   const { portLock, server } = firstSocket
   const port = portOf(server)
+  void reservePort(server) // never rejects; waiting would let clients in before the caller has the listener
   const servers = [server]
   while (servers.length < SOCKETS_PER_PORT) {
     const additionalServer = await openServer({ ...request, port }, { reusePort: true }).catch(() => null)
@@ -78,6 +84,17 @@ interface LockedSocket {
 }
 
 async function openRequestedPort(request: PortRequest): Promise<LockedSocket | null> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await lockAndOpenPort(request)
+    } catch (error) {
+      if (!isAddressInUse(error) || attempt === MAX_PORT_ATTEMPTS) throw error
+      await sleep(PORT_RETRY_MS)
+    }
+  }
+}
+
+async function lockAndOpenPort(request: PortRequest): Promise<LockedSocket | null> {
   const portLock = await lockPort(request)
   try {
     // Open a test socket without SO_REUSEPORT. This fails if any other process listens on the port.

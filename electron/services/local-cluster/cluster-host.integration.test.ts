@@ -103,12 +103,13 @@ describe('the local cluster', () => {
     const [controllerStartMsBefore, broker1StartMsBefore, broker2StartMsBefore] = readStartTimes()
     rollingRestarts.start()
     expect(() => rollingRestarts.start()).toThrow('already running')
-    await expect.poll(() => rollingRestarts.latestRestart?.state).toBe('done')
+    await expect.poll(() => rollingRestarts.latestRestart?.state).not.toBe('running')
+    expect(rollingRestarts.latestRestart?.error).toBeNull()
     expect(rollingRestarts.latestRestart).toMatchObject({
+      state: 'done',
       doneCount: 2,
       brokerCount: 2,
       outOfSyncCount: 0,
-      error: null,
     })
     const [controllerStartMsAfter, broker1StartMsAfter = 0, broker2StartMsAfter = 0] = readStartTimes()
     expect(controllerStartMsAfter).toBe(controllerStartMsBefore)
