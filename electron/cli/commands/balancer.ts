@@ -1,7 +1,13 @@
 /** `loupe balancer` */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { z } from 'zod'
-import { BalanceRequest, FORCE_CANCEL_EFFECT, MAX_WAVE_REPLICAS, type Pace } from '#contract/balancer'
+import {
+  BalanceRequest,
+  type BalanceRun,
+  FORCE_CANCEL_EFFECT,
+  MAX_WAVE_REPLICAS,
+  type Pace,
+} from '#contract/balancer'
 import { AppError } from '#contract/errors'
 import {
   bytesToCopy,
@@ -159,6 +165,10 @@ function toMib(bytes: number): number {
   return Math.round((10 * bytes) / MIB) / 10
 }
 
+function describeRollback({ moveCount, finishedCount }: BalanceRun): string {
+  return `The run has reassigned ${finishedCount} of ${countText(moveCount, 'partition')}; they move back. A rollback is itself a run, so rolling it back repeats the original moves.`
+}
+
 function controlCommand(usage: string, action: 'pause' | 'resume' | 'cancel' | 'rollBack', summary: string) {
   return changeCommand({
     usage,
@@ -171,7 +181,10 @@ function controlCommand(usage: string, action: 'pause' | 'resume' | 'cancel' | '
       if (run === null) throw new AppError('not-found', 'The balancer has no run on this cluster.')
       const confirmation = await confirmPlan(call, {
         rows: [{ action: usage, run: run.title, state: run.state }],
-        notes: action === 'cancel' && run.stopsFor !== null ? [FORCE_CANCEL_EFFECT] : [],
+        notes: [
+          ...(action === 'cancel' && run.stopsFor !== null ? [FORCE_CANCEL_EFFECT] : []),
+          ...(action === 'rollBack' ? [describeRollback(run)] : []),
+        ],
         objectName: connection.name,
       })
       if (confirmation === null) return 0

@@ -34,7 +34,7 @@ export function placeReplicas(placement: Placement, replicaCount: number | null,
       replicas.length === targetCount
         ? findProblem(placement, partition, replicas)
         : kept.length + receiverCount < targetCount
-          ? `needs ${targetCount} brokers, and too few can receive it`
+          ? `needs ${targetCount} brokers, and only ${kept.length + receiverCount} can hold it`
           : DISK_FULL
     if (problem !== null) refuse(nameOf(partition.facts), problem)
     else placement.set(partition, replicas, drained ? `Drains broker ${drained.id}` : 'Replication factor')

@@ -155,6 +155,11 @@ it('replaces a broker, and touches no other', () => {
 })
 
 describe('refuses', () => {
+  it('to drain a broker onto itself', () => {
+    const { problems } = plan(cluster(), { task: { type: 'drain', brokerIds: [3] }, ontoBrokerIds: [3] })
+    expect(problems[0]).toContain('Broker 3 is being drained')
+  })
+
   const drain = { task: { type: 'drain', brokerIds: [3] as number[] } } as const
   const assign = (...replicas: number[]) => ({
     task: { type: 'assign' as const, assignments: [{ topic: 'topic-0', partition: 0, replicas }] },
@@ -169,7 +174,7 @@ describe('refuses', () => {
       'too few brokers',
       cluster({ replicaCount: 3 }),
       drain,
-      /^Each of 240 partitions \(topic-0-0, .*needs 3 brokers/,
+      /^Each of 240 partitions \(topic-0-0, .*needs 3 brokers, and only 2 can/,
     ],
     ['too few racks', facts, drain, /fewer racks/],
     ['a full disk', full, drain, /fill a disk/],

@@ -27,6 +27,9 @@ export function planMoves(facts: ClusterFacts, request: BalanceRequest): Balance
   const refuse = (name: string, reason: string) => void refusals.push({ name, reason })
   const tolerance = request.tolerancePercent / 100
   const problems = findUnknownNames(facts, request)
+  for (const id of request.ontoBrokerIds)
+    if (task.type === 'drain' && task.brokerIds.includes(id))
+      problems.push(`Broker ${id} is being drained, so it cannot also receive the replicas.`)
   if (task.type === 'assign') assignReplicas(placement, task.assignments, refuse)
   else if (task.type === 'balance') {
     repair(placement, request, new Map([...before].map(([id, { sizeBytes }]) => [id, sizeBytes])))
