@@ -66,6 +66,11 @@ it('presents the client certificate only to the origin of its endpoint', async (
   ])
 })
 
+it('suggests http:// if the server does not use TLS', async () => {
+  const url = (await startServer((_, response) => response.end())).replace('http', 'https')
+  await expect(createClient(url).send(GET_REQUEST)).rejects.toThrow('Try http:// instead of https://')
+})
+
 it('reads a large response without a content length until the connection closes', async () => {
   const url = await startServer(({ socket }) => socket.end(`HTTP/1.0 200 OK\r\n\r\n${'x'.repeat(500_000)}`))
   expect((await createClient(url).send(GET_REQUEST)).text).toHaveLength(500_000)

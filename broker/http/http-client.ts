@@ -17,6 +17,9 @@ import { MIB, SECOND_MS } from '../base/units.ts'
 import { nodeHttp } from './node-http.ts'
 import { readLines } from './read-lines.ts'
 
+/** OpenSSL's errors for a server that answers the handshake in plain text. */
+const PLAIN_SERVER_CODES = /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/
+
 const CONNECT_TIMEOUT_MS = 15 * SECOND_MS
 /** Shorter than typical server idle timeouts, so that the client closes an idle connection first. */
 const IDLE_TIMEOUT_MS = 3 * SECOND_MS
@@ -288,7 +291,17 @@ class ConnectionStream extends Duplex {
     // For a TLS error, report the cause. The NetworkError's own message is about broker settings, which do not apply
     // here.
     const isTlsError = error instanceof NetworkError && error.code === 'TLS'
-    this.destroy(isTlsError && error.cause instanceof Error ? error.cause : error)
+    const cause = isTlsError && error.cause instanceof Error ? error.cause : error
+    const isPlainServer = 'code' in cause && PLAIN_SERVER_CODES.test(String(cause.code))
+    this.destroy(
+      isPlainServer
+        ? new NetworkError(
+            'TLS',
+            'The server does not use TLS on this port. Try http:// instead of https://',
+            { cause },
+          )
+        : cause,
+    )
     return null
   }
 }

@@ -17,12 +17,13 @@ export interface SelectFieldProps<T extends string> {
   readonly label?: ReactNode
   readonly ariaLabel?: string
   readonly help?: ReactNode
+  readonly error?: string | undefined
   readonly width?: number
   readonly isSearchable?: boolean
 }
 
 export function SelectField<T extends string>(props: SelectFieldProps<T>) {
-  const { value, options, onChange, label, ariaLabel, help, width, isSearchable = false } = props
+  const { value, options, onChange, label, ariaLabel, help, error, width, isSearchable = false } = props
   const isInPopover = useContext(PopoverContext)
   return (
     <Select
@@ -31,6 +32,7 @@ export function SelectField<T extends string>(props: SelectFieldProps<T>) {
       label={label}
       aria-label={ariaLabel}
       description={help}
+      error={error}
       inputWrapperOrder={['label', 'input', 'description', 'error']}
       allowDeselect={false}
       searchable={isSearchable}

@@ -266,6 +266,20 @@ describe('listing offsets', () => {
     await client.close()
   })
 
+  it('names the remote tier as a possible cause of a storage error', async () => {
+    const broker = new FakeBroker({ brokerId: 1 })
+    serveMetadata([broker], { t: [1] })
+    broker.on(listOffsets, () => ({
+      topics: [{ name: 't', partitions: [{ partitionIndex: 0, errorCode: 56 }] }],
+    }))
+    const { client, runWithClock } = createTestClient([broker])
+    const [result] = await runWithClock(
+      client.admin.listOffsets([{ topic: 't', partition: 0, timestampMs: 5 }], { timeoutMs: 400 }),
+    )
+    expect(result?.error?.message).toContain('remote tier')
+    await client.close()
+  })
+
   it('returns the results in the requested order, even if a partition is requested twice', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1, 1] })

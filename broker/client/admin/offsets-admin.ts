@@ -84,7 +84,8 @@ export async function listOffsets(
         timestampMs: partitionResponse.timestamp,
         leaderEpoch: partitionResponse.leaderEpoch,
       }
-      outcomes.set(query, errorFromCode(partitionResponse.errorCode, null, 'Describe') ?? foundOffset)
+      const error = errorFromCode(partitionResponse.errorCode, null, 'Describe')
+      outcomes.set(query, error === null ? foundOffset : explainLookupError(error))
     }
     return outcomes
   })
@@ -115,4 +116,14 @@ function splitIntoRounds(queries: readonly OffsetQuery[]): OffsetQuery[][] {
     else roundQueries.push(query)
   }
   return rounds
+}
+
+/** The response contains only an error code, whose usual text does not fit the remote tier. */
+function explainLookupError(cause: KafkaError): KafkaError {
+  if (cause.errorName !== 'KAFKA_STORAGE_ERROR') return cause
+  return new KafkaError(
+    cause.errorName,
+    'The offset cannot be read from the disk of the broker or its remote tier',
+    { cause },
+  )
 }

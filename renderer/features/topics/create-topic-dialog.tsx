@@ -97,7 +97,7 @@ export function CreateTopicDialog({ template, onClose }: CreateTopicDialogProps)
           onChange={(cleanupPolicy) => updateDraft({ cleanupPolicy })}
           options={[
             { value: 'delete', label: 'Delete old records' },
-            { value: 'compact', label: 'Compact: keep the latest record per key' },
+            { value: 'compact', label: 'Compact: latest record per key' },
             { value: 'compact,delete', label: 'Compact and delete' },
           ]}
         />
@@ -113,6 +113,7 @@ export function CreateTopicDialog({ template, onClose }: CreateTopicDialogProps)
         value={draft.localRetention}
         onChange={(localRetention) => updateDraft({ localRetention })}
         options={LOCAL_RETENTION_OPTIONS}
+        error={problems.localRetention}
       />
       <TextArea
         label="More configs"

@@ -23,6 +23,14 @@ describe('validateTopicDraft', () => {
     expect(validateTopicDraft(draft({ name: 'orders' }), 3, ['orders']).name).toContain('already exists')
   })
 
+  it('rejects tiered storage for a compacted topic', () => {
+    expect(validateTopicDraft(draft({ localRetention: '60000' }), 3)).toEqual({})
+    for (const cleanupPolicy of ['compact', 'compact,delete'] as const)
+      expect(
+        validateTopicDraft(draft({ localRetention: '60000', cleanupPolicy }), 3).localRetention,
+      ).toContain('compacted')
+  })
+
   it('returns no problems for a valid draft', () => {
     expect(validateTopicDraft(draft(), 3)).toEqual({})
   })

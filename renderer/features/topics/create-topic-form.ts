@@ -63,6 +63,8 @@ export function validateTopicDraft(
     problems.minInSyncReplicas =
       'Must not be larger than the replication factor: writes with acks=all would fail.'
   }
+  if (draft.localRetention !== '' && draft.cleanupPolicy !== 'delete')
+    problems.localRetention = 'A compacted topic cannot use tiered storage.'
   const invalidLine = parseConfigLines(draft.moreConfigs).find((line) => !/^[a-z][\w.]*\s*=/.test(line))
   if (invalidLine !== undefined) problems.moreConfigs = `“${invalidLine}” must have the form name=value.`
   return problems
