@@ -37,6 +37,7 @@ export async function findFreePorts(host: string, count: number): Promise<readon
  * asks for it by number, so a node that starts or restarts finds it free. The server's listeners do not see the connection.
  */
 export async function reservePort(server: net.Server): Promise<void> {
+  if (process.platform !== 'linux') return // other systems have other rules for TIME_WAIT
   const { address: host, port } = addressOf(server)
   const listeners = server.listeners('connection')
   const client = net.connect({ host, port, timeout: RESERVATION_TIMEOUT_MS })
