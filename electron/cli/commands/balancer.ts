@@ -165,8 +165,8 @@ function toMib(bytes: number): number {
   return Math.round((10 * bytes) / MIB) / 10
 }
 
-function describeRollback({ moveCount, finishedCount }: BalanceRun): string {
-  return `The run has reassigned ${finishedCount} of ${countText(moveCount, 'partition')}; they move back. A rollback is itself a run, so rolling it back repeats the original moves.`
+function describeRollback({ moveCount, finishedCount, skippedCount }: BalanceRun): string {
+  return `The run has reassigned ${finishedCount - skippedCount} of ${countText(moveCount, 'partition')}; they move back. A rollback is itself a run, so rolling it back repeats the original moves.`
 }
 
 function controlCommand(usage: string, action: 'pause' | 'resume' | 'cancel' | 'rollBack', summary: string) {
