@@ -7,7 +7,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { KafkaClient, systemRuntime } from '../broker/index.ts'
-import { openLocalCluster } from '../broker/start-cluster.ts'
+import { openLocalCluster } from '../broker/launch/start-cluster.ts'
 import { type Metric, median } from './metric.ts'
 
 const RUN_COUNT = 7

@@ -52,7 +52,7 @@ export {
   serviceAccessOf as registrySettingsForCluster,
   /** @deprecated Use the `schemaRegistry` option of `startCluster`. */
   startRegistry,
-} from './start-services.ts'
+} from './launch/start-services.ts'
 export {
   /** @deprecated Use `RecordReader`, which fetches and decodes records. */
   splitBatches,

@@ -13,19 +13,16 @@ export type { PortChange } from './cluster/local-cluster-options.ts'
 export { NodeStartError } from './cluster/node-handle.ts'
 export { ISOLATIONS, type Isolation } from './cluster/node-host.ts'
 export { SECURITY_PROTOCOLS } from './cluster/node-security.ts'
+export type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
+export type { HostedService } from './ecosystem/service.ts'
 export {
   type ContainerAddresses,
   type ContainerOptions,
   containerAddressesOf,
   defaultContainerPort,
   exposureWarnings,
-} from './container-access.ts'
-export type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
-export type { HostedService } from './ecosystem/service.ts'
-export { createClientRuntime, internalAccessOf } from './internal-access.ts'
-export type { SaslLogin } from './net/sasl-login.ts'
-export { type ClientAccess, createSecuredNetwork } from './net/secured-network.ts'
-export type { PasswordStore } from './node/development-security.ts'
+} from './launch/container-access.ts'
+export { createClientRuntime, internalAccessOf } from './launch/internal-access.ts'
 export {
   type AdditionalListener,
   openLocalCluster,
@@ -33,8 +30,8 @@ export {
   type RunningCluster,
   type StartClusterOptions,
   startCluster,
-} from './start-cluster.ts'
-export { CLUSTER_PROTOCOLS, type ClusterProtocol, checkConfigs } from './start-options.ts'
+} from './launch/start-cluster.ts'
+export { CLUSTER_PROTOCOLS, type ClusterProtocol, checkConfigs } from './launch/start-options.ts'
 export {
   type ClusterServices,
   hasUsedConnect,
@@ -45,8 +42,11 @@ export {
   startRegistry,
   startRestProxy,
   startServices,
-} from './start-services.ts'
-export { TIMER_PROFILES, type TimerProfile } from './timer-profiles.ts'
+} from './launch/start-services.ts'
+export { TIMER_PROFILES, type TimerProfile } from './launch/timer-profiles.ts'
+export type { SaslLogin } from './net/sasl-login.ts'
+export { type ClientAccess, createSecuredNetwork } from './net/secured-network.ts'
+export type { PasswordStore } from './node/development-security.ts'
 export { KafkaError } from './wire/kafka-error.ts'
 export type { RecordView } from './wire/record.ts'
 export type { BatchHeader } from './wire/record-batch.ts'

@@ -12,7 +12,7 @@ import {
 } from './ecosystem/streams/index.ts'
 import { RegistrySerde } from './ecosystem/streams/serdes/registry-serde.ts'
 import { basicAuthorization, HttpClient } from './http/http-client.ts'
-import { createClientRuntime } from './internal-access.ts'
+import { createClientRuntime } from './launch/internal-access.ts'
 import { createNodeDisk } from './node/node-disk.ts'
 
 export type * from './ecosystem/streams/dsl/dsl-types.ts'

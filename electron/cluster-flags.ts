@@ -20,7 +20,7 @@ import {
   TIMER_PROFILES,
   type TimerProfile,
 } from '#broker'
-import { DIALECTS } from '#broker/ecosystem/rest-proxy/proxy-options'
+import { DIALECTS } from '#broker/ecosystem/rest-proxy/index'
 import { toConnectOptions } from './connect-flags.ts'
 import { toKsqlOptions } from './ksql-flags.ts'
 import {

@@ -4,13 +4,13 @@
  */
 
 import { describeError } from '#broker/base/logger'
+import { checkStartOptions } from '#broker/launch/start-options'
 import {
   KafkaError,
   type RunningCluster,
   type StartClusterOptions,
   startCluster as startEmptyCluster,
 } from '#broker/library'
-import { checkStartOptions } from '#broker/start-options'
 
 export * from '#broker/library'
 

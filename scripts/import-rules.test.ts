@@ -34,6 +34,18 @@ const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
     'broker/ecosystem/connect/seed.ts',
     `import { x } from '../registry/registry.ts'`,
   ],
+  'threads-start-the-parts': [
+    'broker/ecosystem/connect/seed.ts',
+    `import { x } from '../threads/run-service.ts'`,
+  ],
+  'app-uses-one-file-of-each-part': [
+    'electron/seed.ts',
+    `import { x } from '#broker/ecosystem/ksql/language/tokens'`,
+  ],
+  'registry-client-is-shared': [
+    'broker/registry-client/seed.ts',
+    `import { x } from '../ecosystem/registry/registry.ts'`,
+  ],
   'client-is-independent-of-broker': [
     'broker/client/seed.ts',
     `import { x } from '../controller/controller.ts'`,

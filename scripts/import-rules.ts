@@ -95,7 +95,8 @@ export const importRules: readonly ImportRule[] = [
     {
       from: /^renderer\//,
       to: /^(broker|electron|e2e|scripts)\//,
-      allowedTargets: /^broker\/(serde\/(json-node|payload-error)[.]ts$|ecosystem\/ksql\/language\/)/,
+      allowedTargets:
+        /^broker\/(serde\/(json-text\/json-node|payload-error)[.]ts$|ecosystem\/ksql\/language\/)/,
     },
   ),
   forbid('renderer-uses-no-node-module', 'The renderer is a web page, so it cannot use Node modules.', {
@@ -139,8 +140,8 @@ export const importRules: readonly ImportRule[] = [
     'ecosystem-uses-the-cluster-as-a-client',
     'ecosystem/ reaches the brokers over TCP, like any client.',
     {
-      from: /^broker\/ecosystem\//,
-      to: /^broker\/(?!(base|client|config|ecosystem|http|metrics|security|serde|wire)\/)/,
+      from: /^broker\/ecosystem\/(?!threads\/)/,
+      to: /^broker\/(?!(base|client|config|ecosystem|http|metrics|registry-client|security|serde|wire)\/)/,
       allowedSources: TEST_FILE,
       allowedTargets: /^broker\/cluster\/(start-worker|worker-entries)[.]ts$/,
     },
@@ -148,7 +149,34 @@ export const importRules: readonly ImportRule[] = [
   forbidSiblingImports(
     'ecosystem-parts-are-independent',
     'The parts of ecosystem/ do not import each other, except that ksql/ compiles to streams/.',
-    { folder: /^broker\/ecosystem\/([^/]+)\//, except: { from: 'ksql', to: 'streams' } },
+    { folder: /^broker\/ecosystem\/(?!threads\/)([^/]+)\//, except: { from: 'ksql', to: 'streams' } },
+  ),
+  forbid(
+    'threads-start-the-parts',
+    'ecosystem/threads/ gives each part its clock, network and disk, so no part imports it.',
+    {
+      from: /^broker\/ecosystem\/(?!threads\/)/,
+      to: /^broker\/ecosystem\/threads\//,
+      allowedSources: TEST_FILE,
+    },
+  ),
+  forbid(
+    'app-uses-one-file-of-each-part',
+    'electron/ reaches a part of ecosystem/ only through its index.ts.',
+    {
+      from: /^electron\//,
+      to: /^broker\/ecosystem\/[^/]+\/(?!index[.]ts$)/,
+      allowedSources: TEST_FILE,
+    },
+  ),
+  forbid(
+    'registry-client-is-shared',
+    'Every part uses registry-client/, so it imports only base/, http/ and serde/.',
+    {
+      from: /^broker\/registry-client\//,
+      to: /^broker\/(?!(base|http|serde|registry-client)\/)/,
+      allowedSources: TEST_FILE,
+    },
   ),
   forbid('client-is-independent-of-broker', 'The Kafka client does not depend on the broker.', {
     from: /^broker\/client\//,
@@ -188,7 +216,7 @@ export const importRules: readonly ImportRule[] = [
     'engine-uses-runtime',
     'Access the clock, random numbers, network and disk through the Runtime interface, which node/ implements.',
     {
-      from: /^broker\/(?!node\/|cluster\/|http\/|testing\/|wire\/|start-cluster[.]ts|ecosystem\/connect\/(connectors|system)\/|ecosystem\/ksql\/functions\/function-folder[.]ts)/,
+      from: /^broker\/(?!node\/|cluster\/|http\/|testing\/|wire\/|launch\/start-cluster[.]ts|ecosystem\/threads\/|ecosystem\/connect\/(connectors|system)\/|ecosystem\/ksql\/functions\/function-folder[.]ts)/,
       to: /^node:(net|tls|fs|dgram|http|https|timers|worker_threads|child_process|perf_hooks)(\/|$)/,
       allowedSources: TEST_FILE,
     },

@@ -30,7 +30,7 @@ interface ForbiddenUse {
 }
 
 const SYSTEM_CLOCK_ALLOWED_PATHS =
-  /^broker\/(node|cluster)\/|^electron\/|^scripts\/|^e2e\/|^bench\/|^renderer\/|[.]test[.]tsx?$/
+  /^broker\/(node|cluster|ecosystem\/threads)\/|^electron\/|^scripts\/|^e2e\/|^bench\/|^renderer\/|[.]test[.]tsx?$/
 
 const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   {
@@ -81,7 +81,7 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   {
     pattern: /\bBigInt\(|\b(read|write)BigU?Int64/,
     allowedPaths:
-      /^broker\/(serde\/connect|ecosystem\/streams\/serdes|ecosystem\/ksql\/(types|expressions))\/|^broker\/(base\/int64|wire\/record)[.]ts$|^broker\/config\/|^broker\/(serde\/avro|ecosystem\/connect)\/|^electron\/services\/(messages\/|payload-format|copy\/transform\/script-rule)|^(contract|renderer|e2e|resources)\/|[.]test[.]tsx?$/,
+      /^broker\/(serde\/(model|values|json-text)|ecosystem\/streams\/serdes|ecosystem\/ksql\/(types|expressions))\/|^broker\/(base\/int64|wire\/record)[.]ts$|^broker\/config\/|^broker\/(serde\/avro|ecosystem\/connect)\/|^electron\/services\/(messages\/|payload-format|copy\/transform\/script-rule)|^(contract|renderer|e2e|resources)\/|[.]test[.]tsx?$/,
     suggestion:
       'use broker/base/int64.ts: it uses a bigint only for values that a number cannot hold exactly (ADR 4)',
   },

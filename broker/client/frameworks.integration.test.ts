@@ -1,8 +1,8 @@
 /** Tests the client features for frameworks against one real broker. */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { deferred } from '../base/deferred.ts'
-import { createClientRuntime } from '../internal-access.ts'
-import { type RunningCluster, startCluster } from '../start-cluster.ts'
+import { createClientRuntime } from '../launch/internal-access.ts'
+import { type RunningCluster, startCluster } from '../launch/start-cluster.ts'
 import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import {
   ASSIGNORS,

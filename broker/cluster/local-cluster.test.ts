@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { openLocalCluster } from '../start-cluster.ts'
+import { openLocalCluster } from '../launch/start-cluster.ts'
 
 const dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-supervisor-'))
 

@@ -11,9 +11,9 @@ export interface WorkerEntry {
 /** The worker threads of the cluster. */
 export const CLUSTER_WORKERS = {
   node: { bundle: 'broker-worker', source: 'broker/node/worker.ts' },
-  schemaRegistry: { bundle: 'schema-registry', source: 'broker/node/registry-worker.ts' },
-  connect: { bundle: 'connect', source: 'broker/node/connect-worker.ts' },
-  connectJob: { bundle: 'connect-job', source: 'broker/node/connect-job.ts' },
-  ksql: { bundle: 'ksql', source: 'broker/node/ksql-worker.ts', heap: 'large' },
-  restProxy: { bundle: 'rest-proxy', source: 'broker/node/rest-proxy-worker.ts', heap: 'large' },
+  schemaRegistry: { bundle: 'schema-registry', source: 'broker/ecosystem/threads/registry-worker.ts' },
+  connect: { bundle: 'connect', source: 'broker/ecosystem/threads/connect-worker.ts' },
+  connectJob: { bundle: 'connect-job', source: 'broker/ecosystem/threads/connect-job.ts' },
+  ksql: { bundle: 'ksql', source: 'broker/ecosystem/threads/ksql-worker.ts', heap: 'large' },
+  restProxy: { bundle: 'rest-proxy', source: 'broker/ecosystem/threads/rest-proxy-worker.ts', heap: 'large' },
 } as const satisfies Record<string, WorkerEntry>

@@ -4,8 +4,8 @@ import os from 'node:os'
 import path from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { KafkaClient } from '../client/index.ts'
-import { createClientRuntime } from '../internal-access.ts'
-import { openLocalCluster } from '../start-cluster.ts'
+import { createClientRuntime } from '../launch/internal-access.ts'
+import { openLocalCluster } from '../launch/start-cluster.ts'
 import type { PasswordStore } from './development-security.ts'
 
 it('accepts the admin user’s password when the app and the command line use the same directory', async () => {

@@ -2,7 +2,7 @@
  * A text schema is a JSON Schema (draft 7) that describes the JSON text of a payload. Editors use the text schema for
  * completion, and `sampleText` creates a sample value from it.
  */
-import type { JsonValue } from './exact-json.ts'
+import type { JsonValue } from './json-text/exact-json.ts'
 
 /** The subset of JSON Schema that describes the JSON text of a payload. */
 export interface TextSchema {

@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { KafkaClient, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import type { Isolation } from '#broker/cluster/node-host'
-import { type RunningCluster, startCluster } from '#broker/start-cluster'
+import { type RunningCluster, startCluster } from '#broker/launch/start-cluster'
 
 /** The settings of a chaos run: its duration, which nodes to kill, and how often. */
 export interface ChaosPlan {

@@ -7,7 +7,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { type KafkaClient, KafkaError, type TransactionalProducer } from '#broker'
 import { type Random, SeededRandom } from '#broker/base/random'
-import type { RunningCluster } from '#broker/start-cluster'
+import type { RunningCluster } from '#broker/launch/start-cluster'
 import {
   type ChaosPlan,
   compareReplicas,

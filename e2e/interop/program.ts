@@ -1,5 +1,5 @@
 /** A client or tool that `npm run interop` tests. */
-import type { RunningCluster } from '../../broker/start-cluster.ts'
+import type { RunningCluster } from '../../broker/launch/start-cluster.ts'
 import type { CommandRunner } from './commands.ts'
 import type { ToolchainName } from './toolchains.ts'
 

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker/start-cluster'
+import { type RunningCluster, startCluster } from '#broker/launch/start-cluster'
 import { mountSmallDisk } from '#broker/testing/small-disk'
 import { splitBatches } from '#broker/wire/record-batch'
 import { createRecord, createTopic, responseErrorName, sendFetch, sendProduce } from './raw-calls.ts'

@@ -4,7 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { startCluster } from '#broker/start-cluster'
+import { startCluster } from '#broker/launch/start-cluster'
 import { REQUIRES_BUILD, runTypeScriptProgram } from './typescript-project.ts'
 
 describe('startCluster', () => {

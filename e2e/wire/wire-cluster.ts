@@ -1,6 +1,6 @@
 /** Starts a cluster for all tests of a file, and creates unique names for topics and groups. */
 import { afterAll, beforeAll } from 'vitest'
-import { type RunningCluster, type StartClusterOptions, startCluster } from '#broker/start-cluster'
+import { type RunningCluster, type StartClusterOptions, startCluster } from '#broker/launch/start-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
 
 let cluster: RunningCluster | null = null

@@ -1,5 +1,5 @@
 /** Runs a script of streaming SQL, and prints its results as they come. */
-import { positionAt } from '#broker/serde/json-node'
+import { positionAt } from '#broker/serde/json-text/json-node'
 import { AppError } from '#contract/errors'
 import type { KsqlEvent, KsqlProblem } from '#contract/ksql'
 import { joinChanges } from '#contract/logic/ksql-steps'

@@ -13,9 +13,9 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { type RunningCluster, startCluster } from '#broker/launch/start-cluster'
 import { parseAddress } from '#broker/net/parse-address'
 import { createAuthority, createCertificate } from '#broker/security/certificates'
-import { type RunningCluster, startCluster } from '#broker/start-cluster'
 import { toAllowAcl } from '#broker/testing/access-table'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import {

@@ -4,7 +4,7 @@ import { createSchema, FORMATS } from '../../broker/ecosystem/ksql/formats/forma
 import type { Statement } from '../../broker/ecosystem/ksql/language/ast.ts'
 import { parseStatement } from '../../broker/ecosystem/ksql/language/parse-statement.ts'
 import { KsqlError } from '../../broker/ecosystem/ksql/types/ksql-error.ts'
-import type { JsonNode } from '../../broker/serde/json-node.ts'
+import type { JsonNode } from '../../broker/serde/json-text/json-node.ts'
 import type { SchemaText } from '../../broker/serde/schema-codec.ts'
 import { type CaseRun, fieldOf, itemsOf, numberOf, textOf } from './read-cases.ts'
 

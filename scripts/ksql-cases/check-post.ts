@@ -8,7 +8,7 @@ import {
 import { resolveType } from '../../broker/ecosystem/ksql/expressions/resolve-type.ts'
 import { parseColumns } from '../../broker/ecosystem/ksql/language/parse-statement.ts'
 import { formatType } from '../../broker/ecosystem/ksql/types/sql-type.ts'
-import type { JsonNode } from '../../broker/serde/json-node.ts'
+import type { JsonNode } from '../../broker/serde/json-text/json-node.ts'
 import { type CaseRun, fieldOf, itemsOf, numberOf, textOf } from './read-cases.ts'
 
 /** What is checked, the expected value or undefined if the case does not say, and the actual value. */

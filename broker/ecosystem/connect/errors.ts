@@ -1,6 +1,6 @@
 /** The errors of connectors, converters and transforms. Their names follow those of Kafka Connect's exceptions. */
 import { describeError } from '../../base/logger.ts'
-import { ConnectError } from '../../serde/connect/data-error.ts'
+import { ConnectError } from '../../serde/model/data-error.ts'
 
 /** The cause can end by itself, like a server that is down. The task starts again at its committed offsets. */
 export class RetriableError extends ConnectError {

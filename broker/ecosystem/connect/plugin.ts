@@ -4,7 +4,7 @@ import type { Int64 } from '../../base/int64.ts'
 import type { Network } from '../../base/network.ts'
 import type { BatchRecord, KafkaClient, MappedProperties } from '../../client/index.ts'
 import type { HttpEndpoint } from '../../http/http-client.ts'
-import type { Data } from '../../serde/connect/schema.ts'
+import type { Data } from '../../serde/model/schema.ts'
 import type { Config, SettingDefinition, Settings } from './settings.ts'
 
 /** A header of a record. */

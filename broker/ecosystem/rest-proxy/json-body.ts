@@ -1,8 +1,8 @@
 /** Reads the JSON of a request. Keys and values keep their text, so that 64-bit and decimal numbers stay exact. */
 import type { z } from 'zod'
 import { HttpError } from '../../http/http-error.ts'
-import { compactJson } from '../../serde/exact-json.ts'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../serde/json-node.ts'
+import { compactJson } from '../../serde/json-text/exact-json.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../serde/json-text/json-node.ts'
 import { PayloadError } from '../../serde/payload-error.ts'
 
 /** A JSON document that has passed its schema. */

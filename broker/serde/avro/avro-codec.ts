@@ -1,6 +1,6 @@
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { blankComments, parseExactJson } from '../exact-json.ts'
-import { parseJsonNode } from '../json-node.ts'
+import { blankComments, parseExactJson } from '../json-text/exact-json.ts'
+import { parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { SchemaCodec, SchemaText } from '../schema-codec.ts'
 import { AvroCursor } from './avro-cursor.ts'

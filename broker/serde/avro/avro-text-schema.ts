@@ -1,4 +1,4 @@
-import type { JsonValue } from '../exact-json.ts'
+import type { JsonValue } from '../json-text/exact-json.ts'
 import { definitionRef, type TextSchema } from '../text-schema.ts'
 import {
   type AvroType,

@@ -2,7 +2,7 @@
  * The type model of a parsed Avro schema. References to named types are resolved, so a recursive schema is a cyclic
  * object graph.
  */
-import type { JsonValue } from '../exact-json.ts'
+import type { JsonValue } from '../json-text/exact-json.ts'
 import type { DecimalType } from './decimal.ts'
 import type { TimeType } from './logical-time.ts'
 

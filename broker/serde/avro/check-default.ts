@@ -2,7 +2,7 @@
  * Validates the default values in an Avro schema. Defaults are JSON values. A default for bytes is a string with one
  * character per byte.
  */
-import { isExactNumber, type JsonValue } from '../exact-json.ts'
+import { isExactNumber, type JsonValue } from '../json-text/exact-json.ts'
 import type { AvroType } from './avro-type.ts'
 
 const MIN_INT = -2_147_483_648

@@ -3,8 +3,8 @@
  * encoding. A missing field is filled with its default.
  */
 import { type Int64, toInt64 } from '../../base/int64.ts'
-import { isExactNumber, type JsonValue } from '../exact-json.ts'
-import { type JsonNode, parseJsonNode } from '../json-node.ts'
+import { isExactNumber, type JsonValue } from '../json-text/exact-json.ts'
+import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import { AvroCursor } from './avro-cursor.ts'
 import {

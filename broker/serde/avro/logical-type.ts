@@ -1,11 +1,12 @@
 /** Avro logical types, which determine how values are displayed and entered. */
+
+import type { JsonValue } from '../json-text/exact-json.ts'
 import {
   CONNECT_TIME_TYPES,
   DECIMAL_NAME,
   readDecimalParameters,
   VARIABLE_DECIMAL_NAME,
-} from '../connect/connect-types.ts'
-import type { JsonValue } from '../exact-json.ts'
+} from '../model/connect-types.ts'
 import {
   type AvroType,
   type FixedType,

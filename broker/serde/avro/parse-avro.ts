@@ -2,7 +2,7 @@
  * Parses Avro schemas according to the Avro 1.12 specification. Where Avro's Java library is stricter than the
  * specification, this parser follows the library.
  */
-import { isExactNumber, type JsonValue } from '../exact-json.ts'
+import { isExactNumber, type JsonValue } from '../json-text/exact-json.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
 import { type AvroType, PRIMITIVES, type Primitive, type RecordField } from './avro-type.ts'
 import { findDefaultProblem } from './check-default.ts'

@@ -2,7 +2,7 @@
 import { encode, Token, Tokenizer, Type } from 'cborg'
 import { describeError } from '../../base/logger.ts'
 import { formatScaled, parseBigInteger } from '../avro/decimal.ts'
-import { type JsonNode, parseJsonNode } from '../json-node.ts'
+import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import { FIXED_SIZE_CODECS } from './fixed-size.ts'
 import type { FormatCodec } from './format-codec.ts'

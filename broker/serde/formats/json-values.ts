@@ -1,6 +1,6 @@
 /** Converts between JSON text and the JavaScript values of binary formats, without rounding numbers. */
 import { parseBigInteger } from '../avro/decimal.ts'
-import type { JsonNode } from '../json-node.ts'
+import type { JsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 
 /** Maximum nesting depth of arrays and maps in a binary payload. */

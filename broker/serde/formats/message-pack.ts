@@ -4,7 +4,7 @@
  */
 import { Decoder, decodeTimestampToTimeSpec, Encoder, EXT_TIMESTAMP, ExtensionCodec } from '@msgpack/msgpack'
 import { describeError } from '../../base/logger.ts'
-import { type JsonNode, parseJsonNode } from '../json-node.ts'
+import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { FormatCodec } from './format-codec.ts'
 import { formatFloat, isFloat, MAX_VALUE_DEPTH, parseNumber, toJsonText } from './json-values.ts'

@@ -4,7 +4,7 @@
  */
 import { readInt64, writeInt64 } from '../../base/int64.ts'
 import { formatTime, parseTime } from '../avro/logical-time.ts'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../json-node.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import { isJson, readText } from '../text-decoder.ts'
 import { FIXED_SIZE_CODECS } from './fixed-size.ts'

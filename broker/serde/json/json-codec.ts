@@ -4,8 +4,8 @@
  */
 import type { ErrorObject, SchemaValidateFunction } from 'ajv'
 import { Ajv2020 } from 'ajv/dist/2020.js'
-import { blankComments } from '../exact-json.ts'
-import { type JsonNode, nodeAt, parseJsonNode } from '../json-node.ts'
+import { blankComments } from '../json-text/exact-json.ts'
+import { type JsonNode, nodeAt, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { SchemaCodec, SchemaText } from '../schema-codec.ts'
 import { InvalidSchemaError } from '../schema-source.ts'

@@ -2,7 +2,7 @@
  * Accessors that tolerate keyword values of the wrong type. Referenced schemas can contain such values, because only
  * the main schema is validated against its meta-schema.
  */
-import type { JsonValue } from '../exact-json.ts'
+import type { JsonValue } from '../json-text/exact-json.ts'
 
 /** A JSON object from `parseExactJson`. */
 export type JsonObject = { readonly [key: string]: JsonValue }

@@ -3,8 +3,8 @@
  * 0.01, and match patterns in exponential time. These checks use the digits of the JSON text, as Java's validators do.
  */
 import { parseBigInteger } from '../avro/decimal.ts'
-import { isExactNumber, type JsonValue } from '../exact-json.ts'
-import type { JsonNode } from '../json-node.ts'
+import { isExactNumber, type JsonValue } from '../json-text/exact-json.ts'
+import type { JsonNode } from '../json-text/json-node.ts'
 import type { JsonObject } from './json-reader.ts'
 import { compilePattern } from './property-pattern.ts'
 import { isModernDraft, type SchemaDraft } from './schema-draft.ts'

@@ -1,7 +1,7 @@
 /** Parses `.proto` files with protobufjs, and resolves their imports. */
 
 import protobuf from 'protobufjs'
-import { blankComments } from '../exact-json.ts'
+import { blankComments } from '../json-text/exact-json.ts'
 import { InvalidSchemaError, type ReferencedSchema } from '../schema-source.ts'
 import { BUILT_IN_IMPORTS } from './built-in-imports.ts'
 

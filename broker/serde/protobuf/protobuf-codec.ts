@@ -3,7 +3,7 @@
 import protobuf from 'protobufjs'
 import protojson from 'protobufjs/ext/protojson.js'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { type JsonNode, parseJsonNode } from '../json-node.ts'
+import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { CodecOptions, SchemaCodec, SchemaText } from '../schema-codec.ts'
 import type { ReferencedSchema } from '../schema-source.ts'

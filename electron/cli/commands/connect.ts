@@ -39,7 +39,7 @@ export const connect = plainCommand({
       throw new UsageError('Pass --bootstrap, --command-config or a worker.properties file.')
     // Imported here, because they load the Kafka client.
     const { startConnect } = await import('#broker')
-    const { parseProperties } = await import('#broker/ecosystem/connect/system/config-providers')
+    const { parseProperties } = await import('#broker/ecosystem/connect/index')
     const { toServiceAccess } = await import('../service-access.ts')
     const { schemaRegistry, ...access } = toServiceAccess(address)
     const properties = file === undefined ? {} : parseProperties(await readUserFile(file, terminal))

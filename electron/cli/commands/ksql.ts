@@ -38,8 +38,8 @@ const test = plainCommand({
   examples: ['ksql test tests', 'ksql test totals.sql'],
   flags: { ...FUNCTION_FLAGS, define: KSQL_FLAGS.define },
   run: async ({ args, flags, terminal }) => {
-    const { runTestScript } = await import('#broker/ecosystem/ksql/engine/run-test-script')
-    const { loadFunctionFolder } = await import('#broker/ecosystem/ksql/functions/function-folder')
+    const { loadTestRunner } = await import('#broker/ecosystem/ksql/index')
+    const { runTestScript, loadFunctionFolder } = await loadTestRunner()
     const { functions, problems } = loadFunctionFolder(toKsqlOptions(flags.functions, null).functionFolder)
     for (const problem of problems) terminal.note(problem)
     let [passedCount, failedCount] = [0, 0]

@@ -21,7 +21,7 @@ export const mirror = plainCommand({
     const { flags, terminal } = call
     const text = await readUserFile(call.args[0] ?? '', terminal)
     // Imported here, because it loads the Kafka client.
-    const { runMirror } = await import('#broker/run-mirror')
+    const { runMirror } = await import('#broker/launch/run-mirror')
     const copies = await runMirror(text, {
       targets: flags.clusters.flatMap((list) => list.split(',')),
       isDryRun: flags['dry-run'],

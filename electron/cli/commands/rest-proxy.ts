@@ -1,6 +1,6 @@
 /** `loupe rest-proxy` */
 import { once } from 'node:events'
-import { DIALECTS } from '#broker/ecosystem/rest-proxy/proxy-options'
+import { DIALECTS } from '#broker/ecosystem/rest-proxy/index'
 import { UsageError } from '../../options.ts'
 import { plainCommand } from '../command.ts'
 import { ADDRESS_FLAGS, choiceFlag, integerFlag, switchFlag } from '../flags.ts'

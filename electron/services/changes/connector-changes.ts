@@ -1,7 +1,7 @@
 /** Creates, changes, pauses, restarts and deletes connectors, and changes their offsets. */
 import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
-import { parseJsonNode } from '#broker/serde/json-node'
+import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import type { ClusterChange } from '#contract/changes'
 import { type ConnectorConfig, type ConnectorOffset, UNCHANGED_CONFIG } from '#contract/connect'
 import { AppError } from '#contract/errors'

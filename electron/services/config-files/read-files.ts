@@ -1,7 +1,6 @@
 /** Turns files into the state that they describe. It does no I/O. */
 import { z } from 'zod'
-import { splitStatements } from '#broker/ecosystem/ksql/language/tokens'
-import { KsqlError } from '#broker/ecosystem/ksql/types/ksql-error'
+import { KsqlError, splitStatements } from '#broker/ecosystem/ksql/index'
 import type { ObjectKind } from '#contract/config-files'
 import { replaceSecrets } from '#contract/logic/connector-secrets'
 import { lineNumberAt } from '#contract/logic/text-file'

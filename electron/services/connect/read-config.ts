@@ -1,9 +1,8 @@
 /** Reads the config of a connector as tutorials print it: JSON, Java properties or a curl command. */
 import { unescape } from 'node:querystring'
 import { describeError } from '#broker/base/logger'
-import { readSettingValues, withoutNulls } from '#broker/ecosystem/connect/rest/rest-body'
-import { parseProperties } from '#broker/ecosystem/connect/system/config-providers'
-import { getJsonProperty, parseJsonNode, positionAt } from '#broker/serde/json-node'
+import { parseProperties, readSettingValues, withoutNulls } from '#broker/ecosystem/connect/index'
+import { getJsonProperty, parseJsonNode, positionAt } from '#broker/serde/json-text/json-node'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { ConnectorConfig } from '#contract/connect'
 import { AppError } from '#contract/errors'

@@ -1,5 +1,5 @@
 /** Groups the connectors of a worker into mirrors, and finds the connections of their clusters. */
-import { findMirrorRole } from '#broker/ecosystem/connect/connectors/mirror/index'
+import { findMirrorRole } from '#broker/ecosystem/connect/index'
 import type { Connector, ConnectorConfig, ServerFinding } from '#contract/connect'
 import type { ConnectionProfile } from '#contract/connections'
 import type { Mirror, MirrorAddress, MirrorSide } from '#contract/mirror'

@@ -7,7 +7,7 @@ import {
   decodeOffsetSync,
   MirrorNames,
   OffsetTranslator,
-} from '#broker/ecosystem/connect/connectors/mirror/index'
+} from '#broker/ecosystem/connect/index'
 import type { ServerFinding } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { ClientCache } from '../shared/cluster/client-cache.ts'

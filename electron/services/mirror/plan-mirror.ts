@@ -1,7 +1,6 @@
 /** Turns the form of a mirror into three connector configs, and finds what speaks against them. */
 import { describeError } from '#broker/base/logger'
-import { MirrorNames, toMirrorConfigs } from '#broker/ecosystem/connect/connectors/mirror/index'
-import { parseProperties } from '#broker/ecosystem/connect/system/config-providers'
+import { MirrorNames, parseProperties, toMirrorConfigs } from '#broker/ecosystem/connect/index'
 import type { ConnectorConfig, ServerFinding } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { maskSecrets } from '#contract/logic/connector-secrets'

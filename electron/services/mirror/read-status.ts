@@ -2,7 +2,7 @@
 import { systemRuntime, type TopicPartition } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { MINUTE_MS } from '#broker/base/units'
-import { decodeHeartbeat, HEARTBEATS_TOPIC } from '#broker/ecosystem/connect/connectors/mirror/index'
+import { decodeHeartbeat, HEARTBEATS_TOPIC } from '#broker/ecosystem/connect/index'
 import type { ServerFinding } from '#contract/connect'
 import type { GroupPosition, MirrorStatus, PartitionLag } from '#contract/mirror'
 import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'

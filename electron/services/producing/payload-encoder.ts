@@ -1,6 +1,6 @@
 /** Encodes the payloads from the UI as bytes. */
 
-import { jsonPathAtRange, parseJsonNode } from '#broker/serde/json-node'
+import { jsonPathAtRange, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
 import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'

@@ -1,9 +1,12 @@
 /**
  * Checks a draft (a schema that the user is editing) against all versions of a subject, for all compatibility levels.
  */
-import { checkCompatibility, type VersionProblem } from '#broker/ecosystem/registry/check-compatibility'
-import type { Incompatibility } from '#broker/ecosystem/registry/formats/schema-format'
-import { schemaFormats } from '#broker/ecosystem/registry/formats/schema-formats'
+import {
+  checkCompatibility,
+  type Incompatibility,
+  schemaFormats,
+  type VersionProblem,
+} from '#broker/ecosystem/registry/index'
 import {
   CompatibilityLevel,
   type CompatibilityLevelCheck,

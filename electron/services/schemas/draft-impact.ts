@@ -2,7 +2,7 @@
  * Decodes existing records with a draft (a schema that the user is editing), and reports the fields that are dropped,
  * filled with a default, missing or misread.
  */
-import { parseExactJson } from '#broker/serde/exact-json'
+import { parseExactJson } from '#broker/serde/json-text/exact-json'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'

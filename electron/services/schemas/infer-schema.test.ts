@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { schemaFormats } from '#broker/ecosystem/registry/formats/schema-formats'
-import { parseExactJson } from '#broker/serde/exact-json'
+import { parseExactJson } from '#broker/serde/json-text/exact-json'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { listFields } from './fields/compare-fields.ts'
 import { inferSchemaText } from './infer-schema.ts'

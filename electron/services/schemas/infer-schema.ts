@@ -1,5 +1,5 @@
 /** Infers a draft schema from JSON values. */
-import type { JsonValue } from '#broker/serde/exact-json'
+import type { JsonValue } from '#broker/serde/json-text/exact-json'
 import type { SchemaType } from '#contract/schemas'
 import { toJsonText } from './fields/exact-text.ts'
 

@@ -1,6 +1,6 @@
 /** Reads the JSON text of a schema as a tree with positions. */
-import { blankComments } from '#broker/serde/exact-json'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '#broker/serde/json-node'
+import { blankComments } from '#broker/serde/json-text/exact-json'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
 
 /** Parses the text of a schema, which may contain comments. @throws PayloadError. */
 export function parseJsonText(text: string): JsonNode {

@@ -1,7 +1,7 @@
 /** Maps compatibility and syntax errors to positions in the text of a draft (the schema that the user is editing). */
 
-import type { VersionProblem } from '#broker/ecosystem/registry/check-compatibility'
-import { getJsonProperty, type JsonNode, positionAt } from '#broker/serde/json-node'
+import type { VersionProblem } from '#broker/ecosystem/registry/index'
+import { getJsonProperty, type JsonNode, positionAt } from '#broker/serde/json-text/json-node'
 import { PayloadError } from '#broker/serde/payload-error'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
 import type { SchemaType, TextPosition } from '#contract/schemas'

@@ -1,6 +1,5 @@
 /** Parses schemas with the rules of the built-in registry. */
-import type { ParsedSchema } from '#broker/ecosystem/registry/formats/schema-format'
-import { schemaFormats } from '#broker/ecosystem/registry/formats/schema-formats'
+import { type ParsedSchema, schemaFormats } from '#broker/ecosystem/registry/index'
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
 import type { SchemaText } from '#contract/schemas'

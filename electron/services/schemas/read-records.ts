@@ -1,6 +1,6 @@
 /** Reads the newest records of topics, to test a draft schema or to infer a new one. */
 import { type KafkaClient, systemRuntime } from '#broker'
-import { type JsonValue, parseExactJson } from '#broker/serde/exact-json'
+import { type JsonValue, parseExactJson } from '#broker/serde/json-text/exact-json'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { InvalidSchemaError } from '#broker/serde/schema-source'

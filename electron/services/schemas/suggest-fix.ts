@@ -3,10 +3,9 @@
  * only if the result is valid and solves the problem.
  */
 
-import type { VersionProblem } from '#broker/ecosystem/registry/check-compatibility'
-import { avroFormat } from '#broker/ecosystem/registry/formats/avro/avro-format'
-import { blankComments } from '#broker/serde/exact-json'
-import { getJsonProperty, type JsonNode, positionAt } from '#broker/serde/json-node'
+import { avroFormat, type VersionProblem } from '#broker/ecosystem/registry/index'
+import { blankComments } from '#broker/serde/json-text/exact-json'
+import { getJsonProperty, type JsonNode, positionAt } from '#broker/serde/json-text/json-node'
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import type { CompatibilityProblem } from '#contract/schemas'
 import { childrenOf, nameOf } from './json-text.ts'

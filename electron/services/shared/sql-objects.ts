@@ -1,8 +1,5 @@
 /** Treats the streams, tables and INSERT queries of streaming SQL as named objects, each defined by one statement. */
-import type { Span } from '#broker/ecosystem/ksql/language/ast'
-import { parseStatement } from '#broker/ecosystem/ksql/language/parse-statement'
-import { tokenize } from '#broker/ecosystem/ksql/language/tokens'
-import { KsqlError } from '#broker/ecosystem/ksql/types/ksql-error'
+import { KsqlError, parseStatement, type Span, tokenize } from '#broker/ecosystem/ksql/index'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 
 export interface SqlObject {

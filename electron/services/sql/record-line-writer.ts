@@ -1,7 +1,7 @@
 /** Decodes records and converts them to lines of JSON for DuckDB. */
 import { isUtf8 } from 'node:buffer'
 import type { RecordView } from '#broker'
-import type { ConnectType } from '#broker/serde/connect/connect-envelope'
+import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import { readSchemaFrame } from '#broker/serde/schema-frame'
 import type { PayloadFormats } from '#contract/messages'
 import { MASK, type Masker } from '../shared/payloads/masker.ts'

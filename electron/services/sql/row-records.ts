@@ -2,7 +2,7 @@
 
 import { isUtf8 } from 'node:buffer'
 import type { ProducerRecord } from '#broker'
-import { parseJsonNode } from '#broker/serde/json-node'
+import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import { AppError } from '#contract/errors'
 import { groupBy } from '#contract/logic/group-by'
 import { classifySqlType, formatRowAsJson } from '#contract/logic/sql-text'

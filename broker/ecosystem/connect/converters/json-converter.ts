@@ -1,11 +1,11 @@
 /** Kafka's JsonConverter, with and without the envelope of `schema` and `payload`. */
 import { isUtf8 } from 'node:buffer'
 import { describeError } from '../../../base/logger.ts'
-import { DataError } from '../../../serde/connect/data-error.ts'
-import { readJsonSchema, readJsonValue, readSchemalessJson } from '../../../serde/connect/read-json.ts'
-import { cacheBySchema, type Data, NULL_DATA, type Schema } from '../../../serde/connect/schema.ts'
-import { createJsonWriter, writeJsonSchema } from '../../../serde/connect/write-json.ts'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../serde/json-node.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../serde/json-text/json-node.ts'
+import { DataError } from '../../../serde/model/data-error.ts'
+import { readJsonSchema, readJsonValue, readSchemalessJson } from '../../../serde/model/read-json.ts'
+import { cacheBySchema, type Data, NULL_DATA, type Schema } from '../../../serde/model/schema.ts'
+import { createJsonWriter, writeJsonSchema } from '../../../serde/model/write-json.ts'
 import type { ConverterPlugin } from '../plugin.ts'
 import { refused, withoutEffect } from '../settings.ts'
 

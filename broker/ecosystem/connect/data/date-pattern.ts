@@ -1,5 +1,5 @@
 /** Formats and parses times with the patterns of Java's SimpleDateFormat, in UTC and in English. */
-import { DataError } from '../../../serde/connect/data-error.ts'
+import { DataError } from '../../../serde/model/data-error.ts'
 import { ConfigError } from '../errors.ts'
 
 const MONTHS = 'January February March April May June July August September October November December'.split(

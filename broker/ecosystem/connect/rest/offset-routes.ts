@@ -2,7 +2,7 @@
 import { HttpError } from '../../../http/http-error.ts'
 import { jsonReply } from '../../../http/http-reply.ts'
 import type { HttpRoute } from '../../../http/http-routes.ts'
-import { getJsonProperty, parseJsonNode } from '../../../serde/json-node.ts'
+import { getJsonProperty, parseJsonNode } from '../../../serde/json-text/json-node.ts'
 import type { OffsetFields } from '../plugin.ts'
 import { withSourceStore } from '../runtime/source-store.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'

@@ -3,7 +3,7 @@ import { describeError } from '../../../base/logger.ts'
 import { HttpError } from '../../../http/http-error.ts'
 import type { HttpReply } from '../../../http/http-reply.ts'
 import type { HttpRequest } from '../../../http/http-request.ts'
-import { type JsonNode, parseJsonNode } from '../../../serde/json-node.ts'
+import { type JsonNode, parseJsonNode } from '../../../serde/json-text/json-node.ts'
 
 /** @throws HttpError 415 or 400. */
 export async function readBody(request: HttpRequest): Promise<JsonNode> {

@@ -1,7 +1,7 @@
 /** The config, offset and status topics, in the formats of Kafka Connect, so that Java workers can take them over. */
 import { MIB } from '../../../base/units.ts'
 import type { CompactedTopicReader, KafkaClient, Producer } from '../../../client/index.ts'
-import { parseJsonNode } from '../../../serde/json-node.ts'
+import { parseJsonNode } from '../../../serde/json-text/json-node.ts'
 import type { Config } from '../settings.ts'
 import { toOffsetKey } from '../tasks/offset-json.ts'
 import { ensureTopic } from '../tasks/task-context.ts'

@@ -6,7 +6,7 @@ import {
   type HttpEndpoint,
   type HttpResponse,
 } from '../../../http/http-client.ts'
-import { ConnectError } from '../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../serde/model/data-error.ts'
 import { ConfigError, RetriableError } from '../errors.ts'
 import type { PluginContext } from '../plugin.ts'
 

@@ -1,7 +1,7 @@
 /** The converters and transforms of a connector. */
 import type { BatchRecord } from '../../../client/index.ts'
-import { ConnectError } from '../../../serde/connect/data-error.ts'
-import { type Data, NULL_DATA } from '../../../serde/connect/schema.ts'
+import { ConnectError } from '../../../serde/model/data-error.ts'
+import { type Data, NULL_DATA } from '../../../serde/model/schema.ts'
 import { commonSettingsFor } from '../common-settings.ts'
 import { ConfigError } from '../errors.ts'
 import { findPlugin } from '../find-plugin.ts'

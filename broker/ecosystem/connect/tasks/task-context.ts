@@ -1,7 +1,7 @@
 /** What the loops of source and sink tasks share. */
 import { describeError } from '../../../base/logger.ts'
 import { fromJavaProperties, type KafkaClient } from '../../../client/index.ts'
-import { ConnectError } from '../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../serde/model/data-error.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
 import { RetriableError } from '../errors.ts'
 import type { ConnectorPlugin, PluginContext } from '../plugin.ts'

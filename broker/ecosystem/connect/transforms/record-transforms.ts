@@ -1,7 +1,7 @@
 /** The transforms of topics and headers, the filter, and the predicates. */
 
-import { DataError } from '../../../serde/connect/data-error.ts'
-import { cacheBySchema, STRING_SCHEMA, Struct, type StructSchema } from '../../../serde/connect/schema.ts'
+import { DataError } from '../../../serde/model/data-error.ts'
+import { cacheBySchema, STRING_SCHEMA, Struct, type StructSchema } from '../../../serde/model/schema.ts'
 import { compileDatePattern } from '../data/date-pattern.ts'
 import { ConfigError } from '../errors.ts'
 import type { Plugin, PredicatePlugin, TransformPlugin } from '../plugin.ts'

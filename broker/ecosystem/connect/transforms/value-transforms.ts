@@ -1,9 +1,9 @@
 /** The transforms that change the values of fields: Cast, MaskField and TimestampConverter. */
 import { type Int64, toInt64 } from '../../../base/int64.ts'
-import { DataError } from '../../../serde/connect/data-error.ts'
-import { Decimal } from '../../../serde/connect/decimal.ts'
-import { formatJavaFloat, formatJavaText, toTimeMs } from '../../../serde/connect/java-text.ts'
-import { parseInteger } from '../../../serde/connect/read-json.ts'
+import { DataError } from '../../../serde/model/data-error.ts'
+import { Decimal } from '../../../serde/model/decimal.ts'
+import { formatJavaFloat, formatJavaText, toTimeMs } from '../../../serde/model/java-text.ts'
+import { parseInteger } from '../../../serde/model/read-json.ts'
 import {
   cacheBySchema,
   type Data,
@@ -15,7 +15,7 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../serde/connect/schema.ts'
+} from '../../../serde/model/schema.ts'
 import { checkTimeRange, compileDatePattern } from '../data/date-pattern.ts'
 import { ConfigError } from '../errors.ts'
 import type { TransformPlugin } from '../plugin.ts'

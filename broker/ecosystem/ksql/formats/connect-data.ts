@@ -1,6 +1,6 @@
 /** Maps between SQL and Connect's data model, in which `broker/serde` reads the registry's formats. */
-import { Decimal } from '../../../serde/connect/decimal.ts'
-import { formatJavaText } from '../../../serde/connect/java-text.ts'
+import { Decimal } from '../../../serde/model/decimal.ts'
+import { formatJavaText } from '../../../serde/model/java-text.ts'
 import {
   isArray,
   isMap,
@@ -8,7 +8,7 @@ import {
   type Schema,
   Struct,
   type Value,
-} from '../../../serde/connect/schema.ts'
+} from '../../../serde/model/schema.ts'
 import { findCast } from '../types/cast.ts'
 import { fitDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'

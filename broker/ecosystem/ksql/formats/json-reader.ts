@@ -1,5 +1,5 @@
 /** Reads JSON as SQL values. A field matches its column exactly, or else in upper case. */
-import { compactJson } from '../../../serde/exact-json.ts'
+import { compactJson } from '../../../serde/json-text/exact-json.ts'
 import { parseDecimal, shiftDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { Row, SqlField, SqlType, SqlValue } from '../types/sql-type.ts'

@@ -1,9 +1,9 @@
 /** Protobuf schemas for columns, and the writer. Without a nullable representation, null is written as the default. */
 import protobuf from 'protobufjs'
-import { toObject } from '../../../serde/connect/protobuf-format.ts'
-import { compileMessage } from '../../../serde/connect/protobuf-reader.ts'
-import type { Schema } from '../../../serde/connect/schema.ts'
-import { checkFieldName, toTypeName } from '../../../serde/connect/schema-format.ts'
+import { toObject } from '../../../serde/model/protobuf-format.ts'
+import { compileMessage } from '../../../serde/model/protobuf-reader.ts'
+import type { Schema } from '../../../serde/model/schema.ts'
+import { checkFieldName, toTypeName } from '../../../serde/model/schema-format.ts'
 import { allMessages } from '../../../serde/protobuf/message-indexes.ts'
 import { parseProtoFile } from '../../../serde/protobuf/parse-protobuf.ts'
 import type { SchemaText } from '../../../serde/schema-codec.ts'

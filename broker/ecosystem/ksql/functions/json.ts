@@ -1,6 +1,6 @@
 /** The functions for JSON text. Numbers keep their digits. */
-import { compactJson } from '../../../serde/exact-json.ts'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../serde/json-node.ts'
+import { compactJson } from '../../../serde/json-text/exact-json.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../serde/json-text/json-node.ts'
 import { JsonCursor } from '../formats/json-cursor.ts'
 import { createJsonWriter } from '../formats/json-writer.ts'
 import { KsqlError } from '../types/ksql-error.ts'

@@ -1,5 +1,5 @@
 /** Writes the CREATE statement for a topic, from its newest records or its schemas. */
-import { type JsonNode, parseJsonNode } from '../../../serde/json-node.ts'
+import { type JsonNode, parseJsonNode } from '../../../serde/json-text/json-node.ts'
 import { readSchemaFrame } from '../../../serde/schema-frame.ts'
 import { isJson, readText } from '../../../serde/text-decoder.ts'
 import type { FormatName } from '../formats/format.ts'

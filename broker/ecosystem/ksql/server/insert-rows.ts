@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { describeError } from '../../../base/logger.ts'
 import { HttpError } from '../../../http/http-error.ts'
-import { type JsonNode, parseJsonNode } from '../../../serde/json-node.ts'
+import { type JsonNode, parseJsonNode } from '../../../serde/json-text/json-node.ts'
 import { writableColumnsOf } from '../engine/row-values.ts'
 import { createJsonReader } from '../formats/json-reader.ts'
 import { suggestName } from '../language/suggest-name.ts'

@@ -1,5 +1,5 @@
 /** Exact arithmetic on unscaled decimals. */
-import { Decimal } from '../../../serde/connect/decimal.ts'
+import { Decimal } from '../../../serde/model/decimal.ts'
 import { KsqlError } from './ksql-error.ts'
 import { decimalOf, type SqlType } from './sql-type.ts'
 

@@ -2,7 +2,7 @@
  * Reads and changes the tags in the text of a schema. Implements `findTags` and `POST …/tags` of Confluent's REST API.
  */
 import { z } from 'zod'
-import { compactJson } from '../../../serde/exact-json.ts'
+import { compactJson } from '../../../serde/json-text/exact-json.ts'
 import { RegistryError } from '../registry-error.ts'
 import { SchemaInput, type StoredSchema } from '../registry-types.ts'
 import { applyEdits } from '../text-edit.ts'

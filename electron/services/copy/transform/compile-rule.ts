@@ -1,5 +1,5 @@
 /** Compiles the rules of a copy to functions that change a record. */
-import { type JsonNode, parseJsonNode } from '#broker/serde/json-node'
+import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { PayloadError } from '#broker/serde/payload-error'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { CopyRule } from '#contract/copy'

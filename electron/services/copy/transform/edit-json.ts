@@ -1,5 +1,5 @@
 /** Changes the fields of JSON text. All other values keep their exact text. */
-import type { JsonNode } from '#broker/serde/json-node'
+import type { JsonNode } from '#broker/serde/json-text/json-node'
 import { ANY_CHILD, isIndex } from '#contract/logic/field-path'
 
 export interface FieldEdit {

@@ -3,8 +3,7 @@
  * range. So a script gives the same result in every tab, and after a session has expired.
  */
 import { z } from 'zod'
-import type { Span } from '#broker/ecosystem/ksql/language/ast'
-import { labelOf } from '#broker/ecosystem/ksql/language/statement-label'
+import { labelOf, type Span } from '#broker/ecosystem/ksql/index'
 import { AppError } from '#contract/errors'
 import type { EngineJob, KsqlEvent, KsqlStep } from '#contract/ksql'
 import type { SqlRow } from '#contract/sql'

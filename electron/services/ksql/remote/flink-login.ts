@@ -3,9 +3,7 @@
  * stands for each secret. The back end fills it in just before it sends the statement.
  */
 import type { ClientAccess } from '#broker'
-import type { FlinkTarget } from '#broker/ecosystem/ksql/flink/flink-target'
-import { quoteText } from '#broker/ecosystem/ksql/flink/flink-text'
-import { tokenize } from '#broker/ecosystem/ksql/language/tokens'
+import { type FlinkTarget, quoteText, tokenize } from '#broker/ecosystem/ksql/index'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
 import type { KsqlAccess } from '../ksql-servers.ts'

@@ -1,5 +1,5 @@
 /** Splits a script of Flink SQL, and decides what each statement does. */
-import { splitStatements, type Token, tokenize } from '#broker/ecosystem/ksql/language/tokens'
+import { splitStatements, type Token, tokenize } from '#broker/ecosystem/ksql/index'
 import type { RemoteStatement } from './remote-script.ts'
 
 const QUERY = /^(SELECT|WITH|VALUES|TABLE|\()( |$)/

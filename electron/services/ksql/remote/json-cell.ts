@@ -1,5 +1,5 @@
 /** Turns a JSON value of a remote engine into the text of a cell, in the form that the built-in engine uses. */
-import type { JsonNode } from '#broker/serde/json-node'
+import type { JsonNode } from '#broker/serde/json-text/json-node'
 
 /** More than any DECIMAL of either engine has. */
 const MAX_DIGITS = 1_000

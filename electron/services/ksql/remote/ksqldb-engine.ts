@@ -1,9 +1,13 @@
 /** Runs scripts on a ksqlDB server, with the routes `/ksql` and `/query` of its documented REST API. */
 import { z } from 'zod'
-import type { Span } from '#broker/ecosystem/ksql/language/ast'
-import { parseStatement } from '#broker/ecosystem/ksql/language/parse-statement'
-import { splitStatements, tokenize } from '#broker/ecosystem/ksql/language/tokens'
-import { type Variables, withVariable } from '#broker/ecosystem/ksql/language/variables'
+import {
+  parseStatement,
+  type Span,
+  splitStatements,
+  tokenize,
+  type Variables,
+  withVariable,
+} from '#broker/ecosystem/ksql/index'
 import type { EngineJob, KsqlEvent, KsqlSource, KsqlStep } from '#contract/ksql'
 import type { ConnectionId } from '#contract/values'
 import type { EngineClient } from '../../shared/engines/engine-client.ts'

@@ -1,13 +1,17 @@
 /** Reads the rows of ksqlDB's route `/query`, which sends one JSON array with an item on each line. */
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import type { Query } from '#broker/ecosystem/ksql/language/ast'
-import { fingerprintOf, rewrite } from '#broker/ecosystem/ksql/language/expression-tree'
-import { parseColumns, parseStatement } from '#broker/ecosystem/ksql/language/parse-statement'
-import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
-import type { Variables } from '#broker/ecosystem/ksql/language/variables'
-import { KsqlError } from '#broker/ecosystem/ksql/types/ksql-error'
-import { getJsonProperty, parseJsonNode } from '#broker/serde/json-node'
+import {
+  fingerprintOf,
+  KsqlError,
+  parseColumns,
+  parseStatement,
+  type Query,
+  quoteName,
+  rewrite,
+  type Variables,
+} from '#broker/ecosystem/ksql/index'
+import { getJsonProperty, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { AppError } from '#contract/errors'
 import type { KsqlEvent } from '#contract/ksql'
 import type { SqlColumn, SqlRow } from '#contract/sql'

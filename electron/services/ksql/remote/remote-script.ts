@@ -2,10 +2,7 @@
  * Runs the statements of a script on a remote engine. The engine's own parser has the last word, so only the first words of a
  * statement are read here. An unknown statement counts as a change.
  */
-import type { Span } from '#broker/ecosystem/ksql/language/ast'
-import { labelOf } from '#broker/ecosystem/ksql/language/statement-label'
-import { tokenize } from '#broker/ecosystem/ksql/language/tokens'
-import { KsqlError } from '#broker/ecosystem/ksql/types/ksql-error'
+import { KsqlError, labelOf, type Span, tokenize } from '#broker/ecosystem/ksql/index'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { KsqlEvent, KsqlStep, RemoteEngine } from '#contract/ksql'

@@ -1,6 +1,6 @@
 /** Lists the fields of an Avro schema. Assumes that the schema is valid. */
 import { toAvroJson } from '#broker/serde/avro/avro-codec'
-import { type JsonValue, parseExactJson } from '#broker/serde/exact-json'
+import { type JsonValue, parseExactJson } from '#broker/serde/json-text/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { toJsonText, toPlainText } from './exact-text.ts'
 import { formatUnionType, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'

@@ -1,4 +1,4 @@
-import type { JsonValue } from '#broker/serde/exact-json'
+import type { JsonValue } from '#broker/serde/json-text/exact-json'
 
 /**
  * Serializes a result of `parseExactJson` to JSON. That parser represents large integers as strings that start with

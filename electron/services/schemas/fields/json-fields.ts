@@ -1,5 +1,5 @@
 /** Lists the properties of a JSON Schema. Assumes that the schema is valid. */
-import { type JsonValue, parseExactJson } from '#broker/serde/exact-json'
+import { type JsonValue, parseExactJson } from '#broker/serde/json-text/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { splitJsonPointer } from '../json-text.ts'
 import { toJsonText } from './exact-text.ts'

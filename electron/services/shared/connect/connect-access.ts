@@ -4,7 +4,7 @@
  * itself; any other worker receives the password.
  */
 import { randomBytes } from 'node:crypto'
-import { hideSecrets } from '#broker/ecosystem/connect/system/config-providers'
+import { hideSecrets } from '#broker/ecosystem/connect/index'
 import type { ConnectorConfig } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import {

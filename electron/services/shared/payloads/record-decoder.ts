@@ -2,7 +2,7 @@
  * Decodes the keys and values of one topic. The message grid, the inspector, filters, exports and SQL all use this
  * class, so they show the same text.
  */
-import { ConnectEnvelopeReader } from '#broker/serde/connect/connect-envelope'
+
 import {
   decodeInternalRecord,
   type InternalFormat,
@@ -16,6 +16,7 @@ import {
   type WindowFormat,
   windowSizeBytes,
 } from '#broker/serde/formats/windowed-key'
+import { ConnectEnvelopeReader } from '#broker/serde/model/connect-envelope'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { readText } from '#broker/serde/text-decoder'
 import { RecordCursor, RecordView, readRecord } from '#broker/wire/record'

@@ -1,6 +1,6 @@
 /** Finds and decodes payloads that use a registered schema. */
 import { describeError } from '#broker/base/logger'
-import type { ConnectType } from '#broker/serde/connect/connect-envelope'
+import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import { readSchemaFrame, SCHEMA_HEADERS, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { RecordView } from '#broker/wire/record'
 import type { DecodedFormat } from '#contract/messages'

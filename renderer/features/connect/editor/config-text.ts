@@ -1,5 +1,5 @@
 /** Converts between a config and the JSON text in the editor. */
-import { parseJsonNode } from '#broker/serde/json-node'
+import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import type { ConnectorConfig } from '#contract/connect'
 import { STORED_SECRET } from '#contract/logic/connector-secrets'
 import { formatShellCommand } from '#contract/logic/shell-command'

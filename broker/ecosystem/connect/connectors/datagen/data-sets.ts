@@ -1,12 +1,12 @@
 /** The records of the data generator. The sets share their ids, so that they can be joined. */
-import { Decimal } from '../../../../serde/connect/decimal.ts'
+import { Decimal } from '../../../../serde/model/decimal.ts'
 import {
   LOGICAL_NAMES,
   type Schema,
   STRING_SCHEMA,
   type StructSchema,
   type Value,
-} from '../../../../serde/connect/schema.ts'
+} from '../../../../serde/model/schema.ts'
 
 interface Draw {
   /** Counts from 1. */

@@ -1,8 +1,8 @@
 /** DatagenConnector: made-up records for a first pipeline. A record depends only on its task and number, and the time. */
 import { delay } from '../../../../base/clock.ts'
 import { SeededRandom } from '../../../../base/random.ts'
-import { formatJavaText } from '../../../../serde/connect/java-text.ts'
-import { findField, STRING_SCHEMA, Struct } from '../../../../serde/connect/schema.ts'
+import { formatJavaText } from '../../../../serde/model/java-text.ts'
+import { findField, STRING_SCHEMA, Struct } from '../../../../serde/model/schema.ts'
 import { ConfigError } from '../../errors.ts'
 import type { SourcePlugin } from '../../plugin.ts'
 import { refused, type Settings } from '../../settings.ts'

@@ -1,7 +1,7 @@
 /** Builds Debezium's records: change events, tombstones, transaction boundaries and heartbeats. */
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '../../../../base/clock.ts'
-import { Decimal } from '../../../../serde/connect/decimal.ts'
+import { Decimal } from '../../../../serde/model/decimal.ts'
 import {
   type Data,
   type Field,
@@ -12,8 +12,8 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../../serde/connect/schema.ts'
-import { writeReadableJson } from '../../../../serde/connect/write-json.ts'
+} from '../../../../serde/model/schema.ts'
+import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import type { ConnectRecord, Header } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { createNameFilter, findCustomKey } from './capture-settings.ts'

@@ -1,6 +1,6 @@
 /** The column types that Debezium maps in the same way for all databases. */
-import { VARIABLE_DECIMAL_NAME } from '../../../../serde/connect/connect-types.ts'
-import { Decimal } from '../../../../serde/connect/decimal.ts'
+import { VARIABLE_DECIMAL_NAME } from '../../../../serde/model/connect-types.ts'
+import { Decimal } from '../../../../serde/model/decimal.ts'
 import {
   LOGICAL_NAMES,
   type PrimitiveType,
@@ -8,7 +8,7 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../../serde/connect/schema.ts'
+} from '../../../../serde/model/schema.ts'
 import type { Settings } from '../../settings.ts'
 
 /** The schema of a column, and the function that reads the text of its values. */

@@ -1,15 +1,16 @@
 /** Debezium's outbox EventRouter: turns each inserted row of an outbox table into the message that it describes. */
-import { CONNECT_TIME_TYPES } from '../../../../serde/connect/connect-types.ts'
-import { DataError } from '../../../../serde/connect/data-error.ts'
-import { readSchemalessJson } from '../../../../serde/connect/read-json.ts'
+
+import { parseJsonNode } from '../../../../serde/json-text/json-node.ts'
+import { CONNECT_TIME_TYPES } from '../../../../serde/model/connect-types.ts'
+import { DataError } from '../../../../serde/model/data-error.ts'
+import { readSchemalessJson } from '../../../../serde/model/read-json.ts'
 import {
   cacheBySchema,
   type Data,
   NULL_DATA,
   Struct,
   type StructSchema,
-} from '../../../../serde/connect/schema.ts'
-import { parseJsonNode } from '../../../../serde/json-node.ts'
+} from '../../../../serde/model/schema.ts'
 import { ConfigError } from '../../errors.ts'
 import type { TransformPlugin } from '../../plugin.ts'
 import { refused, withoutEffect } from '../../settings.ts'

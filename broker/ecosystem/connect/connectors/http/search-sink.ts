@@ -1,9 +1,9 @@
 /** Writes records to Elasticsearch or OpenSearch, as documents. */
 import { MIB } from '../../../../base/units.ts'
-import { ConnectError, DataError } from '../../../../serde/connect/data-error.ts'
-import { formatJavaText } from '../../../../serde/connect/java-text.ts'
-import { isMap, Struct } from '../../../../serde/connect/schema.ts'
-import { writeReadableJson } from '../../../../serde/connect/write-json.ts'
+import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
+import { formatJavaText } from '../../../../serde/model/java-text.ts'
+import { isMap, Struct } from '../../../../serde/model/schema.ts'
+import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import { RetriableError } from '../../errors.ts'
 import type { PluginContext, SinkContext, SinkPlugin, SinkRecord } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'

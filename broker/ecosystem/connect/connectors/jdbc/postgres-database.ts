@@ -1,5 +1,5 @@
 /** PostgreSQL for the JDBC connectors. */
-import { type ConnectError, DataError } from '../../../../serde/connect/data-error.ts'
+import { type ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import {
   connectToPostgres,
   type PostgresAddress,

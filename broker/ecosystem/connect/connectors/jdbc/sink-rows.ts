@@ -1,6 +1,6 @@
 /** Turns the records of a JDBC sink into the changes of rows. */
 
-import { DataError } from '../../../../serde/connect/data-error.ts'
+import { DataError } from '../../../../serde/model/data-error.ts'
 import {
   type Data,
   type Field,
@@ -9,7 +9,7 @@ import {
   STRING_SCHEMA,
   Struct,
   type Value,
-} from '../../../../serde/connect/schema.ts'
+} from '../../../../serde/model/schema.ts'
 import type { SinkRecord } from '../../plugin.ts'
 import { UNAVAILABLE_VALUE } from '../debezium/capture-settings.ts'
 

@@ -4,12 +4,12 @@ import {
   CONNECT_TIME_TYPES,
   readDecimalParameters,
   VARIABLE_DECIMAL_NAME,
-} from '../../../../serde/connect/connect-types.ts'
-import { DataError } from '../../../../serde/connect/data-error.ts'
-import { Decimal } from '../../../../serde/connect/decimal.ts'
-import { parseInteger } from '../../../../serde/connect/read-json.ts'
-import { isArray, LOGICAL_NAMES, type Schema, Struct, type Value } from '../../../../serde/connect/schema.ts'
-import { writeReadableJson } from '../../../../serde/connect/write-json.ts'
+} from '../../../../serde/model/connect-types.ts'
+import { DataError } from '../../../../serde/model/data-error.ts'
+import { Decimal } from '../../../../serde/model/decimal.ts'
+import { parseInteger } from '../../../../serde/model/read-json.ts'
+import { isArray, LOGICAL_NAMES, type Schema, Struct, type Value } from '../../../../serde/model/schema.ts'
+import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import { shortestFloat } from '../../../../serde/shortest-float.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'
 

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import type { SQLOutputValue } from 'node:sqlite'
 import { describeError } from '../../../../base/logger.ts'
-import { ConnectError, DataError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import { RetriableError } from '../../errors.ts'
 import { quoteIdentifier } from '../postgres/postgres-client.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'

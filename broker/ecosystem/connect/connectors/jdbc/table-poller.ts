@@ -1,9 +1,9 @@
 /** Reads the rows of one table or query that come after its offset. */
 import type { Int64 } from '../../../../base/int64.ts'
 import { formatTime, parseTime } from '../../../../serde/avro/logical-time.ts'
-import { DataError } from '../../../../serde/connect/data-error.ts'
-import { parseInteger } from '../../../../serde/connect/read-json.ts'
-import { NULL_DATA, Struct, type StructSchema } from '../../../../serde/connect/schema.ts'
+import { DataError } from '../../../../serde/model/data-error.ts'
+import { parseInteger } from '../../../../serde/model/read-json.ts'
+import { NULL_DATA, Struct, type StructSchema } from '../../../../serde/model/schema.ts'
 import { ConfigError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'

@@ -1,5 +1,5 @@
 /** Writes row changes to a database, in order, and creates the tables and columns that they need. */
-import { ConnectError, DataError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import type { SinkContext, SinkRecord } from '../../plugin.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
 import { type Cell, type RowChange, type SinkOptions, toRowChange } from './sink-rows.ts'

@@ -8,7 +8,7 @@ import {
   type KafkaClient,
   type MappedProperties,
 } from '../../../../client/index.ts'
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext, SourceTarget } from '../../plugin.ts'
 import type { Config, Settings } from '../../settings.ts'

@@ -12,7 +12,7 @@ import {
   type TopicPartition,
   TopicReplacedError,
 } from '../../../../client/index.ts'
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { RetriableError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Mirror } from './mirror-sides.ts'

@@ -1,7 +1,7 @@
 /** Runs the flows of a MirrorMaker 2 file, each with a worker on its target. */
 import { delay } from '../../../../base/clock.ts'
 import type { MappedProperties } from '../../../../client/index.ts'
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { BUILT_IN_PLUGINS } from '../../catalog.ts'
 import { FixedWorker } from '../../runtime/fixed-worker.ts'
 import { LogLevels } from '../../runtime/log-levels.ts'

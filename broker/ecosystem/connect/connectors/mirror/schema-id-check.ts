@@ -1,7 +1,7 @@
 /** Warns about schema ids that mean something else on the target. A mirror copies them as they are. */
 import { describeError } from '../../../../base/logger.ts'
 import { basicAuthorization, HttpClient, type HttpEndpoint } from '../../../../http/http-client.ts'
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { Mirror } from './mirror-sides.ts'
 
 /** Binary values can look like any id, so only this many ids of a topic are looked up. */

@@ -4,7 +4,7 @@
  */
 import { delay } from '../../../../base/clock.ts'
 import { type ClusterMetadata, murmur2, type TopicMetadata } from '../../../../client/index.ts'
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { SourceContext, SourcePlugin } from '../../plugin.ts'
 import { inspectMirror } from './inspect-mirror.ts'
 import { ANNOUNCE_INTERVAL_MS, LoopGuard } from './loop-guard.ts'

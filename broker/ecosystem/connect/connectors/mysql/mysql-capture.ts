@@ -1,12 +1,12 @@
 /** What the snapshot and the stream of one task share: the tables, and the `source` block of their events. */
 
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import {
   OPTIONAL_STRING_SCHEMA,
   STRING_SCHEMA,
   Struct,
   type StructSchema,
-} from '../../../../serde/connect/schema.ts'
+} from '../../../../serde/model/schema.ts'
 import type { OffsetFields, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { createNameFilter } from '../debezium/capture-settings.ts'

@@ -3,7 +3,7 @@
  * that position and the number of row changes that are done after it.
  */
 import type { AnyBinlogEvent, TableMapEvent } from '@vlasky/zongji'
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { ConnectRecord, SourceBatch } from '../../plugin.ts'
 import type { BinlogPosition, ChangePlace, MysqlCapture, MysqlTable, TablePath } from './mysql-capture.ts'
 

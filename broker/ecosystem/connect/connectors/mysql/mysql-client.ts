@@ -1,7 +1,7 @@
 /** Connects to MySQL or MariaDB, with options that keep numbers, times and JSON as the server sends them. */
 import type { ConnectionOptions, FieldPacket, QueryOptions } from 'mysql2'
 import { describeError } from '../../../../base/logger.ts'
-import { ConnectError, DataError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import { RetriableError } from '../../errors.ts'
 import type { PostgresAddress } from '../postgres/postgres-client.ts'
 

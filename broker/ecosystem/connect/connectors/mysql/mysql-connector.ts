@@ -1,5 +1,5 @@
 /** Change capture from MySQL and MariaDB, with the settings and events of Debezium. */
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { ConfigError } from '../../errors.ts'
 import type { Finding, PluginContext, SourcePlugin } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'

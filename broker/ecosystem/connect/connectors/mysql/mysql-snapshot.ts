@@ -1,5 +1,5 @@
 /** Reads the existing rows of all captured tables, as they are at one position of the binary log. */
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { SourceBatch } from '../../plugin.ts'
 import { snapshotMarker } from '../debezium/change-events.ts'
 import type { BinlogPosition, MysqlCapture, TablePath } from './mysql-capture.ts'

@@ -1,8 +1,8 @@
 /** Maps the column types of MySQL and MariaDB to Debezium's. Values come from a query or from the binary log. */
 import { parseTime } from '../../../../serde/avro/logical-time.ts'
-import { DataError } from '../../../../serde/connect/data-error.ts'
-import { parseInteger } from '../../../../serde/connect/read-json.ts'
-import type { PrimitiveType, Schema, Value } from '../../../../serde/connect/schema.ts'
+import { DataError } from '../../../../serde/model/data-error.ts'
+import { parseInteger } from '../../../../serde/model/read-json.ts'
+import type { PrimitiveType, Schema, Value } from '../../../../serde/model/schema.ts'
 import type { Settings } from '../../settings.ts'
 import { binaryType, type ColumnType, decimalType, semanticSchema } from '../debezium/column-types.ts'
 

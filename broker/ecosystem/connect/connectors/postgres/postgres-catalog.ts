@@ -1,7 +1,7 @@
 /** Describes tables from PostgreSQL's catalog, for the snapshot and for the relations of the replication stream. */
 
-import { DataError } from '../../../../serde/connect/data-error.ts'
-import type { Schema, Value } from '../../../../serde/connect/schema.ts'
+import { DataError } from '../../../../serde/model/data-error.ts'
+import type { Schema, Value } from '../../../../serde/model/schema.ts'
 import type { Settings } from '../../settings.ts'
 import { createNameFilter } from '../debezium/capture-settings.ts'
 import type { ChangeEvents, EventTable } from '../debezium/change-events.ts'

@@ -1,7 +1,7 @@
 /** Connects to PostgreSQL. All values arrive as text, because the driver's parsers round numbers and drop microseconds. */
 import type { Client } from 'pg'
 import { describeError } from '../../../../base/logger.ts'
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { RetriableError } from '../../errors.ts'
 
 const CONNECT_TIMEOUT_MS = 10_000

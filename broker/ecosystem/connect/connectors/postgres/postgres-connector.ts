@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import { delay } from '../../../../base/clock.ts'
 import { describeError } from '../../../../base/logger.ts'
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { ConfigError } from '../../errors.ts'
 import type { PluginContext, SourceBatch, SourcePlugin } from '../../plugin.ts'
 import { refused, type Settings, withoutEffect } from '../../settings.ts'

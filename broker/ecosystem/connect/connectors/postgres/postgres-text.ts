@@ -1,6 +1,6 @@
 /** Parses the text forms of PostgreSQL's values, with the session settings of `postgres-client.ts`. */
 import { type Int64, toInt64 } from '../../../../base/int64.ts'
-import { DataError } from '../../../../serde/connect/data-error.ts'
+import { DataError } from '../../../../serde/model/data-error.ts'
 
 const DAY_MS = 86_400_000
 const DATE_TIME = /^(\d+)-(\d\d)-(\d\d)(?: ([\d:.]+))?(?:\+00)?( BC)?$/

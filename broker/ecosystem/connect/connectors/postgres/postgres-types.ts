@@ -1,7 +1,7 @@
 /** Maps PostgreSQL's types to the schemas and values of Debezium. */
 import { toInt64 } from '../../../../base/int64.ts'
-import { LOGICAL_NAMES, type Schema, Struct, type Value } from '../../../../serde/connect/schema.ts'
-import { writeReadableJson } from '../../../../serde/connect/write-json.ts'
+import { LOGICAL_NAMES, type Schema, Struct, type Value } from '../../../../serde/model/schema.ts'
+import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import type { Settings } from '../../settings.ts'
 import { structOf } from '../debezium/change-events.ts'
 import { binaryType, type ColumnType, decimalType, semanticSchema } from '../debezium/column-types.ts'

@@ -3,8 +3,8 @@ import fs from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { describeError } from '../../../../base/logger.ts'
-import { CONNECT_TIME_TYPES, readDecimalParameters } from '../../../../serde/connect/connect-types.ts'
-import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { CONNECT_TIME_TYPES, readDecimalParameters } from '../../../../serde/model/connect-types.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import {
   isArray,
   isMap,
@@ -13,7 +13,7 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../../../serde/connect/schema.ts'
+} from '../../../../serde/model/schema.ts'
 import { toColumn, toSqlValue } from '../jdbc/sql-values.ts'
 import { quoteIdentifier } from '../postgres/postgres-client.ts'
 

@@ -1,8 +1,8 @@
 /** Chooses the folder of a record within its topic. */
 
-import { DataError } from '../../../../serde/connect/data-error.ts'
-import { formatJavaText, toTimeMs } from '../../../../serde/connect/java-text.ts'
-import { type Data, findField, isMap, Struct } from '../../../../serde/connect/schema.ts'
+import { DataError } from '../../../../serde/model/data-error.ts'
+import { formatJavaText, toTimeMs } from '../../../../serde/model/java-text.ts'
+import { type Data, findField, isMap, Struct } from '../../../../serde/model/schema.ts'
 import { compileDatePattern } from '../../data/date-pattern.ts'
 import { ConfigError } from '../../errors.ts'
 import type { PluginContext, SinkRecord } from '../../plugin.ts'

@@ -5,9 +5,9 @@
 import { promisify } from 'node:util'
 import zlib from 'node:zlib'
 import { MIB } from '../../../../base/units.ts'
-import { DataError } from '../../../../serde/connect/data-error.ts'
-import { type Schema, Struct } from '../../../../serde/connect/schema.ts'
-import { writeJsonSchema, writeReadableJson } from '../../../../serde/connect/write-json.ts'
+import { DataError } from '../../../../serde/model/data-error.ts'
+import { type Schema, Struct } from '../../../../serde/model/schema.ts'
+import { writeJsonSchema, writeReadableJson } from '../../../../serde/model/write-json.ts'
 import type {
   PluginContext,
   RecordOrigin,

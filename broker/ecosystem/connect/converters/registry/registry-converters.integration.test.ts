@@ -1,15 +1,15 @@
 import avro from 'avsc'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { systemRuntime } from '../../../../index.ts'
-import { Decimal } from '../../../../serde/connect/decimal.ts'
+import { Decimal } from '../../../../serde/model/decimal.ts'
 import {
   LOGICAL_NAMES,
   type Schema,
   Struct,
   type StructSchema,
   type Value,
-} from '../../../../serde/connect/schema.ts'
-import { writeReadableJson } from '../../../../serde/connect/write-json.ts'
+} from '../../../../serde/model/schema.ts'
+import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import { openSchemaCodec } from '../../../../serde/open-schema-codec.ts'
 import { withSchemaFrame } from '../../../../serde/schema-frame.ts'
 import { Settings } from '../../settings.ts'

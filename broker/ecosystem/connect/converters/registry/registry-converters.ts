@@ -1,9 +1,9 @@
 /** The converters for Avro, Protobuf and JSON Schema, which keep their schemas in a registry. */
 import { describeError } from '../../../../base/logger.ts'
 import type { HttpEndpoint } from '../../../../http/http-client.ts'
-import { ConnectError, DataError } from '../../../../serde/connect/data-error.ts'
-import { type Data, NULL_DATA, type Schema, type Value } from '../../../../serde/connect/schema.ts'
-import type { SchemaFormat } from '../../../../serde/connect/schema-format.ts'
+import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
+import { type Data, NULL_DATA, type Schema, type Value } from '../../../../serde/model/schema.ts'
+import type { SchemaFormat } from '../../../../serde/model/schema-format.ts'
 import type { SchemaText } from '../../../../serde/schema-codec.ts'
 import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../../serde/schema-frame.ts'
 import type { ReferencedSchema, SchemaType } from '../../../../serde/schema-source.ts'
@@ -57,17 +57,17 @@ const FORMATS: readonly (readonly [string, SchemaType, () => Promise<SchemaForma
   [
     'avro.AvroConverter',
     'AVRO',
-    async () => (await import('../../../../serde/connect/avro-format.ts')).avroFormat,
+    async () => (await import('../../../../serde/model/avro-format.ts')).avroFormat,
   ],
   [
     'protobuf.ProtobufConverter',
     'PROTOBUF',
-    async () => (await import('../../../../serde/connect/protobuf-format.ts')).protobufFormat,
+    async () => (await import('../../../../serde/model/protobuf-format.ts')).protobufFormat,
   ],
   [
     'json.JsonSchemaConverter',
     'JSON',
-    async () => (await import('../../../../serde/connect/json-schema-format.ts')).jsonSchemaFormat,
+    async () => (await import('../../../../serde/model/json-schema-format.ts')).jsonSchemaFormat,
   ],
 ]
 

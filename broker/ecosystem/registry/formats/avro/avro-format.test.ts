@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { PRIMITIVES, type Primitive } from '../../../../serde/avro/avro-type.ts'
-import type { JsonValue } from '../../../../serde/exact-json.ts'
+import type { JsonValue } from '../../../../serde/json-text/exact-json.ts'
 import type { ReferencedSchema } from '../../../../serde/schema-source.ts'
 import { expectCompatibilityLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
 import { avroFormat } from './avro-format.ts'

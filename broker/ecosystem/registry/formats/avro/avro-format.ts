@@ -3,7 +3,7 @@
 import { toAvroJson } from '../../../../serde/avro/avro-codec.ts'
 import type { AvroType } from '../../../../serde/avro/avro-type.ts'
 import { type NamedTypes, parseAvroType } from '../../../../serde/avro/parse-avro.ts'
-import { compactJson, parseExactJson, sortedJson } from '../../../../serde/exact-json.ts'
+import { compactJson, parseExactJson, sortedJson } from '../../../../serde/json-text/exact-json.ts'
 import type { ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { findReadProblems } from './avro-compatibility.ts'
 import { resolveReferences } from './resolve-references.ts'

@@ -1,5 +1,5 @@
 /** Finds the type names and field names in a valid Avro schema, with their positions in the text. */
-import { getJsonProperty, type JsonNode } from '../../../../serde/json-node.ts'
+import { getJsonProperty, type JsonNode } from '../../../../serde/json-text/json-node.ts'
 
 /** The definition of a named type, a field of a record, or a reference to a type. */
 export interface AvroName {

@@ -1,7 +1,13 @@
 /** JSON Schema for the schema registry: drafts 4, 6, 7, 2019-09 and 2020-12. */
-import { blankComments, compactJson, parseExactJson, sortedJson } from '../../../../serde/exact-json.ts'
+
 import { SchemaDocuments } from '../../../../serde/json/schema-documents.ts'
 import { assertMatchesMetaSchema, detectDraft } from '../../../../serde/json/schema-draft.ts'
+import {
+  blankComments,
+  compactJson,
+  parseExactJson,
+  sortedJson,
+} from '../../../../serde/json-text/exact-json.ts'
 import { InvalidSchemaError, type ReferencedSchema } from '../../../../serde/schema-source.ts'
 import type { CompatibilityPolicy, Incompatibility, ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { compareNodes } from './schema-comparison.ts'

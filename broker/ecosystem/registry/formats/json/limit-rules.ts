@@ -2,8 +2,9 @@
  * Compatibility rules for limits such as `maxLength`. The new schema may remove or relax a limit, but must not add or
  * tighten one.
  */
-import type { JsonValue } from '../../../../serde/exact-json.ts'
+
 import { pointerTo } from '../../../../serde/json/json-reader.ts'
+import type { JsonValue } from '../../../../serde/json-text/exact-json.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import type { IncompatibilityType } from './incompatibility-type.ts'
 import { compareNumbers, isJsonNumber, numberText } from './json-number.ts'

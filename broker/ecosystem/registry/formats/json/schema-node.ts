@@ -3,8 +3,9 @@
  * object or enum. A schema with keywords of several shapes, such as `enum` and `type`, becomes an `allOf` with one
  * member per shape.
  */
-import type { JsonValue } from '../../../../serde/exact-json.ts'
+
 import type { JsonObject } from '../../../../serde/json/json-reader.ts'
+import type { JsonValue } from '../../../../serde/json-text/exact-json.ts'
 
 /** One schema or subschema in normalized form. */
 export interface SchemaNode {

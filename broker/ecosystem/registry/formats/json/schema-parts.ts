@@ -2,9 +2,10 @@
  * Splits a schema into parts that have one shape each. For example, `{"type": "string", "enum": ["a"]}` has a string
  * part and an enum part.
  */
-import { sortedJson } from '../../../../serde/exact-json.ts'
+
 import { itemsOf, type JsonObject, stringsOf } from '../../../../serde/json/json-reader.ts'
 import type { SchemaDraft } from '../../../../serde/json/schema-draft.ts'
+import { sortedJson } from '../../../../serde/json-text/exact-json.ts'
 import { findUndeclaredGroups, keywordsOfGroup, keywordsOfType } from './keyword-groups.ts'
 import type { CombinedCriterion, SchemaNode, SchemaShape } from './schema-node.ts'
 import { parseArrayShape, parseObjectShape } from './structure-shapes.ts'

@@ -2,7 +2,7 @@
  * Rules for `oneOf`, `anyOf` and `allOf`. Sum types (`oneOf`, `anyOf`) may gain members. Product types (`allOf`) may
  * lose members. The members can be in any order.
  */
-import { sortedJson } from '../../../../serde/exact-json.ts'
+import { sortedJson } from '../../../../serde/json-text/exact-json.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import { maximumMatchingSize } from './maximum-matching.ts'
 import type { CombinedShape, SchemaNode } from './schema-node.ts'

@@ -1,6 +1,6 @@
 /** Protocol Buffers schemas in the registry. */
 
-import { parseExactJson, sortedJson } from '../../../../serde/exact-json.ts'
+import { parseExactJson, sortedJson } from '../../../../serde/json-text/exact-json.ts'
 import { allMessages } from '../../../../serde/protobuf/message-indexes.ts'
 import { type ProtoFile, parseProtoFile } from '../../../../serde/protobuf/parse-protobuf.ts'
 import { InvalidSchemaError } from '../../../../serde/schema-source.ts'

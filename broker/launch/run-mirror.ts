@@ -1,12 +1,12 @@
 /** Runs a MirrorMaker 2 file in this process. */
 import path from 'node:path'
-import { readMirrorFile } from './ecosystem/connect/connectors/mirror/mirror-file.ts'
-import { type FlowHost, runFlows } from './ecosystem/connect/connectors/mirror/run-flows.ts'
-import { parseProperties } from './ecosystem/connect/system/config-providers.ts'
-import { createLauncher } from './node/connect-launcher.ts'
-import { tcpNetwork } from './node/node-network.ts'
-import { openClient } from './node/open-client.ts'
-import { systemClock } from './node/system-clock.ts'
+import { readMirrorFile } from '../ecosystem/connect/connectors/mirror/mirror-file.ts'
+import { type FlowHost, runFlows } from '../ecosystem/connect/connectors/mirror/run-flows.ts'
+import { parseProperties } from '../ecosystem/connect/system/config-providers.ts'
+import { createLauncher } from '../ecosystem/threads/connect-launcher.ts'
+import { tcpNetwork } from '../node/node-network.ts'
+import { openClient } from '../node/open-client.ts'
+import { systemClock } from '../node/system-clock.ts'
 
 interface MirrorOptions extends Pick<FlowHost, 'signal' | 'report'> {
   readonly isDryRun: boolean

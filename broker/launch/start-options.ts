@@ -4,19 +4,19 @@
  */
 
 import path from 'node:path'
-import { isIpAddress, isIpv4Address, isWildcardAddress } from './base/ip-address.ts'
-import { KAFKA_RELEASES, NEWEST_RELEASE, parseRelease } from './base/kafka-releases.ts'
-import { MAX_CONTROLLERS } from './cluster/controller-layout.ts'
-import { DataDirectory } from './cluster/data-directory.ts'
-import { MAX_BROKERS } from './cluster/local-cluster.ts'
-import { ISOLATIONS } from './cluster/node-host.ts'
-import { CONTROLLER_LISTENER, INTERNAL_LISTENER, SECURITY_PROTOCOLS } from './cluster/node-security.ts'
-import { findStaticConfigProblems } from './config/alter.ts'
-import { brokerConfigs } from './config/broker-configs.ts'
-import { DIALECTS } from './ecosystem/rest-proxy/proxy-options.ts'
-import { MAX_LOG_DIRECTORIES } from './log/log-directories.ts'
+import { isIpAddress, isIpv4Address, isWildcardAddress } from '../base/ip-address.ts'
+import { KAFKA_RELEASES, NEWEST_RELEASE, parseRelease } from '../base/kafka-releases.ts'
+import { MAX_CONTROLLERS } from '../cluster/controller-layout.ts'
+import { DataDirectory } from '../cluster/data-directory.ts'
+import { MAX_BROKERS } from '../cluster/local-cluster.ts'
+import { ISOLATIONS } from '../cluster/node-host.ts'
+import { CONTROLLER_LISTENER, INTERNAL_LISTENER, SECURITY_PROTOCOLS } from '../cluster/node-security.ts'
+import { findStaticConfigProblems } from '../config/alter.ts'
+import { brokerConfigs } from '../config/broker-configs.ts'
+import { DIALECTS } from '../ecosystem/rest-proxy/proxy-options.ts'
+import { MAX_LOG_DIRECTORIES } from '../log/log-directories.ts'
+import { KafkaError } from '../wire/kafka-error.ts'
 import { TIMER_PROFILES } from './timer-profiles.ts'
-import { KafkaError } from './wire/kafka-error.ts'
 
 /** The names of all options of `startCluster`. Other names are rejected. */
 const OPTION_NAMES: ReadonlySet<string> = new Set([

@@ -5,7 +5,7 @@
 import { int64FromJson } from '../../base/int64.ts'
 import { formatDecimal } from '../avro/decimal.ts'
 import { formatTime, type TimeType } from '../avro/logical-time.ts'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../json-node.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import {
   CONNECT_TIME_TYPES,

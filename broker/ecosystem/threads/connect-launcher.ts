@@ -1,9 +1,9 @@
 /** Starts the jobs of a Connect worker, each in a thread or process. */
-import { describeError } from '../base/logger.ts'
-import { launchProcess, launchThread } from '../cluster/launch.ts'
-import { CLUSTER_WORKERS } from '../cluster/worker-entries.ts'
-import type { LaunchJob } from '../ecosystem/connect/tasks/task-messages.ts'
-import type { InternalAccess } from '../internal-access.ts'
+import { describeError } from '../../base/logger.ts'
+import { launchProcess, launchThread } from '../../cluster/launch.ts'
+import { CLUSTER_WORKERS } from '../../cluster/worker-entries.ts'
+import type { InternalAccess } from '../../launch/internal-access.ts'
+import type { LaunchJob } from '../connect/tasks/task-messages.ts'
 
 /** The jobs reach the worker's cluster with `access`. */
 export function createLauncher(access: InternalAccess): LaunchJob {

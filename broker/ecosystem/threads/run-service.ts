@@ -1,13 +1,13 @@
 /** The counterpart of `hostService()` that runs inside the thread of a service. */
-import { createLogger } from '../base/logger.ts'
-import { runWorker } from '../cluster/run-worker.ts'
-import type { WorkerOptions } from '../ecosystem/connect/worker-options.ts'
-import type { ServerOptions } from '../ecosystem/ksql/server/server-options.ts'
-import type { ProxyOptions } from '../ecosystem/rest-proxy/proxy-options.ts'
-import type { OpenService, ServiceContext, ServiceSettings } from '../ecosystem/service.ts'
-import { createClientRuntime, type InternalAccess } from '../internal-access.ts'
-import { createServiceSecurity, type ServiceSecuritySettings } from './service-security.ts'
-import { systemClock } from './system-clock.ts'
+import { createLogger } from '../../base/logger.ts'
+import { runWorker } from '../../cluster/run-worker.ts'
+import { createClientRuntime, type InternalAccess } from '../../launch/internal-access.ts'
+import { createServiceSecurity, type ServiceSecuritySettings } from '../../node/service-security.ts'
+import { systemClock } from '../../node/system-clock.ts'
+import type { WorkerOptions } from '../connect/worker-options.ts'
+import type { ServerOptions } from '../ksql/server/server-options.ts'
+import type { ProxyOptions } from '../rest-proxy/proxy-options.ts'
+import type { OpenService, ServiceContext, ServiceSettings } from '../service.ts'
 
 /** How a service reaches its cluster, and how it checks its own clients. */
 export interface ServiceAccess extends InternalAccess {

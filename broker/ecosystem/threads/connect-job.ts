@@ -1,10 +1,10 @@
 /** The entry point of a Connect job, as a thread or as a process. The first message is the job, and the next one stops it. */
 import { parentPort } from 'node:worker_threads'
-import { runJob, toFailure } from '../ecosystem/connect/tasks/run-job.ts'
-import type { Job, JobMessage } from '../ecosystem/connect/tasks/task-messages.ts'
-import { createClientRuntime, type InternalAccess } from '../internal-access.ts'
-import { tcpNetwork } from './node-network.ts'
-import { openClient } from './open-client.ts'
+import { createClientRuntime, type InternalAccess } from '../../launch/internal-access.ts'
+import { tcpNetwork } from '../../node/node-network.ts'
+import { openClient } from '../../node/open-client.ts'
+import { runJob, toFailure } from '../connect/tasks/run-job.ts'
+import type { Job, JobMessage } from '../connect/tasks/task-messages.ts'
 
 const stop = new AbortController()
 const send = (message: JobMessage) =>

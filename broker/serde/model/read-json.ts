@@ -1,6 +1,6 @@
 /** Reads values and schemas from the JSON of Kafka's JsonConverter. No number is rounded. */
 import { toInt64 } from '../../base/int64.ts'
-import { getJsonProperty, type JsonNode } from '../json-node.ts'
+import { getJsonProperty, type JsonNode } from '../json-text/json-node.ts'
 import { DataError } from './data-error.ts'
 import { Decimal } from './decimal.ts'
 import { formatJavaFloat } from './java-text.ts'

@@ -3,7 +3,7 @@
  * text of numbers and strings, the order of keys, and the position of each value. The UI bundles this file, so it
  * imports nothing but its error.
  */
-import { PayloadError } from './payload-error.ts'
+import { PayloadError } from '../payload-error.ts'
 
 interface Range {
   /** The position of a value in the text. `start` is inclusive, and `end` is exclusive. */

@@ -1,22 +1,22 @@
 /** Starts the services of a local cluster, for the app, `npm run cluster` and the library. */
 import path from 'node:path'
-import type { LocalCluster } from './cluster/local-cluster.ts'
-import { additionalClientListeners, usesSasl, usesTls } from './cluster/node-security.ts'
-import { CLUSTER_WORKERS } from './cluster/worker-entries.ts'
-import { containerHostsOf } from './container-access.ts'
-import { hasRunConnectors } from './ecosystem/connect/system/marker-file.ts'
-import type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
-import type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
-import type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'
+import type { LocalCluster } from '../cluster/local-cluster.ts'
+import { additionalClientListeners, usesSasl, usesTls } from '../cluster/node-security.ts'
+import { CLUSTER_WORKERS } from '../cluster/worker-entries.ts'
+import { hasRunConnectors } from '../ecosystem/connect/system/marker-file.ts'
+import type { ConnectOptions } from '../ecosystem/connect/worker-options.ts'
+import type { KsqlOptions } from '../ecosystem/ksql/server/server-options.ts'
+import type { RestProxyOptions } from '../ecosystem/rest-proxy/proxy-options.ts'
 import {
   type HostedService,
   type HostOptions,
   hostService,
   type ServiceDefinition,
-} from './ecosystem/service.ts'
+} from '../ecosystem/service.ts'
+import type { ServiceAccess } from '../ecosystem/threads/run-service.ts'
+import { createNodeDisk } from '../node/node-disk.ts'
+import { containerHostsOf } from './container-access.ts'
 import { internalAccessOf } from './internal-access.ts'
-import { createNodeDisk } from './node/node-disk.ts'
-import type { ServiceAccess } from './node/run-service.ts'
 
 /** The services of a cluster. The keys are also the names of their URLs in the JSON line and in the library. */
 export const SERVICES = {

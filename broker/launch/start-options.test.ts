@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { KafkaError } from '../wire/kafka-error.ts'
 import { checkStartOptions, stringifyConfigs } from './start-options.ts'
-import { KafkaError } from './wire/kafka-error.ts'
 
 function validationError(options: unknown): readonly [string, string] {
   try {

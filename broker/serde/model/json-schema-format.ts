@@ -1,5 +1,5 @@
 /** Connect's data as JSON with a JSON Schema. The properties `connect.*` keep what JSON's types cannot say. */
-import { parseJsonNode } from '../json-node.ts'
+import { parseJsonNode } from '../json-text/json-node.ts'
 import { DataError } from './data-error.ts'
 import { readJsonValue, readSchemalessJson } from './read-json.ts'
 import { type Field, LOGICAL_NAMES, type PrimitiveType, type Schema } from './schema.ts'

@@ -1,5 +1,5 @@
 /** The entry point of the schema registry's thread. */
-import { openRegistry } from '../ecosystem/registry/open-registry.ts'
+import { openRegistry } from '../registry/open-registry.ts'
 import { runService } from './run-service.ts'
 
 await runService('schema registry', openRegistry)

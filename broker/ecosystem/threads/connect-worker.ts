@@ -1,8 +1,9 @@
 /** The entry point of Kafka Connect's thread. */
-import { openConnect } from '../ecosystem/connect/open-connect.ts'
+
+import { tcpNetwork } from '../../node/node-network.ts'
+import { openClient } from '../../node/open-client.ts'
+import { openConnect } from '../connect/open-connect.ts'
 import { createLauncher } from './connect-launcher.ts'
-import { tcpNetwork } from './node-network.ts'
-import { openClient } from './open-client.ts'
 import { runService } from './run-service.ts'
 
 await runService('Connect', (context, { bootstrapServers, credentials, connect = {} }) =>

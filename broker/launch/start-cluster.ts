@@ -6,17 +6,25 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { assert } from './base/assert.ts'
-import { type KafkaRelease, NEWEST_RELEASE, parseRelease } from './base/kafka-releases.ts'
-import type { LogLevel } from './base/logger.ts'
-import { checkDrain, drainBroker } from './client/admin/drain-broker.ts'
-import { KafkaClient } from './client/index.ts'
-import type { RemovalSteps } from './cluster/broker-removal.ts'
-import { LocalCluster } from './cluster/local-cluster.ts'
-import type { PortChange } from './cluster/local-cluster-options.ts'
-import type { Isolation } from './cluster/node-host.ts'
-import type { ClientSettings, ListenerSettings, SecurityProtocol } from './cluster/node-security.ts'
-import { RACK_AWARE_SELECTOR } from './config/broker-settings.ts'
+import { assert } from '../base/assert.ts'
+import { type KafkaRelease, NEWEST_RELEASE, parseRelease } from '../base/kafka-releases.ts'
+import type { LogLevel } from '../base/logger.ts'
+import { checkDrain, drainBroker } from '../client/admin/drain-broker.ts'
+import { KafkaClient } from '../client/index.ts'
+import type { RemovalSteps } from '../cluster/broker-removal.ts'
+import { LocalCluster } from '../cluster/local-cluster.ts'
+import type { PortChange } from '../cluster/local-cluster-options.ts'
+import type { Isolation } from '../cluster/node-host.ts'
+import type { ClientSettings, ListenerSettings, SecurityProtocol } from '../cluster/node-security.ts'
+import { RACK_AWARE_SELECTOR } from '../config/broker-settings.ts'
+import type { ConnectOptions } from '../ecosystem/connect/worker-options.ts'
+import type { KsqlOptions } from '../ecosystem/ksql/server/server-options.ts'
+import type { RestProxyOptions } from '../ecosystem/rest-proxy/proxy-options.ts'
+import { type PasswordStore, prepareSecurity } from '../node/development-security.ts'
+import { type ListenerLayout, resolveListenerLayout } from '../node/listener-layout.ts'
+import { newUuid } from '../node/new-uuid.ts'
+import { systemClock } from '../node/system-clock.ts'
+import { systemRandom } from '../node/system-random.ts'
 import {
   type ContainerAddresses,
   type ContainerOptions,
@@ -24,15 +32,7 @@ import {
   createContainerListener,
   exposureWarnings,
 } from './container-access.ts'
-import type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
-import type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
-import type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'
 import { createClientRuntime, internalCredentials } from './internal-access.ts'
-import { type PasswordStore, prepareSecurity } from './node/development-security.ts'
-import { type ListenerLayout, resolveListenerLayout } from './node/listener-layout.ts'
-import { newUuid } from './node/new-uuid.ts'
-import { systemClock } from './node/system-clock.ts'
-import { systemRandom } from './node/system-random.ts'
 import {
   type ClusterProtocol,
   checkContainers,

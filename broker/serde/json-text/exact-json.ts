@@ -1,5 +1,5 @@
 /** Parses JSON without rounding large integers, such as the default of a `long` field. */
-import { InvalidSchemaError } from './schema-source.ts'
+import { InvalidSchemaError } from '../schema-source.ts'
 
 /** A value from `parseExactJson`. */
 export type JsonValue =

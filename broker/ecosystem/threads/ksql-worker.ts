@@ -1,7 +1,8 @@
 /** The entry point of the thread of the streaming SQL server. */
-import { openKsql } from '../ecosystem/ksql/server/open-ksql.ts'
-import { createNodeDisk } from './node-disk.ts'
-import { tcpNetwork } from './node-network.ts'
+
+import { createNodeDisk } from '../../node/node-disk.ts'
+import { tcpNetwork } from '../../node/node-network.ts'
+import { openKsql } from '../ksql/server/open-ksql.ts'
 import { runService } from './run-service.ts'
 
 await runService('streaming SQL', (context, { ksql = {} }) =>

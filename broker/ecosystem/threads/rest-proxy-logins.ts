@@ -1,15 +1,15 @@
 /** Turns the `Authorization` header of a caller of the REST proxy into logins at the brokers. */
-import { securitySettingsFrom } from '../config/security-settings.ts'
-import type { FindLogins, Login } from '../ecosystem/rest-proxy/callers.ts'
-import { ProxyError } from '../ecosystem/rest-proxy/proxy-error.ts'
-import type { ServiceContext } from '../ecosystem/service.ts'
-import { HttpClient } from '../http/http-client.ts'
-import { type Credentials, parseAuthorization } from '../http/parse-authorization.ts'
-import { createClientRuntime } from '../internal-access.ts'
-import type { SaslLogin } from '../net/sasl-login.ts'
-import type { ClientAccess } from '../net/secured-network.ts'
+import { securitySettingsFrom } from '../../config/security-settings.ts'
+import { HttpClient } from '../../http/http-client.ts'
+import { type Credentials, parseAuthorization } from '../../http/parse-authorization.ts'
+import { createClientRuntime } from '../../launch/internal-access.ts'
+import type { SaslLogin } from '../../net/sasl-login.ts'
+import type { ClientAccess } from '../../net/secured-network.ts'
+import { readTlsIdentity } from '../../node/security-files.ts'
+import type { FindLogins, Login } from '../rest-proxy/callers.ts'
+import { ProxyError } from '../rest-proxy/proxy-error.ts'
+import type { ServiceContext } from '../service.ts'
 import type { ServiceAccess } from './run-service.ts'
-import { readTlsIdentity } from './security-files.ts'
 
 const PASSWORD_MECHANISMS = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const
 

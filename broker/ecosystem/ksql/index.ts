@@ -1,0 +1,18 @@
+/** What the app and the command use of streaming SQL, besides its REST API. */
+export type { FlinkTarget } from './flink/flink-target.ts'
+export { quoteText } from './flink/flink-text.ts'
+export type { Query, Span } from './language/ast.ts'
+export { fingerprintOf, rewrite } from './language/expression-tree.ts'
+export { parseColumns, parseStatement } from './language/parse-statement.ts'
+export { labelOf } from './language/statement-label.ts'
+export { quoteName } from './language/suggest-name.ts'
+export { splitStatements, type Token, tokenize } from './language/tokens.ts'
+export { type Variables, withVariable } from './language/variables.ts'
+export { KsqlError } from './types/ksql-error.ts'
+
+/** Loads what `loupe ksql test` needs. That is the whole engine, which no other user of this file should pay for. */
+export async function loadTestRunner() {
+  const { runTestScript } = await import('./engine/run-test-script.ts')
+  const { loadFunctionFolder } = await import('./functions/function-folder.ts')
+  return { runTestScript, loadFunctionFolder }
+}
