@@ -15,3 +15,9 @@ export function caseCount(fullCount: number): number {
 export function testSeeds(fullCount: number): number[] {
   return Array.from({ length: caseCount(fullCount) }, (_, index) => index + 1)
 }
+
+/** Returns the seeds of a generated test: 1 to `count`, or for a long run, `LOUPE_SEEDS` seeds from `LOUPE_FIRST_SEED`. */
+export function listSeeds(count: number): number[] {
+  const firstSeed = Number(process.env['LOUPE_FIRST_SEED'] ?? 1)
+  return Array.from({ length: Number(process.env['LOUPE_SEEDS'] ?? count) }, (_, index) => firstSeed + index)
+}
