@@ -1,9 +1,9 @@
 /** The routes under `/contexts`. */
 import type { HttpRequest } from '../../http/http-request.ts'
 import type { HttpRoute } from '../../http/http-routes.ts'
+import { DEFAULT_CONTEXT, qualifySubject } from '../../registry-client/subject-name.ts'
 import type { Registry } from './registry.ts'
 import { reply } from './registry-reply.ts'
-import { DEFAULT_CONTEXT, qualifySubject } from './subject-name.ts'
 
 /**
  * Returns the routes that manage contexts, and a copy of every route in `routes` with the path prefix `/contexts/NAME`.

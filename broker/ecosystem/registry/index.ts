@@ -3,4 +3,3 @@ export { checkCompatibility, type VersionProblem } from './check-compatibility.t
 export { avroFormat } from './formats/avro/avro-format.ts'
 export type { Incompatibility, ParsedSchema } from './formats/schema-format.ts'
 export { schemaFormats } from './formats/schema-formats.ts'
-export { qualifyReferences } from './subject-name.ts'

@@ -3,6 +3,12 @@
 import { z } from 'zod'
 import type { HttpRequest } from '../../http/http-request.ts'
 import type { HttpRoute } from '../../http/http-routes.ts'
+import {
+  DEFAULT_CONTEXT,
+  normalizeSubject,
+  parseSubject,
+  qualifyReferences,
+} from '../../registry-client/subject-name.ts'
 import { contextRoutes } from './context-routes.ts'
 import { formatProblem, type Registry } from './registry.ts'
 import { RegistryError, subjectNotFoundError } from './registry-error.ts'
@@ -10,7 +16,6 @@ import { isQueryFlagSet, paginate, reply, textReply, toSchemaJson } from './regi
 import { SCHEMA_TYPES, SchemaInput, type StoredSchema } from './registry-types.ts'
 import { hasRuleOfType, metadataAndRulesAfterTagging } from './schema-metadata.ts'
 import { configRoutes, modeRoutes } from './settings-routes.ts'
-import { DEFAULT_CONTEXT, normalizeSubject, parseSubject, qualifyReferences } from './subject-name.ts'
 import { changeTags, findTags, TagRequest } from './tags/schema-tags.ts'
 
 /** Returns all HTTP routes of the registry. */

@@ -1,7 +1,8 @@
 /** The in-memory state of the registry, replayed from the `_schemas` topic. */
+
+import { DEFAULT_CONTEXT, normalizeSubject, parseSubject } from '../../registry-client/subject-name.ts'
 import type { RegistryChange } from './registry-record.ts'
 import type { CompatibilityLevel, RegistryConfig, RegistryMode, StoredSchema } from './registry-types.ts'
-import { DEFAULT_CONTEXT, normalizeSubject, parseSubject } from './subject-name.ts'
 
 const DEFAULT_COMPATIBILITY_LEVEL: CompatibilityLevel = 'BACKWARD'
 

@@ -1,4 +1,6 @@
 /** Registers, looks up and deletes subjects and schemas. The behaviour follows Confluent's registry. */
+
+import { parseSubject, qualifyReferences, qualifySubject } from '../../registry-client/subject-name.ts'
 import { type CompareSchemas, checkCompatibility, type VersionProblem } from './check-compatibility.ts'
 import type { ParsedSchema } from './formats/schema-format.ts'
 import { RegistryError, subjectNotFoundError } from './registry-error.ts'
@@ -15,7 +17,6 @@ import { schemaGuid } from './schema-guid.ts'
 import type { SchemaLog } from './schema-log.ts'
 import { hasProperties, withConfiguredMetadataAndRules } from './schema-metadata.ts'
 import { SchemaParser, type SchemaSource } from './schema-parser.ts'
-import { parseSubject, qualifyReferences, qualifySubject } from './subject-name.ts'
 
 /** A version number from a request path. `latest` and `-1` select the latest version. */
 export type VersionText = string

@@ -1,5 +1,6 @@
 /** Parses schemas with their references, and caches the results. */
 
+import { qualifyReferences } from '../../registry-client/subject-name.ts'
 import { InvalidSchemaError, type ReferencedSchema } from '../../serde/schema-source.ts'
 import type {
   CompatibilityPolicy,
@@ -11,7 +12,6 @@ import { schemaFormats } from './formats/schema-formats.ts'
 import { RegistryError } from './registry-error.ts'
 import type { RegistryState } from './registry-state.ts'
 import type { Reference, SchemaInput, StoredSchema } from './registry-types.ts'
-import { qualifyReferences } from './subject-name.ts'
 
 const MAX_CACHED_SCHEMAS = 1_000
 

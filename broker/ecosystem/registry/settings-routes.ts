@@ -2,12 +2,12 @@
 import { z } from 'zod'
 import type { HttpRequest } from '../../http/http-request.ts'
 import type { HttpRoute } from '../../http/http-routes.ts'
+import { normalizeSubject, parseSubject } from '../../registry-client/subject-name.ts'
 import type { Registry } from './registry.ts'
 import { RegistryError } from './registry-error.ts'
 import type { RegistryChange } from './registry-record.ts'
 import { isQueryFlagSet, reply } from './registry-reply.ts'
 import { COMPATIBILITY_LEVELS, MODES, RegistryConfig } from './registry-types.ts'
-import { normalizeSubject, parseSubject } from './subject-name.ts'
 
 /**
  * Returns the subject in the URL. Does not resolve aliases, because an alias has its own settings.

@@ -1,6 +1,6 @@
 /** A schema with everything that another registry needs to register it. */
 import { z } from 'zod'
-import { qualifyReferences } from '#broker/ecosystem/registry/index'
+import { qualifyReferences } from '#broker/registry-client/subject-name'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { SchemaType } from '#contract/schemas'

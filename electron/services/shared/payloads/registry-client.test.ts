@@ -4,9 +4,9 @@ import type { AddressInfo } from 'node:net'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { z } from 'zod'
 import { ManualClock } from '#broker/base/clock'
+import { RequestPacer } from '#broker/registry-client/request-pacer'
 import { RegistryClient } from './registry-client.ts'
 import { RegistryReader } from './registry-reader.ts'
-import { RequestPacer } from './request-pacer.ts'
 
 type Reply = readonly [status: number, body?: unknown, headers?: Record<string, string>]
 const signal = new AbortController().signal

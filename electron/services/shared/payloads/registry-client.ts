@@ -4,13 +4,13 @@ import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
-import { qualifyReferences } from '#broker/ecosystem/registry/index'
 import { HttpClient, type HttpEndpoint, type HttpResponse } from '#broker/http/http-client'
+import { RequestPacer } from '#broker/registry-client/request-pacer'
+import { qualifyReferences } from '#broker/registry-client/subject-name'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { asSentence } from '../runtime/sentence.ts'
-import { RequestPacer } from './request-pacer.ts'
 
 /** Default timeout of one request. */
 const REQUEST_TIMEOUT_MS = 10_000

@@ -1,7 +1,7 @@
 /** Reads subjects, versions and compatibility levels from a schema registry. */
 
 import { z } from 'zod'
-import { qualifyReferences } from '#broker/ecosystem/registry/index'
+import { qualifyReferences } from '#broker/registry-client/subject-name'
 import { AppError } from '#contract/errors'
 import { CompatibilityLevel, type SchemaReference, SchemaType } from '#contract/schemas'
 import { inParallel } from '../runtime/in-parallel.ts'

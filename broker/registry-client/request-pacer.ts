@@ -1,5 +1,5 @@
 /** Spaces the requests to a server that limits its request rate. */
-import { type Clock, delay } from '#broker/base/clock'
+import { type Clock, delay } from '../base/clock.ts'
 
 /** Confluent Cloud allows 75 reads per second. The rest is left for other threads and applications. */
 const MAX_REQUESTS_PER_SECOND = 50

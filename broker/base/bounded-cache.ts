@@ -1,0 +1,32 @@
+import { assert } from './assert.ts'
+
+/** A map that forgets its oldest entry when it is full. A read costs the same as in a plain map. */
+export class BoundedCache<Key, Value> extends Map<Key, Value> {
+  readonly #maxSize: number
+
+  constructor(maxSize: number) {
+    super()
+    assert(maxSize > 0, 'a cache has room for an entry')
+    this.#maxSize = maxSize
+  }
+
+  /** The entry becomes the newest, also if it replaces another. */
+  override set(key: Key, value: Value): this {
+    this.delete(key)
+    if (this.size === this.#maxSize) {
+      const oldest = this.keys().next()
+      if (!oldest.done) this.delete(oldest.value)
+    }
+    return super.set(key, value)
+  }
+
+  /** A promise that rejects is forgotten, so that the next call tries again. */
+  getOrCreate(key: Key, create: (key: Key) => Value): Value {
+    const cachedValue = this.get(key)
+    if (cachedValue !== undefined) return cachedValue
+    const value = create(key)
+    this.set(key, value)
+    if (value instanceof Promise) value.catch(() => this.get(key) === value && this.delete(key))
+    return value
+  }
+}
