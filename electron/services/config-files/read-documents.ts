@@ -63,11 +63,25 @@ const ADVICE: Readonly<Record<string, string>> = {
 function toValue(document: Document): unknown {
   visit(document, {
     Scalar: (_, scalar) => {
-      if (typeof scalar.value === 'number') scalar.value = scalar.source
+      if (typeof scalar.value === 'number') scalar.value = expandExponent(scalar.source ?? '')
       if (typeof scalar.value === 'boolean') scalar.value = String(scalar.value)
     },
   })
   return document.toJS({ maxAliasCount: MAX_ALIAS_COUNT, reviver: (_, value) => value ?? undefined })
+}
+
+/** Helm prints 604800000 as 6.048e+08. Moves the point in the text, so that no digit is rounded. */
+function expandExponent(source: string): string {
+  // Without a point or a sign, as in the hash 12e45, the text is probably a name.
+  const [, sign, whole, fraction = '', exponent] =
+    /^(?=.*(?:\.|e[+-]))(-?)(\d+)(?:\.(\d*))?e([+-]?\d\d?)$/i.exec(source) ?? []
+  if (whole === undefined) return source
+  // Helm holds numbers as doubles, so it prints the largest long, which means "no limit" in Kafka, as 2^63.
+  if (source === '9.223372036854776e+18') return '9223372036854775807'
+  const point = whole.length + Number(exponent)
+  const digits = '0'.repeat(Math.max(0, 1 - point)) + (whole + fraction).padEnd(point, '0')
+  const text = `${digits.slice(0, Math.max(1, point))}.${digits.slice(Math.max(1, point))}`
+  return sign + text.replace(/^0+(?=\d)|\.?0*$/g, '')
 }
 
 function findOffset(document: Document, path: FieldPath): number {
