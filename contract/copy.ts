@@ -311,6 +311,12 @@ export const copy = {
     output: z.object({ spec: CopySpec, skipped: z.array(SkippedRecord) }),
     errors: ['not-found'],
   }),
+  schema: query({
+    doc: 'A schema with its references, as the field `original` of an export carries it.',
+    input: z.object({ connectionId: ConnectionId, topic: TopicName, id: SchemaKey }),
+    output: z.record(z.string(), z.unknown()),
+    errors: [...errors],
+  }),
   control: mutation({
     doc: 'Pauses, resumes or cancels a copy, or removes a finished one from the list. Written records stay.',
     effect: 'local-setting',

@@ -417,7 +417,10 @@ export const ScanEvent = z.discriminatedUnion('type', [
 ])
 export type ScanEvent = z.infer<typeof ScanEvent>
 
-const WholePayload = PayloadPreview.pick({ kind: true, text: true })
+const WholePayload = PayloadPreview.pick({ kind: true, text: true }).extend({
+  /** With `includesBytes`: set if the text is not the bytes as UTF-8. `base64` is null while masking is on. */
+  decodedFrom: z.object({ base64: z.string().nullable(), schemaId: SchemaKey.optional() }).optional(),
+})
 
 /** A record with its whole key, value and headers as text. Binary payloads are base64. */
 export const WholeRecord = RecordPreview.pick({ partition: true, offset: true, timestampMs: true }).extend({
@@ -502,7 +505,7 @@ export const messages = {
   }),
   read: stream({
     doc: 'Like `scan`, but sends whole records, and any number of them.',
-    input: ScanInput.extend({ limit: z.number().int().min(1) }),
+    input: ScanInput.extend({ limit: z.number().int().min(1), includesBytes: z.boolean().optional() }),
     item: ReadEvent,
     maxUnread: 2,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],

@@ -9,6 +9,8 @@ export interface TextPayload {
   readonly kind: PayloadKind
   /** The complete text; base64 for `binary`. */
   readonly text: string
+  /** If true, JSON repeats the text as a string, in a field such as `keyText`. */
+  readonly hasTextField?: boolean
 }
 
 /** A complete record. */
@@ -81,8 +83,9 @@ function payloadAsJson({ kind, text }: TextPayload): string {
   return kind === 'json' ? text.replace(/[\r\n]+/g, ' ') : JSON.stringify(text)
 }
 
-/** Returns the JSON field that marks a binary payload as base64, so that it cannot be mistaken for text. */
-function formatEncodingField(part: 'key' | 'value', { kind }: TextPayload): string {
+/** Returns the JSON field that tells base64 from text, or a text from the JSON value that it looks like. */
+function formatEncodingField(part: 'key' | 'value', { kind, text, hasTextField }: TextPayload): string {
+  if (hasTextField === true) return `,"${part}Text":${JSON.stringify(text)}`
   return kind === 'binary' ? `,"${part}Encoding":"base64"` : ''
 }
 

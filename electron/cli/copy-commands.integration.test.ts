@@ -56,3 +56,28 @@ it('imports, copies and exports, and resumes after a bad line and after a kill',
     { key: 7, value: { id: 7, name: '••••' }, headers: [{ key: 'by', value: 'me' }] },
   ])
 })
+
+it('prints look-alike records differently, imports them exactly, and counts formulas in CSV', async () => {
+  const input = '42|=1+2\n"c-1"|-5\nc-1| {"a": 1}\n@k|null\n@k|\n'
+  await loupe.run(argsOf('topics create texts --partitions 1 --yes'))
+  await loupe.run(argsOf('produce texts -K | --tombstones -H n=null --yes'), input)
+  const { stdout } = await run('consume texts')
+  const records: unknown[] = stdout
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
+  expect(records).toMatchObject([
+    { key: 42, keyText: '42', headers: [{ value: null, valueText: 'null' }] },
+    { key: 'c-1', keyText: '"c-1"' },
+    { key: 'c-1', value: { a: 1 } },
+    { value: null, valueText: 'null' },
+    { value: null },
+  ])
+  expect(records[4]).not.toHaveProperty('valueText')
+  fs.writeFileSync(fileOf('texts.ndjson'), stdout)
+  expect(await run('import texts.ndjson texts.back --yes')).toMatchObject({ status: 0 })
+  const client = createTestClient(cluster.bootstrap)
+  expect(await readPartitions(client, 'texts.back')).toEqual(await readPartitions(client, 'texts'))
+  await client.close()
+  expect((await run('export-records texts texts.csv')).stderr).toMatch(/3 cells as formulas.*--spreadsheet/)
+})

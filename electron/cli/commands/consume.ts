@@ -1,7 +1,7 @@
 /** `loupe consume` */
 
 import { parseExpression } from '#contract/logic/filter/parse-expression'
-import { CSV_HEADER, recordAsCsv, recordAsJson } from '#contract/logic/record-text'
+import { CSV_HEADER, recordAsCsv } from '#contract/logic/record-text'
 import { FormatName, MAX_SCAN_RECORDS, type ScanInput, type WholeRecord } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import { parseIntegerOption, UsageError } from '../../options.ts'
@@ -16,6 +16,7 @@ import {
   switchFlag,
   textFlag,
 } from '../flags.ts'
+import { createJsonFormatter } from '../json-lines.ts'
 import { countText, createLineFormatter, reportWarnings } from '../output.ts'
 import {
   chooseFormats,
@@ -116,14 +117,15 @@ export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string):
   }
 }
 
-async function printRecords(call: ConsumeCall, input: ScanInput): Promise<number> {
+async function printRecords(call: ConsumeCall, scan: ScanInput): Promise<number> {
   const { client, flags, terminal, options } = call
-  const format = createRecordFormatter(flags)
+  const input = { ...scan, includesBytes: flags.format === 'json' }
+  const format = input.includesBytes ? createJsonFormatter(call, scan.topic) : createRecordFormatter(flags)
   let remainingCount = flags.limit ?? Number.POSITIVE_INFINITY
-  const print = (records: readonly WholeRecord[]) => {
+  const print = async (records: readonly WholeRecord[]) => {
     const printedRecords = records.slice(0, remainingCount)
     remainingCount -= printedRecords.length
-    return terminal.print(format(printedRecords))
+    return terminal.print(await format(printedRecords))
   }
   const newestRecords: WholeRecord[] = []
   let progress: ReadProgress | null = null
@@ -180,7 +182,6 @@ function createRecordFormatter({
   format,
   spreadsheet,
 }: ConsumeCall['flags']): (records: readonly WholeRecord[]) => string {
-  if (format === 'json') return (records) => records.map((record) => `${recordAsJson(record)}\n`).join('')
   if (format === 'raw') {
     const escape = process.stdout.isTTY ? toPrintableText : (text: string) => text
     return (records) => records.map(({ value }) => `${escape(value.text)}\n`).join('')

@@ -38,6 +38,9 @@ const FLAGS = {
   'value-format': { ...choiceFlag('', FormatName.options, undefined), description: 'the same for values' },
 }
 
+/** The start of a line of `loupe consume --format json` or `kcat -J`. */
+const RECORD_LINE = /^\{("topic":"[^"]*",)?"partition":\d+,"offset":\d+,/
+
 type ProduceCall = ChangeCall<typeof FLAGS>
 type BatchRecord = BatchInput['records'][number]
 
@@ -118,6 +121,10 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
     for await (const lines of readLines(process.stdin, terminal.signal)) {
       for (const line of lines) {
         lineCount += 1
+        if (lineCount === 1 && RECORD_LINE.test(line.toString('latin1', 0, 400)))
+          terminal.note(
+            'Line 1 describes a whole record, but produce writes each line as a value. To restore keys and headers, use loupe import.',
+          )
         if (line.length > 0)
           batch.push({ lineNumber: lineCount, record: toRecord(line, { flags, encoding, lineCount }) })
         if (batch.length === MAX_BATCH_RECORDS) await flush(false)

@@ -89,6 +89,15 @@ export class CopyService {
         const saved = this.#store.checkpoints(id).value
         return { spec, skipped: saved?.skipped.slice(0, saved.committed.progress.counts.skipped) ?? [] }
       },
+      schema: async ({ connectionId, topic, id }) => {
+        // Imported here, because it loads all codecs.
+        const { openRegistrySchemas } = await import('./source-schemas.ts')
+        const registry = this.#options.access.address(connectionId).schemaRegistry
+        if (registry === null) throw new AppError('not-found', 'The connection has no schema registry.')
+        const schemas = openRegistrySchemas(registry, topic)
+        await schemas.load(id)
+        return schemas.loadPortable(id)
+      },
       control: async ({ id, action }) => {
         const copy = this.#require(id)
         if (action === 'resume') this.#checkWritable(copy.stored.spec)

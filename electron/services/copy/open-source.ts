@@ -1,13 +1,11 @@
 /** Opens the source of a copy, with the reader of its payloads. */
-import { createClientRuntime, KafkaClient, systemRuntime } from '#broker'
+import { createClientRuntime, KafkaClient } from '#broker'
 import { assert } from '#broker/base/assert'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import { RegistryClient } from '../shared/payloads/registry-client.ts'
-import { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { type FileReader, openFileReader } from './files/file-source.ts'
 import { PayloadReader } from './payload-reader.ts'
 import type { SourcePosition } from './source-record.ts'
-import { RegistrySchemas } from './source-schemas.ts'
+import { openRegistrySchemas } from './source-schemas.ts'
 import { TopicReader } from './topic-source.ts'
 import type { PlanCall } from './worker-contract.ts'
 
@@ -47,9 +45,7 @@ export async function openSource(
     return { reader, payloads: new PayloadReader(reader.schemas, { topic: reader.schemas.topic }) }
   }
   const registry = sourceAddress?.schemaRegistry ?? null
-  const schemas =
-    registry &&
-    new RegistrySchemas(new SchemaDecoders(new RegistryClient(registry), systemRuntime.clock), source.topic)
+  const schemas = registry && openRegistrySchemas(registry, source.topic)
   const reader = new TopicReader({ ...options, source, client: options.clients.of(sourceAddress) })
   return { reader, payloads: new PayloadReader(schemas, source) }
 }

@@ -1,11 +1,13 @@
 /** The schemas of a source: those of its registry, or those that a file carries. */
+import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
-import type { SchemaDecoder, SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import { RegistryClient, type RegistryEndpoint } from '../shared/payloads/registry-client.ts'
+import { type SchemaDecoder, SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { Schemas } from '../shared/payloads/schema-matcher.ts'
 import type { PayloadPart, SchemaPayload } from '../shared/payloads/schema-payload.ts'
 import { loadPortableSchema, type PortableSchema, toSchemaText } from './portable-schema.ts'
@@ -28,7 +30,11 @@ export interface SourceSchemas extends Schemas {
   expectsSchema(id: SchemaIdOrGuid, part: PayloadPart): boolean
 }
 
-export class RegistrySchemas implements SourceSchemas {
+export function openRegistrySchemas(registry: RegistryEndpoint, topic: string): RegistrySchemas {
+  return new RegistrySchemas(new SchemaDecoders(new RegistryClient(registry), systemRuntime.clock), topic)
+}
+
+class RegistrySchemas implements SourceSchemas {
   readonly topic: string
   readonly #decoders: SchemaDecoders
   readonly #portableSchemas = new Map<SchemaIdOrGuid, PortableSchema>()
@@ -60,11 +66,14 @@ export class RegistrySchemas implements SourceSchemas {
     const schema = this.#portableSchemas.get(id)
     if (schema !== undefined) return schema
     checkSchemaCount(this.#portableSchemas.size)
+    throw new LoadNeeded(async () => this.#portableSchemas.set(id, await this.loadPortable(id)))
+  }
+
+  /** Call `load` first. */
+  loadPortable(id: SchemaIdOrGuid): Promise<PortableSchema> {
     const names = this.findSubjects(id)?.names ?? []
     const subject = names.find((name) => name.startsWith(`${this.topic}-`)) ?? names[0] ?? null
-    throw new LoadNeeded(async () =>
-      this.#portableSchemas.set(id, await loadPortableSchema(this.#decoders.registry, { id, subject })),
-    )
+    return loadPortableSchema(this.#decoders.registry, { id, subject })
   }
 
   expectsSchema(_id: SchemaIdOrGuid, part: PayloadPart): boolean {
@@ -78,6 +87,8 @@ export class RegistrySchemas implements SourceSchemas {
 
 export class FileSchemas implements SourceSchemas {
   readonly topic = 'file'
+  /** True if the text of a record was used, because the file lacks its schema. */
+  hasUsedText = false
   readonly #schemas = new Map<
     SchemaIdOrGuid,
     { readonly schema: PortableSchema; readonly decoder: SchemaDecoder }

@@ -3,7 +3,7 @@ import type { BatchHeader, RecordView } from '#broker'
 import { isJson } from '#broker/serde/text-decoder'
 import type { TextRecord } from '#contract/logic/record-text'
 import type { PayloadFormat, PayloadPreview, RecordPreview } from '#contract/messages'
-import type { DecodedPayload } from '../shared/payloads/schema-payload.ts'
+import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { readPlainText } from './payload.ts'
 import { type RowSource, toRecordRow } from './record-rows.ts'
 
@@ -19,6 +19,24 @@ export function toExportRow(record: RecordView, batch: BatchHeader, source: RowS
     headers: record
       .headers()
       .map((header) => ({ key: header.key, value: toFullPayload(header.value, 'auto', null) })),
+  }
+}
+
+/** Like `toExportRow`, but a decoded payload has `decodedFrom`. */
+export function createRowWithBytes(isMasked: boolean): typeof toExportRow {
+  return (record, batch, source) => {
+    const row = toExportRow(record, batch, source)
+    const withBytes = (part: PayloadPart) => {
+      const payload = row[part]
+      const bytes = record[part]()
+      if (bytes === null || payload.kind === 'binary') return payload
+      const decoded = source.getDecodedPayload(part)
+      // The text of invalid UTF-8 has replacement characters.
+      if (decoded === null && !payload.text.includes('\ufffd')) return payload
+      const schemaId = decoded !== null && 'text' in decoded ? decoded.key : undefined
+      return { ...payload, decodedFrom: { base64: isMasked ? null : bytes.toString('base64'), schemaId } }
+    }
+    return { ...row, key: withBytes('key'), value: withBytes('value') }
   }
 }
 

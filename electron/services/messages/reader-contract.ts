@@ -37,7 +37,7 @@ export const readerContract = {
     }),
     read: stream({
       doc: 'Same as messages.read.',
-      input: z.custom<ScanCall>(),
+      input: z.custom<ScanCall & { input: { includesBytes?: boolean | undefined } }>(),
       item: z.custom<ReadEvent>(),
       maxUnread: 2,
       errors: [...errors],

@@ -17,7 +17,7 @@ import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluste
 import { Masker } from '../shared/payloads/masker.ts'
 import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import { isExportRow, toExportRow } from './export-row.ts'
+import { createRowWithBytes, isExportRow, toExportRow } from './export-row.ts'
 import { HEADER_ROW_CREATORS } from './header-row.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'
 import { splitPayload, toPayload } from './payload.ts'
@@ -59,7 +59,8 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
           input: withTopicFormats(input),
           signal,
         }
-        for await (const event of scan({ ...scanOptions, toRow: toExportRow }))
+        const toRow = input.includesBytes ? createRowWithBytes(scanOptions.masker !== null) : toExportRow
+        for await (const event of scan({ ...scanOptions, toRow }))
           yield event.type === 'records'
             ? {
                 ...event,

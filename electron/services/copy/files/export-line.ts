@@ -3,7 +3,6 @@ import { int64ToJson } from '#broker/base/int64'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { FileTarget } from '#contract/copy'
-import { restoreCsvText } from '#contract/logic/csv-text'
 import {
   recordAsCsv,
   recordAsFlatJson,
@@ -14,8 +13,8 @@ import {
 import { MASK, type Masker } from '../../shared/payloads/masker.ts'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import type { PayloadReader } from '../payload-reader.ts'
-import { PARTS, type SourceRecord } from '../source-record.ts'
-import { checksumOf, type Original, type OriginalPart } from './original.ts'
+import type { SourceRecord } from '../source-record.ts'
+import { findOriginal, listSchemaIds, type Original } from './original.ts'
 
 const HIDDEN: TextPayload = { kind: 'text', text: MASK }
 
@@ -26,31 +25,23 @@ export function createLineConverter(
 ): (record: SourceRecord) => string {
   const carriedIds = new Set<SchemaIdOrGuid>()
   const describeOriginal = (record: SourceRecord, texts: TextRecord): Original | null => {
-    const original: Original = { v: 1 }
-    for (const part of PARTS) {
+    const sourceOf = (part: PayloadPart) => {
       const decoded = payloads.decode(part)
-      const schemaId = decoded !== null && 'text' in decoded ? decoded.key : undefined
-      const differing = findDifference(texts[part], record[part](), target)
-      // A payload with a JSON schema in a header equals its text, but still needs the schema.
-      if (schemaId !== undefined)
-        original[part] = { ...(differing ?? describeBytes(texts[part].text, record[part]())), schemaId }
-      else if (differing !== null) original[part] = differing
+      return {
+        bytes: record[part](),
+        schemaId: decoded !== null && 'text' in decoded ? decoded.key : undefined,
+      }
     }
-    for (const [index, { value }] of record.headers().entries()) {
-      const differing = findDifference(texts.headers[index]?.value ?? HIDDEN, value, {
-        ...target,
-        format: 'json',
-      })
-      if (differing !== null) original.headers = Object.assign(original.headers ?? {}, { [index]: differing })
-    }
-    const usedIds = new Set(PARTS.flatMap((part) => original[part]?.schemaId ?? []))
-    const newIds = [...usedIds].filter((id) => !carriedIds.has(id))
+    const headers = record.headers().map(({ value }) => value)
+    const original = findOriginal(texts, { key: sourceOf('key'), value: sourceOf('value'), headers }, target)
+    if (original === null) return null
+    const newIds = listSchemaIds(original).filter((id) => !carriedIds.has(id))
     const schemas = newIds.flatMap((id) =>
       payloads.schemas === null ? [] : { id, schema: payloads.schemas.portable(id) },
     )
     for (const id of newIds) carriedIds.add(id)
     if (schemas.length > 0) original.schemas = schemas
-    return Object.keys(original).length > 1 ? original : null
+    return original
   }
   return (record) => {
     const texts = toTextRecord(record, payloads, masker)
@@ -103,27 +94,4 @@ function toTextPayload(bytes: Buffer | null, isBinary: boolean): TextPayload {
   const text = isBinary ? null : readText(bytes)
   if (typeof text !== 'string') return { kind: 'binary', text: bytes.toString('base64') }
   return { kind: isJson(text) ? 'json' : 'text', text }
-}
-
-/** Returns the original bytes, unless an import gets the same bytes from the text. */
-function findDifference(
-  { kind, text }: TextPayload,
-  bytes: Buffer | null,
-  { format, csvForm }: Pick<FileTarget, 'format' | 'csvForm'>,
-): OriginalPart | null {
-  if (bytes === null || kind === 'binary') return null
-  let importedText: string | null = text
-  if (format === 'csv' && csvForm === 'raw') importedText = restoreCsvText(text)
-  if (kind === 'json' && (format === 'json' || format === 'ndjson')) {
-    importedText = text.replace(/[\r\n]+/g, ' ').trim()
-    if (importedText === 'null' || importedText.startsWith('"'))
-      importedText = JSON.parse(importedText) as string | null // the cast is safe for these two forms
-  }
-  return importedText !== null && bytes.equals(Buffer.from(importedText))
-    ? null
-    : describeBytes(importedText, bytes)
-}
-
-function describeBytes(importedText: string | null, bytes: Buffer | null): OriginalPart {
-  return { crc: checksumOf(importedText), base64: bytes?.toString('base64') ?? '' }
 }

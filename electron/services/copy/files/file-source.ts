@@ -86,9 +86,12 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
             from: span.to,
             to: rows.fraction(),
           }
-        yield chunk
-          .map((row) => toSourceRecord(row, columns, schemas))
-          .slice(Math.max(0, options.rowCount - span.firstRow))
+        const records = chunk.map((row) => toSourceRecord(row, columns, schemas))
+        if (schemas.hasUsedText)
+          notes.add(
+            'The line that carries a schema is missing, so the records with this schema are read from their text.',
+          )
+        yield records.slice(Math.max(0, options.rowCount - span.firstRow))
       }
     },
   }

@@ -3,7 +3,9 @@ import { existsSync } from 'node:fs'
 import { open, rename, rm, truncate } from 'node:fs/promises'
 import type { FileTarget } from '#contract/copy'
 import { AppError } from '#contract/errors'
+import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
 import { CSV_HEADER } from '#contract/logic/record-text'
+import { splitRows } from '#contract/logic/text-table'
 import type { Checkpoint } from '../checkpoint.ts'
 import type { SourceRecord } from '../source-record.ts'
 import type { Writer } from '../writer.ts'
@@ -11,9 +13,11 @@ import { toFileError } from './file-error.ts'
 import { convertToParquet } from './parquet.ts'
 import { partialPath } from './partial-path.ts'
 
+const FORMULA_ADVICE = 'To prevent this, export with --spreadsheet, or without “Raw text” in the app.'
+
 /** Removes what an earlier run has written after `start`. @throws AppError with code `invalid-input`. */
 export async function openFileWriter(
-  { path: filePath, format }: FileTarget,
+  { path: filePath, format, csvForm }: FileTarget,
   { start, convert }: { readonly start: Checkpoint; readonly convert: (record: SourceRecord) => string },
 ): Promise<Writer<string>> {
   const partPath = partialPath(filePath)
@@ -21,6 +25,7 @@ export async function openFileWriter(
     task.catch((error: unknown) => Promise.reject(toFileError(error, filePath, 'written')))
   const file = await withFileErrors(open(partPath, 'a'))
   let sizeBytes = start.fileSizeBytes
+  let formulaCount = start.formulaCount ?? 0
   let isEmpty = start.progress.counts.written === 0
   const append = async (text: string) => {
     const bytes = Buffer.from(text)
@@ -45,11 +50,22 @@ export async function openFileWriter(
       if (lines.length === 0) return
       if (format === 'json') await append(`${isEmpty ? '' : ','}\n${lines.join(',\n')}`)
       else await append(format === 'csv' ? lines.join('') : `${lines.join('\n')}\n`)
+      if (format === 'csv' && csvForm === 'raw') for (const line of lines) formulaCount += countFormulas(line)
       isEmpty = false
     },
     async commit(checkpoint) {
       await withFileErrors(file.datasync())
-      return { ...checkpoint, fileSizeBytes: sizeBytes }
+      const notes = checkpoint.progress.notes.filter((note) => !note.endsWith(FORMULA_ADVICE))
+      if (formulaCount > 0)
+        notes.push(
+          `A spreadsheet would run ${formulaCount.toLocaleString('en')} ${formulaCount === 1 ? 'cell as a formula' : 'cells as formulas'}. ${FORMULA_ADVICE}`,
+        )
+      return {
+        ...checkpoint,
+        progress: { ...checkpoint.progress, notes },
+        fileSizeBytes: sizeBytes,
+        formulaCount,
+      }
     },
     async finish() {
       if (format === 'json') await append('\n]\n')
@@ -67,4 +83,13 @@ export async function openFileWriter(
     },
     close: () => file.close(),
   }
+}
+
+function countFormulas(line: string): number {
+  if (!/,("?[=+\-@]|"[\t\r])/.test(line)) return 0 // most lines need no splitting
+  const [row] = splitRows(line, ',')
+  return (
+    row?.cells.filter((cell) => cell !== null && /^[=+\-@\t\r]/.test(cell) && !JSON_NUMBER_PATTERN.test(cell))
+      .length ?? 0
+  )
 }

@@ -4,6 +4,10 @@
  */
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import type { FileTarget } from '#contract/copy'
+import { restoreCsvText } from '#contract/logic/csv-text'
+import type { TextPayload, TextRecord } from '#contract/logic/record-text'
 import { PortableSchema } from '../portable-schema.ts'
 
 const OriginalPart = z.object({
@@ -20,6 +24,8 @@ export const Original = z.object({
   value: OriginalPart.optional(),
   /** By the index of the header. */
   headers: z.record(z.string(), OriginalPart).optional(),
+  /** Scripts select some lines of `loupe consume`. If the schema is not among them, an import uses the text. */
+  by: z.literal('consume').optional(),
   /** The first record with a schema carries it. */
   schemas: z.array(z.object({ id: z.union([z.number(), z.string()]), schema: PortableSchema })).optional(),
 })
@@ -28,4 +34,58 @@ export type Original = z.infer<typeof Original>
 /** Ignores white space, so that formatting a file does not count as an edit. */
 export function checksumOf(text: string | null): number {
   return text === null ? 0 : crc32(text.replace(/\s+/g, ''))
+}
+
+interface PartSource {
+  readonly bytes: Buffer | null
+  readonly schemaId: SchemaIdOrGuid | undefined
+}
+
+/** Returns null if an import gets the same bytes from the texts. The caller adds the schemas. */
+export function findOriginal(
+  texts: TextRecord,
+  source: Readonly<Record<'key' | 'value', PartSource>> & { readonly headers: readonly (Buffer | null)[] },
+  target: Pick<FileTarget, 'format' | 'csvForm'>,
+): Original | null {
+  const original: Original = { v: 1 }
+  for (const part of ['key', 'value'] as const) {
+    const { bytes, schemaId } = source[part]
+    const differing = findDifference(texts[part], bytes, target)
+    // A payload with a JSON schema in a header equals its text, but still needs the schema.
+    if (schemaId !== undefined)
+      original[part] = { ...(differing ?? describeBytes(texts[part].text, bytes)), schemaId }
+    else if (differing !== null) original[part] = differing
+  }
+  for (const [index, { value }] of texts.headers.entries()) {
+    const differing = findDifference(value, source.headers[index] ?? null, { ...target, format: 'json' })
+    if (differing !== null) original.headers = Object.assign(original.headers ?? {}, { [index]: differing })
+  }
+  return Object.keys(original).length > 1 ? original : null
+}
+
+export function listSchemaIds({ key, value }: Original): SchemaIdOrGuid[] {
+  return [...new Set([key?.schemaId ?? [], value?.schemaId ?? []].flat())]
+}
+
+/** Returns the original bytes, unless an import gets the same bytes from the text. */
+function findDifference(
+  { kind, text }: TextPayload,
+  bytes: Buffer | null,
+  { format, csvForm }: Pick<FileTarget, 'format' | 'csvForm'>,
+): OriginalPart | null {
+  if (bytes === null || kind === 'binary') return null
+  let importedText: string | null = text
+  if (format === 'csv' && csvForm === 'raw') importedText = restoreCsvText(text)
+  if (kind === 'json' && (format === 'json' || format === 'ndjson')) {
+    importedText = text.replace(/[\r\n]+/g, ' ').trim()
+    if (importedText === 'null' || importedText.startsWith('"'))
+      importedText = JSON.parse(importedText) as string | null // the cast is safe for these two forms
+  }
+  return importedText !== null && bytes.equals(Buffer.from(importedText))
+    ? null
+    : describeBytes(importedText, bytes)
+}
+
+function describeBytes(importedText: string | null, bytes: Buffer | null): OriginalPart {
+  return { crc: checksumOf(importedText), base64: bytes?.toString('base64') ?? '' }
 }

@@ -15,7 +15,7 @@ type Cells = ReadonlyMap<string, Cell>
 
 /** The columns in the exports of Loupe, kcat and other tools. A file with any other column is a table of values. */
 const RECORD_COLUMN =
-  /^(topic|partition(id)?|offset|timestamp(type|ms)?|ts(type)?|broker|headers|original|(key|value|payload)(encoding|schemaid|size)?)$/
+  /^(topic|partition(id)?|offset|timestamp(type|ms)?|ts(type)?|broker|headers|original|(key|value|payload)(encoding|text|schemaid|size)?)$/
 
 /** The columns with which SQL describes a record. They are not fields of its value. */
 const SQL_COLUMN = /^_(key|partition|offset|timestamp|headers|value|bytes)$/
@@ -149,7 +149,11 @@ function readOriginal(cell: Cell, schemas: FileSchemas): Original | null {
   for (const { id, schema } of original.schemas ?? []) schemas.add(id, schema)
   for (const part of ['key', 'value'] as const) {
     const id = original[part]?.schemaId
-    if (id !== undefined) schemas.markUsed(id, part)
+    if (id === undefined) continue
+    if (original.by === 'consume' && 'reason' in schemas.find(id)) {
+      original[part] = undefined
+      schemas.hasUsedText = true
+    } else schemas.markUsed(id, part)
   }
   return original
 }
