@@ -10,7 +10,7 @@ A single letter stands for any type, and \`...\` for any number of arguments. \`
 
 Date patterns are those of Java's \`DateTimeFormatter\`, in English. The default time zone is UTC; ksqlDB uses that of its server.
 
-Regular expressions have Java's syntax, without possessive quantifiers, atomic groups, \`\\G\` and the flag \`x\`. One search may take a second; after three timeouts, the query does not run that pattern again.`
+Regular expressions have Java's syntax, without possessive quantifiers, atomic groups, \`\\G\` and the flag \`U\`. A group is refused if a repetition can skip it, because Java would give it another text. One search may take a second; after three timeouts, the query does not run that pattern again.`
 
 const USER_FUNCTIONS = `## Write your own
 

@@ -241,10 +241,10 @@ export const importRules: readonly ImportRule[] = [
   ),
   forbid(
     'security-decides-without-state',
-    'security/ and quota/ import only base/, wire/ and config/. Callers pass in the cluster state.',
+    'security/ and quota/ import only base/, wire/, config/ and serde/values/. Callers pass in the cluster state.',
     {
       from: /^broker\/(security|quota)\//,
-      to: /^broker\/(?!base\/|wire\/|config\/|security\/|quota\/)/,
+      to: /^broker\/(?!base\/|wire\/|config\/|security\/|quota\/|serde\/values\/)/,
       allowedSources: TEST_FILE,
     },
   ),

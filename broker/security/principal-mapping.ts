@@ -2,6 +2,8 @@
  * Applies `ssl.principal.mapping.rules` to map the distinguished name of a client certificate to a user name. Example
  * config value: `RULE:^CN=(.*?),.*$/$1/L,DEFAULT`. Source: SslPrincipalMapper.
  */
+
+import { JavaRegex } from '../serde/values/java-regex.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 
 /** Returns the user name, or null if no rule matches the distinguished name. */
@@ -43,7 +45,7 @@ export function parsePrincipalMapping(text: string): PrincipalMapping {
 function createRule(pattern: string, replacement: string, caseOption: string): Rule {
   let expression: RegExp
   try {
-    expression = new RegExp(`^(?:${pattern})$`)
+    expression = new JavaRegex(pattern).whole
   } catch (error) {
     throw new KafkaError('INVALID_CONFIG', `Invalid pattern in ssl.principal.mapping.rules: ${pattern}`, {
       cause: error,

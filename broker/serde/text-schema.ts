@@ -3,6 +3,7 @@
  * completion, and `sampleText` creates a sample value from it.
  */
 import type { JsonValue } from './json-text/exact-json.ts'
+import { followPointer, isJsonObject } from './json-text/exact-json.ts'
 
 /** The subset of JSON Schema that describes the JSON text of a payload. */
 export interface TextSchema {
@@ -105,23 +106,17 @@ function sampleAllOf({ allOf = [], ...schema }: TextSchema, scope: SampleScope):
   const partialSamples = [sampleObject(schema, scope), ...allOf.map((part) => createSample(part, scope))]
   return partialSamples.reduce<JsonValue>(
     (mergedSample, part) =>
-      isObject(mergedSample) && isObject(part) ? { ...mergedSample, ...part } : (part ?? mergedSample),
+      isJsonObject(mergedSample) && isJsonObject(part)
+        ? { ...mergedSample, ...part }
+        : (part ?? mergedSample),
     {},
   )
-}
-
-function isObject(value: JsonValue | undefined): value is { readonly [key: string]: JsonValue } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 /** Follows a JSON pointer such as `#/definitions/Address`. */
 function resolveReference(reference: string, root: TextSchema): TextSchema | undefined {
   if (!reference.startsWith('#')) return undefined
-  const steps = reference.slice(1).split('/').slice(1)
-  const referencedSchema = steps.reduce<unknown>(
-    (value, step) => Reflect.get(Object(value), step.replaceAll('~1', '/').replaceAll('~0', '~')),
-    root,
-  )
+  const referencedSchema = followPointer(root, reference)
   return typeof referencedSchema === 'object' && referencedSchema !== null
     ? (referencedSchema as TextSchema)
     : undefined // the pointer is assumed to lead to a subschema

@@ -1,4 +1,8 @@
 /** Defines, checks and reads the settings of plugins. A definition also drives validation over REST and the form. */
+
+import { describeError } from '../../base/logger.ts'
+import { JavaRegex } from '../../serde/values/java-regex.ts'
+import { compileTimePattern, type TimePattern } from '../../serde/values/time-pattern.ts'
 import { ConfigError } from './errors.ts'
 
 /** A config as it is stored: names and texts. */
@@ -121,15 +125,28 @@ export class Settings {
 
   /** Compiles a Java pattern that must match a whole text. @throws ConfigError. */
   pattern(name: string, source = this.text(name), flags = ''): RegExp {
-    const [, isCaseless, body] = /^(\(\?i\))?(.*)$/s.exec(source) ?? []
+    return this.regex(name, source, flags).whole
+  }
+
+  /** Compiles a Java pattern whose groups are needed. @throws ConfigError. */
+  regex(name: string, source = this.text(name), flags = ''): JavaRegex {
     try {
-      return new RegExp(`^(?:${body})$`, isCaseless === undefined ? flags : 'i')
+      return new JavaRegex(source, flags)
     } catch (cause) {
-      // Only the reason: the rest of the message repeats the value, which may come from a secret.
-      const reason = String(cause).split(': ').at(-1)?.toLowerCase()
-      throw new ConfigError(name, `The setting ${name} is not a valid regular expression: ${reason}.`, {
-        cause,
-      })
+      throw new ConfigError(
+        name,
+        `The setting ${name} is not a valid regular expression: ${describeError(cause)}.`,
+        { cause },
+      )
+    }
+  }
+
+  /** Compiles a pattern of Java's SimpleDateFormat. @throws ConfigError. */
+  timePattern(name: string, source = this.text(name)): TimePattern {
+    try {
+      return compileTimePattern(source, 'SimpleDateFormat')
+    } catch (cause) {
+      throw new ConfigError(name, `The setting ${name} is not valid. ${describeError(cause)}`, { cause })
     }
   }
 }

@@ -3,7 +3,8 @@
  * object graph.
  */
 import type { JsonValue } from '../json-text/exact-json.ts'
-import type { DecimalType } from './decimal.ts'
+import { type JsonObject } from '../json-text/exact-json.ts'
+import type { DecimalType } from '../values/decimal.ts'
 import type { TimeType } from './logical-time.ts'
 
 /** The names of Avro's primitive types. */
@@ -19,20 +20,25 @@ export type LogicalType =
   /** A duration has 12 bytes, which hold months, days and milliseconds. */
   | { readonly name: 'duration' }
 
+interface Annotated {
+  /** The object that declares the type, with properties such as `connect.name`. */
+  readonly properties?: JsonObject
+}
+
 /** A primitive Avro type, with its logical type if it has one. */
-export interface PrimitiveType {
+export interface PrimitiveType extends Annotated {
   readonly kind: Primitive
   readonly logical?: LogicalType
 }
 
 /** An Avro array. */
-export interface ArrayType {
+export interface ArrayType extends Annotated {
   readonly kind: 'array'
   readonly items: AvroType
 }
 
 /** An Avro map. Its keys are always strings. */
-export interface MapType {
+export interface MapType extends Annotated {
   readonly kind: 'map'
   readonly values: AvroType
 }
@@ -43,7 +49,7 @@ export interface UnionType {
   readonly branches: readonly AvroType[]
 }
 
-interface NamedType {
+interface NamedType extends Annotated {
   /** The name without its namespace. */
   readonly name: string
   readonly fullName: string

@@ -2,7 +2,7 @@
  * Validates the default values in an Avro schema. Defaults are JSON values. A default for bytes is a string with one
  * character per byte.
  */
-import { isExactNumber, type JsonValue } from '../json-text/exact-json.ts'
+import { isJsonObject, type JsonValue, stringifyExactly } from '../json-text/exact-json.ts'
 import type { AvroType } from './avro-type.ts'
 
 const MIN_INT = -2_147_483_648
@@ -13,7 +13,7 @@ const MAX_INT = 2_147_483_647
  * the words "The default". The default of a union can have the type of any branch.
  */
 export function findDefaultProblem(type: AvroType, value: JsonValue): string | null {
-  const describeMismatch = (expected: string) => `is ${formatValue(value)}, but the type is ${expected}`
+  const describeMismatch = (expected: string) => `is ${stringifyExactly(value)}, but the type is ${expected}`
   switch (type.kind) {
     case 'null':
       return value === null ? null : describeMismatch('null')
@@ -24,13 +24,13 @@ export function findDefaultProblem(type: AvroType, value: JsonValue): string | n
         ? null
         : describeMismatch('int')
     case 'long':
-      return Number.isInteger(value) || isExactNumber(value) ? null : describeMismatch('long')
+      return Number.isInteger(value) || typeof value === 'bigint' ? null : describeMismatch('long')
     case 'float':
     case 'double':
       return isNumber(value) ? null : describeMismatch(type.kind)
     case 'bytes':
     case 'string':
-      return typeof value === 'string' && !isExactNumber(value) ? null : describeMismatch(type.kind)
+      return typeof value === 'string' ? null : describeMismatch(type.kind)
     case 'fixed':
       return typeof value === 'string' && value.length === type.sizeBytes
         ? null
@@ -51,14 +51,14 @@ export function findDefaultProblem(type: AvroType, value: JsonValue): string | n
           .find((nestedProblem) => nestedProblem !== null) ?? null
       )
     case 'map':
-      if (!isObject(value)) return describeMismatch('map')
+      if (!isJsonObject(value)) return describeMismatch('map')
       return (
         Object.values(value)
           .map((item) => findDefaultProblem(type.values, item))
           .find((nestedProblem) => nestedProblem !== null) ?? null
       )
     case 'record':
-      if (!isObject(value)) return describeMismatch(`record ${type.fullName}`)
+      if (!isJsonObject(value)) return describeMismatch(`record ${type.fullName}`)
       for (const field of type.fields) {
         const item = Object.hasOwn(value, field.name) ? value[field.name] : field.defaultValue
         if (item === undefined) return `has no value for the field ${field.name}`
@@ -73,15 +73,7 @@ export function findDefaultProblem(type: AvroType, value: JsonValue): string | n
 function isNumber(value: JsonValue): boolean {
   return (
     typeof value === 'number' ||
-    isExactNumber(value) ||
+    typeof value === 'bigint' ||
     (typeof value === 'string' && ['NaN', 'Infinity', '-Infinity'].includes(value))
   )
-}
-
-function isObject(value: JsonValue): value is { readonly [key: string]: JsonValue } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
-function formatValue(value: JsonValue): string {
-  return typeof value === 'string' && isExactNumber(value) ? value.slice(1) : JSON.stringify(value)
 }

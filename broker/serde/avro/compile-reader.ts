@@ -6,6 +6,7 @@
 
 import type { Int64 } from '../../base/int64.ts'
 import { PayloadError } from '../payload-error.ts'
+import { Decimal } from '../values/decimal.ts'
 import type { AvroCursor } from './avro-cursor.ts'
 import {
   type AvroType,
@@ -17,7 +18,6 @@ import {
   type RecordType,
   type UnionType,
 } from './avro-type.ts'
-import { formatDecimal } from './decimal.ts'
 import { encodeDefault } from './encode-avro.ts'
 import { bytesJson, floatJson, integerJson } from './scalar-text.ts'
 import { unionWrapperPrefix } from './union-text.ts'
@@ -132,7 +132,10 @@ class Compiler {
 
 function readVariableDecimal(cursor: AvroCursor): string {
   const scale = cursor.readInt()
-  return formatDecimal(cursor.bytes.subarray(cursor.skipLengthPrefixed(), cursor.position), { scale })
+  return Decimal.fromBytes(
+    cursor.bytes.subarray(cursor.skipLengthPrefixed(), cursor.position),
+    scale,
+  ).toJsonText()
 }
 
 function jsonKeyPrefix({ name }: RecordField): string {

@@ -3,9 +3,10 @@
  * encoding. A missing field is filled with its default.
  */
 import { type Int64, toInt64 } from '../../base/int64.ts'
-import { isExactNumber, type JsonValue } from '../json-text/exact-json.ts'
+import { type JsonValue, stringifyExactly } from '../json-text/exact-json.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
+import { Decimal, type DecimalType, MAX_DECIMAL_DIGITS, powerOfTen } from '../values/decimal.ts'
 import { AvroCursor } from './avro-cursor.ts'
 import {
   type AvroType,
@@ -17,7 +18,6 @@ import {
   type UnionType,
 } from './avro-type.ts'
 import { AvroWriter } from './avro-writer.ts'
-import { encodeDecimal, MAX_DECIMAL_DIGITS, scaleOf } from './decimal.ts'
 import { parseTime } from './logical-time.ts'
 import { hasWrappers, possibleJsonTypes } from './union-text.ts'
 
@@ -37,18 +37,8 @@ export function encodeAvro(type: AvroType, node: JsonNode): Buffer {
  */
 export function encodeDefault(type: AvroType, value: JsonValue): AvroCursor {
   const encoder = new Encoder(false)
-  encoder.write(type, parseJsonNode(toExactJson(value)))
+  encoder.write(type, parseJsonNode(stringifyExactly(value)))
   return new AvroCursor(encoder.writtenBytes, 0, encoder.writtenBytes.length)
-}
-
-/** Serializes a value from a schema to JSON without rounding its numbers. */
-function toExactJson(value: JsonValue): string {
-  if (typeof value === 'string' && isExactNumber(value)) return value.slice(1)
-  if (Array.isArray(value)) return `[${value.map(toExactJson).join(',')}]`
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value)
-  return `{${Object.entries(value)
-    .map(([key, item]) => `${JSON.stringify(key)}:${toExactJson(item)}`)
-    .join(',')}}`
 }
 
 class Encoder extends AvroWriter {
@@ -107,9 +97,8 @@ class Encoder extends AvroWriter {
   }
 
   #writeVariableDecimal(node: Extract<JsonNode, { kind: 'number' }>): void {
-    const scale = scaleOf(node.text)
-    const bytes = encodeDecimal(node.text, { precision: MAX_DECIMAL_DIGITS, scale })
-    if (typeof bytes === 'string') throw new PayloadError(bytes, node)
+    const scale = Math.min(MAX_DECIMAL_DIGITS, Math.max(0, parseDecimal(node).scale))
+    const bytes = encodeDecimal(node, { precision: MAX_DECIMAL_DIGITS, scale })
     this.writeLong(scale)
     this.writeBytes(bytes)
   }
@@ -154,8 +143,7 @@ class Encoder extends AvroWriter {
     const logical = this.#usesLogicalTypes ? type.logical : undefined
     const sizeBytes = type.kind === 'fixed' ? type.sizeBytes : null
     if (logical?.name === 'decimal' && (node.kind === 'number' || node.kind === 'string')) {
-      const bytes = encodeDecimal(node.kind === 'number' ? node.text : node.value, logical)
-      if (typeof bytes === 'string') throw new PayloadError(bytes, node)
+      const bytes = encodeDecimal(node, logical)
       return sizeBytes === null ? bytes : padDecimal(bytes, sizeBytes, node)
     }
     if (node.kind !== 'string') return throwTypeMismatch(type, node)
@@ -168,6 +156,26 @@ class Encoder extends AvroWriter {
     if (isValid && (sizeBytes === null || bytes.length === sizeBytes)) return bytes
     return throwTypeMismatch(type, node)
   }
+}
+
+function parseDecimal(node: Extract<JsonNode, { kind: 'number' | 'string' }>): Decimal {
+  try {
+    return Decimal.parse(node.kind === 'number' ? node.text : node.value)
+  } catch {
+    throw new PayloadError('A decimal number is expected here.', node)
+  }
+}
+
+function encodeDecimal(
+  node: Extract<JsonNode, { kind: 'number' | 'string' }>,
+  { precision, scale }: DecimalType,
+): Buffer {
+  const given = parseDecimal(node)
+  if (given.scale > scale && given.unscaled % powerOfTen(given.scale - scale) !== 0n)
+    throw new PayloadError(`The number must have at most ${scale} digits after the decimal point.`, node)
+  const decimal = given.withScale(scale)
+  if (decimal.hasAtMostDigits(precision)) return decimal.toBytes()
+  throw new PayloadError(`The number must have at most ${precision} digits.`, node)
 }
 
 /** Sign-extends the value to the fixed size. */

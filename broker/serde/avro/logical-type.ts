@@ -1,12 +1,13 @@
 /** Avro logical types, which determine how values are displayed and entered. */
 
-import type { JsonValue } from '../json-text/exact-json.ts'
+import { type JsonObject, stringifyExactly } from '../json-text/exact-json.ts'
 import {
   CONNECT_TIME_TYPES,
   DECIMAL_NAME,
   readDecimalParameters,
   VARIABLE_DECIMAL_NAME,
 } from '../model/connect-types.ts'
+import { MAX_DECIMAL_DIGITS } from '../values/decimal.ts'
 import {
   type AvroType,
   type FixedType,
@@ -14,7 +15,6 @@ import {
   PRIMITIVES,
   type PrimitiveType,
 } from './avro-type.ts'
-import { MAX_DECIMAL_DIGITS } from './decimal.ts'
 import type { TimeType } from './logical-time.ts'
 
 /** The logical types for dates and times, with their underlying types. */
@@ -33,8 +33,6 @@ const TIME_TYPES: Readonly<Record<string, TimeType & { readonly base: 'int' | 'l
 const UUID_BYTES = 16
 const DURATION_BYTES = 12
 
-type JsonObject = { readonly [key: string]: JsonValue }
-
 /**
  * Returns `type` with the logical type that `schema` declares. As the Avro specification requires, a logical type is
  * ignored if it is unknown or invalid for the underlying type.
@@ -42,7 +40,8 @@ type JsonObject = { readonly [key: string]: JsonValue }
 export function withLogicalType(type: AvroType, schema: JsonObject): AvroType {
   if (!isScalar(type)) return type
   const logical = readLogicalType(type, schema) ?? readConnectType(type, schema)
-  return logical === undefined ? type : { ...type, logical }
+  if (logical === undefined && type.kind === 'fixed') return type // a named type keeps its identity
+  return { ...type, ...(logical && { logical }), properties: { ...type.properties, ...schema } }
 }
 
 function readLogicalType(type: PrimitiveType | FixedType, schema: JsonObject): LogicalType | undefined {
@@ -78,7 +77,7 @@ export function isVariableDecimal(schema: JsonObject, fullName: string): boolean
   const { fields } = schema
   if ((schema['connect.name'] ?? fullName) !== VARIABLE_DECIMAL_NAME || !Array.isArray(fields)) return false
   return (
-    JSON.stringify(fields.map((field: JsonObject | null) => [field?.['name'], field?.['type']])) ===
+    stringifyExactly(fields.map((field: JsonObject | null) => [field?.['name'], field?.['type']])) ===
     VARIABLE_DECIMAL_FIELDS
   )
 }

@@ -2,7 +2,7 @@
  * Parses Avro schemas according to the Avro 1.12 specification. Where Avro's Java library is stricter than the
  * specification, this parser follows the library.
  */
-import { isExactNumber, type JsonValue } from '../json-text/exact-json.ts'
+import { isJsonObject, type JsonObject, type JsonValue, stringifyExactly } from '../json-text/exact-json.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
 import { type AvroType, PRIMITIVES, type Primitive, type RecordField } from './avro-type.ts'
 import { findDefaultProblem } from './check-default.ts'
@@ -12,8 +12,6 @@ const NAME_PATTERN = /^[A-Za-z_][A-Za-z0-9_]*$/
 
 /** Maximum nesting depth of types. */
 const MAX_DEPTH = 200
-
-type JsonObject = { readonly [key: string]: JsonValue }
 
 /** The location of a type in the schema. */
 interface Scope {
@@ -60,13 +58,13 @@ class Parser {
     if (scope.depth > MAX_DEPTH) fail(scope.path, `The schema is nested more than ${MAX_DEPTH} levels deep.`)
     if (typeof schema === 'string') return this.#parseName(schema, scope)
     if (Array.isArray(schema)) return this.#parseUnion(schema, scope)
-    if (!isObject(schema)) fail(scope.path, 'A type must be a name, an object or an array.')
+    if (!isJsonObject(schema)) fail(scope.path, 'A type must be a name, an object or an array.')
     const { type } = schema
     switch (type) {
       case 'array':
-        return { kind: 'array', items: this.#parseChild(schema, 'items', scope) }
+        return { kind: 'array', items: this.#parseChild(schema, 'items', scope), properties: schema }
       case 'map':
-        return { kind: 'map', values: this.#parseChild(schema, 'values', scope) }
+        return { kind: 'map', values: this.#parseChild(schema, 'values', scope), properties: schema }
       case 'record':
       case 'error':
         return this.#parseRecord(schema, scope)
@@ -126,10 +124,10 @@ class Parser {
   }
 
   #parseField(field: JsonValue, scope: Scope): RecordField {
-    if (!isObject(field)) fail(scope.path, 'A field must be an object.')
+    if (!isJsonObject(field)) fail(scope.path, 'A field must be an object.')
     const name = field['name']
     if (typeof name !== 'string' || !NAME_PATTERN.test(name))
-      fail(scope.path, `${JSON.stringify(name)} is not a valid field name.`)
+      fail(scope.path, `${stringifyExactly(name)} is not a valid field name.`)
     if (field['type'] === undefined) fail(scope.path, `Field ${name} needs a type.`)
     const type = this.parse(field['type'], childScope(scope, 'type'))
     const defaultValue = field['default']
@@ -150,12 +148,12 @@ class Parser {
     const symbols = readStrings(schema['symbols'], scope, 'symbols')
     const invalidSymbol = symbols.find((symbol) => !NAME_PATTERN.test(symbol))
     if (invalidSymbol !== undefined)
-      fail(scope.path, `${JSON.stringify(invalidSymbol)} is not a valid symbol.`)
+      fail(scope.path, `${stringifyExactly(invalidSymbol)} is not a valid symbol.`)
     if (new Set(symbols).size !== symbols.length)
       fail(scope.path, `Enum ${names.fullName} has a duplicate symbol.`)
     const defaultSymbol = schema['default'] ?? null
     if (defaultSymbol !== null && !(typeof defaultSymbol === 'string' && symbols.includes(defaultSymbol)))
-      fail(scope.path, `The default ${JSON.stringify(defaultSymbol)} is not a symbol of ${names.fullName}.`)
+      fail(scope.path, `The default ${stringifyExactly(defaultSymbol)} is not a symbol of ${names.fullName}.`)
     const type: AvroType = {
       kind: 'enum',
       ...names,
@@ -184,7 +182,7 @@ class Parser {
   #readNames(schema: JsonObject, scope: Scope) {
     const { name, namespace } = schema
     if (typeof name !== 'string' || name === '')
-      fail(scope.path, `A type of kind ${JSON.stringify(schema['type'])} needs a name.`)
+      fail(scope.path, `A type of kind ${stringifyExactly(schema['type'])} needs a name.`)
     const fullName = toFullName(name, typeof namespace === 'string' ? namespace : scope.namespace)
     const invalidName = fullName.split('.').find((part) => !NAME_PATTERN.test(part))
     if (invalidName !== undefined) fail(scope.path, `${fullName} is not a valid name.`)
@@ -194,6 +192,7 @@ class Parser {
     return {
       name: fullName.slice(fullName.lastIndexOf('.') + 1),
       fullName,
+      properties: schema,
       aliases: aliases.map((alias) => toFullName(alias, ownNamespace)),
     }
   }
@@ -214,20 +213,12 @@ function namespaceOf(fullName: string): string {
 
 function readStrings(value: JsonValue | undefined, { path }: Scope, key: string): readonly string[] {
   if (value === undefined && key === 'aliases') return []
-  if (
-    Array.isArray(value) &&
-    value.every((item): item is string => typeof item === 'string' && !isExactNumber(item))
-  )
-    return value
+  if (Array.isArray(value) && value.every((item): item is string => typeof item === 'string')) return value
   return fail(path, `"${key}" must be an array of strings.`)
 }
 
 function isPrimitive(name: string): name is Primitive {
   return (PRIMITIVES as readonly string[]).includes(name)
-}
-
-function isObject(value: JsonValue): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 function fail(path: string, problem: string): never {

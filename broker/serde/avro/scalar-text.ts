@@ -1,8 +1,8 @@
 /** Converts scalar Avro values to JSON text without losing precision. */
 import type { Int64 } from '../../base/int64.ts'
 import { shortestFloat } from '../shortest-float.ts'
+import { Decimal } from '../values/decimal.ts'
 import type { FixedType, PrimitiveType } from './avro-type.ts'
-import { formatDecimal } from './decimal.ts'
 import { formatTime } from './logical-time.ts'
 
 /** Formats a float or double. NaN and the infinities are written as strings, as in Avro's JSON encoding. */
@@ -25,7 +25,7 @@ export function integerJson(value: Int64, { logical }: PrimitiveType): string {
 export function bytesJson(bytes: Buffer, { logical }: PrimitiveType | FixedType): string {
   switch (logical?.name) {
     case 'decimal':
-      return formatDecimal(bytes, logical)
+      return Decimal.fromBytes(bytes, logical.scale).toJsonText()
     case 'uuid':
       return `"${bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')}"`
     case 'duration':

@@ -1,9 +1,9 @@
 /** Converts CBOR (RFC 8949) to JSON text and back. Decoding works on tokens, so that it accepts any tag and any key. */
 import { encode, Token, Tokenizer, Type } from 'cborg'
 import { describeError } from '../../base/logger.ts'
-import { formatScaled, parseBigInteger } from '../avro/decimal.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
+import { Decimal, parseBigInteger } from '../values/decimal.ts'
 import { FIXED_SIZE_CODECS } from './fixed-size.ts'
 import type { FormatCodec } from './format-codec.ts'
 import { formatFloat, isFloat, MAX_VALUE_DEPTH, parseNumber, toJsonText } from './json-values.ts'
@@ -84,5 +84,7 @@ function readTagged(tokens: Tokenizer, tag: number, depth: number): string {
   if (tag === Tag.epochTime && /^-?\d{1,11}(?:\.\d{1,3})?$/.test(text))
     return `"${new Date(Math.round(Number(text) * 1_000)).toISOString()}"`
   const [, exponent, mantissa] = (tag === Tag.decimal && /^\[(-?\d{1,9}),(-?\d+)\]$/.exec(text)) || []
-  return mantissa === undefined ? text : formatScaled(parseBigInteger(mantissa), -Number(exponent))
+  return mantissa === undefined
+    ? text
+    : new Decimal(parseBigInteger(mantissa), -Number(exponent)).toJsonText()
 }

@@ -1,7 +1,8 @@
 /** Converts between JSON text and the JavaScript values of binary formats, without rounding numbers. */
-import { parseBigInteger } from '../avro/decimal.ts'
+
 import type { JsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
+import { parseBigInteger } from '../values/decimal.ts'
 
 /** Maximum nesting depth of arrays and maps in a binary payload. */
 export const MAX_VALUE_DEPTH = 200

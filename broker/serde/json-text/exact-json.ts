@@ -1,38 +1,82 @@
 /** Parses JSON without rounding large integers, such as the default of a `long` field. */
+
+import { fieldsOf, isObject } from '../../base/objects.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
+import { fitsDouble } from '../values/decimal.ts'
+import { type JsonNode, parseJsonNode } from './json-node.ts'
 
 /** A value from `parseExactJson`. */
 export type JsonValue =
   | string
   | number
+  | bigint
   | boolean
   | null
   | readonly JsonValue[]
   | { readonly [key: string]: JsonValue }
 
+/** An object from `parseExactJson`. */
+export type JsonObject = { readonly [key: string]: JsonValue }
+
 /** Matches JSON strings, numbers and white space. */
 const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|\s+/g
 
-/**
- * A prefix that marks a string as the text of an integer that JavaScript would round. Real schemas do not contain this
- * character.
- */
-const EXACT_NUMBER_PREFIX = '\u0000'
+/** Every number that JavaScript rounds has this many digits, or an extreme exponent. */
+const LONG_NUMBER = /[\d.]{16}/
 
 /**
- * Parses JSON that may contain comments. An integer that JavaScript would round becomes a string: `\u0000` followed by the original digits.
- * @throws InvalidSchemaError.
+ * Like `JSON.parse`, but an unsafe integer becomes a bigint. With `keepsDecimals`, a decimal that would be rounded becomes a string.
+ * @throws SyntaxError, or PayloadError if the text is nested too deeply.
  */
-export function parseExactJson(source: string): JsonValue {
-  const text = blankComments(source)
+export function parseExactly(text: string, keepsDecimals = false): JsonValue {
+  const value: JsonValue = JSON.parse(text)
+  const isInexact = (token: string) =>
+    token.length >= 16 && /^[-\d]/.test(token) && typeof toNumber(token, keepsDecimals) !== 'number'
+  if (!LONG_NUMBER.test(text) || !text.match(TOKENS)?.some(isInexact)) return value
+  return toJsonValue(parseJsonNode(text, { allowsDuplicateKeys: true }), (number) =>
+    toNumber(number, keepsDecimals),
+  )
+}
+
+/** Returns the plain value of a node. `readNumber` gets the text of each number. */
+export function toJsonValue(node: JsonNode, readNumber: (text: string) => JsonValue): JsonValue {
+  if (node.kind === 'number') return readNumber(node.text)
+  if (node.kind === 'array') return node.items.map((item) => toJsonValue(item, readNumber))
+  if (node.kind !== 'object') return node.kind === 'null' ? null : node.value
+  return Object.fromEntries(node.entries.map(({ key, value }) => [key, toJsonValue(value, readNumber)]))
+}
+
+/** Like `JSON.stringify`, but writes a bigint as a number. */
+export function stringifyExactly(value: unknown): string {
   try {
-    JSON.parse(text) // validate the original text first, so that syntax errors have the correct positions
-    const markedText = text.replace(TOKENS, (token) =>
-      /^[-\d]/.test(token) && String(Number(token)) !== token && isInteger(token)
-        ? JSON.stringify(EXACT_NUMBER_PREFIX + token)
-        : token,
-    )
-    return JSON.parse(markedText) as JsonValue // JSON.parse always returns a JsonValue
+    return JSON.stringify(value)
+  } catch {
+    // A bigint is the usual cause. Any other error occurs again.
+    return stringifyWithNumbers(value, (item) => (typeof item === 'bigint' ? String(item) : undefined))
+  }
+}
+
+/** Like `JSON.stringify`, but `writeNumber` can give the JSON text of a number or bigint. */
+export function stringifyWithNumbers(
+  value: unknown,
+  writeNumber: (item: number | bigint) => string | undefined,
+): string {
+  // Each number leaves a 0 in the text, and these are filled in their order. So no string can be mistaken for a number.
+  const numbers: string[] = []
+  const text = JSON.stringify(value, (_name, given: unknown) => {
+    const item = given instanceof Number ? given.valueOf() : given
+    if (typeof item !== 'number' && typeof item !== 'bigint') return item
+    numbers.push(writeNumber(item) ?? JSON.stringify(item))
+    return 0
+  })
+  numbers.reverse()
+  return text.replace(TOKENS, (token) => (token === '0' ? (numbers.pop() ?? token) : token))
+}
+
+/** Parses a schema, which may contain comments, like `parseExactly`. @throws InvalidSchemaError. */
+export function parseExactJson(source: string): JsonValue {
+  try {
+    return parseExactly(blankComments(source))
   } catch (error) {
     throw new InvalidSchemaError(
       `The schema is not valid JSON: ${error instanceof Error ? error.message : String(error)}`,
@@ -63,16 +107,32 @@ export function compactJson(text: string): string {
 /** Serializes a value to JSON, and sorts the keys of all objects. */
 export function sortedJson(value: JsonValue): string {
   if (Array.isArray(value)) return `[${value.map(sortedJson).join(',')}]`
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value)
+  if (typeof value !== 'object' || value === null) return stringifyExactly(value)
   const entries = Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1))
   return `{${entries.map(([key, item]) => `${JSON.stringify(key)}:${sortedJson(item)}`).join(',')}}`
 }
 
-/** True if the value is a large integer that `parseExactJson` has stored as a string. */
-export function isExactNumber(value: JsonValue): boolean {
-  return typeof value === 'string' && value.startsWith(EXACT_NUMBER_PREFIX)
+/** Returns the part of a document at a JSON pointer such as `#/definitions/Address`, or undefined. */
+export function followPointer(root: unknown, pointer: string): unknown {
+  return pointer
+    .split('/')
+    .slice(1)
+    .reduce(
+      (part: unknown, step): unknown =>
+        Array.isArray(part)
+          ? part[Number(step)]
+          : fieldsOf(part)[step.replaceAll('~1', '/').replaceAll('~0', '~')],
+      root,
+    )
 }
 
-function isInteger(token: string): boolean {
-  return /^-?\d+$/.test(token)
+/** Narrows a value to an object. */
+export function isJsonObject(value: JsonValue | undefined): value is JsonObject {
+  return isObject(value)
+}
+
+function toNumber(text: string, keepsDecimals: boolean): number | bigint | string {
+  const value = Number(text)
+  if (/^-?\d+$/.test(text)) return Number.isSafeInteger(value) ? value : BigInt(text)
+  return keepsDecimals && !/e/i.test(text) && !fitsDouble(text) ? text : value
 }

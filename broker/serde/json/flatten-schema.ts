@@ -3,9 +3,9 @@
  * and rejects schemas that registries accept, such as one with `id` or with the same `$id` twice. The rewritten schema
  * has only the keywords that the original draft knows, and its references are resolved as in the registry.
  */
-import { type JsonValue, parseExactJson } from '../json-text/exact-json.ts'
+import { isJsonObject, type JsonObject, type JsonValue, parseExactJson } from '../json-text/exact-json.ts'
 import type { SchemaText } from '../schema-codec.ts'
-import { entriesOf, isJsonObject, type JsonObject, stringsOf } from './json-reader.ts'
+import { entriesOf, stringsOf } from './json-reader.ts'
 import { childAt, SchemaDocuments, type SchemaLocation } from './schema-documents.ts'
 import { isModernDraft, type SchemaDraft } from './schema-draft.ts'
 import { compileValueChecks, type ValueCheck } from './value-checks.ts'

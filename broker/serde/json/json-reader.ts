@@ -3,14 +3,7 @@
  * the main schema is validated against its meta-schema.
  */
 import type { JsonValue } from '../json-text/exact-json.ts'
-
-/** A JSON object from `parseExactJson`. */
-export type JsonObject = { readonly [key: string]: JsonValue }
-
-/** Returns true for a JSON object, and false for arrays and null. */
-export function isJsonObject(value: JsonValue | undefined): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
+import { isJsonObject } from '../json-text/exact-json.ts'
 
 /** Returns the properties of an object, or an empty list for other values. */
 export function entriesOf(value: JsonValue | undefined): [string, JsonValue][] {

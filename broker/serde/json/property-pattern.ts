@@ -3,53 +3,36 @@
  * regular expressions, whose syntax is similar to that of RE2 and of JavaScript.
  */
 import { RE2JS } from 're2js'
+import { JavaRegex } from '../values/java-regex.ts'
 
-/** True when JavaScript or RE2 supports the expression. */
+/** What RE2 accepts with another meaning: intersections, nested classes and `\v`. */
+const DIFFERS_IN_RE2 = /&&|\[[^\]]*(?<!\\)\[|\\v/
+
+/** True when Loupe can match the expression. */
 export function isValidPattern(pattern: string): boolean {
-  return compileJavaScript(translate(pattern)) !== null || compileRe2(translate(pattern)) !== null
+  return (compileJavaScript(pattern) ?? compileJava(pattern) ?? compileRe2(pattern)) !== null
 }
 
 /**
- * Returns a function that tests a text. Prefers RE2, which runs in linear time. Falls back to RegExp for look-arounds
- * and back-references. If neither supports the expression, the function always returns `fallback`.
+ * Returns a function that tests a text. Prefers RE2, which runs in linear time, then Java's syntax, then JavaScript's,
+ * which JSON Schema specifies. If none supports the expression, the function always returns `fallback`.
  */
 export function compilePattern(pattern: string, fallback = false): (text: string) => boolean {
-  if (pattern.includes('&&[')) return () => fallback // both would read Java's intersection of classes as literals
-  const source = translate(pattern)
-  const re2 = compileRe2(source)
-  const expression = re2 === null ? compileJavaScript(source) : null
+  const re2 = DIFFERS_IN_RE2.test(pattern) ? null : compileRe2(pattern)
+  const java = re2 === null ? compileJava(pattern) : null
+  if (java !== null) return (text) => java.find(text) !== null
+  const expression = re2 === null ? compileJavaScript(pattern) : null
   const test = (text: string) => re2?.matcher(text).find() ?? expression?.test(text) ?? fallback
   // In Java, `$` also matches before a line break at the end.
   return (text) => test(text) || (text.endsWith('\n') && test(text.replace(/\r?\n$/, '')))
 }
 
-/** The content of Java's character classes that RE2 and JavaScript lack. */
-const JAVA_CLASSES: ReadonlyMap<string, string> = new Map(
-  Object.entries({
-    '\\h': ' \\t\\xa0',
-    '\\p{Lower}': 'a-z',
-    '\\p{Upper}': 'A-Z',
-    '\\p{ASCII}': '\\x00-\\x7f',
-    '\\p{Alpha}': 'a-zA-Z',
-    '\\p{Digit}': '0-9',
-    '\\p{Alnum}': 'a-zA-Z0-9',
-    '\\p{Punct}': '!-\\/:-@\\[-`{-~',
-    '\\p{Graph}': '!-~',
-    '\\p{Print}': ' -~',
-    '\\p{Blank}': ' \\t',
-    '\\p{XDigit}': '0-9a-fA-F',
-    '\\p{Space}': '\\s',
-  }),
-)
-
-function translate(pattern: string): string {
-  let isInClass = false
-  return pattern.replace(/\\p\{\w+\}|\\.|[[\]]/gs, (token) => {
-    if (token === '[' || token === ']') isInClass = token === '['
-    const content = JAVA_CLASSES.get(token)
-    if (content !== undefined) return isInClass ? content : `[${content}]`
-    return token === '\\A' ? '^' : token === '\\Z' || token === '\\z' ? '$' : token
-  })
+function compileJava(pattern: string): JavaRegex | null {
+  try {
+    return new JavaRegex(pattern)
+  } catch {
+    return null // the expression is not Java's, or cannot be translated
+  }
 }
 
 function compileRe2(pattern: string): RE2JS | null {

@@ -1,7 +1,7 @@
 /** Finds the targets of `$ref`: in the schema itself, in the referenced schemas and in the meta-schemas. */
-import { type JsonValue, parseExactJson } from '../json-text/exact-json.ts'
+import { isJsonObject, type JsonObject, type JsonValue, parseExactJson } from '../json-text/exact-json.ts'
 import { InvalidSchemaError, type ReferencedSchema } from '../schema-source.ts'
-import { isJsonObject, type JsonObject, pointerTo } from './json-reader.ts'
+import { pointerTo } from './json-reader.ts'
 import { detectDraft, findMetaSchema, type SchemaDraft } from './schema-draft.ts'
 
 /** A schema or subschema, and its position in a schema document. */

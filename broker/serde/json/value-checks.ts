@@ -2,10 +2,10 @@
  * The keywords of JSON Schema that compare values. Ajv would compare rounded numbers, so that 19.99 is no multiple of
  * 0.01, and match patterns in exponential time. These checks use the digits of the JSON text, as Java's validators do.
  */
-import { parseBigInteger } from '../avro/decimal.ts'
-import { isExactNumber, type JsonValue } from '../json-text/exact-json.ts'
+
+import { type JsonObject, type JsonValue, stringifyExactly } from '../json-text/exact-json.ts'
 import type { JsonNode } from '../json-text/json-node.ts'
-import type { JsonObject } from './json-reader.ts'
+import { parseBigInteger, powerOfTen } from '../values/decimal.ts'
 import { compilePattern } from './property-pattern.ts'
 import { isModernDraft, type SchemaDraft } from './schema-draft.ts'
 
@@ -47,7 +47,7 @@ function parseDecimal(text: string): Decimal {
 const MAX_SHIFT = 2_000
 
 function shift(digits: bigint, places: number): bigint {
-  return digits * 10n ** parseBigInteger(String(Math.max(0, Math.min(places, MAX_SHIFT))))
+  return digits * powerOfTen(Math.max(0, Math.min(places, MAX_SHIFT)))
 }
 
 /** Returns a number with the sign of `a - b`. */
@@ -57,7 +57,7 @@ function subtract(a: Decimal, b: Decimal): bigint {
 
 function numberText(value: JsonValue | undefined): string | null {
   if (typeof value === 'number') return Number.isFinite(value) ? String(value) : null
-  return typeof value === 'string' && isExactNumber(value) ? value.slice(1) : null
+  return typeof value === 'bigint' ? String(value) : null
 }
 
 function numberChecks(schema: JsonObject): ValueCheck[] {
@@ -136,7 +136,7 @@ function stringChecks({ pattern, format }: JsonObject, draft: SchemaDraft): Valu
 function oneOfCheck(values: readonly JsonValue[], phrase: string): ValueCheck {
   const identities = new Set(values.map(valueIdentity))
   const texts = values.map(
-    (value) => numberText(value) ?? (typeof value === 'string' ? value : JSON.stringify(value)),
+    (value) => numberText(value) ?? (typeof value === 'string' ? value : stringifyExactly(value)),
   )
   return (node) => (identities.has(nodeIdentity(node)) ? null : `${phrase} ${texts.join(', ')}`)
 }

@@ -1,8 +1,8 @@
 /** Writes Connect's data as Avro. The properties `connect.*` keep what Avro's types cannot say. */
 import { AvroWriter } from '../avro/avro-writer.ts'
+import { Decimal } from '../values/decimal.ts'
 import { createAvroReader, MAP_ENTRY_NAME } from './avro-reader.ts'
 import { DataError } from './data-error.ts'
-import { Decimal } from './decimal.ts'
 import { isArray, isMap, LOGICAL_NAMES, type Schema, Struct, type Value } from './schema.ts'
 import { checkFieldName, refuseValue, type SchemaFormat, toTypeName } from './schema-format.ts'
 import { writeJsonSchema } from './write-json.ts'
@@ -35,9 +35,9 @@ type Write = (writer: AvroWriter, value: Value) => void
 export const avroFormat: SchemaFormat = {
   createWriter: (schema) => {
     // A null at the top is a tombstone, so it needs no union.
-    const [type, write] = [toAvroType(schema, new Map()), compileType(schema)]
+    const write = compileType(schema)
     return {
-      text: JSON.stringify(type),
+      text: createAvroText(schema),
       write: (value) => {
         const writer = new AvroWriter()
         write(writer, value)
@@ -46,6 +46,17 @@ export const avroFormat: SchemaFormat = {
     }
   },
   createReader: createAvroReader,
+}
+
+/** The records that are defined already, because Avro defines a name only once. */
+interface Definitions {
+  readonly contents: Map<string, string>
+  readonly hasOneNamespace: boolean
+}
+
+/** Returns the Avro schema. With `hasOneNamespace`, nested records inherit the namespace of the outermost. @throws DataError. */
+export function createAvroText(schema: Schema, { hasOneNamespace = false } = {}): string {
+  return JSON.stringify(toAvroType(schema, { contents: new Map(), hasOneNamespace }))
 }
 
 /** Returns the default as JSON. Defaults of other types are left out; a source always has values for them. */
@@ -57,14 +68,13 @@ function toDefault({ defaultValue }: Schema): string | number | boolean | undefi
 }
 
 /** A default must have the type of the first branch. */
-function toUnion(schema: Schema, names: Map<string, string>): unknown {
+function toUnion(schema: Schema, names: Definitions): unknown {
   const type = toAvroType(schema, names)
   if (schema.optional !== true) return type
   return toDefault(schema) === undefined ? ['null', type] : [type, 'null']
 }
 
-/** `names` has the fields of each record that is defined already, because Avro defines a name only once. */
-function toAvroType(schema: Schema, names: Map<string, string>): unknown {
+function toAvroType(schema: Schema, names: Definitions): unknown {
   const { name, version, parameters, doc } = schema
   const properties = {
     'connect.doc': doc,
@@ -90,9 +100,11 @@ function toAvroType(schema: Schema, names: Map<string, string>): unknown {
     const content = writeJsonSchema({ ...schema, optional: false })
     const baseName = toTypeName(name ?? DEFAULT_NAME)
     let fullName = baseName
-    for (let count = 2; (names.get(fullName) ?? content) !== content; count += 1) fullName = baseName + count
-    if (names.has(fullName)) return fullName
-    names.set(fullName, content)
+    for (let count = 2; (names.contents.get(fullName) ?? content) !== content; count += 1)
+      fullName = baseName + count
+    if (names.contents.has(fullName)) return fullName
+    const inheritsNamespace = names.hasOneNamespace && names.contents.size > 0
+    names.contents.set(fullName, content)
     const fields = schema.fields.map((field) => ({
       name: checkFieldName(field.name),
       type: toUnion(field.schema, names),
@@ -102,7 +114,7 @@ function toAvroType(schema: Schema, names: Map<string, string>): unknown {
     return {
       type: 'record',
       name: fullName.slice(dot + 1),
-      namespace: fullName.slice(0, Math.max(dot, 0)),
+      namespace: inheritsNamespace ? undefined : fullName.slice(0, Math.max(dot, 0)),
       fields,
       ...properties,
     }

@@ -1,18 +1,18 @@
-/** Reads Avro as Connect's data. It walks the JSON of the schema, because the parsed model has no `connect.*` properties. */
-import { parseAvroSchema, toAvroJson } from '../avro/avro-codec.ts'
+/** Reads Avro as Connect's data. */
+import { parseAvroSchema } from '../avro/avro-codec.ts'
 import { AvroCursor } from '../avro/avro-cursor.ts'
-import type { SchemaText } from '../schema-codec.ts'
-import { DataError } from './data-error.ts'
-import { Decimal } from './decimal.ts'
 import {
-  type Data,
-  LOGICAL_NAMES,
-  type PrimitiveType,
-  type Schema,
-  Struct,
-  type StructSchema,
-  type Value,
-} from './schema.ts'
+  type AvroType,
+  nameOfType,
+  type Primitive,
+  type RecordType,
+  type UnionType,
+} from '../avro/avro-type.ts'
+import { isJsonObject, type JsonObject, stringifyExactly } from '../json-text/exact-json.ts'
+import type { SchemaText } from '../schema-codec.ts'
+import { Decimal } from '../values/decimal.ts'
+import { DataError } from './data-error.ts'
+import { type Data, LOGICAL_NAMES, type Schema, Struct, type StructSchema, type Value } from './schema.ts'
 
 /** A map whose keys are not strings is an array of these records. */
 export const MAP_ENTRY_NAME = 'io.confluent.connect.avro.MapEntry'
@@ -20,6 +20,7 @@ const UNION_NAME = 'io.confluent.connect.avro.Union'
 
 /** The names of Connect's or Debezium's types that mean the same as a logical type of Avro. */
 const LOGICAL_TYPES: Readonly<Record<string, string>> = {
+  decimal: LOGICAL_NAMES.decimal,
   date: LOGICAL_NAMES.date,
   'time-millis': LOGICAL_NAMES.time,
   'timestamp-millis': LOGICAL_NAMES.timestamp,
@@ -27,69 +28,41 @@ const LOGICAL_TYPES: Readonly<Record<string, string>> = {
   'timestamp-micros': 'io.debezium.time.MicroTimestamp',
 }
 
-type AvroJson = string | readonly AvroJson[] | AvroObject
-
-interface AvroObject {
-  readonly type: AvroJson
-  readonly name?: string
-  readonly namespace?: string
-  readonly fields?: readonly { readonly name: string; readonly type: AvroJson; readonly default?: unknown }[]
-  readonly items?: AvroJson
-  readonly values?: AvroJson
-  readonly symbols?: readonly string[]
-  readonly size?: number
-  readonly scale?: number
-  readonly precision?: number
-  readonly logicalType?: string
-  readonly 'connect.name'?: string
-  readonly 'connect.type'?: string
-  readonly 'connect.doc'?: string
-  readonly 'connect.version'?: number
-  readonly 'connect.parameters'?: Readonly<Record<string, string>>
-}
-
 interface Reader {
   readonly schema: Schema
   readonly read: (cursor: AvroCursor) => Value
-  /** The name of its field if the type is a branch of a union. */
-  readonly branch: string
 }
 
-/** `types` has null for a record whose fields are being read. */
-interface Scope {
-  readonly namespace: string
-  readonly types: Map<string, Reader | null>
-}
+/** Has null for a record whose fields are being read. */
+type Readers = Map<AvroType, Reader | null>
 
 const readBytes = (cursor: AvroCursor, start: number) =>
   Buffer.from(cursor.bytes.subarray(start, cursor.position))
 const readString = (cursor: AvroCursor) =>
   cursor.bytes.toString('utf8', cursor.skipLengthPrefixed(), cursor.position)
 
-const PRIMITIVES = new Map<string, readonly [PrimitiveType, Reader['read']]>([
-  ['null', ['string', () => null]],
-  ['boolean', ['boolean', (cursor) => cursor.readBoolean()]],
-  ['int', ['int32', (cursor) => cursor.readInt()]],
-  ['long', ['int64', (cursor) => cursor.readLong()]],
-  ['float', ['float32', (cursor) => cursor.readFloat()]],
-  ['double', ['float64', (cursor) => cursor.readDouble()]],
-  ['bytes', ['bytes', (cursor) => readBytes(cursor, cursor.skipLengthPrefixed())]],
-  ['string', ['string', readString]],
-])
+const PRIMITIVES: Readonly<Record<Primitive, Reader>> = {
+  null: { schema: { type: 'string', optional: true }, read: () => null },
+  boolean: { schema: { type: 'boolean' }, read: (cursor) => cursor.readBoolean() },
+  int: { schema: { type: 'int32' }, read: (cursor) => cursor.readInt() },
+  long: { schema: { type: 'int64' }, read: (cursor) => cursor.readLong() },
+  float: { schema: { type: 'float32' }, read: (cursor) => cursor.readFloat() },
+  double: { schema: { type: 'float64' }, read: (cursor) => cursor.readDouble() },
+  bytes: { schema: { type: 'bytes' }, read: (cursor) => readBytes(cursor, cursor.skipLengthPrefixed()) },
+  string: { schema: { type: 'string' }, read: readString },
+}
 
 /** @throws InvalidSchemaError, or DataError for a recursive schema. */
 export function compileAvroSchema(text: SchemaText): Reader {
-  parseAvroSchema(text) // also limits the depth
-  const scope: Scope = { namespace: '', types: new Map() }
-  for (const reference of text.references) compile(JSON.parse(toAvroJson(reference.text)), scope)
-  return compile(JSON.parse(toAvroJson(text.text)), scope)
+  return compile(parseAvroSchema(text), new Map())
 }
 
 /** Returns the reader of whole payloads. Throws like `compileAvroSchema`. */
 export function createAvroReader(text: SchemaText): (payload: Buffer) => Data {
-  const { schema, read } = compileAvroSchema(text)
+  const type = parseAvroSchema(text)
+  const { schema, read } = compile(type, new Map())
   // As in Confluent's serializer, bytes at the top have no length.
-  if (schema.type === 'bytes' && schema.name === undefined && /^\s*"bytes"\s*$/.test(text.text))
+  if (type.kind === 'bytes' && schema.name === undefined)
     return (payload) => ({ schema, value: Buffer.from(payload) })
   return (payload) => {
     const cursor = new AvroCursor(payload, 0, payload.length)
@@ -100,91 +73,80 @@ export function createAvroReader(text: SchemaText): (payload: Buffer) => Data {
   }
 }
 
-function compile(json: AvroJson, scope: Scope): Reader {
-  if (typeof json === 'string') return compileName(json, scope)
-  if (!('type' in json)) return compileUnion(json, scope)
-  const reader = withLogicalType(compileObject(json, scope), json)
-  if (json.name !== undefined) scope.types.set(toFullName(json, scope), reader)
+function compile(type: AvroType, readers: Readers): Reader {
+  const known = readers.get(type)
+  if (known === null)
+    throw new DataError(
+      `The Avro type ${nameOfType(type)} contains itself, which Loupe's Connect does not support.`,
+    )
+  if (known !== undefined) return known
+  if (type.kind === 'union') return compileUnion(type, readers)
+  readers.set(type, null)
+  const reader = withLogicalType(compileKind(type, readers), type.properties)
+  readers.set(type, reader)
   return reader
 }
 
-function compileName(name: string, { namespace, types }: Scope): Reader {
-  const [type, read] = PRIMITIVES.get(name) ?? []
-  if (type !== undefined && read !== undefined)
-    return { schema: name === 'null' ? { type, optional: true } : { type }, read, branch: name }
-  const reader = types.get(types.has(`${namespace}.${name}`) ? `${namespace}.${name}` : name)
-  if (reader) return reader
-  throw new DataError(`The Avro type ${name} contains itself, which Loupe's Connect does not support.`)
-}
-
-function compileObject(json: AvroObject, scope: Scope): Reader {
-  const { type, items = 'null', values = 'null', symbols = [], size = 0 } = json
-  const fullName = toFullName(json, scope)
-  const branch = fullName.slice(fullName.lastIndexOf('.') + 1)
-  switch (type) {
+function compileKind(type: Exclude<AvroType, UnionType>, readers: Readers): Reader {
+  switch (type.kind) {
     case 'enum':
       return {
-        schema: { type: 'string', name: fullName },
-        branch,
-        read: (cursor) => symbols[cursor.readIndex(symbols.length)] ?? null,
+        schema: { type: 'string', name: type.fullName },
+        read: (cursor) => type.symbols[cursor.readIndex(type.symbols.length)] ?? null,
       }
     case 'fixed':
       return {
-        schema: { type: 'bytes', name: fullName },
-        branch,
-        read: (cursor) => readBytes(cursor, cursor.skip(size)),
+        schema: { type: 'bytes', name: type.fullName },
+        read: (cursor) => readBytes(cursor, cursor.skip(type.sizeBytes)),
       }
     case 'map': {
-      const { schema, read } = compile(values, scope)
+      const { schema, read } = compile(type.values, readers)
       return {
-        schema: { type, keys: { type: 'string' }, values: schema },
-        branch: type,
+        schema: { type: 'map', keys: { type: 'string' }, values: schema },
         read: (cursor) => new Map(readBlocks(cursor, () => [readString(cursor), read(cursor)] as const)),
       }
     }
     case 'array': {
-      const { schema, read } = compile(items, scope)
+      const { schema, read } = compile(type.items, readers)
       const readItems = (cursor: AvroCursor) => readBlocks(cursor, () => read(cursor))
       const [key, value] = schema.type === 'struct' && schema.name === MAP_ENTRY_NAME ? schema.fields : []
       if (key === undefined || value === undefined)
-        return { schema: { type, items: schema }, branch: type, read: readItems }
+        return { schema: { type: 'array', items: schema }, read: readItems }
       const toEntry = (item: Value) =>
         item instanceof Struct
           ? ([item.values[0] ?? null, item.values[1] ?? null] as const)
           : ([null, null] as const)
       return {
         schema: { type: 'map', keys: key.schema, values: value.schema },
-        branch: type,
         read: (cursor) => new Map(readItems(cursor).map(toEntry)),
       }
     }
     case 'record':
-    case 'error':
-      return { ...compileRecord(json, fullName, scope), branch }
+      return compileRecord(type, readers)
     default:
-      return compile(type, scope)
+      return PRIMITIVES[type.kind]
   }
 }
 
-function compileRecord(json: AvroObject, fullName: string, { types }: Scope): Omit<Reader, 'branch'> {
-  types.set(fullName, null)
-  const namespace = fullName.slice(0, Math.max(fullName.lastIndexOf('.'), 0))
-  const fields = (json.fields ?? []).map(({ name, type, default: fallback }) => {
-    const { schema, read } = compile(type, { namespace, types })
+function compileRecord(record: RecordType, readers: Readers): Reader {
+  const fields = record.fields.map(({ name, type, defaultValue }) => {
+    const { schema, read } = compile(type, readers)
     const isPlain =
-      schema.type !== 'bytes' &&
-      (typeof fallback === 'string' || typeof fallback === 'boolean' || Number.isSafeInteger(fallback))
-    // The cast is safe, because `isPlain` has checked the type.
+      typeof defaultValue === 'string' ||
+      typeof defaultValue === 'boolean' ||
+      (typeof defaultValue === 'number' && Number.isSafeInteger(defaultValue))
     return {
       name,
       read,
-      schema: isPlain && schema.type !== 'struct' ? { ...schema, defaultValue: fallback as Value } : schema,
+      schema:
+        isPlain && schema.type !== 'bytes' && schema.type !== 'struct' ? { ...schema, defaultValue } : schema,
     }
   })
+  const properties = readProperties(record.properties)
   const schema: StructSchema = {
     type: 'struct',
-    ...readProperties(json),
-    name: json['connect.name'] ?? (/\.ConnectDefault\d*$/.test(fullName) ? undefined : fullName),
+    ...properties,
+    name: properties.name ?? (/\.ConnectDefault\d*$/.test(record.fullName) ? undefined : record.fullName),
     fields: fields.map((field) => ({ name: field.name, schema: field.schema })),
   }
   return {
@@ -198,8 +160,15 @@ function compileRecord(json: AvroObject, fullName: string, { types }: Scope): Om
 }
 
 /** A union of several types is a struct with one optional field for each. */
-function compileUnion(json: readonly AvroJson[], scope: Scope): Reader {
-  const branches = json.map((branch) => compile(branch, scope))
+function compileUnion(union: UnionType, readers: Readers): Reader {
+  const names = union.branches.map((type) => ('name' in type ? type.name : type.kind))
+  const branches = union.branches.map((type) => {
+    const hasOwnName = 'name' in type && names.indexOf(type.name) === names.lastIndexOf(type.name)
+    return {
+      ...compile(type, readers),
+      branch: hasOwnName ? type.name : nameOfType(type).replaceAll('.', '_'),
+    }
+  })
   const others = branches.filter(({ branch }) => branch !== 'null')
   const optional = others.length < branches.length
   const pick = (cursor: AvroCursor) => branches[cursor.readIndex(branches.length)]
@@ -207,7 +176,6 @@ function compileUnion(json: readonly AvroJson[], scope: Scope): Reader {
   if (only !== undefined && second === undefined)
     return {
       schema: { ...only.schema, optional },
-      branch: only.branch,
       read: (cursor) => pick(cursor)?.read(cursor) ?? null,
     }
   const fields = others.map(({ branch, schema }) => ({ name: branch, schema: { ...schema, optional: true } }))
@@ -221,16 +189,18 @@ function compileUnion(json: readonly AvroJson[], scope: Scope): Reader {
           others.map((other) => (other === picked ? other.read(cursor) : null)),
         )
   }
-  return { schema, branch: 'union', read }
+  return { schema, read }
 }
 
-function withLogicalType(reader: Reader, json: AvroObject): Reader {
+function withLogicalType(reader: Reader, json: JsonObject | undefined): Reader {
   const { schema, read } = reader
-  if (schema.type === 'struct') return reader
+  if (schema.type === 'struct' || json === undefined) return reader
   const properties = readProperties(json)
-  const logicalName =
-    json.logicalType === 'decimal' ? LOGICAL_NAMES.decimal : LOGICAL_TYPES[json.logicalType ?? '']
-  const name = json['connect.name'] ?? logicalName ?? schema.name
+  const { logicalType } = json
+  const name =
+    properties.name ??
+    (typeof logicalType === 'string' ? LOGICAL_TYPES[logicalType] : undefined) ??
+    schema.name
   if (name !== LOGICAL_NAMES.decimal || schema.type !== 'bytes') {
     const smallType = (['int8', 'int16'] as const).find((type) => type === json['connect.type'])
     return {
@@ -238,10 +208,10 @@ function withLogicalType(reader: Reader, json: AvroObject): Reader {
       schema: { ...(smallType === undefined ? schema : { type: smallType }), ...properties, name },
     }
   }
-  const scale = Number(json.scale ?? properties.parameters?.['scale'] ?? 0)
+  const scale = Number(json['scale'] ?? properties.parameters?.['scale'] ?? 0)
   const parameters = properties.parameters ?? {
     scale: String(scale),
-    'connect.decimal.precision': String(json.precision),
+    'connect.decimal.precision': String(Number(json['precision'])),
   }
   return {
     ...reader,
@@ -253,17 +223,22 @@ function withLogicalType(reader: Reader, json: AvroObject): Reader {
   }
 }
 
-function readProperties(json: AvroObject): Pick<Schema, 'doc' | 'version' | 'parameters'> {
+function readProperties(json: JsonObject = {}): Pick<Schema, 'name' | 'doc' | 'version' | 'parameters'> {
+  const {
+    'connect.name': name,
+    'connect.doc': doc,
+    'connect.version': version,
+    'connect.parameters': parameters,
+  } = json
+  const toText = (value: unknown) => (typeof value === 'string' ? value : stringifyExactly(value))
   return {
-    doc: json['connect.doc'],
-    version: json['connect.version'],
-    parameters: json['connect.parameters'],
+    name: typeof name === 'string' ? name : undefined,
+    doc: typeof doc === 'string' ? doc : undefined,
+    version: typeof version === 'number' ? version : undefined,
+    parameters: isJsonObject(parameters)
+      ? Object.fromEntries(Object.entries(parameters).map(([key, value]) => [key, toText(value)]))
+      : undefined,
   }
-}
-
-function toFullName({ name = '', namespace }: AvroObject, scope: Scope): string {
-  const prefix = namespace ?? scope.namespace
-  return name.includes('.') || !prefix ? name : `${prefix}.${name}`
 }
 
 function readBlocks<Item>(cursor: AvroCursor, read: () => Item): Item[] {

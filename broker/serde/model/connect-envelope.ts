@@ -3,10 +3,11 @@
  * module makes those values readable, and leaves all other text as it is.
  */
 import { int64FromJson } from '../../base/int64.ts'
-import { formatDecimal } from '../avro/decimal.ts'
+import { fieldsOf } from '../../base/objects.ts'
 import { formatTime, type TimeType } from '../avro/logical-time.ts'
 import { getJsonProperty, type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
+import { Decimal } from '../values/decimal.ts'
 import {
   CONNECT_TIME_TYPES,
   DECIMAL_NAME,
@@ -82,7 +83,7 @@ function toConnectType(schema: unknown): ConnectType | null {
   }
   const fieldTypes = (Array.isArray(fields) ? fields : []).flatMap((field: unknown) => {
     const fieldType = toConnectType(field)
-    return fieldType === null ? [] : [[String(Reflect.get(Object(field), 'field')), fieldType] as const]
+    return fieldType === null ? [] : [[String(fieldsOf(field)['field']), fieldType] as const]
   })
   return fieldTypes.length === 0 ? null : { kind: 'struct', fields: new Map(fieldTypes) }
 }
@@ -130,5 +131,7 @@ function convertScalar(node: JsonNode, type: ConnectType): string | null {
 function convertDecimal(node: JsonNode | undefined, scale: number): string | null {
   if (node?.kind !== 'string') return null
   const bytes = Buffer.from(node.value, 'base64')
-  return bytes.length > 0 && bytes.toString('base64') === node.value ? formatDecimal(bytes, { scale }) : null
+  return bytes.length > 0 && bytes.toString('base64') === node.value
+    ? Decimal.fromBytes(bytes, scale).toJsonText()
+    : null
 }

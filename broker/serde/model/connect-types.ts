@@ -1,4 +1,6 @@
 /** The logical types of Kafka Connect and Debezium, by the name of their schema. */
+
+import { fieldsOf } from '../../base/objects.ts'
 import type { TimeType } from '../avro/logical-time.ts'
 
 /** A decimal whose scale is a parameter of the schema. */
@@ -26,7 +28,7 @@ export function readDecimalParameters(
   parameters: unknown,
 ): { readonly scale: number; readonly precision: number | null } | null {
   const read = (name: string) => {
-    const text = String(Reflect.get(Object(parameters), name))
+    const text = String(fieldsOf(parameters)[name])
     return /^-?\d{1,3}$/.test(text) ? Number(text) : null
   }
   const scale = read('scale')

@@ -1,4 +1,7 @@
 /** Connect's data as JSON with a JSON Schema. The properties `connect.*` keep what JSON's types cannot say. */
+
+import { isObject } from '../../base/objects.ts'
+import { followPointer } from '../json-text/exact-json.ts'
 import { parseJsonNode } from '../json-text/json-node.ts'
 import { DataError } from './data-error.ts'
 import { readJsonValue, readSchemalessJson } from './read-json.ts'
@@ -112,10 +115,8 @@ function toSchema(json: JsonSchema | boolean | undefined, place: Place): Schema 
   const convert = (part: JsonSchema | boolean | undefined) =>
     toSchema(part, { ...place, depth: place.depth + 1 })
   if (json.$ref !== undefined) {
-    const [start, ...path] = json.$ref.split('/')
-    return start === '#'
-      ? convert(path.reduce((part, name) => Reflect.get(Object(part), name), place.root))
-      : null
+    const target = /^#(\/|$)/.test(json.$ref) ? followPointer(place.root, json.$ref) : null
+    return isObject(target) ? convert(target) : null
   }
   const branches =
     typeof json.type === 'object' ? json.type.map((type) => ({ ...json, type })) : (json.oneOf ?? json.anyOf)

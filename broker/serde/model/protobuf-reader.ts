@@ -1,11 +1,12 @@
 /** Reads Protobuf messages as Connect's structs. */
 import protobuf from 'protobufjs'
 import { toInt64 } from '../../base/int64.ts'
+import { fieldsOf } from '../../base/objects.ts'
 import { readMessageType } from '../protobuf/message-indexes.ts'
 import { parseProtoFile } from '../protobuf/parse-protobuf.ts'
 import type { SchemaText } from '../schema-codec.ts'
+import { Decimal } from '../values/decimal.ts'
 import { DataError } from './data-error.ts'
-import { Decimal } from './decimal.ts'
 import { type Data, LOGICAL_NAMES, type Schema, Struct, type StructSchema, type Value } from './schema.ts'
 
 const DAY_MS = 86_400_000
@@ -44,9 +45,9 @@ export function compileMessage(type: protobuf.Type, readers: Map<protobuf.Type, 
     new Struct(
       schema,
       fields.map((field) =>
-        field.schema.optional === true && !Object.hasOwn(Object(message), field.name)
+        field.schema.optional === true && !Object.hasOwn(fieldsOf(message), field.name)
           ? null
-          : field.read(Reflect.get(Object(message), field.name)),
+          : field.read(fieldsOf(message)[field.name]),
       ),
     )
   readers.set(type, { schema, read })
@@ -64,11 +65,14 @@ function compileField(field: protobuf.Field, readers: Map<protobuf.Type, Reader 
     }
     return {
       schema: { type: 'map', keys: { type: 'string' }, values: schema },
-      read: (map) => new Map(Object.entries(Object(map)).map(([key, item]) => [toKey(key), read(item)])),
+      read: (map) => new Map(Object.entries(fieldsOf(map)).map(([key, item]) => [toKey(key), read(item)])),
     }
   }
   if (field.repeated)
-    return { schema: { type: 'array', items: schema }, read: (items) => Array.from(Object(items), read) }
+    return {
+      schema: { type: 'array', items: schema },
+      read: (items) => (Array.isArray(items) ? items.map(read) : []),
+    }
   const optional = field.resolvedType instanceof protobuf.Type || (field.hasPresence && !field.required)
   return { schema: { ...schema, optional: Boolean(optional) }, read }
 }
@@ -83,7 +87,7 @@ function compileItem(field: protobuf.Field, readers: Map<protobuf.Type, Reader |
   if (resolvedType instanceof protobuf.Type)
     return compileKnownMessage(field, resolvedType, readers) ?? compileMessage(resolvedType, readers)
   if (type === 'string') return { schema: { type }, read: String }
-  if (type === 'bytes') return { schema: { type }, read: (bytes) => Buffer.from(Object(bytes)) }
+  if (type === 'bytes') return { schema: { type }, read: copyBytes }
   if (type === 'bool') return { schema: { type: 'boolean' }, read: Boolean }
   if (type === 'float' || type === 'double')
     return { schema: { type: type === 'float' ? 'float32' : 'float64' }, read: Number }
@@ -99,7 +103,7 @@ function compileKnownMessage(
   type: protobuf.Type,
   readers: Map<protobuf.Type, Reader | null>,
 ): Reader | null {
-  const get = (message: unknown, name: string): unknown => Reflect.get(Object(message), name)
+  const get = (message: unknown, name: string): unknown => fieldsOf(message)[name]
   const timeReader = (
     kind: 'date' | 'time' | 'timestamp',
     read: (part: (name: string) => number) => number,
@@ -122,7 +126,7 @@ function compileKnownMessage(
       )
     case 'confluent.type.Decimal': {
       const read = (message: unknown) =>
-        Decimal.fromBytes(Buffer.from(Object(get(message, 'value'))), Number(get(message, 'scale')))
+        Decimal.fromBytes(copyBytes(get(message, 'value')), Number(get(message, 'scale')))
       const [scale, precision] = ['scale', 'precision'].map((key) => {
         const pattern = new RegExp(`"value":"(-?\\d+)","key":"${key}"|"key":"${key}","value":"(-?\\d+)"`)
         const [, before, after] = pattern.exec(JSON.stringify(field.parsedOptions ?? null)) ?? []
@@ -151,4 +155,9 @@ function compileKnownMessage(
       return { schema, read: (message) => read(get(message, 'value')) }
     }
   }
+}
+
+/** protobufjs gives an empty array for missing bytes. */
+function copyBytes(bytes: unknown): Buffer {
+  return bytes instanceof Uint8Array ? Buffer.from(bytes) : Buffer.alloc(0)
 }

@@ -1,8 +1,8 @@
 /** Reads values and schemas from the JSON of Kafka's JsonConverter. No number is rounded. */
 import { toInt64 } from '../../base/int64.ts'
 import { getJsonProperty, type JsonNode } from '../json-text/json-node.ts'
+import { Decimal } from '../values/decimal.ts'
 import { DataError } from './data-error.ts'
-import { Decimal } from './decimal.ts'
 import { formatJavaFloat } from './java-text.ts'
 import { findField, LOGICAL_NAMES, type PrimitiveType, type Schema, Struct, type Value } from './schema.ts'
 

@@ -1,7 +1,8 @@
 /** Connect's data model. Schemas are immutable, so converters and transforms cache their work by identity. */
+
+import type { Decimal } from '../values/decimal.ts'
 import { DECIMAL_NAME } from './connect-types.ts'
 import { DataError } from './data-error.ts'
-import type { Decimal } from './decimal.ts'
 
 /** The types without parts. */
 export type PrimitiveType =

@@ -1,6 +1,7 @@
 /** Writes values and schemas as the JSON text of Kafka's JsonConverter, character for character. */
+
+import { Decimal } from '../values/decimal.ts'
 import { DataError } from './data-error.ts'
-import { Decimal } from './decimal.ts'
 import { formatJavaFloat } from './java-text.ts'
 import {
   cacheBySchema,

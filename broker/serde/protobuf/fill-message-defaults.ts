@@ -1,4 +1,5 @@
 import protobuf from 'protobufjs'
+import { isObject } from '../../base/objects.ts'
 import { shortestFloat } from '../shortest-float.ts'
 
 /**
@@ -78,8 +79,4 @@ function fieldDefaultValue(field: protobuf.Field): unknown {
 /** True for Protobuf's well-known types. They have special JSON formats: for example, a Timestamp is a string. */
 export function isWellKnown({ fullName }: protobuf.Type): boolean {
   return fullName.startsWith('.google.protobuf.')
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

@@ -3,6 +3,7 @@
 import protobuf from 'protobufjs'
 import protojson from 'protobufjs/ext/protojson.js'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import { toJsonValue } from '../json-text/exact-json.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { CodecOptions, SchemaCodec, SchemaText } from '../schema-codec.ts'
@@ -173,7 +174,7 @@ function encodeMessage(type: protobuf.Type, node: JsonNode): Uint8Array {
 /** Returns the bytes, or the reason why the value does not fit the message type. */
 function tryEncode(type: protobuf.Type, node: JsonNode): Uint8Array | string {
   try {
-    return type.encode(protojson.fromJson(type, toJsValue(node))).finish()
+    return type.encode(protojson.fromJson(type, toJsonValue(node, readNumber))).finish()
   } catch (error) {
     // The error message from protobufjs starts with the full name of the field or message.
     const reason = error instanceof Error ? error.message : String(error)
@@ -223,23 +224,7 @@ function splitIntoItems(
   return [{ node: value, singleItemValue: value }]
 }
 
-/**
- * Converts a JSON node to a JavaScript value. Integers that would lose precision become strings, which ProtoJSON also
- * accepts.
- */
-function toJsValue(node: JsonNode): unknown {
-  switch (node.kind) {
-    case 'null':
-      return null
-    case 'number':
-      return /^-?\d+$/.test(node.text) && !Number.isSafeInteger(Number(node.text))
-        ? node.text
-        : Number(node.text)
-    case 'array':
-      return node.items.map(toJsValue)
-    case 'object':
-      return Object.fromEntries(node.entries.map(({ key, value }) => [key, toJsValue(value)]))
-    default:
-      return node.value
-  }
+/** An integer that would lose precision becomes a string, which ProtoJSON also accepts. */
+function readNumber(text: string): number | string {
+  return /^-?\d+$/.test(text) && !Number.isSafeInteger(Number(text)) ? text : Number(text)
 }

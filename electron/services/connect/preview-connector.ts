@@ -2,9 +2,10 @@
  * Previews a config. A Java worker has no preview, so the built-in runtime simulates the converters and transforms of
  * its sinks, on records from the real topics.
  */
-import { RE2JS } from 're2js'
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
+import { TimeLimiter } from '#broker/ecosystem/time-limit'
+import { JavaRegex } from '#broker/serde/values/java-regex'
 import { type ConfigFix, type ConnectorConfig, type ConnectorPreview, PreviewStep } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
@@ -159,11 +160,28 @@ async function readSamples({ client, signal }: ConnectCall, config: ConnectorCon
   }
 }
 
+const MATCH_LIMIT_MS = 250
+
 function createTopicMatcher(config: ConnectorConfig): (topic: string) => boolean {
   if (!config['topics.regex']) return (topic) => splitList(config['topics']).includes(topic)
   try {
-    const pattern = RE2JS.compile(config['topics.regex'])
-    return (topic) => pattern.matches(topic)
+    const { whole } = new JavaRegex(config['topics.regex'])
+    const limiter = new TimeLimiter()
+    return (topic) => {
+      let isMatch = false
+      try {
+        limiter.run(MATCH_LIMIT_MS, () => {
+          isMatch = whole.test(topic)
+        })
+      } catch (cause) {
+        throw new AppError(
+          'invalid-input',
+          `topics.regex takes longer than ${MATCH_LIMIT_MS} ms for the topic ${topic}.`,
+          { cause },
+        )
+      }
+      return isMatch
+    }
   } catch (cause) {
     throw new AppError('invalid-input', `topics.regex cannot be used. ${describeError(cause)}`, { cause })
   }

@@ -2,7 +2,7 @@
  * Decodes existing records with a draft (a schema that the user is editing), and reports the fields that are dropped,
  * filled with a default, missing or misread.
  */
-import { parseExactJson } from '#broker/serde/json-text/exact-json'
+import { parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
@@ -10,7 +10,6 @@ import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { DraftImpact, FieldChange } from '#contract/schemas'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { compareFields, listFields } from './fields/compare-fields.ts'
-import { toJsonText } from './fields/exact-text.ts'
 import type { ListedField } from './fields/field-list.ts'
 import { findFieldValue } from './fields/find-field-value.ts'
 import type { RecordPayload } from './newest-payloads.ts'
@@ -134,7 +133,7 @@ export class ImpactCounter {
     for (const path of lostPaths) {
       const before = findFieldValue(value, path)
       if (before !== undefined && before !== null)
-        this.#countFieldEffect({ path, effect: 'lost', example: toJsonText(before) })
+        this.#countFieldEffect({ path, effect: 'lost', example: stringifyExactly(before) })
     }
     for (const { path, defaultValue, isRequired } of addedFields) {
       const hasParentObject =

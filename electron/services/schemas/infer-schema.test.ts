@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { schemaFormats } from '#broker/ecosystem/registry/formats/schema-formats'
-import { parseExactJson } from '#broker/serde/json-text/exact-json'
+import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { listFields } from './fields/compare-fields.ts'
 import { inferSchemaText } from './infer-schema.ts'
@@ -8,7 +8,7 @@ import { inferSchemaText } from './infer-schema.ts'
 const VALUES = [
   '{"id":9007199254740993,"total":1,"note":null,"items":[{"sku":"A1"},{"sku":"B2","count":2}]}',
   '{"id":2,"total":1.5,"note":"x","items":[],"ship-to":{"zip":"10115"}}',
-].map(parseExactJson)
+].map((text) => parseJsonNode(text))
 
 const inferDraft = (type: 'AVRO' | 'JSON' | 'PROTOBUF', values = VALUES) => {
   const text = inferSchemaText(values, { name: 'shop.orders', type })
@@ -45,11 +45,17 @@ describe('a schema that is inferred from record values', () => {
 
   it('accepts the values from which it was inferred', () => {
     const valueText = '{"id":9007199254740993,"total":1.5,"note":null,"items":[{"sku":"A1","count":null}]}'
-    const avroCodec = openSchemaCodec(inferDraft('AVRO', [parseExactJson(valueText)]))
+    const avroCodec = openSchemaCodec(inferDraft('AVRO', [parseJsonNode(valueText)]))
     expect(JSON.parse(avroCodec.decode(avroCodec.encode(valueText)))).toEqual(JSON.parse(valueText))
     const jsonCodec = openSchemaCodec(inferDraft('JSON'))
     expect(() => jsonCodec.encode('{"id":1,"total":2,"note":"a","items":[]}')).not.toThrow()
     expect(() => jsonCodec.encode('{"id":"1","total":2,"note":"a","items":[]}')).toThrow()
+  })
+
+  it('has a type that keeps every digit', () => {
+    const text = '{"price":1234567890.123456789012,"count":123456789012345678901234}'
+    const codec = openSchemaCodec(inferDraft('AVRO', [parseJsonNode(text)]))
+    expect(codec.decode(codec.encode(text))).toBe(text)
   })
 
   it('is valid for values of any kind', () => {
@@ -64,7 +70,7 @@ describe('a schema that is inferred from record values', () => {
       null,
       [[1], ['a']],
       { a: [1, 'b', { c: 1 }], '': 1, 'a b': 1, a_b: 2, many: objectWithManyFields },
-    ]
+    ].map((value) => parseJsonNode(JSON.stringify(value)))
     for (const value of values)
       for (const type of ['AVRO', 'JSON', 'PROTOBUF'] as const)
         expect(inferDraft(type, [value]).text).not.toBe('')

@@ -1,39 +1,20 @@
 /** Infers a draft schema from JSON values. */
-import type { JsonValue } from '#broker/serde/json-text/exact-json'
-import type { SchemaType } from '#contract/schemas'
-import { toJsonText } from './fields/exact-text.ts'
 
-/** An object with more distinct keys than this is treated as a map. */
-const MAX_FIELDS = 100
+import { type JsonNode } from '#broker/serde/json-text/json-node'
+import { inferShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '#broker/serde/json-text/shape'
+import type { SchemaType } from '#contract/schemas'
 
 type Scalar = 'null' | 'boolean' | 'integer' | 'number' | 'string'
-
-/** The kinds of values found at one field path. */
-interface Shape {
-  readonly scalars: ReadonlySet<Scalar>
-  /** The shape of the array items. Null if no value was an array. */
-  readonly items: Shape | null
-  /** Null if no value was an object. */
-  readonly fields: ReadonlyMap<string, SampledField> | null
-}
-
-interface SampledField {
-  readonly shape: Shape
-  /** True if the field is missing in at least one object. */
-  readonly isOptional: boolean
-}
-
-const EMPTY_SHAPE: Shape = { scalars: new Set(), items: null, fields: null }
 
 /**
  * Returns the text of a schema that describes `values`. The name of the root type is derived from `name`, which is
  * usually the topic name.
  */
 export function inferSchemaText(
-  values: readonly JsonValue[],
+  values: readonly JsonNode[],
   { name, type }: { readonly name: string; readonly type: SchemaType },
 ): string {
-  const shape = inferShape(values)
+  const shape = inferShape(values, { isRecord: type === 'PROTOBUF' })
   switch (type) {
     case 'AVRO':
       return JSON.stringify(new AvroTypeBuilder().typeOf(shape, toTypeName(name)), null, 2)
@@ -52,68 +33,26 @@ export function inferSchemaText(
   }
 }
 
-function inferShape(values: readonly JsonValue[]): Shape {
-  if (values.length === 0) return EMPTY_SHAPE
-  const arrays = values.filter((value) => Array.isArray(value))
-  const objects = values.filter(isObject)
-  return {
-    scalars: new Set(values.flatMap(scalarKindsOf)),
-    items: arrays.length === 0 ? null : inferShape(arrays.flat()),
-    fields: objects.length === 0 ? null : inferFields(objects),
-  }
+function scalarsOf({ kinds }: Shape): Scalar[] {
+  const scalars: Scalar[] = []
+  if (kinds & Kind.null) scalars.push('null')
+  if (kinds & Kind.boolean) scalars.push('boolean')
+  if (kinds & NUMBER_KINDS) scalars.push(kinds & Kind.fraction ? 'number' : 'integer')
+  if (kinds & Kind.text) scalars.push('string')
+  return scalars
 }
 
-function inferFields(objects: readonly JsonObject[]): ReadonlyMap<string, SampledField> {
-  const names = new Set(objects.flatMap((object) => Object.keys(object)))
-  return new Map(
-    [...names].map((name) => {
-      const values = objects.flatMap((object) => (Object.hasOwn(object, name) ? [object[name] ?? null] : []))
-      return [name, { shape: inferShape(values), isOptional: values.length < objects.length }]
-    }),
-  )
+/** Returns the items of the lists, the values of the maps and the fields of the other objects, each null if there are none. */
+function partsOf({ kinds, hint, items, fields }: Shape) {
+  return hint === 'map'
+    ? { items: null, values: items, fields: null }
+    : { items, values: null, fields: kinds & Kind.object ? fields : null }
 }
 
-function scalarKindsOf(value: JsonValue): readonly Scalar[] {
-  if (value === null) return ['null']
-  if (typeof value === 'boolean') return ['boolean']
-  // The parser represents unsafe integers as strings with a special prefix. `toJsonText` converts them back to digits.
-  if (typeof value === 'string') return [toJsonText(value).startsWith('"') ? 'string' : 'integer']
-  if (typeof value === 'number') return [Number.isInteger(value) ? 'integer' : 'number']
-  return []
-}
-
-type JsonObject = { readonly [key: string]: JsonValue }
-
-function isObject(value: JsonValue): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
-/** Returns true if an object has so many keys that it is probably a map, for example one keyed by id. */
-function isMap(fields: ReadonlyMap<string, SampledField>): boolean {
-  return fields.size > MAX_FIELDS
-}
-
-function mapValueShape(fields: ReadonlyMap<string, SampledField>): Shape {
-  return mergeShapes([...fields.values()].map(({ shape }) => shape))
-}
-
-function mergeShapes(shapes: readonly Shape[]): Shape {
-  const itemShapes = shapes.flatMap(({ items }) => items ?? [])
-  const fieldMaps = shapes.flatMap(({ fields }) => fields ?? [])
-  const names = new Set(fieldMaps.flatMap((fields) => [...fields.keys()]))
-  const mergeField = (name: string): SampledField => {
-    const sampledFields = fieldMaps.flatMap((fields) => fields.get(name) ?? [])
-    return {
-      shape: mergeShapes(sampledFields.map(({ shape }) => shape)),
-      isOptional:
-        sampledFields.length < fieldMaps.length || sampledFields.some(({ isOptional }) => isOptional),
-    }
-  }
-  return {
-    scalars: new Set(shapes.flatMap(({ scalars }) => [...scalars])),
-    items: itemShapes.length === 0 ? null : mergeShapes(itemShapes),
-    fields: fieldMaps.length === 0 ? null : new Map([...names].map((name) => [name, mergeField(name)])),
-  }
+function toAvroScalar(scalar: Scalar, shape: Shape): unknown {
+  if ((scalar !== 'integer' && scalar !== 'number') || numberTypeOf(shape) !== 'decimal')
+    return AVRO_SCALARS[scalar]
+  return { type: 'bytes', logicalType: 'decimal', precision: shape.digits + shape.scale, scale: shape.scale }
 }
 
 const AVRO_SCALARS = { null: 'null', boolean: 'boolean', integer: 'long', number: 'double', string: 'string' }
@@ -122,28 +61,29 @@ class AvroTypeBuilder {
   readonly #usedTypeNames = new Set<string>()
 
   typeOf(shape: Shape, name: string): unknown {
-    const { items, fields } = shape
-    const scalars = widenIntegers(shape.scalars).map((scalar) => AVRO_SCALARS[scalar])
+    const { items, values, fields } = partsOf(shape)
+    const scalars = scalarsOf(shape).map((scalar) => toAvroScalar(scalar, shape))
     const types: unknown[] = [
       ...scalars,
       ...(items === null ? [] : [{ type: 'array', items: this.typeOf(items, name) }]),
-      ...(fields === null ? [] : [this.#recordOrMapType(fields, name)]),
+      ...(values === null ? [] : [{ type: 'map', values: this.typeOf(values, name) }]),
+      ...(fields === null ? [] : [this.#recordType(fields, name)]),
     ]
     if (types.length === 0) return 'null'
     return types.length === 1 ? types[0] : types
   }
 
-  #recordOrMapType(fields: ReadonlyMap<string, SampledField>, name: string): object {
-    if (isMap(fields)) return { type: 'map', values: this.typeOf(mapValueShape(fields), name) }
+  #recordType(fields: readonly Shape[], name: string): object {
     const recordName = reserveUniqueName(name, this.#usedTypeNames)
     const fieldNames = new Set<string>()
     return {
       type: 'record',
       name: recordName,
-      fields: [...fields].map(([key, { shape, isOptional }]) => {
+      fields: fields.map((shape) => {
+        const key = shape.name
         const fieldName = reserveUniqueName(toFieldName(key), fieldNames)
         const type = this.typeOf(shape, toTypeName(key))
-        if (!isOptional && !shape.scalars.has('null')) return { name: fieldName, type }
+        if (!(shape.kinds & (Kind.missing | Kind.null))) return { name: fieldName, type }
         const nonNullTypes = (Array.isArray(type) ? type : [type]).filter(
           (branch: unknown) => branch !== 'null',
         )
@@ -154,31 +94,26 @@ class AvroTypeBuilder {
 }
 
 function buildJsonSchema(shape: Shape): object {
-  const { items, fields } = shape
+  const { items, values, fields } = partsOf(shape)
   const types = [
-    ...widenIntegers(shape.scalars),
+    ...scalarsOf(shape),
     ...(items === null ? [] : ['array']),
-    ...(fields === null ? [] : ['object']),
+    ...(shape.kinds & Kind.object ? ['object'] : []),
   ]
   return {
     ...(types.length === 0 ? {} : { type: types.length === 1 ? types[0] : types }),
     ...(items === null ? {} : { items: buildJsonSchema(items) }),
+    ...(values === null ? {} : { additionalProperties: buildJsonSchema(values) }),
     ...(fields === null ? {} : buildObjectKeywords(fields)),
   }
 }
 
-function buildObjectKeywords(fields: ReadonlyMap<string, SampledField>): object {
-  if (isMap(fields)) return { additionalProperties: buildJsonSchema(mapValueShape(fields)) }
-  const requiredNames = [...fields].filter(([, { isOptional }]) => !isOptional).map(([name]) => name)
+function buildObjectKeywords(fields: readonly Shape[]): object {
+  const requiredNames = fields.filter(({ kinds }) => !(kinds & Kind.missing)).map(({ name }) => name)
   return {
-    properties: Object.fromEntries([...fields].map(([name, { shape }]) => [name, buildJsonSchema(shape)])),
+    properties: Object.fromEntries(fields.map((shape) => [shape.name, buildJsonSchema(shape)])),
     ...(requiredNames.length === 0 ? {} : { required: requiredNames }),
   }
-}
-
-/** Removes `integer` if the field also has non-integer numbers, because `number` covers both. */
-function widenIntegers(scalars: ReadonlySet<Scalar>): readonly Scalar[] {
-  return [...scalars].filter((scalar) => scalar !== 'integer' || !scalars.has('number'))
 }
 
 const PROTO_SCALARS = { boolean: 'bool', integer: 'int64', number: 'double', string: 'string' }
@@ -187,43 +122,35 @@ const PROTO_SCALARS = { boolean: 'bool', integer: 'int64', number: 'double', str
 const PROTO_VALUE_TYPE = 'google.protobuf.Value'
 
 function formatProtoFile(shape: Shape, name: string): string {
-  const message = formatProtoMessage(
-    shape.fields ?? new Map([['value', { shape, isOptional: false }]]),
-    name,
-    '',
-  )
+  const message = formatProtoMessage(partsOf(shape).fields ?? [{ ...shape, name: 'value' }], name, '')
   const imports = message.includes(PROTO_VALUE_TYPE) ? 'import "google/protobuf/struct.proto";\n\n' : ''
   return `syntax = "proto3";\n\n${imports}${message}`
 }
 
-function formatProtoMessage(fields: ReadonlyMap<string, SampledField>, name: string, indent: string): string {
+function formatProtoMessage(fields: readonly Shape[], name: string, indent: string): string {
   const innerIndent = `${indent}  `
   const usedMessageNames = new Set<string>([name])
   const messages: string[] = []
   const typeOf = (shape: Shape, key: string): string => {
     const { items } = shape
-    const scalars = widenIntegers(shape.scalars).filter((scalar) => scalar !== 'null')
+    const scalars = scalarsOf(shape).filter((scalar) => scalar !== 'null')
     const [scalar] = scalars
-    if (scalars.length + (items === null ? 0 : 1) + (shape.fields === null ? 0 : 1) !== 1)
+    if (scalars.length + (items === null ? 0 : 1) + (partsOf(shape).fields === null ? 0 : 1) !== 1)
       return PROTO_VALUE_TYPE
     if (scalar !== undefined) return PROTO_SCALARS[scalar]
-    if (shape.fields === null) return PROTO_VALUE_TYPE
+    if (items !== null) return PROTO_VALUE_TYPE
     const messageName = reserveUniqueName(toTypeName(key), usedMessageNames)
     messages.push(formatProtoMessage(shape.fields, messageName, innerIndent))
     return messageName
   }
   const fieldNames = new Set<string>()
-  const lines = [...fields].map(([key, { shape }], index) => {
-    const fieldName = reserveUniqueName(toFieldName(key), fieldNames)
-    const { items } = shape
-    const isArrayField = items !== null && shape.fields === null && shape.scalars.size === 0
-    const isMapField =
-      shape.fields !== null && isMap(shape.fields) && items === null && shape.scalars.size === 0
-    const type = isArrayField
-      ? `repeated ${typeOf(items, key)}`
-      : isMapField
-        ? `map<string, ${typeOf(mapValueShape(shape.fields ?? new Map()), key)}>`
-        : typeOf(shape, key)
+  const lines = fields.map((shape, index) => {
+    const fieldName = reserveUniqueName(toFieldName(shape.name), fieldNames)
+    const kinds = shape.kinds & ~Kind.missing
+    const items = kinds === Kind.list || kinds === Kind.object ? shape.items : null
+    const itemType = typeOf(items ?? shape, shape.name)
+    const type =
+      items === null ? itemType : kinds === Kind.list ? `repeated ${itemType}` : `map<string, ${itemType}>`
     return `${innerIndent}${type} ${fieldName} = ${index + 1};\n`
   })
   return `${indent}message ${name} {\n${messages.join('')}${lines.join('')}${indent}}\n`

@@ -1,6 +1,7 @@
 /** Reads the newest records of topics, to test a draft schema or to infer a new one. */
 import { type KafkaClient, systemRuntime } from '#broker'
-import { type JsonValue, parseExactJson } from '#broker/serde/json-text/exact-json'
+import { blankComments } from '#broker/serde/json-text/exact-json'
+import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
@@ -62,13 +63,13 @@ export async function* measureDraftImpact(
 export async function readSampleValues(
   decoders: SchemaDecoders | null,
   options: { readonly client: KafkaClient; readonly topic: string; readonly signal: AbortSignal },
-): Promise<readonly JsonValue[]> {
+): Promise<readonly JsonNode[]> {
   const decode = async (schemaIdOrGuid: SchemaIdOrGuid | null, bytes: Buffer): Promise<string | null> => {
     if (schemaIdOrGuid === null) return bytes.toString('utf8')
     const decoder = await decoders?.load(schemaIdOrGuid)
     return decoder !== undefined && 'codec' in decoder ? decoder.codec.decode(bytes) : null
   }
-  const values: JsonValue[] = []
+  const values: JsonNode[] = []
   const chunks = readNewestPayloads({
     ...options,
     runtime: systemRuntime,
@@ -79,7 +80,7 @@ export async function readSampleValues(
     for (const { schemaIdOrGuid, bytes } of chunk) {
       try {
         const text = await decode(schemaIdOrGuid, bytes)
-        if (text !== null) values.push(parseExactJson(text))
+        if (text !== null) values.push(parseJsonNode(blankComments(text), { allowsDuplicateKeys: true }))
       } catch (error) {
         // Skip a value that cannot be decoded.
         if (!(error instanceof PayloadError || error instanceof InvalidSchemaError)) throw error

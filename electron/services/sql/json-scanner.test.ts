@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { emptyShape } from '#broker/serde/json-text/shape'
 import { JsonScanner } from './json-scanner.ts'
-import { emptyShape, sqlTypeOf } from './shape.ts'
+import { sqlTypeOf } from './shape.ts'
 
 describe('JsonScanner', () => {
   it.each([

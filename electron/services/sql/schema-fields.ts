@@ -8,12 +8,13 @@ import { parseAvroSchema } from '#broker/serde/avro/avro-codec'
 import { type AvroType, nameOfType } from '#broker/serde/avro/avro-type'
 import { hasWrappers } from '#broker/serde/avro/union-text'
 import { parseExactJson } from '#broker/serde/json-text/exact-json'
+import { Kind, type Shape } from '#broker/serde/json-text/shape'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import { parseProtoFile, parseProtoFiles } from '#broker/serde/protobuf/parse-protobuf'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { ProtoSchema } from '#contract/proto-schema'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import { findOrAddField, getOrCreateItemShape, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
+import { findOrAddField, getOrCreateItemShape, MAX_TYPED_DEPTH } from './shape.ts'
 
 /** Maximum number of fields of a record in a schema. A table in PostgreSQL can have 1,600 columns. */
 const MAX_DECLARED_FIELDS = 2_000

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { emptyShape } from '#broker/serde/json-text/shape'
 import { JsonScanner } from './json-scanner.ts'
-import { emptyShape } from './shape.ts'
 import { shapePattern } from './shape-pattern.ts'
 
 it.each([

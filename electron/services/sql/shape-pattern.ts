@@ -3,7 +3,9 @@
  * topic are such objects, and matching them is several times faster than parsing them with `JsonScanner`. Each input
  * can match in only one way, which limits backtracking.
  */
-import { DOUBLE_DIGITS, Kind, type Shape } from './shape.ts'
+
+import { Kind, type Shape } from '#broker/serde/json-text/shape'
+import { DOUBLE_DIGITS } from './shape.ts'
 
 /** V8 does not optimize patterns that are much longer than this. */
 const MAX_PATTERN_LENGTH = 16_000

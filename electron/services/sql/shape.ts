@@ -1,25 +1,8 @@
-/** Type inference. The shape of a field tracks which kinds of values occur in it, and determines its column type. */
+/** The column types of inferred shapes. */
+
+import { emptyShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier } from '#contract/logic/sql-text'
 
-/** Bits of `Shape.kinds`. */
-export const Kind = {
-  boolean: 1,
-  integer: 2,
-  /** An integer outside of int64. */
-  hugeInteger: 4,
-  fraction: 8,
-  /** A number that DOUBLE would round, or a decimal field of a registered schema. */
-  exact: 16,
-  text: 32,
-  date: 64,
-  timestamp: 128,
-  nanoseconds: 256,
-  zoned: 512,
-  list: 1_024,
-  object: 2_048,
-} as const
-
-const NUMBER_KINDS = Kind.integer | Kind.hugeInteger | Kind.fraction | Kind.exact
 const TEXT_KINDS = Kind.text | Kind.date | Kind.timestamp | Kind.nanoseconds | Kind.zoned
 const TYPE_FAMILIES = Object.entries({
   booleans: Kind.boolean,
@@ -36,34 +19,6 @@ export const MAX_TYPED_DEPTH = 12
 /** Number of significant digits that DOUBLE always preserves. */
 export const DOUBLE_DIGITS = 15
 const MAX_DECIMAL_DIGITS = 38
-
-/**
- * The inferred type of a field. It is mutable for speed: the scanner updates it for every value of a topic. Snapshots
- * store it as JSON.
- */
-export interface Shape {
-  readonly name: string
-  kinds: number
-  /** Maximum number of digits before and after the decimal point. */
-  digits: number
-  scale: number
-  /** The digits before the decimal point that a schema declares. Absent if no schema declares a precision. */
-  declaredDigits?: number
-  /**
-   * A hint from a registered schema. `number` means that string values contain numbers, and `map` means that the object
-   * is a map.
-   */
-  hint: 'number' | 'map' | null
-  readonly fields: Shape[]
-  /** The items of a list, or the values of a map. */
-  items: Shape | null
-  /** True if the object has a field that a STRUCT cannot represent. */
-  hasOtherFields: boolean
-}
-
-export function emptyShape(name = ''): Shape {
-  return { name, kinds: 0, digits: 0, scale: 0, hint: null, fields: [], items: null, hasOtherFields: false }
-}
 
 export function getOrCreateItemShape(shape: Shape): Shape {
   shape.items ??= emptyShape()
@@ -136,9 +91,10 @@ function typeFamilyNames({ kinds }: Shape): string[] {
   return TYPE_FAMILIES.filter(([, bits]) => kinds & bits).map(([name]) => name)
 }
 
-function numberType({ kinds, digits, scale, declaredDigits }: Shape): string {
-  if (!(kinds & (Kind.fraction | Kind.hugeInteger))) return 'BIGINT'
-  if (kinds & Kind.fraction && !(kinds & Kind.exact)) return 'DOUBLE'
+function numberType(shape: Shape): string {
+  const type = numberTypeOf(shape)
+  if (type !== 'decimal') return type === 'int64' ? 'BIGINT' : 'DOUBLE'
+  const { digits, scale, declaredDigits } = shape
   if (digits + scale > MAX_DECIMAL_DIGITS) return 'VARCHAR'
   // Without a declared precision, the widest type leaves room for calculations.
   const precision = Math.max(declaredDigits ?? MAX_DECIMAL_DIGITS, digits) + scale

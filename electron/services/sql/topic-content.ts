@@ -3,10 +3,11 @@
  * writes.
  */
 
+import { emptyShape, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
 import type { SqlColumn } from '#contract/sql'
 import { MAX_DATE_MS } from '#contract/values'
-import { emptyShape, type Shape, sqlTypeOf, structTypeOf, typeConflictWarnings } from './shape.ts'
+import { sqlTypeOf, structTypeOf, typeConflictWarnings } from './shape.ts'
 
 /**
  * Describes the record values that were read: the inferred field types, and the number of values that are not JSON

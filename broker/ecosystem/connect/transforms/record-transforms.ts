@@ -2,7 +2,6 @@
 
 import { DataError } from '../../../serde/model/data-error.ts'
 import { cacheBySchema, STRING_SCHEMA, Struct, type StructSchema } from '../../../serde/model/schema.ts'
-import { compileDatePattern } from '../data/date-pattern.ts'
 import { ConfigError } from '../errors.ts'
 import type { Plugin, PredicatePlugin, TransformPlugin } from '../plugin.ts'
 import {
@@ -29,22 +28,6 @@ function predicate(
   create: PredicatePlugin['create'],
 ): PredicatePlugin {
   return { type: 'predicate', name: `${TRANSFORMS_PACKAGE}.predicates.${name}`, config, create }
-}
-
-/** Replaces Java's `$1`, `${name}` and `\$` with the groups of a match. @throws DataError. */
-export function expandReplacement(replacement: string, match: RegExpExecArray): string {
-  return replacement.replace(/\\.|\$\d\d?|\$\{\w+\}/g, (text) => {
-    if (text.startsWith('\\')) return text.slice(1)
-    const name = text.replace(/[${}]/g, '')
-    const groups: Readonly<Record<string, string | undefined>> = {
-      ...Object.fromEntries(match.entries()),
-      ...match.groups,
-    }
-    if (Object.hasOwn(groups, name)) return groups[name] ?? ''
-    // Without a group 12, `$12` is the group 1 and the digit 2.
-    if (/^\d\d$/.test(name)) return expandReplacement(text.slice(0, 2), match) + text.slice(2)
-    throw new DataError(`The pattern has no group ${text}.`)
-  })
 }
 
 function headerFrom(part: 'key' | 'value'): TransformPlugin {
@@ -138,16 +121,15 @@ export const RECORD_TRANSFORMS: readonly Plugin[] = [
       { name: 'replacement', required: true, doc: 'The new name, with $1 for a group.' },
     ],
     (settings) => {
-      const pattern = settings.pattern('regex')
+      const pattern = settings.regex('regex')
       const replacement = settings.text('replacement')
       // Java checks the whole name, but then replaces the first match, which can be shorter.
-      const unanchoredPattern = new RegExp(pattern.source.slice(1, -1), pattern.flags)
       return (record) => {
-        const match = pattern.test(record.topic) ? unanchoredPattern.exec(record.topic) : null
+        const match = pattern.whole.test(record.topic) ? pattern.find(record.topic) : null
         if (match === null) return record
         return {
           ...record,
-          topic: expandReplacement(replacement, match) + record.topic.slice(match[0].length),
+          topic: pattern.expand(match, replacement) + record.topic.slice(match[0].length),
         }
       }
     },
@@ -163,7 +145,7 @@ export const RECORD_TRANSFORMS: readonly Plugin[] = [
       },
     ],
     (settings) => {
-      const pattern = compileDatePattern('timestamp.format', settings.text('timestamp.format'))
+      const pattern = settings.timePattern('timestamp.format')
       const format = settings.text('topic.format')
       return (record) => {
         const { topic, timestampMs } = record

@@ -97,7 +97,7 @@ it.each([
   ['RegexRouter', 'regex=(;replacement=x', 'not a valid regular expression: unterminated group.'],
   ['RegexRouter', 'regex=(.*);replacement=$2', 'no group $2'],
   ['TimestampConverter$Value', 'field=id;target.type=string;format=yyyy', 'too far from 1970'],
-  ['TimestampRouter', 'timestamp.format=ww', 'the letter w'],
+  ['TimestampRouter', 'timestamp.format=QQ', 'unknown letter Q'],
 ])('%s explains why %s fails', async (type, settings, message) => {
   await expect(runPipeline({ ...PLAIN_JSON, ...configOf(type, settings) }, { value: ORDER })).rejects.toThrow(
     message,

@@ -1,7 +1,6 @@
 /** The transforms that change the values of fields: Cast, MaskField and TimestampConverter. */
 import { type Int64, toInt64 } from '../../../base/int64.ts'
 import { DataError } from '../../../serde/model/data-error.ts'
-import { Decimal } from '../../../serde/model/decimal.ts'
 import { formatJavaFloat, formatJavaText, toTimeMs } from '../../../serde/model/java-text.ts'
 import { parseInteger } from '../../../serde/model/read-json.ts'
 import {
@@ -16,7 +15,8 @@ import {
   type StructSchema,
   type Value,
 } from '../../../serde/model/schema.ts'
-import { checkTimeRange, compileDatePattern } from '../data/date-pattern.ts'
+import { toDate } from '../../../serde/values/calendar.ts'
+import { Decimal } from '../../../serde/values/decimal.ts'
 import { ConfigError } from '../errors.ts'
 import type { TransformPlugin } from '../plugin.ts'
 import {
@@ -246,8 +246,7 @@ const timestampConverter = forKeyAndValue(
   ],
   (settings) => {
     const target = settings.text('target.type')
-    const pattern =
-      settings.text('format') === '' ? null : compileDatePattern('format', settings.text('format'))
+    const pattern = settings.text('format') === '' ? null : settings.timePattern('format')
     if (target === 'string' && pattern === null)
       throw new ConfigError('format', 'The target type string needs a format.')
     const unit = NANOSECONDS[settings.text('unix.precision')] ?? 1n
@@ -266,7 +265,7 @@ const timestampConverter = forKeyAndValue(
     const write = (timeMs: Int64): Value => {
       if (target === 'unix') return toInt64((BigInt(timeMs) * 1_000_000n) / unit)
       if (target === 'Timestamp') return timeMs
-      checkTimeRange(Number(timeMs))
+      toDate(Number(timeMs)) // refuses a time without a date
       const days = Math.floor(Number(timeMs) / DAY_MS)
       if (target === 'Date' || target === 'Time')
         return target === 'Date' ? days : Number(timeMs) - days * DAY_MS

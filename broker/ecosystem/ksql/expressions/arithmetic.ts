@@ -1,8 +1,9 @@
 /** The operators + - * / %. Integers wrap on overflow, and decimals are never rounded. */
 import { addInt64, type Int64, subtractInt64, toInt64 } from '../../../base/int64.ts'
+import { type DecimalType, powerOfTen } from '../../../serde/values/decimal.ts'
 import type { ExpressionOf } from '../language/ast.ts'
 import { widenNumbers } from '../types/cast.ts'
-import { type Digits, digitsOf, powerOfTen } from '../types/decimal.ts'
+import { digitsOf } from '../types/decimal.ts'
 import { KsqlError, type Span } from '../types/ksql-error.ts'
 import { decimalOf, formatType, isNumeric, type SqlType, type SqlValue, STRING } from '../types/sql-type.ts'
 import { untyped } from '../types/value-parts.ts'
@@ -112,7 +113,7 @@ export function compileSign({ operator, span }: ExpressionOf<'sign'>, operand: T
 
 function findDecimalOperation(
   operator: Operator,
-  [left, right]: readonly [Digits, Digits],
+  [left, right]: readonly [DecimalType, DecimalType],
   span: Span,
 ): readonly [SqlType, (left: Int64, right: Int64) => bigint] {
   const [leftWhole, rightWhole] = [left.precision - left.scale, right.precision - right.scale]

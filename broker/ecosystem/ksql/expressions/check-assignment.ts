@@ -1,4 +1,4 @@
-import { digitsOf, shiftDecimal } from '../types/decimal.ts'
+import { checkScale, digitsOf } from '../types/decimal.ts'
 import { KsqlError, type Span } from '../types/ksql-error.ts'
 import { formatType, isNumeric, type SqlType } from '../types/sql-type.ts'
 import { isTimeKind } from '../types/time-text.ts'
@@ -26,7 +26,7 @@ export function checkAssignment(
       checkAssignment(parts?.[index] ?? field, target.type, span)
     }
   } else if (from.kind === 'DECIMAL' && to.kind === 'DECIMAL' && typeof constant === 'bigint') {
-    withSpan(span, () => shiftDecimal(constant, digitsOf(to).scale - from.scale, 'exact'))
+    withSpan(span, () => checkScale(constant, from.scale - digitsOf(to).scale))
   } else if (
     from.kind !== to.kind &&
     !(isNumeric(from) && NUMBERS_BY_WIDTH.indexOf(from.kind) < NUMBERS_BY_WIDTH.indexOf(to.kind))

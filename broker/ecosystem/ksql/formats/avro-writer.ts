@@ -2,10 +2,10 @@
 import type { Int64 } from '../../../base/int64.ts'
 import type { AvroType, RecordField } from '../../../serde/avro/avro-type.ts'
 import type { AvroWriter } from '../../../serde/avro/avro-writer.ts'
-import { encodeAvro } from '../../../serde/avro/encode-avro.ts'
+import { encodeAvro, encodeDefault } from '../../../serde/avro/encode-avro.ts'
 import { parseJsonNode } from '../../../serde/json-text/json-node.ts'
 import { writeBlock } from '../../../serde/model/avro-format.ts'
-import { Decimal } from '../../../serde/model/decimal.ts'
+import { Decimal } from '../../../serde/values/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, type SqlField, type SqlType, type SqlValue } from '../types/sql-type.ts'
 import { type Entries, type List, untyped } from '../types/value-parts.ts'
@@ -105,8 +105,7 @@ function compileField(fields: readonly SqlField[], { name, type, defaultValue }:
   return (writer, values) => {
     const value = values[index] ?? null
     try {
-      if (value === null && usesDefault)
-        writer.writeFixed(encodeAvro(type, parseJsonNode(JSON.stringify(defaultValue))))
+      if (value === null && usesDefault) writer.writeFixed(encodeDefault(type, defaultValue).bytes)
       else write(writer, value)
     } catch (error) {
       throw error instanceof KsqlError ? new KsqlError(`${name}: ${error.message}`) : error

@@ -1,5 +1,5 @@
 /** Maps between SQL and Connect's data model, in which `broker/serde` reads the registry's formats. */
-import { Decimal } from '../../../serde/model/decimal.ts'
+
 import { formatJavaText } from '../../../serde/model/java-text.ts'
 import {
   isArray,
@@ -9,6 +9,7 @@ import {
   Struct,
   type Value,
 } from '../../../serde/model/schema.ts'
+import { Decimal } from '../../../serde/values/decimal.ts'
 import { findCast } from '../types/cast.ts'
 import { fitDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'

@@ -1,9 +1,10 @@
 /** The format DELIMITED: one line of CSV. An empty field is null. */
+
+import { DAY_MS } from '../../../serde/values/time-zone.ts'
 import { fitDecimal, parseDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { SqlType, SqlValue } from '../types/sql-type.ts'
 import { isTimeKind, parseTimeText } from '../types/time-text.ts'
-import { DAY_MS } from '../types/time-zone.ts'
 import { createTextWriter, parseBase64, parseDouble, parseInteger } from '../types/value-text.ts'
 import type { FormatSpec, RowReader, RowWriter } from './format.ts'
 

@@ -1,11 +1,11 @@
 /** The entry points of all formats. Every function, and every reader and writer, throws only KsqlError. */
-import { describeError } from '../../../base/logger.ts'
 import { parseAvroSchema } from '../../../serde/avro/avro-codec.ts'
 import { AvroWriter } from '../../../serde/avro/avro-writer.ts'
-import { avroFormat } from '../../../serde/model/avro-format.ts'
+import { createAvroText } from '../../../serde/model/avro-format.ts'
 import { compileAvroSchema, createAvroReader } from '../../../serde/model/avro-reader.ts'
 import { jsonSchemaFormat, parseJsonSchema } from '../../../serde/model/json-schema-format.ts'
 import { createProtobufReader } from '../../../serde/model/protobuf-reader.ts'
+import { createProtoText } from '../../../serde/model/protobuf-text.ts'
 import { cacheBySchema, type Data, type Schema } from '../../../serde/model/schema.ts'
 import { encodeMessageIndexes } from '../../../serde/protobuf/message-indexes.ts'
 import type { SchemaText } from '../../../serde/schema-codec.ts'
@@ -23,6 +23,7 @@ import {
   structOf,
 } from '../types/sql-type.ts'
 import { type List, unlessNull } from '../types/value-parts.ts'
+import { withKsqlErrors } from '../types/with-ksql-errors.ts'
 import { compileAvroWriter } from './avro-writer.ts'
 import { createValueReader, toConnectSchema, toSqlType } from './connect-data.ts'
 import { createDelimitedReader, createDelimitedWriter, findDelimiter } from './delimited.ts'
@@ -37,7 +38,7 @@ import type {
 import { createJsonReader } from './json-reader.ts'
 import { createJsonWriter } from './json-writer.ts'
 import { KAFKA_CODECS } from './kafka-format.ts'
-import { createMessageWriter, createProtoText, findMessage } from './protobuf.ts'
+import { createMessageWriter, findMessage } from './protobuf.ts'
 
 const MAX_CACHED_READERS = 1_000
 const DEFAULT_AVRO_NAME = 'io.confluent.ksql.avro_schemas.KsqlDataSourceSchema'
@@ -101,18 +102,22 @@ export function checkFormat(spec: FormatSpec): void {
 export function createSchema(spec: FormatSpec): SchemaText {
   return withKsqlErrors((): SchemaText => {
     if (spec.format.startsWith('PROTOBUF'))
-      return { type: 'PROTOBUF', text: createProtoText(spec), references: [] }
+      return {
+        type: 'PROTOBUF',
+        text: createProtoText(
+          {
+            fields: spec.columns.map(({ name, type }) => ({ name, schema: toConnectSchema(type) })),
+            name: spec.schemaFullName,
+          },
+          { dialect: 'sql', nullable: spec.nullableRepresentation },
+        ),
+        references: [],
+      }
     const { type } = topOf(spec)
     if (spec.format !== 'AVRO')
       return { type: 'JSON', text: jsonSchemaFormat.createWriter(toConnectSchema(type)).text, references: [] }
-    const { text } = avroFormat.createWriter(toConnectSchema(type, spec.schemaFullName ?? DEFAULT_AVRO_NAME))
-    // All records share one namespace, which Java writes only for the outermost.
-    let recordCount = 0
-    return {
-      type: 'AVRO',
-      text: text.replace(/,"namespace":"[^"]*"/g, (namespace) => (recordCount++ === 0 ? namespace : '')),
-      references: [],
-    }
+    const schema = toConnectSchema(type, spec.schemaFullName ?? DEFAULT_AVRO_NAME)
+    return { type: 'AVRO', text: createAvroText(schema, { hasOneNamespace: true }), references: [] }
   })(undefined)
 }
 
@@ -237,15 +242,4 @@ function topOf({ format, columns, isUnwrapped }: FormatSpec): {
 } {
   const only = isUnwrapped && FORMATS[format].canUnwrap ? columns[0] : undefined
   return { type: only?.type ?? structOf(columns), isUnwrapped: only !== undefined }
-}
-
-/** The parsers and decoders have errors of their own. */
-function withKsqlErrors<Input, Result>(work: (input: Input) => Result): (input: Input) => Result {
-  return (input) => {
-    try {
-      return work(input)
-    } catch (cause) {
-      throw cause instanceof KsqlError ? cause : new KsqlError(describeError(cause), undefined, { cause })
-    }
-  }
 }

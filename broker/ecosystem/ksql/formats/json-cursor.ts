@@ -1,37 +1,35 @@
+import {
+  CODES,
+  findStringEnd,
+  findValueEnd,
+  INVALID,
+  type JsonBytes,
+  skipWhitespace,
+} from '../../../serde/json-text/json-bytes.ts'
+import { MAX_JSON_DEPTH } from '../../../serde/json-text/json-node.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 
-const MAX_DEPTH = 500
-
-/** The bytes of JSON's syntax. */
-export const CODES = {
-  quote: 34,
-  comma: 44,
-  colon: 58,
-  openArray: 91,
-  closeArray: 93,
-  openObject: 123,
-  closeObject: 125,
-  n: 110,
-} as const
-
 /** Reads JSON straight from bytes, so that unused values cost little and no number is rounded. Methods throw KsqlError. */
-export class JsonCursor {
+export class JsonCursor implements JsonBytes {
   readonly bytes: Buffer
   position: number
-  #hasEscapes = false
+  readonly end: number
+  readonly allowsControlCharacters = true
+  hasEscapes = false
+  hasLineBreaks = false
 
   constructor(bytes: Buffer) {
     this.bytes = bytes
+    this.end = bytes.length
     this.position = bytes[0] === 0xef && bytes[1] === 0xbb ? 3 : 0 // a byte order mark
   }
 
   /** Skips white space. Returns the next byte, or -1. */
   peek(): number {
-    for (; this.position < this.bytes.length; this.position += 1) {
-      const code = this.bytes[this.position] ?? -1
-      if (code > 32 || (code !== 32 && code !== 10 && code !== 13 && code !== 9)) return code
-    }
-    return -1
+    const code = this.bytes[this.position] ?? -1
+    if (code > 32) return code
+    this.position = skipWhitespace(this, this.position)
+    return this.bytes[this.position] ?? -1
   }
 
   expect(code: number): void {
@@ -64,10 +62,15 @@ export class JsonCursor {
   }
 
   readString(): string {
-    const start = this.#skipString()
-    if (!this.#hasEscapes) return this.bytes.toString('utf8', start + 1, this.position - 1)
+    if (this.peek() !== CODES.quote) this.fail('"')
+    const start = this.position
+    this.hasEscapes = false
+    const end = findStringEnd(this, start)
+    if (end === INVALID) this.fail('a valid string')
+    this.position = end
+    if (!this.hasEscapes) return this.bytes.toString('utf8', start + 1, end - 1)
     try {
-      return JSON.parse(this.bytes.toString('utf8', start, this.position))
+      return JSON.parse(this.bytes.toString('utf8', start, end))
     } catch {
       return this.fail('a valid string')
     }
@@ -85,7 +88,7 @@ export class JsonCursor {
       value = value * 10 + code - 48
       end += 1
     }
-    if (end === start || end - start > 15 || isWordCode(code)) return undefined
+    if (end === start || end - start > 15 || code === 46 || (code | 32) === 101) return undefined // `.`, `e` or `E`
     this.position = end
     return isNegative ? 0 - value : value
   }
@@ -98,60 +101,20 @@ export class JsonCursor {
     return this.bytes.toString('utf8', start, this.position)
   }
 
-  skipValue(depth = 0): void {
+  skipValue(): void {
     const code = this.peek()
-    if (code === CODES.quote) this.#skipString()
-    else if (code === CODES.openArray || code === CODES.openObject) {
-      if (depth > MAX_DEPTH) this.fail(`a nesting of at most ${MAX_DEPTH} levels`)
-      for (let hasMore = this.open(code); hasMore; hasMore = this.next(code + 2)) {
-        if (code === CODES.openObject) {
-          this.#skipString()
-          this.expect(CODES.colon)
-        }
-        this.skipValue(depth + 1)
-      }
-    } else if (this.readShortInteger() === undefined) {
-      const start = this.position
-      while (isWordCode(this.bytes[this.position] ?? 0)) this.position += 1
-      if (
-        !/^(true|false|null|-?\d+(\.\d+)?([eE][+-]?\d+)?)$/.test(
-          this.bytes.toString('latin1', start, this.position),
-        )
+    if (code !== CODES.quote && this.readShortInteger() !== undefined) return
+    const end = findValueEnd(this, this.position, 0)
+    if (end === INVALID)
+      this.fail(
+        code === CODES.openArray || code === CODES.openObject
+          ? `valid JSON with a nesting of at most ${MAX_JSON_DEPTH} levels`
+          : 'a value',
       )
-        this.fail('a value')
-    }
+    this.position = end
   }
 
   fail(expected: string): never {
     throw new KsqlError(`The JSON does not fit: ${expected} is expected at byte ${this.position}.`)
   }
-
-  #skipString(): number {
-    this.expect(CODES.quote)
-    const { bytes, position: start } = this
-    this.#hasEscapes = false
-    for (let index = start; index < bytes.length; index += 1) {
-      const code = bytes[index]
-      if (code === CODES.quote) {
-        this.position = index + 1
-        return start - 1
-      }
-      if (code === 92) {
-        this.#hasEscapes = true
-        index += 1
-      }
-    }
-    return this.fail('a string with an end')
-  }
-}
-
-function isWordCode(code: number): boolean {
-  return (
-    (code >= 97 && code <= 122) ||
-    (code >= 48 && code <= 57) ||
-    code === 46 ||
-    code === 45 ||
-    code === 43 ||
-    code === 69
-  )
 }

@@ -1,11 +1,13 @@
 /** Reads JSON as SQL values. A field matches its column exactly, or else in upper case. */
 import { compactJson } from '../../../serde/json-text/exact-json.ts'
-import { parseDecimal, shiftDecimal } from '../types/decimal.ts'
+import { CODES } from '../../../serde/json-text/json-bytes.ts'
+import { shiftDecimal } from '../../../serde/values/decimal.ts'
+import { parseDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { Row, SqlField, SqlType, SqlValue } from '../types/sql-type.ts'
 import { createFieldParser } from './delimited.ts'
 import type { FormatSpec, RowReader } from './format.ts'
-import { CODES, JsonCursor } from './json-cursor.ts'
+import { JsonCursor } from './json-cursor.ts'
 
 /** How many keys of an object are remembered by their position. */
 const MAX_REMEMBERED_KEYS = 1_000

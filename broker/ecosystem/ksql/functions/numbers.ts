@@ -1,8 +1,9 @@
 /** The functions for numbers. */
 import { type Int64, subtractInt64 } from '../../../base/int64.ts'
+import { decimalToDouble, type Rounding, shiftDecimal } from '../../../serde/values/decimal.ts'
 import { doubleToBigint } from '../types/cast.ts'
 import { compareValues, isOrdered } from '../types/compare-values.ts'
-import { decimalToDouble, digitsOf, parseDecimal, type Rounding, shiftDecimal } from '../types/decimal.ts'
+import { digitsOf, parseDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { decimalOf, formatType, type SqlValue } from '../types/sql-type.ts'
 import { defineScalars, nullable, type ScalarVariant, strict } from './define.ts'

@@ -1,21 +1,23 @@
 /** The functions for regular expressions and URLs. */
+
+import { type JavaRegex } from '../../../serde/values/java-regex.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { SqlValue } from '../types/sql-type.ts'
 import { cachePatterns } from './cache-patterns.ts'
 import { defineScalars, type ScalarVariant, strict } from './define.ts'
-import { compileJavaRegex } from './java-regex.ts'
+import { compileLimitedRegex } from './limited-regex.ts'
 
 const URL_PARTS =
   /^(?:(?<protocol>[a-zA-Z][\w+.-]*):)?(?:\/\/(?:[^/?#@]*@)?(?<host>\[[^\]]*\]|[^/?#:]*)(?::(?<port>\d*))?)?(?<path>[^?#]*)(?:\?(?<query>[^#]*))?(?:#(?<fragment>.*))?$/s
 
 const urlPart = (name: string) => strict('url STRING', 'STRING', (url: string) => readUrlPart(url, name))
-const extractor = (returns: string, extract: (regex: RegExp, text: string, group: number) => SqlValue) =>
+const extractor = (returns: string, extract: (regex: JavaRegex, text: string, group: number) => SqlValue) =>
   ['', ', group INTEGER'].map(
     (group): ScalarVariant => ({
       parameters: `pattern STRING, text STRING${group}`,
       returns,
       create: () => {
-        const compile = cachePatterns(compileJavaRegex)
+        const compile = cachePatterns(compileLimitedRegex)
         return (pattern: string, text: string, index: number = 0) =>
           compile(pattern)(text, (regex) => extract(regex, text, index))
       },
@@ -24,12 +26,12 @@ const extractor = (returns: string, extract: (regex: RegExp, text: string, group
 const rewriter = (
   parameters: string,
   returns: string,
-  run: (regex: RegExp, text: string, other: string) => SqlValue,
+  run: (regex: JavaRegex, text: string, other: string) => SqlValue,
 ): ScalarVariant => ({
   parameters,
   returns,
   create: () => {
-    const compile = cachePatterns(compileJavaRegex)
+    const compile = cachePatterns(compileLimitedRegex)
     return (text: string, pattern: string, other: string) =>
       compile(pattern)(text, (regex) => run(regex, text, other))
   },
@@ -40,38 +42,32 @@ export const PATTERN_FUNCTIONS = [
   ...defineScalars('Regular expressions', {
     REGEXP_EXTRACT: [
       'The first match, or one of its groups.',
-      ...extractor('STRING', (regex, text, group) => regex.exec(text)?.[group] ?? null),
+      ...extractor('STRING', (regex, text, group) => {
+        const match = regex.find(text)
+        return match && regex.group(match, group)
+      }),
     ],
     REGEXP_EXTRACT_ALL: [
       'All matches, or one group of each.',
       ...extractor('ARRAY<STRING>', (regex, text, group) => {
-        const matches = [...text.matchAll(regex)]
+        const matches = regex.findAll(text)
         return matches.some((match) => group >= match.length)
           ? null
-          : matches.map((match) => match[group] ?? null)
+          : matches.map((match) => regex.group(match, group))
       }),
     ],
     REGEXP_REPLACE: [
       'Replaces all matches. `$1` stands for the first group.',
       rewriter('text STRING, pattern STRING, replacement STRING', 'STRING', (regex, text, replacement) =>
-        text.replace(
-          regex,
-          replacement.replace(
-            /\\(.)|\$0|\$\{(\w+)\}|\$(?!\d)/gs,
-            (token, literal?: string, name?: string) => {
-              if (token === '$') throw new KsqlError('Write \\$ for a dollar sign in the replacement.')
-              return literal?.replace('$', '$$$$') ?? (name === undefined ? '$&' : `$<${name}>`)
-            },
-          ),
-        ),
+        regex.replaceAll(text, replacement),
       ),
     ],
     REGEXP_SPLIT_TO_ARRAY: [
       'The parts between the matches.',
       rewriter('text STRING, pattern STRING', 'ARRAY<STRING>', (regex, text) => {
-        const matches = [...text.matchAll(regex)].filter(
-          (match) => match[0] !== '' || (match.index > 0 && match.index < text.length),
-        )
+        const matches = regex
+          .findAll(text)
+          .filter((match) => match[0] !== '' || (match.index > 0 && match.index < text.length))
         const starts = [0, ...matches.map((match) => match.index + match[0].length)]
         return starts.map((start, index) => text.slice(start, matches[index]?.index))
       }),

@@ -1,5 +1,8 @@
 /** Values as user functions see them. They get copies, so they cannot change a row or a state. */
-import { fitDecimal, formatDecimal, parseDecimal } from '../types/decimal.ts'
+
+import { fieldsOf } from '../../../base/objects.ts'
+import { formatDecimal } from '../../../serde/values/decimal.ts'
+import { fitDecimal, parseDecimal } from '../types/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, type SqlType, type SqlValue } from '../types/sql-type.ts'
 import { parseInteger } from '../types/value-text.ts'
@@ -47,15 +50,14 @@ function convert(value: unknown, type: SqlType): SqlValue | undefined {
       return Array.isArray(value) ? Array.from(value, (item) => fromScript(item, type.item)) : undefined
     case 'MAP': {
       if (typeof value !== 'object') return undefined
-      const entries: Iterable<readonly unknown[]> =
-        Symbol.iterator in Object(value) ? Object(value) : Object.entries(Object(value))
-      return new Map(
-        Array.from(entries, ([key, item]) => [fromScript(key, type.key), fromScript(item, type.value)]),
-      )
+      const entries = isIterable(value) ? listItems(value).map(listItems) : Object.entries(fieldsOf(value))
+      return new Map(entries.map(([key, item]) => [fromScript(key, type.key), fromScript(item, type.value)]))
     }
     case 'STRUCT': {
       if (typeof value !== 'object') return undefined
-      const fields = new Map(Object.entries(Object(value)).map(([name, item]) => [name.toUpperCase(), item]))
+      const fields = new Map(
+        Object.entries(fieldsOf(value)).map(([name, item]) => [name.toUpperCase(), item]),
+      )
       return type.fields.map((field) => fromScript(fields.get(field.name.toUpperCase()), field.type))
     }
     default:
@@ -66,4 +68,15 @@ function convert(value: unknown, type: SqlType): SqlValue | undefined {
           )
         : undefined
   }
+}
+
+/** Returns the items of a script's array or generator, and none for another value. */
+export function listItems(value: unknown): unknown[] {
+  return isIterable(value) ? [...value] : []
+}
+
+function isIterable(value: unknown): value is Iterable<unknown> {
+  return (
+    typeof value === 'string' || (typeof value === 'object' && value !== null && Symbol.iterator in value)
+  )
 }

@@ -1,11 +1,11 @@
 /** The functions for dates and times. Without a zone they use UTC, so that a query gives the same result on every machine. */
 import type { Int64 } from '../../../base/int64.ts'
+import { toTimeOfDay } from '../../../serde/values/calendar.ts'
+import { compileTimePattern } from '../../../serde/values/time-pattern.ts'
+import { DAY_MS, findTimeZone, toInstantMs, UTC } from '../../../serde/values/time-zone.ts'
 import { KsqlError } from '../types/ksql-error.ts'
-import { toTimeOfDay } from '../types/time-text.ts'
-import { DAY_MS, findTimeZone, toInstantMs, UTC } from '../types/time-zone.ts'
 import { cachePatterns } from './cache-patterns.ts'
 import { defineScalars, strict } from './define.ts'
-import { compileTimePattern } from './time-pattern.ts'
 
 const findPattern = cachePatterns(compileTimePattern)
 const ZONES = ['', ', zone STRING']

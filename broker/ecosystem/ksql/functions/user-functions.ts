@@ -3,12 +3,13 @@
  * modules, and every call has a time limit. The context is no security boundary: the files are trusted like any program of the user.
  */
 import vm from 'node:vm'
+import { fieldsOf } from '../../../base/objects.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { containsType, type SqlType, type SqlValue } from '../types/sql-type.ts'
 import { BUILT_IN_FUNCTIONS } from './function-registry.ts'
 import type { Aggregation, Call, FunctionRegistry, SqlFunction, Variant } from './function-types.ts'
 import { CALL_LIMIT_MS, createLimitedRunner } from './limited-runner.ts'
-import { fromScript, toScript } from './script-values.ts'
+import { fromScript, listItems, toScript } from './script-values.ts'
 import { fillPattern, parseParameters, parsePattern } from './signature.ts'
 
 /** A file of user functions. */
@@ -99,7 +100,7 @@ function addFunction(
   } else {
     const added = variant(({ types, resultType }) =>
       bind({ name, code: declaration['run'], types }, (results) =>
-        Array.from(Object(results), (result) => fromScript(result, resultType)),
+        listItems(results).map((result) => fromScript(result, resultType)),
       ),
     )
     functions.set(name, {
@@ -140,9 +141,10 @@ function bind<Result>(
   return (...values) =>
     runLimited(() => {
       try {
+        if (typeof code !== 'function') throw new KsqlError('Its code is not a function.')
         return read(
           Reflect.apply(
-            Object(code),
+            code,
             undefined,
             types.map((type, index) => toScript(values[index] ?? null, type)),
           ),
@@ -155,5 +157,6 @@ function bind<Result>(
 
 /** The errors of another context fail `instanceof Error`. */
 function describeThrown(error: unknown): string {
-  return String(Reflect.get(Object(error), 'message') ?? error)
+  const message: unknown = fieldsOf(error)['message'] ?? error
+  return String(message)
 }

@@ -1,7 +1,9 @@
 /** Writes the CREATE statement for a topic, from its newest records or its schemas. */
-import { type JsonNode, parseJsonNode } from '../../../serde/json-text/json-node.ts'
+import { parseJsonNode } from '../../../serde/json-text/json-node.ts'
+import { inferShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '../../../serde/json-text/shape.ts'
 import { readSchemaFrame } from '../../../serde/schema-frame.ts'
 import { isJson, readText } from '../../../serde/text-decoder.ts'
+import { MAX_DECIMAL_DIGITS } from '../../../serde/values/decimal.ts'
 import type { FormatName } from '../formats/format.ts'
 import { inferColumns } from '../formats/formats.ts'
 import { quoteName } from '../language/suggest-name.ts'
@@ -15,7 +17,6 @@ import {
   decimalOf,
   INTEGER,
   mapOf,
-  NULL_TYPE,
   type SqlField,
   type SqlType,
   STRING,
@@ -24,11 +25,10 @@ import {
 import type { KsqlServer } from './ksql-server.ts'
 import { sampleTopic } from './read-topic.ts'
 
-/** An object with more fields probably has data as its keys, and becomes a MAP. */
-const MAX_STRUCT_FIELDS = 100
 /** Deeper values are read as JSON text. */
 const MAX_DEPTH = 8
-const MAX_BIGINT_DIGITS = '09223372036854775807'
+/** Leaves room for numbers that the sample lacks. */
+const MIN_PRECISION = 38
 const FORMATS_BY_SCHEMA = { AVRO: 'AVRO', JSON: 'JSON_SR', PROTOBUF: 'PROTOBUF' } as const
 
 interface Part {
@@ -88,9 +88,10 @@ export function inferPart(payloads: readonly Buffer[], part: 'key' | 'value'): P
   const objects = texts.filter((text) => /^\s*\{/.test(text) && isJson(text))
   // A few broken records must not hide the format.
   if (objects.length * 2 > payloads.length) {
-    const type = objects
-      .map((text) => typeOf(parseJsonNode(text, { allowsDuplicateKeys: true }), 0))
-      .reduce(widen)
+    const nodes = objects.map((text) => parseJsonNode(text, { allowsDuplicateKeys: true }))
+    // Upper-case names match the fields in any letter case, and need no quotes.
+    const nameOf = (key: string) => (/^\w+$/.test(key) ? key.toUpperCase() : key)
+    const type = typeOf(inferShape(nodes, { nameOf, isRecord: true }), 0)
     if (type.kind === 'STRUCT' && type.fields.length > 0)
       return { format: 'JSON', columns: part === 'key' ? [{ name: 'ROWKEY', type }] : type.fields }
   }
@@ -99,48 +100,22 @@ export function inferPart(payloads: readonly Buffer[], part: 'key' | 'value'): P
   return { format: 'KAFKA', columns: [{ name: part === 'key' ? 'ROWKEY' : 'VALUE', type }] }
 }
 
-function typeOf(node: JsonNode, depth: number): SqlType {
-  if (node.kind === 'null') return NULL_TYPE
-  if (node.kind === 'boolean') return BOOLEAN
-  if (node.kind === 'number') {
-    const [, whole = '', fraction] = /^-?(\d+)(?:\.(\d+))?$/.exec(node.text) ?? []
-    if (fraction === undefined && whole !== '')
-      return whole.padStart(20, '0') <= MAX_BIGINT_DIGITS && whole.length <= 20
-        ? BIGINT
-        : decimalOf(Math.max(38, whole.length), 0)
-    // A double prints at most 17 digits, so more digits were never a double.
-    return fraction !== undefined && (whole + fraction).replace(/^0+/, '').length > 17
-      ? decimalOf(Math.max(38, whole.length + fraction.length), fraction.length)
-      : DOUBLE
+function typeOf(shape: Shape, depth: number): SqlType {
+  const kinds = shape.kinds & ~(Kind.null | Kind.missing)
+  if (kinds === Kind.boolean) return BOOLEAN
+  if (kinds !== 0 && !(kinds & ~NUMBER_KINDS)) {
+    const type = numberTypeOf(shape)
+    if (type !== 'decimal') return type === 'int64' ? BIGINT : DOUBLE
+    const precision = Math.max(MIN_PRECISION, shape.digits + shape.scale)
+    return precision > MAX_DECIMAL_DIGITS ? STRING : decimalOf(precision, shape.scale)
   }
-  if (node.kind === 'string' || depth > MAX_DEPTH) return STRING
-  if (node.kind === 'array')
-    return arrayOf(node.items.map((item) => typeOf(item, depth + 1)).reduce(widen, NULL_TYPE))
-  // Upper-case names match the fields in any letter case, and need no quotes.
-  return mergeFields(
-    node.entries.map(({ key, value }) => ({
-      name: /^\w+$/.test(key) ? key.toUpperCase() : key,
-      type: typeOf(value, depth + 1),
-    })),
-  )
-}
-
-function widen(left: SqlType, right: SqlType): SqlType {
-  if (left.kind === 'NULL' || right.kind === 'NULL') return left.kind === 'NULL' ? right : left
-  if (left.kind === 'STRUCT' && right.kind === 'STRUCT') return mergeFields([...left.fields, ...right.fields])
-  if (left.kind === 'ARRAY' && right.kind === 'ARRAY') return arrayOf(widen(left.item, right.item))
-  if (left.kind === 'DECIMAL' && right.kind === 'DECIMAL') return left.scale > right.scale ? left : right
-  const ranks = [left, right].map(({ kind }) => ['BIGINT', 'DECIMAL', 'DOUBLE'].indexOf(kind))
-  const [leftRank = -1, rightRank = -1] = ranks
-  if (!ranks.includes(-1)) return leftRank > rightRank ? left : right
-  return left.kind === right.kind ? left : STRING
-}
-
-function mergeFields(fields: readonly SqlField[]): SqlType {
-  const types = new Map<string, SqlType>()
-  for (const { name, type } of fields)
-    if (name !== '') types.set(name, widen(types.get(name) ?? NULL_TYPE, type))
-  return structOf([...types].map(([name, type]) => ({ name, type })))
+  if (depth > MAX_DEPTH || (kinds !== Kind.list && kinds !== Kind.object)) return STRING
+  const item = shape.items === null ? STRING : typeOf(shape.items, depth + 1)
+  if (kinds === Kind.list) return arrayOf(item)
+  const fields = shape.fields.filter(({ name }) => name !== '')
+  return fields.length === 0
+    ? mapOf(STRING, item)
+    : structOf(fields.map((field) => ({ name: field.name, type: typeOf(field, depth + 1) })))
 }
 
 function writeType(type: SqlType): string {
@@ -148,7 +123,5 @@ function writeType(type: SqlType): string {
   if (type.kind === 'MAP') return `MAP<${writeType(type.key)}, ${writeType(type.value)}>`
   if (type.kind === 'DECIMAL') return `DECIMAL(${type.precision}, ${type.scale})`
   if (type.kind !== 'STRUCT') return type.kind === 'NULL' ? 'STRING' : type.kind
-  if (type.fields.length === 0 || type.fields.length > MAX_STRUCT_FIELDS)
-    return writeType(mapOf(STRING, type.fields.map((field) => field.type).reduce(widen, NULL_TYPE)))
   return `STRUCT<${type.fields.map((field) => `${quoteName(field.name)} ${writeType(field.type)}`).join(', ')}>`
 }

@@ -1,17 +1,11 @@
 /** Conversions between types. */
 import { type Int64, toInt64 } from '../../../base/int64.ts'
-import {
-  checkPrecision,
-  decimalToDouble,
-  digitsOf,
-  fitDecimal,
-  parseDecimal,
-  shiftDecimal,
-  widenDigits,
-} from './decimal.ts'
+import { toTimeOfDay } from '../../../serde/values/calendar.ts'
+import { decimalToDouble, shiftDecimal } from '../../../serde/values/decimal.ts'
+import { DAY_MS } from '../../../serde/values/time-zone.ts'
+import { checkPrecision, digitsOf, fitDecimal, parseDecimal, widenDigits } from './decimal.ts'
 import { BIGINT, DOUBLE, isNumeric, isSameType, type SqlType, type SqlValue } from './sql-type.ts'
-import { isTimeKind, parseTimeText, toTimeOfDay } from './time-text.ts'
-import { DAY_MS } from './time-zone.ts'
+import { isTimeKind, parseTimeText } from './time-text.ts'
 import { type Entries, type List, unlessNull } from './value-parts.ts'
 import { createTextWriter, parseBoolean, parseDouble, parseInteger } from './value-text.ts'
 

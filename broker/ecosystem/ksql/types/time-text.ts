@@ -1,6 +1,9 @@
 /** Dates, times and timestamps as ISO 8601 text. */
+
+import { toDate, toEpochDay } from '../../../serde/values/calendar.ts'
+import { DAY_MS, findTimeZone, toInstantMs } from '../../../serde/values/time-zone.ts'
 import { KsqlError } from './ksql-error.ts'
-import { DAY_MS, findTimeZone, toInstantMs } from './time-zone.ts'
+import { withKsqlErrors } from './with-ksql-errors.ts'
 
 /** The kinds of the types for time. */
 export type TimeKind = 'DATE' | 'TIME' | 'TIMESTAMP'
@@ -19,18 +22,6 @@ export function isTimeKind(kind: string): kind is TimeKind {
   return kind === 'DATE' || kind === 'TIME' || kind === 'TIMESTAMP'
 }
 
-/** Returns the days since 1970, or NaN if the date does not exist. */
-export function toEpochDay(year: number, month: number, day: number): number {
-  const date = new Date(0)
-  const timeMs = date.setUTCFullYear(year, month - 1, day)
-  return date.getUTCMonth() === month - 1 ? timeMs / DAY_MS : Number.NaN
-}
-
-/** Returns the milliseconds since midnight. */
-export function toTimeOfDay(timeMs: number): number {
-  return ((timeMs % DAY_MS) + DAY_MS) % DAY_MS
-}
-
 /** Parses a value. Its end may be missing, as in `2024-12`. Without an offset, a timestamp is in UTC. @throws KsqlError. */
 export function parseTimeText(kind: TimeKind, text: string): number {
   const [match, year, month, day, hours = 0, minutes = 0, seconds = 0, fraction = '', zone] =
@@ -43,20 +34,12 @@ export function parseTimeText(kind: TimeKind, text: string): number {
     epochDay * DAY_MS +
     ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1_000 +
     Number(fraction.padEnd(3, '0').slice(0, 3))
-  return zone === undefined ? localMs : toInstantMs(localMs, findTimeZone(zone))
+  return zone === undefined ? localMs : toInstantMs(localMs, withKsqlErrors(findTimeZone)(zone))
 }
 
 /** Formats a value in UTC. A TIME has no fraction. @throws KsqlError. */
 export function formatTimeText(kind: TimeKind, value: number): string {
-  const text = toDate(kind === 'DATE' ? value * DAY_MS : value).toISOString()
+  const text = withKsqlErrors(toDate)(kind === 'DATE' ? value * DAY_MS : value).toISOString()
   if (kind === 'TIME') return text.slice(-13, -5)
   return text.slice(0, kind === 'DATE' ? -14 : -1)
-}
-
-/** @throws KsqlError if the time has no calendar date. */
-export function toDate(timeMs: number): Date {
-  const date = new Date(timeMs)
-  if (Number.isNaN(date.getTime()))
-    throw new KsqlError(`The time ${timeMs} is too far from 1970. Check its unit.`)
-  return date
 }

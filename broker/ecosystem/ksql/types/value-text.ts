@@ -1,7 +1,7 @@
 /** Values as text, as CAST writes and reads them. */
 import { type Int64, toInt64 } from '../../../base/int64.ts'
 import { formatJavaFloat } from '../../../serde/model/java-text.ts'
-import { formatDecimal } from './decimal.ts'
+import { formatDecimal } from '../../../serde/values/decimal.ts'
 import { KsqlError } from './ksql-error.ts'
 import type { SqlType, SqlValue } from './sql-type.ts'
 import { formatTimeText } from './time-text.ts'

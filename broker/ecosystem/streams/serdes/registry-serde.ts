@@ -1,12 +1,12 @@
 /** Avro, Protobuf and JSON Schema in Confluent's wire format. Values have the shape of the JSON that the app shows for them. */
 import { z } from 'zod'
 import type { HttpClient } from '../../../http/http-client.ts'
+import { parseExactly, stringifyExactly } from '../../../serde/json-text/exact-json.ts'
 import { PayloadError } from '../../../serde/payload-error.ts'
 import type { SchemaCodec } from '../../../serde/schema-codec.ts'
 import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../serde/schema-frame.ts'
 import type { ReferencedSchema } from '../../../serde/schema-source.ts'
 import { messageOf, StreamsError } from '../streams-error.ts'
-import { parseExactly, stringifyExactly } from './exact-values.ts'
 import type { RegistrySchemaOptions, Serde, SerdeUse } from './serde.ts'
 
 const REQUEST_TIMEOUT_MS = 30_000

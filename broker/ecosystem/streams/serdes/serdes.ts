@@ -1,8 +1,8 @@
 /** The built-in serdes. Numbers and windowed keys have the formats of Java's serdes. */
 import { readClampedInt64, readInt64, writeInt64 } from '../../../base/int64.ts'
+import { parseExactly, stringifyExactly } from '../../../serde/json-text/exact-json.ts'
 import type { Windowed } from '../records.ts'
 import { StreamsError } from '../streams-error.ts'
-import { parseExactly, stringifyExactly } from './exact-values.ts'
 import type { Serde } from './serde.ts'
 import { decodeStructured, StructuredWriter } from './structured.ts'
 

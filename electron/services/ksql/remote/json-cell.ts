@@ -1,8 +1,6 @@
 /** Turns a JSON value of a remote engine into the text of a cell, in the form that the built-in engine uses. */
 import type { JsonNode } from '#broker/serde/json-text/json-node'
-
-/** More than any DECIMAL of either engine has. */
-const MAX_DIGITS = 1_000
+import { Decimal, MAX_DECIMAL_DIGITS } from '#broker/serde/values/decimal'
 
 /** `source` is the text that `node` was parsed from. */
 export function toCell(node: JsonNode | undefined, type: string, source: string): string | null {
@@ -22,10 +20,10 @@ function formatTimestamp(text: string): string {
 
 /** Flink sends 100.00 as `1E+2`. */
 function formatDecimal(text: string, scale: number): string {
-  const [, sign, whole = '', fraction = '', exponent = '0'] =
-    /^(-?)(\d+)(?:\.(\d+))?(?:e(.+))?$/i.exec(text) ?? []
-  const zeroCount = scale - fraction.length + Number(exponent)
-  if (zeroCount < 0 || zeroCount + scale > MAX_DIGITS) return text
-  const digits = (whole + fraction + '0'.repeat(zeroCount)).replace(/^0+/, '').padStart(scale + 1, '0')
-  return scale === 0 ? sign + digits : `${sign}${digits.slice(0, -scale)}.${digits.slice(-scale)}`
+  try {
+    const decimal = Decimal.parse(text)
+    return Math.max(scale, -decimal.scale) > MAX_DECIMAL_DIGITS ? text : decimal.withScale(scale).toString()
+  } catch {
+    return text // a number that does not fit its type is shown as it came
+  }
 }

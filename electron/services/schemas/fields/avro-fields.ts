@@ -1,8 +1,8 @@
 /** Lists the fields of an Avro schema. Assumes that the schema is valid. */
 import { toAvroJson } from '#broker/serde/avro/avro-codec'
-import { type JsonValue, parseExactJson } from '#broker/serde/json-text/exact-json'
+import { type JsonValue, parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
-import { toJsonText, toPlainText } from './exact-text.ts'
+import { toPlainText } from './exact-text.ts'
 import { formatUnionType, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
 
 const NAMED_KINDS: readonly string[] = ['record', 'error', 'enum', 'fixed']
@@ -92,7 +92,7 @@ class AvroFieldLister {
         type: text,
         signature,
         doc: stringOrNull(field['doc']),
-        defaultValue: defaultValue === undefined ? null : toJsonText(defaultValue),
+        defaultValue: defaultValue === undefined ? null : stringifyExactly(defaultValue),
         aliases: arrayOrEmpty(field['aliases']).map((alias) => path + toPlainText(alias)),
         isRequired: defaultValue === undefined,
       })

@@ -1,8 +1,7 @@
 /** Lists the properties of a JSON Schema. Assumes that the schema is valid. */
-import { type JsonValue, parseExactJson } from '#broker/serde/json-text/exact-json'
+import { type JsonValue, parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { splitJsonPointer } from '../json-text.ts'
-import { toJsonText } from './exact-text.ts'
 import { formatUnionType, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
 
 type JsonObject = { readonly [key: string]: JsonValue }
@@ -72,7 +71,7 @@ class PropertyCollector {
         type: isRequired ? `${text}, required` : text,
         signature: isRequired ? `${signature}, required` : signature,
         doc: readDescription(property),
-        defaultValue: defaultValue === undefined ? null : toJsonText(defaultValue),
+        defaultValue: defaultValue === undefined ? null : stringifyExactly(defaultValue),
         aliases: [],
         isRequired,
       })
@@ -87,10 +86,10 @@ class PropertyCollector {
     const describeNestedType = (value: JsonValue | undefined) =>
       this.#describeType({ schema: isObject(value) ? value : {}, document }, depth + 1)
     if (Array.isArray(schema['enum'])) {
-      const values = schema['enum'].map(toJsonText)
+      const values = schema['enum'].map(stringifyExactly)
       return { ...typeInfoFromText(`enum of ${values.length}`), signature: `enum ${values.join(', ')}` }
     }
-    if (schema['const'] !== undefined) return typeInfoFromText(`always ${toJsonText(schema['const'])}`)
+    if (schema['const'] !== undefined) return typeInfoFromText(`always ${stringifyExactly(schema['const'])}`)
     const members = schema['oneOf'] ?? schema['anyOf']
     if (Array.isArray(members)) return unionType(members.map(describeNestedType))
     const allOfTypes = Array.isArray(schema['allOf']) ? schema['allOf'].map(describeNestedType) : []

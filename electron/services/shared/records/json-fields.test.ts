@@ -64,7 +64,7 @@ describe('selectJsonFields', () => {
 
   it('returns null for an object that is nested too deeply', () => {
     expect(selectFields(`{"a":${'['.repeat(100)}${']'.repeat(100)}}`, 'a')).not.toBeNull()
-    expect(selectFields(`{"a":${'['.repeat(300)}${']'.repeat(300)}}`, 'a')).toBeNull()
+    expect(selectFields(`{"a":${'['.repeat(600)}${']'.repeat(600)}}`, 'a')).toBeNull()
   })
 
   it('accepts the same texts as JSON.parse, including texts with one random character replaced', () => {

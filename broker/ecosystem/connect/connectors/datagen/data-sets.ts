@@ -1,5 +1,5 @@
 /** The records of the data generator. The sets share their ids, so that they can be joined. */
-import { Decimal } from '../../../../serde/model/decimal.ts'
+
 import {
   LOGICAL_NAMES,
   type Schema,
@@ -7,6 +7,7 @@ import {
   type StructSchema,
   type Value,
 } from '../../../../serde/model/schema.ts'
+import { Decimal } from '../../../../serde/values/decimal.ts'
 
 interface Draw {
   /** Counts from 1. */

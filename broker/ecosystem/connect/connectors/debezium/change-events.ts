@@ -1,7 +1,6 @@
 /** Builds Debezium's records: change events, tombstones, transaction boundaries and heartbeats. */
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '../../../../base/clock.ts'
-import { Decimal } from '../../../../serde/model/decimal.ts'
 import {
   type Data,
   type Field,
@@ -14,6 +13,7 @@ import {
   type Value,
 } from '../../../../serde/model/schema.ts'
 import { writeReadableJson } from '../../../../serde/model/write-json.ts'
+import { Decimal } from '../../../../serde/values/decimal.ts'
 import type { ConnectRecord, Header } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { createNameFilter, findCustomKey } from './capture-settings.ts'

@@ -1,6 +1,5 @@
 /** The column types that Debezium maps in the same way for all databases. */
 import { VARIABLE_DECIMAL_NAME } from '../../../../serde/model/connect-types.ts'
-import { Decimal } from '../../../../serde/model/decimal.ts'
 import {
   LOGICAL_NAMES,
   type PrimitiveType,
@@ -9,6 +8,7 @@ import {
   type StructSchema,
   type Value,
 } from '../../../../serde/model/schema.ts'
+import { Decimal } from '../../../../serde/values/decimal.ts'
 import type { Settings } from '../../settings.ts'
 
 /** The schema of a column, and the function that reads the text of its values. */

@@ -14,7 +14,6 @@ import {
 import { ConfigError } from '../../errors.ts'
 import type { TransformPlugin } from '../../plugin.ts'
 import { refused, withoutEffect } from '../../settings.ts'
-import { expandReplacement } from '../../transforms/record-transforms.ts'
 import { requireField, structData } from '../../transforms/transform-parts.ts'
 import { asEnvelope } from './extract-new-record-state.ts'
 
@@ -64,7 +63,7 @@ export const outboxRouter: TransformPlugin = {
     ),
   ],
   create: (settings) => {
-    const pattern = settings.pattern('route.topic.regex')
+    const pattern = settings.regex('route.topic.regex')
     const placements = settings.list(PLACEMENT).map((text) => {
       const [column = '', place = '', name = column] = text.split(':')
       if (!['header', 'envelope', 'partition'].includes(place))
@@ -100,7 +99,7 @@ export const outboxRouter: TransformPlugin = {
         throw new DataError(
           `The column ${settings.text('route.by.field')} must contain the text that selects the topic.`,
         )
-      const match = pattern.exec(route)
+      const match = pattern.whole.exec(route)
       const rawPayload = read(settings.text('table.field.event.payload'))
       const payload = settings.flag('table.expand.json.payload') ? expandJson(rawPayload) : rawPayload
       const partValues = envelopeParts.map(
@@ -119,7 +118,7 @@ export const outboxRouter: TransformPlugin = {
       const partition = placements.find(({ place }) => place === 'partition')
       const timeColumn = settings.text('table.field.event.timestamp')
       return {
-        topic: match === null ? route : expandReplacement(settings.text('route.topic.replacement'), match),
+        topic: match === null ? route : pattern.expand(match, settings.text('route.topic.replacement')),
         partition: partition === undefined ? null : Number(read(partition.column).value),
         timestampMs: timeColumn === '' ? Number(envelope.get('ts_ms')) : toTimestampMs(read(timeColumn)),
         key: read(settings.text('table.field.event.key')),

@@ -6,11 +6,11 @@ import {
   VARIABLE_DECIMAL_NAME,
 } from '../../../../serde/model/connect-types.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
-import { Decimal } from '../../../../serde/model/decimal.ts'
 import { parseInteger } from '../../../../serde/model/read-json.ts'
 import { isArray, LOGICAL_NAMES, type Schema, Struct, type Value } from '../../../../serde/model/schema.ts'
 import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import { shortestFloat } from '../../../../serde/shortest-float.ts'
+import { Decimal } from '../../../../serde/values/decimal.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'
 
 /** Debezium writes an infinite timestamp as a number near the limits of int64. */

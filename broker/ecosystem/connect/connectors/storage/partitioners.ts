@@ -3,7 +3,6 @@
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { formatJavaText, toTimeMs } from '../../../../serde/model/java-text.ts'
 import { type Data, findField, isMap, Struct } from '../../../../serde/model/schema.ts'
-import { compileDatePattern } from '../../data/date-pattern.ts'
 import { ConfigError } from '../../errors.ts'
 import type { PluginContext, SinkRecord } from '../../plugin.ts'
 import type { SettingDefinition, Settings } from '../../settings.ts'
@@ -85,8 +84,11 @@ export function createPartitioner(settings: Settings, { clock }: PluginContext) 
       'path.format',
       'The TimeBasedPartitioner needs path.format and partition.duration.ms.',
     )
-  // These patterns are Joda's, in which Y is the year of the calendar.
-  const pattern = compileDatePattern(
+  // These patterns are Joda's, in which Y is the year of the calendar, and weeks are counted differently.
+  const letter = /[wWFuL]/.exec(format.replace(/'[^']*'/g, ''))?.[0]
+  if (letter !== undefined)
+    throw new ConfigError('path.format', `Loupe does not support the letter ${letter} in path.format.`)
+  const pattern = settings.timePattern(
     'path.format',
     format.replace(/'[^']*'|Y/g, (token) => (token === 'Y' ? 'y' : token)),
   )

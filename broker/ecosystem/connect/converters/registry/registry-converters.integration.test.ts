@@ -1,7 +1,6 @@
 import avro from 'avsc'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { systemRuntime } from '../../../../index.ts'
-import { Decimal } from '../../../../serde/model/decimal.ts'
 import {
   LOGICAL_NAMES,
   type Schema,
@@ -12,6 +11,7 @@ import {
 import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import { openSchemaCodec } from '../../../../serde/open-schema-codec.ts'
 import { withSchemaFrame } from '../../../../serde/schema-frame.ts'
+import { Decimal } from '../../../../serde/values/decimal.ts'
 import { Settings } from '../../settings.ts'
 import { createPluginContext } from '../../tasks/run-job.ts'
 import { type ConnectFixture, callConnect, openConnectFixture } from '../../testing/connect-fixture.ts'

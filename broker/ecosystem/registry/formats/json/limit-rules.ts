@@ -7,7 +7,7 @@ import { pointerTo } from '../../../../serde/json/json-reader.ts'
 import type { JsonValue } from '../../../../serde/json-text/exact-json.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import type { IncompatibilityType } from './incompatibility-type.ts'
-import { compareNumbers, isJsonNumber, numberText } from './json-number.ts'
+import { compareNumbers, isJsonNumber } from './json-number.ts'
 import type { SchemaNode } from './schema-node.ts'
 
 /** A limit keyword, and the incompatibilities to report if the new schema adds or tightens it. */
@@ -117,11 +117,11 @@ export function compareLimit(
   if (!isJsonNumber(next)) return
   const path = pointerTo(pointer, rule.keyword)
   if (!isJsonNumber(previous)) {
-    context.report(rule.addedError, path, `${rule.keyword} ${numberText(next)} is new.`)
+    context.report(rule.addedError, path, `${rule.keyword} ${next} is new.`)
     return
   }
   const order = compareNumbers(next, previous)
   if (rule.isMaximum ? order >= 0 : order <= 0) return
-  const change = `from ${numberText(previous)} to ${numberText(next)}`
+  const change = `from ${previous} to ${next}`
   context.report(rule.tightenedError, path, `${rule.keyword} changes ${change}.`)
 }

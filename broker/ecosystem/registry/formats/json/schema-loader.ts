@@ -1,9 +1,10 @@
 /** Converts a JSON Schema to a graph of `SchemaNode` objects, which the compatibility rules compare. */
 
-import { entriesOf, isJsonObject, type JsonObject } from '../../../../serde/json/json-reader.ts'
+import { entriesOf } from '../../../../serde/json/json-reader.ts'
 import { isValidPattern } from '../../../../serde/json/property-pattern.ts'
 import type { SchemaDocuments, SchemaLocation } from '../../../../serde/json/schema-documents.ts'
 import { isModernDraft } from '../../../../serde/json/schema-draft.ts'
+import { isJsonObject, type JsonObject } from '../../../../serde/json-text/exact-json.ts'
 import { InvalidSchemaError } from '../../../../serde/schema-source.ts'
 import type { SchemaNode, SchemaShape } from './schema-node.ts'
 import { createPart, splitIntoParts } from './schema-parts.ts'

@@ -2,7 +2,7 @@
 
 import { pointerTo } from '../../../../serde/json/json-reader.ts'
 import type { RuleContext } from './compatibility-rules.ts'
-import { compareNumbers, isJsonNumber, isMultipleOf, numberText } from './json-number.ts'
+import { compareNumbers, isJsonNumber, isMultipleOf } from './json-number.ts'
 import { compareLimits, NUMBER_LIMITS, STRING_LIMITS } from './limit-rules.ts'
 import type { SchemaNode } from './schema-node.ts'
 
@@ -34,17 +34,13 @@ function compareMultipleOf(context: RuleContext, previous: SchemaNode, next: Sch
   if (!isJsonNumber(nextDivisor)) return
   const path = pointerTo(next.pointer, 'multipleOf')
   if (!isJsonNumber(previousDivisor)) {
-    context.report('MULTIPLE_OF_ADDED', path, `multipleOf ${numberText(nextDivisor)} is new.`)
+    context.report('MULTIPLE_OF_ADDED', path, `multipleOf ${nextDivisor} is new.`)
   } else if (
     compareNumbers(previousDivisor, nextDivisor) !== 0 &&
     !isMultipleOf(previousDivisor, nextDivisor)
   ) {
     const type = isMultipleOf(nextDivisor, previousDivisor) ? 'MULTIPLE_OF_EXPANDED' : 'MULTIPLE_OF_CHANGED'
-    context.report(
-      type,
-      path,
-      `multipleOf changes from ${numberText(previousDivisor)} to ${numberText(nextDivisor)}.`,
-    )
+    context.report(type, path, `multipleOf changes from ${previousDivisor} to ${nextDivisor}.`)
   }
 }
 

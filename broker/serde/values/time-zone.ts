@@ -1,5 +1,5 @@
 /** Time zones, with the rules of `Intl`. */
-import { KsqlError } from './ksql-error.ts'
+import { DataError } from '../model/data-error.ts'
 
 /** The milliseconds of a day. */
 export const DAY_MS = 86_400_000
@@ -49,7 +49,7 @@ const zones = new Map<string, TimeZone>()
 /** The zone UTC. */
 export const UTC: TimeZone = fixedZone('UTC', 0)
 
-/** Finds a zone by a name such as `Europe/Paris`, `UTC` or `+02:00`. @throws KsqlError. */
+/** Finds a zone by a name such as `Europe/Paris`, `UTC` or `+02:00`. @throws DataError. */
 export function findTimeZone(id: string): TimeZone {
   let zone = zones.get(id)
   if (zone !== undefined) return zone
@@ -98,9 +98,8 @@ function namedZone(id: string): TimeZone {
   try {
     askOffsetMs(0)
   } catch (cause) {
-    throw new KsqlError(
+    throw new DataError(
       `The time zone "${id.slice(0, 60)}" is unknown. Use a name like Europe/Paris, or an offset like +02:00.`,
-      undefined,
       { cause },
     )
   }

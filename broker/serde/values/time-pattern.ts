@@ -1,7 +1,8 @@
-/** The patterns of Java's DateTimeFormatter, in English. Parsing ignores case, and takes missing fields from 1970-01-01. */
-import { KsqlError } from '../types/ksql-error.ts'
-import { toDate, toEpochDay, toTimeOfDay } from '../types/time-text.ts'
-import { DAY_MS, findTimeZoneByText, type TimeZone, toInstantMs } from '../types/time-zone.ts'
+/** The patterns of Java's DateTimeFormatter and SimpleDateFormat, in English. Parsing ignores case, and takes missing fields from 1970-01-01. */
+
+import { DataError } from '../model/data-error.ts'
+import { toDate, toEpochDay, toTimeOfDay } from './calendar.ts'
+import { DAY_MS, findTimeZoneByText, type TimeZone, toInstantMs, UTC } from './time-zone.ts'
 
 const MONTHS = 'January February March April May June July August September October November December'.split(
   ' ',
@@ -15,6 +16,9 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   G: ['BC', 'AD'],
 }
 const MAX_OPTIONAL_SECTIONS = 8
+/** SimpleDateFormat puts a year of two digits within 80 years before today. Loupe has a fixed start, so that results stay the same. */
+const FIRST_SHORT_YEAR = 1950
+const SIMPLE_NUMBER = /^(?:[yYwWDdFuHkKhmsS]+|MM?|LL?)$/
 
 /** The value of each letter, for a `Date` whose UTC fields hold the local time. */
 const FIELDS: Readonly<Record<string, (date: Date) => number>> = {
@@ -30,6 +34,7 @@ const FIELDS: Readonly<Record<string, (date: Date) => number>> = {
   F: (date) => Math.ceil(date.getUTCDate() / 7),
   E: (date) => date.getUTCDay(),
   e: (date) => date.getUTCDay() + 1,
+  u: (date) => date.getUTCDay() || 7,
   a: (date) => Number(date.getUTCHours() >= 12),
   H: (date) => date.getUTCHours(),
   k: (date) => date.getUTCHours() || 24,
@@ -49,39 +54,49 @@ interface Token {
   readonly read?: (text: string) => number
 }
 
-/** A compiled pattern. The functions throw KsqlError. */
+/** A compiled pattern. The functions throw DataError. */
 export interface TimePattern {
   readonly hasDate: boolean
   readonly hasTime: boolean
-  format(timeMs: number, zone: TimeZone): string
+  /** The default zone is UTC. */
+  format(timeMs: number, zone?: TimeZone): string
   /** A zone in the text wins over `zone`. */
-  parse(text: string, zone: TimeZone, allowsRest?: boolean): number
+  parse(text: string, zone?: TimeZone, allowsRest?: boolean): number
 }
 
-/** @throws KsqlError. */
-export function compileTimePattern(pattern: string): TimePattern {
+/** @throws DataError. */
+export function compileTimePattern(
+  pattern: string,
+  dialect: 'DateTimeFormatter' | 'SimpleDateFormat' = 'DateTimeFormatter',
+): TimePattern {
+  const isSimple = dialect === 'SimpleDateFormat'
   const parts = pattern.match(/'(?:[^']|'')*'|([a-zA-Z])\1*|[\s\S]/g) ?? []
-  const tokens = parts.map((part) => toToken(part, pattern))
-  const [openCount, closeCount] = [
-    parts.filter((part) => part === '[').length,
-    parts.filter((part) => part === ']').length,
-  ]
+  const tokens = parts.map((part, index) =>
+    isSimple ? toSimpleToken(part, { pattern, nextPart: parts[index + 1] ?? '' }) : toToken(part, pattern),
+  )
+  const openCount = tokens.filter(({ source }) => source === '(?:').length
+  const closeCount = tokens.filter(({ source }) => source === ')?').length
   if (closeCount > openCount || openCount > MAX_OPTIONAL_SECTIONS)
-    throw new KsqlError(`The brackets in the pattern ${pattern} do not match, or are too many.`)
+    throw new DataError(`The brackets in the pattern ${pattern} do not match, or are too many.`)
   const parser = new RegExp(
     `^${tokens.map(({ source }) => source).join('')}${')?'.repeat(openCount - closeCount)}`,
     'i',
   )
   const fields = tokens.filter(({ letter }) => letter !== '')
   const letters = fields.map(({ letter }) => letter).join('')
+  const needsWeeks = (isSimple && letters.includes('Y')) || (/[wWF]/.test(letters) && !/[dD]/.test(letters))
   return {
     hasDate: /[GyYwWFQMdDEe]/.test(letters),
     hasTime: /[aHkKhmsSnA]/.test(letters),
-    format: (timeMs, zone) => {
+    format: (timeMs, zone = UTC) => {
       const date = toDate(timeMs + zone.offsetMsAt(timeMs))
       return tokens.map((token) => token.format(date, zone, timeMs)).join('')
     },
-    parse: (text, zone, allowsRest = false) => {
+    parse: (text, zone = UTC, allowsRest = isSimple) => {
+      if (needsWeeks)
+        throw new DataError(
+          `Loupe cannot read dates by their week, as in the pattern ${pattern}. The letter for the year is y.`,
+        )
       const match = parser.exec(text)
       const values: Record<string, number> = {}
       let textZone = zone
@@ -90,9 +105,9 @@ export function compileTimePattern(pattern: string): TimePattern {
         if (part !== undefined && read !== undefined) values[letter] = read(part)
         else if (part !== undefined) textZone = findTimeZoneByText(part === 'z' ? 'Z' : part)
       }
-      const localMs = toLocalMs(values)
+      const localMs = isSimple ? toLenientMs(values) : toLocalMs(values)
       if (match === null || (!allowsRest && match[0] !== text) || Number.isNaN(localMs))
-        throw new KsqlError(`"${text.slice(0, 60)}" does not match the pattern ${pattern}.`)
+        throw new DataError(`"${text.slice(0, 60)}" does not match the pattern ${pattern}.`)
       return toInstantMs(localMs, textZone)
     },
   }
@@ -109,10 +124,7 @@ function toToken(part: string, pattern: string): Token {
   const letter = part.charAt(0).replace('u', 'y').replace('L', 'M').replace('q', 'Q')
   if ('VzOXxZ'.includes(letter)) return toZoneToken(letter, width)
   const field = FIELDS[letter]
-  if (field === undefined)
-    throw new KsqlError(
-      `The pattern ${pattern} has the unknown letter ${part.charAt(0)}. Put text into single quotes.`,
-    )
+  if (field === undefined) return refuseLetter(part, pattern)
   const names = ('MQ'.includes(letter) && width < 3 ? undefined : NAMES[letter])?.map((name) =>
     name.slice(0, width === 4 ? undefined : width === 5 ? 1 : 3),
   )
@@ -141,6 +153,51 @@ function toToken(part: string, pattern: string): Token {
     format: (date) => String(isShortYear ? field(date) % 100 : field(date)).padStart(width, '0'),
     read: (text) => Number(text) + (isShortYear ? 2000 : 0),
   }
+}
+
+/** SimpleDateFormat has no optional sections and no narrow names, and its `S` counts milliseconds. */
+function toSimpleToken(
+  part: string,
+  { pattern, nextPart }: { readonly pattern: string; readonly nextPart: string },
+): Token {
+  if (!/^[a-zA-Z]/.test(part)) return toToken(/^[[\]]/.test(part) ? `'${part}'` : part, pattern)
+  const letter = part.charAt(0).replace('L', 'M')
+  if (/^(?:z+|Z+|X{1,3})$/.test(part))
+    return { ...toZoneToken(letter, letter === 'Z' ? 1 : part.length), source: toZoneToken('z', 1).source }
+  const field = FIELDS[letter]
+  if (field !== undefined && SIMPLE_NUMBER.test(part))
+    return {
+      letter,
+      // A number has a fixed width only if another number follows directly.
+      source: SIMPLE_NUMBER.test(nextPart) ? `(\\d{${part.length}})` : '[ \\t]*(\\d+)(?!\\d)',
+      format: (date) =>
+        String(/^yy$/i.test(part) ? field(date) % 100 : field(date)).padStart(part.length, '0'),
+      read: (text) =>
+        /^yy?$/.test(part) && text.length === 2
+          ? FIRST_SHORT_YEAR + ((2000 + Number(text) - FIRST_SHORT_YEAR) % 100)
+          : Number(text),
+    }
+  const names = NAMES[letter]
+  if (names === undefined || letter === 'Q') return refuseLetter(part, pattern)
+  return {
+    ...toToken(part.slice(0, 4), pattern),
+    source: `(${names.flatMap((name) => (name === '' ? [] : [name, name.slice(0, 3)])).join('|')})`,
+    read: (text) => names.findIndex((name) => name.toLowerCase().startsWith(text.toLowerCase())),
+  }
+}
+
+function refuseLetter(part: string, pattern: string): never {
+  throw new DataError(
+    `The pattern ${pattern} has the unknown letter ${part.charAt(0)}. Put text into single quotes.`,
+  )
+}
+
+/** As in SimpleDateFormat, a field that is out of range carries over into the next one. */
+function toLenientMs(values: Readonly<Record<string, number>>): number {
+  const { G, y = 1970, M = 1, d = 1, D, a = 0, H, k, K, h = 0, m = 0, s = 0, S = 0 } = values
+  const date = new Date(0)
+  date.setUTCFullYear(G === 0 ? 1 - y : y, D === undefined ? M - 1 : 0, D ?? d)
+  return date.setUTCHours(H ?? (k === 24 ? 0 : k) ?? (K ?? (h === 12 ? 0 : h)) + a * 12, m, s, S)
 }
 
 function toZoneToken(letter: string, width: number): Token {
