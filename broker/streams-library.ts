@@ -11,9 +11,10 @@ import {
   type Topology,
 } from './ecosystem/streams/index.ts'
 import { RegistrySerde } from './ecosystem/streams/serdes/registry-serde.ts'
-import { basicAuthorization, HttpClient } from './http/http-client.ts'
+import { basicAuthorization } from './http/http-client.ts'
 import { createClientRuntime } from './launch/internal-access.ts'
 import { createNodeDisk } from './node/node-disk.ts'
+import { RegistryClient } from './registry-client/registry-client.ts'
 
 export type * from './ecosystem/streams/dsl/dsl-types.ts'
 export type * from './ecosystem/streams/dsl/options.ts'
@@ -78,7 +79,12 @@ export function registrySerde<T = unknown>(options: RegistrySerdeOptions): Serde
       : 'token' in auth
         ? `Bearer ${auth.token}`
         : basicAuthorization(auth.username, auth.password)
-  return new RegistrySerde(new HttpClient(createClientRuntime(null), { url, authorization, tls }), options)
+  const registry = new RegistryClient(
+    createClientRuntime(null),
+    { url, authorization, tls },
+    { toError: (cause) => new StreamsError('cluster-failed', cause.message, { cause }) },
+  )
+  return new RegistrySerde(registry, options)
 }
 
 function openRunnerOptions(options: KafkaStreamsOptions) {

@@ -340,6 +340,8 @@ export const ScanInput = z.object({
   isolation: z.enum(['readCommitted', 'readUncommitted']),
   /** How keys and values are decoded for display and for filtering. The default is `AUTOMATIC_FORMATS`. */
   formats: PayloadFormats.optional(),
+  /** If true, the scan waits while the registry is slow, busy or away. Otherwise it reports the records as undecoded. */
+  waitsForRegistry: z.boolean().optional(),
 })
 export type ScanInput = z.infer<typeof ScanInput>
 
@@ -403,6 +405,8 @@ export const ScanEvent = z.discriminatedUnion('type', [
      */
     restScannedRecords: z.number().int(),
     undecoded: UndecodedRecords.nullable(),
+    /** Why the scan is waiting for the registry. */
+    waitingFor: z.string().optional(),
     scannedBytes: SizeBytes,
     elapsedMs: z.number(),
     /** The ranges whose records were not returned yet. To continue a stopped scan, pass them as `ScanInput.ranges`. */

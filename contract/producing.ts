@@ -7,6 +7,7 @@ import { ProtoSchema } from './proto-schema.ts'
 import {
   Confirmation,
   ConnectionId,
+  IgnoredRules,
   MAX_VALUE_BYTES,
   Offset,
   PartitionIndex,
@@ -25,6 +26,7 @@ export const EncodingSchema = z
      * formats.
      */
     message: z.string().max(4_096).nullable(),
+    ignoreRules: IgnoredRules,
   })
   .or(ProtoSchema)
 export type EncodingSchema = z.infer<typeof EncodingSchema>
@@ -238,6 +240,8 @@ export const producing = {
       textSchema: z.string(),
       /** An example of a value. */
       sample: z.string(),
+      /** The names of the write rules, which Loupe does not execute. */
+      writeRules: z.array(z.string()).optional(),
     }),
     errors: ['not-found', 'not-connected', 'timeout', 'broker-error', 'invalid-input', 'unsupported'],
   }),

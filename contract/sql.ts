@@ -4,7 +4,7 @@
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 import { CsvForm } from './logic/csv-text.ts'
-import { Confirmation, ConnectionId, TimestampMs, TopicName } from './values.ts'
+import { Confirmation, ConnectionId, IgnoredRules, TimestampMs, TopicName } from './values.ts'
 
 /** The size of the chunks in which `addFile` receives a file. */
 export const FILE_CHUNK_BYTES = 1_048_576
@@ -102,6 +102,8 @@ export const SqlProgress = z.object({
   doneRecords: z.number(),
   totalRecords: z.number(),
   recordsPerSec: z.number().optional(),
+  /** True if `step` says why the statement waits for the registry. */
+  isWaiting: z.boolean().optional(),
 })
 export type SqlProgress = z.infer<typeof SqlProgress>
 
@@ -160,6 +162,7 @@ const ProduceRowsInput = z.object({
   connectionId: ConnectionId,
   topic: TopicName,
   options: SqlProduceOptions.optional(),
+  ignoreRules: IgnoredRules,
 })
 
 const errors = [

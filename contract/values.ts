@@ -94,3 +94,6 @@ export const Confirmation = z.string().max(1_024).optional()
 
 /** Maximum size of one base64 or text value. */
 export const MAX_VALUE_BYTES = 32 * 1024 * 1024
+
+/** The names of a schema's write rules, such as an ENCRYPT rule, without which the user wants to write. */
+export const IgnoredRules = z.array(z.string().max(256)).max(100).optional()

@@ -47,7 +47,8 @@ interface HttpRuntime {
   readonly clock: Pick<Clock, 'after'>
 }
 
-interface OutgoingRequest {
+/** A request of `HttpClient`. */
+export interface OutgoingRequest {
   readonly method: string
   /** Relative to the URL of the endpoint. By default, the request goes to the endpoint URL itself. */
   readonly path?: string

@@ -10,6 +10,8 @@ export interface SchemaText {
   readonly text: string
   /** All schemas that this schema refers to, directly or indirectly. Each schema comes after its dependencies. */
   readonly references: readonly ReferencedSchema[]
+  /** The rules of the data contract, as the registry has them. A writer checks them with `findRuleRefusal`. */
+  readonly ruleSet?: unknown
 }
 
 /** Decodes and encodes the payloads of one schema. */

@@ -11,13 +11,15 @@ export type TopicEncoding = Readonly<Record<'key' | 'value', PartEncoding>>
 export async function findTopicEncoding(
   { client, connectionId, options }: ClusterContext,
   topic: string,
-  chosenFormats?: Readonly<Record<'key' | 'value', FormatName | undefined>>,
+  choices?: Readonly<Record<'key' | 'value', FormatName | undefined>> & { readonly ignoreRules: string[] },
 ): Promise<TopicEncoding> {
   const context = { client, connectionId, topic, ...options }
   // Imported here, because it loads all codecs.
   const { findProduceTarget } = await import('../services/shared/payloads/produce-target.ts')
-  const formats = await chooseFormats(context, chosenFormats)
-  return withTopicSuggestion(context, () => findProduceTarget({ ...context, services: client, formats }))
+  const formats = await chooseFormats(context, choices)
+  return withTopicSuggestion(context, () =>
+    findProduceTarget({ ...context, services: client, formats, ignoreRules: choices?.ignoreRules }),
+  )
 }
 
 export function toPayloadInput(text: string | null, { format, schema }: PartEncoding): PayloadInput {

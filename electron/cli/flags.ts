@@ -119,3 +119,9 @@ export const CHANGE_FLAGS = {
   yes: { ...switchFlag('apply the plan without asking'), short: 'y' },
   confirm: textFlag('NAME', 'like --yes, for a connection that requires you to type the name'),
 }
+
+/** For the commands that encode records with a schema. */
+export const IGNORE_RULE_FLAG = listFlag(
+  'NAME',
+  'write without this rule of the schema, such as an ENCRYPT rule',
+)

@@ -10,6 +10,7 @@ import type { ChangeCall } from './call.ts'
 import { confirmPlan } from './confirm-plan.ts'
 import { pairsFlag, switchFlag, textFlag } from './flags.ts'
 import { countText, createLineFormatter } from './output.ts'
+import { createWaitReporter } from './wait-for-registry.ts'
 
 export const KSQL_FLAGS = {
   file: textFlag('FILE', 'a script; - reads it from stdin'),
@@ -89,7 +90,7 @@ async function printEvents(
   let columns: readonly SqlColumn[] | null = null
   let formatRow: ((row: SqlRow) => string) | null = null
   let errorCount = 0
-  let warning: string | undefined
+  const reportWarning = createWaitReporter(terminal)
   const start = (firstRows: readonly SqlRow[]) => {
     const { header, format } = createFormatter(flags, columns ?? [], firstRows)
     formatRow = format
@@ -106,7 +107,7 @@ async function printEvents(
       const header = formatRow === null ? start(rows) : ''
       await terminal.print(header + rows.map((row) => formatRow?.(row)).join(''))
     }
-    if (event.type === 'progress') ({ warning } = event)
+    if (event.type === 'progress') reportWarning(event.warning)
     if (event.type === 'progress' && event.lastError !== null && event.errorCount > errorCount) {
       const { topic, partition, offset, message } = event.lastError
       ;({ errorCount } = event)
@@ -116,7 +117,6 @@ async function printEvents(
     }
   }
   if (columns !== null && formatRow === null) await terminal.print(start([]))
-  if (warning !== undefined) terminal.note(warning)
   return null
 }
 

@@ -260,7 +260,7 @@ describe('Flink', () => {
       ({ length }) => (length === 2 && gateway.stop()) || false,
     )
     expect(events.at(-1)).toMatchObject({
-      message: expect.stringMatching(/query may still run.*not reachable/),
+      message: expect.stringMatching(/query may still run.*cannot be reached/),
     })
     await expect.poll(readActivity, POLL).toContain('Stop Flink job')
     await expect(jobs('flink')).rejects.toMatchObject({ code: 'not-connected' })

@@ -252,7 +252,7 @@ describe('payloads with a schema', () => {
       'binary',
     ])
     expect(rows[0]?.value.undecodedReason).toMatch(
-      /^The schema registry at http:\/\/127.0.0.1:1 is not reachable/,
+      /^The schema registry at http:\/\/127.0.0.1:1 cannot be reached/,
     )
   })
 })

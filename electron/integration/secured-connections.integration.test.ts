@@ -15,6 +15,7 @@ import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { type RunningCluster, startCluster } from '#broker/launch/start-cluster'
 import { parseAddress } from '#broker/net/parse-address'
+import type { RegistryClient } from '#broker/registry-client/registry-client'
 import { createAuthority, createCertificate } from '#broker/security/certificates'
 import { toAllowAcl } from '#broker/testing/access-table'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
@@ -30,7 +31,7 @@ import { buildRegistryEndpoint } from '../services/connections/client-access.ts'
 import { findProtocolMismatch } from '../services/connections/detect-protocol.ts'
 import { createRecordsService } from '../services/messages/records-service.ts'
 import { formatKafkaCommand } from '../services/shared/cluster/cluster-access.ts'
-import { RegistryClient, type RegistryRequest } from '../services/shared/payloads/registry-client.ts'
+import { openRegistry } from '../services/shared/payloads/open-registry.ts'
 import { createConnections } from '../testing/connections-fixture.ts'
 import { REQUIRES_SSHD, setUpSshServer } from '../testing/ssh-server.ts'
 
@@ -341,7 +342,7 @@ const createToken = (user: string, expiry = '1h') =>
   new UnsecuredJWT().setSubject(user).setExpirationTime(expiry).encode()
 
 const createRegistryClient = (security: Partial<ConnectionSecurity>, secrets: ConnectionSecrets) =>
-  new RegistryClient(
+  openRegistry(
     buildRegistryEndpoint(cluster.schemaRegistry ?? '', { ...scramSecurity(), ...security }, secrets),
     {
       timeoutMs: WAIT_TIMEOUT_MS,
@@ -349,7 +350,7 @@ const createRegistryClient = (security: Partial<ConnectionSecurity>, secrets: Co
   )
 
 /** Sends a request to the registry. Returns `ok` on success, or the error message. */
-const tryRegistryRequest = (registry: RegistryClient, request: RegistryRequest = { path: 'subjects' }) =>
+const tryServiceRequest = (registry: RegistryClient, request: RegistryRequest = { path: 'subjects' }) =>
   registry.request(z.unknown(), request).then(() => 'ok', describeError)
 
 describe('the schema registry of a secured cluster', () => {

@@ -2,8 +2,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { systemRuntime } from '#broker'
-import { HttpClient, type HttpEndpoint } from '#broker/http/http-client'
-import { AppError } from '#contract/errors'
+import type { HttpEndpoint } from '#broker/http/http-client'
+import { ServiceClient } from '#broker/http/service-client'
 import { PRODUCTS } from './shop.ts'
 
 const DATABASE_FILE = 'demo/warehouse.db'
@@ -65,15 +65,7 @@ export async function addDemoConnectors(
       database.close()
     }
   }
-  const client = new HttpClient(systemRuntime, endpoint)
-  for (const [name, config] of Object.entries(CONNECTORS)) {
-    const { isOk, text } = await client.send({
-      method: 'PUT',
-      path: `connectors/${name}/config`,
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(config),
-      signal,
-    })
-    if (!isOk) throw new AppError('broker-error', `The demo connector ${name} was refused: ${text}`)
-  }
+  const client = new ServiceClient(systemRuntime, endpoint, { name: 'Kafka Connect' })
+  for (const [name, config] of Object.entries(CONNECTORS))
+    await client.send({ method: 'PUT', path: `connectors/${name}/config`, body: config, signal })
 }

@@ -1,7 +1,8 @@
 /** The Avro and Protobuf schemas of the demo shop. Some producers still use the first version of the payment schema. */
 
 import { systemRuntime } from '#broker'
-import { HttpClient, type HttpEndpoint } from '#broker/http/http-client'
+import type { HttpEndpoint } from '#broker/http/http-client'
+import { RegistryClient } from '#broker/registry-client/registry-client'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
@@ -91,30 +92,12 @@ export async function openShopEncoder(
   signal: AbortSignal,
 ): Promise<ShopEncoder> {
   if (registry === null) return (text) => Buffer.from(text)
-  const http = new HttpClient(systemRuntime, registry)
+  const client = new RegistryClient(systemRuntime, registry)
   const encoders = new Map<string, (text: string) => Buffer>()
   for (const [name, schema] of Object.entries(SHOP_SCHEMAS)) {
-    const id = await registerSchema(http, schema, signal)
+    const { id } = await client.register(schema.subject, { type: schema.type, text: schema.text }, { signal })
     const codec = openSchemaCodec(schema)
     encoders.set(name, (text) => withSchemaFrame(id, codec.encode(text)))
   }
   return (text, schema) => encoders.get(schema)?.(text) ?? Buffer.from(text)
-}
-
-async function registerSchema(
-  http: HttpClient,
-  { subject, type, text }: (typeof SHOP_SCHEMAS)[ShopSchemaName],
-  signal: AbortSignal,
-): Promise<number> {
-  const response = await http.send({
-    path: `subjects/${subject}/versions`,
-    method: 'POST',
-    headers: { 'content-type': 'application/vnd.schemaregistry.v1+json' },
-    body: JSON.stringify({ schemaType: type, schema: text }),
-    signal,
-  })
-  const reply: unknown = JSON.parse(response.text)
-  const id: unknown = Reflect.get(Object(reply), 'id')
-  if (typeof id === 'number') return id
-  throw new TypeError(`The Schema Registry rejected a demo schema: ${JSON.stringify(reply)}`)
 }

@@ -3,7 +3,6 @@ import { silentLogger } from '../../broker/base/logger.ts'
 import { ClusterTopics } from '../../broker/ecosystem/ksql/server/cluster-topics.ts'
 import { openKsql } from '../../broker/ecosystem/ksql/server/open-ksql.ts'
 import { RegistryAccess } from '../../broker/ecosystem/ksql/server/registry-access.ts'
-import { HttpClient } from '../../broker/http/http-client.ts'
 import { KafkaClient, startCluster, systemRuntime } from '../../broker/index.ts'
 import { createNodeDisk } from '../../broker/node/node-disk.ts'
 import type { CaseTopic } from './case-topics.ts'
@@ -78,7 +77,7 @@ export class RestBench {
     return {
       client,
       url: `http://127.0.0.1:${server.port}`,
-      registry: new RegistryAccess(new HttpClient(systemRuntime, schemaRegistry), clusterTopics),
+      registry: new RegistryAccess(systemRuntime, schemaRegistry, clusterTopics),
       close: () => server.stop().then(() => client.close()),
     }
   }

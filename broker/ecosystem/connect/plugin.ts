@@ -2,6 +2,7 @@
 import type { Clock } from '../../base/clock.ts'
 import type { Int64 } from '../../base/int64.ts'
 import type { Network } from '../../base/network.ts'
+import type { Random } from '../../base/random.ts'
 import type { BatchRecord, KafkaClient, MappedProperties } from '../../client/index.ts'
 import type { HttpEndpoint } from '../../http/http-client.ts'
 import type { Data } from '../../serde/model/schema.ts'
@@ -73,6 +74,8 @@ export interface KafkaClients {
 export interface PluginContext {
   readonly connectorName: string
   readonly clock: Clock
+  /** For the jitter of retries. It is not secure. */
+  readonly random: Random
   /** Without the login of the Kafka cluster. */
   readonly network: Network
   /** Aborted when the task must stop. */

@@ -2,8 +2,8 @@
 import type { Clock } from '../../base/clock.ts'
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
 import { KafkaClient, type KafkaClientOptions, type Producer } from '../../client/index.ts'
-import type { HttpClient } from '../../http/http-client.ts'
 import { HttpError } from '../../http/http-error.ts'
+import type { RegistryClient } from '../../registry-client/registry-client.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { SchemaStore } from './schema-store.ts'
 
@@ -15,7 +15,7 @@ export const DELIVERY_TIMEOUT_MS = 30 * SECOND_MS
 
 /** One way to reach the cluster with the credentials of a caller. */
 export interface Login extends Pick<KafkaClientOptions, 'bootstrapServers' | 'runtime'> {
-  readonly schemaRegistry: HttpClient | null
+  readonly schemaRegistry: RegistryClient | null
 }
 
 /** Returns the logins to try for an `Authorization` header, one for each SASL mechanism. @throws HttpError 401 */

@@ -1,19 +1,19 @@
 /** Finds and registers schemas in the registry, and encodes and decodes with them. */
+
+import { BoundedCache } from '../../base/bounded-cache.ts'
 import type { Clock } from '../../base/clock.ts'
-import { describeError } from '../../base/logger.ts'
 import { SECOND_MS } from '../../base/units.ts'
-import type { HttpClient } from '../../http/http-client.ts'
-import { HttpError } from '../../http/http-error.ts'
+import { ServiceError } from '../../http/service-error.ts'
+import type { RegistryClient, SubjectSchema } from '../../registry-client/registry-client.ts'
+import { findRuleRefusal } from '../../registry-client/write-rules.ts'
 import { openSchemaCodec } from '../../serde/open-schema-codec.ts'
 import { PayloadError } from '../../serde/payload-error.ts'
-import { readRegisteredSchema, schemaPath } from '../../serde/read-registered-schema.ts'
 import type { SchemaCodec, SchemaText } from '../../serde/schema-codec.ts'
 import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../serde/schema-frame.ts'
 import { InvalidSchemaError, type SchemaType } from '../../serde/schema-source.ts'
 import { TimeLimitError, TimeLimiter } from '../time-limit.ts'
 import { ProxyError } from './proxy-error.ts'
 
-const REGISTRY_TIMEOUT_MS = 15 * SECOND_MS
 const MAX_CACHED_SCHEMAS = 200
 /** A subject can get a new version, and a schema can be deleted. */
 const CACHE_MS = 10 * SECOND_MS
@@ -27,45 +27,42 @@ export interface FoundSchema {
   /** Undefined if the schema was not found by its version. */
   readonly version: number | undefined
   readonly codec: SchemaCodec
+  readonly ruleSet: unknown
 }
 
 /** The schemas that one caller uses. Each method rejects with an HttpError. */
 export class SchemaStore {
-  readonly #http: HttpClient | null
+  readonly #registry: RegistryClient | null
   readonly #clock: Clock
-  readonly #cache = new Map<string, Promise<FoundSchema>>()
+  readonly #cache = new BoundedCache<string, Promise<FoundSchema>>(MAX_CACHED_SCHEMAS)
   #cachedUntilMs = 0
   #limiter: TimeLimiter | null = null
 
-  constructor(http: HttpClient | null, clock: Clock) {
-    this.#http = http
+  constructor(registry: RegistryClient | null, clock: Clock) {
+    this.#registry = registry
     this.#clock = clock
   }
 
   byId(id: SchemaIdOrGuid): Promise<FoundSchema> {
-    return this.#cached(`id ${id}`, async () => ({
-      ...(await this.#read(schemaPath(id), `the id ${id}`)),
+    return this.#find(`id ${id}`, `the id ${id}`, async (registry) => ({
       id: typeof id === 'number' ? id : 0,
+      version: undefined,
+      schema: await registry.fetchSchema(id),
     }))
   }
 
   byVersion(subject: string, version: number | 'latest'): Promise<FoundSchema> {
-    return this.#cached(`version ${version} ${subject}`, () =>
-      this.#read(
-        `subjects/${encodeURIComponent(subject)}/versions/${version}`,
-        `the subject ${subject} and the version ${version}`,
-      ),
+    return this.#find(
+      `version ${version} ${subject}`,
+      `the subject ${subject} and the version ${version}`,
+      (registry) => registry.version(subject, version),
     )
   }
 
   register(subject: string, type: SchemaType, text: string): Promise<FoundSchema> {
-    return this.#cached(JSON.stringify([subject, type, text]), async () => {
-      const codec = openCodec({ type, text, references: [] })
-      const path = `subjects/${encodeURIComponent(subject)}/versions`
-      const { id, version } = Object(await this.#call(path, { schemaType: type, schema: text }))
-      if (typeof id !== 'number')
-        throw new ProxyError('registry', `The schema registry did not store the schema for ${subject}.`)
-      return { id, type, version, codec }
+    return this.#find(JSON.stringify([subject, type, text]), `the subject ${subject}`, (registry) => {
+      openCodec({ type, text, references: [] }) // a schema that cannot encode must not be registered
+      return registry.register(subject, { type, text })
     })
   }
 
@@ -94,56 +91,48 @@ export class SchemaStore {
     return (await this.byId(frame.key)).codec.decode(bytes.subarray(frame.sizeBytes))
   }
 
-  #cached(key: string, find: () => Promise<FoundSchema>): Promise<FoundSchema> {
+  #find(
+    key: string,
+    description: string,
+    read: (registry: RegistryClient) => Promise<SubjectSchema>,
+  ): Promise<FoundSchema> {
     const nowMs = this.#clock.monotonicMs()
-    if (nowMs > this.#cachedUntilMs || this.#cache.size >= MAX_CACHED_SCHEMAS) {
+    if (nowMs > this.#cachedUntilMs) {
       this.#cache.clear()
       this.#cachedUntilMs = nowMs + CACHE_MS
     }
-    const schema =
-      this.#cache.get(key) ??
-      find().catch((error: unknown) => {
-        this.#cache.delete(key)
-        throw error instanceof InvalidSchemaError
-          ? new ProxyError('badSchema', `The schema is not valid: ${error.message}`)
-          : error
-      })
-    this.#cache.set(key, schema)
-    return schema
+    return this.#cache.getOrCreate(key, async () => {
+      if (this.#registry === null)
+        throw new ProxyError('badSchema', 'This format needs a schema registry, and the proxy has none.')
+      try {
+        const { id, version, schema } = await read(this.#registry)
+        return { id, version, type: schema.type, ruleSet: schema.ruleSet, codec: openCodec(schema) }
+      } catch (error) {
+        throw toProxyError(error, description)
+      }
+    })
   }
+}
 
-  async #read(path: string, description: string): Promise<FoundSchema> {
-    const answer = await this.#call(path)
-    if (answer === null) throw new ProxyError('badSchema', `The registry has no schema with ${description}.`)
-    const { id, schema } = await readRegisteredSchema(answer, (other) => this.#call(other))
-    return { id, type: schema.type, version: Object(answer).version, codec: openCodec(schema) }
-  }
+/** Refuses a schema with a write rule, unless the query parameter `ignore_rule` names it. */
+export function checkWriteRules(schema: FoundSchema, query: URLSearchParams): void {
+  if (schema.ruleSet === undefined) return
+  const refusal = findRuleRefusal(schema, {
+    ignoredNames: query.getAll('ignore_rule'),
+    advise: (names) =>
+      `add ?${names.map((name) => `ignore_rule=${encodeURIComponent(name)}`).join('&')} to the URL`,
+  })
+  if (refusal !== null) throw new ProxyError('badSchema', refusal)
+}
 
-  /** Returns null for the status 404. */
-  async #call(path: string, body?: object): Promise<unknown> {
-    if (this.#http === null)
-      throw new ProxyError('badSchema', 'This format needs a schema registry, and the proxy has none.')
-    try {
-      const { status, isOk, text } = await this.#http.send({
-        method: body === undefined ? 'GET' : 'POST',
-        path,
-        headers: { 'content-type': 'application/json' },
-        body: body && JSON.stringify(body),
-        signal: AbortSignal.timeout(REGISTRY_TIMEOUT_MS),
-      })
-      if (status === 404) return null
-      if (isOk) return JSON.parse(text)
-      const name = status === 401 || status === 403 ? 'forbidden' : status < 500 ? 'badSchema' : 'registry'
-      throw new ProxyError(
-        name,
-        `The schema registry answers with ${status}: ${text.startsWith('{') ? JSON.parse(text).message : text.slice(0, 200)}`,
-      )
-    } catch (error) {
-      throw error instanceof HttpError
-        ? error
-        : new ProxyError('registry', `The schema registry cannot be reached: ${describeError(error)}`)
-    }
-  }
+function toProxyError(error: unknown, description: string): unknown {
+  if (error instanceof InvalidSchemaError)
+    return new ProxyError('badSchema', `The schema is not valid: ${error.message}`)
+  if (!(error instanceof ServiceError)) return error
+  const { status, failure, isTemporary, message } = error
+  if (status === 404) return new ProxyError('badSchema', `The registry has no schema with ${description}.`)
+  if (status === 401 || status === 403) return new ProxyError('forbidden', message)
+  return new ProxyError(isTemporary || failure === 'unexpected' ? 'registry' : 'badSchema', message)
 }
 
 function openCodec(schema: SchemaText): SchemaCodec {

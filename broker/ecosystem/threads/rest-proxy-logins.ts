@@ -1,11 +1,11 @@
 /** Turns the `Authorization` header of a caller of the REST proxy into logins at the brokers. */
 import { securitySettingsFrom } from '../../config/security-settings.ts'
-import { HttpClient } from '../../http/http-client.ts'
 import { type Credentials, parseAuthorization } from '../../http/parse-authorization.ts'
 import { createClientRuntime } from '../../launch/internal-access.ts'
 import type { SaslLogin } from '../../net/sasl-login.ts'
 import type { ClientAccess } from '../../net/secured-network.ts'
 import { readTlsIdentity } from '../../node/security-files.ts'
+import { RegistryClient } from '../../registry-client/registry-client.ts'
 import type { FindLogins, Login } from '../rest-proxy/callers.ts'
 import { ProxyError } from '../rest-proxy/proxy-error.ts'
 import type { ServiceContext } from '../service.ts'
@@ -24,7 +24,7 @@ export function createLoginFinder(
     const registryEndpoint =
       endpoint && (security ? { ...endpoint, authorization: authorization ?? null } : endpoint)
     const schemaRegistry = registryEndpoint
-      ? new HttpClient(createClientRuntime(null), registryEndpoint)
+      ? new RegistryClient(createClientRuntime(null), registryEndpoint)
       : null
     const own: Login = {
       bootstrapServers: context.bootstrapServers,

@@ -29,6 +29,7 @@ import {
   withTopicSuggestion,
 } from '../read-records.ts'
 import { toPrintableText } from '../terminal.ts'
+import { createWaitReporter } from '../wait-for-registry.ts'
 
 export const CONSUME_FLAGS = {
   from: textFlag(
@@ -78,7 +79,7 @@ export const consume = clusterCommand({
     if (flags.last !== undefined && flags.limit !== undefined)
       throw new UsageError('Use either --last or --limit.')
     return withTopicSuggestion({ ...call, ...options, topic }, async () =>
-      printRecords(call, await toScanInput(call, topic)),
+      printRecords(call, { ...(await toScanInput(call, topic)), waitsForRegistry: true }),
     )
   },
 })
@@ -127,6 +128,7 @@ async function printRecords(call: ConsumeCall, scan: ScanInput): Promise<number>
     remainingCount -= printedRecords.length
     return terminal.print(await format(printedRecords))
   }
+  const reportWait = createWaitReporter(terminal)
   const newestRecords: WholeRecord[] = []
   let progress: ReadProgress | null = null
   for await (const event of client.messages.read(input, options)) {
@@ -134,6 +136,7 @@ async function printRecords(call: ConsumeCall, scan: ScanInput): Promise<number>
     else if (event.type === 'records') await print(event.records)
     else if (event.type === 'progress') {
       progress = event
+      reportWait(event.waitingFor)
       terminal.progress(`${countText(event.scannedRecords, 'record')} read, ${event.matchedRecords} match`)
     }
   }
@@ -158,6 +161,7 @@ async function printRecords(call: ConsumeCall, scan: ScanInput): Promise<number>
     if (event.type === 'records') await print(event.records)
     if (remainingCount === 0) break
     if (event.type !== 'progress') continue
+    reportWait(event.waitingFor)
     const notes = [...describeGaps(event), event.undecoded?.reason ?? ''].join(' ').trim()
     if (notes !== '' && notes !== reportedNotes) terminal.note(notes)
     reportedNotes = notes

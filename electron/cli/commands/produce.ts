@@ -12,10 +12,11 @@ import type { ChangeCall } from '../call.ts'
 import { changeCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { findTopicEncoding, type TopicEncoding, toPayloadInput } from '../encode-records.ts'
-import { choiceFlag, integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
+import { choiceFlag, IGNORE_RULE_FLAG, integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
 import { countText, printRows } from '../output.ts'
 import { readLines } from '../read-input.ts'
 import { EXIT_CODES } from '../terminal.ts'
+import { waitForRegistry } from '../wait-for-registry.ts'
 
 const FLAGS = {
   key: { ...textFlag('TEXT', 'the key of all records'), short: 'k' },
@@ -36,6 +37,7 @@ const FLAGS = {
     undefined,
   ),
   'value-format': { ...choiceFlag('', FormatName.options, undefined), description: 'the same for values' },
+  'ignore-rule': IGNORE_RULE_FLAG,
 }
 
 /** The start of a line of `loupe consume --format json` or `kcat -J`. */
@@ -58,10 +60,13 @@ export const produce = changeCommand({
     const hasKeys = (flags.key ?? flags['key-separator']) !== undefined
     if ((flags.key !== undefined && flags['key-separator'] !== undefined) || flags['key-separator'] === '')
       throw new UsageError('Use either --key, or --key-separator with at least one character.')
-    const encoding = await findTopicEncoding(call, topic, {
-      key: flags['key-format'],
-      value: flags['value-format'],
-    })
+    const encoding = await waitForRegistry(terminal, () =>
+      findTopicEncoding(call, topic, {
+        key: flags['key-format'],
+        value: flags['value-format'],
+        ignoreRules: [...flags['ignore-rule']],
+      }),
+    )
     const row = {
       action: 'Produce',
       object: topic,
@@ -104,9 +109,9 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
       const problem = await client.producing.checkBatch({ ...feed, records })
       return { writtenCount: problem?.index ?? records.length, problem }
     }
-    const { writtenCount, problem } = await (terminal.signal.aborted
-      ? send()
-      : terminal.withoutInterruption(send))
+    const { writtenCount, problem } = await waitForRegistry(terminal, () =>
+      terminal.signal.aborted ? send() : terminal.withoutInterruption(send),
+    )
     recordCount += writtenCount
     terminal.progress(countText(recordCount, 'record'))
     if (problem === null) return

@@ -9,6 +9,7 @@ import { type FORMAT_FLAGS, integerFlag, pairsFlag, switchFlag } from '../flags.
 import { createLineFormatter } from '../output.ts'
 import { readUserFile } from '../read-input.ts'
 import { runSql } from '../run-sql.ts'
+import { createWaitReporter } from '../wait-for-registry.ts'
 
 const MAX_ROWS = 100_000_000
 
@@ -35,6 +36,7 @@ export const sql = readCommand({
   run: async (call) => {
     const { client, flags, terminal, options } = call
     const [text = ''] = call.args
+    const reportWait = createWaitReporter(terminal)
     const { runId, columns, rowCount, notes, isTruncated } = await runSql(call, {
       text: text === '-' ? await readUserFile(text, terminal) : text,
       parameters: Object.fromEntries(flags.param.map(([name, value]) => [name.replace(/^:/, ''), value])),
@@ -45,8 +47,11 @@ export const sql = readCommand({
         ...(flags.memory === undefined ? {} : { memoryBytes: flags.memory * MIB }),
         ...(flags.timeout === undefined ? {} : { timeoutMs: flags.timeout * 1_000 }),
       },
-      onProgress: ({ step, doneRecords, totalRecords }) =>
-        terminal.progress(totalRecords === 0 ? step : `${step}: ${doneRecords} of ${totalRecords} records`),
+      onProgress: ({ step, doneRecords, totalRecords, isWaiting }) => {
+        reportWait(isWaiting ? step : null)
+        if (!isWaiting)
+          terminal.progress(totalRecords === 0 ? step : `${step}: ${doneRecords} of ${totalRecords} records`)
+      },
     })
     let offset = 0
     let rows = await client.sql.rows({ runId, offset }, options)

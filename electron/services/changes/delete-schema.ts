@@ -1,8 +1,9 @@
 /** Deletes one or all versions of a schema registry subject. */
 import { z } from 'zod'
+import { subjectPath } from '#broker/registry-client/registry-client'
 import { type ClusterChange, MAX_RESTORED_VERSIONS } from '#contract/changes'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
-import { type RegistryReader, subjectPath } from '../shared/payloads/registry-reader.ts'
+import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 

@@ -1,8 +1,10 @@
 /** Adds a version to a subject of the schema registry. */
 import { z } from 'zod'
+import { nullIfNotFound } from '#broker/http/service-error'
+import { subjectPath } from '#broker/registry-client/registry-client'
 import type { ClusterChange } from '#contract/changes'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
-import { nullIfNotFound, type RegistryReader, subjectPath } from '../shared/payloads/registry-reader.ts'
+import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import {
   createRegistryReader,
   curlCommand,

@@ -5,7 +5,7 @@ import type { SchemaText } from '#contract/schemas'
 import type { ChangeContext, ChangeDescription } from '../shared/cluster/change-handler.ts'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { buildCurlSecurityOptions } from '../shared/cluster/curl-options.ts'
-import { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 
@@ -19,7 +19,7 @@ export function createRegistryReader({ address, clock }: ChangeContext): Registr
       'unsupported',
       'This connection has no schema registry. Add its URL to the connection.',
     )
-  return new RegistryReader(new RegistryClient(address.schemaRegistry), () => clock.nowMs())
+  return new RegistryReader(openRegistry(address.schemaRegistry), () => clock.nowMs())
 }
 
 /**

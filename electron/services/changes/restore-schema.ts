@@ -1,8 +1,8 @@
 /** Registers deleted versions of a subject again. The registry recognizes each schema and reuses its id. */
 import { z } from 'zod'
+import { subjectPath } from '#broker/registry-client/registry-client'
 import type { ClusterChange } from '#contract/changes'
 import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
-import { subjectPath } from '../shared/payloads/registry-reader.ts'
 import {
   createRegistryReader,
   curlCommand,

@@ -1,8 +1,8 @@
 /** Sets or removes the compatibility level of a subject or of the schema registry. */
 import { z } from 'zod'
+import { nullIfNotFound } from '#broker/http/service-error'
 import type { ClusterChange } from '#contract/changes'
 import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
-import { nullIfNotFound } from '../shared/payloads/registry-reader.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 
 type SchemaCompatibility = Extract<ClusterChange, { type: 'schemaCompatibility' }>

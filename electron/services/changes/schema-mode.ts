@@ -1,9 +1,10 @@
 /** Sets or removes the mode of a subject or of the schema registry. */
 import { z } from 'zod'
+import { nullIfNotFound } from '#broker/http/service-error'
 import type { ClusterChange } from '#contract/changes'
 import { RegistryMode } from '#contract/schemas'
 import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
-import { nullIfNotFound, type RegistryReader } from '../shared/payloads/registry-reader.ts'
+import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 
 type SchemaMode = Extract<ClusterChange, { type: 'schemaMode' }>

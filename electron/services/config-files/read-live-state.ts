@@ -12,7 +12,7 @@ import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import { ROLES_DENIED } from '../shared/cluster/role-topic.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
-import { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { openRegistry as openRegistryClient } from '../shared/payloads/open-registry.ts'
 import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { listSqlObjects } from '../shared/sql-objects.ts'
@@ -100,7 +100,7 @@ export function openRegistry({ access, connectionId }: LiveCluster): RegistryRea
       'unsupported',
       'The connection has no schema registry. Add one in its settings, or pass --schema-registry with --bootstrap.',
     )
-  return new RegistryReader(new RegistryClient(schemaRegistry), () => 0)
+  return new RegistryReader(openRegistryClient(schemaRegistry), () => 0)
 }
 
 const readTopics: Reader = async ({ access, services, connectionId, context }, state, isSelected) => {

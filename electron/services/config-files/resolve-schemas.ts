@@ -1,7 +1,8 @@
 /** Asks the registry about the schemas of files, because only the registry knows whether two texts are the same schema. */
 import { z } from 'zod'
+import { nullIfNotFound } from '#broker/http/service-error'
+import { subjectPath } from '#broker/registry-client/registry-client'
 import type { SchemaReference } from '#contract/schemas'
-import { nullIfNotFound, subjectPath } from '../shared/payloads/registry-reader.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { sortByReferences } from './diff-states.ts'
 import type { ConfigFiles } from './read-files.ts'

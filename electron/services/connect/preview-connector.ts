@@ -5,13 +5,14 @@
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
 import { TimeLimiter } from '#broker/ecosystem/time-limit'
+import type { SchemaText } from '#broker/serde/schema-codec'
 import { JavaRegex } from '#broker/serde/values/java-regex'
 import { type ConfigFix, type ConnectorConfig, type ConnectorPreview, PreviewStep } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'
 import { MASK, type Masker } from '../shared/payloads/masker.ts'
-import { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 import { listPlugins } from './read-plugins.ts'
 import { type ConverterChoice, suggestConverter } from './suggest-converters.ts'
@@ -189,18 +190,17 @@ function createTopicMatcher(config: ConnectorConfig): (topic: string) => boolean
 
 type ConverterChoices = readonly (ConverterChoice & { readonly part: string; readonly setting: string })[]
 
-async function suggestConverters({ address, signal }: ConnectCall, samples: readonly Sample[]) {
-  const registry = address.schemaRegistry && new RegistryClient(address.schemaRegistry)
-  const Reply = z.object({ schemaType: z.enum(['AVRO', 'JSON', 'PROTOBUF']).default('AVRO') })
-  const types = new Map<number, Promise<z.output<typeof Reply> | null> | undefined>()
+async function suggestConverters({ address }: ConnectCall, samples: readonly Sample[]) {
+  const registry = address.schemaRegistry && openRegistry(address.schemaRegistry)
+  const types = new Map<number, Promise<SchemaText | null>>()
   const findSchemaType = async (id: number) => {
     // An id that the registry does not know is part of other binary data.
-    if (!types.has(id))
+    if (registry && !types.has(id))
       types.set(
         id,
-        registry?.request(Reply, { path: `schemas/ids/${id}`, signal }).catch(() => null),
+        registry.schema(id).catch(() => null),
       )
-    return (await types.get(id))?.schemaType ?? null
+    return (await types.get(id))?.type ?? null
   }
   const choices = (['key', 'value'] as const).map(async (part) => {
     const setting = `${part}.converter`

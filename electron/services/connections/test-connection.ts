@@ -18,7 +18,7 @@ import {
 } from '#contract/connections'
 import { ConnectClient } from '../shared/connect/connect-client.ts'
 import { EngineClient } from '../shared/engines/engine-client.ts'
-import { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import {
   buildClientAccess,
@@ -234,7 +234,7 @@ function testRegistry(context: TestContext): Promise<TestStep> {
   const { schemaRegistry, security, secrets } = context.settings
   const url = schemaRegistry ?? ''
   return runStep(context, { step: 'registry', target: url }, async () => {
-    const registry = new RegistryClient(buildRegistryEndpoint(url, security, secrets), {
+    const registry = openRegistry(buildRegistryEndpoint(url, security, secrets), {
       timeoutMs: STEP_TIMEOUT_MS,
     })
     const subjects = await registry.request(z.array(z.string()), {

@@ -1,5 +1,6 @@
 /** Converts records for a topic: their schema ids, partitions and timestamps. Refuses records that the broker would. */
 import { type BatchRecord, partitionForKey, systemRuntime } from '#broker'
+import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readSchemaFrame, SCHEMA_HEADERS, withSchemaFrame } from '#broker/serde/schema-frame'
@@ -10,7 +11,7 @@ import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { SchemaMapping, TopicTarget } from '#contract/copy'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
-import { RegistryClient, type RegistryEndpoint } from '../shared/payloads/registry-client.ts'
+import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { PayloadReader } from './payload-reader.ts'
@@ -56,8 +57,7 @@ export class RecordConverter {
 
   constructor(options: ConverterOptions) {
     const { target, payloads, isDryRun, isSameRegistry, topic } = options
-    const registry =
-      options.registry && target.schemas === 'map' ? new RegistryClient(options.registry) : null
+    const registry = options.registry && target.schemas === 'map' ? openRegistry(options.registry) : null
     const source = payloads.schemas
     this.#options = options
     this.#targetSchemas = registry && new SchemaDecoders(registry, systemRuntime.clock)

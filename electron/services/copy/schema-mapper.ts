@@ -1,10 +1,11 @@
 /** Finds the id of each source schema in the target's registry, and registers the schemas that it lacks. */
 import { z } from 'zod'
+import { nullIfNotFound } from '#broker/http/service-error'
+import type { RegistryClient } from '#broker/registry-client/registry-client'
+import { subjectPath } from '#broker/registry-client/registry-client'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { SchemaMapping } from '#contract/copy'
 import { AppError } from '#contract/errors'
-import type { RegistryClient } from '../shared/payloads/registry-client.ts'
-import { nullIfNotFound, subjectPath } from '../shared/payloads/registry-reader.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import type { Definition, PortableSchema } from './portable-schema.ts'
@@ -91,17 +92,19 @@ export class SchemaMapper {
 
   /** @throws AppError with code `invalid-input` if the subject does not accept the schema. */
   async #findOrRegister(
-    { type, text, imports }: Definition,
+    { type, text, imports, metadata, ruleSet }: Definition,
     { subject, references }: { readonly subject: string; readonly references: readonly Reference[] },
   ) {
     const { registry, isDryRun } = this.#options
     const body = {
       schemaType: type,
       schema: text,
+      metadata,
+      ruleSet,
       references: references.filter(({ name }) => imports.includes(name)),
     }
     const post = <Reply extends z.ZodType>(reply: Reply, path: string) =>
-      registry.request(reply, { method: 'POST', path, body })
+      registry.request(reply, { path, body, isRepeatable: true })
     const found = await nullIfNotFound(post(Version, subjectPath(subject)))
     if (found !== null) return { found, isNew: false }
     if (!isDryRun) {

@@ -1,16 +1,17 @@
 /** The schemas of a source: those of its registry, or those that a file carries. */
 import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
+import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
-import { RegistryClient, type RegistryEndpoint } from '../shared/payloads/registry-client.ts'
+import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { type SchemaDecoder, SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { Schemas } from '../shared/payloads/schema-matcher.ts'
 import type { PayloadPart, SchemaPayload } from '../shared/payloads/schema-payload.ts'
-import { loadPortableSchema, type PortableSchema, toSchemaText } from './portable-schema.ts'
+import type { PortableSchema } from './portable-schema.ts'
 import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
 
 /** Maximum number of schemas in one source. */
@@ -31,7 +32,7 @@ export interface SourceSchemas extends Schemas {
 }
 
 export function openRegistrySchemas(registry: RegistryEndpoint, topic: string): RegistrySchemas {
-  return new RegistrySchemas(new SchemaDecoders(new RegistryClient(registry), systemRuntime.clock), topic)
+  return new RegistrySchemas(new SchemaDecoders(openRegistry(registry), systemRuntime.clock), topic)
 }
 
 class RegistrySchemas implements SourceSchemas {
@@ -73,7 +74,7 @@ class RegistrySchemas implements SourceSchemas {
   loadPortable(id: SchemaIdOrGuid): Promise<PortableSchema> {
     const names = this.findSubjects(id)?.names ?? []
     const subject = names.find((name) => name.startsWith(`${this.topic}-`)) ?? names[0] ?? null
-    return loadPortableSchema(this.#decoders.registry, { id, subject })
+    return this.#decoders.registry.schema(id).then((schema) => ({ ...schema, subject }))
   }
 
   expectsSchema(_id: SchemaIdOrGuid, part: PayloadPart): boolean {
@@ -105,8 +106,7 @@ export class FileSchemas implements SourceSchemas {
       )
     checkSchemaCount(this.#schemas.size)
     try {
-      const text = toSchemaText(schema)
-      this.#schemas.set(id, { schema, decoder: { schema: text, codec: openSchemaCodec(text) } })
+      this.#schemas.set(id, { schema, decoder: { schema, codec: openSchemaCodec(schema) } })
     } catch (error) {
       throw new BadRecordError(`Schema ${id} in the file is not valid: ${describeError(error)}`)
     }

@@ -21,6 +21,7 @@ import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AUTOMATIC_FORMATS, type RecordPreview, type ScanInput } from '#contract/messages'
 import { type Masker } from '../shared/payloads/masker.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import { type SchemaLoader, waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { planRecoveredPartition, type ScanPlan, type ScanPlanClient } from '../shared/records/scan-ranges.ts'
@@ -87,12 +88,14 @@ export class ScanRun {
   scannedBytes = 0
   /** Why the first undecodable record could not be decoded. */
   undecodedReason = ''
+  /** Why the scan is waiting for the registry, or null. */
+  waitingFor: string | null = null
   readonly #input: ScanInput
   readonly #isBackward: boolean
   readonly #clock: Clock
   readonly #reader: RecordReader
   readonly #matcher: RecordMatcher
-  readonly #schemas: SchemaDecoders | null
+  readonly #schemas: SchemaLoader | null
   readonly #decodedRecord: DecodedRecord
   readonly #onChange: () => void
   readonly #toRow: typeof toRecordRow
@@ -127,7 +130,12 @@ export class ScanRun {
       plan.unreadable.map(({ partition }) => [partition, deferredStartOffset(partition) ?? null]),
     )
     this.#matcher = new RecordMatcher(input)
-    this.#schemas = options.schemas ?? null
+    const { signal } = this.#closeController
+    const { schemas = null } = options
+    this.#schemas =
+      schemas !== null && input.waitsForRegistry
+        ? waitForSchemas(schemas, { signal, onWait: (reason) => (this.waitingFor = reason) })
+        : schemas
     this.#decodedRecord = new DecodedRecord(
       { ...(input.formats ?? AUTOMATIC_FORMATS), topic: input.topic },
       this.#schemas,
@@ -156,7 +164,6 @@ export class ScanRun {
           }
         : {}),
     })
-    const { signal } = this.#closeController
     this.#endOffsetPoller = isLive
       ? new EndOffsetPoller({ client: options.client, clock, isolation: input.isolation, signal })
       : null

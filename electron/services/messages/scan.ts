@@ -177,6 +177,7 @@ function createProgressEvent(
             restCount: sumOf(({ restCounts }) => restCounts.undecoded),
             reason: run.undecodedReason,
           },
+    ...(run.waitingFor !== null && { waitingFor: run.waitingFor }),
     scannedBytes: run.scannedBytes,
     elapsedMs: Math.round(clock.monotonicMs() - startedAtMs),
     rest: remainingRanges(run, plan),

@@ -1,7 +1,9 @@
 /** HTTP requests to metrics endpoints and webhooks, with a timeout and a maximum response size. */
 import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { HttpClient, type HttpEndpoint, type HttpResponse } from '#broker/http/http-client'
+import type { HttpEndpoint } from '#broker/http/http-client'
+import { ServiceClient } from '#broker/http/service-client'
+import { findServiceError, type ServiceError } from '#broker/http/service-error'
 import { AppError } from '#contract/errors'
 
 const TIMEOUT_MS = 8_000
@@ -26,23 +28,30 @@ export async function requestText(
   const { host, username, password } = new URL(url)
   if (username + password !== '')
     throw new AppError('invalid-input', 'Remove the username and password from the address.')
-  const endpointError = (problem: string) => new AppError('broker-error', `${host} ${problem}.`)
-  const timeoutSignal = AbortSignal.timeout(TIMEOUT_MS)
-  let response: HttpResponse
-  try {
-    response = await new HttpClient(systemRuntime, { url, authorization, proxy, tls }).send({
-      ...(json === undefined ? { method: 'GET' } : { method: 'POST', body: JSON.stringify(json) }),
+  const client = new ServiceClient(
+    systemRuntime,
+    { url, authorization, proxy, tls },
+    {
+      name: 'The server',
+      timeoutMs: TIMEOUT_MS,
       headers: { 'content-type': 'application/json', connection: 'close' },
       followsRedirects: false,
-      maxResponseBytes: maxBytes,
-      onText,
-      signal: AbortSignal.any([signal, timeoutSignal]),
-    })
+      triesOnce: true,
+    },
+  )
+  try {
+    await client.send({ body: json, maxResponseBytes: maxBytes, onText, signal })
   } catch (error) {
-    if (error instanceof AppError) throw error
-    if (timeoutSignal.aborted || signal.aborted) throw endpointError('did not respond in time')
-    throw endpointError(`cannot be reached: ${describeError(error).replace(/\.$/, '')}`)
+    const failedCall = findServiceError(error)
+    if (failedCall?.cause instanceof AppError) throw failedCall.cause // thrown by `onText`
+    throw new AppError('broker-error', `${host} ${describeProblem(failedCall)}.`, { cause: error })
   }
-  const advice = response.status === 401 ? '. Check the username and password' : ''
-  if (!response.isOk) throw endpointError(`responded with HTTP status ${response.status}${advice}`)
+}
+
+/** Leaves out the body of the answer, which can repeat the secret URL of a webhook. */
+function describeProblem(error: ServiceError | null): string {
+  if (error === null || error.failure === 'timeout') return 'did not respond in time'
+  if (error.failure === 'unreachable')
+    return `cannot be reached: ${describeError(error.cause).replace(/\.$/, '')}`
+  return `responded with HTTP status ${error.status}${error.status === 401 ? '. Check the username and password' : ''}`
 }

@@ -1,9 +1,9 @@
 /** Finds schema ids that mean something else on the target. A mirror copies them as they are. */
 import { describeError } from '#broker/base/logger'
+import { compareSchemaId } from '#broker/registry-client/compare-schema-id'
 import type { ServerFinding } from '#contract/connect'
 import { partitionKey } from '../shared/cluster/read-offsets.ts'
-import { RegistryClient } from '../shared/payloads/registry-client.ts'
-import { nullIfNotFound } from '../shared/payloads/registry-reader.ts'
+import { openRegistry } from '../shared/payloads/open-registry.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { fetchRanges, readBounds, type SideTopics } from './read-sides.ts'
 
@@ -21,14 +21,12 @@ export async function checkSchemaIds(view: MirrorView, topics: SideTopics): Prom
   )
   if (!from || from.url === to?.url) return []
   try {
-    const [registry, remoteRegistry] = [new RegistryClient(from), to ? new RegistryClient(to) : null]
+    const registries = { source: openRegistry(from), target: to ? openRegistry(to) : null }
     const findings: ServerFinding[] = []
     for (const [id, topic] of [...(await sampleIds(view, topics))].sort(([a], [b]) => a - b)) {
-      const schema = await nullIfNotFound(registry.schema(id))
-      if (schema === null) continue
-      const remote = remoteRegistry && (await nullIfNotFound(remoteRegistry.schema(id)))
-      if (remote?.text.replaceAll(/\s/g, '') === schema.text.replaceAll(/\s/g, '')) continue
-      const problem = remote === null ? 'lacks the schema id' : 'has another schema with the id'
+      const difference = await compareSchemaId(id, registries)
+      if (difference === null) continue
+      const problem = difference === 'missing' ? 'lacks the schema id' : 'has another schema with the id'
       findings.push({
         level: 'warning',
         text: `${to ? `The registry of ${target.name} ${problem}` : `${target.name} has no registry for the schema id`} ${id}, which ${topic} uses.`,

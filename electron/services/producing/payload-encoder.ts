@@ -8,6 +8,7 @@ import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
 import type { EncodingSchema, PayloadInput } from '#contract/producing'
+import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { type EncodingProblem, type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 
@@ -28,7 +29,10 @@ export async function createPayloadEncoder(
   const encodings = new Map<string, TextEncoding['schema']>()
   for (const input of inputs) {
     const schema = input.type === 'text' ? input.schema : undefined
-    if (schema !== undefined) encodings.set(JSON.stringify(schema), await openSchema(schema, schemas))
+    if (schema === undefined || encodings.has(JSON.stringify(schema))) continue
+    encodings.set(JSON.stringify(schema), await openSchema(schema, schemas))
+    if ('id' in schema && schemas !== null)
+      checkWriteRules(await schemas.registry.schema(schema.id), schema.ignoreRules)
   }
   return (input) => {
     switch (input.type) {

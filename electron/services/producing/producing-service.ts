@@ -1,6 +1,7 @@
 /** The `producing` service: produces one record, or many records from a template (a run). */
 import { type KafkaClient, type Producer, partitionForKey } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { listWriteRules } from '#broker/registry-client/write-rules'
 import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
 import type { Compression } from '#contract/producing'
@@ -135,12 +136,16 @@ export class ProducingService implements ProduceService {
     })
 
   readonly describeSchema: ProduceService['describeSchema'] = async ({ connectionId, schema }) => {
-    const codec = await openCodec(schema, this.#schemaDecodersFor(connectionId))
+    const schemas = this.#schemaDecodersFor(connectionId)
+    const codec = await openCodec(schema, schemas)
+    const rules =
+      'id' in schema && schemas !== null ? listWriteRules(await schemas.registry.schema(schema.id)) : []
     const textSchema = codec.describeText()
     return {
       messages: [...codec.messageNames],
       textSchema: JSON.stringify(textSchema),
       sample: sampleText(textSchema),
+      ...(rules.length > 0 && { writeRules: rules.map(({ name }) => name) }),
     }
   }
 

@@ -1,7 +1,7 @@
 import { systemRuntime } from '#broker'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 
 /** Maximum number of registries with cached schemas. The least recently used registry is removed first. */
@@ -21,8 +21,7 @@ export function createReaderCache(): (address: Pick<ClusterAddress, 'schemaRegis
       )
     const key = JSON.stringify(schemaRegistry)
     const reader =
-      readers.get(key) ??
-      new RegistryReader(new RegistryClient(schemaRegistry), () => systemRuntime.clock.nowMs())
+      readers.get(key) ?? new RegistryReader(openRegistry(schemaRegistry), () => systemRuntime.clock.nowMs())
     readers.delete(key)
     readers.set(key, reader)
     const [leastRecentKey] = readers.keys()

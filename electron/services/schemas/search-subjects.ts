@@ -1,7 +1,8 @@
 /** Finds subjects by the names of their fields, or by a schema id. */
 import { z } from 'zod'
+import { nullIfNotFound } from '#broker/http/service-error'
 import { AppError } from '#contract/errors'
-import { nullIfNotFound, type RegistryReader } from '../shared/payloads/registry-reader.ts'
+import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { listFields } from './fields/compare-fields.ts'
 import { parseSchema } from './parse-schema.ts'
 

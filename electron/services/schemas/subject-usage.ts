@@ -3,9 +3,10 @@
  * consumer groups.
  */
 import { z } from 'zod'
+import { nullIfNotFound } from '#broker/http/service-error'
 import { AppError } from '#contract/errors'
 import type { schemas } from '#contract/schemas'
-import { nullIfNotFound, type RegistryReader } from '../shared/payloads/registry-reader.ts'
+import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { type LaggingGroupsOptions, readLaggingGroups } from './lagging-groups.ts'
 import { findSubjectTopics } from './subject-topics.ts'

@@ -1,13 +1,12 @@
 /** Calls the routes under `/loupe` of a connection's streaming SQL server. Every route answers with lines of JSON. */
-import { z } from 'zod'
 import { systemRuntime } from '#broker'
-import { describeError } from '#broker/base/logger'
-import { HttpClient, type HttpEndpoint } from '#broker/http/http-client'
+import type { HttpEndpoint } from '#broker/http/http-client'
+import { ServiceClient } from '#broker/http/service-client'
+import type { ServiceError } from '#broker/http/service-error'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
 
-const ErrorBody = z.object({ message: z.string() })
 const ERROR_CODES: Readonly<Record<number, 'invalid-input' | 'not-found'>> = {
   400: 'invalid-input',
   404: 'not-found',
@@ -29,23 +28,9 @@ export function createKsqlRequests(servers: KsqlEndpoints) {
     { signal }: CallContext,
   ): AsyncGenerator<unknown> {
     const endpoint = await servers.endpointOf(connectionId)
-    try {
-      const { status, lines } = await new HttpClient(systemRuntime, endpoint).openLines({
-        method: 'POST',
-        path: `loupe/${route}`,
-        body: JSON.stringify(body),
-        signal,
-      })
-      for await (const line of lines) {
-        if (status === 200) yield JSON.parse(line)
-        else
-          throw new AppError(ERROR_CODES[status] ?? 'broker-error', ErrorBody.parse(JSON.parse(line)).message)
-      }
-    } catch (cause) {
-      if (cause instanceof AppError || signal.aborted) throw cause
-      const message = `The streaming SQL server at ${endpoint.url} does not answer: ${describeError(cause)}`
-      throw new AppError('not-connected', message, { isRetriable: true, cause })
-    }
+    const client = new ServiceClient(systemRuntime, endpoint, { name: 'The streaming SQL server', toError })
+    for await (const line of client.readLines({ path: `loupe/${route}`, body, signal }))
+      yield JSON.parse(line)
   }
   const call = async (route: string, input: Input, context: CallContext) => {
     let answer: unknown
@@ -53,4 +38,11 @@ export function createKsqlRequests(servers: KsqlEndpoints) {
     return answer
   }
   return { send, call }
+}
+
+function toError(cause: ServiceError): AppError {
+  const { message } = cause.reply
+  return typeof message === 'string'
+    ? new AppError(ERROR_CODES[cause.status] ?? 'broker-error', message, { cause })
+    : new AppError('not-connected', cause.message, { isRetriable: true, cause })
 }

@@ -7,7 +7,7 @@ import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql-text'
 import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
 import type { Masker } from '../shared/payloads/masker.ts'
-import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
 import { ParquetWriter } from './parquet-writer.ts'
@@ -35,7 +35,7 @@ const PROGRESS_INTERVAL_RECORDS = 1_000
 
 export interface TopicReader extends TopicReadContext {
   readonly source: TopicSource
-  readonly schemas: SchemaDecoders | null
+  readonly schemas: SchemaLoader | null
   readonly masker: Masker | null
 }
 

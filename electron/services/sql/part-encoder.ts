@@ -3,6 +3,7 @@ import { isInternalFormat } from '#broker/serde/formats/internal-records'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
 import { AppError } from '#contract/errors'
+import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { decodeAs, isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { PartEncoding } from '../shared/payloads/produce-target.ts'
@@ -38,6 +39,7 @@ export class PartEncoder {
     if ('files' in schema) return create({ id: null, codec: openPlainProtobufCodec(schema.files, message) })
     if (schemas === null) throw new AppError('unsupported', 'The connection has no schema registry.')
     const schemaText = await schemas.registry.schema(schema.id)
+    checkWriteRules(schemaText, schema.ignoreRules)
     return create({ id: schema.id, codec: openSchemaCodec(schemaText, message === null ? {} : { message }) })
   }
 

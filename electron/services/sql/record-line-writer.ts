@@ -6,8 +6,8 @@ import { readSchemaFrame } from '#broker/serde/schema-frame'
 import type { PayloadFormats } from '#contract/messages'
 import { MASK, type Masker } from '../shared/payloads/masker.ts'
 import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
-import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
+import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { JsonScanner } from './json-scanner.ts'
 import { addConnectFields, addProtoFileFields, addSchemaFields } from './schema-fields.ts'
 import type { TopicContent } from './topic-content.ts'
@@ -22,7 +22,7 @@ const NO_REGISTRY_FAILURE = { reason: 'The value is binary, and the connection h
 export interface RecordLineWriterOptions {
   /** Collects the inferred types of the values. */
   readonly content: TopicContent
-  readonly schemas: SchemaDecoders | null
+  readonly schemas: SchemaLoader | null
   readonly topic: string
   readonly formats: PayloadFormats
   /** Masks records before DuckDB receives them, so that no SQL expression can reveal a hidden value. */

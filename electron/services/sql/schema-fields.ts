@@ -13,8 +13,8 @@ import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import { parseProtoFile, parseProtoFiles } from '#broker/serde/protobuf/parse-protobuf'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { ProtoSchema } from '#contract/proto-schema'
-import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import { findOrAddField, getOrCreateItemShape, MAX_TYPED_DEPTH } from './shape.ts'
+import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
+import { findOrAddField, findOrAddField, getOrCreateItemShape, getOrCreateItemShape, Kind, MAX_TYPED_DEPTH, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
 
 /** Maximum number of fields of a record in a schema. A table in PostgreSQL can have 1,600 columns. */
 const MAX_DECLARED_FIELDS = 2_000
@@ -37,11 +37,7 @@ export function addProtoFileFields(shape: Shape, { files, message }: ProtoSchema
 }
 
 /** Adds the fields of the latest version of a subject. Does nothing if the subject or the registry is not available. */
-export async function addSubjectFields(
-  shape: Shape,
-  subject: string,
-  schemas: SchemaDecoders,
-): Promise<void> {
+export async function addSubjectFields(shape: Shape, subject: string, schemas: SchemaLoader): Promise<void> {
   const id = await schemas.findLatestId(subject).catch(() => null)
   const decoder = id === null ? null : await schemas.load(id)
   if (decoder === null || 'reason' in decoder) return

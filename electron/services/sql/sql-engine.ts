@@ -11,6 +11,7 @@ import type { SqlProgress, SqlResult, SqlRow, TopicScan } from '#contract/sql'
 import { ClientCache } from '../shared/cluster/client-cache.ts'
 import { Masker } from '../shared/payloads/masker.ts'
 import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
+import { waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import type { engineContract, ProduceCall, RunCall, TopicSource } from './engine-contract.ts'
 import { chooseReadStrategy, rangesAfterSnapshot, sampleContent, type TopicReader } from './load-topic.ts'
@@ -124,13 +125,12 @@ export class SqlEngine {
     const startRun = (signal: AbortSignal) => {
       signal.throwIfAborted()
       progress = { ...progress, step: 'Reading the offsets' }
+      const report = (newProgress: SqlProgress) => void (progress = newProgress)
       return runStatement(call, {
         signal,
         snapshots: openSnapshotStore(call.folder),
-        readerFor: (source) => this.#readerFor(source, signal),
-        report: (newProgress) => {
-          progress = newProgress
-        },
+        readerFor: (source) => this.#readerFor(source, signal, report),
+        report,
         onFirstRows: (rows) => {
           this.#firstPage = { resultFile: call.resultFile, rows }
         },
@@ -187,7 +187,20 @@ export class SqlEngine {
     }
   }
 
-  #readerFor(source: TopicSource, signal: AbortSignal): TopicReader {
+  /** With `report`, the reader waits for a registry that is away. */
+  #readerFor(
+    source: TopicSource,
+    signal: AbortSignal,
+    report?: (progress: SqlProgress) => void,
+  ): TopicReader {
+    const schemas = this.#schemasFor(source.address)
+    const onWait = (reason: string | null) =>
+      report?.({
+        step: reason ?? `Reading ${source.name}`,
+        isWaiting: reason !== null,
+        doneRecords: 0,
+        totalRecords: 0,
+      })
     return {
       source,
       signal,
@@ -195,7 +208,7 @@ export class SqlEngine {
       formats: source.formats,
       masker: source.address.masking === undefined ? null : new Masker(source.address.masking),
       client: this.#clients.clientFor(source.address),
-      schemas: this.#schemasFor(source.address),
+      schemas: schemas && report ? waitForSchemas(schemas, { signal, onWait }) : schemas,
     }
   }
 

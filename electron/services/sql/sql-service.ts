@@ -354,7 +354,7 @@ export class SqlService {
   }
 
   async #createProduceCall(
-    { runId, connectionId, topic, options }: Parameters<AppServices['sql']['planProduce']>[0],
+    { runId, connectionId, topic, options, ignoreRules }: Parameters<AppServices['sql']['planProduce']>[0],
     { signal }: CallContext,
   ): Promise<ProduceCall> {
     const { access, clock, services } = this.#dependencies
@@ -368,7 +368,14 @@ export class SqlService {
     return {
       result,
       address: access.address(connectionId),
-      target: await findProduceTarget({ services: services(), connectionId, topic, formats, signal }),
+      target: await findProduceTarget({
+        services: services(),
+        connectionId,
+        topic,
+        formats,
+        ignoreRules,
+        signal,
+      }),
       options: options ?? {
         writesTombstones: result.columns.some(({ name }) => name === '_offset' || name === '_value'),
         writesHexAsBytes: true,

@@ -36,6 +36,11 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
             </Button>
           </div>
         )}
+      {state === 'running' && model.waitingFor !== undefined && (
+        <div className="scan-note" role="status">
+          {model.waitingFor}
+        </div>
+      )}
       <UndecodedNote scan={scan} onRetry={onRetry} />
       <SkippedBatchesNote model={model} />
       <FailedPartitionsNote

@@ -3,6 +3,7 @@ import { useState } from 'react'
 import type { SqlProduceOptions, SqlProducePlan } from '#contract/sql'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { IgnoreRules, refusedRulesOf } from '../../domain/records/ignore-rules.tsx'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
@@ -30,7 +31,8 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
     .map(({ name }) => name)
   const [topic, setTopic] = useState('')
   const [options, setOptions] = useState<SqlProduceOptions>()
-  const input = { runId, connectionId, topic, ...(options && { options }) }
+  const [ignoreRules, setIgnoreRules] = useState<string[]>()
+  const input = { runId, connectionId, topic, ignoreRules, ...(options && { options }) }
   const isExistingTopic = topics.includes(topic)
   const planQuery = useQuery({
     queryKey: ['sql', 'produce', input],
@@ -81,10 +83,16 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
         onChange={(name) => {
           setTopic(name)
           setOptions(undefined)
+          setIgnoreRules(undefined)
           reset()
         }}
         suggestions={isExistingTopic ? topics.filter((name) => name !== topic) : topics}
         help="Each row becomes one record, in the schema or format of the topic."
+      />
+      <IgnoreRules
+        names={refusedRulesOf(planQuery.error)}
+        ignoredNames={ignoreRules}
+        onChange={setIgnoreRules}
       />
       {plan !== undefined && (
         <>

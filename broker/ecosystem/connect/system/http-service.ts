@@ -1,55 +1,34 @@
 /** An HTTP server that a plugin uses, with errors that say whether to try again. */
-import { describeError } from '../../../base/logger.ts'
-import {
-  basicAuthorization,
-  HttpClient,
-  type HttpEndpoint,
-  type HttpResponse,
-} from '../../../http/http-client.ts'
+import { basicAuthorization, type HttpEndpoint } from '../../../http/http-client.ts'
+import { ServiceClient, type ServiceRuntime } from '../../../http/service-client.ts'
+import type { ServiceError } from '../../../http/service-error.ts'
 import { ConnectError } from '../../../serde/model/data-error.ts'
 import { ConfigError, RetriableError } from '../errors.ts'
-import type { PluginContext } from '../plugin.ts'
 
 const REQUEST_TIMEOUT_MS = 60_000
-const MAX_QUOTED_CHARACTERS = 500
 
-type Request = Omit<Parameters<HttpClient['send']>[0], 'signal' | 'followsRedirects'>
-
-/** Sends requests to one URL. It follows no redirects, so that data and headers go only where the config says. */
-export class HttpService {
-  readonly #client: HttpClient
-  readonly #label: string
-
-  /** `name` starts a sentence, like "The schema registry". */
-  constructor(name: string, endpoint: HttpEndpoint, context: Pick<PluginContext, 'clock' | 'network'>) {
-    this.#client = new HttpClient(context, endpoint)
-    this.#label = `${name} at ${new URL(endpoint.url).origin}`
-  }
-
-  /**
-   * Resolves with a successful response, or with one whose status is in `expected`.
-   * @throws RetriableError if the server is down or busy, and ConnectError otherwise.
-   */
-  async send(request: Request, expected: readonly number[] = []): Promise<HttpResponse> {
-    const response = await this.#client
-      .send({ ...request, followsRedirects: false, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
-      .catch((cause: unknown) =>
-        Promise.reject(
-          new RetriableError(`${this.#label} cannot be reached: ${describeError(cause)}`, { cause }),
-        ),
-      )
-    if (response.isOk || expected.includes(response.status)) return response
-    throw new (isTemporaryStatus(response.status) ? RetriableError : ConnectError)(this.describe(response))
-  }
-
-  describe({ status, text }: Pick<HttpResponse, 'status' | 'text'>): string {
-    return `${this.#label} answered ${status}: ${text.replace(/\s+/g, ' ').slice(0, MAX_QUOTED_CHARACTERS)}`
-  }
+/**
+ * Returns a client that follows no redirects, so that data and headers go only where the config says. It tries each
+ * request once, because the worker restarts the task. `name` starts a sentence, like "The server".
+ */
+export function openHttpService(
+  name: string,
+  endpoint: HttpEndpoint,
+  context: ServiceRuntime,
+): ServiceClient {
+  return new ServiceClient(context, endpoint, {
+    name,
+    timeoutMs: REQUEST_TIMEOUT_MS,
+    headers: {},
+    followsRedirects: false,
+    triesOnce: true,
+    toError: toConnectError,
+  })
 }
 
-/** True for a timeout, too many requests, and the errors of a server. */
-export function isTemporaryStatus(status: number): boolean {
-  return status === 408 || status === 429 || status >= 500
+/** Returns a RetriableError if the server is down or busy. */
+export function toConnectError(cause: ServiceError): ConnectError {
+  return new (cause.isTemporary ? RetriableError : ConnectError)(cause.message, { cause })
 }
 
 /** Takes the login from the arguments, or from the URL. @throws ConfigError for `setting`. */

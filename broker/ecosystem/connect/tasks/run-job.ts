@@ -1,5 +1,6 @@
 /** The code that runs inside the thread or process of a job. */
 import { describeError } from '../../../base/logger.ts'
+import { SeededRandom } from '../../../base/random.ts'
 import { KafkaClient, type KafkaClientOptions } from '../../../client/index.ts'
 import { BUILT_IN_PLUGINS } from '../catalog.ts'
 import { formatTrace } from '../errors.ts'
@@ -68,6 +69,7 @@ export function createPluginContext(
   return {
     connectorName: config['name'] ?? '',
     clock,
+    random: new SeededRandom(clock.nowMs()),
     network,
     signal,
     kafka,

@@ -114,12 +114,13 @@ export class KsqlEngine {
     await this.insertRow(
       source,
       evaluateValues(statement, writableColumnsOf(source), this.planContext(properties)),
+      properties,
     )
   }
 
   /** Writes one row. The values must have the types of their columns; ROWTIME sets the time of the record. */
-  async insertRow(source: DataSource, values: RowValues): Promise<void> {
-    await this.#environment.produce(await createRecord(source, values, this.planContext({})))
+  async insertRow(source: DataSource, values: RowValues, properties: Properties = {}): Promise<void> {
+    await this.#environment.produce(await createRecord(source, values, this.planContext(properties)))
   }
 
   /** Plans a push or pull query. A topology passes its rows to `onRow`; a pull query on a table returns them from `read`. */

@@ -6,7 +6,7 @@ import type { AssertValues, InsertValues, Name } from '../language/ast.ts'
 import { quoteName, suggestName } from '../language/suggest-name.ts'
 import { columnsOf, type DataSource } from '../plan/data-source.ts'
 import { type PlanContext, scopeOf } from '../plan/plan-context.ts'
-import { createSourceSerde } from '../plan/row-serdes.ts'
+import { createSourceSerde, IGNORE_RULES_SETTING } from '../plan/row-serdes.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { BIGINT, type Row, type SqlField, type SqlValue } from '../types/sql-type.ts'
 import type { InsertedRecord } from './engine-environment.ts'
@@ -99,7 +99,8 @@ export async function createRecord(
     key: createSourceSerde(source, 'key', context),
     value: createSourceSerde(source, 'value', context),
   }
-  writers.set(source, serdes)
+  // A serde that ignores a rule must not serve a session that has not asked for that.
+  if (context.properties[IGNORE_RULES_SETTING] === undefined) writers.set(source, serdes)
   const encode = async (part: 'key' | 'value') => {
     await serdes[part].open?.({ topic: source.topic, isKey: part === 'key', isWritten: true })
     return serdes[part].serialize(rowOf(part))

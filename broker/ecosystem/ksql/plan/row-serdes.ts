@@ -1,11 +1,13 @@
 /** Connects the formats to the serdes of the streams library. */
 import { assert } from '../../../base/assert.ts'
+import { findRuleRefusal } from '../../../registry-client/write-rules.ts'
 import { type Serde, serdes, type Windowed } from '../../streams/index.ts'
 import type { FormatSpec, RegisteredSchema, RowReader, RowWriter } from '../formats/format.ts'
 import { createRowReader, createRowWriter, createSchema, FORMATS, inferColumns } from '../formats/formats.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { isSameType, type Row, type SqlField } from '../types/sql-type.ts'
 import { type DataSource, formatSpecOf, type KeyWindow, type Part } from './data-source.ts'
+import type { Properties } from './plan-context.ts'
 import { SchemaCache, type SchemaRegistryAccess } from './schema-access.ts'
 
 /** The key of a record in a query: the values of the key columns, with a window if the source has one. */
@@ -21,6 +23,9 @@ export function rowOfKey(key: Key): Row | null {
   return key !== null && 'startMs' in key ? key.key : key
 }
 
+/** Lists the write rules, such as an ENCRYPT rule, without which records may be written. */
+export const IGNORE_RULES_SETTING = 'loupe.ignore.rules'
+
 const NO_COLUMNS: Row = []
 
 /**
@@ -33,7 +38,12 @@ export function createSourceSerde(
   {
     registry,
     neededColumns,
-  }: { readonly registry: SchemaRegistryAccess; readonly neededColumns?: readonly boolean[] },
+    properties = {},
+  }: {
+    readonly properties?: Properties
+    readonly registry: SchemaRegistryAccess
+    readonly neededColumns?: readonly boolean[]
+  },
 ): Serde<Row | null> {
   const spec = formatSpecOf(source, part)
   if (spec.columns.length === 0)
@@ -47,7 +57,10 @@ export function createSourceSerde(
       (read ??= createRowReader(spec, { findSchema: cache.find, neededColumns }))(bytes),
     prepare: (batch) => cache.load(batch),
     async open({ isWritten }) {
-      if (isWritten) write ??= createRowWriter(spec, await findWriterSchema(source, part, registry))
+      if (!isWritten || write !== undefined) return
+      const registered = await findWriterSchema(source, part, registry)
+      checkWriteRules(registered.schema, properties)
+      write = createRowWriter(spec, registered)
     },
     serialize(row) {
       assert(write !== undefined, 'a serde is opened before it writes')
@@ -126,7 +139,18 @@ async function findWriterSchema(
   const latest = source.isDerived ? null : await registry.findLatest(subject)
   if (latest !== null && fitsSchema(spec, latest)) return latest
   const schema = createSchema(spec)
-  return { id: await registry.register(subject, schema), schema }
+  const id = await registry.register(subject, schema)
+  // A new version inherits the rules of its subject.
+  return { id, schema: { ...schema, ruleSet: (await registry.findById(id))?.ruleSet } }
+}
+
+function checkWriteRules(schema: RegisteredSchema['schema'], properties: Properties): void {
+  const setting = properties[IGNORE_RULES_SETTING]
+  const refusal = findRuleRefusal(schema, {
+    ignoredNames: typeof setting === 'string' ? setting.split(',').map((name) => name.trim()) : [],
+    advise: (names) => `first run SET '${IGNORE_RULES_SETTING}' = '${names.join(',')}'`,
+  })
+  if (refusal !== null) throw new KsqlError(refusal)
 }
 
 function fitsSchema(spec: FormatSpec, { schema }: RegisteredSchema): boolean {

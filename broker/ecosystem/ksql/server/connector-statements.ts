@@ -1,9 +1,10 @@
 /** The statements about connectors, which the server passes on to Kafka Connect. */
 import { z } from 'zod'
+import type { ServiceRequest } from '../../../http/service-client.ts'
+import { nullIfNotFound } from '../../../http/service-error.ts'
 import type { Literal, StatementOf } from '../language/ast.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { Answer } from './answer.ts'
-import { callService, type ServiceCall } from './call-service.ts'
 import type { KsqlServer } from './ksql-server.ts'
 
 const State = z.looseObject({ state: z.string(), trace: z.string().nullish() })
@@ -109,12 +110,12 @@ async function readConnectors(server: KsqlServer) {
   )
 }
 
-async function call({ connect }: KsqlServer, request: ServiceCall): Promise<unknown> {
+async function call({ connect }: KsqlServer, request: ServiceRequest): Promise<unknown> {
   if (connect === null)
     throw new KsqlError(
       'Statements about connectors need the Connect worker of the local cluster. For another, use `loupe connectors`.',
     )
-  return callService('Kafka Connect', connect, request)
+  return nullIfNotFound(connect.request(z.unknown(), request))
 }
 
 function pathOf(name: string): string {

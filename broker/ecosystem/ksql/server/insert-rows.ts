@@ -18,13 +18,16 @@ export async function openInserts(
   body: AsyncIterable<string>,
 ): Promise<AsyncIterable<readonly string[]>> {
   const lines = body[Symbol.asyncIterator]()
-  const { target } = parseBody(parseFirstLine((await lines.next()).value), z.object({ target: z.string() }))
+  const { target, properties } = parseBody(
+    parseFirstLine((await lines.next()).value),
+    z.object({ target: z.string(), properties: z.record(z.string(), z.unknown()).nullish() }),
+  )
   const source = server.engine.catalog.getSource({ text: toName(target), span: { start: 0, end: 0 } })
   const columns = Object.values(writableColumnsOf(source)).flat()
   async function* acknowledge(): AsyncGenerator<readonly string[], void, void> {
     for (let seq = 0, line = await lines.next(); line.done !== true; seq += 1, line = await lines.next()) {
       try {
-        await server.engine.insertRow(source, readRow(line.value, columns))
+        await server.engine.insertRow(source, readRow(line.value, columns), properties ?? {})
       } catch (error) {
         return yield [
           JSON.stringify({ status: 'error', seq, error_code: 40_000, message: describeError(error) }),

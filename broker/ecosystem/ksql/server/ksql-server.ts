@@ -6,7 +6,7 @@ import type { Logger } from '../../../base/logger.ts'
 import type { Runtime } from '../../../base/runtime.ts'
 import { MIB } from '../../../base/units.ts'
 import type { KafkaClient } from '../../../client/index.ts'
-import { HttpClient } from '../../../http/http-client.ts'
+import { ServiceClient } from '../../../http/service-client.ts'
 import {
   type Command,
   type EngineEnvironment,
@@ -16,7 +16,7 @@ import {
 } from '../engine/index.ts'
 import type { FunctionRegistry } from '../functions/function-types.ts'
 import { type ParsedStatement, parseStatement } from '../language/parse-statement.ts'
-import { KsqlError } from '../types/ksql-error.ts'
+import { KsqlError, toKsqlError } from '../types/ksql-error.ts'
 import { ClusterTopics } from './cluster-topics.ts'
 import { CommandLog } from './command-log.ts'
 import { PersistentQueries } from './persistent-queries.ts'
@@ -55,7 +55,7 @@ export class KsqlServer {
   readonly maxStateBytes: number
   readonly topics: ClusterTopics
   readonly registry: RegistryAccess
-  readonly connect: HttpClient | null
+  readonly connect: ServiceClient | null
   readonly queries: PersistentQueries
   readonly transientQueries = new Map<string, TransientQuery>()
   /** Null on a read-only server. */
@@ -84,11 +84,10 @@ export class KsqlServer {
     this.commandTopic = `_loupe-ksql-${serviceId}-commands`
     this.maxStateBytes = maxStateBytes
     this.topics = topics
-    this.registry = new RegistryAccess(
-      options.schemaRegistry ? new HttpClient(runtime, options.schemaRegistry) : null,
-      topics,
-    )
-    this.connect = options.connect ? new HttpClient(runtime, options.connect) : null
+    this.registry = new RegistryAccess(runtime, options.schemaRegistry ?? null, topics)
+    this.connect = options.connect
+      ? new ServiceClient(runtime, options.connect, { name: 'Kafka Connect', toError: toKsqlError })
+      : null
     this.#log = new CommandLog(client, { topic: this.commandTopic, topics })
     const execute = (sql: string) => this.execute(parseStatement(sql), {})
     const logParts = {

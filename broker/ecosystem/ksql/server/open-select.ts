@@ -171,6 +171,7 @@ async function runTopology(
     batches: batches(),
     errors,
     readCount,
+    waitingFor: () => runner.waitingFor,
   }
 }
 

@@ -159,6 +159,7 @@ export class PersistentQueries {
       problem:
         planError ??
         runner?.error?.message ??
+        runner?.waitingFor ??
         (isReadOnly ? 'Queries do not run while the connection is read-only.' : null),
       recordsPerSec: isActive ? (run?.rate.perSec ?? null) : null,
       lagRecords: isActive ? (metrics?.lagRecords ?? null) : null,

@@ -14,3 +14,8 @@ export class KsqlError extends Error {
     this.span = span
   }
 }
+
+/** Reports the failure of another service as that of the statement. */
+export function toKsqlError(cause: Error): KsqlError {
+  return new KsqlError(cause.message, undefined, { cause })
+}

@@ -17,6 +17,7 @@ import type { JsonBody } from '../json-body.ts'
 import { ProxyError, recordErrorBody } from '../proxy-error.ts'
 import { findTopicToWrite } from '../read-cluster.ts'
 import type { FoundSchema } from '../schema-store.ts'
+import { checkWriteRules } from '../schema-store.ts'
 import { FORMATS, type Format, typeOfFormat } from './formats.ts'
 
 const SCHEMA_TYPES = { avro: 'AVRO', jsonschema: 'JSON', protobuf: 'PROTOBUF' } as const
@@ -44,7 +45,7 @@ type Part = 'key' | 'value'
 const DESCRIPTION = {
   body: ProduceRequest,
   bodyTypes: [...FORMATS.map(typeOfFormat), JSON_TYPE],
-  query: { async: z.boolean() },
+  query: { async: z.boolean(), ignore_rule: z.string() },
 }
 
 /** The calls. */
@@ -80,6 +81,7 @@ async function produce(
     key: await findSchema(context, body, { format, part: 'key' }),
     value: await findSchema(context, body, { format, part: 'value' }),
   }
+  for (const schema of Object.values(schemas)) if (schema !== null) checkWriteRules(schema, request.query)
   const encode = (data: unknown, index: number, part: Part) => {
     if (data === null || data === undefined) return null
     const place = () => `records.${index}.${part}`

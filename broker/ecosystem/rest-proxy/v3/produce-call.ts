@@ -21,6 +21,7 @@ import { JsonBody } from '../json-body.ts'
 import { ProxyError, recordErrorBody } from '../proxy-error.ts'
 import { findTopicToWrite } from '../read-cluster.ts'
 import type { FoundSchema } from '../schema-store.ts'
+import { checkWriteRules } from '../schema-store.ts'
 import { CLUSTER, findCluster } from './resource.ts'
 import { splitJson } from './split-json.ts'
 
@@ -55,6 +56,7 @@ export const PRODUCE_CALL: ApiCall = rawCall(
   {
     summary: 'Produce one record, or a stream of them. Each report has its own error_code; 200 is a success',
     body: ProduceRequest,
+    query: { ignore_rule: z.string() },
   },
   async (context) => {
     checkContentType(context.request)
@@ -171,6 +173,7 @@ async function encode(
     return { bytes: Buffer.from(data), facts: { type } }
   }
   const { schema, subject } = await findSchema(context, { ...item, type }, part)
+  checkWriteRules(schema, context.request.query)
   return {
     bytes: context.caller.schemas.encode(schema, body.textAt(part, 'data'), place),
     facts: {

@@ -1,5 +1,5 @@
 import { Task } from '../task/task.ts'
-import { readBatch } from './read-batch.ts'
+import { prepareSerdes, readBatch } from './read-batch.ts'
 import type { RunContext } from './runner-types.ts'
 import { closeQuietly, SOURCE_CONSUMER_OPTIONS } from './session.ts'
 import { createHost } from './task-set.ts'
@@ -30,7 +30,9 @@ export async function followGlobalTables(
       for (const batch of await consumer.pollBatches({ signal: run.signal })) {
         const input = task.inputs.find(({ topic }) => topic.name === batch.topic)
         if (input === undefined) continue
-        await readBatch(batch, input)
+        const records = readBatch(batch)
+        await run.waitOutOutage(() => prepareSerdes(input, records))
+        input.add(records)
         while (input.size > 0) task.process(input)
         for (const store of run.globalStores.values()) store.commit()
       }

@@ -7,12 +7,8 @@ import type { TaskInput } from '../task/task-input.ts'
 /** Few enough that the record objects die young. */
 export const MAX_RECORDS_PER_READ = 500
 
-/** Moves records before `endOffset` from a fetched batch to a task's queue, after the serdes have prepared for them. */
-export async function readBatch(
-  batch: ConsumerBatch,
-  input: TaskInput,
-  endOffset = Number.POSITIVE_INFINITY,
-): Promise<void> {
+/** Takes records before `endOffset` from a fetched batch. */
+export function readBatch(batch: ConsumerBatch, endOffset = Number.POSITIVE_INFINITY): InputRecord[] {
   const { topic, partition } = batch
   const records: InputRecord[] = []
   batch.read((view) => {
@@ -28,18 +24,24 @@ export async function readBatch(
     })
     return records.length < MAX_RECORDS_PER_READ
   })
-  for (const source of input.sources)
+  return records
+}
+
+/** Lets the serdes of an input fetch what they need to read these records. */
+export async function prepareSerdes(
+  { sources, topic }: TaskInput,
+  records: readonly InputRecord[],
+): Promise<void> {
+  for (const source of sources)
     for (const part of ['key', 'value'] as const) {
-      if (source[part].prepare === undefined) continue
       try {
-        await source[part].prepare(records.map((record) => record[part]).filter((bytes) => bytes !== null))
-      } catch (error) {
+        await source[part].prepare?.(records.map((record) => record[part]).filter((bytes) => bytes !== null))
+      } catch (cause) {
         throw new StreamsError(
           'record-failed',
-          `Could not prepare to read the ${part}s of ${topic}: ${messageOf(error)}`,
-          { cause: error },
+          `Could not prepare to read the ${part}s of ${topic.name}: ${messageOf(cause)}`,
+          { cause },
         )
       }
     }
-  input.add(records)
 }

@@ -27,6 +27,8 @@ export interface RunContext {
   readonly isPaused: () => boolean
   /** Reports whether the tasks of this process are assigned and restored. */
   readonly setReady: (isReady: boolean) => void
+  /** Repeats work that needs the registry while that is slow, busy or away. The runner says so meanwhile. */
+  readonly waitOutOutage: (work: () => Promise<void>) => Promise<void>
   /** @throws StreamsError `state-too-large`. */
   readonly checkStateSize: () => void
 }

@@ -2,9 +2,12 @@
  * Runs a topology on a cluster. After a temporary failure, such as a lost broker or a fenced transaction, it discards
  * all uncommitted work and starts a new session from the committed offsets.
  */
+
+import { backoffMs } from '../../../base/backoff.ts'
 import { delay } from '../../../base/clock.ts'
 import { deferred } from '../../../base/deferred.ts'
 import { silentLogger } from '../../../base/logger.ts'
+import { describeOutage, waitOutOutage } from '../../../http/wait-out-outage.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
 import type { StoreReader } from '../dsl/processor-types.ts'
 import { StateStore, type StorePartition } from '../state/state-store.ts'
@@ -23,8 +26,7 @@ import { StoreKeeper } from './store-keeper.ts'
 import { planTopics } from './topic-plan.ts'
 import { TransientSession } from './transient-session.ts'
 
-const FIRST_RETRY_DELAY_MS = 100
-const MAX_RETRY_DELAY_MS = 5_000
+const BACKOFF = { firstMs: 100, maxMs: 5_000 }
 /** The runner fails if its sessions keep failing for this long without a commit. */
 const MAX_FAILING_MS = 15 * 60 * 1_000
 /** `stop` does not wait longer for a cluster that does not answer. The open transaction then times out. */
@@ -49,6 +51,7 @@ export class StreamsRunner {
   #session: Session | null = null
   #isPaused: boolean
   #isReady = false
+  readonly #waitReasons = new Map<object, string>()
 
   /** @throws StreamsError `invalid-option`. */
   constructor(topology: Topology, options: RunnerOptions) {
@@ -75,6 +78,12 @@ export class StreamsRunner {
         this.#isReady = isReady
         this.#updateState()
       },
+      waitOutOutage: (work) =>
+        waitOutOutage(work, {
+          ...options.runtime,
+          signal: this.#run.signal,
+          onWait: (reason) => this.#reportWait(work, reason),
+        }),
       checkStateSize: () => this.#budget.check(this.#stores),
     }
     this.#keeper = new StoreKeeper(this.#run)
@@ -87,6 +96,11 @@ export class StreamsRunner {
   /** Why the state is `failed`, or null. */
   get error(): StreamsError | null {
     return this.#error
+  }
+
+  /** Says why processing waits for the schema registry, or is null. */
+  get waitingFor(): string | null {
+    return this.#waitReasons.values().next().value ?? null
   }
 
   /** Resolves when the state is `stopped` or `failed`. Never rejects. */
@@ -105,14 +119,25 @@ export class StreamsRunner {
     this.#setState('rebalancing')
     try {
       const plan = await planTopics(run, null)
-      await openSerdes(run, plan)
+      const openAll = () => openSerdes(run, plan)
+      let openLater = () => Promise.resolve()
+      await openAll().catch((error: unknown) => {
+        if (describeOutage(error) === null) throw error
+        openLater = () => run.waitOutOutage(openAll)
+      })
       const start = {
         plan,
         keeper: this.#keeper,
         latestOffsets: await findSourceOffsets(run, plan, 'latest-only'),
       }
       const endOffsets = run.options.transient?.stopsAtEnd ? await findSourceOffsets(run, plan, 'all') : null
-      void this.#runToEnd(start, endOffsets)
+      void openLater().then(
+        () => this.#runToEnd(start, endOffsets),
+        (error: unknown) => {
+          this.#fail(error)
+          this.#finish()
+        },
+      )
     } catch (error) {
       this.#fail(error)
       this.#finish()
@@ -255,7 +280,7 @@ export class StreamsRunner {
         ? null
         : `${applicationId}-${instanceId ?? Buffer.from(random.bytes(8)).toString('hex')}`
     let start = firstStart
-    let failure = { sinceMs: 0, commitCount: -1, delayMs: 0 }
+    let failure = { sinceMs: 0, commitCount: -1, count: 0 }
     while (!run.signal.aborted) {
       try {
         if (this.#session !== null) start = { ...start, plan: await planTopics(run, start.plan) }
@@ -266,7 +291,7 @@ export class StreamsRunner {
       } catch (error) {
         const { commitCount } = run.totals
         if (failure.commitCount !== commitCount)
-          failure = { sinceMs: clock.monotonicMs(), commitCount, delayMs: FIRST_RETRY_DELAY_MS }
+          failure = { sinceMs: clock.monotonicMs(), commitCount, count: 0 }
         if (
           run.signal.aborted ||
           !isTemporary(error) ||
@@ -277,10 +302,18 @@ export class StreamsRunner {
           applicationId,
           reason: messageOf(error),
         })
-        await delay(clock, failure.delayMs, run.signal)
-        failure.delayMs = Math.min(MAX_RETRY_DELAY_MS, 2 * failure.delayMs)
+        await delay(clock, backoffMs(BACKOFF, failure.count, random), run.signal)
+        failure.count += 1
       }
     }
+  }
+
+  #reportWait(work: object, reason: string | null): void {
+    if (reason === null) return void this.#waitReasons.delete(work)
+    const { logger, options } = this.#run
+    if (reason !== this.waitingFor)
+      logger.warn('waiting for a service', { applicationId: options.applicationId, reason })
+    this.#waitReasons.set(work, reason)
   }
 
   async #removeStaticMember(instanceId: string | undefined): Promise<void> {

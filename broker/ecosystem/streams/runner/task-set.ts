@@ -7,13 +7,14 @@
 
 import { unreachable } from '../../../base/assert.ts'
 import { delay } from '../../../base/clock.ts'
+import { deferred } from '../../../base/deferred.ts'
 import type { Consumer, ConsumerBatch, TopicPartition } from '../../../client/index.ts'
 import { Task } from '../task/task.ts'
 import type { TaskHost, TopicOutput, TopicRef } from '../task/task-context.ts'
 import type { TaskInput } from '../task/task-input.ts'
 import type { Subtopology } from '../topology.ts'
 import { findFeeders } from './find-feeders.ts'
-import { MAX_RECORDS_PER_READ, readBatch } from './read-batch.ts'
+import { MAX_RECORDS_PER_READ, prepareSerdes, readBatch } from './read-batch.ts'
 import type { PartitionProgress } from './run-options.ts'
 import type { RunContext } from './runner-types.ts'
 import type { KeptStore } from './store-keeper.ts'
@@ -24,6 +25,8 @@ const SLICE_MS = 8
 const RECORDS_PER_CLOCK_CHECK = 16
 /** A fetch that finds no records can end a task's wait, but does not end a poll. */
 const BLOCKED_POLL_MS = 20
+/** A serde that needs longer to prepare goes on in the background, so that commits and other tasks are not held up. */
+const MAX_PREPARE_WAIT_MS = 50
 const PAUSED_LAG_INTERVAL_MS = 2_000
 /** In a transient run, the records that may wait for one task before the tasks that feed it are held back. */
 const MAX_LOCAL_QUEUE_RECORDS = 50_000
@@ -40,6 +43,8 @@ export interface ActiveInput extends TopicPartition {
   /** Records from this offset on are not read. */
   endOffset: number
   committedOffset: number | null
+  /** The first of the records whose serdes are still preparing, or null. */
+  preparingOffset: number | null
   /** The end of the partition at the last lookup during a pause, when no fetch reports it. */
   pausedEndOffset: number
 }
@@ -80,6 +85,7 @@ export class TaskSet {
   #inputsByTopic = new Map<string, ActiveInput[]>()
   #isProgressing = false
   #turn = 0
+  #failure: { readonly error: unknown } | null = null
   #nextLagLookupMs = 0
 
   constructor(
@@ -131,6 +137,7 @@ export class TaskSet {
             : new Set<Subtopology>(),
         endOffset: Number.POSITIVE_INFINITY,
         committedOffset: null,
+        preparingOffset: null,
         pausedEndOffset: -1,
       }))
     const active = { subtopology, partition, task, inputs, stores }
@@ -162,7 +169,8 @@ export class TaskSet {
       return consumer.pollBatches({ maxWaitMs: 0, signal })
     }
     // A poll returns at once while any partition has fetched records, so those that nobody wants now are paused.
-    const isUnwanted = (input: ActiveInput) => isHeld || input.queue.size > 0 || this.isAtEnd(input)
+    const isUnwanted = (input: ActiveInput) =>
+      isHeld || input.queue.size > 0 || input.preparingOffset !== null || this.isAtEnd(input)
     const { inputs } = this
     consumer.pause(inputs.filter(isUnwanted))
     const isBlocked = !isHeld && inputs.some(({ queue }) => queue.size > 0)
@@ -179,6 +187,7 @@ export class TaskSet {
   /** Processes records for one slice of time. */
   async process(batches: readonly ConsumerBatch[]): Promise<void> {
     const { clock } = this.#run.options.runtime
+    if (this.#failure !== null && !this.#run.signal.aborted) throw this.#failure.error
     const deadlineMs = clock.monotonicMs() + SLICE_MS
     const batchByInput = new Map(batches.map((batch) => [this.findInput(batch), batch]))
     const congested = this.tasks.filter((active) => hasLocalQueueAbove(active, MAX_LOCAL_QUEUE_RECORDS))
@@ -191,8 +200,8 @@ export class TaskSet {
       if (active === undefined) break
       for (const input of active.inputs) {
         const batch = batchByInput.get(input)
-        if (batch !== undefined && input.queue.size === 0)
-          await readBatch(batch, input.queue, input.endOffset)
+        if (batch !== undefined && input.queue.size === 0 && input.preparingOffset === null)
+          await this.#fill(input, batch)
       }
       const hasProcessed = this.#processTask(active, deadlineMs)
       idleCount = hasProcessed ? 0 : idleCount + 1
@@ -210,10 +219,15 @@ export class TaskSet {
 
   /** Returns the offset of the next record to process, or null if the position is not known yet. */
   nextOffset(input: ActiveInput): number | null {
-    return input.queue.head?.offset ?? this.#consumer.position(input.topic, input.partition)
+    return (
+      input.queue.head?.offset ??
+      input.preparingOffset ??
+      this.#consumer.position(input.topic, input.partition)
+    )
   }
 
   isAtEnd(input: ActiveInput): boolean {
+    if (input.preparingOffset !== null) return false
     return input.isLocal || (this.#consumer.position(input.topic, input.partition) ?? -1) >= input.endOffset
   }
 
@@ -237,6 +251,27 @@ export class TaskSet {
       })
   }
 
+  async #fill(input: ActiveInput, batch: ConsumerBatch): Promise<void> {
+    const { queue } = input
+    const records = readBatch(batch, input.endOffset)
+    const [first] = records
+    if (first === undefined) return
+    if (queue.sources.every(({ key, value }) => !key.prepare && !value.prepare)) return queue.add(records)
+    input.preparingOffset = first.offset
+    const whenOver = deferred<void>()
+    const cancelTimer = this.#run.options.runtime.clock.after(MAX_PREPARE_WAIT_MS, whenOver.resolve)
+    void this.#run
+      .waitOutOutage(() => prepareSerdes(queue, records))
+      .then(() => {
+        queue.add(records)
+        input.preparingOffset = null
+      })
+      .catch((error: unknown) => (this.#failure ??= { error }))
+      .finally(whenOver.resolve)
+    await whenOver.promise
+    cancelTimer()
+  }
+
   async #lookUpEndOffsets(): Promise<void> {
     const nowMs = this.#run.options.runtime.clock.monotonicMs()
     if (nowMs < this.#nextLagLookupMs) return
@@ -249,6 +284,7 @@ export class TaskSet {
   }
 
   #hasUnfetchedRecords(input: ActiveInput): boolean {
+    if (input.preparingOffset !== null) return true
     return !this.isAtEnd(input) && this.#consumer.lag(input.topic, input.partition) !== 0
   }
 

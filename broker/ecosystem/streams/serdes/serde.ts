@@ -42,4 +42,6 @@ export interface RegistrySchemaOptions {
   readonly subject?: string
   /** The full name of the Protobuf message. Default: the first. */
   readonly message?: string
+  /** The names of write rules, such as an ENCRYPT rule, without which records may be written. The serde executes none. */
+  readonly ignoreRules?: readonly string[]
 }

@@ -1,8 +1,10 @@
 /** Finds and copies schemas between two registries, which number the same schema differently. */
 import { z } from 'zod'
+import { nullIfNotFound } from '#broker/http/service-error'
+import { subjectPath } from '#broker/registry-client/registry-client'
 import { AppError } from '#contract/errors'
 import type { SchemaReference } from '#contract/schemas'
-import { nullIfNotFound, type RegistryReader, subjectPath } from '../../shared/payloads/registry-reader.ts'
+import type { RegistryReader } from '../../shared/payloads/registry-reader.ts'
 import { type LiveCluster, openRegistry } from '../read-live-state.ts'
 import type { Sides } from './read-both.ts'
 

@@ -83,7 +83,10 @@ export class FlinkSession {
     let pauseMs = MIN_POLL_MS
     // Only the token of `nextResultUri` is used, because a proxy can serve the gateway under a prefix.
     for (let token: string | undefined = '0'; token !== undefined; ) {
-      const text = await this.#client.send({ path: `${operation}/result/${token}?rowFormat=JSON`, signal })
+      const { text } = await this.#client.send({
+        path: `${operation}/result/${token}?rowFormat=JSON`,
+        signal,
+      })
       const page: z.infer<typeof Page> = this.#client.parse(Page, text)
       if (page.results?.columns.length) yield readPage(page, text)
       token = /\/result\/(\d+)/.exec(page.nextResultUri ?? '')?.[1]

@@ -1,23 +1,19 @@
 /** A client for the REST API of Kafka Connect. Java workers and the built-in runtime share it. */
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
-import { delay } from '#broker/base/clock'
-import { describeError } from '#broker/base/logger'
-import { HttpClient, type HttpEndpoint, type HttpResponse } from '#broker/http/http-client'
+import { BoundedCache } from '#broker/base/bounded-cache'
+import type { HttpEndpoint, HttpResponse } from '#broker/http/http-client'
+import { ServiceClient, type ServiceRequest } from '#broker/http/service-client'
+import type { ServiceError } from '#broker/http/service-error'
 import { getJsonProperty, parseJsonNode } from '#broker/serde/json-text/json-node'
 import type { ConnectorConfig, ConnectorOffset, ConnectWorker } from '#contract/connect'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { asSentence } from '../runtime/sentence.ts'
+import { fromServiceError } from '../runtime/service-failure.ts'
 
-/** Long, because a worker contacts the database of a connector before it accepts the config. */
-const REQUEST_TIMEOUT_MS = 30_000
-/** A worker answers 409 during a rebalance, and has then changed nothing. */
-const MAX_REBALANCE_ATTEMPTS = 5
-const REBALANCE_DELAY_MS = 500
-
+const MAX_CLIENTS = 64
 /** Calls share the connections to a worker, because pages poll it. */
-const httpClients = new Map<string, HttpClient>()
-const MAX_HTTP_CLIENTS = 64
+const clients = new BoundedCache<string, ServiceClient>(MAX_CLIENTS)
 
 const ERROR_CODES: Readonly<Record<number, AppErrorCode>> = { 400: 'invalid-input', 404: 'not-found' }
 
@@ -40,10 +36,7 @@ export interface ConnectEndpoint extends HttpEndpoint {
   readonly isBuiltIn?: boolean
 }
 
-interface ConnectRequest {
-  readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
-  readonly path: string
-  /** A string is sent as it is. */
+interface ConnectRequest extends Pick<ServiceRequest, 'method' | 'path'> {
   readonly body?: object | string | undefined
 }
 
@@ -54,33 +47,26 @@ export function connectorPath(name: string, suffix = ''): string {
 /** Serves one call of a service. All methods throw `AppError`. */
 export class ConnectClient {
   readonly endpoint: ConnectEndpoint
-  readonly #http: HttpClient
+  readonly #client: ServiceClient
   readonly #signal: AbortSignal
 
   constructor(endpoint: ConnectEndpoint, signal: AbortSignal) {
     this.endpoint = endpoint
-    this.#http = getHttpClient(endpoint)
+    this.#client = clients.getOrCreate(
+      JSON.stringify(endpoint),
+      () =>
+        new ServiceClient(systemRuntime, endpoint, { name: 'Kafka Connect', isBusy: isRebalancing, toError }),
+    )
     this.#signal = signal
   }
 
   async request<Reply extends z.ZodType>(schema: Reply, request: ConnectRequest): Promise<z.output<Reply>> {
-    const { data, success } = schema.safeParse(parseJson(await this.send(request)))
-    if (success) return data
-    throw new AppError(
-      'broker-error',
-      `${this.endpoint.url} did not answer like Kafka Connect. Check the URL in the connection settings.`,
-    )
+    return this.#client.parse(schema, await this.send(request))
   }
 
   /** Returns the body of a successful response. */
   async send(request: ConnectRequest): Promise<string> {
-    for (let attempt = 1; ; attempt += 1) {
-      const response = await this.#sendOnce(request)
-      if (response.isOk) return response.text
-      const isRebalancing = response.status === 409 && !/already exists/.test(response.text)
-      if (!isRebalancing || attempt === MAX_REBALANCE_ATTEMPTS) throw this.#toError(response)
-      await delay(systemRuntime.clock, REBALANCE_DELAY_MS * attempt, this.#signal)
-    }
+    return (await this.#client.send({ ...request, signal: this.#signal })).text
   }
 
   async describeWorker(): Promise<ConnectWorker> {
@@ -101,7 +87,8 @@ export class ConnectClient {
 
   async readOffsets(name: string): Promise<ConnectorOffset[]> {
     const text = await this.send({ path: connectorPath(name, '/offsets') })
-    const list = parseJson(text) === undefined ? undefined : getJsonProperty(parseJsonNode(text), 'offsets')
+    this.#client.parse(z.object({}), text)
+    const list = getJsonProperty(parseJsonNode(text), 'offsets')
     if (list?.kind !== 'array') throw new AppError('broker-error', 'Kafka Connect returned no offsets.')
     const offsets = list.items.map((item) => {
       const [partition, offset] = ['partition', 'offset'].map((key) => {
@@ -112,58 +99,29 @@ export class ConnectClient {
     })
     return offsets.sort((a, b) => a.partition.localeCompare(b.partition, 'en', { numeric: true }))
   }
-
-  async #sendOnce({ method = 'GET', path, body }: ConnectRequest): Promise<HttpResponse> {
-    const timeout = AbortSignal.timeout(REQUEST_TIMEOUT_MS)
-    try {
-      return await this.#http.send({
-        method,
-        path,
-        headers: { accept: 'application/json', 'content-type': 'application/json' },
-        body: typeof body === 'object' ? JSON.stringify(body) : body,
-        signal: AbortSignal.any([this.#signal, timeout]),
-      })
-    } catch (cause) {
-      const reason = timeout.aborted ? `No answer in ${REQUEST_TIMEOUT_MS / 1_000} s` : describeError(cause)
-      throw new AppError(
-        timeout.aborted ? 'timeout' : 'not-connected',
-        `Kafka Connect at ${this.endpoint.url} is not reachable: ${asSentence(reason)}`,
-        { cause },
-      )
-    }
-  }
-
-  #toError({ status, text }: HttpResponse): AppError {
-    const message = z.object({ message: z.string() }).safeParse(parseJson(text)).data?.message
-    if (status === 401 || status === 403)
-      return new AppError(
-        'broker-error',
-        `Kafka Connect does not accept the credentials (HTTP ${status}). Check the Connect user name and password of the connection. ${message ?? ''}`.trim(),
-      )
-    if (message === undefined)
-      return new AppError('broker-error', `${this.endpoint.url} answered with HTTP ${status}.`)
-    const shortMessage = message.replace(/\nYou can also find the above list.*/s, '')
-    return new AppError(ERROR_CODES[status] ?? 'broker-error', asSentence(shortMessage))
-  }
 }
 
-function getHttpClient(endpoint: ConnectEndpoint): HttpClient {
-  const key = JSON.stringify(endpoint)
-  if (httpClients.size >= MAX_HTTP_CLIENTS) httpClients.clear()
-  const client = httpClients.get(key) ?? new HttpClient(systemRuntime, endpoint)
-  httpClients.set(key, client)
-  return client
+/** A worker answers 409 during a rebalance, and has then changed nothing. */
+function isRebalancing({ status, text }: HttpResponse): boolean {
+  return status === 409 && !/already exists/.test(text)
 }
 
+function toError(cause: ServiceError): AppError {
+  const { status, reply } = cause
+  const message = z.string().safeParse(reply['message']).data
+  if (status === 401 || status === 403)
+    return new AppError(
+      'broker-error',
+      `Kafka Connect does not accept the credentials (HTTP ${status}). Check the Connect user name and password of the connection. ${message ?? ''}`.trim(),
+      { cause },
+    )
+  if (message === undefined) return fromServiceError(cause)
+  const shortMessage = message.replace(/\nYou can also find the above list.*/s, '')
+  return new AppError(ERROR_CODES[status] ?? 'broker-error', asSentence(shortMessage), { cause })
+}
+
+/** A 404 without Connect's message comes from another server, and stays an error. */
 function nullIfMissing(error: unknown): null {
   if (error instanceof AppError && error.code === 'not-found') return null
   throw error
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined // the caller reports it
-  }
 }

@@ -49,6 +49,7 @@ interface TargetContext extends CallContext {
   readonly topic: string
   /** The formats that the user has selected in the message browser. */
   readonly formats: PayloadFormats
+  readonly ignoreRules?: string[] | undefined
 }
 
 /** @throws AppError with code `not-found` if the topic does not exist, so that a typo cannot auto-create one. */
@@ -91,7 +92,7 @@ async function findEncoding(
   sample: readonly RecordPreview[],
   context: TargetContext,
 ): Promise<PartEncoding> {
-  const { services, connectionId, topic, formats } = context
+  const { services, connectionId, topic, formats, ignoreRules } = context
   const selectedFormat = formats[part]
   if (typeof selectedFormat === 'object')
     return {
@@ -122,7 +123,7 @@ async function findEncoding(
   if (latest !== undefined)
     return {
       format,
-      schema: { id: latest.id, message },
+      schema: { id: latest.id, message, ignoreRules },
       description: `${SCHEMA_TYPE_NAMES[latest.type]} schema ${subject}, version ${latest.version}${suffix}`,
     }
   if (usedSchema === undefined) return withoutSchema
@@ -133,7 +134,7 @@ async function findEncoding(
     )
   return {
     format,
-    schema: { id: usedSchema.key, message },
+    schema: { id: usedSchema.key, message, ignoreRules },
     description: `${SCHEMA_TYPE_NAMES[usedSchema.type]} schema ${usedSchema.subject ?? usedSchema.key}, as in the newest record${suffix}`,
   }
 }

@@ -3,8 +3,8 @@ import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { RecordView } from '#broker/wire/record'
 import { AppError } from '#contract/errors'
 import { AUTOMATIC_FORMATS } from '#contract/messages'
+import { openRegistry } from './open-registry.ts'
 import { RecordDecoder, type TopicFormats } from './record-decoder.ts'
-import { RegistryClient } from './registry-client.ts'
 import { SchemaDecoders } from './schema-decoders.ts'
 
 const fromHex = (hex: string) => Buffer.from(hex, 'hex')
@@ -117,11 +117,11 @@ describe('bytes that start like a schema id', () => {
   const EIGHT_BYTES = fromHex('0000000001046162')
 
   function createSchemas(text: string, subjects: string[]) {
-    const registry = new RegistryClient({ url: 'http://127.0.0.1', authorization: null })
+    const registry = openRegistry({ url: 'http://127.0.0.1', authorization: null })
     const clock = { nowMs: 0, monotonicMs: () => clock.nowMs }
     const schema = vi.spyOn(registry, 'schema').mockImplementation(async (id) => {
       if (id !== 1) throw new AppError('not-found', 'Schema not found.')
-      return { type: 'AVRO', text, references: [] }
+      return { type: 'AVRO', text, references: [], imports: [] }
     })
     vi.spyOn(registry, 'listSubjectVersions').mockImplementation(async () =>
       subjects.map((subject) => ({ subject, version: 1 })),

@@ -1,11 +1,13 @@
 /** Reads subjects, versions and compatibility levels from a schema registry. */
 
 import { z } from 'zod'
+import { nullIfNotFound, nullIfStatus } from '#broker/http/service-error'
+import type { RegistryClient } from '#broker/registry-client/registry-client'
+import { subjectPath } from '#broker/registry-client/registry-client'
 import { qualifyReferences } from '#broker/registry-client/subject-name'
 import { AppError } from '#contract/errors'
 import { CompatibilityLevel, type SchemaReference, SchemaType } from '#contract/schemas'
 import { inParallel } from '../runtime/in-parallel.ts'
-import type { RegistryClient } from './registry-client.ts'
 
 /** Maximum number of parallel requests for the versions of a subject. */
 const MAX_PARALLEL_REQUESTS = 8
@@ -72,11 +74,6 @@ interface CachedVersion {
   characterCount: number
 }
 
-/** The path of a subject in the REST API. */
-export function subjectPath(subject: string): string {
-  return `subjects/${encodeURIComponent(subject)}`
-}
-
 export class RegistryReader {
   readonly client: RegistryClient
   readonly #nowMs: () => number
@@ -124,7 +121,10 @@ export class RegistryReader {
 
   /** Returns the global compatibility level of the registry, or null if the user may not read it. */
   globalLevel(signal: AbortSignal): Promise<CompatibilityLevel | null> {
-    return nullIfForbidden(this.explicitLevel(null, signal).then((level) => level ?? 'BACKWARD'))
+    return nullIfStatus(
+      [403],
+      this.explicitLevel(null, signal).then((level) => level ?? 'BACKWARD'),
+    )
   }
 
   /**
@@ -151,7 +151,7 @@ export class RegistryReader {
         (await nullIfNotFound(this.client.request(ConfigReply, { path, signal })))
       return { level, isInherited: true }
     }
-    return (await nullIfForbidden(read())) ?? { level: null, isInherited: true }
+    return (await nullIfStatus([403], read())) ?? { level: null, isInherited: true }
   }
 
   /**
@@ -263,24 +263,5 @@ function toRegisteredVersion(
     type: schemaType,
     text: schema,
     references: qualifyReferences(references ?? [], subject),
-  }
-}
-
-/** Returns the result of `request`, or null if the registry responds with 404. */
-export async function nullIfNotFound<Value>(request: Promise<Value>): Promise<Value | null> {
-  try {
-    return await request
-  } catch (error) {
-    if (error instanceof AppError && error.code === 'not-found') return null
-    throw error
-  }
-}
-
-async function nullIfForbidden<Value>(request: Promise<Value>): Promise<Value | null> {
-  try {
-    return await request
-  } catch (error) {
-    if (error instanceof AppError && error.detail['httpStatus'] === 403) return null
-    throw error
   }
 }

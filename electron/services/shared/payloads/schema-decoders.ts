@@ -4,19 +4,22 @@
  * request, and an unreachable registry causes only one timeout.
  */
 import { z } from 'zod'
+import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
+import { findServiceError, nullIfNotFound, ServiceError } from '#broker/http/service-error'
+import type { RegistryClient } from '#broker/registry-client/registry-client'
+import { subjectPath } from '#broker/registry-client/registry-client'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from '../cluster/cluster-access.ts'
 import { asSentence } from '../runtime/sentence.ts'
-import { RegistryClient } from './registry-client.ts'
-import { nullIfNotFound, subjectPath } from './registry-reader.ts'
+import { openRegistry } from './open-registry.ts'
 
-/** Timeout of each attempt of a registry request. */
-const SCHEMA_TIMEOUT_MS = 3_000
+/** A screen waits this long for a schema. The request goes on, so that a slow registry still serves the next load. */
+const PATIENCE_MS = 3_000
 
 /** Maximum number of registries whose schemas are in memory. The oldest is removed first. */
 const MAX_REGISTRIES = 16
@@ -45,24 +48,19 @@ type MonotonicClock = Pick<Clock, 'monotonicMs'>
 export type SchemaCache = (address: Pick<ClusterAddress, 'schemaRegistry'>) => SchemaDecoders | null
 
 export function createSchemaCache(clock: MonotonicClock): SchemaCache {
-  const cache = new Map<string, SchemaDecoders>()
-  return ({ schemaRegistry }) => {
-    if (schemaRegistry === null) return null
-    const key = JSON.stringify(schemaRegistry)
-    const decoders =
-      cache.get(key) ??
-      new SchemaDecoders(new RegistryClient(schemaRegistry, { timeoutMs: SCHEMA_TIMEOUT_MS }), clock)
-    cache.set(key, decoders)
-    const [oldestKey] = cache.keys()
-    if (cache.size > MAX_REGISTRIES && oldestKey !== undefined) cache.delete(oldestKey)
-    return decoders
-  }
+  const cache = new BoundedCache<string, SchemaDecoders>(MAX_REGISTRIES)
+  return ({ schemaRegistry }) =>
+    schemaRegistry &&
+    cache.getOrCreate(
+      JSON.stringify(schemaRegistry),
+      () => new SchemaDecoders(openRegistry(schemaRegistry), clock, PATIENCE_MS),
+    )
 }
 
 export type SchemaDecoder =
   | { readonly schema: SchemaText; readonly codec: SchemaCodec }
   /** Why payloads with this schema cannot be decoded. */
-  | { readonly reason: string; readonly cause?: FailureCause }
+  | { readonly reason: string; readonly cause?: FailureCause; readonly temporaryError?: ServiceError }
 
 /** `missing`: the registry does not know the id. `outage`: a later request may succeed. */
 type FailureCause = 'missing' | 'outage' | 'invalid'
@@ -79,19 +77,26 @@ interface Failure {
   readonly reason: string
   readonly cause: FailureCause
   readonly expiresAtMs: number
+  /** Set if waiting can help. */
+  readonly temporaryError?: ServiceError
 }
 
 export class SchemaDecoders {
   readonly registry: RegistryClient
   readonly #clock: MonotonicClock
-  readonly #decoders = new Map<SchemaIdOrGuid, SchemaDecoder>()
+  readonly #decoders = new BoundedCache<SchemaIdOrGuid, SchemaDecoder>(MAX_DECODERS)
   readonly #failures = new Map<SchemaIdOrGuid, Failure>()
-  readonly #subjects = new Map<SchemaIdOrGuid, { names: SchemaSubjects['names']; loadedAtMs: number }>()
+  readonly #subjects = new BoundedCache<
+    SchemaIdOrGuid,
+    { names: SchemaSubjects['names']; loadedAtMs: number }
+  >(MAX_DECODERS)
   /** The loads in progress. The partitions of a scan need the same schema at the same time. */
   readonly #loads = new Map<SchemaIdOrGuid, Promise<SchemaDecoder>>()
+  readonly #patienceMs: number | null
   #outage: Failure | null = null
 
-  constructor(registry: RegistryClient, clock: MonotonicClock) {
+  constructor(registry: RegistryClient, clock: MonotonicClock, patienceMs: number | null = null) {
+    this.#patienceMs = patienceMs
     this.registry = registry
     this.#clock = clock
   }
@@ -134,7 +139,26 @@ export class SchemaDecoders {
   load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     const load = this.#loads.get(key) ?? this.#load(key).finally(() => this.#loads.delete(key))
     this.#loads.set(key, load)
-    return load
+    const patienceMs = this.#patienceMs
+    if (patienceMs === null) return load
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => resolve(this.#reportSlowLoad(key, patienceMs)), patienceMs)
+      void load.then(resolve).finally(() => clearTimeout(timer))
+    })
+  }
+
+  #reportSlowLoad(key: SchemaIdOrGuid, waitedMs: number): SchemaDecoder {
+    const decoder = this.#decoders.get(key)
+    if (decoder === undefined)
+      return this.#cacheFailure(
+        key,
+        new ServiceError('timeout', `${this.registry.label} gave no answer in ${waitedMs / 1_000} s.`),
+      )
+    this.#subjects.set(key, {
+      names: this.#subjects.get(key)?.names ?? null,
+      loadedAtMs: this.#clock.monotonicMs(),
+    })
+    return decoder
   }
 
   async #load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
@@ -152,11 +176,7 @@ export class SchemaDecoders {
       const schema = await this.registry.schema(key)
       const decoder = { schema, codec: openSchemaCodec(schema) }
       this.#decoders.set(key, decoder)
-      const [oldestKey] = this.#decoders.keys()
-      if (this.#decoders.size > MAX_DECODERS && oldestKey !== undefined) {
-        this.#decoders.delete(oldestKey)
-        this.#subjects.delete(oldestKey)
-      }
+      this.#outage = null
       return decoder
     } catch (error) {
       return this.#cacheFailure(key, error)
@@ -166,9 +186,15 @@ export class SchemaDecoders {
   #cacheFailure(key: SchemaIdOrGuid, error: unknown): Failure {
     const nowMs = this.#clock.monotonicMs()
     const { code = null, isRetriable = false } = error instanceof AppError ? error : {}
-    if (isRetriable || code === 'not-connected' || code === 'timeout') {
+    const failedCall = findServiceError(error)
+    if (failedCall?.isTemporary || isRetriable || code === 'not-connected' || code === 'timeout') {
       const reason = `${asSentence(describeError(error))} Loupe waits ${OUTAGE_BACKOFF_MS / 1_000} s before it asks again.`
-      this.#outage = { reason, cause: 'outage', expiresAtMs: nowMs + OUTAGE_BACKOFF_MS }
+      this.#outage = {
+        reason,
+        cause: 'outage',
+        expiresAtMs: nowMs + OUTAGE_BACKOFF_MS,
+        ...(failedCall?.isTemporary && { temporaryError: failedCall }),
+      }
       return this.#outage
     }
     const expiresAtMs = nowMs + FAILURE_CACHE_TTL_MS

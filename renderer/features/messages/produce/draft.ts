@@ -22,7 +22,9 @@ export type DraftSchema =
   | ProtoSchema
 
 export function toEncodingSchema(schema: DraftSchema): EncodingSchema {
-  return 'files' in schema ? schema : { id: schema.id, message: schema.message }
+  if ('files' in schema) return schema
+  const { id, message, ignoreRules } = schema
+  return { id, message, ...(ignoreRules && { ignoreRules }) }
 }
 
 /** The draft of a key, value or header. It keeps the content of every mode, so switching modes loses nothing. */

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { IgnoreRules } from '../../../domain/records/ignore-rules.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { schemaQueries } from '../../../domain/requests/queries.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -128,6 +129,13 @@ function SchemaForm(
           value={schema.message ?? schemaDescription.data?.messages[0] ?? ''}
           options={(schemaDescription.data?.messages ?? []).map((value) => ({ value, label: value }))}
           onChange={(message) => onChange({ ...schema, message })}
+        />
+      )}
+      {registrySchema !== null && (
+        <IgnoreRules
+          names={schemaDescription.data?.writeRules ?? []}
+          ignoredNames={registrySchema.ignoreRules}
+          onChange={(ignoreRules) => onChange({ ...registrySchema, ignoreRules })}
         />
       )}
       {schemaDescription.error !== null && (

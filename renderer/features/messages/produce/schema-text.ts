@@ -33,7 +33,7 @@ export function schemaDescriptionQuery(
   schema: DraftSchema | null,
 ) {
   return queryOptions({
-    queryKey: [...schemaQueries.all(connectionId), 'text', schema],
+    queryKey: [...schemaQueries.all(connectionId), 'text', schema && { ...schema, ignoreRules: undefined }],
     queryFn: ({ signal }) => {
       const encodingSchema = schema === null ? { id: 0, message: null } : toEncodingSchema(schema)
       return client.producing.describeSchema({ connectionId, schema: encodingSchema }, { signal })

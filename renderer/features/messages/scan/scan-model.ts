@@ -49,6 +49,8 @@ export interface ScanModel {
   /** Number of scanned records that lie within `rest`, and will therefore be read again. */
   readonly restScannedRecords: number
   readonly undecoded: UndecodedRecords | null
+  /** Why the scan is waiting for the registry. */
+  readonly waitingFor?: string | undefined
   /** The highest end offset of each partition in all runs. */
   readonly endOffsets: ReadonlyMap<number, number>
   readonly previousTotals: Totals
@@ -106,6 +108,7 @@ export function applyEvents(
         elapsedMs: previousTotals.elapsedMs + event.elapsedMs,
         endOffsets: raiseEndOffsets(nextModel.endOffsets, event.partitions),
         rest: event.rest,
+        waitingFor: event.waitingFor,
         confirmedRowCount: rowCount,
         restScannedRecords: event.restScannedRecords,
         undecoded:

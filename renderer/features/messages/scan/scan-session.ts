@@ -168,7 +168,10 @@ export class ScanSession {
     this.#gate = new Gate()
     const { signal } = this.#abortController
     this.store.set({ ...initialSnapshot, state: 'running' })
-    void this.#consumeEvents(client.messages.scan(input, { signal }), { input, signal, gate: this.#gate })
+    // Without its schema, a record shows as bytes, but a filter would miss it.
+    const isFiltered = input.filters.length > 0 || input.predicate !== ''
+    const events = client.messages.scan(isFiltered ? { ...input, waitsForRegistry: true } : input, { signal })
+    void this.#consumeEvents(events, { input, signal, gate: this.#gate })
   }
 
   async #consumeEvents(

@@ -2,7 +2,7 @@
 import { ConfigError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
 import { type Config, type SettingDefinition, type Settings, withPrefix } from '../../settings.ts'
-import { HttpService, toEndpoint } from '../../system/http-service.ts'
+import { openHttpService, toEndpoint } from '../../system/http-service.ts'
 
 /** The definitions. */
 export const HTTP_SETTINGS: readonly SettingDefinition[] = [
@@ -31,5 +31,5 @@ export function openHttpServer(settings: Settings, context: PluginContext, query
   const url = new URL(endpoint.url)
   for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value)
   const authorization = token === '' ? endpoint.authorization : `Bearer ${token}`
-  return { server: new HttpService('The server', { url: url.href, authorization }, context), headers }
+  return { server: openHttpService('The server', { url: url.href, authorization }, context), headers }
 }

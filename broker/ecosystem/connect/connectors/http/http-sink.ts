@@ -37,25 +37,24 @@ export const httpSink: SinkPlugin = {
         ? []
         : records.map((record) => writeReadableJson(record.value.schema, record.value.value))
       const { topic, partition, offset } = first.origin
-      const response = await server.send(
-        {
-          method: settings.text('http.method'),
-          headers: {
-            'content-type': isRaw
-              ? typeof value === 'string'
-                ? 'text/plain; charset=utf-8'
-                : 'application/octet-stream'
-              : 'application/json',
-            // Delivery is at least once, and a receiver can drop repeats by this.
-            ...(batchSize === 1 ? { 'idempotency-key': `${topic}+${partition}+${offset}` } : {}),
-            ...headers,
-          },
-          body: isRaw ? value : batchSize === 1 ? texts[0] : `[${texts.join(',')}]`,
+      const response = await server.send({
+        method: settings.text('http.method'),
+        headers: {
+          'content-type': isRaw
+            ? typeof value === 'string'
+              ? 'text/plain; charset=utf-8'
+              : 'application/octet-stream'
+            : 'application/json',
+          // Delivery is at least once, and a receiver can drop repeats by this.
+          ...(batchSize === 1 ? { 'idempotency-key': `${topic}+${partition}+${offset}` } : {}),
+          ...headers,
         },
-        RECORD_STATUSES,
-      )
+        body: isRaw ? value : batchSize === 1 ? texts[0] : `[${texts.join(',')}]`,
+        expectedStatuses: RECORD_STATUSES,
+      })
       if (response.isOk) return
-      if (records.length === 1) return context.reject(first, new DataError(server.describe(response)))
+      if (records.length === 1)
+        return context.reject(first, new DataError(server.describeRefusal(response).message))
       for (const record of records) await send([record])
     }
     return {

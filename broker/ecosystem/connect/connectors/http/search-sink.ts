@@ -1,5 +1,7 @@
 /** Writes records to Elasticsearch or OpenSearch, as documents. */
 import { MIB } from '../../../../base/units.ts'
+import type { ServiceClient } from '../../../../http/service-client.ts'
+import { isTemporaryStatus } from '../../../../http/service-error.ts'
 import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import { formatJavaText } from '../../../../serde/model/java-text.ts'
 import { isMap, Struct } from '../../../../serde/model/schema.ts'
@@ -7,7 +9,7 @@ import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import { RetriableError } from '../../errors.ts'
 import type { PluginContext, SinkContext, SinkPlugin, SinkRecord } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
-import { HttpService, isTemporaryStatus, toEndpoint } from '../../system/http-service.ts'
+import { openHttpService, toEndpoint } from '../../system/http-service.ts'
 
 const MAX_REQUEST_CHARACTERS = 5 * MIB
 
@@ -89,7 +91,7 @@ export const SEARCH_SINKS: readonly SinkPlugin[] = [
   },
 }))
 
-function openServer(settings: Settings, context: PluginContext): HttpService {
+function openServer(settings: Settings, context: PluginContext): ServiceClient {
   const [url = ''] = settings.list('connection.url')
   const endpoint = toEndpoint(
     'connection.url',
@@ -97,7 +99,7 @@ function openServer(settings: Settings, context: PluginContext): HttpService {
     settings.text('connection.username'),
     settings.text('connection.password'),
   )
-  return new HttpService('The search server', endpoint, context)
+  return openHttpService('The search server', endpoint, context)
 }
 
 /** The offset is the version of a document, so a record that arrives again cannot replace a newer one. */
@@ -128,7 +130,7 @@ function toLines({ topic, key, value, origin }: SinkRecord, settings: Settings):
 }
 
 async function sendBulk(
-  server: HttpService,
+  server: ServiceClient,
   actions: readonly Action[],
   context: SinkContext,
 ): Promise<void> {
@@ -143,12 +145,14 @@ async function sendBulk(
   const items: Record<string, { status: number; error?: { type?: string; reason?: string } }>[] | undefined =
     response.text.startsWith('{') ? JSON.parse(response.text).items : undefined
   if (items?.length !== actions.length)
-    throw new ConnectError(`The answer has no result for each document. ${server.describe(response)}`)
+    throw new ConnectError(
+      `The answer has no result for each document. ${server.describeRefusal(response).message}`,
+    )
   for (const [index, { record }] of actions.entries()) {
     const [[verb, { status, error }] = ['', { status: 500 }]] = Object.entries(items[index] ?? {})
     // An old version means that the server has this record, or a newer one.
     if (error === undefined || (status === 409 && verb !== 'update')) continue
-    const message = server.describe({ status, text: `${error.type}: ${error.reason}` })
+    const { message } = server.describeRefusal({ status, text: `${error.type}: ${error.reason}` })
     if (isTemporaryStatus(status) || status === 409) throw new RetriableError(message)
     if (status !== 400) throw new ConnectError(message)
     context.reject(record, new DataError(message))

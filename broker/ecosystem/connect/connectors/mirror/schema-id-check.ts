@@ -1,12 +1,12 @@
 /** Warns about schema ids that mean something else on the target. A mirror copies them as they are. */
 import { describeError } from '../../../../base/logger.ts'
-import { basicAuthorization, HttpClient, type HttpEndpoint } from '../../../../http/http-client.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { basicAuthorization, type HttpEndpoint } from '../../../../http/http-client.ts'
+import { compareSchemaId } from '../../../../registry-client/compare-schema-id.ts'
+import { RegistryClient } from '../../../../registry-client/registry-client.ts'
 import type { Mirror } from './mirror-sides.ts'
 
 /** Binary values can look like any id, so only this many ids of a topic are looked up. */
 const MAX_IDS_PER_TOPIC = 100
-const REQUEST_TIMEOUT_MS = 10_000
 /** Confluent's wire format: a zero, then the id. */
 const PREFIX_BYTES = 5
 
@@ -36,18 +36,19 @@ export class SchemaIdCheck {
   }
 
   async #compare(topic: string, id: number): Promise<void> {
-    const { target, warn } = this.#mirror
+    const { target, warn, context } = this.#mirror
     const [sourceRegistry, targetRegistry] = [this.#findRegistry('source'), this.#findRegistry('target')]
     if (sourceRegistry === null || targetRegistry === null)
       return warn(
         `The records of ${topic} seem to start with schema ids, which are copied as they are. Readers on ${target.label} need a registry with the same ids.`,
       )
     if (sourceRegistry.url === targetRegistry.url) return
-    const schema = await this.#readSchema(sourceRegistry, id)
-    if (schema === null) return
-    const targetSchema = await this.#readSchema(targetRegistry, id)
-    if (targetSchema === schema) return
-    const problem = targetSchema === null ? 'lacks this id' : 'has another schema with this id'
+    const difference = await compareSchemaId(id, {
+      source: new RegistryClient(context, sourceRegistry),
+      target: new RegistryClient(context, targetRegistry),
+    })
+    if (difference === null) return
+    const problem = difference === 'missing' ? 'lacks this id' : 'has another schema with this id'
     warn(
       `The records of ${topic} use the schema id ${id}, but the registry of ${target.label} ${problem}. Ids are copied as they are, so readers there cannot decode the records correctly.`,
     )
@@ -61,18 +62,5 @@ export class SchemaIdCheck {
     const [, username, password = ''] =
       /^([^:]*):(.*)$/s.exec(settings.text(`${side}.cluster.basic.auth.user.info`)) ?? []
     return { url, authorization: username === undefined ? null : basicAuthorization(username, password) }
-  }
-
-  async #readSchema(endpoint: HttpEndpoint, id: number): Promise<string | null> {
-    const { context } = this.#mirror
-    const signal = AbortSignal.any([context.signal, AbortSignal.timeout(REQUEST_TIMEOUT_MS)])
-    const response = await new HttpClient(context, endpoint).send({
-      method: 'GET',
-      path: `schemas/ids/${id}`,
-      signal,
-    })
-    if (response.status === 404) return null
-    if (!response.isOk) throw new ConnectError(`A registry has answered with the status ${response.status}.`)
-    return String(JSON.parse(response.text).schema).replaceAll(/\s/g, '')
   }
 }

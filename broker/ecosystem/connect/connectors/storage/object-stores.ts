@@ -7,7 +7,7 @@ import { awsS3Url, signS3Request } from '../../../../http/s3-request.ts'
 import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
-import { HttpService, toEndpoint } from '../../system/http-service.ts'
+import { openHttpService, toEndpoint } from '../../system/http-service.ts'
 
 /** Creates or replaces a file as a whole. `key` has its parts separated by slashes. */
 export type PutObject = (key: string, bytes: Buffer) => Promise<void>
@@ -37,7 +37,7 @@ export function openBucket(settings: Settings, context: PluginContext): PutObjec
     if (!/^[a-z\d][\w.-]*$/i.test(settings.text(name)))
       throw new ConfigError(name, `The setting ${name} is not a valid name.`)
   const { url } = toEndpoint('store.url', settings.text('store.url') || awsS3Url(region))
-  const server = new HttpService('S3', { url, authorization: null }, context)
+  const server = openHttpService('S3', { url, authorization: null }, context)
   const bucket = {
     url,
     region,

@@ -1,20 +1,23 @@
 /** The converters for Avro, Protobuf and JSON Schema, which keep their schemas in a registry. */
+
+import { BoundedCache } from '../../../../base/bounded-cache.ts'
 import { describeError } from '../../../../base/logger.ts'
 import type { HttpEndpoint } from '../../../../http/http-client.ts'
+import { nullIfNotFound } from '../../../../http/service-error.ts'
+import { RegistryClient } from '../../../../registry-client/registry-client.ts'
+import { findRuleRefusal } from '../../../../registry-client/write-rules.ts'
 import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import { type Data, NULL_DATA, type Schema, type Value } from '../../../../serde/model/schema.ts'
 import type { SchemaFormat } from '../../../../serde/model/schema-format.ts'
-import type { SchemaText } from '../../../../serde/schema-codec.ts'
 import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../../serde/schema-frame.ts'
-import type { ReferencedSchema, SchemaType } from '../../../../serde/schema-source.ts'
-import { ConfigError } from '../../errors.ts'
+import type { SchemaType } from '../../../../serde/schema-source.ts'
+import { ConfigError, RetriableError } from '../../errors.ts'
 import type { Converter, ConverterPlugin, PluginContext } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
-import { HttpService, toEndpoint } from '../../system/http-service.ts'
+import { toConnectError, toEndpoint } from '../../system/http-service.ts'
 
-/** Each cache is emptied when it has this many entries. */
 const MAX_CACHED_SCHEMAS = 1_000
-const MAX_REFERENCES = 200
+const IGNORE_RULES_SETTING = 'loupe.ignore.rules'
 const URL_SETTING = 'schema.registry.url'
 const STRATEGY_PACKAGE = 'io.confluent.kafka.serializers.subject'
 
@@ -31,6 +34,11 @@ const SETTINGS: readonly SettingDefinition[] = [
     type: 'BOOLEAN',
     default: 'true',
     doc: 'Without it, each schema must be registered already.',
+  },
+  {
+    name: IGNORE_RULES_SETTING,
+    type: 'LIST',
+    doc: 'The names of write rules, such as an ENCRYPT rule, without which records may be written.',
   },
   ...['key', 'value'].map((part) => ({
     name: `${part}.subject.name.strategy`,
@@ -79,26 +87,16 @@ export const REGISTRY_CONVERTERS: readonly ConverterPlugin[] = FORMATS.map(([nam
   create: (settings, context) => new RegistryConverter({ type, load }, settings, context),
 }))
 
-interface StoredSchema {
-  readonly schema: string
-  readonly schemaType?: SchemaType
-  readonly references?: readonly {
-    readonly name: string
-    readonly subject: string
-    readonly version: number
-  }[]
-}
-
 class RegistryConverter implements Converter {
   readonly #format: { readonly type: SchemaType; readonly load: () => Promise<SchemaFormat> }
   readonly #settings: Settings
   readonly #part: string
-  readonly #registry: HttpService
-  readonly #readers = new Map<SchemaIdOrGuid, (payload: Buffer) => Data>()
+  readonly #registry: RegistryClient
+  readonly #readers = new BoundedCache<SchemaIdOrGuid, (payload: Buffer) => Data>(MAX_CACHED_SCHEMAS)
   /** By schema, and then by topic. */
   readonly #writers = new WeakMap<Schema, Map<string, (value: Value) => Buffer>>()
   /** By subject and text, because a source can create an equal schema for each record. */
-  readonly #ids = new Map<string, number>()
+  readonly #ids = new BoundedCache<string, Promise<number>>(MAX_CACHED_SCHEMAS)
 
   constructor(
     format: { readonly type: SchemaType; readonly load: () => Promise<SchemaFormat> },
@@ -108,7 +106,10 @@ class RegistryConverter implements Converter {
     this.#format = format
     this.#settings = settings
     this.#part = context.isKey ? 'key' : 'value'
-    this.#registry = new HttpService('The schema registry', findRegistry(settings, context), context)
+    this.#registry = new RegistryClient(context, findRegistry(settings, context), {
+      followsRedirects: false,
+      toError: toConnectError,
+    })
   }
 
   toBytes({ schema, value }: Data, topic: string): Buffer | null | Promise<Buffer> {
@@ -144,71 +145,42 @@ class RegistryConverter implements Converter {
     ]
       .flat()
       .join('-')
-    const id = this.#ids.get(`${subject} ${text}`) ?? (await this.#requestId(subject, text))
-    remember(this.#ids, `${subject} ${text}`, id)
-    const writers = this.#writers.get(schema) ?? new Map()
-    this.#writers.set(schema, writers)
-    return remember(writers, topic, (value: Value) => withSchemaFrame(id, write(value)))
+    const id = await this.#ids.getOrCreate(`${subject} ${text}`, () => this.#requestId(subject, text))
+    const writers = this.#writers.get(schema) ?? new BoundedCache(MAX_CACHED_SCHEMAS)
+    const writeFramed = (value: Value) => withSchemaFrame(id, write(value))
+    this.#writers.set(schema, writers.set(topic, writeFramed))
+    return writeFramed
   }
 
+  /** Throws no DataError: errors.tolerance would skip every record that has the new schema. */
   async #requestId(subject: string, text: string): Promise<number> {
-    const response = await this.#registry.send(
-      {
-        method: 'POST',
-        path: `subjects/${encodeURIComponent(subject)}${this.#settings.flag('auto.register.schemas') ? '/versions' : ''}`,
-        headers: { 'content-type': 'application/vnd.schemaregistry.v1+json' },
-        body: JSON.stringify({ schemaType: this.#format.type, schema: text }),
-      },
-      [404, 409, 422],
-    )
-    // No DataError: errors.tolerance would skip every record that has the new schema.
-    if (!response.isOk)
-      throw new ConnectError(`The schema for ${subject} is refused. ${this.#registry.describe(response)}`)
-    return JSON.parse(response.text).id
+    const mustExist = !this.#settings.flag('auto.register.schemas')
+    const { id, schema } = await this.#registry
+      .register(subject, { type: this.#format.type, text }, { mustExist })
+      .catch((cause: unknown) => {
+        if (cause instanceof RetriableError) throw cause
+        throw new ConnectError(`The schema for ${subject} is refused. ${describeError(cause)}`, { cause })
+      })
+    const refusal = findRuleRefusal(schema, {
+      ignoredNames: this.#settings.list(IGNORE_RULES_SETTING),
+      advise: (names) => `set ${this.#part}.converter.${IGNORE_RULES_SETTING}=${names.join(',')}`,
+    })
+    if (refusal !== null) throw new ConnectError(`Nothing is written for ${subject}. ${refusal}`)
+    return id
   }
 
   async #fetch(key: SchemaIdOrGuid): Promise<(payload: Buffer) => Data> {
-    const stored = await this.#get(typeof key === 'number' ? `schemas/ids/${key}` : `schemas/guids/${key}`)
-    const { schemaType: type = 'AVRO' } = stored
-    if (type !== this.#format.type) {
-      const [name = ''] = FORMATS.find((format) => format[1] === type) ?? []
-      throw new DataError(`The schema ${key} is of the type ${type}. Use io.confluent.connect.${name}.`)
-    }
-    const references = new Map<string, ReferencedSchema | null>()
-    await this.#addReferences(stored, references)
-    const text: SchemaText = {
-      type,
-      text: stored.schema,
-      references: [...references.values()].flatMap((each) => each ?? []),
+    const schema = await nullIfNotFound(this.#registry.schema(key))
+    if (schema === null) throw new DataError(`${this.#registry.label} answered 404: Schema ${key} not found.`)
+    if (schema.type !== this.#format.type) {
+      const [name = ''] = FORMATS.find((format) => format[1] === schema.type) ?? []
+      throw new DataError(
+        `The schema ${key} is of the type ${schema.type}. Use io.confluent.connect.${name}.`,
+      )
     }
     const format = await this.#format.load()
-    const read = asDataErrors(() => format.createReader(text))
-    return remember(this.#readers, key, (payload) => asDataErrors(() => read(payload)))
-  }
-
-  /** Puts each schema after its own references. An entry is null while those are read. */
-  async #addReferences(
-    { references = [] }: StoredSchema,
-    found: Map<string, ReferencedSchema | null>,
-  ): Promise<void> {
-    for (const { name, subject, version } of references) {
-      if (found.has(name)) continue
-      if (found.size >= MAX_REFERENCES)
-        throw new DataError(`The schema has more than ${MAX_REFERENCES} references.`)
-      found.set(name, null)
-      const stored = await this.#get(
-        `subjects/${encodeURIComponent(subject)}/versions/${version}?deleted=true`,
-      )
-      await this.#addReferences(stored, found)
-      found.delete(name)
-      found.set(name, { name, text: stored.schema })
-    }
-  }
-
-  async #get(path: string): Promise<StoredSchema> {
-    const response = await this.#registry.send({ method: 'GET', path }, [404])
-    if (!response.isOk) throw new DataError(this.#registry.describe(response))
-    return JSON.parse(response.text)
+    const read = asDataErrors(() => format.createReader(schema))
+    return this.#readers.getOrCreate(key, () => (payload) => asDataErrors(() => read(payload)))
   }
 }
 
@@ -227,12 +199,6 @@ function findRegistry(settings: Settings, { schemaRegistry }: PluginContext): Ht
   return isBuiltIn
     ? { ...schemaRegistry, authorization: endpoint.authorization ?? schemaRegistry.authorization }
     : endpoint
-}
-
-function remember<Key, Item>(cache: Map<Key, Item>, key: Key, item: Item): Item {
-  if (cache.size >= MAX_CACHED_SCHEMAS) cache.clear()
-  cache.set(key, item)
-  return item
 }
 
 /** The parsers and decoders have errors of their own. */

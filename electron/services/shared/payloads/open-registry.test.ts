@@ -4,8 +4,8 @@ import type { AddressInfo } from 'node:net'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { z } from 'zod'
 import { ManualClock } from '#broker/base/clock'
-import { RequestPacer } from '#broker/registry-client/request-pacer'
-import { RegistryClient } from './registry-client.ts'
+import { RequestPacer } from '#broker/http/request-pacer'
+import { openRegistry } from './open-registry.ts'
 import { RegistryReader } from './registry-reader.ts'
 
 type Reply = readonly [status: number, body?: unknown, headers?: Record<string, string>]
@@ -21,7 +21,7 @@ async function startRegistry(respond: (url: URL, requestCount: number) => Reply)
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   onTestFinished(() => void server.close())
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  const client = new RegistryClient({ url, authorization: null }, { firstRetryDelayMs: 1 })
+  const client = openRegistry({ url, authorization: null }, { firstRetryDelayMs: 1 })
   return { client, reader: new RegistryReader(client, Date.now), paths }
 }
 

@@ -11,6 +11,7 @@ const BURST_REQUESTS = 20
 /** After a refusal, the rate is halved. It rises again by this amount with each accepted request. */
 const RECOVERY_PER_REQUEST = 0.1
 
+/** Shared by all callers of one server. */
 export class RequestPacer {
   readonly #clock: Clock
   #requestsPerSecond = MAX_REQUESTS_PER_SECOND

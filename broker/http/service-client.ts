@@ -1,0 +1,199 @@
+/**
+ * Calls an HTTP service with a timeout, a few quick retries, and errors that know whether they are temporary. Work that
+ * must outlast an outage adds `waitOutOutage`.
+ */
+import type { z } from 'zod'
+import { backoffMs } from '../base/backoff.ts'
+import { delay } from '../base/clock.ts'
+import { describeError } from '../base/logger.ts'
+import { fieldsOf } from '../base/objects.ts'
+import type { Runtime } from '../base/runtime.ts'
+import { SECOND_MS } from '../base/units.ts'
+import { HttpClient, type HttpEndpoint, type HttpResponse, type OutgoingRequest } from './http-client.ts'
+import type { RequestPacer } from './request-pacer.ts'
+import { ServiceError } from './service-error.ts'
+
+const DEFAULT_TIMEOUT_MS = 30 * SECOND_MS
+/** Six attempts span about 8 s if the service does not ask for a longer wait. */
+const FIRST_RETRY_DELAY_MS = 250
+const MAX_RETRY_DELAY_MS = 10 * SECOND_MS
+const MAX_BUSY_ATTEMPTS = 6
+const MAX_FAILED_ATTEMPTS = 3
+const MAX_QUOTED_CHARACTERS = 500
+const MAX_ERROR_CHARACTERS = 1_000_000
+const TOO_MANY_REQUESTS = 429
+const JSON_HEADERS = { accept: 'application/json', 'content-type': 'application/json' }
+
+/** What a client needs of its thread. */
+export type ServiceRuntime = Pick<Runtime, 'clock' | 'network' | 'random'>
+
+/** What differs between services. */
+export interface ServiceOptions {
+  /** Starts a sentence, like "The schema registry". */
+  readonly name: string
+  /** For each attempt. Default: 30 s. */
+  readonly timeoutMs?: number | undefined
+  /** The headers of every request. Default: those for JSON. */
+  readonly headers?: Readonly<Record<string, string>>
+  /** Default: true. */
+  readonly followsRedirects?: boolean
+  /** Turns the retries off, for a caller that has its own schedule. */
+  readonly triesOnce?: boolean
+  readonly firstRetryDelayMs?: number
+  readonly pacer?: RequestPacer | undefined
+  /** True for an answer besides 429 which says that nothing was done, and that the caller should ask again. */
+  readonly isBusy?: (response: HttpResponse) => boolean
+  /** Returns the error to throw instead. It must have the argument as its `cause`. */
+  readonly toError?: (error: ServiceError) => Error
+}
+
+/** One call. */
+export interface ServiceRequest
+  extends Pick<OutgoingRequest, 'path' | 'headers' | 'maxResponseBytes' | 'onText'> {
+  /** Default: POST with a body, and otherwise GET. */
+  readonly method?: string
+  /** Text and bytes are sent as they are, and other values as JSON. */
+  readonly body?: unknown
+  /** True if applying the request twice does no harm. Default: true for GET. */
+  readonly isRepeatable?: boolean
+  /** Statuses that `send` returns like a success. */
+  readonly expectedStatuses?: readonly number[]
+  readonly timeoutMs?: number
+  readonly signal?: AbortSignal | undefined
+}
+
+/** All methods reject with a `ServiceError` or what `toError` makes of it, or with the reason of the signal. */
+export class ServiceClient {
+  /** The name and the origin. The rest of a URL can contain a secret. */
+  readonly label: string
+  readonly #runtime: ServiceRuntime
+  readonly #options: ServiceOptions
+  readonly #http: HttpClient
+
+  constructor(runtime: ServiceRuntime, endpoint: HttpEndpoint, options: ServiceOptions) {
+    this.label = `${options.name} at ${URL.canParse(endpoint.url) ? new URL(endpoint.url).origin : 'an invalid URL'}`
+    this.#runtime = runtime
+    this.#options = options
+    this.#http = new HttpClient(runtime, endpoint)
+  }
+
+  /** Returns the checked JSON of the answer. */
+  async request<Reply extends z.ZodType>(schema: Reply, request: ServiceRequest): Promise<z.output<Reply>> {
+    return this.parse(schema, (await this.send(request)).text)
+  }
+
+  parse<Reply extends z.ZodType>(schema: Reply, text: string): z.output<Reply> {
+    const { data, success } = schema.safeParse(parseJson(text))
+    if (success) return data
+    throw this.toError(
+      new ServiceError('unexpected', `${this.label} gave an unexpected answer. Check the URL.`),
+    )
+  }
+
+  async send(request: ServiceRequest): Promise<HttpResponse> {
+    const { pacer, triesOnce = false, firstRetryDelayMs = FIRST_RETRY_DELAY_MS } = this.#options
+    const { clock, random } = this.#runtime
+    const { signal, isRepeatable = methodOf(request) === 'GET' } = request
+    for (let attempt = 1; ; attempt += 1) {
+      await pacer?.waitForTurn(signal)
+      const response = await this.#sendOnce(request)
+      const isThrottled = response.status === TOO_MANY_REQUESTS
+      if (!isThrottled) pacer?.recordAccepted()
+      if (response.isOk || request.expectedStatuses?.includes(response.status)) return response
+      const error = this.describeRefusal(response)
+      // After an error of a server or its gateway, a write may have been applied.
+      const maxFailedAttempts = isRepeatable && error.isTemporary ? MAX_FAILED_ATTEMPTS : 1
+      const maxAttempts =
+        isThrottled || this.#options.isBusy?.(response) ? MAX_BUSY_ATTEMPTS : maxFailedAttempts
+      if (triesOnce || attempt >= maxAttempts) throw this.toError(error)
+      const pauseMs = Math.max(
+        backoffMs({ firstMs: firstRetryDelayMs, maxMs: MAX_RETRY_DELAY_MS }, attempt - 1, random),
+        Math.min(Number(response.headers['retry-after']) * SECOND_MS || 0, MAX_RETRY_DELAY_MS),
+      )
+      if (isThrottled) pacer?.recordRefused(pauseMs)
+      await delay(clock, pauseMs, signal)
+    }
+  }
+
+  /** Returns the lines of an answer that may never end, so there is no timeout and no retry. */
+  async *readLines(request: ServiceRequest & { readonly signal: AbortSignal }): AsyncGenerator<string> {
+    try {
+      const { status, lines } = await this.#http.openLines(this.#toHttp(request, request.signal))
+      if (status === 200) return yield* lines
+      let text = ''
+      for await (const line of lines) if ((text += line).length > MAX_ERROR_CHARACTERS) break
+      throw this.describeRefusal({ status, text })
+    } catch (error) {
+      if (request.signal.aborted) throw error
+      throw this.toError(error instanceof ServiceError ? error : this.#unreachable(error))
+    }
+  }
+
+  describeRefusal({ status, text }: Pick<HttpResponse, 'status' | 'text'>): ServiceError {
+    const reply = parseJson(text)
+    const { message } = fieldsOf(reply)
+    const quote = (typeof message === 'string' ? message : text)
+      .replace(/\s+/g, ' ')
+      .trim()
+      .slice(0, MAX_QUOTED_CHARACTERS)
+    return new ServiceError(
+      'refused',
+      `${this.label} answered ${status}${quote === '' ? '.' : `: ${quote}`}`,
+      { status, reply },
+    )
+  }
+
+  protected toError(error: ServiceError): Error {
+    return this.#options.toError?.(error) ?? error
+  }
+
+  async #sendOnce(request: ServiceRequest): Promise<HttpResponse> {
+    const { signal, timeoutMs = this.#options.timeoutMs ?? DEFAULT_TIMEOUT_MS } = request
+    const timeout = AbortSignal.timeout(timeoutMs)
+    try {
+      return await this.#http.send(
+        this.#toHttp(request, signal ? AbortSignal.any([signal, timeout]) : timeout),
+      )
+    } catch (cause) {
+      signal?.throwIfAborted()
+      if (!timeout.aborted) throw this.toError(this.#unreachable(cause))
+      throw this.toError(
+        new ServiceError('timeout', `${this.label} gave no answer in ${timeoutMs / SECOND_MS} s.`, { cause }),
+      )
+    }
+  }
+
+  #toHttp(request: ServiceRequest, signal: AbortSignal): OutgoingRequest {
+    const { headers = JSON_HEADERS, followsRedirects = true } = this.#options
+    const { body } = request
+    return {
+      ...request,
+      method: methodOf(request),
+      headers: { ...headers, ...request.headers },
+      body:
+        body === undefined || typeof body === 'string' || body instanceof Uint8Array
+          ? body
+          : JSON.stringify(body),
+      followsRedirects,
+      signal,
+    }
+  }
+
+  #unreachable(cause: unknown): ServiceError {
+    return new ServiceError('unreachable', `${this.label} cannot be reached: ${describeError(cause)}`, {
+      cause,
+    })
+  }
+}
+
+function methodOf({ method, body }: ServiceRequest): string {
+  return method ?? (body === undefined ? 'GET' : 'POST')
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined // the caller reports it
+  }
+}

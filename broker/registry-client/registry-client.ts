@@ -1,0 +1,183 @@
+/** The only client of the Confluent Schema Registry REST API. Other registries implement the same API. */
+import { z } from 'zod'
+import { BoundedCache } from '../base/bounded-cache.ts'
+import type { HttpEndpoint } from '../http/http-client.ts'
+import { RequestPacer } from '../http/request-pacer.ts'
+import { ServiceClient, type ServiceOptions, type ServiceRuntime } from '../http/service-client.ts'
+import { nullIfNotFound, nullIfStatus, ServiceError } from '../http/service-error.ts'
+import type { SchemaText } from '../serde/schema-codec.ts'
+import type { SchemaIdOrGuid } from '../serde/schema-frame.ts'
+import { qualifyReferences } from './subject-name.ts'
+
+const MAX_PACERS = 64
+const MAX_CACHED_SCHEMAS = 5_000
+/** Counts the direct and the indirect references of one schema. */
+const MAX_REFERENCES = 1_000
+const MEDIA_TYPE = 'application/vnd.schemaregistry.v1+json'
+
+/** The clients of a thread share one pacer per registry URL, because the rate limit applies to all of them. */
+const pacersByUrl = new BoundedCache<string, RequestPacer>(MAX_PACERS)
+
+const SubjectVersion = z.object({ subject: z.string(), version: z.int() })
+const Reference = SubjectVersion.extend({ name: z.string() })
+type Reference = Readonly<z.infer<typeof Reference>>
+
+const SchemaReply = z.object({
+  schema: z.string(),
+  schemaType: z.enum(['AVRO', 'JSON', 'PROTOBUF']).nullish(),
+  references: z.array(Reference).nullish(),
+  metadata: z.unknown().optional(),
+  ruleSet: z.unknown().optional(),
+})
+const Registration = z.object({ id: z.int(), version: z.int().nullish() })
+const VersionReply = SchemaReply.extend(Registration.shape)
+const ContextIds = z.array(z.object({ context: z.string(), id: z.int() }))
+
+/** How to reach a registry. */
+export interface RegistryEndpoint extends HttpEndpoint {
+  /** True for the registry of the local cluster, which has no rate limit. */
+  readonly isBuiltIn?: boolean
+  /** Changes when schema ids can get another meaning. Caches use the whole endpoint as their key. */
+  readonly dataId?: string
+}
+
+interface Definition extends Omit<SchemaText, 'references'> {
+  /** The names by which this schema refers to others. */
+  readonly imports: string[]
+  readonly metadata?: unknown
+}
+
+/** A schema with everything that a codec, or another registry, needs. */
+export interface ResolvedSchema extends Definition {
+  /** Each comes after its own references. */
+  readonly references: (Definition & { readonly name: string; readonly subject: string })[]
+}
+
+/** A schema of a subject. */
+export interface SubjectSchema {
+  readonly id: number
+  /** Older registries do not say which version a registration has created. */
+  readonly version: number | undefined
+  readonly schema: ResolvedSchema
+}
+
+/** A schema that a writer brings. */
+export interface NewSchema extends Pick<SchemaText, 'type' | 'text'> {
+  readonly references?: readonly Reference[]
+}
+
+/** The path of a subject in the REST API. */
+export function subjectPath(subject: string): string {
+  return `subjects/${encodeURIComponent(subject)}`
+}
+
+/** A schema or subject that does not exist is an error, which `nullIfNotFound` turns into null. */
+export class RegistryClient extends ServiceClient {
+  readonly #schemas = new BoundedCache<SchemaIdOrGuid, Promise<ResolvedSchema>>(MAX_CACHED_SCHEMAS)
+
+  constructor(
+    runtime: ServiceRuntime,
+    endpoint: RegistryEndpoint,
+    options: Pick<ServiceOptions, 'timeoutMs' | 'firstRetryDelayMs' | 'followsRedirects' | 'toError'> = {},
+  ) {
+    super(runtime, endpoint, {
+      ...options,
+      name: 'The schema registry',
+      headers: { accept: `${MEDIA_TYPE}, application/json`, 'content-type': MEDIA_TYPE },
+      pacer: endpoint.isBuiltIn
+        ? undefined
+        : pacersByUrl.getOrCreate(endpoint.url, () => new RequestPacer(runtime.clock)),
+    })
+  }
+
+  /** The result is cached, because an id always refers to the same schema. */
+  schema(key: SchemaIdOrGuid): Promise<ResolvedSchema> {
+    return this.#schemas.getOrCreate(key, () => this.fetchSchema(key))
+  }
+
+  /** Like `schema`, for a caller that must notice a deletion. */
+  async fetchSchema(key: SchemaIdOrGuid): Promise<ResolvedSchema> {
+    const path = `schemas/${typeof key === 'number' ? 'ids' : 'guids'}/${key}`
+    return this.#resolve(await this.request(SchemaReply, { path }), '')
+  }
+
+  async version(subject: string, version: number | 'latest'): Promise<SubjectSchema> {
+    const reply = await this.request(VersionReply, { path: `${subjectPath(subject)}/versions/${version}` })
+    return { id: reply.id, version: reply.version ?? undefined, schema: await this.#resolve(reply, subject) }
+  }
+
+  /** The result has the writer's own text, and the rules that the subject has given it. */
+  async register(
+    subject: string,
+    { type, text, references = [] }: NewSchema,
+    { mustExist = false, signal }: { readonly mustExist?: boolean; readonly signal?: AbortSignal } = {},
+  ): Promise<SubjectSchema> {
+    const body = { schemaType: type, schema: text, references: [...references] }
+    const path = `${subjectPath(subject)}${mustExist ? '' : '/versions'}`
+    // Registering a schema again returns the same id.
+    const { id, version } = await this.request(Registration, { path, body, isRepeatable: true, signal })
+    // A writer can lack the permission to read. Confluent's serializers then see no rules either.
+    const stored = await nullIfStatus(
+      [403, 404],
+      this.request(SchemaReply, { path: `schemas/ids/${id}?subject=${encodeURIComponent(subject)}`, signal }),
+    )
+    return { id, version: version ?? undefined, schema: await this.#resolve({ ...stored, ...body }, subject) }
+  }
+
+  /** Returns the subject versions that use the schema with this id or GUID. */
+  async listSubjectVersions(
+    key: SchemaIdOrGuid,
+    signal?: AbortSignal,
+  ): Promise<z.infer<typeof SubjectVersion>[]> {
+    const list = (path: string) => this.request(z.array(SubjectVersion), { path, signal })
+    if (typeof key === 'number') return list(`schemas/ids/${key}/versions`)
+    const [first] = await this.request(ContextIds, { path: `schemas/guids/${key}/ids`, signal })
+    if (first === undefined) return []
+    return list(`schemas/ids/${first.id}/versions?subject=${encodeURIComponent(`:${first.context}:`)}`)
+  }
+
+  /** Resolves references transitively. */
+  async references(references: readonly Reference[]): Promise<ResolvedSchema['references']> {
+    const resolved: ResolvedSchema['references'] = []
+    const seenNames = new Set<string>()
+    const unusable = (message: string) =>
+      this.toError(new ServiceError('refused', message, { status: 422, reply: { message } }))
+    const resolve = async ({ name, subject, version }: Reference): Promise<void> => {
+      if (seenNames.has(name)) return
+      if (seenNames.add(name).size > MAX_REFERENCES)
+        throw unusable(`The schema references more than ${MAX_REFERENCES} other schemas.`)
+      const path = `${subjectPath(subject)}/versions/${version}?deleted=true`
+      const reply = await nullIfNotFound(this.request(SchemaReply, { path }))
+      // With the 404, the referring schema would look absent, and a writer would go on without it.
+      if (reply === null)
+        throw unusable(`The registry has no version ${version} of the referenced subject ${subject}.`)
+      for (const nested of qualifyReferences(reply.references ?? [], subject)) await resolve(nested)
+      resolved.push({ ...toDefinition(reply), name, subject })
+    }
+    for (const reference of references) await resolve(reference)
+    return resolved
+  }
+
+  async #resolve(reply: z.infer<typeof SchemaReply>, subject: string): Promise<ResolvedSchema> {
+    return {
+      ...toDefinition(reply),
+      references: await this.references(qualifyReferences(reply.references ?? [], subject)),
+    }
+  }
+}
+
+function toDefinition({
+  schema,
+  schemaType,
+  references,
+  metadata,
+  ruleSet,
+}: z.infer<typeof SchemaReply>): Definition {
+  return {
+    type: schemaType ?? 'AVRO',
+    text: schema,
+    imports: references?.map(({ name }) => name) ?? [],
+    ...(metadata ? { metadata } : {}),
+    ...(ruleSet ? { ruleSet } : {}),
+  }
+}

@@ -1,0 +1,15 @@
+import type { ServiceError, ServiceFailure } from '#broker/http/service-error'
+import { AppError, type AppErrorCode } from '#contract/errors'
+import { asSentence } from './sentence.ts'
+
+export const ERROR_CODE_BY_FAILURE: Readonly<Record<ServiceFailure, AppErrorCode>> = {
+  unreachable: 'not-connected',
+  timeout: 'timeout',
+  refused: 'broker-error',
+  unexpected: 'broker-error',
+}
+
+/** For a failed HTTP call about which its service has nothing more to say. */
+export function fromServiceError(cause: ServiceError): AppError {
+  return new AppError(ERROR_CODE_BY_FAILURE[cause.failure], asSentence(cause.message), { cause })
+}

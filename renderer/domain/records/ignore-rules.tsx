@@ -1,0 +1,32 @@
+/** Lets the user write without the write rules of a schema, such as an ENCRYPT rule, one name at a time. */
+import { z } from 'zod'
+import { AppError } from '#contract/errors'
+import { Checkbox } from '../../ui/text-field.tsx'
+
+export interface IgnoreRulesProps {
+  readonly names: readonly string[]
+  readonly ignoredNames: readonly string[] | undefined
+  readonly onChange: (ignoredNames: string[]) => void
+}
+
+export function IgnoreRules({ names, ignoredNames = [], onChange }: IgnoreRulesProps) {
+  return [...new Set([...names, ...ignoredNames])]
+    .sort()
+    .map((name) => (
+      <Checkbox
+        key={name}
+        label={`Ignore the rule ${name}`}
+        help="Loupe does not execute it. A field that it would encrypt is written in clear text."
+        isChecked={ignoredNames.includes(name)}
+        onChange={(isIgnored) =>
+          onChange(isIgnored ? [...ignoredNames, name] : ignoredNames.filter((other) => other !== name))
+        }
+      />
+    ))
+}
+
+/** Returns the rules for which the back end has refused a write. */
+export function refusedRulesOf(error: unknown): string[] {
+  const names = error instanceof AppError ? error.detail['writeRules'] : undefined
+  return typeof names === 'string' ? z.array(z.string()).parse(JSON.parse(names)) : []
+}
