@@ -12,6 +12,7 @@ import path from 'node:path'
 import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
+import { fieldsOf } from '#broker/base/objects'
 import { fetch as fetchApi } from '#broker/wire/generated/fetch'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createFileCipher } from '../electron/platform/headless/file-cipher.ts'
@@ -128,7 +129,7 @@ async function readPercentileRatios(
   const response = await fetch(
     `${brokers[0]?.metricsUrl}/jolokia/read/kafka.network:type=RequestMetrics,name=TotalTimeMs,request=${api}`,
   )
-  const { value }: { readonly value: Record<string, number> } = Object(await response.json())
+  const value = fieldsOf(fieldsOf(await response.json())['value'])
   const sortedDurationsMs = durationsMs.toSorted((a, b) => a - b)
   const createRatioMetric = (attribute: string, expected = Number.NaN): Metric => ({
     metric: `${api} time, ${attribute}, broker ÷ client`,

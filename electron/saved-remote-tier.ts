@@ -9,6 +9,7 @@ import path from 'node:path'
 import { DataDirectoryError } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { REMOTE_STORAGE_FOLDER } from '#broker/base/object-store'
+import { fieldsOf } from '#broker/base/objects'
 import type { RemoteTier } from '#contract/remote-tier'
 import { createFileCipher } from './platform/headless/file-cipher.ts'
 import { STORE_CONFIGS, toRemoteTierConfigs } from './services/local-cluster/remote-tier-configs.ts'
@@ -117,7 +118,7 @@ async function readSecret({ id, appDirectory: dataDirectory }: AppCluster): Prom
 }
 
 function fieldOf(value: unknown, name: string): unknown {
-  return Reflect.get(Object(value), name)
+  return fieldsOf(value)[name]
 }
 
 function normalize(name: string, value = ''): string {

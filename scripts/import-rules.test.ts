@@ -9,7 +9,7 @@ const root = path.resolve(import.meta.dirname, '..')
 const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
   'base-imports-no-folder': ['broker/base/seed.ts', `import type { Reader } from '../wire/reader.ts'`],
   'base-uses-no-node-module': ['broker/base/seed.ts', `import fs from 'node:fs'`],
-  'contract-imports-only-zod': ['contract/seed.ts', `import type { Clock } from '#broker/base/clock'`],
+  'contract-imports-only-zod': ['contract/seed.ts', `import type { Clock } from '#broker/wire/record'`],
   'renderer-imports-only-contract': ['renderer/app/seed.ts', `import { KafkaClient } from '#broker'`],
   'renderer-uses-no-node-module': ['renderer/lib/seed.ts', `import path from 'node:path'`],
   'broker-runs-without-app': ['broker/node/seed.ts', `import { AppError } from '#contract/errors'`],

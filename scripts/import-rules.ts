@@ -84,19 +84,24 @@ export const importRules: readonly ImportRule[] = [
       allowedSources: TEST_FILE,
     },
   ),
-  forbid('contract-imports-only-zod', 'contract/ imports only zod, and the parsers of client configs.', {
-    from: /^contract\//,
-    to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!(zod|yaml|shlex)$)/,
-    allowedSources: TEST_FILE,
-  }),
+  forbid(
+    'contract-imports-only-zod',
+    'contract/ imports only broker/base/, zod, and the parsers of client configs.',
+    {
+      from: /^contract\//,
+      to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!(zod|yaml|shlex)$)/,
+      allowedTargets: /^broker\/base\//,
+      allowedSources: TEST_FILE,
+    },
+  ),
   forbid(
     'renderer-imports-only-contract',
-    'The UI calls services through contract/. It shares only the parsers of JSON and of streaming SQL.',
+    'The UI calls services through contract/. It shares only broker/base/ and the parsers of JSON and of streaming SQL.',
     {
       from: /^renderer\//,
       to: /^(broker|electron|e2e|scripts)\//,
       allowedTargets:
-        /^broker\/(serde\/(json-text\/json-node|payload-error)[.]ts$|ecosystem\/ksql\/language\/)/,
+        /^broker\/(base\/|serde\/(json-text\/json-node|payload-error)[.]ts$|ecosystem\/ksql\/language\/)/,
     },
   ),
   forbid('renderer-uses-no-node-module', 'The renderer is a web page, so it cannot use Node modules.', {

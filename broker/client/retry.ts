@@ -1,3 +1,4 @@
+import * as backoff from '../base/backoff.ts'
 import { type Clock, delay } from '../base/clock.ts'
 import type { Random } from '../base/random.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -20,8 +21,7 @@ export const MAX_UNREACHABLE_ATTEMPTS = 5
 
 /** Milliseconds to wait before attempt `attempt + 1`: exponential backoff with a limit and +-20 % jitter. */
 export function backoffMs(attempt: number, random: Random): number {
-  const baseMs = Math.min(MAX_BACKOFF_MS, FIRST_BACKOFF_MS * 2 ** Math.min(attempt, 10))
-  return Math.round(baseMs * (0.8 + random.next() * 0.4))
+  return backoff.backoffMs({ firstMs: FIRST_BACKOFF_MS, maxMs: MAX_BACKOFF_MS }, attempt, random)
 }
 
 /** Returns the maximum number of attempts for a call that fails with `error`; 1 if the error is not retriable. */

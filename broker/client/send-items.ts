@@ -144,8 +144,3 @@ export function groupByTopic<Item extends { readonly topic: string }>(
   }
   return [...itemsByTopic]
 }
-
-/** Returns a string that identifies the partition in a set or map. */
-export function partitionKey(item: { readonly topic: string; readonly partition: number }): string {
-  return `${item.topic}/${item.partition}`
-}

@@ -1,8 +1,8 @@
 /** Runs a MirrorMaker 2 file in this process. */
 import path from 'node:path'
+import { parseProperties } from '../base/java-properties.ts'
 import { readMirrorFile } from '../ecosystem/connect/connectors/mirror/mirror-file.ts'
 import { type FlowHost, runFlows } from '../ecosystem/connect/connectors/mirror/run-flows.ts'
-import { parseProperties } from '../ecosystem/connect/system/config-providers.ts'
 import { createLauncher } from '../ecosystem/threads/connect-launcher.ts'
 import { tcpNetwork } from '../node/node-network.ts'
 import { openClient } from '../node/open-client.ts'

@@ -6,6 +6,7 @@
 import path from 'node:path'
 import { isIpAddress, isIpv4Address, isWildcardAddress } from '../base/ip-address.ts'
 import { KAFKA_RELEASES, NEWEST_RELEASE, parseRelease } from '../base/kafka-releases.ts'
+import { isObject } from '../base/objects.ts'
 import { MAX_CONTROLLERS } from '../cluster/controller-layout.ts'
 import { DataDirectory } from '../cluster/data-directory.ts'
 import { MAX_BROKERS } from '../cluster/local-cluster.ts'
@@ -278,10 +279,6 @@ function checkWholeNumber(
 }
 
 /** Returns true for objects that are not arrays. */
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
 /** Describes a value for an error message. */
 function describeValue(value: unknown): string {
   if (Array.isArray(value)) return 'a list'

@@ -1,4 +1,6 @@
 /** Implements the read-only operations of Jolokia (JMX over HTTP): `read`, `search`, `list` and `version`. */
+
+import { fieldsOf } from '../base/objects.ts'
 import { ALL_MBEANS, type Attributes, type MBeanRegistry } from './mbean-registry.ts'
 import { formatObjectName, type NamePattern, parseObjectName } from './object-name.ts'
 
@@ -38,7 +40,7 @@ export function parseJolokiaPath(path: string): object {
 
 /** Returns the response to one request. As in Jolokia, an error is a response with a `status` other than 200. */
 export async function respondToJolokia(request: unknown, context: Context): Promise<object> {
-  const fields: Record<string, unknown> = Object(request)
+  const fields: Record<string, unknown> = fieldsOf(request)
   const stringField = (name: string) => (typeof fields[name] === 'string' ? fields[name] : undefined)
   const attribute = Array.isArray(fields['attribute'])
     ? fields['attribute'].filter((name) => typeof name === 'string')

@@ -2,6 +2,8 @@
  * Gets the credentials for Amazon MSK from the providers of the AWS SDK: a profile (with keys, SSO, a role or a
  * credential process), the SDK's default chain, and an assumed role. The SDK is loaded on first use.
  */
+
+import { BoundedCache } from '../base/bounded-cache.ts'
 import { describeError } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
 import { MINUTE_MS, SECOND_MS } from '../base/units.ts'
@@ -52,7 +54,7 @@ interface CachedCredentials {
 }
 
 /** Shared by all connections of a thread. */
-const cache = new Map<string, CachedCredentials>()
+const cache = new BoundedCache<string, CachedCredentials>(MAX_CACHED_CREDENTIALS)
 
 /**
  * Returns valid credentials. Parallel logins share one request to AWS. @throws NetworkError, whose cause is KafkaError
@@ -79,10 +81,7 @@ export function resolveAwsCredentials(
       },
     ),
   }
-  cache.delete(key)
   cache.set(key, entry)
-  const [oldestKey] = cache.keys()
-  if (cache.size > MAX_CACHED_CREDENTIALS && oldestKey !== undefined) cache.delete(oldestKey)
   return entry.credentials
 }
 

@@ -3,6 +3,7 @@
  * KIP-768.
  */
 
+import { BoundedCache } from '../base/bounded-cache.ts'
 import type { Clock } from '../base/clock.ts'
 import { describeError } from '../base/logger.ts'
 import { type Network, NetworkError } from '../base/network.ts'
@@ -43,7 +44,7 @@ interface CachedToken {
 }
 
 /** Token cache, shared by all connections of a thread. */
-const tokenCache = new Map<string, CachedToken>()
+const tokenCache = new BoundedCache<string, CachedToken>(MAX_CACHED_TOKENS)
 
 /**
  * Returns a valid token. @throws KafkaError SASL_AUTHENTICATION_FAILED if the server rejects the client, and NetworkError
@@ -57,13 +58,10 @@ export async function requestOauthToken(
   const cachedToken = tokenCache.get(cacheKey)
   if (cachedToken !== undefined && nowMs < cachedToken.refreshAtMs) return cachedToken.token
   const { token, lifetimeSeconds } = await fetchToken(client, route)
-  tokenCache.delete(cacheKey)
   tokenCache.set(cacheKey, {
     token,
     refreshAtMs: nowMs + lifetimeSeconds * SECOND_MS * REFRESH_LIFETIME_FRACTION,
   })
-  const [oldestKey] = tokenCache.keys()
-  if (tokenCache.size > MAX_CACHED_TOKENS && oldestKey !== undefined) tokenCache.delete(oldestKey)
   return token
 }
 

@@ -2,6 +2,7 @@
 import { constants, PerformanceObserver, performance } from 'node:perf_hooks'
 import v8 from 'node:v8'
 import type { Clock } from '../base/clock.ts'
+import { fieldsOf } from '../base/objects.ts'
 import { SECOND_MS } from '../base/units.ts'
 import { Histogram } from '../metrics/histogram.ts'
 import { MBeanRegistry } from '../metrics/mbean-registry.ts'
@@ -133,7 +134,7 @@ function registerMemoryMBeans(registry: MBeanRegistry): void {
   const oldGeneration = { ...youngGeneration }
   new PerformanceObserver((list) => {
     for (const entry of list.getEntries()) {
-      const { kind }: { readonly kind?: number } = Object(Reflect.get(entry, 'detail'))
+      const { kind } = fieldsOf(Reflect.get(entry, 'detail'))
       const collector = kind === constants.NODE_PERFORMANCE_GC_MINOR ? youngGeneration : oldGeneration
       collector.CollectionCount += 1
       collector.CollectionTime += entry.duration

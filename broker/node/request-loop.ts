@@ -7,6 +7,7 @@ import { assert } from '../base/assert.ts'
 import { BufferPool } from '../base/buffer-pool.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import { describeError, type Logger } from '../base/logger.ts'
+import { fieldsOf } from '../base/objects.ts'
 import { advertisedApiVersions } from '../handlers/18-api-versions.ts'
 import type { AnyHandler, HandlerTable, RequestContext } from '../handlers/handler.ts'
 import { Session, type SessionSecurity } from '../handlers/session.ts'
@@ -192,7 +193,7 @@ export class RequestLoop<Services> implements FrameProcessor {
     }
     const respond = (response: unknown): Response => {
       if (isLogin && authentication.identity !== null) this.authenticationCounts.successful += 1
-      if (isLogin && Reflect.get(Object(response), 'errorCode') > 0) this.authenticationCounts.failed += 1
+      if (isLogin && Number(fieldsOf(response)['errorCode']) > 0) this.authenticationCounts.failed += 1
       const encodedResponse = encode(response)
       return (
         pendingRequest.metricsRecorder?.complete(

@@ -1,4 +1,6 @@
 /** Creates the components for share groups on a broker. */
+
+import { BoundedCache } from '../base/bounded-cache.ts'
 import type { Clock } from '../base/clock.ts'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
@@ -106,20 +108,21 @@ export function createShareGroupComponents(options: {
  */
 const CONFIG_CACHE_TTL_MS = SECOND_MS
 
-/** Maximum number of groups with a cached config. When the cache is full, it is cleared. */
+/** Maximum number of groups with a cached config. */
 const MAX_CACHED_CONFIGS = 10_000
 
 function createConfigCache(
   clock: Clock,
   readConfig: (groupId: string) => ShareGroupConfig,
 ): (groupId: string) => ShareGroupConfig {
-  const cache = new Map<string, { readonly config: ShareGroupConfig; readonly readAtMs: number }>()
+  const cache = new BoundedCache<string, { readonly config: ShareGroupConfig; readonly readAtMs: number }>(
+    MAX_CACHED_CONFIGS,
+  )
   return (groupId) => {
     const nowMs = clock.monotonicMs()
     const cacheEntry = cache.get(groupId)
     if (cacheEntry !== undefined && nowMs - cacheEntry.readAtMs < CONFIG_CACHE_TTL_MS)
       return cacheEntry.config
-    if (cache.size >= MAX_CACHED_CONFIGS) cache.clear()
     const config = readConfig(groupId)
     cache.set(groupId, { config, readAtMs: nowMs })
     return config

@@ -1,4 +1,5 @@
 /** Finds the name that a user probably meant. */
+import { editDistance } from '#broker/base/edit-distance'
 
 /** Longer names are not compared, because the time grows with the product of the lengths. */
 const MAX_NAME_CHARACTERS = 1_000
@@ -14,21 +15,4 @@ export function findNearestName(name: string, names: readonly string[]): string 
     if (distance < bestDistance) [bestMatch, bestDistance] = [candidate, distance]
   }
   return bestMatch
-}
-
-function editDistance(left: string, right: string): number {
-  let row = Array.from({ length: right.length + 1 }, (_, index) => index)
-  for (let leftIndex = 0; leftIndex < left.length; leftIndex++) {
-    const nextRow = [leftIndex + 1]
-    for (let rightIndex = 0; rightIndex < right.length; rightIndex++)
-      nextRow.push(
-        Math.min(
-          (nextRow[rightIndex] ?? 0) + 1,
-          (row[rightIndex + 1] ?? 0) + 1,
-          (row[rightIndex] ?? 0) + Number(left[leftIndex] !== right[rightIndex]),
-        ),
-      )
-    row = nextRow
-  }
-  return row.at(-1) ?? 0
 }

@@ -13,6 +13,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
+import type { ServiceRequest } from '#broker/http/service-client'
 import { type RunningCluster, startCluster } from '#broker/launch/start-cluster'
 import { parseAddress } from '#broker/net/parse-address'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
@@ -350,7 +351,7 @@ const createRegistryClient = (security: Partial<ConnectionSecurity>, secrets: Co
   )
 
 /** Sends a request to the registry. Returns `ok` on success, or the error message. */
-const tryServiceRequest = (registry: RegistryClient, request: RegistryRequest = { path: 'subjects' }) =>
+const tryRegistryRequest = (registry: RegistryClient, request: ServiceRequest = { path: 'subjects' }) =>
   registry.request(z.unknown(), request).then(() => 'ok', describeError)
 
 describe('the schema registry of a secured cluster', () => {

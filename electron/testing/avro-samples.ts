@@ -1,5 +1,6 @@
 /** Random Avro schemas with random payloads. */
 import fc from 'fast-check'
+import { fieldsOf } from '#broker/base/objects'
 import { writeVarint } from '#broker/wire/record'
 
 /** Tricky strings: some need JSON escapes, some look like booleans or numbers, and some equal field names. */
@@ -71,7 +72,7 @@ const arbitraryBlocks = (item: fc.Arbitrary<Buffer>) =>
     )
 
 const unionBranchKey = ({ schema }: Sample): unknown => {
-  const { name, type = schema } = Object(schema) as { readonly name?: unknown; readonly type?: unknown }
+  const { name, type = schema } = fieldsOf(schema)
   return name ?? type
 }
 

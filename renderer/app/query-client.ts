@@ -1,4 +1,5 @@
 import { QueryClient } from '@tanstack/react-query'
+import { backoffMs } from '#broker/base/backoff'
 import { AppError } from '#contract/errors'
 
 const MAX_RETRIES = 2
@@ -21,7 +22,7 @@ export function createQueryClient(): QueryClient {
           error instanceof AppError &&
           error.isRetriable &&
           error.code !== 'timeout',
-        retryDelay: (attempt) => Math.min(4_000, 400 * 2 ** attempt),
+        retryDelay: (attempt) => backoffMs({ firstMs: 400, maxMs: 4_000 }, attempt),
       },
       mutations: { retry: false, networkMode: 'always' },
     },

@@ -2,14 +2,15 @@
  * Connects the UI to its back end. Reconnects with exponential backoff when the connection closes. Until a reconnect
  * succeeds, the store keeps the closed client, so that pages continue to show their data.
  */
+
+import { backoffMs } from '#broker/base/backoff'
 import { type AppClient, contract } from '#contract'
 import { createClient } from '#contract/client'
 import type { Transport } from '#contract/envelope'
 import { createStore, type Store } from '../lib/create-store.ts'
 import { type AuthError, findAuthError } from './websocket-transport.ts'
 
-const INITIAL_RETRY_DELAY_MS = 250
-const MAX_RETRY_DELAY_MS = 10_000
+const BACKOFF = { firstMs: 250, maxMs: 10_000 }
 
 export interface BackendConnectionState {
   readonly state: 'connecting' | 'open' | 'lost'
@@ -43,9 +44,8 @@ export function createBackendConnection(openTransport: () => Promise<Transport>)
 
   const scheduleReconnect = () => {
     const { failedAttempts } = store.get()
-    const backoffMs = Math.min(MAX_RETRY_DELAY_MS, INITIAL_RETRY_DELAY_MS * 2 ** failedAttempts)
     store.update((connection) => ({ ...connection, failedAttempts: failedAttempts + 1 }))
-    timer = setTimeout(() => void connect(), backoffMs)
+    timer = setTimeout(() => void connect(), backoffMs(BACKOFF, failedAttempts))
   }
   const connect = async () => {
     if (isOpening) return

@@ -3,6 +3,7 @@
  * once per frame. While the document is hidden, the UI reads no items. Flow control then pauses the sender.
  */
 import { useCallback, useEffect, useRef, useState } from 'react'
+import { backoffMs } from '#broker/base/backoff'
 import { AppError } from '#contract/errors'
 
 export interface StreamView<T> {
@@ -37,8 +38,7 @@ export interface StreamOptions {
  */
 export type OpenStream<T> = (signal: AbortSignal) => AsyncIterable<T>
 
-const INITIAL_REOPEN_DELAY_MS = 500
-const MAX_REOPEN_DELAY_MS = 10_000
+const REOPEN_BACKOFF = { firstMs: 500, maxMs: 10_000 }
 
 type Snapshot<T> = Omit<StreamView<T>, 'restart' | 'clear'>
 
@@ -116,12 +116,12 @@ async function readStream<T>(
   reader: StreamReader<T>,
   signal: AbortSignal,
 ): Promise<void> {
-  let backoffMs = INITIAL_REOPEN_DELAY_MS
+  let retryCount = 0
   let isReopened = false
   reader.publish({ state: 'open', error: null })
   while (!signal.aborted) {
     const failure = await readItems(open, signal, (item) => {
-      backoffMs = INITIAL_REOPEN_DELAY_MS
+      retryCount = 0
       if (isReopened) clearBuffer(reader.buffer)
       isReopened = false
       addItem(reader, item)
@@ -130,9 +130,9 @@ async function readStream<T>(
     if (signal.aborted) return
     reader.publish(failure === null ? { state: 'ended', error: null } : { state: 'failed', error: failure })
     if (!reader.shouldReopen) return
-    await wait(backoffMs, signal)
+    await wait(backoffMs(REOPEN_BACKOFF, retryCount), signal)
     isReopened = true
-    backoffMs = Math.min(MAX_REOPEN_DELAY_MS, backoffMs * 2)
+    retryCount += 1
   }
 }
 

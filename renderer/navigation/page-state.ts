@@ -3,6 +3,7 @@
  * tab, and removed when the tab closes.
  */
 import { useCallback, useRef, useSyncExternalStore } from 'react'
+import { fieldsOf } from '#broker/base/objects'
 import { readStored, writeStored } from '../lib/local-store.ts'
 import { useCurrentPage } from './navigation.tsx'
 import { onTabClosed } from './tab-store.ts'
@@ -49,7 +50,7 @@ export function readPageState<T>(
     const storedValue =
       parse === undefined
         ? null
-        : readStored(getStorageKey(path), (storedValues) => parse(Reflect.get(Object(storedValues), name)))
+        : readStored(getStorageKey(path), (storedValues) => parse(fieldsOf(storedValues)[name]))
     values.set(name, storedValue ?? initial)
   }
   return values.get(name) as T // callers always use the same type for a name

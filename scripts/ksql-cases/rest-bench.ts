@@ -47,7 +47,7 @@ export class RestBench {
     )
     if (oldTopics.length > 0) await cleaner.admin.deleteTopics(oldTopics)
     await cleaner.close()
-    for (const subject of Object.values(Object(await callRegistry('GET', 'subjects'))).toReversed())
+    for (const subject of [await callRegistry('GET', 'subjects')].flat().toReversed())
       await callRegistry('DELETE', `subjects/${encodeURIComponent(String(subject))}`)
     for (const { name, partitionCount } of topics)
       await clusterTopics.create({ name, partitionCount, replicationFactor: 1, configs: {} })

@@ -1,5 +1,6 @@
 /** Reads, changes and deletes the committed offsets of groups. */
 import type { Int64 } from '../../base/int64.ts'
+import { partitionKey } from '../../base/partition-key.ts'
 import { offsetDelete } from '../../wire/generated/offset-delete.ts'
 import { offsetFetch } from '../../wire/generated/offset-fetch.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -8,7 +9,7 @@ import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { commitOffsets } from '../consumer/commit-offsets.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'
-import { coordinatorHandlers, groupByTopic, partitionKey, sendItems } from '../send-items.ts'
+import { coordinatorHandlers, groupByTopic, sendItems } from '../send-items.ts'
 import type { CommittedOffset, GroupOffsets, OffsetToCommit, PartitionOutcome } from './admin.ts'
 
 /** First OffsetFetch version that accepts several groups in one request (KIP-709). */

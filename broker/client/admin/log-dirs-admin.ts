@@ -1,3 +1,4 @@
+import { partitionKey } from '../../base/partition-key.ts'
 import { alterReplicaLogDirs as alterReplicaLogDirsApi } from '../../wire/generated/alter-replica-log-dirs.ts'
 import {
   type DescribeLogDirsResponse,
@@ -8,7 +9,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { errorFromCode } from '../failures.ts'
-import { groupByTopic, partitionKey, sendItems } from '../send-items.ts'
+import { groupByTopic, sendItems } from '../send-items.ts'
 import type { PartitionOutcome } from './admin.ts'
 import type { BrokerLogDirs, LogDirMove } from './storage-types.ts'
 

@@ -1,11 +1,12 @@
 import type { Int64 } from '../../base/int64.ts'
+import { partitionKey } from '../../base/partition-key.ts'
 import { listOffsets as listOffsetsApi } from '../../wire/generated/list-offsets.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { Isolation } from '../client-types.ts'
 import { errorFromCode } from '../failures.ts'
-import { groupByTopic, leaderHandlers, partitionKey, sendItems } from '../send-items.ts'
+import { groupByTopic, leaderHandlers, sendItems } from '../send-items.ts'
 import type { OffsetQuery, OffsetResult } from './admin.ts'
 
 /** This timestamp requests the log start offset. */

@@ -2,6 +2,8 @@
  * Describes share groups (KIP-932), and reads, changes and deletes their offsets. Members of a share group do not
  * commit offsets. They send acknowledgements to the partition leaders instead.
  */
+
+import { partitionKey } from '../../base/partition-key.ts'
 import { alterShareGroupOffsets as alterShareGroupOffsetsApi } from '../../wire/generated/alter-share-group-offsets.ts'
 import { deleteShareGroupOffsets as deleteShareGroupOffsetsApi } from '../../wire/generated/delete-share-group-offsets.ts'
 import { describeShareGroupOffsets } from '../../wire/generated/describe-share-group-offsets.ts'
@@ -14,7 +16,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'
-import { coordinatorHandlers, groupByTopic, partitionKey, sendItems } from '../send-items.ts'
+import { coordinatorHandlers, groupByTopic, sendItems } from '../send-items.ts'
 import type {
   GroupDescription,
   NamedOutcome,

@@ -1,4 +1,6 @@
 /** Creates and deletes topics, adds partitions and deletes records. */
+
+import { partitionKey } from '../../base/partition-key.ts'
 import { createPartitions as createPartitionsApi } from '../../wire/generated/create-partitions.ts'
 import { createTopics as createTopicsApi } from '../../wire/generated/create-topics.ts'
 import { deleteRecords as deleteRecordsApi } from '../../wire/generated/delete-records.ts'
@@ -9,7 +11,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { errorFromCode, UnreachableError } from '../failures.ts'
 import { maxAttemptsForError, waitBeforeRetry } from '../retry.ts'
-import { leaderHandlers, partitionKey, sendItems } from '../send-items.ts'
+import { leaderHandlers, sendItems } from '../send-items.ts'
 import type { CreatedTopic, DeletedRecords, NamedOutcome, TopicToCreate } from './admin.ts'
 
 /**

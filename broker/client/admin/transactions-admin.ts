@@ -1,4 +1,6 @@
 /** Lists transactions, describes and fences producers, and aborts hanging transactions. */
+
+import { partitionKey } from '../../base/partition-key.ts'
 import { describeProducers as describeProducersApi } from '../../wire/generated/describe-producers.ts'
 import { describeTransactions as describeTransactionsApi } from '../../wire/generated/describe-transactions.ts'
 import { initProducerId } from '../../wire/generated/init-producer-id.ts'
@@ -9,7 +11,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'
-import { groupByTopic, leaderHandlers, partitionKey, sendItems } from '../send-items.ts'
+import { groupByTopic, leaderHandlers, sendItems } from '../send-items.ts'
 import type {
   HangingTransaction,
   NamedOutcome,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { partitionKey } from '../../base/partition-key.ts'
 import { SeededRandom } from '../../base/random.ts'
-import { partitionKey } from '../send-items.ts'
 import { type Assignment, type Assignor, type GroupMember, toPartitions } from './assignor.ts'
 import { cooperativeStickyAssignor } from './cooperative-sticky.ts'
 import { checkAssignments, withholdOwnedPartitions } from './ownership.ts'

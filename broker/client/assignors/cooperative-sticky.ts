@@ -1,4 +1,4 @@
-import { partitionKey } from '../send-items.ts'
+import { partitionKey } from '../../base/partition-key.ts'
 import { type Assignment, type Assignor, compareMembers, compareText, type GroupMember } from './assignor.ts'
 import { findOwners } from './ownership.ts'
 

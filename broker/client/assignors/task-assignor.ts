@@ -1,7 +1,7 @@
+import { partitionKey } from '../../base/partition-key.ts'
 import { decodeConsumerAssignment, encodeConsumerAssignment } from '../../wire/consumer-protocol.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { TopicPartition } from '../client-types.ts'
-import { partitionKey } from '../send-items.ts'
 import { type Assignment, type Assignor, type GroupMember, toPartitions } from './assignor.ts'
 import { assignStickily } from './cooperative-sticky.ts'
 

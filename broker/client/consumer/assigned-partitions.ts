@@ -1,7 +1,7 @@
+import { partitionKey } from '../../base/partition-key.ts'
 import type { TopicPartition } from '../client-types.ts'
 import type { PartitionReader } from '../records/partition-reader.ts'
 import type { RecordReader } from '../records/record-reader.ts'
-import { partitionKey } from '../send-items.ts'
 import type { StartPosition } from './consumer-types.ts'
 
 /**

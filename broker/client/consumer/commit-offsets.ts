@@ -1,10 +1,11 @@
+import { partitionKey } from '../../base/partition-key.ts'
 import { offsetCommit } from '../../wire/generated/offset-commit.ts'
 import type { KafkaError } from '../../wire/kafka-error.ts'
 import type { OffsetToCommit, PartitionOutcome } from '../admin/admin.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { COORDINATOR_ERRORS, errorFromCode } from '../failures.ts'
-import { groupByTopic, partitionKey } from '../send-items.ts'
+import { groupByTopic } from '../send-items.ts'
 
 /**
  * Last OffsetCommit version that identifies topics by name. Later versions require topic ids, which the client does not

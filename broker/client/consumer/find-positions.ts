@@ -3,6 +3,7 @@
  * start or end of the partition, or the first record at or after a time.
  */
 import { clampInt64 } from '../../base/int64.ts'
+import { partitionKey } from '../../base/partition-key.ts'
 import { offsetFetch } from '../../wire/generated/offset-fetch.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { OffsetResult } from '../admin/admin.ts'
@@ -11,7 +12,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { Isolation, TopicPartition } from '../client-types.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'
-import { groupByTopic, partitionKey } from '../send-items.ts'
+import { groupByTopic } from '../send-items.ts'
 import type { AssignedPartition, AssignedPartitions } from './assigned-partitions.ts'
 import type { CommittedPosition } from './consumer-types.ts'
 

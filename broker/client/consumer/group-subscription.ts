@@ -4,13 +4,13 @@
  * in `poll`, `unsubscribe` and `close`. So the application never loses a partition while it processes its records.
  */
 import { describeError } from '../../base/logger.ts'
+import { partitionKey } from '../../base/partition-key.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { GroupMembership } from '../group/group-membership.ts'
 import type { GroupGeneration } from '../group/group-types.ts'
 import { METADATA_MAX_AGE_MS } from '../metadata-cache.ts'
-import { partitionKey } from '../send-items.ts'
 import type { AssignedPartitions } from './assigned-partitions.ts'
 import { BackgroundTask, type TaskContext } from './background-task.ts'
 import { ConsumerGroupProtocol } from './consumer-group-protocol.ts'

@@ -1,8 +1,8 @@
 import type { Int64 } from '../../base/int64.ts'
+import { partitionKey } from '../../base/partition-key.ts'
 import type { ProduceResponse, ProduceResponsePartition } from '../../wire/generated/produce.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { errorFromCode } from '../failures.ts'
-import { partitionKey } from '../send-items.ts'
 import type { ProducerBatch } from './producer-batch.ts'
 
 /** The result for an appended batch. */

@@ -7,6 +7,7 @@
  * aborted; a fenced producer remains fenced. Source: KIP-98, KIP-360, KIP-890.
  */
 import { assert } from '../../base/assert.ts'
+import { partitionKey } from '../../base/partition-key.ts'
 import { addOffsetsToTxn } from '../../wire/generated/add-offsets-to-txn.ts'
 import { addPartitionsToTxn } from '../../wire/generated/add-partitions-to-txn.ts'
 import { endTxn } from '../../wire/generated/end-txn.ts'
@@ -20,7 +21,7 @@ import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { SHARED_CONNECTION } from '../connection-pool.ts'
 import { throwIfError } from '../failures.ts'
-import { groupByTopic, partitionKey } from '../send-items.ts'
+import { groupByTopic } from '../send-items.ts'
 import type { ProducerIdentity } from './partition-queue.ts'
 import type { ProducerIdSource } from './producer-id.ts'
 import type { TransactionalGroup } from './producer-types.ts'

@@ -7,6 +7,7 @@
  * `onChange` callback.
  */
 import type { CancelTimer, Clock } from '../../base/clock.ts'
+import { partitionKey } from '../../base/partition-key.ts'
 import type { Random } from '../../base/random.ts'
 import { MIB } from '../../base/units.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -23,7 +24,6 @@ import type {
 import { isKafkaError, MISSING_TOPIC_ERRORS, STALE_METADATA_ERRORS } from '../failures.ts'
 import type { FetchQuery } from '../fetch-batches.ts'
 import { backoffMs } from '../retry.ts'
-import { partitionKey } from '../send-items.ts'
 import { FetchedBatches } from './fetched-batches.ts'
 import { PartitionReader, type ReadPosition } from './partition-reader.ts'
 

@@ -1,5 +1,6 @@
 /** The errors of connectors, converters and transforms. Their names follow those of Kafka Connect's exceptions. */
 import { describeError } from '../../base/logger.ts'
+import { fieldsOf } from '../../base/objects.ts'
 import { ConnectError } from '../../serde/model/data-error.ts'
 
 /** The cause can end by itself, like a server that is down. The task starts again at its committed offsets. */
@@ -29,7 +30,7 @@ export function formatTrace(error: unknown): string {
     const frames = (cause instanceof Error ? cause.stack : '')?.match(/^ +at .*/gm) ?? []
     const title = cause instanceof Error ? `${cause.name}: ${cause.message}` : describeError(cause)
     parts.push([title, ...frames.map((frame) => `\t${frame.trim()}`)].join('\n'))
-    cause = isError ? Reflect.get(Object(cause), 'cause') : undefined
+    cause = isError ? fieldsOf(cause)['cause'] : undefined
   }
   return parts.join('\nCaused by: ')
 }

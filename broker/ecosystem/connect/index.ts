@@ -11,4 +11,4 @@ export {
   toMirrorConfigs,
 } from './connectors/mirror/index.ts'
 export { readSettingValues, withoutNulls } from './rest/rest-body.ts'
-export { hideSecrets, parseProperties } from './system/config-providers.ts'
+export { hideSecrets } from './system/config-providers.ts'

@@ -40,6 +40,7 @@ export async function openConnect(
     {
       client,
       clock,
+      random: runtime.random,
       launch,
       network,
       openClient,

@@ -4,6 +4,8 @@
  * other registries, and reads the topic to its end. A commit therefore succeeds only if the registry has seen all
  * earlier changes. This keeps schema ids unique.
  */
+
+import { backoffMs } from '../../base/backoff.ts'
 import { delay } from '../../base/clock.ts'
 import type { Logger } from '../../base/logger.ts'
 import { MIB } from '../../base/units.ts'
@@ -24,8 +26,7 @@ const MAX_RECORD_BYTES = 8 * MIB
 
 /** Maximum number of attempts per write. An attempt fails if another registry writes at the same time. */
 const MAX_WRITE_ATTEMPTS = 12
-const FIRST_RETRY_DELAY_MS = 25
-const MAX_RETRY_DELAY_MS = 1_000
+const BACKOFF = { firstMs: 25, maxMs: 1_000 }
 
 /** A broker learns of a new topic shortly after its creation. These values limit the wait for that. */
 const MAX_TOPIC_LOOKUPS = 20
@@ -123,7 +124,7 @@ export class SchemaLog {
         // Another registry has fenced this producer, or the commit's outcome is unknown. The retry first reads the
         // topic to its end.
         const { clock, random } = this.#options.runtime
-        const delayMs = random.next() * Math.min(MAX_RETRY_DELAY_MS, FIRST_RETRY_DELAY_MS * 2 ** attempt)
+        const delayMs = random.next() * backoffMs(BACKOFF, attempt)
         await delay(clock, delayMs)
       }
     }

@@ -1,5 +1,6 @@
 /** Parses schemas with their references, and caches the results. */
 
+import { BoundedCache } from '../../base/bounded-cache.ts'
 import { qualifyReferences } from '../../registry-client/subject-name.ts'
 import { InvalidSchemaError, type ReferencedSchema } from '../../serde/schema-source.ts'
 import type {
@@ -27,7 +28,7 @@ export type SchemaSource = Pick<SchemaInput, 'schema' | 'schemaType' | 'referenc
 export class SchemaParser {
   readonly #state: RegistryState
   /** An LRU cache. The most recently used schema is last. */
-  readonly #cache = new Map<string, ParsedSchema>()
+  readonly #cache = new BoundedCache<string, ParsedSchema>(MAX_CACHED_SCHEMAS)
 
   constructor(state: RegistryState) {
     this.#state = state
@@ -69,10 +70,7 @@ export class SchemaParser {
   }
 
   #addToCache(cacheKey: string, parsedSchema: ParsedSchema): ParsedSchema {
-    this.#cache.delete(cacheKey)
     this.#cache.set(cacheKey, parsedSchema)
-    const [oldestKey] = this.#cache.keys()
-    if (this.#cache.size > MAX_CACHED_SCHEMAS && oldestKey !== undefined) this.#cache.delete(oldestKey)
     return parsedSchema
   }
 

@@ -2,6 +2,8 @@
  * Tiered storage on one broker (KIP-405). Schedules the task of each tiered replica, and keeps its last failure.
  * Without a tiered replica, there is no timer and the store is not opened. See docs/internals/tiered-storage.md.
  */
+
+import { backoffMs } from '../../base/backoff.ts'
 import type { CancelTimer } from '../../base/clock.ts'
 import { DiskError } from '../../base/disk.ts'
 import type { Logger } from '../../base/logger.ts'
@@ -18,8 +20,7 @@ import { StoredTopics, type TopicCatalog } from './stored-topics.ts'
 import { type TieredReplica, TieringTask } from './tiering-task.ts'
 
 const MAX_RUNNING_JOBS = 8
-const FIRST_BACKOFF_MS = 100
-const MAX_BACKOFF_MS = 10 * SECOND_MS
+const BACKOFF = { firstMs: 100, maxMs: 10 * SECOND_MS }
 /** A read that failed because the store was down counts as a problem for this long, unless it is repeated. */
 const READ_OUTAGE_MS = 60 * SECOND_MS
 
@@ -243,7 +244,7 @@ export class RemoteLogManager {
         })
       this.meters.CopyErrors.mark()
       job.problem = error.message
-      job.notBeforeMs = this.#nowMs + Math.min(MAX_BACKOFF_MS, FIRST_BACKOFF_MS * 2 ** job.failureCount)
+      job.notBeforeMs = this.#nowMs + backoffMs(BACKOFF, job.failureCount, this.#options.runtime.random)
       job.failureCount += 1
     }
     this.#runningJobs.delete(job)

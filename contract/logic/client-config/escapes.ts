@@ -17,11 +17,6 @@ export const QUOTED = String.raw`"(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*'`
 /** Matches `$NAME` and `${…}` of a shell or of Compose. */
 export const SHELL_VARIABLE = String.raw`\$(?:[a-zA-Z_]\w*|\{[^{}]*\})`
 
-/** Source: java.util.Properties. The backslash before any other character is dropped. */
-export function unescapeProperty(text: string): string {
-  return text.replaceAll(/\\(?:u([\da-fA-F]{4})|([fnrt])|(.))/g, toCharacter(16))
-}
-
 /** Source: java.io.StreamTokenizer, with which Kafka reads `sasl.jaas.config`. */
 export function unescapeJaasString(text: string): string {
   return text.replaceAll(/\\(?:([0-3][0-7]{0,2}|[4-7][0-7]?)|([abfnrtv])|(.))/g, toCharacter(8))

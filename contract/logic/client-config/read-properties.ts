@@ -1,4 +1,6 @@
 /** Reads text with one `name=value` in each line: Java properties, librdkafka and INI files, `.env` files and exports. */
+
+import { unescapeProperty } from '#broker/base/java-properties'
 import { groupBy } from '../group-by.ts'
 import {
   applyProfiles,
@@ -8,13 +10,7 @@ import {
   springProfileOf,
   UNRESOLVED,
 } from './config-entries.ts'
-import {
-  QUOTED,
-  resolveComposeVariables,
-  resolveSpringVariables,
-  unescapeProperty,
-  unquoteCodeString,
-} from './escapes.ts'
+import { QUOTED, resolveComposeVariables, resolveSpringVariables, unquoteCodeString } from './escapes.ts'
 import { splitShellWords } from './read-shell.ts'
 
 /** A comment, a variable with a quoted value, or a line with its continuation lines. */

@@ -1,5 +1,6 @@
 /** Reads YAML and JSON, and flattens nested keys. */
 import { type Document, parseAllDocuments, visit } from 'yaml'
+import { fieldsOf } from '#broker/base/objects'
 import { lineNumberAt } from '../text-file.ts'
 import {
   applyProfiles,
@@ -78,7 +79,7 @@ function toValue(document: Document, source: string): unknown {
 }
 
 function field(value: unknown, name: string): unknown {
-  return Reflect.get(Object(value), name)
+  return fieldsOf(value)[name]
 }
 
 function flatten(value: unknown, path: readonly string[]): ConfigEntries {

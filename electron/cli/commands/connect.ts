@@ -1,5 +1,6 @@
 /** `loupe connect` */
 import { once } from 'node:events'
+import { parseProperties } from '#broker/base/java-properties'
 import { toConnectOptions } from '../../connect-flags.ts'
 import { UsageError } from '../../options.ts'
 import { plainCommand } from '../command.ts'
@@ -39,7 +40,6 @@ export const connect = plainCommand({
       throw new UsageError('Pass --bootstrap, --command-config or a worker.properties file.')
     // Imported here, because they load the Kafka client.
     const { startConnect } = await import('#broker')
-    const { parseProperties } = await import('#broker/ecosystem/connect/index')
     const { toServiceAccess } = await import('../service-access.ts')
     const { schemaRegistry, ...access } = toServiceAccess(address)
     const properties = file === undefined ? {} : parseProperties(await readUserFile(file, terminal))

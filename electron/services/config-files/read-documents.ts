@@ -1,5 +1,6 @@
 /** Splits YAML and JSON files into resources, and finds the line of each field. */
 import { type Document, isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments, visit } from 'yaml'
+import { fieldsOf } from '#broker/base/objects'
 import { unwrapText } from '#contract/logic/text-file'
 
 /** Limits how far the aliases of one document can expand it. */
@@ -37,7 +38,7 @@ export function readDocuments(file: { readonly name: string; readonly text: stri
     }
     try {
       const value = toValue(document)
-      const items: unknown = Reflect.get(Object(value), 'items')
+      const items: unknown = fieldsOf(value)['items']
       // `kubectl get -o yaml` prints a List.
       if (Array.isArray(items))
         for (const [index, item] of items.entries())

@@ -1,7 +1,8 @@
 /** Reads the config of a connector as tutorials print it: JSON, Java properties or a curl command. */
 import { unescape } from 'node:querystring'
+import { parseProperties } from '#broker/base/java-properties'
 import { describeError } from '#broker/base/logger'
-import { parseProperties, readSettingValues, withoutNulls } from '#broker/ecosystem/connect/index'
+import { readSettingValues, withoutNulls } from '#broker/ecosystem/connect/index'
 import { getJsonProperty, parseJsonNode, positionAt } from '#broker/serde/json-text/json-node'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { ConnectorConfig } from '#contract/connect'

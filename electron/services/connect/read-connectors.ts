@@ -1,10 +1,11 @@
 /** Reads connectors with their states, failures, rates and lags. */
 import { z } from 'zod'
 import type { KafkaClient } from '#broker'
+import { partitionKey } from '#broker/base/partition-key'
 import type { Connector, ConnectorFailure, ConnectWorker } from '#contract/connect'
 import { maskSecrets } from '#contract/logic/connector-secrets'
 import { computeLag, readOffsetsOfGroups, sumLags } from '../shared/cluster/group-offsets.ts'
-import { partitionKey, readEndOffsets, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
+import { readEndOffsets, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
 import { ConfigReply, connectorPath, StatusReply } from '../shared/connect/connect-client.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'

@@ -1,6 +1,7 @@
 /** Detects whether a port requires TLS or SASL, without sending credentials. */
 import { type ClientAccess, createSecuredNetwork } from '#broker'
 import { NetworkError } from '#broker/base/network'
+import { fieldsOf } from '#broker/base/objects'
 import { ClientConnection } from '#broker/net/client-connection'
 import { parseAddress } from '#broker/net/parse-address'
 import { saslHandshake } from '#broker/wire/generated/sasl-handshake'
@@ -42,7 +43,7 @@ function usesTls(context: StepContext, server: string): Promise<boolean> {
   return openAndClose(context, server).then(
     () => true,
     (error: unknown) =>
-      error instanceof NetworkError && TLS_ERROR_CODES.test(String(Reflect.get(Object(error.cause), 'code'))),
+      error instanceof NetworkError && TLS_ERROR_CODES.test(String(fieldsOf(error.cause)['code'])),
   )
 }
 

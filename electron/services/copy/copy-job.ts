@@ -1,7 +1,11 @@
 /** The life of one copy: it starts runs in the worker thread, retries after outages, and reports to the job list. */
+
+import { backoffMs } from '#broker/base/backoff'
 import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
+import { MAX_OUTAGE_MS } from '#broker/http/wait-out-outage'
+import { systemRandom } from '#broker/node/system-random'
 import type { Copy, CopyProgress, CopyState } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
@@ -12,10 +16,7 @@ import { checkpointPath, createFirstCheckpoint } from './checkpoint.ts'
 import type { CopyStore, StoredCopy } from './copy-store.ts'
 import type { PlanCall, workerContract } from './worker-contract.ts'
 
-const FIRST_RETRY_DELAY_MS = 500
-const MAX_RETRY_DELAY_MS = 10_000
-/** A copy that has made no progress for this long fails. The user can resume it. */
-const MAX_OUTAGE_MS = 5 * 60_000
+const BACKOFF = { firstMs: 500, maxMs: 10_000 }
 /** Time that a run has to commit after a pause, and to complete its target after a cancel. */
 const STOP_TIMEOUT_MS = 5_000
 
@@ -131,7 +132,7 @@ export class CopyJob {
   async #supervise(context: JobContext, releaseLock: () => void): Promise<string> {
     const { clock, jobs } = this.#options
     context.signal.addEventListener('abort', () => this.steer('cancel'), { once: true })
-    let outage = { sinceMs: 0, readCount: -1, delayMs: 0 }
+    let outage = { sinceMs: 0, readCount: -1, retryCount: 0 }
     try {
       while (this.#wish === 'run' || this.#wish === 'pause') {
         if (this.#wish === 'pause') {
@@ -146,7 +147,7 @@ export class CopyJob {
         } catch (error) {
           const readCount = this.#progress.counts.read
           if (outage.readCount !== readCount)
-            outage = { sinceMs: clock.monotonicMs(), readCount, delayMs: FIRST_RETRY_DELAY_MS }
+            outage = { sinceMs: clock.monotonicMs(), readCount, retryCount: 0 }
           const reason = asSentence(describeError(error))
           if (!isTemporary(error) || clock.monotonicMs() - outage.sinceMs > MAX_OUTAGE_MS)
             throw new AppError('broker-error', this.#end('failed', `${reason} ${this.#describeCounts()}`), {
@@ -154,8 +155,9 @@ export class CopyJob {
             })
           this.#setState('waiting', reason)
           this.#report(context)
-          if (this.#wish === 'run') await this.#wakeUp.wait(clock, outage.delayMs)
-          outage.delayMs = Math.min(MAX_RETRY_DELAY_MS, 2 * outage.delayMs)
+          if (this.#wish === 'run')
+            await this.#wakeUp.wait(clock, backoffMs(BACKOFF, outage.retryCount, systemRandom))
+          outage.retryCount += 1
         }
       }
       if (this.#job !== null) jobs.cancel(this.#job.id) // the job list then shows it as stopped

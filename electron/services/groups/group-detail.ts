@@ -3,6 +3,7 @@
 import type { GroupDescription, KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { int64ToJson } from '#broker/base/int64'
+import { partitionKey } from '#broker/base/partition-key'
 import { AppError } from '#contract/errors'
 import type { GroupDetail, GroupListing, GroupMember, GroupPartition } from '#contract/groups'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
@@ -12,7 +13,7 @@ import {
   readGroupsWithOffsets,
   sumLags,
 } from '../shared/cluster/group-offsets.ts'
-import { partitionKey, readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
+import { readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
 
 /** The state that Kafka reports for a group that does not exist. */
 const UNKNOWN_GROUP_STATE = 'Dead'

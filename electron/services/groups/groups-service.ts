@@ -2,6 +2,7 @@
 
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
+import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { GroupSummary } from '#contract/groups'
@@ -20,7 +21,7 @@ import {
   sumLags,
 } from '../shared/cluster/group-offsets.ts'
 import { readPositions } from '../shared/cluster/group-positions.ts'
-import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
+import { readEndOffsets } from '../shared/cluster/read-offsets.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
 import { findUnreachableCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
 

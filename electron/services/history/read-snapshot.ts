@@ -1,7 +1,8 @@
 /** Reads the end offsets of all partitions, and the members and offsets of all groups of a cluster. */
 import type { KafkaClient } from '#broker'
+import { partitionKey } from '#broker/base/partition-key'
 import { computeLag, readGroupsWithOffsets } from '../shared/cluster/group-offsets.ts'
-import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
+import { readEndOffsets } from '../shared/cluster/read-offsets.ts'
 
 /** Maximum number of groups per request. */
 const GROUPS_PER_REQUEST = 500

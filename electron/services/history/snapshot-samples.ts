@@ -1,5 +1,6 @@
 /** Computes samples from two consecutive snapshots. A snapshot is one reading of all offsets and groups of a cluster. */
-import { partitionKey } from '../shared/cluster/read-offsets.ts'
+
+import { partitionKey } from '#broker/base/partition-key'
 import type { GroupPartitionSample, GroupSample, OffsetsSnapshot } from './read-snapshot.ts'
 
 /** Identifies what a time series measures: the cluster, a topic, a group, or a partition that a group reads. */

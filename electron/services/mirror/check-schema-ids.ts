@@ -1,8 +1,8 @@
 /** Finds schema ids that mean something else on the target. A mirror copies them as they are. */
 import { describeError } from '#broker/base/logger'
+import { partitionKey } from '#broker/base/partition-key'
 import { compareSchemaId } from '#broker/registry-client/compare-schema-id'
 import type { ServerFinding } from '#contract/connect'
-import { partitionKey } from '../shared/cluster/read-offsets.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { fetchRanges, readBounds, type SideTopics } from './read-sides.ts'

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
+import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
 import { type ClusterChange, getConfirmationText } from '#contract/changes'
 import type { ServerFinding } from '#contract/connect'
@@ -17,7 +18,6 @@ import {
   mirror as methods,
 } from '#contract/mirror'
 import { type ConnectionId, isLocalId } from '#contract/values'
-import { partitionKey } from '../shared/cluster/read-offsets.ts'
 import { checkWriteProtection } from '../shared/cluster/write-protection.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import type { ServiceThread } from '../shared/runtime/service-thread.ts'

@@ -1,5 +1,6 @@
 /** Both clusters of a mirror for one call. The clients and MirrorMaker 2's topics stay open between the polls of a page. */
 import { type CompactedTopicReader, type KafkaClient, systemRuntime, type TopicPartition } from '#broker'
+import { partitionKey } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
 import {
   type Checkpoint,
@@ -11,7 +12,6 @@ import {
 import type { ServerFinding } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { ClientCache } from '../shared/cluster/client-cache.ts'
-import { partitionKey } from '../shared/cluster/read-offsets.ts'
 import type { MirrorCall, SideAddress } from './worker-contract.ts'
 
 /** What no call has used for this long is closed. */

@@ -1,6 +1,8 @@
 /** Turns the form of a mirror into three connector configs, and finds what speaks against them. */
+
+import { parseProperties } from '#broker/base/java-properties'
 import { describeError } from '#broker/base/logger'
-import { MirrorNames, parseProperties, toMirrorConfigs } from '#broker/ecosystem/connect/index'
+import { MirrorNames, toMirrorConfigs } from '#broker/ecosystem/connect/index'
 import type { ConnectorConfig, ServerFinding } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { maskSecrets } from '#contract/logic/connector-secrets'

@@ -1,11 +1,12 @@
 /** Reads the lag of a mirror and the positions of its groups. What one side cannot tell is null. */
 import { systemRuntime, type TopicPartition } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { partitionKey } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
 import { decodeHeartbeat, HEARTBEATS_TOPIC } from '#broker/ecosystem/connect/index'
 import type { ServerFinding } from '#contract/connect'
 import type { GroupPosition, MirrorStatus, PartitionLag } from '#contract/mirror'
-import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
+import { readEndOffsets } from '../shared/cluster/read-offsets.ts'
 import { checkSchemaIds } from './check-schema-ids.ts'
 import type { MirrorView, SideName } from './mirror-view.ts'
 import {

@@ -4,9 +4,9 @@
  */
 import type { TopicPartition } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { partitionKey } from '#broker/base/partition-key'
 import type { ServerFinding } from '#contract/connect'
 import type { Drill } from '#contract/mirror'
-import { partitionKey } from '../shared/cluster/read-offsets.ts'
 import { checkSchemaIds } from './check-schema-ids.ts'
 import { withStep } from './drill-steps.ts'
 import { MAX_COMPARED_OFFSETS, readFingerprints, readTraits } from './fingerprints.ts'

@@ -1,8 +1,8 @@
 /** Compares the records of both sides of a mirror, one partition after another. */
 import type { TopicPartition } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { partitionKey } from '#broker/base/partition-key'
 import type { Difference, Verification } from '#contract/mirror'
-import { partitionKey } from '../shared/cluster/read-offsets.ts'
 import { checkSchemaIds } from './check-schema-ids.ts'
 import { MAX_COMPARED_OFFSETS, readFingerprints, readTraits, type TopicTraits } from './fingerprints.ts'
 import { type Fingerprint, judgeRecords, type Verdict } from './match-records.ts'

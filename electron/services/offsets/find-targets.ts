@@ -2,6 +2,7 @@
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
+import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { RecordPreview, ScanInput } from '#contract/messages'
@@ -9,7 +10,7 @@ import type { ResetStrategy } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import { COORDINATOR_TIMEOUT_MS } from '../shared/cluster/group-offsets.ts'
 import type { GroupPosition, TopicPartition } from '../shared/cluster/group-positions.ts'
-import { partitionKey, readOffsets } from '../shared/cluster/read-offsets.ts'
+import { readOffsets } from '../shared/cluster/read-offsets.ts'
 import type { ResetTarget } from './plan-offset.ts'
 
 /** Maximum number of partitions that are searched in parallel for the first matching record. */

@@ -4,6 +4,7 @@
  */
 import type { Clock } from '#broker/base/clock'
 import { int64ToJson } from '#broker/base/int64'
+import { partitionKey } from '#broker/base/partition-key'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
@@ -19,7 +20,6 @@ import {
 } from '../shared/cluster/change-offsets.ts'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
 import type { GroupState } from '../shared/cluster/group-positions.ts'
-import { partitionKey } from '../shared/cluster/read-offsets.ts'
 import type { SnapshotStore } from './snapshot-store.ts'
 
 /** An offset change that has passed the connection's read-only and confirmation checks. */

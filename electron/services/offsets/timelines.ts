@@ -5,10 +5,11 @@
 
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import type { TopicPartition } from '../shared/cluster/group-positions.ts'
-import { createTimeLookup, partitionKey, readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
+import { createTimeLookup, readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
 
 type TimelinesInput = Parameters<AppServices['offsets']['timelines']>[0]
 type Timelines = Awaited<ReturnType<AppServices['offsets']['timelines']>>

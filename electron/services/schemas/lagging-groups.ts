@@ -1,11 +1,12 @@
 /** Finds the consumer groups that have lag, and estimates which schema versions their unread records use. */
 import { type KafkaClient, readRecord } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { partitionKey } from '#broker/base/partition-key'
 import type { Random } from '#broker/base/random'
 import type { LaggingGroup } from '#contract/schemas'
 import { GroupId } from '#contract/values'
 import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/cluster/group-offsets.ts'
-import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
+import { readEndOffsets } from '../shared/cluster/read-offsets.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { payloadsOf } from './newest-payloads.ts'
 import type { SubjectTopics } from './subject-topics.ts'

@@ -196,7 +196,7 @@ export class SqlEngine {
     const schemas = this.#schemasFor(source.address)
     const onWait = (reason: string | null) =>
       report?.({
-        step: reason ?? `Reading ${source.name}`,
+        step: reason ?? `Reading ${source.topic}`,
         isWaiting: reason !== null,
         doneRecords: 0,
         totalRecords: 0,

@@ -1,8 +1,9 @@
 /** Finds the groups that read a topic: groups with committed offsets or with assigned partitions. */
 import type { KafkaClient } from '#broker'
+import { partitionKey } from '#broker/base/partition-key'
 import type { TopicConsumer } from '#contract/topics'
 import { computeLag, readGroupsWithOffsets, sumLags } from '../shared/cluster/group-offsets.ts'
-import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
+import { readEndOffsets } from '../shared/cluster/read-offsets.ts'
 
 /** Maximum number of groups to check. */
 const MAX_GROUPS = 1_000

@@ -1,10 +1,11 @@
 /** Finds the group with the highest lag on each topic. */
 
 import type { KafkaClient } from '#broker'
+import { partitionKey } from '#broker/base/partition-key'
 import { groupBy } from '#contract/logic/group-by'
 import type { TopicLag } from '#contract/topics'
 import { computeLag, readOffsetsOfGroups, sumLags } from '../shared/cluster/group-offsets.ts'
-import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
+import { readEndOffsets } from '../shared/cluster/read-offsets.ts'
 
 /** Maximum number of groups to read. */
 const MAX_GROUPS = 20_000

@@ -1,6 +1,7 @@
 /** Reads the statistics of many topics with few requests. */
 
 import type { ConfigDescription, KafkaClient, TopicMetadata } from '#broker'
+import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import { int64ToJson, maxInt64 } from '#broker/base/int64'
 import type { TopicStats } from '#contract/topics'
@@ -41,7 +42,7 @@ interface OffsetSample {
 /** Stores the latest end offsets of each topic, so that the next call can compute the produce rate. */
 export class ProduceRateTracker {
   readonly #clock: Clock
-  readonly #samples = new Map<string, OffsetSample>()
+  readonly #samples = new BoundedCache<string, OffsetSample>(MAX_TRACKED_TOPICS)
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -67,10 +68,7 @@ export class ProduceRateTracker {
     const recordsPerSec = isComparable
       ? ((offsetSum - previousSample.offsetSum) * 1_000) / (nowMs - previousSample.atMs)
       : null
-    this.#samples.delete(key)
     this.#samples.set(key, { atMs: nowMs, offsetSum, partitions, recordsPerSec })
-    const oldestKey = this.#samples.keys().next().value
-    if (this.#samples.size > MAX_TRACKED_TOPICS && oldestKey !== undefined) this.#samples.delete(oldestKey)
     return recordsPerSec
   }
 }

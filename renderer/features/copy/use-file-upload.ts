@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
+import { fieldsOf } from '#broker/base/objects'
 import { UPLOAD_CHUNK_BYTES } from '#contract/copy'
 import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -45,7 +46,7 @@ export function useFileUpload(onReady: (path: string) => void): FileUpload {
 }
 
 function findLocalPath(file: File): string {
-  const pathOfFile: unknown = Reflect.get(Object(Reflect.get(window, 'loupe')), 'pathOfFile')
+  const pathOfFile: unknown = fieldsOf(Reflect.get(window, 'loupe'))['pathOfFile']
   return typeof pathOfFile === 'function' ? String(pathOfFile(file)) : ''
 }
 

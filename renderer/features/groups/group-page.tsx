@@ -37,12 +37,13 @@ import { KindBadge } from './kind-badge.tsx'
 import { LagSummary } from './lag-summary.tsx'
 import { largestAge } from './lag-trend.ts'
 import { MembersPanel } from './members-panel.tsx'
-import { type GroupTableRow, partitionKey } from './partition-rows.ts'
+import type { GroupTableRow } from './partition-rows.ts'
 import { PartitionsTable } from './partitions-table.tsx'
 import { type GroupSelection, SelectionInspector } from './selection-inspector.tsx'
 import { StuckTab } from './stuck/stuck-tab.tsx'
 import { useGroupActions } from './use-group-actions.tsx'
 import './groups.css'
+import { partitionKey } from '#broker/base/partition-key'
 
 const SearchParams = z.object({ tab: z.enum(['lag', 'stuck', 'access']).catch('lag') })
 const TABS = [

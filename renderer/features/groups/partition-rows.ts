@@ -2,6 +2,9 @@
  * Computes the table rows for the partitions of a group. Each topic has a row, followed by the rows of its
  * partitions.
  */
+
+import { isObject } from '#broker/base/objects'
+import { partitionKey } from '#broker/base/partition-key'
 import type { GroupDetail, GroupPartition } from '#contract/groups'
 import type { LagAge } from '#contract/history'
 import { assignMemberNames, type NamedMember } from './group-text.ts'
@@ -106,10 +109,6 @@ function toPartitionRow(
   }
 }
 
-export function partitionKey({ topic, partition }: Pick<GroupPartition, 'topic' | 'partition'>): string {
-  return `${topic}/${partition}`
-}
-
 /**
  * Returns the age of the oldest unread record, as of the latest sample. If the current lag is 0, ignores the outdated
  * sample and returns an age of 0.
@@ -159,8 +158,4 @@ function isDeepEqual(left: unknown, right: unknown): boolean {
   if (!isObject(left) || !isObject(right)) return false
   const keys = Object.keys(left)
   return keys.length === Object.keys(right).length && keys.every((key) => isDeepEqual(left[key], right[key]))
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null
 }

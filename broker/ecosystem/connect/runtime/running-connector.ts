@@ -125,6 +125,7 @@ export class RunningConnector {
     const runner = new TaskRunner({
       launch,
       clock,
+      random: this.#parts.random,
       prepare: () => this.#prepareTask(taskId, transactionalId),
       cleanUp: async () =>
         void (

@@ -1,5 +1,8 @@
 /** Keeps one task running: starts it again after a temporary failure, with a growing delay, and remembers why. */
+
+import { backoffMs } from '../../../base/backoff.ts'
 import { delay } from '../../../base/clock.ts'
+import type { Random } from '../../../base/random.ts'
 import { toFailure } from '../tasks/run-job.ts'
 import type { JobFailure, JobMessage, TaskCounts, TaskJob } from '../tasks/task-messages.ts'
 import { type JobRunner, superviseJob } from './supervise-job.ts'
@@ -20,6 +23,7 @@ interface TaskRunnerOptions extends JobRunner {
   readonly prepare: () => Promise<TaskJob>
   /** Ends an open transaction of the task, which would block the readers of its topics. */
   readonly cleanUp: () => Promise<void>
+  readonly random: Random
   readonly retryTimeoutMs: number
   readonly maxDelayMs: number
   readonly isLogged: (level: 'ERROR' | 'INFO') => boolean
@@ -57,8 +61,9 @@ export class TaskRunner {
   }
 
   async #run(): Promise<void> {
-    const { clock, retryTimeoutMs, maxDelayMs } = this.#options
+    const { clock, random, retryTimeoutMs, maxDelayMs } = this.#options
     const { signal } = this.#stop
+    const backoff = { firstMs: FIRST_RESTART_DELAY_MS, maxMs: maxDelayMs }
     let failingSinceMs = 0
     for (let failureCount = 0; !signal.aborted; this.restartCount += 1) {
       const startedAtMs = clock.monotonicMs()
@@ -74,9 +79,7 @@ export class TaskRunner {
       const canRetry = failure.isRetriable && (retryTimeoutMs < 0 || nowMs - failingSinceMs < retryTimeoutMs)
       this.#setState(canRetry ? 'RESTARTING' : 'FAILED', failure)
       if (!canRetry) return
-      await delay(clock, Math.min(maxDelayMs, FIRST_RESTART_DELAY_MS * 2 ** failureCount), signal).catch(
-        () => null,
-      ) // the loop ends
+      await delay(clock, backoffMs(backoff, failureCount, random), signal).catch(() => null) // the loop ends
       failureCount += 1
     }
   }

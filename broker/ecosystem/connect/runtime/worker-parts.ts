@@ -1,4 +1,5 @@
 import type { Network } from '../../../base/network.ts'
+import type { Random } from '../../../base/random.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import type { OpenClient } from '../tasks/kafka-clients.ts'
 import type { WorkerOptions } from '../worker-options.ts'
@@ -10,6 +11,7 @@ import type { WorkerTopics } from './worker-topics.ts'
 /** The parts of the worker that its connectors use. */
 export interface WorkerParts extends JobRunner {
   readonly client: KafkaClient
+  readonly random: Random
   /** For plugins. */
   readonly network: Network
   readonly openClient: OpenClient

@@ -1,4 +1,6 @@
 /** The config, offset and status topics, in the formats of Kafka Connect, so that Java workers can take them over. */
+
+import { fieldsOf } from '../../../base/objects.ts'
 import { MIB } from '../../../base/units.ts'
 import type { CompactedTopicReader, KafkaClient, Producer } from '../../../client/index.ts'
 import { parseJsonNode } from '../../../serde/json-text/json-node.ts'
@@ -64,7 +66,7 @@ class TopicMap {
   /** Returns undefined for a missing entry, and for one that another program has filled with something else. */
   readJson(key: string): Readonly<Record<string, unknown>> | undefined {
     try {
-      return Object(JSON.parse(this.entries.get(key) ?? ''))
+      return fieldsOf(JSON.parse(this.entries.get(key) ?? ''))
     } catch {
       return undefined // see above
     }

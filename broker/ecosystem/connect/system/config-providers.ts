@@ -1,6 +1,7 @@
 /** Resolves `${file:PATH:KEY}`, `${directory:PATH:FILE}`, `${env:NAME}` and `${loupe:NAME}`, and hides their values. */
 import fs from 'node:fs'
 import path from 'node:path'
+import { parseProperties } from '../../../base/java-properties.ts'
 import { ConfigError } from '../errors.ts'
 import type { Config } from '../settings.ts'
 import type { ConnectOptions } from '../worker-options.ts'
@@ -56,27 +57,6 @@ export function hideSecrets(text: string, secrets: readonly string[]): string {
     .filter(({ length }) => length >= MIN_HIDDEN_CHARACTERS)
     .toSorted((a, b) => b.length - a.length)
     .reduce((result, secret) => result.replaceAll(secret, '[hidden]'), text)
-}
-
-/** Parses a Java properties file, as people save it. */
-export function parseProperties(text: string): Config {
-  const escapes: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', f: '\f' }
-  const unescape = (part: string) =>
-    part.replace(/\\(?:u([\da-fA-F]{4})|(.))/gs, (_, hex?: string, character = '') =>
-      hex === undefined ? (escapes[character] ?? character) : String.fromCharCode(Number.parseInt(hex, 16)),
-    )
-  const lines = text
-    .replace(/^\ufeff/, '')
-    .replace(/\r\n?/g, '\n')
-    .replace(/^[ \t]*[#!].*$/gm, '')
-    .replace(/(?<!\\)((?:\\\\)*)\\\n[ \t]*/g, '$1')
-    .split('\n')
-  return Object.fromEntries(
-    lines.flatMap((line) => {
-      const [, key, value = ''] = /^\s*((?:[^\s=:\\]|\\.)+)\s*[=:]?\s*(.*)$/.exec(line) ?? []
-      return key === undefined ? [] : [[unescape(key), unescape(value)]]
-    }),
-  )
 }
 
 function readEntry(values: Config | undefined, name: string): string | undefined {

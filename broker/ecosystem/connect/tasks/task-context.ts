@@ -1,5 +1,6 @@
 /** What the loops of source and sink tasks share. */
 import { describeError } from '../../../base/logger.ts'
+import { fieldsOf } from '../../../base/objects.ts'
 import { fromJavaProperties, type KafkaClient } from '../../../client/index.ts'
 import { ConnectError } from '../../../serde/model/data-error.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
@@ -66,7 +67,7 @@ export function readClientOptions(
 export function isRetriable(error: unknown): boolean {
   const cause = error instanceof RecordError ? error.cause : error
   if (cause instanceof KafkaError) return cause.isRetriable || RESTARTABLE_ERRORS.has(cause.errorName)
-  return cause instanceof RetriableError || Reflect.get(Object(cause), 'isRetriable') === true
+  return cause instanceof RetriableError || fieldsOf(cause)['isRetriable'] === true
 }
 
 /** Counts a bad record as skipped. Throws the error if it is not about one record, or if the connector tolerates none. */

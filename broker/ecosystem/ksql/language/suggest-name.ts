@@ -1,4 +1,6 @@
 /** Finds the name that the user probably meant. */
+
+import { editDistance } from '../../../base/edit-distance.ts'
 import { RESERVED_WORDS } from './token-reader.ts'
 
 /** Longer names get no suggestion, because the comparison takes quadratic time. */
@@ -23,17 +25,4 @@ export function suggestName(name: string, candidates: Iterable<string>): string 
   }
   if (nearest === null) return ''
   return ` Did you mean ${quoteName(nearest)}?${limit === 0 ? ' A name without backticks is read in upper case.' : ''}`
-}
-
-function editDistance(left: string, right: string): number {
-  let previous = Array.from({ length: right.length + 1 }, (_, index) => index)
-  for (let row = 0; row < left.length; row++) {
-    const current = [row + 1]
-    for (let column = 0; column < right.length; column++) {
-      const replaced = (previous[column] ?? 0) + (left[row] === right[column] ? 0 : 1)
-      current.push(Math.min(replaced, (previous[column + 1] ?? 0) + 1, (current[column] ?? 0) + 1))
-    }
-    previous = current
-  }
-  return previous[right.length] ?? 0
 }

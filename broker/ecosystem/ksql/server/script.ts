@@ -1,4 +1,6 @@
 /** Reads the statements of a script one by one, because DEFINE changes how the later ones are read. */
+
+import { fieldsOf } from '../../../base/objects.ts'
 import { isCatalogStatement, type KsqlEngine, type Properties } from '../engine/index.ts'
 import type { Span, Statement } from '../language/ast.ts'
 import { type ParsedStatement, parseStatement } from '../language/parse-statement.ts'
@@ -21,12 +23,12 @@ export interface ScriptStep extends ParsedStatement, Session {
 /** Returns the session of a request. @throws KsqlError */
 export function createSession(properties: unknown, variables: unknown): Session {
   return {
-    properties: Object.entries(Object(properties)).reduce<Properties>(
+    properties: Object.entries(fieldsOf(properties)).reduce<Properties>(
       (all, [name, value]) => withSetting(all, name, value),
       {},
     ),
     variables: Object.fromEntries(
-      Object.entries(Object(variables)).map(([name, value]) => [name, String(value)]),
+      Object.entries(fieldsOf(variables)).map(([name, value]) => [name, String(value)]),
     ),
   }
 }

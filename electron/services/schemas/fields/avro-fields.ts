@@ -1,6 +1,7 @@
 /** Lists the fields of an Avro schema. Assumes that the schema is valid. */
 import { toAvroJson } from '#broker/serde/avro/avro-codec'
-import { type JsonValue, parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
+import { isJsonObject } from '#broker/serde/json/json-reader'
+import { type JsonValue, type JsonValue, parseExactJson, parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { toPlainText } from './exact-text.ts'
 import { formatUnionType, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
@@ -50,21 +51,21 @@ class AvroFieldLister {
   /** Registers all named types of a schema, so that references to them can be resolved. */
   registerNamedTypes(schema: JsonValue, namespace: string): void {
     if (Array.isArray(schema)) for (const branch of schema) this.registerNamedTypes(branch, namespace)
-    if (!isObject(schema)) return
+    if (!isJsonObject(schema)) return
     const fullName = resolveFullName(schema, namespace)
     if (fullName !== null) this.#namedTypes.set(fullName, { schema, fullName })
     const innerNamespace = fullName === null ? namespace : namespaceOf(fullName)
     for (const key of ['type', 'items', 'values'])
       if (typeof schema[key] === 'object') this.registerNamedTypes(schema[key], innerNamespace)
     for (const field of arrayOrEmpty(schema['fields']))
-      if (isObject(field)) this.registerNamedTypes(field['type'] ?? null, innerNamespace)
+      if (isJsonObject(field)) this.registerNamedTypes(field['type'] ?? null, innerNamespace)
   }
 
   listFields(schema: JsonValue): readonly ListedField[] {
     const { text, signature, recordTypes } = this.#describeType(schema, '')
     const [root] = recordTypes
     if (root === undefined || recordTypes.length > 1 || text !== shortName(root.fullName)) {
-      const doc = isObject(schema) ? stringOrNull(schema['doc']) : null
+      const doc = isJsonObject(schema) ? stringOrNull(schema['doc']) : null
       this.#fields.push({
         path: '',
         type: text,
@@ -83,7 +84,7 @@ class AvroFieldLister {
     if (ancestors.includes(fullName) || ancestors.length >= MAX_FIELD_DEPTH) return
     const namespace = namespaceOf(fullName)
     for (const field of arrayOrEmpty(schema['fields'])) {
-      if (!isObject(field) || this.#fields.length >= MAX_FIELDS) return
+      if (!isJsonObject(field) || this.#fields.length >= MAX_FIELDS) return
       const { text, signature, recordTypes } = this.#describeType(field['type'] ?? null, namespace)
       const fieldPath = path + toPlainText(field['name'])
       const defaultValue = field['default']
@@ -114,7 +115,7 @@ class AvroFieldLister {
       const namedType = this.#namedTypes.get(qualify(schema, namespace)) ?? this.#namedTypes.get(schema)
       return namedType === undefined ? scalarType(schema) : this.#describeNamedType(namedType)
     }
-    if (!isObject(schema)) return scalarType('unknown')
+    if (!isJsonObject(schema)) return scalarType('unknown')
     const { type } = schema
     const fullName = resolveFullName(schema, namespace)
     if (fullName !== null) return this.#describeNamedType({ schema, fullName })
@@ -182,8 +183,4 @@ function stringOrNull(value: JsonValue | undefined): string | null {
 
 function arrayOrEmpty(value: JsonValue | undefined): readonly JsonValue[] {
   return Array.isArray(value) ? value : []
-}
-
-function isObject(value: JsonValue): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

@@ -1,5 +1,7 @@
 /** Lists the properties of a JSON Schema. Assumes that the schema is valid. */
-import { type JsonValue, parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
+
+import { isJsonObject } from '#broker/serde/json/json-reader'
+import { type JsonValue, type JsonValue, parseExactJson, parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { splitJsonPointer } from '../json-text.ts'
 import { formatUnionType, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
@@ -26,7 +28,7 @@ export function listJsonSchemaFields(
 ): readonly ListedField[] {
   const document = parseExactJson(text)
   const collector = new PropertyCollector(references)
-  return collector.collect({ schema: isObject(document) ? document : {}, document })
+  return collector.collect({ schema: isJsonObject(document) ? document : {}, document })
 }
 
 class PropertyCollector {
@@ -59,10 +61,10 @@ class PropertyCollector {
     ancestors: readonly JsonObject[],
   ): void {
     const { properties, required } = schema
-    if (!isObject(properties) || ancestors.includes(schema) || ancestors.length >= MAX_FIELD_DEPTH) return
+    if (!isJsonObject(properties) || ancestors.includes(schema) || ancestors.length >= MAX_FIELD_DEPTH) return
     for (const [name, value] of Object.entries(properties)) {
       if (this.#fields.length >= MAX_FIELDS) return
-      const property = isObject(value) ? value : {}
+      const property = isJsonObject(value) ? value : {}
       const { text, signature, objectSchemas } = this.#describeType({ schema: property, document }, 0)
       const isRequired = Array.isArray(required) && required.includes(name)
       const defaultValue = property['default']
@@ -84,7 +86,7 @@ class PropertyCollector {
     if (depth > MAX_FIELD_DEPTH) return typeInfoFromText('any')
     const { schema, document } = this.#resolveRef(schemaWithDocument)
     const describeNestedType = (value: JsonValue | undefined) =>
-      this.#describeType({ schema: isObject(value) ? value : {}, document }, depth + 1)
+      this.#describeType({ schema: isJsonObject(value) ? value : {}, document }, depth + 1)
     if (Array.isArray(schema['enum'])) {
       const values = schema['enum'].map(stringifyExactly)
       return { ...typeInfoFromText(`enum of ${values.length}`), signature: `enum ${values.join(', ')}` }
@@ -94,7 +96,7 @@ class PropertyCollector {
     if (Array.isArray(members)) return unionType(members.map(describeNestedType))
     const allOfTypes = Array.isArray(schema['allOf']) ? schema['allOf'].map(describeNestedType) : []
     const objectSchemas = [
-      ...(isObject(schema['properties']) ? [{ schema, document }] : []),
+      ...(isJsonObject(schema['properties']) ? [{ schema, document }] : []),
       ...allOfTypes.flatMap((part) => part.objectSchemas),
     ]
     const { type } = schema
@@ -121,10 +123,10 @@ class PropertyCollector {
       const document =
         name === '' ? schemaWithDocument.document : text === undefined ? null : parseExactJson(text)
       const target = splitJsonPointer(decodeURIComponent(pointer)).reduce<JsonValue>(
-        (value, segment) => (isObject(value) ? (value[segment] ?? null) : null),
+        (value, segment) => (isJsonObject(value) ? (value[segment] ?? null) : null),
         document,
       )
-      if (!isObject(target)) break
+      if (!isJsonObject(target)) break
       schemaWithDocument = { schema: target, document }
     }
     return { schema: {}, document: null }
@@ -146,8 +148,4 @@ function typeInfoFromText(text: string): TypeInfo {
 function readDescription({ description, title }: JsonObject): string | null {
   const text = description ?? title
   return typeof text === 'string' ? text : null
-}
-
-function isObject(value: JsonValue | undefined): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

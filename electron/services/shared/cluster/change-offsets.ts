@@ -3,6 +3,7 @@ import { type KafkaClient, KafkaError } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
 import { clampInt64, type Int64, int64FromJson, int64ToJson } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
+import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
@@ -11,7 +12,6 @@ import { formatItemError } from './cluster-access.ts'
 import { COORDINATOR_TIMEOUT_MS } from './group-offsets.ts'
 import type { GroupPosition, GroupState, TopicPartition } from './group-positions.ts'
 import { readPositions } from './group-positions.ts'
-import { partitionKey } from './read-offsets.ts'
 
 export interface SavedOffset extends TopicPartition {
   /** Null for a partition without an offset. */

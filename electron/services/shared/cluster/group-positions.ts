@@ -4,8 +4,9 @@
  */
 import { type GroupDescription, type KafkaClient, KafkaError } from '#broker'
 import type { Int64 } from '#broker/base/int64'
+import { partitionKey } from '#broker/base/partition-key'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from './group-offsets.ts'
-import { partitionKey, readStartAndEndOffsets } from './read-offsets.ts'
+import { readStartAndEndOffsets } from './read-offsets.ts'
 
 export interface TopicPartition {
   readonly topic: string

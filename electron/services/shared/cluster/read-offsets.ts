@@ -1,5 +1,6 @@
 /** Reads offsets for the UI. A partition without a leader does not delay the results of the other partitions. */
 import { type KafkaClient, KafkaError } from '#broker'
+import { partitionKey } from '#broker/base/partition-key'
 
 /** Timeout of a ListOffsets request to a leader. If it expires, each partition of that leader gets an error. */
 export const STATS_TIMEOUT_MS = 3_000
@@ -81,11 +82,6 @@ export async function readEndOffsets(
     signal,
   )
   return new Map(ends.flatMap((end) => (end.error === null ? [[partitionKey(end), end.offset]] : [])))
-}
-
-/** Returns a map key such as `orders/0`. It is unambiguous, because topic names cannot contain a slash. */
-export function partitionKey({ topic, partition }: TopicPartition): string {
-  return `${topic}/${partition}`
 }
 
 /** Returns an error for each partition without a leader, and null for the other partitions. */

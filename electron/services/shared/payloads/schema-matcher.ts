@@ -3,6 +3,8 @@
  * 16,777,216 up to 2^56 reads as a schema id and three bytes. The size of the payload and the subjects of the schema
  * tell them apart.
  */
+
+import { BoundedCache } from '#broker/base/bounded-cache'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { SchemaDecoder, SchemaDecoders } from './schema-decoders.ts'
 import type { PayloadPart, SchemaPayload } from './schema-payload.ts'
@@ -32,7 +34,7 @@ const MAX_PLAUSIBLE_ID = 2 ** 24
 /** After this many doubtful ids that the registry does not know, no further ones are requested. */
 const MAX_DOUBTFUL_MISSES = 10
 
-/** Maximum number of schemas whose relation is remembered. At this limit, all are forgotten. */
+/** Maximum number of schemas whose relation is remembered. */
 const MAX_RELATIONS = 10_000
 
 /** Finds the schemas of the keys, or of the values, of one topic. */
@@ -40,7 +42,7 @@ export class SchemaMatcher {
   readonly #schemas: Schemas
   readonly #part: PayloadPart
   readonly #topic: string | null
-  readonly #relations = new Map<SchemaIdOrGuid, Relation>()
+  readonly #relations = new BoundedCache<SchemaIdOrGuid, Relation>(MAX_RELATIONS)
   readonly #doubtfulMisses = new Set<SchemaIdOrGuid>()
 
   /** If `topic` is null, every payload that starts like a schema id is taken for one. */
@@ -88,7 +90,6 @@ export class SchemaMatcher {
       schema.type !== 'AVRO' || schema.text.includes('"fields"') || schema.references.length > 0
     const isPossible = isRecord && names.some((name) => !/-(?:key|value)$/.test(name))
     const relation = isOwn ? 'own' : isPossible ? 'possible' : 'foreign'
-    if (this.#relations.size >= MAX_RELATIONS) this.#relations.clear()
     this.#relations.set(key, relation)
     return relation
   }

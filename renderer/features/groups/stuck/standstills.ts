@@ -1,6 +1,7 @@
 /** Tracks the partitions in which a group has lag but commits nothing. */
+
+import { partitionKey } from '#broker/base/partition-key'
 import type { GroupDetail, GroupPartition } from '#contract/groups'
-import { partitionKey } from '../partition-rows.ts'
 
 /** Twice the default `auto.commit.interval.ms`, so that a healthy consumer is not reported. */
 export const STUCK_AFTER_MS = 10_000

@@ -13,11 +13,11 @@ import { routes } from '../../../navigation/routes.ts'
 import { Button } from '../../../ui/button.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { PageScroll } from '../../../ui/page.tsx'
-import { partitionKey } from '../partition-rows.ts'
 import { SkipDialog, type SkippedRecord, type SkipTarget } from './skip-dialog.tsx'
 import { STUCK_AFTER_MS, trackStandstills } from './standstills.ts'
 import { StuckPartition } from './stuck-partition.tsx'
 import './stuck.css'
+import { partitionKey } from '#broker/base/partition-key'
 
 /** Each shown partition reads records, so they are shown in steps. */
 const PARTITIONS_PER_STEP = 12

@@ -1,5 +1,6 @@
 /** MySQL and MariaDB for the JDBC connectors. */
 import type { FieldPacket } from 'mysql2'
+import { fieldsOf } from '../../../../base/objects.ts'
 import { connectToMysql, type MysqlAddress, type MysqlValue, quoteMysqlName } from '../mysql/mysql-client.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'
 
@@ -85,7 +86,7 @@ export async function openMysqlDatabase(address: MysqlAddress, signal: AbortSign
             ...fields.map((field) => ({ ...toColumn(field), isRequired: hasFlag(field, FLAGS.notNull) })),
           )
       } catch (error) {
-        if (Object(error).cause?.errno !== NO_SUCH_TABLE) throw error
+        if (fieldsOf(fieldsOf(error)['cause'])['errno'] !== NO_SUCH_TABLE) throw error
       }
       return columns
     },

@@ -1,4 +1,6 @@
 /** PostgreSQL for the JDBC connectors. */
+
+import { fieldsOf } from '../../../../base/objects.ts'
 import { type ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import {
   connectToPostgres,
@@ -53,9 +55,7 @@ export async function openPostgresDatabase(
   const session = await connectToPostgres(address, { signal })
   const toError = (cause: unknown): ConnectError => {
     const error = toPostgresError(cause, address)
-    return DATA_STATES.test(Reflect.get(Object(cause), 'code'))
-      ? new DataError(error.message, { cause })
-      : error
+    return DATA_STATES.test(String(fieldsOf(cause)['code'])) ? new DataError(error.message, { cause }) : error
   }
   const query = (text: string, values: readonly SqlValue[] = []) =>
     session.client

@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import type { SQLOutputValue } from 'node:sqlite'
 import { describeError } from '../../../../base/logger.ts'
+import { fieldsOf } from '../../../../base/objects.ts'
 import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import { RetriableError } from '../../errors.ts'
 import { quoteIdentifier } from '../postgres/postgres-client.ts'
@@ -50,7 +51,7 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
     try {
       return work()
     } catch (cause) {
-      const code = Number(Reflect.get(Object(cause), 'errcode')) & 0xff
+      const code = Number(fieldsOf(cause)['errcode']) & 0xff
       const Type = DATA_CODES.includes(code)
         ? DataError
         : TEMPORARY_CODES.includes(code)

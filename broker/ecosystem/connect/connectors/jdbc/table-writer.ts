@@ -1,4 +1,6 @@
 /** Writes row changes to a database, in order, and creates the tables and columns that they need. */
+
+import { BoundedCache } from '../../../../base/bounded-cache.ts'
 import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import type { SinkContext, SinkRecord } from '../../plugin.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
@@ -32,7 +34,7 @@ export class TableWriter {
   readonly #database: Database
   readonly #options: SinkOptions
   readonly #context: SinkContext
-  readonly #tables = new Map<string, Table>()
+  readonly #tables = new BoundedCache<string, Table>(MAX_CACHED_TABLES)
 
   constructor(database: Database, options: SinkOptions, context: SinkContext) {
     this.#database = database
@@ -155,7 +157,6 @@ export class TableWriter {
       await this.#alter(`ALTER TABLE ${quoteTable(database, name)} ADD COLUMN ${define(cell)}`, table)
       table = await describe()
     }
-    if (this.#tables.size >= MAX_CACHED_TABLES) this.#tables.clear()
     this.#tables.set(change.record.topic, table)
     const row = this.#toRow(change, table)
     if (row === null) throw new ConnectError(`The table ${text} has changed while its columns were added.`)

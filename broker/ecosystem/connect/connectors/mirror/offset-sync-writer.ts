@@ -6,6 +6,7 @@
 
 import { deferred } from '../../../../base/deferred.ts'
 import { describeError } from '../../../../base/logger.ts'
+import { fieldsOf } from '../../../../base/objects.ts'
 import { HOUR_MS, MIB } from '../../../../base/units.ts'
 import { type Producer, type TopicPartition } from '../../../../client/index.ts'
 import { encodeOffsetSync, type OffsetRun, type OffsetSync } from './mirror-records.ts'
@@ -86,7 +87,7 @@ export class OffsetSyncWriter {
     void this.#producer
       .sendBatch(names.offsetSyncsTopic, records)
       .catch((error: unknown) => {
-        const reason = describeError(Reflect.get(Object(error), 'cause') ?? error)
+        const reason = describeError(fieldsOf(error)['cause'] ?? error)
         warn(`Offset syncs cannot be written, so groups may repeat records after a fail-over: ${reason}`)
       })
       .finally(() => end.resolve())

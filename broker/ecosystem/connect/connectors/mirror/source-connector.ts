@@ -2,6 +2,8 @@
  * MirrorSourceConnector: copies records with their partition, time and headers. Each task finds its own partitions, so
  * a new topic restarts nothing. The first task also copies configs and ACLs.
  */
+
+import { backoffMs } from '../../../../base/backoff.ts'
 import { delay } from '../../../../base/clock.ts'
 import { type ClusterMetadata, murmur2, type TopicMetadata } from '../../../../client/index.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
@@ -102,16 +104,18 @@ async function followTopics(
   const isAclSyncDue = createSchedule(readIntervalMs(settings, 'sync.topic.acls'))
   let knownNames: ReadonlySet<string> = new Set()
   let firstNames: ReadonlySet<string> | null = null
-  let [retryDelayMs, retryAtMs] = [TICK_MS, 0]
+  let retryCount = 0
+  let retryAtMs = 0
   for (let isIncomplete = false; ; await delay(clock, TICK_MS, signal)) {
     const nowMs = clock.monotonicMs()
     // The announcement precedes the check, so that of two mirrors that start together, at least one sees the other.
     if (isAnnouncementDue(nowMs) && taskId === 0) await guard.announce()
     const needsRetry = isIncomplete || copier.needsAssignment
-    if (!needsRetry) retryDelayMs = TICK_MS
+    if (!needsRetry) retryCount = 0
     if (isRefreshDue(nowMs) || (needsRetry && nowMs >= retryAtMs)) {
-      retryAtMs = nowMs + retryDelayMs
-      retryDelayMs = Math.min(MAX_RETRY_DELAY_MS, 2 * retryDelayMs)
+      retryAtMs =
+        nowMs + backoffMs({ firstMs: TICK_MS, maxMs: MAX_RETRY_DELAY_MS }, retryCount, mirror.context.random)
+      retryCount += 1
       const selected = selectTopics(mirror, await source.readMetadata())
       firstNames ??= new Set(selected.map(({ name }) => name))
       const topics = await guard.removeLoops(

@@ -3,6 +3,8 @@
  * that position and the number of row changes that are done after it.
  */
 import type { AnyBinlogEvent, TableMapEvent } from '@vlasky/zongji'
+import { BoundedCache } from '../../../../base/bounded-cache.ts'
+import { fieldsOf } from '../../../../base/objects.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { ConnectRecord, SourceBatch } from '../../plugin.ts'
 import type { BinlogPosition, ChangePlace, MysqlCapture, MysqlTable, TablePath } from './mysql-capture.ts'
@@ -17,7 +19,7 @@ const TRUNCATE = new RegExp(`^\\s*TRUNCATE\\s+(?:TABLE\\s+)?(?:(${NAME})\\.)?(${
 export class MysqlChanges {
   readonly #capture: MysqlCapture
   /** By the JSON of the name and the columns, because the ids of tables change. */
-  readonly #tablesByShape = new Map<string, MysqlTable>()
+  readonly #tablesByShape = new BoundedCache<string, MysqlTable>(MAX_CACHED_TABLES)
   /** Null for a table that is not captured. */
   readonly #tablesById = new Map<number, MysqlTable | null>()
   #position: BinlogPosition
@@ -83,7 +85,6 @@ export class MysqlChanges {
         (column) =>
           current.find(({ name, type }) => name === column.name && /^(uuid|inet)/.test(type)) ?? column,
       )
-      if (this.#tablesByShape.size >= MAX_CACHED_TABLES) this.#tablesByShape.clear()
       const keyNames = primaryKey.map((index) => columnNames[index] ?? '')
       this.#tablesByShape.set(shape, this.#capture.defineTable(path, typedColumns, keyNames))
     }
@@ -104,7 +105,11 @@ export class MysqlChanges {
     for (const [index, row] of event.rows.entries()) {
       const source = this.#capture.toSource(table.path, this.#placeOf(event, index))
       const [before, after] =
-        op === 'u' ? [Object(row.before), Object(row.after)] : op === 'c' ? [null, row] : [row, null]
+        op === 'u'
+          ? [fieldsOf(row.before), fieldsOf(row.after)]
+          : op === 'c'
+            ? [null, fieldsOf(row)]
+            : [fieldsOf(row), null]
       this.#rowCount += 1
       // Skipped changes are built too, so that the counts of their transaction stay right.
       this.#add(

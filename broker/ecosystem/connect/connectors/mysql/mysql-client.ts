@@ -1,6 +1,9 @@
 /** Connects to MySQL or MariaDB, with options that keep numbers, times and JSON as the server sends them. */
+
 import type { ConnectionOptions, FieldPacket, QueryOptions } from 'mysql2'
+import { z } from 'zod'
 import { describeError } from '../../../../base/logger.ts'
+import { fieldsOf } from '../../../../base/objects.ts'
 import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import { RetriableError } from '../../errors.ts'
 import type { PostgresAddress } from '../postgres/postgres-client.ts'
@@ -73,7 +76,8 @@ export async function connectToMysql(address: MysqlAddress, signal: AbortSignal)
     let fields: readonly FieldPacket[] = []
     command.on('fields', (packets: FieldPacket[] | undefined) => (fields = packets ?? fields))
     const stream = command.stream({ highWaterMark: batchSize })
-    const abort = (error: unknown) => void stream.destroy(Object(error))
+    const abort = (error: unknown) =>
+      void stream.destroy(error instanceof Error ? error : new ConnectError(String(error)))
     waiters.add(abort)
     let rows: MysqlValue[][] = []
     try {
@@ -100,9 +104,15 @@ export async function connectToMysql(address: MysqlAddress, signal: AbortSignal)
   return { isEncrypted: address.sslMode !== 'disable', query, read, close }
 }
 
+const DriverError = z.object({
+  errno: z.number().catch(0),
+  code: z.string().catch(''),
+  sqlState: z.string().catch(''),
+})
+
 /** Wraps an error of the driver: DataError for a refused value, and RetriableError if the cause can end by itself. */
 export function toMysqlError(cause: unknown, { host, port }: MysqlAddress): ConnectError {
-  const { errno, code = '', sqlState } = Object(cause)
+  const { errno, code, sqlState } = DriverError.parse(fieldsOf(cause))
   const hint = /^(ENOTFOUND|EAI_AGAIN)$/.test(code)
     ? ' If this is the name of a container, try localhost.'
     : ''

@@ -1,4 +1,6 @@
 /** Maps the column types of MySQL and MariaDB to Debezium's. Values come from a query or from the binary log. */
+
+import { assert } from '../../../../base/assert.ts'
 import { parseTime } from '../../../../serde/avro/logical-time.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { parseInteger } from '../../../../serde/model/read-json.ts'
@@ -38,7 +40,7 @@ export function toMysqlType(definition: string, settings: Settings): MysqlType |
   if (/^(var)?char$|text$/.test(name)) return { schema: { type: 'string' }, read: String }
   if (/binary$|blob$/.test(name)) {
     const { schema, parse } = binaryType(settings, (text) => Buffer.from(text, 'latin1'))
-    return { schema, read: (value) => parse(Buffer.from(Object(value)).toString('latin1')) }
+    return { schema, read: (value) => parse(copyBytes(value).toString('latin1')) }
   }
   switch (name) {
     case 'float':
@@ -48,10 +50,10 @@ export function toMysqlType(definition: string, settings: Settings): MysqlType |
     case 'decimal':
       return fromText(decimalType(settings, { precision: size, scale }))
     case 'bit':
-      if (size === 1) return { schema: { type: 'boolean' }, read: (value) => Object(value)[0] === 1 }
+      if (size === 1) return { schema: { type: 'boolean' }, read: (value) => copyBytes(value)[0] === 1 }
       return {
         schema: semanticSchema('bytes', 'data.Bits', { length: list }),
-        read: (value) => Buffer.from(Object(value)).reverse(),
+        read: (value) => copyBytes(value).reverse(),
       }
     case 'json':
       return { schema: semanticSchema('string', 'data.Json'), read: String }
@@ -126,4 +128,10 @@ function readInteger(value: unknown, type: PrimitiveType): Value {
   throw new DataError(
     `${String(value)} does not fit into a signed 64-bit integer. Set bigint.unsigned.handling.mode=precise.`,
   )
+}
+
+function copyBytes(value: unknown): Buffer {
+  if (typeof value === 'string') return Buffer.from(value)
+  assert(value instanceof Uint8Array, 'the driver returns a binary column as bytes')
+  return Buffer.from(value)
 }

@@ -1,6 +1,7 @@
 /** Connects to PostgreSQL. All values arrive as text, because the driver's parsers round numbers and drop microseconds. */
 import type { Client } from 'pg'
 import { describeError } from '../../../../base/logger.ts'
+import { fieldsOf } from '../../../../base/objects.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { RetriableError } from '../../errors.ts'
 
@@ -97,12 +98,13 @@ export function toPostgresError(
   cause: unknown,
   { host, port }: Pick<PostgresAddress, 'host' | 'port'>,
 ): ConnectError {
-  const code = String(Reflect.get(Object(cause), 'code') ?? '')
+  const { code: givenCode } = fieldsOf(cause)
+  const code = typeof givenCode === 'string' ? givenCode : ''
   const hint = /^(ENOTFOUND|EAI_AGAIN)$/.test(code)
     ? ' If this is the name of a container, try localhost.'
     : ''
   const message = `PostgreSQL at ${host}:${port}: ${(describeError(cause) || code).replace(/\.?$/, '.')}${hint}`
-  const isFromServer = 'severity' in Object(cause)
+  const isFromServer = 'severity' in fieldsOf(cause)
   const isTemporary = isFromServer
     ? TEMPORARY_STATES.test(code)
     : !/CERT|TLS|SSL|SASL/.test(code + describeError(cause))

@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import { delay } from '../../../../base/clock.ts'
 import { describeError } from '../../../../base/logger.ts'
+import { fieldsOf } from '../../../../base/objects.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { ConfigError } from '../../errors.ts'
 import type { PluginContext, SourceBatch, SourcePlugin } from '../../plugin.ts'
@@ -143,8 +144,8 @@ export const postgresConnector: SourcePlugin = {
       checkPostgres(session, settings),
     ).catch((error: unknown) => {
       if (error instanceof ConfigError) throw error
-      const state = Reflect.get(Object(error instanceof Error ? error.cause : null), 'code')
-      throw new ConfigError(SETTINGS_BY_STATE[state] ?? 'database.hostname', describeError(error))
+      const state = fieldsOf(error instanceof Error ? error.cause : null)['code']
+      throw new ConfigError(SETTINGS_BY_STATE[String(state)] ?? 'database.hostname', describeError(error))
     })
     const problem = findings.find(({ level }) => level === 'error')
     if (problem !== undefined)

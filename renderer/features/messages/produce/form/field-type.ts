@@ -1,5 +1,6 @@
 /** Derives the types of form fields from the JSON Schema that `producing.describeSchema` returns. */
 import { z } from 'zod'
+import { fieldsOf } from '#broker/base/objects'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
 
 /**
@@ -44,7 +45,7 @@ export function resolveFieldTypes(schema: unknown, rootSchema: unknown, depth = 
       .split('/')
       .map((segment) => segment.replaceAll('~1', '/').replaceAll('~0', '~'))
     const referencedSchema = pointerSegments.reduce<unknown>(
-      (value, segment) => Reflect.get(Object(value), segment),
+      (value, segment) => (Array.isArray(value) ? value[Number(segment)] : fieldsOf(value)[segment]),
       {
         '#': rootSchema,
       },
