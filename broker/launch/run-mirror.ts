@@ -7,6 +7,7 @@ import { createLauncher } from '../ecosystem/threads/connect-launcher.ts'
 import { tcpNetwork } from '../node/node-network.ts'
 import { openClient } from '../node/open-client.ts'
 import { systemClock } from '../node/system-clock.ts'
+import { systemRandom } from '../node/system-random.ts'
 
 interface MirrorOptions extends Pick<FlowHost, 'signal' | 'report'> {
   readonly isDryRun: boolean
@@ -31,6 +32,7 @@ export function runMirror(
   )
   const host: FlowHost = {
     clock: systemClock,
+    random: systemRandom,
     network: tcpNetwork,
     openClient,
     options: { allowedFolders: [process.cwd(), ...roots], environment: Object.fromEntries(variables) },

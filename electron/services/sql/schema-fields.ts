@@ -14,7 +14,7 @@ import { parseProtoFile, parseProtoFiles } from '#broker/serde/protobuf/parse-pr
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { ProtoSchema } from '#contract/proto-schema'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
-import { findOrAddField, findOrAddField, getOrCreateItemShape, getOrCreateItemShape, Kind, MAX_TYPED_DEPTH, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
+import { findOrAddField, getOrCreateItemShape, MAX_TYPED_DEPTH } from './shape.ts'
 
 /** Maximum number of fields of a record in a schema. A table in PostgreSQL can have 1,600 columns. */
 const MAX_DECLARED_FIELDS = 2_000

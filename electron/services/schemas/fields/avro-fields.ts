@@ -1,7 +1,11 @@
 /** Lists the fields of an Avro schema. Assumes that the schema is valid. */
 import { toAvroJson } from '#broker/serde/avro/avro-codec'
-import { isJsonObject } from '#broker/serde/json/json-reader'
-import { type JsonValue, type JsonValue, parseExactJson, parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
+import {
+  isJsonObject,
+  type JsonValue,
+  parseExactJson,
+  stringifyExactly,
+} from '#broker/serde/json-text/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { toPlainText } from './exact-text.ts'
 import { formatUnionType, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'

@@ -1,7 +1,11 @@
 /** Lists the properties of a JSON Schema. Assumes that the schema is valid. */
 
-import { isJsonObject } from '#broker/serde/json/json-reader'
-import { type JsonValue, type JsonValue, parseExactJson, parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
+import {
+  isJsonObject,
+  type JsonValue,
+  parseExactJson,
+  stringifyExactly,
+} from '#broker/serde/json-text/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { splitJsonPointer } from '../json-text.ts'
 import { formatUnionType, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'

@@ -20,7 +20,7 @@ const CHECK_INTERVAL_MS = 500
 const SOURCE_CONNECTOR = 'MirrorSourceConnector'
 
 /** What the process provides. */
-export interface FlowHost extends Pick<WorkerParts, 'clock' | 'network' | 'openClient'> {
+export interface FlowHost extends Pick<WorkerParts, 'clock' | 'random' | 'network' | 'openClient'> {
   readonly options: Pick<ConnectOptions, 'allowedFolders' | 'environment'>
   readonly createLauncher: (target: MappedProperties) => LaunchJob
   readonly signal: AbortSignal
@@ -65,6 +65,7 @@ function createParts(
   const client = openClient(target)
   const launch = host.createLauncher(target)
   return {
+    random: host.random,
     client,
     clock,
     launch,
