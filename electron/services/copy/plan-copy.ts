@@ -8,7 +8,7 @@ import { Masker } from '../shared/payloads/masker.ts'
 import { formatHex } from '../shared/payloads/payload-format.ts'
 import { createLineConverter, toTextRecord } from './files/export-line.ts'
 import { readJsonCells } from './files/json-rows.ts'
-import { openDuckDb } from './files/parquet.ts'
+import { requireDuckDb } from './files/parquet.ts'
 import { type Clients, describeRegistries, openSource } from './open-source.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
@@ -61,7 +61,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
           isDryRun: true,
         })
       : null
-  if (target.type === 'file' && target.format === 'parquet') (await openDuckDb()).close()
+  if (target.type === 'file' && target.format === 'parquet') (await requireDuckDb()).close()
   const toLine = target.type === 'file' ? createLineConverter(target, { payloads, masker }) : null
   const convert = (after: SourceRecord) => ({
     after,

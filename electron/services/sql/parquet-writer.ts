@@ -7,8 +7,8 @@ import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { MIB } from '#broker/base/units'
+import { writeParquetSql } from '#broker/ecosystem/parquet'
 import { AppError } from '#contract/errors'
-import { quoteStringLiteral } from '#contract/logic/sql-text'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits } from './engine-contract.ts'
 import { OVER_LIMIT_MESSAGE } from './sql-errors.ts'
@@ -118,7 +118,7 @@ export class ParquetWriter {
       1 + Math.floor((ROW_GROUP_BYTES * part.lineCount) / (part.sizeBytes + 1)),
     )
     await session.queryAsStrings(
-      `COPY (${selectSql}) TO ${quoteStringLiteral(`${part.file}.parquet`)} (FORMAT parquet, ROW_GROUP_SIZE ${rowsPerRowGroup})`,
+      writeParquetSql(selectSql, { file: `${part.file}.parquet`, groupRowCount: rowsPerRowGroup }),
       AbortSignal.any([signal, this.#closeController.signal]),
     )
     part.selectSql = selectSql

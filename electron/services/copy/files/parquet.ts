@@ -2,26 +2,29 @@
 import { rm } from 'node:fs/promises'
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { describeError } from '#broker/base/logger'
+import { openDuckDb, quotePath, readJsonLinesSql, writeParquetSql } from '#broker/ecosystem/parquet'
 import { AppError } from '#contract/errors'
 import type { Cell, FileRow, FileRows } from './file-rows.ts'
 
 /** Maximum size of a record in the file that is converted. DuckDB allocates buffers of several times this size. */
 const MAX_RECORD_BYTES = 128 * 1024 * 1024
 
-const DUCKDB_OPTIONS = { threads: '1', memory_limit: '1GB', autoinstall_known_extensions: 'false' } as const
-
 /** The columns of an export. Payloads are text, or base64 if their encoding column says so. The headers are JSON. */
-const COLUMNS =
-  "{partition:'INTEGER','offset':'BIGINT','timestamp':'BIGINT',key:'VARCHAR',headers:'VARCHAR',value:'VARCHAR',keyEncoding:'VARCHAR',valueEncoding:'VARCHAR',original:'VARCHAR'}"
+const COLUMNS = [
+  ['partition', 'INTEGER'],
+  ['offset', 'BIGINT'],
+  ['timestamp', 'BIGINT'],
+  ...['key', 'headers', 'value', 'keyEncoding', 'valueEncoding', 'original'].map(
+    (name) => [name, 'VARCHAR'] as const,
+  ),
+] as const
 
 /** Converts a file with the lines of `recordAsFlatJson`. Parquet is columnar, and cannot be written record by record. */
 export async function convertToParquet(sourcePath: string, targetPath: string): Promise<void> {
-  const { connection, close } = await openDuckDb()
+  const { connection, close } = await requireDuckDb()
   try {
-    const rows = `read_json(${quotePath(sourcePath)}, format='newline_delimited', columns=${COLUMNS}, maximum_object_size=${MAX_RECORD_BYTES}, hive_partitioning=false)`
-    await connection.run(
-      `COPY (SELECT * FROM ${rows}) TO ${quote(targetPath)} (FORMAT parquet, COMPRESSION zstd)`,
-    )
+    const rows = readJsonLinesSql({ file: sourcePath, columns: COLUMNS, maxLineBytes: MAX_RECORD_BYTES })
+    await connection.run(writeParquetSql(`SELECT * FROM ${rows}`, { file: targetPath, codec: 'zstd' }))
   } catch (cause) {
     await rm(targetPath, { force: true })
     throw toParquetError(`${targetPath} cannot be written`, cause)
@@ -62,7 +65,7 @@ export function readParquet(filePath: string): FileRows {
     notes: [],
     fraction: () => readCount / totalCount,
     async *chunks() {
-      const { connection, close } = await openDuckDb()
+      const { connection, close } = await requireDuckDb()
       try {
         yield* readRows(connection)
       } catch (cause) {
@@ -95,32 +98,16 @@ function describeColumn(
 }
 
 /** @throws AppError with code `unsupported` if DuckDB is not available. */
-export async function openDuckDb() {
-  const { DuckDBInstance } = await import('@duckdb/node-api').catch((cause: unknown) => {
+export function requireDuckDb() {
+  return openDuckDb({ memory_limit: '1GB' }).catch((cause: unknown) => {
     throw new AppError(
       'unsupported',
       'Parquet needs DuckDB, which cannot be loaded. Select another format.',
       { cause },
     )
   })
-  const instance = await DuckDBInstance.create(':memory:', DUCKDB_OPTIONS)
-  const connection = await instance.connect()
-  const close = () => {
-    connection.closeSync()
-    instance.closeSync()
-  }
-  return { connection, close }
 }
 
 function toParquetError(subject: string, cause: unknown): AppError {
   return new AppError('invalid-input', `${subject}: ${describeError(cause).split('\n')[0]}`, { cause })
-}
-
-function quote(text: string): string {
-  return `'${text.replaceAll("'", "''")}'`
-}
-
-/** DuckDB reads a path as a pattern. */
-function quotePath(filePath: string): string {
-  return quote(filePath.replace(/[*?[]/g, '[$&]'))
 }

@@ -14,6 +14,7 @@ import {
   type StructSchema,
   type Value,
 } from '../../../../serde/model/schema.ts'
+import { openDuckDb, readJsonLinesSql, writeParquetSql } from '../../../parquet.ts'
 import { toColumn, toSqlValue } from '../jdbc/sql-values.ts'
 import { quoteIdentifier } from '../postgres/postgres-client.ts'
 
@@ -38,35 +39,32 @@ export function toParquetLine(row: Struct): string {
 
 /** Returns the file for the lines of `toParquetLine`. */
 export async function createParquet(schema: StructSchema, lines: Buffer, codec: string): Promise<Buffer> {
-  const { DuckDBInstance } = await import('@duckdb/node-api').catch((cause: unknown) =>
-    Promise.reject(
-      new ConnectError(`Parquet needs DuckDB, which cannot be loaded: ${describeError(cause)}`, { cause }),
-    ),
-  )
-  const literal = (text: string) => `'${text.replaceAll("'", "''")}'`
-  const columns = schema.fields.map(
-    (field) => `${literal(field.name)}: ${literal(toType(field.schema, 'VARCHAR'))}`,
-  )
+  const columns = schema.fields.map((field) => [field.name, toType(field.schema, 'VARCHAR')] as const)
   // read_json would take the escapes of bytes literally, and a cast does not.
   const casts = schema.fields.map(
     ({ name, schema: part }) =>
       `${quoteIdentifier(name)}::${toType(part, 'BLOB')} AS ${quoteIdentifier(name)}`,
   )
   const folder = await fs.mkdtemp(path.join(os.tmpdir(), 'loupe-parquet-'))
-  const [input, output] = [path.join(folder, 'rows.json'), path.join(folder, 'rows.parquet')]
-  const options = { threads: '1', autoinstall_known_extensions: 'false', autoload_known_extensions: 'false' }
-  const instance = await DuckDBInstance.create(':memory:', options)
-  const connection = await instance.connect()
+  const input = path.join(folder, 'rows.json')
+  const file = path.join(folder, 'rows.parquet')
   try {
     await fs.writeFile(input, lines)
-    const maxLineBytes = Math.min(lines.length + 1_000, MAX_LINE_BYTES)
-    await connection.run(`COPY (SELECT ${casts.join(', ')} FROM read_json(${literal(input)}, format = 'newline_delimited', hive_partitioning = false,
-      maximum_object_size = ${maxLineBytes}, columns = {${columns.join(', ')}}))
-      TO ${literal(output)} (FORMAT parquet, COMPRESSION ${literal(codec === 'none' ? 'uncompressed' : codec)})`)
-    return await fs.readFile(output)
+    const rows = readJsonLinesSql({
+      file: input,
+      columns,
+      maxLineBytes: Math.min(lines.length + 1_000, MAX_LINE_BYTES),
+    })
+    const { connection, close } = await openDuckDb().catch((cause: unknown) => {
+      throw new ConnectError(`Parquet needs DuckDB, which cannot be loaded: ${describeError(cause)}`, {
+        cause,
+      })
+    })
+    await connection
+      .run(writeParquetSql(`SELECT ${casts.join(', ')} FROM ${rows}`, { file, codec }))
+      .finally(close)
+    return await fs.readFile(file)
   } finally {
-    connection.closeSync()
-    instance.closeSync()
     await fs.rm(folder, { recursive: true, force: true })
   }
 }

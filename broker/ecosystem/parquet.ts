@@ -1,0 +1,54 @@
+/** Converts lines of JSON to Parquet with DuckDB, for Connect, exports and SQL. Parquet cannot be written row by row. */
+
+/** Loads DuckDB, which is optional, and opens an empty database that downloads and loads no extension. */
+export async function openDuckDb(settings: Readonly<Record<string, string>> = {}) {
+  const { DuckDBInstance } = await import('@duckdb/node-api')
+  const instance = await DuckDBInstance.create(':memory:', {
+    threads: '1',
+    autoinstall_known_extensions: 'false',
+    autoload_known_extensions: 'false',
+    ...settings,
+  })
+  const connection = await instance.connect()
+  const close = () => {
+    connection.closeSync()
+    instance.closeSync()
+  }
+  return { connection, close }
+}
+
+interface JsonLines {
+  readonly file: string
+  /** The names of the fields, with their types in DuckDB. */
+  readonly columns: readonly (readonly [string, string])[]
+  /** DuckDB allocates buffers of several times this size. */
+  readonly maxLineBytes: number
+}
+
+/** Returns the table function that reads a file of JSON lines. */
+export function readJsonLinesSql({ file, columns, maxLineBytes }: JsonLines): string {
+  const types = columns.map(([name, type]) => `${quote(name)}: ${quote(type)}`).join(', ')
+  return `read_json(${quotePath(file)}, format = 'newline_delimited', hive_partitioning = false, maximum_object_size = ${maxLineBytes}, columns = {${types}})`
+}
+
+/** Returns the statement that writes the result of `selectSql` as Parquet. */
+export function writeParquetSql(
+  selectSql: string,
+  {
+    file,
+    codec = 'snappy',
+    groupRowCount,
+  }: { readonly file: string; readonly codec?: string; readonly groupRowCount?: number },
+): string {
+  const groupOption = groupRowCount === undefined ? '' : `, ROW_GROUP_SIZE ${groupRowCount}`
+  return `COPY (${selectSql}) TO ${quote(file)} (FORMAT parquet, COMPRESSION ${quote(codec === 'none' ? 'uncompressed' : codec)}${groupOption})`
+}
+
+/** Quotes the path of a file to read. DuckDB would take it for a pattern. */
+export function quotePath(file: string): string {
+  return quote(file.replace(/[*?[]/g, '[$&]'))
+}
+
+function quote(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`
+}
