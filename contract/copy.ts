@@ -38,8 +38,8 @@ export const SelectedRecord = z.object({
 })
 export type SelectedRecord = z.infer<typeof SelectedRecord>
 
-/** The format of a file to read. `lines` has one value per line, and `ndjson` includes the output of `kcat -J`. */
-export const ImportFormat = z.enum([...ExportFormat.options, 'lines'])
+/** The format of a file to read. `lines` has one value per line, and `console` the lines of kafka-console-consumer. */
+export const ImportFormat = z.enum([...ExportFormat.options, 'lines', 'console', 'avro', 'xlsx'])
 export type ImportFormat = z.infer<typeof ImportFormat>
 
 /** The column or JSON field of each part of a record. If `value` is null, the whole row is the value. */
@@ -52,6 +52,28 @@ export const ColumnMapping = z.object({
 })
 export type ColumnMapping = z.infer<typeof ColumnMapping>
 
+/** How the cells of a column are read. `base64` and `hex` stand for bytes. */
+export const ColumnType = z.enum(['text', 'number', 'boolean', 'json', 'base64', 'hex'])
+export type ColumnType = z.infer<typeof ColumnType>
+
+/** How a file was understood. A field is missing if the format does not have it. */
+export const FileLayout = z.object({
+  format: ImportFormat,
+  isGzip: z.boolean().optional(),
+  /** The program whose export the file looks like. */
+  tool: z.string().optional(),
+  /** The line with the names of the columns. Null for a table without one. */
+  headerLine: z.int().nullable().optional(),
+  separator: z.string().optional(),
+  sheet: z.string().optional(),
+  sheetNames: z.array(z.string()).optional(),
+  columnNames: z.array(z.string()),
+  columns: ColumnMapping,
+  /** The columns that become the key or the value. In a `mixed` one, each cell has its own type. */
+  types: z.array(z.object({ name: z.string(), type: z.enum([...ColumnType.options, 'mixed']) })),
+})
+export type FileLayout = z.infer<typeof FileLayout>
+
 /** A range of a topic. Its end is fixed when the copy starts. */
 export const TopicSource = RangeInput.extend({
   type: z.literal('topic'),
@@ -63,12 +85,20 @@ export const TopicSource = RangeInput.extend({
 })
 export type TopicSource = z.infer<typeof TopicSource>
 
-/** A file on the machine where Loupe runs. The format and the columns that are not given are detected. */
+/** A file on the machine where Loupe runs. What is not given is detected. */
 export const FileSource = z.object({
   type: z.literal('file'),
   path: FilePath,
   format: ImportFormat.optional(),
+  hasHeader: z.boolean().optional(),
+  /** `\t` stands for a tab. */
+  separator: z.string().min(1).optional(),
+  sheet: z.string().max(255).optional(),
   columns: ColumnMapping.partial().optional(),
+  types: z
+    .array(z.object({ name: z.string().max(4_096), type: ColumnType }))
+    .max(1_000)
+    .optional(),
 })
 export type FileSource = z.infer<typeof FileSource>
 
@@ -207,9 +237,7 @@ export const CopyPlan = z.object({
   /** The first skipped records of the sample. */
   skipped: z.array(SkippedRecord),
   /** Null unless the source is a file or a SQL result. */
-  file: z
-    .object({ format: ImportFormat, columnNames: z.array(z.string()), columns: ColumnMapping })
-    .nullable(),
+  file: FileLayout.nullable(),
   /** Null if the target is a file. */
   topic: z
     .object({
@@ -333,6 +361,13 @@ export const copy = {
     }),
     output: z.object({}),
     errors: ['not-found'],
+  }),
+  discardUpload: mutation({
+    doc: 'Deletes an uploaded file, unless a copy that can continue reads it.',
+    effect: 'local-setting',
+    input: z.object({ uploadId: z.uuid() }),
+    output: z.object({}),
+    errors: [],
   }),
   upload: mutation({
     doc: 'Appends a piece to a file in the data directory. A browser does not reveal the path of a dropped file.',

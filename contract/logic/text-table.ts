@@ -43,7 +43,8 @@ export function readTable(fileText: string, separators = SEPARATORS): TextTable 
   const unwrappedText = unwrapText(fileText)
   const [prefix = '', declaredSeparator] = /^"?sep=(.)"?[,;\t]*(?=[\r\n])/i.exec(unwrappedText) ?? []
   const text = unwrappedText.slice(prefix.length)
-  const isDecimalColumn = declaredSeparator === undefined && hasOnlyDecimalCommas(text)
+  const isDecimalColumn =
+    declaredSeparator === undefined && separators.length > 1 && hasOnlyDecimalCommas(text)
   // A spreadsheet that writes decimal commas separates with semicolons, so its single column has no quotes.
   const knownSeparator = isDecimalColumn ? ';' : declaredSeparator
   const layouts = (knownSeparator === undefined ? separators : [knownSeparator]).map((separator) =>
@@ -51,7 +52,7 @@ export function readTable(fileText: string, separators = SEPARATORS): TextTable 
   )
   const { separator, titleRows, firstLine } =
     layouts.filter(({ fit }) => fit > 0).toSorted((a, b) => b.fit - a.fit)[0] ??
-    measureLayout(text, knownSeparator ?? ',')
+    measureLayout(text, knownSeparator ?? (separators.length === 1 ? separators[0] : undefined) ?? ',')
   return {
     separator,
     isDecimalColumn,

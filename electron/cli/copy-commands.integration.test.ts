@@ -74,10 +74,27 @@ it('prints look-alike records differently, imports them exactly, and counts form
     { value: null },
   ])
   expect(records[4]).not.toHaveProperty('valueText')
-  fs.writeFileSync(fileOf('texts.ndjson'), stdout)
-  expect(await run('import texts.ndjson texts.back --yes')).toMatchObject({ status: 0 })
+  expect(await loupe.run(argsOf('import - texts.back --yes'), stdout)).toMatchObject({ status: 0 })
+  expect(fs.readdirSync(fileOf('copies/files'))).toEqual([])
   const client = createTestClient(cluster.bootstrap)
   expect(await readPartitions(client, 'texts.back')).toEqual(await readPartitions(client, 'texts'))
   await client.close()
   expect((await run('export-records texts texts.csv')).stderr).toMatch(/3 cells as formulas.*--spreadsheet/)
+})
+
+it('imports a pipe through the app, resumes it, and fails if it finds no record', async () => {
+  const app = await loupe.startApp()
+  try {
+    const line = 'import /dev/stdin piped --file-format csv --yes'
+    const stopped = await loupe.run(argsOf(line), 'id,name\n1,a\n2,b,c\n3,d\n')
+    expect(stopped.stderr).toMatch(/line 1 names the columns.*id=number, name=text.*Stopped at line 3/s)
+    const resumed = await run(`${line} --max-skipped 1 --resume ${resumeIdOf(stopped.stderr)}`)
+    expect(JSON.parse(resumed.stdout)).toMatchObject([{ state: 'done', written: 2 }])
+    expect(await loupe.run(argsOf(line), 'Ann,Oslo\n')).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('no record was found'),
+    })
+  } finally {
+    await app.dispose()
+  }
 })

@@ -2,14 +2,17 @@
 import path from 'node:path'
 import type { ConnectionProfile } from '#contract/connections'
 import {
+  ColumnType,
   type CopyRule,
   CopySpec,
   type CopySpecInput,
+  type FileLayout,
   ImportFormat,
   MAX_SKIPPED_RECORDS,
   type TopicTarget,
 } from '#contract/copy'
 import { AppError } from '#contract/errors'
+import { describeLayout } from '#contract/logic/file-layout'
 import { parseRuleTarget } from '#contract/logic/rule-target'
 import { ExportFormat } from '#contract/messages'
 import { TopicName } from '#contract/values'
@@ -24,12 +27,14 @@ import {
   integerFlag,
   listFlag,
   pairsFlag,
+  parseChoice,
   switchFlag,
   textFlag,
 } from '../flags.ts'
 import { describeSkipped, followCopy } from '../follow-copy.ts'
 import { parseFilters, withTopicSuggestion } from '../read-records.ts'
 import { selectConnection } from '../select-connection.ts'
+import { withInputFile } from '../stage-input.ts'
 import { CONSUME_FLAGS, toScanInput } from './consume.ts'
 
 const pick = <Name extends keyof typeof CONSUME_FLAGS>(...names: readonly Name[]) =>
@@ -101,13 +106,19 @@ export const copy = changeCommand({
 
 export const importRecords = changeCommand({
   usage: 'import <file> <topic>',
-  summary: 'write the records of an export, JSON, CSV, Parquet, kcat -J or plain lines to a topic',
+  summary: 'write an export, JSON, CSV, Excel, Parquet, Avro or lines to a topic; - is stdin',
   examples: [
     'import orders.ndjson orders',
     'import customers.csv customers --key-column id --max-skipped 100',
+    'kcat -C -b old:9092 -t orders -e -J | loupe import - orders --yes',
   ],
   flags: {
     'file-format': choiceFlag('the format, if detecting it fails', ImportFormat.options, undefined),
+    'first-row': choiceFlag('what the first row of a table contains', ['names', 'data'], undefined),
+    separator: textFlag('TEXT', 'what separates the columns; \\t is a tab'),
+    'key-separator': textFlag('TEXT', 'each line is a key, this text and a value'),
+    sheet: textFlag('NAME', 'the sheet of a workbook (default: the first)'),
+    'column-type': pairsFlag(`the type of a column: ${ColumnType.options.join(', ')}`),
     'key-column': textFlag('NAME', 'the column or field with the key; "" for none'),
     'value-column': textFlag('NAME', 'the same for the value; "" for the whole row'),
     'headers-column': textFlag('NAME', 'the same for the headers'),
@@ -119,18 +130,35 @@ export const importRecords = changeCommand({
   run: (call) => {
     const { flags, connection } = call
     const [file = '', topic = ''] = call.args
-    if (file === '-') throw new UsageError('import reads a file. For stdin, use loupe produce.')
+    const keySeparator = flags['key-separator']
+    if (
+      keySeparator !== undefined &&
+      (flags.separator !== undefined || (flags['file-format'] ?? 'console') !== 'console')
+    )
+      throw new UsageError('Use either --key-separator, or --file-format and --separator.')
+    if ((keySeparator ?? flags.separator) === '')
+      throw new UsageError('A separator needs at least one character.')
     const parts = ['key', 'value', 'headers', 'timestamp', 'partition'] as const
     const columns = Object.fromEntries(
       parts.flatMap((part) =>
         flags[`${part}-column`] === undefined ? [] : [[part, flags[`${part}-column`] || null]],
       ),
     )
-    return copyToTopic(call, {
-      source: { type: 'file', path: path.resolve(file), format: flags['file-format'], columns },
-      connection,
-      topic,
-    })
+    const source = {
+      type: 'file' as const,
+      format: keySeparator === undefined ? flags['file-format'] : ('console' as const),
+      hasHeader: flags['first-row'] === undefined ? undefined : flags['first-row'] === 'names',
+      separator: keySeparator ?? flags.separator,
+      sheet: flags.sheet,
+      columns,
+      types: flags['column-type'].map(([name, type]) => ({
+        name,
+        type: parseChoice(type, ColumnType.options, `The type of ${name}`),
+      })),
+    }
+    return withInputFile(call, { file, isResumed: flags.resume !== undefined }, (filePath) =>
+      copyToTopic(call, { source: { ...source, path: filePath }, connection, topic }),
+    )
   },
 })
 
@@ -244,6 +272,7 @@ async function copyToTopic(
         }),
   ]
   const notes = [
+    ...(plan?.file ? describeFile(plan.file) : []),
     ...(plan?.warnings ?? []),
     ...(plan?.topic?.encodingSubjects.map(
       (name) => `The text is encoded with the latest schema of ${name}.`,
@@ -259,6 +288,17 @@ async function copyToTopic(
   if (confirmation === null) return 0
   const { id } = await client.copy.start({ ...spec, connectionId, confirmation, resumes: flags.resume })
   return followCopy(call, id)
+}
+
+/** Says how the file was understood, with the flags that change it. */
+function describeFile(layout: FileLayout): string[] {
+  const { format, header, parts, types } = describeLayout(layout)
+  return [
+    `${format} (--file-format${layout.separator ? ', --separator' : ''}${layout.sheet ? ', --sheet' : ''}).`,
+    header && `${header} (--first-row).`,
+    `${parts} (${layout.format === 'lines' ? '--key-separator' : '--key-column, --value-column, …'}).`,
+    types && `${types} (--column-type).`,
+  ].filter((line) => line !== null)
 }
 
 function toPipeline(flags: FlagValues<typeof PIPELINE_FLAGS>): Omit<CopySpec, 'source' | 'target'> {

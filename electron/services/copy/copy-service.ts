@@ -110,6 +110,7 @@ export class CopyService {
         this.#require(id)
           .adjust(change)
           .then(() => ({})),
+      discardUpload: ({ uploadId }) => this.#stagedFiles.remove(uploadId, this.#usedPaths).then(() => ({})),
       upload: async ({ uploadId, name, base64 }) => {
         const filePath = this.#stagedFiles.pathOf(uploadId, name)
         await this.#stagedFiles.append(filePath, Buffer.from(base64, 'base64'))
@@ -301,10 +302,13 @@ export class CopyService {
     const copies = [...this.#copies.values()]
     for (const { stored } of copies.filter(({ isFinished }) => isFinished).slice(0, -MAX_FINISHED_COPIES))
       this.#remove(stored.id)
-    const usedPaths = copies.flatMap(({ isFinished, stored: { spec } }) =>
+    await this.#stagedFiles.removeOld({ nowMs: this.#options.clock.nowMs(), usedPaths: this.#usedPaths })
+  }
+
+  get #usedPaths(): string[] {
+    return [...this.#copies.values()].flatMap(({ isFinished, stored: { spec } }) =>
       !isFinished && spec.source.type === 'file' ? spec.source.path : [],
     )
-    await this.#stagedFiles.removeOld({ nowMs: this.#options.clock.nowMs(), usedPaths })
   }
 
   #remove(id: string): void {

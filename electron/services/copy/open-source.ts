@@ -31,6 +31,7 @@ export class Clients {
 export interface SourceOptions extends SourcePosition {
   readonly clients: Clients
   readonly topicId: string | null
+  readonly layoutVersion?: number
   readonly isMerged: boolean
   readonly temporaryPath: string | null
   readonly signal: AbortSignal

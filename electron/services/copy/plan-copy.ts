@@ -1,7 +1,8 @@
 /** Runs a copy on a sample without writing anything, and estimates the whole from it. */
 import type { OffsetRange } from '#broker'
-import type { CopyPlan, CopyRule, CopySpeed, SampleRecord } from '#contract/copy'
+import type { CopyPlan, CopyRule, CopySpeed, FileLayout, SampleRecord } from '#contract/copy'
 import { AppError } from '#contract/errors'
+import { describeLayout } from '#contract/logic/file-layout'
 import type { TextPayload } from '#contract/logic/record-text'
 import { PREVIEW_CHARACTERS } from '#contract/messages'
 import { Masker } from '../shared/payloads/masker.ts'
@@ -85,6 +86,8 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
   const rows = await describeRows(shown.slice(0, PREVIEW_ROWS), { call, payloads, masker })
   const schemas = converter?.mappings ?? []
   const refused = schemas.find(({ reason }) => reason !== null)
+  const emptyProblem =
+    sample.length === 0 && 'layout' in reader && !reader.mayBeEmpty ? describeEmptyFile(reader.layout) : null
   const plan: CopyPlan = {
     isExact,
     sourceRecordCount: sourceCount,
@@ -111,6 +114,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     warnings: [
       ...reader.notes,
       isExact &&
+        emptyProblem === null &&
         sample.length === 0 &&
         (spec.source.type === 'file'
           ? 'The file contains no records.'
@@ -128,13 +132,14 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     ].filter((warning) => warning !== false),
     problem:
       refused === undefined
-        ? null
+        ? emptyProblem
         : `${refused.targetSubject} refuses schema ${refused.sourceId}. ${refused.reason} Choose another subject, or write plain JSON.`,
   }
   const decisions: Decisions = {
     ...(topicPlan?.decisions ?? { partitioning: 'same', hasTransactions: false, newTopic: null }),
     partitions: toPositions(source.ranges),
     sourceId: 'fingerprint' in reader ? reader.fingerprint : (source.sourceTopic?.topicId ?? null),
+    layoutVersion: 2,
     compression,
     valueSchemaIds: isExact ? (converter?.mapper?.valueIds ?? []) : [],
   }
@@ -250,6 +255,18 @@ function estimateDuration(
     .filter((time) => time >= 0)
     .sort((a, b) => a - b)
   return speed.type === 'full' ? null : ((times.at(-1) ?? 0) - (times[0] ?? 0)) * scale
+}
+
+function describeEmptyFile(layout: FileLayout): string {
+  const { format, header } = describeLayout(layout)
+  const others = (layout.sheetNames ?? []).filter((name) => name !== layout.sheet)
+  return [
+    `The input is not empty, but no record was found in it. ${format}.`,
+    layout.headerLine && `${header}. If it is a record, set the first row to data.`,
+    others.length > 0 && `Other sheets: ${others.join(', ')}.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 }
 
 function describeUnusedRule(rule: CopyRule): string[] {

@@ -78,6 +78,7 @@ export class CopyRun {
         partitions: progress.partitions,
         rowCount,
         topicId: call.decisions.sourceId,
+        layoutVersion: call.decisions.layoutVersion,
         isMerged: target.type === 'file' || speed.type !== 'full',
         temporaryPath: `${call.checkpointFile}.rows`,
         signal: this.#stopper.signal,

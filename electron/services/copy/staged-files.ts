@@ -36,10 +36,15 @@ export class StagedFiles {
     readonly usedPaths: readonly string[]
   }): Promise<void> {
     for (const id of await fs.readdir(this.#folder).catch(() => [])) {
-      const folder = path.join(this.#folder, id)
-      const isUsed = usedPaths.some((usedPath) => path.dirname(usedPath) === folder)
-      if (!isUsed && (await fs.stat(folder)).mtimeMs < nowMs - MAX_AGE_MS)
-        await fs.rm(folder, { recursive: true, force: true })
+      if ((await fs.stat(path.join(this.#folder, id))).mtimeMs < nowMs - MAX_AGE_MS)
+        await this.remove(id, usedPaths)
     }
+  }
+
+  /** Keeps the file if it is one of `usedPaths`. */
+  async remove(id: string, usedPaths: readonly string[]): Promise<void> {
+    const folder = path.join(this.#folder, id)
+    if (!usedPaths.some((usedPath) => path.dirname(usedPath) === folder))
+      await fs.rm(folder, { recursive: true, force: true })
   }
 }

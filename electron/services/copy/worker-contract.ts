@@ -28,6 +28,11 @@ export const Decisions = z.object({
   partitions: CopyProgress.shape.partitions,
   /** The id of the source topic, or the fingerprint of the file. */
   sourceId: z.string().nullable(),
+  /**
+   * A copy must continue with the rows that it has counted. In version 1, each table has a header, and neither the
+   * exports of other tools nor columns in plain text are detected.
+   */
+  layoutVersion: z.number().int().default(1),
   compression: z.enum(COMPRESSION_NAMES),
   partitioning: z.enum(['same', 'key']),
   hasTransactions: z.boolean(),

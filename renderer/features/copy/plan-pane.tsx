@@ -2,6 +2,7 @@
 import { Check } from 'lucide-react'
 import { useState } from 'react'
 import type { CopyPlan, CopySpec } from '#contract/copy'
+import { describeLayout } from '#contract/logic/file-layout'
 import { cx } from '../../lib/cx.ts'
 import { formatBytes } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
@@ -30,6 +31,7 @@ export function PlanPane({ plan, spec, isOutdated, startProblem }: PlanPaneProps
   const [view, setView] = useState<'both' | 'after'>('both')
   const { sample, durationMs } = plan
   const about = plan.isExact ? '' : '≈ '
+  const layout = plan.file !== null && spec.source.type === 'file' ? describeLayout(plan.file) : null
   const hasRules = spec.rules.length > 0
   const sampleText = `${plan.isExact ? 'all' : 'a sample of'} ${plural(sample.read, 'record')}`
   return (
@@ -49,6 +51,11 @@ export function PlanPane({ plan, spec, isOutdated, startProblem }: PlanPaneProps
           )}
         </div>
         <p className="secondary">{describeEffects(plan)}</p>
+        {layout !== null && (
+          <p className="secondary">
+            {[layout.format, layout.header, layout.parts].filter(Boolean).join('. ')}.
+          </p>
+        )}
         <Notices problem={startProblem ?? plan.problem} warnings={plan.warnings} />
       </div>
       <Section

@@ -2,6 +2,7 @@ import { FileButton } from '@mantine/core'
 import { FolderOpen } from 'lucide-react'
 import { useRef } from 'react'
 import type { ColumnMapping, CopyPlan, ImportFormat } from '#contract/copy'
+import { FORMAT_LABELS } from '#contract/logic/file-layout'
 import { RANGE_PRESETS } from '../../domain/records/range.ts'
 import { plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
@@ -10,15 +11,8 @@ import { SelectField } from '../../ui/select-field.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { Section, type SectionProps, TopicFields } from './form-parts.tsx'
+import { TableFields, TypeFields } from './table-fields.tsx'
 import type { FileUpload } from './use-file-upload.ts'
-
-const FORMAT_LABELS: Readonly<Record<ImportFormat, string>> = {
-  ndjson: 'JSON lines',
-  json: 'JSON',
-  csv: 'CSV',
-  parquet: 'Parquet',
-  lines: 'Plain lines',
-}
 
 /** The label of each part, and what it is without a column. */
 const PARTS: readonly (readonly [keyof ColumnMapping, string, string])[] = [
@@ -153,6 +147,7 @@ function FileSourceFields({ draft, plan, upload, onChange }: SectionProps & { re
             }
           />
         )}
+        {isFile && <TableFields file={file} layout={layout} onChange={onChange} />}
         {layout !== null && layout.columnNames.length > 0 && (
           <ColumnFields
             layout={layout}
@@ -161,6 +156,7 @@ function FileSourceFields({ draft, plan, upload, onChange }: SectionProps & { re
           />
         )}
       </div>
+      {isFile && <TypeFields file={file} layout={layout} onChange={onChange} />}
     </>
   )
 }

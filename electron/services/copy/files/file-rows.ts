@@ -1,4 +1,5 @@
 /** The rows of a file, in a form that is the same for all formats. */
+import type { FileLayout } from '#contract/copy'
 
 /** Null is a missing value. */
 export type Cell = {
@@ -18,12 +19,24 @@ export type FileRow = { readonly line: number } & (
     }
 )
 
+export type GoodRow = Exclude<FileRow, { readonly problem: string }>
+export type Cells = GoodRow['cells']
+
 export interface FileRows {
+  readonly layout?: Pick<FileLayout, 'isGzip' | 'headerLine' | 'separator' | 'sheet' | 'sheetNames'>
   /** Reads the file from its start. Empty rows are left out. */
   chunks(): AsyncIterable<readonly FileRow[]>
   /** The part of the file that `chunks` has yielded, from 0 to 1. */
   fraction(): number
+  /** Can grow while the file is read. */
   readonly notes: readonly string[]
 }
 
 export const INVALID_TEXT_PROBLEM = 'The line has bytes that are not valid text. Save the file as UTF-8.'
+
+export function toJsonObject(cells: Iterable<readonly [string, Cell]>): string {
+  const entries = [...cells].map(
+    ([name, cell]) => `${JSON.stringify(name)}:${cell?.json ?? JSON.stringify(cell?.text ?? null)}`,
+  )
+  return `{${entries.join(',')}}`
+}

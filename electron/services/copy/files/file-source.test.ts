@@ -1,7 +1,10 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { gzipSync } from 'node:zlib'
+import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
+import { listSeeds } from '#broker/testing/case-counts'
 import type { FileSource } from '#contract/copy'
 import { openFileReader } from './file-source.ts'
 
@@ -11,14 +14,18 @@ afterAll(() => fs.rmSync(folder, { recursive: true }))
 async function read(
   name: string,
   content: string | Buffer,
-  { rowCount = 0, ...options }: Partial<FileSource> & { rowCount?: number } = {},
+  {
+    rowCount = 0,
+    layoutVersion,
+    ...options
+  }: Partial<FileSource> & { rowCount?: number; layoutVersion?: number } = {},
 ) {
   const filePath = path.join(folder, name)
   fs.writeFileSync(filePath, content)
   const { signal } = new AbortController()
   const reader = await openFileReader(
     { type: 'file', path: filePath, ...options },
-    { rowCount, temporaryPath: `${filePath}.rows`, signal },
+    { rowCount, layoutVersion, temporaryPath: `${filePath}.rows`, signal },
   )
   const rows = []
   for await (const chunk of reader.chunks())
@@ -30,14 +37,17 @@ async function read(
         timestampMs: record.timestampMs,
         key: record.key()?.toString() ?? null,
         value: record.value()?.toString() ?? null,
+        hex: record.value()?.toString('hex'),
+        isText: record.details?.isText?.value,
         headers: record.headers().map(({ key, value }) => `${key}=${value?.toString()}`),
       })
   const values = rows.map(({ line, problem, value }) =>
     problem === undefined ? value : `${line}: ${problem}`,
   )
-  return { rows, values, notes: [...reader.notes].join(), format: reader.layout.format }
+  return { rows, values, notes: [...reader.notes].join(), mayBeEmpty: reader.mayBeEmpty, ...reader.layout }
 }
 
+const sample = (name: string) => fs.readFileSync(path.join(import.meta.dirname, 'samples', name))
 const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le')
 
 describe('a table', () => {
@@ -193,4 +203,223 @@ it('reads plain lines, and names the cause for files that it cannot read', async
   expect((await read('empty.csv', '')).rows).toEqual([])
   await expect(read('book.csv', Buffer.from('PK\x03\x04\x14\0\0'))).rejects.toThrow('workbook')
   await expect(read('cut.parquet', 'PAR1 and nothing more')).rejects.toThrow('not a complete Parquet file')
+})
+
+describe('the layout', () => {
+  it.each([
+    ['a.csv', '1,Ann\n2,Bo\n', null, '{"column1":1,"column2":"Ann"}'],
+    ['a.csv', 'Ann,2024-01-02\nBo,2024-01-03\n', null, '{"column1":"Ann","column2":"2024-01-02"}'],
+    ['a.csv', 'sku,2023,2024\nx,1,2\n', 1, '{"sku":"x","2023":1,"2024":2}'],
+    ['a.csv', 'Ann,Oslo\nBo,Rome\n', 1, '{"Ann":"Bo","Oslo":"Rome"}'],
+    ['a.txt', utf16('who\tcity\r\nZoë\tOslo\r\n'), 1, '{"who":"Zoë","city":"Oslo"}'],
+    ['input', 'sku;price\nx;1,5\n', 1, '{"sku":"x","price":1.5}'],
+    ['a.csv.gz', gzipSync('a\nx\n'), 1, '{"a":"x"}'],
+    ['a.log', '10:00:01,123 up\n10:00:02,456 down\n', undefined, '10:00:01,123 up'],
+  ])('of %s is detected (%#)', async (name, content, line, value) => {
+    const { headerLine, values } = await read(name, content)
+    expect([headerLine, values[0]]).toEqual([line, value])
+  })
+
+  it('follows the choices of the user', async () => {
+    const types = (['text', 'number', 'json', 'boolean'] as const).map((type, index) => ({
+      name: `column${index + 1}`,
+      type,
+    }))
+    expect(
+      await read('a', '1#007#[1]#yes\n2#x#[]#no\n', { separator: '#', hasHeader: false, types }),
+    ).toMatchObject({
+      types,
+      values: [
+        '{"column1":"1","column2":7,"column3":[1],"column4":true}',
+        expect.stringMatching(/^2: .*column2.*number/),
+      ],
+    })
+    expect(
+      (await read('a.csv', 'key,value\nk,00ff\n', { types: [{ name: 'value', type: 'hex' }] })).rows,
+    ).toMatchObject([{ hex: '00ff' }])
+    expect((await read('a', '{"a":1,"b":1.50}', { types: [{ name: 'a', type: 'text' }] })).values).toEqual([
+      '{"a":"1","b":1.50}',
+    ])
+  })
+
+  it('stays as it was for a copy that an earlier version has started', async () => {
+    expect((await read('a.csv', '1,a\n2,b\n3,c\n', { layoutVersion: 1, rowCount: 1 })).values).toEqual([
+      '{"1":3,"a":"c"}',
+    ])
+  })
+
+  it('tells an empty export from a file in which nothing was found', async () => {
+    for (const content of ['', '[\n]\n'])
+      expect(await read('input', content)).toMatchObject({ rows: [], mayBeEmpty: true })
+    for (const content of ['\n\n', 'Ann,Oslo\n'])
+      expect(await read('a.csv', content)).toMatchObject({ rows: [], mayBeEmpty: false })
+  })
+})
+
+describe('the output of another tool', () => {
+  const TIME = '2024-03-04T11:00:00+01:00'
+  const timestamp = Date.parse(TIME)
+  const address = { partition: 2, offset: 5 }
+  const headers = [{ key: 'h', value: 'x' }]
+  const value = '{"a":1}'
+  const redpanda = { partitionID: 2, offset: 5, timestamp, key: { payload: 'k', encoding: 'text' } }
+  it.each([
+    ['rpk', { topic: 't', key: 'k', value, headers, timestamp, ...address }],
+    [
+      'kaf',
+      { headers: [{ Key: 'aA==', Value: 'eA==' }], key: 'k', ...address, payload: { a: 1 }, timestamp: TIME },
+    ],
+    ['kafkactl', { Partition: 2, Offset: 5, Headers: { h: 'x' }, Key: 'k', Value: value, Timestamp: TIME }],
+    ['Kafka UI', { Value: value, Offset: 5, Key: 'k', Partition: 2, Headers: { h: 'x' }, Timestamp: TIME }],
+    [
+      'Kafka UI',
+      { ...address, timestamp: TIME, key: 'k', headers: { h: 'x' }, content: value, valueSerde: 'String' },
+    ],
+    [
+      'AKHQ',
+      {
+        results: [
+          {
+            topic: { name: 't' },
+            ...address,
+            timestamp: `${TIME}[Europe/Oslo]`,
+            headers,
+            key: 'k',
+            value,
+            exceptions: [],
+          },
+        ],
+      },
+    ],
+    [
+      'Confluent',
+      [
+        {
+          ...address,
+          timestamp,
+          headers: [{ key: 'h', stringValue: 'x' }],
+          key: 'k',
+          value: { a: 1 },
+          exceededFields: null,
+        },
+      ],
+    ],
+    ['Lenses', [{ key: 'k', value: { a: 1 }, headers: { h: 'x' }, metadata: { ...address, timestamp } }]],
+    [
+      'Redpanda Console',
+      [
+        {
+          ...redpanda,
+          headers: [{ key: 'h', value: { rawPayload: 'eA==', encoding: 'binary' } }],
+          value: { payload: { a: 1 }, encoding: 'json' },
+        },
+      ],
+    ],
+    [undefined, [{ ...address, key: 'k', message: value, timestamp, headers: [{ name: 'h', value: 'x' }] }]],
+  ])('gives whole records: %s', async (tool, content) => {
+    expect(await read('input', JSON.stringify(content, null, 2))).toMatchObject({
+      tool,
+      notes: expect.not.stringContaining('Left out'),
+      rows: [{ partition: 2, timestampMs: timestamp, key: 'k', value, headers: ['h=x'] }],
+    })
+  })
+
+  it.each([
+    [{ ...address, timestamp, value, truncated: true }, 'shortened'],
+    [{ ...address, value, exceededFields: ['value'] }, 'shortened'],
+    [{ ...redpanda, value: { payload: '00 ff', encoding: 'binary' } }, 'Include raw data'],
+    [{ ...address, value, headers: [{ key: 'h', data: 'x' }] }, 'headers must be'],
+  ])('is refused where it lacks a part of a record (%#)', async (content, reason) => {
+    expect((await read('input', JSON.stringify(content))).rows[0]?.problem).toContain(reason)
+  })
+
+  it.each([
+    [
+      'CreateTime:5\tPartition:2\tOffset:0\th:a, b,h:null\tk\tv\tw\nProcessed a total of 1 messages\n',
+      { timestampMs: 5, partition: 2, headers: ['h=a, b', 'h=undefined'], key: 'k', value: 'v\tw' },
+    ],
+    ['CreateTime:5 | k | null\n', { key: 'k', value: null }],
+    ['NO_HEADERS\tv\n', { key: null, value: 'v', headers: [] }],
+    ['h:x\tnull\tv\n', { key: null, value: 'v', headers: ['h=x'] }],
+    ['{"id":1}\t{"a":1}\n', { key: '{"id":1}', value }],
+  ])('of the console consumer is read from %j', async (content, record) => {
+    expect(await read('dump.txt', content)).toMatchObject({ format: 'console', rows: [record] })
+  })
+
+  it.each(listSeeds(1))('of kcat keeps any bytes, with seed %i', async (seed) => {
+    const part = fc.oneof(
+      fc.uint8Array({ maxLength: 60, size: 'max' }),
+      fc.string({ unit: 'binary' }).map((text) => Buffer.from(text)),
+    )
+    const values = [
+      Buffer.from([0, 0, 0, 0, 1, 2]),
+      ...fc.sample(fc.array(part), { seed, numRuns: 2_000 }).map((parts) => Buffer.concat(parts)),
+    ]
+    // kcat escapes control characters, and writes all other bytes as they are.
+    const lines = values.map((bytes, offset) =>
+      JSON.stringify({
+        topic: 't',
+        partition: 0,
+        offset,
+        tstype: 'create',
+        key: null,
+        payload: bytes.toString('latin1'),
+      }),
+    )
+    const { rows } = await read('dump.json', Buffer.from(lines.join('\n'), 'latin1'))
+    expect(rows.map(({ hex }) => hex)).toEqual(values.map((bytes) => bytes.toString('hex')))
+    expect(rows[0]?.isText).toBe(false)
+  })
+})
+
+describe('a binary file', () => {
+  it.each(['deflate', 'snappy', 'zstandard'])('is read as Avro with %s', async (codec) => {
+    const content = sample(`${codec}.avro`)
+    expect((await read('input', content)).values).toEqual([
+      '{"id":9223372036854775807,"price":0.50,"body":"\\u0000ÿ"}',
+      '{"id":-1,"price":-3.00,"body":null}',
+    ])
+    expect((await read('input', content, { columns: { value: 'body' } })).rows).toMatchObject([
+      { hex: '00ff' },
+      { value: null },
+    ])
+  })
+
+  it.each(['openpyxl.xlsx', 'xlsxwriter.xlsx'])('is read as a workbook: %s', async (name) => {
+    expect((await read('input', sample(name))).values).toEqual([
+      '{"code":"12","name":" Zoë <&>\\n","zip":"01067","price":19.99,"paid":true,"day":"2024-02-29","at":"2024-03-04T10:00:01","time":"09:30:00"}',
+      '{"code":"13","name":null,"zip":"10115","price":-2,"paid":false,"day":null,"at":null,"time":null}',
+    ])
+  })
+
+  it('names other sheets, and cells without a value', async () => {
+    expect((await read('input', sample('openpyxl.xlsx'))).notes).toContain('has Sheet, Broken')
+    expect((await read('input', sample('openpyxl.xlsx'), { sheet: 'broken' })).values).toEqual([
+      expect.stringMatching(/^2: .*formula/),
+      expect.stringMatching(/^3: .*#DIV/),
+    ])
+  })
+
+  it.each([
+    ['gzip file', gzipSync('a\n'.repeat(99))],
+    ['Avro file', sample('snappy.avro')],
+    ['workbook', sample('openpyxl.xlsx')],
+  ])('is refused as a truncated %s', async (kind, content) => {
+    for (const end of [9, content.length >> 1, -1])
+      await expect(read('input', content.subarray(0, end))).rejects.toThrow(`truncated or damaged ${kind}`)
+  })
+
+  it('is refused if it unpacks too far, or has an unknown codec', async () => {
+    const workbook = sample('openpyxl.xlsx')
+    const sizePosition = workbook.lastIndexOf('xl/worksheets/sheet1.xml') - 22
+    workbook.writeUInt32LE(3e9, sizePosition)
+    await expect(read('input', workbook)).rejects.toThrow('the limit is 1024 MiB')
+    workbook.writeUInt32LE(10, sizePosition)
+    await expect(read('input', workbook)).rejects.toThrow('damaged workbook')
+    const member = gzipSync(Buffer.alloc(1 << 20))
+    await expect(read('input', Buffer.concat(Array.from({ length: 300 }, () => member)))).rejects.toThrow(
+      '200 times',
+    )
+    await expect(read('input', sample('bzip2.avro'))).rejects.toThrow('codec bzip2')
+  })
 })

@@ -1,23 +1,20 @@
 /** Reads the records of a file, and detects its format and columns. */
-import { open } from 'node:fs/promises'
 import path from 'node:path'
-import { isJson } from '#broker/serde/text-decoder'
-import type { ColumnMapping, FileSource, ImportFormat } from '#contract/copy'
+import type { ColumnMapping, FileLayout, FileSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
+import { FORMAT_LABELS } from '#contract/logic/file-layout'
 import { normalizeColumnName } from '#contract/logic/text-table'
 import type { Source, SourcePosition, SourceRecord } from '../source-record.ts'
 import { FileSchemas } from '../source-schemas.ts'
-import { CsvReader } from './csv-rows.ts'
+import { applyTypes, detectType } from './column-types.ts'
 import { toFileError } from './file-error.ts'
-import type { FileRow, FileRows } from './file-rows.ts'
-import { readJsonDocuments, readLines } from './json-rows.ts'
-import { readParquet } from './parquet.ts'
+import type { FileRow, FileRows, GoodRow } from './file-rows.ts'
+import { openInputFile } from './input-file.ts'
+import { openRows } from './open-rows.ts'
 import { reverseRows } from './reverse-rows.ts'
 import { detectColumns, findCell, findDroppedColumns, toSourceRecord } from './row-record.ts'
-import { TextReader } from './text-reader.ts'
+import { adaptRow, detectTool, unwrapRecords } from './tool-exports.ts'
 
-/** The encoding, the format and the types of CSV columns are detected from this many bytes. */
-const HEAD_BYTES = 1024 * 1024
 /** The columns and the order are detected from this many rows. */
 const DETECTION_ROWS = 1_000
 const MAX_NAMED_COLUMNS = 20
@@ -28,15 +25,15 @@ interface FileReaderOptions {
   readonly rowCount: number
   /** A path for a temporary file. Without it, the rows are read in the order of the file, which suits a sample. */
   readonly temporaryPath: string | null
+  /** See `Decisions`. The default is the newest. */
+  readonly layoutVersion?: number | undefined
   readonly signal: AbortSignal
 }
 
 export interface FileReader extends Source {
-  readonly layout: {
-    readonly format: ImportFormat
-    readonly columnNames: string[]
-    readonly columns: ColumnMapping
-  }
+  readonly layout: FileLayout
+  /** True if the file has no bytes, or can itself say that it has no records, as an empty export does. */
+  readonly mayBeEmpty: boolean
   readonly schemas: FileSchemas
   /** Changes when the file changes. */
   readonly fingerprint: string
@@ -44,12 +41,31 @@ export interface FileReader extends Source {
 
 /** @throws AppError with code `invalid-input` if the file cannot be read, or lacks a column of `source.columns`. */
 export async function openFileReader(source: FileSource, options: FileReaderOptions): Promise<FileReader> {
-  const { format, rows: rowsInFile, fingerprint } = await openRows(source)
-  const sample = await readFirstRows(rowsInFile)
+  const input = await openInputFile(source.path, options.signal).catch((error: unknown) => {
+    throw toFileError(error, source.path, 'read')
+  })
+  const { format, rows: rawRows } = await openRows(input, source, options)
+  const {
+    tool,
+    sample,
+    rows: rowsInFile,
+  } = await adaptRows(rawRows, source.columns?.value !== null && options.layoutVersion !== 1)
   const columnNames = [...new Set(sample.flatMap(({ cells }) => [...cells.keys()]))].slice(0, MAX_COLUMNS)
   const columns = chooseColumns(source, columnNames)
-  const notes = new Set(rowsInFile.notes)
-  const droppedNames = source.columns?.value === undefined ? findDroppedColumns(columnNames, columns) : []
+  const chosenTypes = new Map(
+    source.types?.map(({ name, type }) => [findColumn(source, columnNames, name), type]),
+  )
+  const types = columnNames
+    .filter(
+      (name) =>
+        columns.value === null || name === columns.value || name === columns.key || chosenTypes.has(name),
+    )
+    .map((name) => ({ name, type: chosenTypes.get(name) ?? detectType(sample, name) }))
+  const layout = { ...rawRows.layout, format, tool: tool?.name, columnNames, columns, types }
+  const notes = new Set([...rawRows.notes, ...describeUnusedChoices(source, layout)])
+  if (tool?.note !== undefined) notes.add(tool.note)
+  const contentNames = columnNames.filter((name) => !tool?.extraFields?.test(name))
+  const droppedNames = source.columns?.value === undefined ? findDroppedColumns(contentNames, columns) : []
   if (droppedNames.length > 0)
     notes.add(
       `The file looks like an export, so only the column ${columns.value} is the value. Left out: ${droppedNames.slice(0, MAX_NAMED_COLUMNS).join(', ')}. To keep all columns, choose the whole row as the value.`,
@@ -64,9 +80,14 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
   /** The rows of the current chunk, and the fractions of the file before and after it. */
   let span = { firstRow: 0, endRow: 0, from: 0, to: 0 }
   return {
-    layout: { format, columnNames, columns },
+    layout,
+    mayBeEmpty:
+      input.sizeBytes === 0 ||
+      format === 'parquet' ||
+      format === 'avro' ||
+      /^\s*\[\s*\]\s*$|^partition,offset,timestamp,/.test(input.head.toString()),
     schemas,
-    fingerprint,
+    fingerprint: input.fingerprint,
     notes,
     advance: () => {
       rowCount += 1
@@ -86,7 +107,9 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
             from: span.to,
             to: rows.fraction(),
           }
-        const records = chunk.map((row) => toSourceRecord(row, columns, schemas))
+        const records = chunk.map((row) => toSourceRecord(applyTypes(row, chosenTypes), columns, schemas))
+        for (const note of [...rawRows.notes, ...(tool === undefined ? [] : describeBinaryData(records))])
+          notes.add(note)
         if (schemas.hasUsedText)
           notes.add(
             'The line that carries a schema is missing, so the records with this schema are read from their text.',
@@ -97,63 +120,48 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
   }
 }
 
-async function openRows(
-  source: FileSource,
-): Promise<{ format: ImportFormat; rows: FileRows; fingerprint: string }> {
-  if (!path.isAbsolute(source.path))
-    throw new AppError('invalid-input', `“${source.path}” is not an absolute path.`)
-  const { head, size, mtimeMs } = await readHead(source.path).catch((error: unknown) => {
-    throw toFileError(error, source.path, 'read')
-  })
-  const fingerprint = `${size} ${mtimeMs}`
-  if (
-    source.format === 'parquet' ||
-    (source.format === undefined && head.toString('latin1', 0, 4) === 'PAR1')
-  )
-    return { format: 'parquet', rows: readParquet(source.path), fingerprint }
-  if (head[0] === 0x1f && head[1] === 0x8b)
-    throw new AppError(
-      'invalid-input',
-      `${path.basename(source.path)} is compressed with gzip. Unpack it first.`,
-    )
-  const reader = new TextReader(source.path, head)
-  const format = source.format ?? detectFormat(source.path, reader.head)
-  const csv = format === 'csv' ? new CsvReader(reader) : null
+async function adaptRows(rawRows: FileRows, detectsTools: boolean) {
+  const rawSample = await readFirstRows(rawRows)
+  const wrapped = detectsTools && rawSample.length === 1 && rawSample[0] ? unwrapRecords(rawSample[0]) : null
+  const firstRows = wrapped?.slice(0, DETECTION_ROWS) ?? rawSample
+  const tool = detectsTools ? detectTool(firstRows) : undefined
+  const unwrap = (chunk: readonly FileRow[]) =>
+    wrapped === null ? chunk : chunk.flatMap((row) => unwrapRecords(row) ?? row)
   const rows: FileRows = {
-    chunks: () =>
-      csv?.chunks() ??
-      (format === 'json'
-        ? readJsonDocuments(reader)
-        : readLines(reader, format === 'lines' ? 'lines' : 'ndjson')),
-    fraction: () => reader.readBytes / (size || 1),
-    notes: [...(reader.note === null ? [] : [reader.note]), ...(csv?.notes ?? [])],
+    ...rawRows,
+    async *chunks() {
+      for await (const chunk of rawRows.chunks()) yield unwrap(chunk).map((row) => adaptRow(row, tool))
+    },
   }
-  return { format, rows, fingerprint }
+  const sample = firstRows.map((row) => {
+    const adapted = adaptRow(row, tool)
+    return 'cells' in adapted ? adapted : row
+  })
+  return { tool, rows, sample }
 }
 
-async function readHead(filePath: string) {
-  const file = await open(filePath)
-  try {
-    const stats = await file.stat()
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(HEAD_BYTES), 0, HEAD_BYTES, 0)
-    return { head: buffer.subarray(0, bytesRead), size: stats.size, mtimeMs: stats.mtimeMs }
-  } finally {
-    await file.close()
-  }
+function describeUnusedChoices(source: FileSource, layout: FileLayout): string[] {
+  const choices = [
+    ['first row', source.hasHeader, layout.headerLine],
+    ['separator', source.separator, layout.separator],
+    ['sheet', source.sheet, layout.sheet],
+  ] as const
+  return choices.flatMap(([name, chosen, used]) =>
+    chosen !== undefined && used === undefined
+      ? `The choice of the ${name} has no effect on the format ${FORMAT_LABELS[layout.format]}.`
+      : [],
+  )
 }
 
-function detectFormat(filePath: string, head: string): ImportFormat {
-  const extension = path.extname(filePath).toLowerCase()
-  if (extension === '.csv' || extension === '.tsv' || /^\s*"?partition"?[,;\t]"?offset\b/i.test(head))
-    return 'csv'
-  if (extension === '.ndjson' || extension === '.jsonl')
-    return /^\s*(\[\s*\{|\{\s*[\r\n])/.test(head) ? 'json' : 'ndjson'
-  const lines = head.trimStart().split(/[\r\n]+/, 10)
-  if (lines[0]?.startsWith('{') && lines.some((line) => line.startsWith('{') && isJson(line))) return 'ndjson'
-  return extension === '.json' || /^\s*(\[\s*\{|\{\s*")/.test(head) ? 'json' : 'lines'
+function describeBinaryData(records: readonly SourceRecord[]): string[] {
+  const payloads = records.flatMap((record) => [record.key(), record.value()])
+  return [
+    payloads.some((bytes) => bytes?.includes('\ufffd')) &&
+      'Some records contain the replacement character U+FFFD. If they were binary, the program that wrote the file has lost their bytes.',
+    records.some((record) => record.value()?.[0] === 0) &&
+      'The file has binary values without schemas. Schema ids in them stay as they are, and fit only the registry of their source.',
+  ].filter((note) => note !== false)
 }
-
-type GoodRow = Exclude<FileRow, { readonly problem: string }>
 
 async function readFirstRows(rows: FileRows): Promise<GoodRow[]> {
   const sample: GoodRow[] = []
@@ -171,12 +179,7 @@ function chooseColumns(source: FileSource, names: readonly string[]): ColumnMapp
   const choose = (part: keyof ColumnMapping) => {
     const wanted = source.columns?.[part]
     if (wanted === undefined) return detected[part]
-    if (wanted === null || names.includes(wanted)) return wanted
-    const name = names.find((candidate) => normalizeColumnName(candidate) === normalizeColumnName(wanted))
-    if (name !== undefined) return name
-    const known =
-      names.length === 0 ? 'It has no columns.' : `It has ${names.slice(0, MAX_NAMED_COLUMNS).join(', ')}.`
-    throw new AppError('invalid-input', `${path.basename(source.path)} has no column “${wanted}”. ${known}`)
+    return wanted === null ? null : findColumn(source, names, wanted)
   }
   return {
     key: choose('key'),
@@ -185,6 +188,15 @@ function chooseColumns(source: FileSource, names: readonly string[]): ColumnMapp
     timestamp: choose('timestamp'),
     partition: choose('partition'),
   }
+}
+
+function findColumn(source: FileSource, names: readonly string[], wanted: string): string {
+  if (names.includes(wanted)) return wanted
+  const name = names.find((candidate) => normalizeColumnName(candidate) === normalizeColumnName(wanted))
+  if (name !== undefined) return name
+  const known =
+    names.length === 0 ? 'It has no columns.' : `It has ${names.slice(0, MAX_NAMED_COLUMNS).join(', ')}.`
+  throw new AppError('invalid-input', `${path.basename(source.path)} has no column “${wanted}”. ${known}`)
 }
 
 /** True if the offsets of each partition fall. Earlier versions exported in the order of the message browser. */

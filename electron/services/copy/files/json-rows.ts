@@ -8,14 +8,22 @@ import { checkRowLength, type TextReader } from './text-reader.ts'
 const NO_CELLS = new Map<string, Cell>()
 const CUT_OFF = 'The file ends in the middle of this record, so it is probably truncated.'
 
-export async function* readLines(reader: TextReader, format: 'lines' | 'ndjson'): AsyncGenerator<FileRow[]> {
+/** With `fields`, a line of tabs is not empty. */
+export async function* readLines(
+  reader: TextReader,
+  format: 'lines' | 'fields' | 'ndjson',
+): AsyncGenerator<FileRow[]> {
   let line = 0
   for await (const { text, isLast } of reader.wholeLines()) {
     const lines = text.split(/\r\n?|\n/)
     if (!isLast) lines.pop()
     yield lines.flatMap((lineText): FileRow | [] => {
       line += 1
-      if (lineText.trim() === '') return []
+      if (lineText.trim() === '' && !(format === 'fields' && lineText.includes('\t'))) return []
+      if (format === 'ndjson' && reader.hasRawBytes) {
+        if (/^% (Reached end of topic|Auto-selecting) /.test(lineText)) return [] // kcat's stderr
+        if (isJson(lineText)) return { line, text: lineText, cells: readJsonCells(lineText) }
+      }
       if (format === 'ndjson') return toJsonRow(lineText.trim(), line, isLast)
       return lineText.isWellFormed()
         ? { line, cells: NO_CELLS, text: lineText }
@@ -46,8 +54,15 @@ export function readJsonCells(text: string): ReadonlyMap<string, Cell> {
   return new Map(children.map((child) => [child.name, toCell(text, child)]))
 }
 
+/** Returns the fields or items of a cell. A cell that is not a JSON object or array has none. */
+export function readNestedCells(cell: Cell | undefined): ReadonlyMap<string, Cell> {
+  return cell?.json === undefined ? NO_CELLS : readJsonCells(cell.json)
+}
+
 function toCell(text: string, span: JsonSpan): Cell {
-  return span.type === 'null' ? null : { text: readJsonScalar(text, span) }
+  if (span.type === 'null') return null
+  const content = readJsonScalar(text, span)
+  return span.type === 'string' ? { text: content } : { text: content, json: content }
 }
 
 function toJsonRow(text: string, line: number, isAtEnd: boolean): FileRow {

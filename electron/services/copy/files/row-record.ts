@@ -1,4 +1,5 @@
 /** Converts the row of a file to a record. */
+import { isUtf8 } from 'node:buffer'
 import { int64FromJson } from '#broker/base/int64'
 import { isJson } from '#broker/serde/text-decoder'
 import type { RecordHeader } from '#broker/wire/record'
@@ -7,11 +8,11 @@ import { normalizeColumnName } from '#contract/logic/text-table'
 import { Int64 } from '#contract/values'
 import { BadRecordError, SourceRecord } from '../source-record.ts'
 import type { FileSchemas } from '../source-schemas.ts'
-import type { Cell, FileRow } from './file-rows.ts'
+import { isBase64 } from './column-types.ts'
+import { encodeWithEscapes } from './escaped-bytes.ts'
+import { type Cell, type Cells, type FileRow, INVALID_TEXT_PROBLEM, toJsonObject } from './file-rows.ts'
 import { readJsonCells } from './json-rows.ts'
 import { checksumOf, Original, type OriginalPart } from './original.ts'
-
-type Cells = ReadonlyMap<string, Cell>
 
 /** The columns in the exports of Loupe, kcat and other tools. A file with any other column is a table of values. */
 const RECORD_COLUMN =
@@ -24,8 +25,9 @@ const SQL_COLUMN = /^_(key|partition|offset|timestamp|headers|value|bytes)$/
 export function detectColumns(names: readonly string[]): ColumnMapping {
   const find = (pattern: RegExp) => names.find((name) => pattern.test(normalizeColumnName(name))) ?? null
   const findSql = (name: string) => (names.includes(name) ? name : null)
-  const value = find(/^(value|payload)$/)
-  const hasAddress = find(/^partition$/) !== null && find(/^offset$/) !== null
+  const hasAddress = find(/^partition(id)?$/) !== null && find(/^offset$/) !== null
+  const value =
+    find(/^(value|payload)$/) ?? (hasAddress && find(/^key$/) !== null ? find(/^(message|content)$/) : null)
   const isExport =
     hasAddress ||
     (find(/^(key|headers)$/) !== null && names.every((name) => RECORD_COLUMN.test(normalizeColumnName(name))))
@@ -78,6 +80,8 @@ export function toSourceRecord(row: FileRow, columns: ColumnMapping, schemas: Fi
         value: toBytes(cell, original?.headers?.[index], schemas),
       }),
     )
+    if (!headers.every((header) => header.key.isWellFormed()))
+      throw new BadRecordError('The name of a header is not UTF-8.')
     const isText = {
       key: isTextPart(keyCell, original?.key, key),
       value: isTextPart(valueCell, original?.value, value),
@@ -110,15 +114,13 @@ function toWholeValue(text: string | null, cells: Cells): Cell {
   const fields = [...cells].filter(([name]) => !SQL_COLUMN.test(name))
   // SQL has the value in `_value` if it is not a JSON object, and nothing at all for a tombstone.
   if (cells.has('_value') && fields.every(([, cell]) => cell === null)) return cells.get('_value') ?? null
-  const entries = fields.map(
-    ([name, cell]) => `${JSON.stringify(name)}:${cell?.json ?? JSON.stringify(cell?.text ?? null)}`,
-  )
-  return { text: `{${entries.join(',')}}` }
+  return { text: toJsonObject(fields) }
 }
 
 /** Indented JSON has original bytes too, but is still text. */
 function isTextPart(cell: Cell, original: OriginalPart | undefined, bytes: Buffer | null): boolean {
-  if (original === undefined) return cell?.isBase64 !== true
+  if (original === undefined)
+    return cell?.isBase64 !== true && (bytes === null || (bytes[0] !== 0 && isUtf8(bytes)))
   return original.schemaId === undefined && isJson(bytes?.toString() ?? '')
 }
 
@@ -133,12 +135,14 @@ function toBytes(cell: Cell, original: OriginalPart | undefined, schemas: FileSc
   if (originalBytes !== undefined && original?.crc === checksumOf(cell?.text ?? null)) return originalBytes
   if (cell === null) return null
   if (cell.isBase64 === true) {
-    if (cell.text.length % 4 === 0 && !/[^A-Za-z\d+/=]/.test(cell.text))
-      return Buffer.from(cell.text, 'base64')
+    if (isBase64(cell.text)) return Buffer.from(cell.text, 'base64')
     throw new BadRecordError('A payload is marked as base64, but is not valid base64.')
   }
-  if (original?.schemaId === undefined || originalBytes === undefined) return Buffer.from(cell.text)
-  return schemas.encodeEdited(cell.text, { id: original.schemaId, originalBytes })
+  if (original?.schemaId !== undefined && originalBytes !== undefined)
+    return schemas.encodeEdited(cell.text, { id: original.schemaId, originalBytes })
+  const bytes = encodeWithEscapes(cell.text)
+  if (bytes === null) throw new BadRecordError(INVALID_TEXT_PROBLEM)
+  return bytes
 }
 
 function readOriginal(cell: Cell, schemas: FileSchemas): Original | null {
@@ -158,10 +162,18 @@ function readOriginal(cell: Cell, schemas: FileSchemas): Original | null {
   return original
 }
 
-/** Accepts an object, a list of objects with `key` and `value`, and kcat's list of alternating names and values. */
+/** Accepts an object, a list of objects with `key` and `value`, kcat's alternating names and values, and `a:1,b:2`. */
 function readHeaders(cell: Cell): { readonly name: string; readonly cell: Cell }[] {
   const text = cell?.text.trim() ?? ''
-  if (text === '' || text === '[]') return []
+  if (text === '' || text === '[]' || text === 'NO_HEADERS') return []
+  if (/^[^\s:,"{[]+:/.test(text))
+    return (cell?.text ?? '')
+      .trimStart()
+      .split(/,(?=[^\s:,"{[]+:)/)
+      .map((pair) => {
+        const value = pair.slice(pair.indexOf(':') + 1)
+        return { name: pair.slice(0, pair.indexOf(':')), cell: value === 'null' ? null : { text: value } }
+      })
   const problem = 'The headers must be JSON, such as {"trace":"a1"} or [{"key":"trace","value":"a1"}].'
   if (!/^[[{]/.test(text) || !isJson(text)) throw new BadRecordError(problem)
   const entries = [...readJsonCells(text)]
@@ -175,9 +187,13 @@ function readHeaders(cell: Cell): { readonly name: string; readonly cell: Cell }
   }
   return items.map((item) => {
     const fields = readJsonCells(item?.text ?? 'null')
-    const name = fields.get('key')?.text
-    if (name === undefined) throw new BadRecordError(problem)
-    return { name, cell: withEncoding(fields.get('value') ?? null, fields.get('valueEncoding') ?? null) }
+    const name = (findCell(fields, 'key') ?? findCell(fields, 'name'))?.text
+    const valueName = ['value', 'Value', 'stringValue'].find((candidate) => fields.has(candidate))
+    if (name === undefined || (valueName === undefined && fields.size > 1)) throw new BadRecordError(problem)
+    return {
+      name,
+      cell: withEncoding(fields.get(valueName ?? 'value') ?? null, fields.get('valueEncoding') ?? null),
+    }
   })
 }
 
@@ -186,8 +202,11 @@ function readTimestamp(cell: Cell): number | bigint | null {
   if (text === '') return null
   if (/^-?\d{1,15}$/.test(text)) return Number(text)
   if (Int64.safeParse(text).success) return int64FromJson(text)
+  if (/^\d{10}\.\d+$/.test(text)) return Math.round(Number(text) * 1_000) // seconds, as Jackson writes a time
   const [, date, time = '00:00', zone = 'Z'] =
-    /^(\d{4}-\d\d-\d\d)(?:[T ]([\d:.]+) ?(Z|[+-]\d\d(?::?\d\d)?)?)?$/.exec(text) ?? []
+    /^(\d{4}-\d\d-\d\d)(?:[T ]([\d:.]+) ?(Z|[+-]\d\d(?::?\d\d)?)?(?: ?UTC|(?<=Z|[+-]\d\d:\d\d)\[[\w/+-]+\])?)?$/.exec(
+      text,
+    ) ?? []
   const timestampMs = Date.parse(
     `${date}T${time}${zone.replace(/^([+-]\d\d):?(\d\d)?$/, (_, hours, minutes = '00') => `${hours}:${minutes}`)}`,
   )

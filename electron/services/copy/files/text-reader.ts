@@ -1,16 +1,17 @@
 /** Reads a text file of any size in pieces, in the encodings that `decodeTextFile` accepts. */
 import { isUtf8 } from 'node:buffer'
-import { createReadStream } from 'node:fs'
-import path from 'node:path'
 import { AppError } from '#contract/errors'
 import { detectEncoding } from '#contract/logic/text-file'
+import { decodeWithEscapes } from './escaped-bytes.ts'
+import type { InputFile } from './input-file.ts'
 
-const PIECE_BYTES = 256 * 1024
+const KCAT_LINE =
+  /^(\xef\xbb\xbf)?\{"topic":"[^"]*","partition":\d+,"offset":\d+,"(tstype|broker|headers|key)":.*"payload":/m
 
 /** Maximum length of a row. A longer row ends the import, because the reader cannot tell where the next one begins. */
 const MAX_ROW_CHARACTERS = 64 * 1024 * 1024
 
-/** Stands for bytes that are not UTF-8. No valid text contains half a surrogate pair, so `isWellFormed` finds it. */
+/** Stands for an incomplete character. No valid text contains half a surrogate pair, so `isWellFormed` finds it. */
 const INVALID_MARK = '\udfff'
 
 export class TextReader {
@@ -18,11 +19,15 @@ export class TextReader {
   readonly head: string
   readonly note: string | null
   readBytes = 0
-  readonly #path: string
+  /** True for the output of `kcat -J`, whose strings contain any bytes. */
+  readonly hasRawBytes: boolean
+  readonly #file: InputFile
   readonly #encoding: string
 
   /** @throws AppError with code `invalid-input` if the file is not text. */
-  constructor(filePath: string, headBytes: Buffer) {
+  constructor(file: InputFile) {
+    const headBytes = file.head
+    this.hasRawBytes = KCAT_LINE.test(headBytes.toString('latin1'))
     // A few damaged lines in UTF-8 are skipped like other broken lines, instead of rejecting the file.
     const lines = headBytes
       .toString('latin1')
@@ -31,12 +36,13 @@ export class TextReader {
     const validLines = lines.filter((line) => isUtf8(line))
     const isDamagedUtf8 =
       !headBytes.includes(0) && validLines.some((line) => line.some((byte) => byte >= 0x80))
-    const { text, note, encoding } = isDamagedUtf8
-      ? { text: headBytes.toString().replace(/^\ufeff/, ''), note: null, encoding: 'utf-8' }
-      : detectEncoding(path.basename(filePath), headBytes)
+    const { text, note, encoding } =
+      isDamagedUtf8 || this.hasRawBytes
+        ? { text: headBytes.toString().replace(/^\ufeff/, ''), note: null, encoding: 'utf-8' }
+        : detectEncoding(file.name, headBytes)
     this.head = text
     this.note = note
-    this.#path = filePath
+    this.#file = file
     this.#encoding = encoding
   }
 
@@ -45,10 +51,7 @@ export class TextReader {
     const decoder = new TextDecoder(this.#encoding)
     let rest: Buffer = Buffer.alloc(0)
     this.readBytes = 0
-    // The cast is safe, because a stream without an encoding yields buffers.
-    for await (const piece of createReadStream(this.#path, {
-      highWaterMark: PIECE_BYTES,
-    }) as AsyncIterable<Buffer>) {
+    for await (const piece of this.#file.pieces()) {
       const isFirst = this.readBytes === 0
       this.readBytes += piece.length
       if (this.#encoding !== 'utf-8') {
@@ -63,10 +66,12 @@ export class TextReader {
         0,
       )
       rest = bytes.subarray(end)
-      const text = decodeUtf8(bytes.subarray(0, end))
+      const text = decodeWithEscapes(bytes.subarray(0, end))
       yield isFirst ? text.replace(/^\ufeff/, '') : text
     }
-    yield this.#encoding === 'utf-8' ? decodeUtf8(rest) : decoder.decode().replace('\ufffd', INVALID_MARK)
+    yield this.#encoding === 'utf-8'
+      ? decodeWithEscapes(rest)
+      : decoder.decode().replace('\ufffd', INVALID_MARK)
   }
 
   /** Yields pieces that end with a line end, and then the text after the last line end, which can be empty. */
@@ -87,14 +92,4 @@ export class TextReader {
 export function checkRowLength(length: number, subject: string): void {
   if (length > MAX_ROW_CHARACTERS)
     throw new AppError('invalid-input', `${subject} is longer than 64 MiB. Check the format of the file.`)
-}
-
-function decodeUtf8(bytes: Buffer): string {
-  if (isUtf8(bytes)) return bytes.toString()
-  return bytes
-    .toString('latin1')
-    .split('\n')
-    .map((line) => Buffer.from(line, 'latin1'))
-    .map((line) => (isUtf8(line) ? line.toString() : line.toString().replaceAll('\ufffd', INVALID_MARK)))
-    .join('\n')
 }

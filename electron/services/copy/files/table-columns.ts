@@ -1,0 +1,155 @@
+/** Finds the header and the types of a table in its first rows, for CSV and for workbooks. */
+import type { FileSource } from '#contract/copy'
+import { AppError } from '#contract/errors'
+import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
+import { restoreCsvText } from '#contract/logic/csv-text'
+import { describeTitleRows, filledWidth, isTotalRow, type TableRow } from '#contract/logic/text-table'
+import { type Cell, type FileRow, INVALID_TEXT_PROBLEM } from './file-rows.ts'
+
+const DECIMAL_COMMA = /^-?(0|[1-9]\d*)(,\d+)?$/
+/** Numbers, times, booleans, JSON, UUIDs and mail addresses are rarely the names of columns. */
+const DATA_CELL =
+  /^([-+]?\d[\d.,:/ TZe+-]*$|(true|false)$|\{\s*["}]|\[\s*[\d"{\]]|[\da-f]{8}-[\da-f]{4}-|[\w.+-]+@\w)/i
+const PERIOD = /^(19|20)\d\d(-\d\d){0,2}$/
+
+export interface SheetRow extends TableRow {
+  /** Only in a workbook: the indexes of the cells that are text, even if they look like numbers. */
+  readonly textIndexes?: ReadonlySet<number>
+  readonly problem?: string | undefined
+}
+
+/** Returns the JSON for a cell, or null if the cell is text. */
+type CellType = (text: string) => string | null
+
+const toNumber: CellType = (text) => (JSON_NUMBER_PATTERN.test(text) ? text : null)
+const toBoolean: CellType = (text) => (/^(true|false)$/i.test(text) ? text.toLowerCase() : null)
+const fromDecimalComma: CellType = (text) => (DECIMAL_COMMA.test(text) ? text.replace(',', '.') : null)
+
+interface TableOptions extends Pick<FileSource, 'hasHeader' | 'types'> {
+  readonly titleRows: readonly TableRow[]
+  readonly hasDecimalCommas: boolean
+}
+
+export class TableColumns {
+  readonly notes: string[] = []
+  readonly headerLine: number | null
+  readonly #firstLine: number
+  readonly #columns: readonly { readonly name: string; readonly type: CellType | undefined }[]
+  /** The columns that need no further note. */
+  readonly #settledNames: Set<string>
+
+  /** `sample` has no empty rows. @throws AppError with code `invalid-input`. */
+  constructor(
+    sample: readonly SheetRow[],
+    { hasHeader, titleRows, hasDecimalCommas, types: chosenTypes }: TableOptions,
+  ) {
+    const header = (hasHeader ?? judgeFirstRow(sample) !== 'data') ? sample[0] : undefined
+    // Without a header, a row with one cell is no title.
+    const skippedRows = hasHeader === false ? [] : titleRows
+    const rows: readonly SheetRow[] =
+      hasHeader === false ? [...titleRows, ...sample] : sample.slice(header ? 1 : 0)
+    const width = header ? filledWidth(header) : (sample[0]?.cells.length ?? 0)
+    const names = Array.from(
+      { length: width },
+      (_, index) => header?.cells[index]?.trim() || `column${index + 1}`,
+    )
+    const repeatedName = names.find((name, index) => names.indexOf(name) < index)
+    if (repeatedName !== undefined)
+      throw new AppError(
+        'invalid-input',
+        `Line ${header?.line} must name the columns, but has “${repeatedName}” twice. If it is data, set the first row to data.`,
+      )
+    const dataRows = rows.filter(
+      (row) =>
+        row.cells.length >= width &&
+        filledWidth(row) <= width &&
+        !isTotalRow(row) &&
+        row.cells.join() !== header?.cells.join(),
+    )
+    const types = [toNumber, toBoolean, ...(hasDecimalCommas ? [fromDecimalComma] : [])]
+    this.#settledNames = new Set(chosenTypes?.map(({ name }) => name))
+    this.#columns = names.map((name, index) => {
+      const filledRows = dataRows.filter(({ cells }) => cells[index])
+      const type = types.find((candidate) =>
+        filledRows.every((row) => toJson(row, index, candidate) !== null),
+      )
+      const textRows = type
+        ? []
+        : filledRows.filter((row) => types.every((candidate) => toJson(row, index, candidate) === null))
+      if (textRows.length > 0 && 2 * textRows.length <= filledRows.length)
+        this.#noteOnce(name, `is read as text, because line ${textRows[0]?.line} has no plain number in it.`)
+      if (filledRows.length === 0) this.#settledNames.add(name)
+      return { name, type }
+    })
+    this.headerLine = header?.line ?? null
+    this.#firstLine = header ? header.line + 1 : (rows[0]?.line ?? 1)
+    const titleNote = describeTitleRows(skippedRows)
+    if (titleNote !== null) this.notes.push(titleNote)
+    if (hasHeader === undefined && names.some((name) => DATA_CELL.test(name)))
+      this.notes.push(
+        `Line ${this.headerLine} was read as the names of the columns. If it is data, set the first row to data.`,
+      )
+  }
+
+  toRow(row: SheetRow, lacksLineEnd = false): FileRow | [] {
+    const { line, cells } = row
+    if (line < this.#firstLine || (filledWidth(row) === 0 && row.problem === undefined)) return []
+    const problem = row.problem ?? this.#findProblem(row, lacksLineEnd)
+    if (problem !== null) return { line, problem }
+    const entries = this.#columns.map(({ name, type }, index): [string, Cell] => {
+      const text = cells[index] ?? null
+      if (text === null) return [name, null]
+      const json = type ? toJson(row, index, type) : null
+      if (json !== null) return [name, { text, json }]
+      if (type && text !== '')
+        this.#noteOnce(name, `has text in line ${line}, unlike the first rows. Such cells stay text.`)
+      return [name, { text: row.textIndexes ? text : restoreCsvText(text) }]
+    })
+    return { line, text: null, cells: new Map(entries) }
+  }
+
+  #findProblem(row: SheetRow, lacksLineEnd: boolean): string | null {
+    const { cells } = row
+    const width = filledWidth(row)
+    const columns = this.#columns
+    const isCsv = row.textIndexes === undefined
+    if (cells.some((cell) => cell?.isWellFormed() === false)) return INVALID_TEXT_PROBLEM
+    if (columns.every(({ name }, index) => cells[index] === name))
+      return 'The line repeats the names of the columns.'
+    if (width > columns.length)
+      return `The row has ${width} cells, but the table has ${columns.length} columns. ${isCsv ? 'Put double quotes around a value that contains the separator.' : 'Give each column a name.'}`
+    if (isCsv && cells.length < columns.length)
+      return `The row has only ${cells.length} of ${columns.length} cells.${lacksLineEnd ? ' The file is probably truncated.' : ''}`
+    return isTotalRow(row) && columns.some(({ type }) => type !== undefined)
+      ? 'The row looks like the sum below a table.'
+      : null
+  }
+
+  #noteOnce(name: string, text: string): void {
+    if (!this.#settledNames.has(name)) this.notes.push(`The column ${name} ${text}`)
+    this.#settledNames.add(name)
+  }
+}
+
+/** Compares the first row with those below it. */
+export function judgeFirstRow([first, ...rows]: readonly TableRow[]): 'names' | 'data' | 'unknown' {
+  const verdicts = (first?.cells ?? []).map((cell, index) => {
+    const below = rows.flatMap(({ cells }) => cells[index] || [])
+    if (!cell) return 'unknown'
+    if (/^(id|name|key|value|type|email|status|timestamp|\w+_id)$/i.test(cell) && !below.includes(cell))
+      return 'names'
+    if (!below.every((text) => DATA_CELL.test(text))) return 'unknown'
+    if (!DATA_CELL.test(cell)) return below.length > 0 ? 'names' : 'unknown'
+    // As in `sku,2023,2024`.
+    return PERIOD.test(cell) && !below.some((text) => PERIOD.test(text)) ? 'unknown' : 'data'
+  })
+  return (
+    verdicts.find((verdict) => verdict === 'names') ??
+    verdicts.find((verdict) => verdict === 'data') ??
+    'unknown'
+  )
+}
+
+function toJson({ cells, textIndexes }: SheetRow, index: number, type: CellType): string | null {
+  return textIndexes?.has(index) ? null : type(cells[index] ?? '')
+}
