@@ -51,7 +51,8 @@ export function isBase64(text: string): boolean {
 }
 
 function typeOf(cell: FilledCell): ColumnType {
-  if (cell.json === undefined) return cell.isBase64 ? 'base64' : 'text'
+  if (cell.isBase64) return 'base64'
+  if (cell.json === undefined) return 'text'
   if (/^[tf]/.test(cell.json)) return 'boolean'
   return /^[-\d]/.test(cell.json) ? 'number' : 'json'
 }

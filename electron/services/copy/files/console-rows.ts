@@ -14,6 +14,7 @@ const LABEL_COLUMNS: Readonly<Record<string, string>> = {
   Offset: 'offset',
 }
 const HEADERS = /^(NO_HEADERS$|[^\s:,"{[]+:)/
+const SEVERAL_HEADERS = /^[\w.-]+:[^,]*,[\w.-]+:/
 const SUMMARY = /^Processed a total of \d+ messages$/
 
 export function isConsoleOutput(head: string): boolean {
@@ -43,11 +44,20 @@ export function openConsoleRows(reader: TextReader, chosenSeparator: string | un
   // Another separator than a tab can be part of the values, so the number of fields tells less.
   const hasHeaders =
     rows.some(([field]) => field === 'NO_HEADERS') ||
+    isUsual(rows, ([field = '', next]) => next !== undefined && SEVERAL_HEADERS.test(field)) ||
     ((hasLabels || separator === '\t') &&
       isUsual(rows, (fields) => fields.length > 2 && HEADERS.test(fields[0] ?? '')))
   const hasKey = !(hasLabels || hasHeaders) || isUsual(rows, ({ length }) => length > (hasHeaders ? 2 : 1))
   const names = [...(hasHeaders ? ['headers'] : []), ...(hasKey ? ['key'] : [])]
   const notes: string[] = []
+  if (hasKey && !hasHeaders && rows.length > 0 && rows.every(([field = '']) => HEADERS.test(field)))
+    notes.push(
+      'Each key has a colon, like a header. If these are headers, choose the column key for the headers, and no key.',
+    )
+  if (hasHeaders && separator === ',')
+    notes.push(
+      'A comma also separates headers, so records with several headers are misread. Print them with another key.separator.',
+    )
   let hasNull = false
   const toCell = (text = ''): Cell => {
     if (text !== 'null') return { text }

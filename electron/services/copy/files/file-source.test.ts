@@ -183,6 +183,21 @@ describe('an export without original bytes', () => {
   })
 })
 
+it('warns of timestamps in seconds', async () => {
+  expect((await read('a.csv', 'key,value,timestamp\nk,v,1700000000\n')).notes).toContain('times in 1970')
+})
+
+it('uses the exact texts of consume without original bytes, unless a part was edited', async () => {
+  const headers = [{ key: 'h', value: null, valueText: 'null' }]
+  const record = { key: 'a', keyText: '"a"', headers, value: null, valueText: 'null' }
+  expect(
+    (await read('input', JSON.stringify([record, { ...record, key: 'b', value: 1 }]))).rows,
+  ).toMatchObject([
+    { key: '"a"', value: 'null', headers: ['h=null'] },
+    { key: 'b', value: '1' },
+  ])
+})
+
 it('names the columns that it leaves out of a table that looks like an export', async () => {
   const table = 'partition,offset,value,unit\n7,5,3,mm\n'
   expect(await read('disks.csv', table)).toMatchObject({
@@ -209,6 +224,7 @@ describe('the layout', () => {
   it.each([
     ['a.csv', '1,Ann\n2,Bo\n', null, '{"column1":1,"column2":"Ann"}'],
     ['a.csv', 'Ann,2024-01-02\nBo,2024-01-03\n', null, '{"column1":"Ann","column2":"2024-01-02"}'],
+    ['a.csv', '1,2,n/a,\n3,4,5,\n', null, '{"column1":1,"column2":2,"column3":"n/a"}'],
     ['a.csv', 'sku,2023,2024\nx,1,2\n', 1, '{"sku":"x","2023":1,"2024":2}'],
     ['a.csv', 'Ann,Oslo\nBo,Rome\n', 1, '{"Ann":"Bo","Oslo":"Rome"}'],
     ['a.txt', utf16('who\tcity\r\nZoë\tOslo\r\n'), 1, '{"who":"Zoë","city":"Oslo"}'],
@@ -339,6 +355,7 @@ describe('the output of another tool', () => {
       { timestampMs: 5, partition: 2, headers: ['h=a, b', 'h=undefined'], key: 'k', value: 'v\tw' },
     ],
     ['CreateTime:5 | k | null\n', { key: 'k', value: null }],
+    ['a:1,b:2\t{}\n', { key: null, value: '{}', headers: ['a=1', 'b=2'] }],
     ['NO_HEADERS\tv\n', { key: null, value: 'v', headers: [] }],
     ['h:x\tnull\tv\n', { key: null, value: 'v', headers: ['h=x'] }],
     ['{"id":1}\t{"a":1}\n', { key: '{"id":1}', value }],

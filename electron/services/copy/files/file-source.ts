@@ -64,6 +64,14 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
   const layout = { ...rawRows.layout, format, tool: tool?.name, columnNames, columns, types }
   const notes = new Set([...rawRows.notes, ...describeUnusedChoices(source, layout)])
   if (tool?.note !== undefined) notes.add(tool.note)
+  if (
+    sample.some(
+      ({ cells }) => columns.timestamp !== null && /^\d{10}$/.test(cells.get(columns.timestamp)?.text ?? ''),
+    )
+  )
+    notes.add(
+      `The column ${columns.timestamp} is read as milliseconds, which gives times in 1970. If it has seconds, add the JavaScript rule timestamp *= 1000.`,
+    )
   const contentNames = columnNames.filter((name) => !tool?.extraFields?.test(name))
   const droppedNames = source.columns?.value === undefined ? findDroppedColumns(contentNames, columns) : []
   if (droppedNames.length > 0)

@@ -69,8 +69,12 @@ export function toSourceRecord(row: FileRow, columns: ColumnMapping, schemas: Fi
     if (columns.value !== null && !cells.has(columns.value))
       throw new BadRecordError(`The record has no field “${columns.value}”. Write null for a tombstone.`)
     const original = columns.value === null ? null : readOriginal(companion('original'), schemas)
-    const keyCell = encodedCell(columns.key)
-    const valueCell = columns.value === null ? toWholeValue(row.text, cells) : encodedCell(columns.value)
+    const exactCell = (part: 'key' | 'value') =>
+      original?.[part]
+        ? encodedCell(columns[part])
+        : withExactText(encodedCell(columns[part]), cells.get(`${columns[part]}Text`))
+    const keyCell = exactCell('key')
+    const valueCell = columns.value === null ? toWholeValue(row.text, cells) : exactCell('value')
     const key = toBytes(keyCell, original?.key, schemas)
     const value = toBytes(valueCell, original?.value, schemas)
     const timestampMs = readTimestamp(cellOf(columns.timestamp))
@@ -122,6 +126,12 @@ function isTextPart(cell: Cell, original: OriginalPart | undefined, bytes: Buffe
   if (original === undefined)
     return cell?.isBase64 !== true && (bytes === null || (bytes[0] !== 0 && isUtf8(bytes)))
   return original.schemaId === undefined && isJson(bytes?.toString() ?? '')
+}
+
+/** A field such as `keyText` tells the text `null` from null, and keeps quotes. It is ignored after an edit. */
+function withExactText(cell: Cell, exact: Cell | undefined): Cell {
+  if (!exact || !isJson(exact.text)) return cell
+  return readJsonCells(`[${exact.text}]`).get('0')?.text === cell?.text ? exact : cell
 }
 
 function withEncoding(cell: Cell, encoding: Cell): Cell {
@@ -192,7 +202,10 @@ function readHeaders(cell: Cell): { readonly name: string; readonly cell: Cell }
     if (name === undefined || (valueName === undefined && fields.size > 1)) throw new BadRecordError(problem)
     return {
       name,
-      cell: withEncoding(fields.get(valueName ?? 'value') ?? null, fields.get('valueEncoding') ?? null),
+      cell: withEncoding(
+        withExactText(fields.get(valueName ?? 'value') ?? null, fields.get('valueText')),
+        fields.get('valueEncoding') ?? null,
+      ),
     }
   })
 }

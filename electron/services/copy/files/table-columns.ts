@@ -48,7 +48,12 @@ export class TableColumns {
     const skippedRows = hasHeader === false ? [] : titleRows
     const rows: readonly SheetRow[] =
       hasHeader === false ? [...titleRows, ...sample] : sample.slice(header ? 1 : 0)
-    const width = header ? filledWidth(header) : (sample[0]?.cells.length ?? 0)
+    const width = header
+      ? filledWidth(header)
+      : Math.min(
+          sample[0]?.cells.length ?? 0,
+          sample.reduce((most, row) => Math.max(most, filledWidth(row)), 0),
+        )
     const names = Array.from(
       { length: width },
       (_, index) => header?.cells[index]?.trim() || `column${index + 1}`,
@@ -143,11 +148,9 @@ export function judgeFirstRow([first, ...rows]: readonly TableRow[]): 'names' | 
     // As in `sku,2023,2024`.
     return PERIOD.test(cell) && !below.some((text) => PERIOD.test(text)) ? 'unknown' : 'data'
   })
-  return (
-    verdicts.find((verdict) => verdict === 'names') ??
-    verdicts.find((verdict) => verdict === 'data') ??
-    'unknown'
-  )
+  const count = (wanted: string) => verdicts.filter((verdict) => verdict === wanted).length
+  if (count('data') > count('names')) return 'data'
+  return count('names') > 0 ? 'names' : 'unknown'
 }
 
 function toJson({ cells, textIndexes }: SheetRow, index: number, type: CellType): string | null {

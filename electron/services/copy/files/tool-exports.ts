@@ -113,8 +113,9 @@ const TOOLS: readonly Tool[] = [
   {
     name: 'rpk',
     matches: (has, first) =>
-      has('value') && /^topic,(key,)?(value,)?(headers,)?timestamp,partition,offset$/.test(listNames(first)),
-    note: 'A record of rpk without the field value is read as a tombstone.',
+      has('value') &&
+      /^(headers,)?(key,)?offset,partition,timestamp,topic(,value)?$/.test([...first.keys()].sort().join()),
+    note: 'A record without the field value is read as a tombstone.',
     adapt: (cells) => addTombstone(cells, 'value'),
   },
 ]

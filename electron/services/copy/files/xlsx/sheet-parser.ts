@@ -6,7 +6,8 @@ import type { XmlHandler } from './workbook-archive.ts'
 
 /** Excel's last column, XFD. */
 const MAX_COLUMNS = 16_384
-/** Many cells can refer to one long string. */
+/** Many cells can refer to one long string. Excel itself allows 32,767 characters in a cell. */
+const MAX_CELL_CHARACTERS = 128 * 1024
 const MAX_ROW_CHARACTERS = 16 * 1024 * 1024
 
 export class SheetParser implements XmlHandler {
@@ -62,6 +63,8 @@ export class SheetParser implements XmlHandler {
 
   #addCell(text: string): void {
     if (text === '') return
+    if (text.length > MAX_CELL_CHARACTERS)
+      this.#problem ??= `A cell has more than ${MAX_CELL_CHARACTERS} characters.`
     this.#characterCount += text.length
     if (this.#characterCount > MAX_ROW_CHARACTERS)
       throw new PayloadError(`row ${this.#line} is longer than 16 MiB`)
