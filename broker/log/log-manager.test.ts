@@ -9,6 +9,8 @@ import { SeededRandom } from '../base/random.ts'
 import { ignoreCase } from '../testing/case-folding-disk.ts'
 import { append, readAll, TEST_TOPIC_ID } from '../testing/log-fixture.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
+import { encodeMarkerBatch } from '../wire/control-record.ts'
+import { encodeBatch } from '../wire/record-batch-records.ts'
 import { LogManager } from './log-manager.ts'
 import type { LogManagerSettings } from './log-manager-settings.ts'
 import { DEFAULT_LOG_CONFIG } from './log-types.ts'
@@ -49,6 +51,37 @@ describe('LogManager', () => {
     expect(reopenedLog).toMatchObject({ logEndOffset: 2, highWatermark: 1 })
     expect(openManager(disk).hadCleanShutdown).toBe(false)
   })
+
+  it.each(['has failed', 'has not begun'])(
+    'recovers a log after a shutdown at which its recovery %s',
+    async (state) => {
+      const disk = new MemoryDisk()
+      const request = createOpenRequest('orders', 0)
+      const crashingManager = openManager(disk)
+      const log = crashingManager.open(request)
+      const producer = { producerId: 1, producerEpoch: 0 }
+      const records = [{ timestampMs: 1, key: null, value: Buffer.from('aborted') }]
+      const batch = encodeBatch({ ...producer, records, baseSequence: 0, isTransactional: true })
+      log.appendAsLeader(batch, { leaderEpoch: 0, origin: 'client' })
+      const marker = encodeMarkerBatch({ ...producer, isCommit: false, coordinatorEpoch: 0, timestampMs: 1 })
+      log.appendAsLeader(marker, { leaderEpoch: 0, origin: 'coordinator' })
+      crashingManager.closeWithoutWriting()
+      disk.overwrite('/data/orders-0/00000000000000000000.txnindex', Buffer.alloc(0)) // it was not synced
+
+      const stoppingManager = openManager(disk)
+      disk.isFullAt = (path) => path.endsWith('.txnindex')
+      if (state === 'has failed') expect(() => stoppingManager.open(request)).toThrow('disk is full')
+      disk.isFullAt = () => false
+      await stoppingManager.close()
+
+      const manager = openManager(disk)
+      expect(manager.open(request).abortedTransactions(0, 2)).toMatchObject([
+        { firstOffset: 0, lastOffset: 1 },
+      ])
+      await manager.close()
+      expect(openManager(disk).hadCleanShutdown).toBe(true)
+    },
+  )
 
   it('writes files in the same format as Kafka', async () => {
     const disk = new MemoryDisk()

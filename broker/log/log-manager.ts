@@ -69,6 +69,8 @@ export class LogManager {
   /** Future replicas in this directory. */
   readonly futureLogs: FutureLogs
   readonly #logs = new Map<string, PartitionLog>()
+  /** The partition folders whose recovery has not run, or has failed. While there is one, no shutdown is clean. */
+  readonly #unrecoveredNames = new Set<string>()
   readonly cleaner: LogCleaner
   readonly #checkpoints: LogCheckpoints
   readonly #timers = new Set<CancelTimer>()
@@ -122,6 +124,9 @@ export class LogManager {
       onCleaned: (log) => this.#afterCleaning(log),
     })
     this.hadCleanShutdown = takeCleanShutdownMark(disk, options.directory)
+    for (const { name, isDirectory } of this.hadCleanShutdown ? [] : entries)
+      if (isDirectory && !name.endsWith(DELETE_SUFFIX) && parsePartitionDirectoryName(name) !== null)
+        this.#unrecoveredNames.add(name)
   }
 
   /** Starts the periodic tasks: retention, compaction, flushing (`flush.ms`) and checkpoints. */
@@ -212,7 +217,8 @@ export class LogManager {
     }
     if (openLog !== undefined) this.delete(topic, partition)
     wrapDiskErrors(`Preparing ${name}`, () => this.#preparePartitionFolder(name, request))
-    return this.#openLog(name, { ...request, hadCleanShutdown: this.hadCleanShutdown })
+    const hadCleanShutdown = this.hadCleanShutdown && !this.#unrecoveredNames.has(name)
+    return this.#openLog(name, { ...request, hadCleanShutdown })
   }
 
   /**
@@ -275,6 +281,7 @@ export class LogManager {
   ): PartitionLog {
     const correctCheckpoints = () =>
       this.#runAndLogErrors('checkpoint', () => this.#checkpoints.correct(name))
+    this.#unrecoveredNames.add(name) // a failure can leave an index half rebuilt
     const log = PartitionLog.open({
       ...request,
       directory: this.#folders.pathOf(name),
@@ -289,6 +296,7 @@ export class LogManager {
         if (!this.#isStartOffsetCheckpointDeferred) this.#writeStartOffsetsIfChanged()
       },
     })
+    this.#unrecoveredNames.delete(name)
     this.#logs.set(name, log)
     correctCheckpoints() // recovery may have truncated the log
     return log
@@ -307,6 +315,7 @@ export class LogManager {
     this.#checkpoints.set(name, {})
     const delayMs = log?.config.fileDeleteDelayMs ?? 0
     wrapDiskErrors(`Deleting ${name}`, () => this.#scheduleDeletion(name, delayMs))
+    this.#unrecoveredNames.delete(name)
   }
 
   /**
@@ -347,14 +356,14 @@ export class LogManager {
   }
 
   /**
-   * Closes every log. If all logs close cleanly, this method writes the clean shutdown file, and the next startup skips
-   * recovery. Never throws: errors are logged, and the next startup recovers the logs.
+   * Closes every log. If all logs were recovered and close cleanly, this method writes the clean shutdown file, and the
+   * next startup skips recovery. Never throws: errors are logged, and the next startup recovers the logs.
    */
   async close(): Promise<void> {
     if (this.#isClosed) return
     this.#stopTimers()
     await this.futureLogs.close()
-    let isClean = true
+    let isClean = this.#unrecoveredNames.size === 0
     for (const log of this.#logs.values()) {
       try {
         await log.close()
