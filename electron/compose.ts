@@ -259,7 +259,7 @@ function createClusterHost(
         runtime: createClientRuntime(credentials),
         schemaRegistry: clusterHost.registryEndpoint,
         isWatched: () => workspace.windowCount > 0,
-        findUnusedConnectWorker: () => clusterHost.unusedConnectWorker,
+        findUnusedConnectWorker: () => clusterHost.services.unusedConnectWorker,
         onError: (message) => logger.warn('demo', { message }),
       }),
   })
@@ -328,7 +328,7 @@ function createMonitors(
     logger: logger.child('history'),
     intervalMs: sampleIntervalMs,
     onSample: (connectionId, sample) => collector.getOrCreateSampler(connectionId).queueLagSample(sample),
-    isReady: (connectionId) => clusters.find(connectionId)?.host.isDemoStarting !== true,
+    isReady: (connectionId) => clusters.find(connectionId)?.host.demo.isStarting !== true,
     connectedIds: () => connections.connectedIds(),
     client: (connectionId) => connections.client(connectionId),
   })
@@ -478,7 +478,7 @@ function createFlow(
     listConnectUrls: (id) => listConnectUrls({ connections, clusters }, id),
     isKsqlRunning: (id) =>
       isLocalId(id)
-        ? clusters.get(id).host.isServiceRunning('ksql')
+        ? clusters.get(id).host.services.isThreadRunning('ksql')
         : ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
   })
 }
@@ -509,7 +509,7 @@ function listConnectUrls(
   id: ConnectionId,
 ) {
   if (!isLocalId(id)) return splitConnectUrls(connections.profileOf(id).security.connectUrls)
-  return clusters.get(id).host.isServiceRunning('connect') ? [undefined] : []
+  return clusters.get(id).host.services.isThreadRunning('connect') ? [undefined] : []
 }
 
 async function openCommandEndpoint(

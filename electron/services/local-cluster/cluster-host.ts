@@ -1,70 +1,45 @@
 /**
- * Manages one local cluster of the app. Opens the data directory at the first start, starts and stops the cluster, runs the
- * demo data generator, and notifies listeners about changes.
+ * The life cycle of one local cluster of the app. Opens the data directory at the first start, starts and stops the
+ * cluster with its services and its demo, and notifies listeners about changes.
  */
 
 import { randomUUID } from 'node:crypto'
 import path from 'node:path'
 import {
   type ClientAccess,
-  type ClusterServices,
-  type ConnectOptions,
   type ContainerOptions,
-  containerAddressesOf,
   defaultContainerPort,
   findPortRange,
-  hasUsedConnect,
-  internalAccessOf,
   type KafkaRelease,
-  type KsqlOptions,
   type LocalCluster,
   openLocalCluster,
   type PasswordStore,
   type PortChange,
-  type ServiceName,
-  startServices,
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
-import { describeError, type Logger } from '#broker/base/logger'
+import { describeError } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
 import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
 import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { AppError } from '#contract/errors'
-import type { NodeAction } from '#contract/local-cluster'
 import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { createEmptyStatus, type HostStatus, toClusterStatus } from './cluster-status.ts'
-import { type DemoDelays, TrafficLog } from './traffic.ts'
+import { HostedDemo, type HostedDemoOptions } from './hosted-demo.ts'
+import { HostedServices, type HostedServicesOptions } from './hosted-services.ts'
+import { NodeActions } from './node-actions.ts'
+import { TrafficLog } from './traffic.ts'
 import { withClusterErrors } from './with-cluster-errors.ts'
 
-/** A handle to the running demo data generator (`resources/demo`). */
-export interface RunningDemo {
-  readonly recordsPerSec: () => number
-  readonly error: () => string | null
-  readonly delays: () => DemoDelays
-  stop(): Promise<void>
-}
-
-type InternalAccess = ReturnType<typeof internalAccessOf>
-
-export interface ClusterHostOptions {
+export interface ClusterHostOptions extends HostedDemoOptions, HostedServicesOptions {
   readonly clock: Clock
-  readonly logger: Logger
   readonly dataDirectory: string
   readonly isEphemeral: boolean
   /** Read at each start. */
   readonly settings: ClusterSettingsStore
   /** If true, the start fails if a port is in use. Default: the cluster moves to higher ports. */
   readonly isPortStrict?: boolean
-  /** Is added to the default port of each service. */
-  readonly servicePortOffset?: number
   readonly onPortsChanged?: ((portChange: PortChange) => void) | undefined
-  readonly startDemo: (access: InternalAccess) => RunningDemo
-  /** The services that run beside the brokers. Default: none. */
-  readonly serviceNames?: readonly ServiceName[]
-  readonly connect?: ConnectOptions
-  readonly ksql?: KsqlOptions
-  readonly isDemoEnabled: boolean
   readonly passwordStore?: PasswordStore
   /** Returns the static broker configs. */
   readonly readConfigs?: () => Readonly<Record<string, string>>
@@ -76,13 +51,13 @@ export class ClusterHost {
   /** Set while a node runs. */
   #stopTimer: (() => void) | null = null
   readonly traffic = new TrafficLog()
+  readonly demo: HostedDemo
+  readonly services: HostedServices
+  readonly actions: NodeActions
   #cluster: LocalCluster | null = null
-  #demo: RunningDemo | null = null
-  #services: ClusterServices | null = null
-  #isDemoEnabled: boolean
   /** Changes when the data is deleted or replaced. */
   #dataId = randomUUID()
-  /** True during `whileStopped`. Actions on nodes are not queued, so they are refused. */
+  /** True during `whileStopped`. */
   #isDataInUse = false
   #isDisposed = false
   #error: string | null = null
@@ -95,7 +70,15 @@ export class ClusterHost {
 
   constructor(options: ClusterHostOptions) {
     this.#options = options
-    this.#isDemoEnabled = options.isDemoEnabled
+    this.demo = new HostedDemo(options, () => this.#cluster)
+    this.services = new HostedServices(options)
+    this.actions = new NodeActions({
+      logger: options.logger,
+      cluster: () => this.#cluster,
+      isDataInUse: () => this.#isDataInUse,
+      onNodeStarted: () => this.demo.start(),
+      onChange: () => this.#notify(),
+    })
   }
 
   get cluster(): LocalCluster | null {
@@ -110,11 +93,6 @@ export class ClusterHost {
   /** Changes with each restored snapshot; undefined if there has been none. */
   get restoreId(): string | undefined {
     return this.#cluster?.directory.description.restoreId
-  }
-
-  /** True until the demo has written its history and produces at its normal rate. */
-  get isDemoStarting(): boolean {
-    return this.#isDemoEnabled && (this.#demo?.recordsPerSec() ?? 0) === 0
   }
 
   /** The state of each node. */
@@ -148,7 +126,7 @@ export class ClusterHost {
 
   /** URL of the schema registry; null while it is not running. */
   get schemaRegistry(): string | null {
-    return this.#services?.urls.schemaRegistry ?? null
+    return this.services.running?.urls.schemaRegistry ?? null
   }
 
   /**
@@ -156,31 +134,18 @@ export class ClusterHost {
    * running.
    */
   get registryEndpoint(): RegistryEndpoint | null {
-    const endpoint = this.#services?.schemaRegistry?.endpoint
+    const endpoint = this.services.running?.schemaRegistry?.endpoint
     return endpoint === undefined ? null : { ...endpoint, isBuiltIn: true, dataId: this.#dataId }
   }
 
   /** The endpoint of Kafka Connect, with the same credentials. Null while the cluster is not running. */
   get connectEndpoint(): HttpEndpoint | null {
-    return this.#services?.connect?.endpoint ?? null
+    return this.services.running?.connect?.endpoint ?? null
   }
 
   /** The endpoint of streaming SQL, with the same credentials. Null while the cluster is not running. */
   get ksqlEndpoint(): HttpEndpoint | null {
-    return this.#services?.ksql?.endpoint ?? null
-  }
-
-  /** True if a request to the service would not start its thread. */
-  isServiceRunning(name: 'connect' | 'ksql'): boolean {
-    return this.#services?.[name]?.isThreadRunning === true
-  }
-
-  /** Kafka Connect, if its thread runs and it has never had a connector. */
-  get unusedConnectWorker(): { readonly endpoint: HttpEndpoint; readonly folder: string } | null {
-    const connect = this.#services?.connect
-    const folder = this.#options.connect?.allowedFolders?.[0]
-    if (connect?.isThreadRunning !== true || folder === undefined || this.#cluster === null) return null
-    return hasUsedConnect(this.#cluster) ? null : { endpoint: connect.endpoint, folder }
+    return this.services.running?.ksql?.endpoint ?? null
   }
 
   /** The folder that contains the client config files; undefined if the cluster is not secured. */
@@ -201,12 +166,7 @@ export class ClusterHost {
   }
 
   status(): HostStatus {
-    const demo = {
-      isEnabled: this.#isDemoEnabled,
-      isRunning: this.#demo !== null,
-      recordsPerSec: this.#demo?.recordsPerSec() ?? 0,
-      error: this.#demo?.error() ?? null,
-    }
+    const demo = this.demo.status()
     if (this.#cluster === null) {
       return {
         ...createEmptyStatus(this.#options),
@@ -215,17 +175,11 @@ export class ClusterHost {
         state: this.#error === null ? 'stopped' : 'failed',
       }
     }
-    const { schemaRegistry } = this
-    const containers = containerAddressesOf(this.#cluster, this.#services)
     return {
       ...toClusterStatus(this.#cluster),
       readyMs: this.#startDurationMs,
       demo,
-      schemaRegistry,
-      connect: this.#services?.urls.connect ?? null,
-      ksql: this.#services?.urls.ksql ?? null,
-      restProxy: this.#services?.urls.restProxy ?? null,
-      containers: containers ? { ...containers, schemaRegistry: containers.schemaRegistry ?? null } : null,
+      ...this.services.addresses(this.#cluster),
       error: this.#error ?? this.#containerProblem,
     }
   }
@@ -251,7 +205,7 @@ export class ClusterHost {
     }
     this.#cluster ??= await this.#openCluster(brokerCount)
     await this.#startAll(this.#cluster)
-    this.#startDemo()
+    this.demo.start()
   }
 
   /**
@@ -328,7 +282,7 @@ export class ClusterHost {
     this.#notify() // makes listeners close the clients that use the old credentials
     this.#cluster = await this.#openCluster(brokerCount)
     await this.#startAll(this.#cluster)
-    this.#startDemo()
+    this.demo.start()
   }
 
   /** Selects free ports for containers. @throws AppError with code `invalid-input` if `bindHost` cannot be bound. */
@@ -355,101 +309,12 @@ export class ClusterHost {
       cluster.directory.clear()
       this.#dataId = randomUUID()
       await this.#startAll(cluster)
-      this.#startDemo()
+      this.demo.start()
     })
-  }
-
-  /** @throws AppError with code `cluster-error` or `not-found`. */
-  async act(nodeId: number, action: NodeAction): Promise<void> {
-    const cluster = this.#requireNode(nodeId)
-    await withClusterErrors(() => cluster.act(nodeId, action))
-    if (action === 'start' || action === 'restart') this.#startDemo()
-    this.#notify()
-  }
-
-  /** @throws AppError with code `cluster-error` if the node is not running, or `not-found` if it does not exist. */
-  freeze(nodeId: number, seconds: number): void {
-    const cluster = this.#requireNode(nodeId)
-    if (getNodeState(cluster, nodeId) !== 'running')
-      throw new AppError('cluster-error', `Node ${nodeId} is not running. Only a running node can be frozen.`)
-    cluster.freeze(nodeId, seconds * SECOND_MS)
-    this.#notify()
-  }
-
-  /** Resolves when the new broker accepts requests. @throws AppError with code `cluster-error`. */
-  addBroker(): Promise<void> {
-    return this.#withCluster(async (cluster) => void (await cluster.addBroker()))
-  }
-
-  /**
-   * Resolves when the reassignment of the broker's replicas has started. @throws AppError with code `cluster-error` or
-   * `not-found`.
-   */
-  async removeBroker(nodeId: number): Promise<void> {
-    this.#requireNode(nodeId)
-    await this.#withCluster(async (cluster) => {
-      const { ended } = await cluster.removeBroker(nodeId)
-      ended.catch((error: unknown) =>
-        this.#options.logger.error('removing a broker failed', { error: describeError(error) }),
-      )
-    })
-  }
-
-  /**
-   * Simulates a network partition that isolates the given groups of nodes from each other. An empty list reconnects all
-   * nodes. @throws AppError with code `cluster-error` or `not-found`.
-   */
-  async cutOff(groups: readonly (readonly number[])[]): Promise<void> {
-    for (const nodeId of groups.flat()) this.#requireNode(nodeId)
-    await this.#withCluster((cluster) => cluster.cutOff(groups))
-  }
-
-  /** Adds `latencyMs` to each disk write and flush of a node. @throws AppError with code `not-found`. */
-  async slowDisk(nodeId: number, latencyMs: number): Promise<void> {
-    this.#requireNode(nodeId)
-    await this.#withCluster((cluster) => cluster.slowDisk(nodeId, latencyMs))
-  }
-
-  /** @throws AppError with code `cluster-error`. */
-  delayRacks(delayMs: number): Promise<void> {
-    return this.#withCluster((cluster) => cluster.delayRacks(delayMs))
-  }
-
-  /** @throws AppError with code `cluster-error`. */
-  async actOnRack(rack: string, action: 'lose' | 'restore'): Promise<void> {
-    this.#refuseDuringSnapshot()
-    await this.#withCluster((cluster) =>
-      action === 'lose' ? cluster.loseRack(rack) : cluster.restoreRack(rack),
-    )
-  }
-
-  async #withCluster(act: (cluster: LocalCluster) => Promise<void> | void): Promise<void> {
-    const cluster = this.#cluster
-    if (cluster === null) throw new AppError('cluster-error', 'The local cluster has not been started.')
-    await withClusterErrors(async () => act(cluster))
-    this.#notify()
-  }
-
-  #requireNode(nodeId: number): LocalCluster {
-    const cluster = this.#cluster
-    if (cluster === null || !cluster.hasNode(nodeId))
-      throw new AppError('not-found', `Node ${nodeId} does not exist.`)
-    this.#refuseDuringSnapshot()
-    return cluster
-  }
-
-  #refuseDuringSnapshot(): void {
-    if (this.#isDataInUse)
-      throw new AppError(
-        'cluster-error',
-        'The data of the cluster is being copied. Wait until that ends, or stop it.',
-      )
   }
 
   async setDemo(isEnabled: boolean): Promise<void> {
-    this.#isDemoEnabled = isEnabled
-    if (isEnabled) this.#startDemo()
-    else await this.#stopDemo()
+    await this.demo.setEnabled(isEnabled)
     this.#notify()
   }
 
@@ -499,32 +364,12 @@ export class ClusterHost {
       throw error
     }
     if (isFullStart) this.#startDurationMs = cluster.readyMs
-    await this.#startServices(cluster)
-  }
-
-  /** Logs a failure instead of throwing, because the cluster is useful without its services. */
-  async #startServices(cluster: LocalCluster): Promise<void> {
-    const { serviceNames: names = [], connect, ksql, logger, servicePortOffset: portOffset } = this.#options
-    const onError = (error: string) => logger.error('a service of the local cluster failed', { error })
-    try {
-      this.#services ??= await startServices(cluster, {
-        names,
-        connect,
-        ksql,
-        port: null,
-        portOffset,
-        onError,
-      })
-    } catch (error) {
-      onError(describeError(error))
-    }
+    await this.services.start(cluster)
   }
 
   async #stopDemoAndServices(): Promise<void> {
-    await this.#stopDemo()
-    const services = this.#services
-    this.#services = null
-    await services?.stop()
+    await this.demo.stop()
+    await this.services.stop()
   }
 
   async #closeCluster(): Promise<void> {
@@ -532,18 +377,6 @@ export class ClusterHost {
     const cluster = this.#cluster
     this.#cluster = null
     await cluster?.dispose()
-  }
-
-  #startDemo(): void {
-    const cluster = this.#cluster
-    if (!this.#isDemoEnabled || this.#demo !== null || cluster === null || cluster.state === 'stopped') return
-    this.#demo = this.#options.startDemo(internalAccessOf(cluster))
-  }
-
-  async #stopDemo(): Promise<void> {
-    const demo = this.#demo
-    this.#demo = null
-    await demo?.stop()
   }
 
   #enqueue(task: () => Promise<void>): Promise<void> {
@@ -566,7 +399,8 @@ export class ClusterHost {
   #recordTraffic(): void {
     for (const { nodeId, metrics } of this.#cluster?.nodes ?? [])
       this.traffic.addNodeReadings(nodeId, metrics?.recordCounts ?? [])
-    if (this.#demo !== null) this.traffic.addDemoDelays(this.#options.clock.nowMs(), this.#demo.delays())
+    const delays = this.demo.delays()
+    if (delays !== null) this.traffic.addDemoDelays(this.#options.clock.nowMs(), delays)
   }
 
   #notify(): void {
@@ -588,8 +422,4 @@ function isCutOffFromQuorum({ controllers, faults }: LocalCluster, nodeId: numbe
     unreachableNodeIds.includes(controller.nodeId),
   )
   return unreachableControllers.length * 2 >= controllers.length
-}
-
-function getNodeState(cluster: LocalCluster, nodeId: number): string | undefined {
-  return cluster.nodes.find((node) => node.nodeId === nodeId)?.state
 }

@@ -47,7 +47,7 @@ it('ends the log stream when the cluster is replaced, but not when the same clus
   await host.stop()
   await host.start()
   const lineCountBeforeKill = messages.length
-  await host.act(1, 'kill')
+  await host.actions.act(1, 'kill')
   await expect.poll(() => messages.slice(lineCountBeforeKill).join('\n')).toContain('node is killed')
   expect(hasStreamEnded).toBe(false)
   await host.stop()

@@ -55,19 +55,19 @@ export function createLocalClusterService(
       await cluster.host.stop()
       clusters.setStartsWithApp(cluster, false)
     }),
-    node: onCluster(({ host }, { nodeId, action }) => host.act(nodeId, action)),
-    freeze: onCluster(({ host }, { nodeId, seconds }) => host.freeze(nodeId, seconds)),
+    node: onCluster(({ host }, { nodeId, action }) => host.actions.act(nodeId, action)),
+    freeze: onCluster(({ host }, { nodeId, seconds }) => host.actions.freeze(nodeId, seconds)),
     rollingRestart: onCluster(({ rollingRestarts }) => rollingRestarts.start()),
     cancelRollingRestart: onCluster(({ rollingRestarts }) => rollingRestarts.cancel()),
-    addBroker: onCluster(({ host }) => host.addBroker()),
-    removeBroker: onCluster(({ host }, { nodeId }) => host.removeBroker(nodeId)),
+    addBroker: onCluster(({ host }) => host.actions.addBroker()),
+    removeBroker: onCluster(({ host }, { nodeId }) => host.actions.removeBroker(nodeId)),
     cancelBrokerRemoval: onCluster(({ host }) => host.cluster?.cancelRemoval()),
-    cutOff: onCluster(({ host }, { groups }) => host.cutOff(groups)),
-    slowDisk: onCluster(({ host }, { nodeId, latencyMs }) => host.slowDisk(nodeId, latencyMs)),
+    cutOff: onCluster(({ host }, { groups }) => host.actions.cutOff(groups)),
+    slowDisk: onCluster(({ host }, { nodeId, latencyMs }) => host.actions.slowDisk(nodeId, latencyMs)),
     setRacks: onCluster(({ host }, { racks }) => host.setRacks(racks)),
     setRemoteTier: createSetRemoteTier(clusters, dependencies),
-    delayRacks: onCluster(({ host }, { delayMs }) => host.delayRacks(delayMs)),
-    rack: onCluster(({ host }, { rack, action }) => host.actOnRack(rack, action)),
+    delayRacks: onCluster(({ host }, { delayMs }) => host.actions.delayRacks(delayMs)),
+    rack: onCluster(({ host }, { rack, action }) => host.actions.actOnRack(rack, action)),
     reset: onCluster(({ host }, { confirmation }) => {
       requireConfirmation(confirmation, host.cluster?.clusterId, 'cluster id')
       return host.reset()

@@ -27,7 +27,7 @@ const REQUIRED_CONSECUTIVE_CHECKS = 3
 
 export interface RollingRestartManagerOptions {
   readonly clock: Clock
-  readonly host: Pick<ClusterHost, 'nodes' | 'act'>
+  readonly host: Pick<ClusterHost, 'nodes' | 'actions'>
   /** Returns the number of leaderless or under-replicated partitions. Rejects if the cluster does not respond. */
   readonly outOfSyncCount: (signal: AbortSignal) => Promise<number>
 }
@@ -105,7 +105,7 @@ export class RollingRestartManager {
         this.#updateProgress({ nodeId, step: 'waiting' })
         await this.#waitUntilInSync(signal)
         this.#updateProgress({ step: 'restarting' })
-        await this.#options.host.act(nodeId, 'restart')
+        await this.#options.host.actions.act(nodeId, 'restart')
         this.#updateProgress({ step: 'waiting', doneCount: index + 1 })
         if (index + 1 < brokerIds.length) signal.throwIfAborted()
       }

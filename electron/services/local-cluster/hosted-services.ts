@@ -1,0 +1,89 @@
+/** Runs the services beside the brokers of a local cluster, such as the schema registry. */
+import {
+  type ClusterServices,
+  type ConnectOptions,
+  containerAddressesOf,
+  hasUsedConnect,
+  type KsqlOptions,
+  type LocalCluster,
+  type ServiceName,
+  startServices,
+} from '#broker'
+import { describeError, type Logger } from '#broker/base/logger'
+import type { HttpEndpoint } from '#broker/http/http-client'
+
+export interface HostedServicesOptions {
+  readonly logger: Logger
+  /** Is added to the default port of each service. */
+  readonly servicePortOffset?: number
+  /** The services that run beside the brokers. Default: none. */
+  readonly serviceNames?: readonly ServiceName[]
+  readonly connect?: ConnectOptions
+  readonly ksql?: KsqlOptions
+}
+
+export class HostedServices {
+  readonly #options: HostedServicesOptions
+  #cluster: LocalCluster | null = null
+  #services: ClusterServices | null = null
+
+  constructor(options: HostedServicesOptions) {
+    this.#options = options
+  }
+
+  /** Null while the cluster is not running. */
+  get running(): ClusterServices | null {
+    return this.#services
+  }
+
+  /** True if a request to the service would not start its thread. */
+  isThreadRunning(name: 'connect' | 'ksql'): boolean {
+    return this.#services?.[name]?.isThreadRunning === true
+  }
+
+  /** Kafka Connect, if its thread runs and it has never had a connector. */
+  get unusedConnectWorker(): { readonly endpoint: HttpEndpoint; readonly folder: string } | null {
+    const connect = this.#services?.connect
+    const folder = this.#options.connect?.allowedFolders?.[0]
+    if (connect?.isThreadRunning !== true || folder === undefined || this.#cluster === null) return null
+    return hasUsedConnect(this.#cluster) ? null : { endpoint: connect.endpoint, folder }
+  }
+
+  /** The addresses for the status of the cluster. */
+  addresses(cluster: LocalCluster) {
+    const containers = containerAddressesOf(cluster, this.#services)
+    return {
+      schemaRegistry: this.#services?.urls.schemaRegistry ?? null,
+      connect: this.#services?.urls.connect ?? null,
+      ksql: this.#services?.urls.ksql ?? null,
+      restProxy: this.#services?.urls.restProxy ?? null,
+      containers: containers ? { ...containers, schemaRegistry: containers.schemaRegistry ?? null } : null,
+    }
+  }
+
+  /** Logs a failure instead of throwing, because the cluster is useful without its services. */
+  async start(cluster: LocalCluster): Promise<void> {
+    const { serviceNames: names = [], connect, ksql, logger, servicePortOffset: portOffset } = this.#options
+    const onError = (error: string) => logger.error('a service of the local cluster failed', { error })
+    this.#cluster = cluster
+    try {
+      this.#services ??= await startServices(cluster, {
+        names,
+        connect,
+        ksql,
+        port: null,
+        portOffset,
+        onError,
+      })
+    } catch (error) {
+      onError(describeError(error))
+    }
+  }
+
+  async stop(): Promise<void> {
+    this.#cluster = null
+    const services = this.#services
+    this.#services = null
+    await services?.stop()
+  }
+}
