@@ -7,7 +7,7 @@ import { Acl } from './acls.ts'
 import { Reassignment } from './balancer.ts'
 import { ConnectorConfig, ConnectorName, ConnectorOffset, ConnectUrlChoice } from './connect.ts'
 import { mutation, query, stream } from './define.ts'
-import { MAX_RESET_PARTITIONS } from './offsets.ts'
+import { MAX_RESET_PARTITIONS, OffsetsResult } from './offsets.ts'
 import { formatQuotaEntity, QuotaEntity, QuotaName } from './quotas.ts'
 import { RoleDefinition, RoleName } from './roles.ts'
 import { CompatibilityLevel, RegistryMode, SchemaText, SubjectName } from './schemas.ts'
@@ -52,7 +52,10 @@ export const ClusterChange = z.discriminatedUnion('type', [
     /** True to refuse a topic that has records. The undo of `createTopic` must not destroy data. */
     onlyIfEmpty: z.boolean().optional(),
   }),
-  /** Sets committed offsets. Refused if the group has members, or has committed another offset than the expected one. */
+  /**
+   * Saves a snapshot, sets committed offsets and reads them back. Refused if the group has members, or has committed
+   * another offset than the expected one.
+   */
   z.object({
     type: z.literal('groupOffsets'),
     groupId: GroupId,
@@ -69,6 +72,11 @@ export const ClusterChange = z.discriminatedUnion('type', [
       )
       .min(1)
       .max(MAX_RESET_PARTITIONS),
+    /**
+     * Names a reset that the user has just planned, for example `Earliest`. Its offsets are kept within the log, and an
+     * unexpected commit fails only its partition.
+     */
+    reason: z.string().max(1_000).optional(),
   }),
   /** Adds a version to a subject of the schema registry. Creates the subject if it does not exist. */
   z.object({ type: z.literal('registerSchema'), subject: SubjectName, schema: SchemaText }),
@@ -201,6 +209,8 @@ export const ChangeResult = z.object({
   error: z.string().nullable(),
   /** The change that restores the previous value; null when Kafka cannot undo this change. */
   undo: ClusterChange.nullable(),
+  /** The result for each partition of a reset, also if some of them have failed. */
+  offsets: OffsetsResult.optional(),
 })
 export type ChangeResult = z.infer<typeof ChangeResult>
 

@@ -141,27 +141,6 @@ const PlanInput = {
   moved: z.array(PartitionOffset).max(MAX_RESET_PARTITIONS),
 }
 
-const OffsetChangeFields = {
-  ...GroupIdentityFields,
-  offsets: z
-    .array(
-      z.object({
-        ...TopicPartitionFields,
-        /**
-         * The committed offset that the user saw. If the group has committed a different offset since then, the reset
-         * fails for this partition.
-         */
-        expectedOffset: Int64.nullable(),
-        offset: Int64,
-      }),
-    )
-    .min(1)
-    .max(MAX_RESET_PARTITIONS),
-  /** Describes the reset in the snapshot and in the activity log, for example `Earliest`. */
-  reason: Reason,
-  confirmation: Confirmation,
-}
-
 const labelOffsetChange = ({ groupId }: { readonly groupId: string }) => ({
   action: 'change the offsets',
   objectName: groupId,
@@ -224,14 +203,6 @@ export const offsets = {
     }),
     output: z.array(RecordPreview.nullable()),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
-  }),
-  apply: mutation({
-    doc: 'Saves a snapshot of the current offsets, commits the new offsets and reads them back. Kafka rejects the commit while the group has members. Creates the group if it does not exist.',
-    effect: 'cluster-change',
-    input: z.object(OffsetChangeFields),
-    label: labelOffsetChange,
-    output: OffsetsResult,
-    errors: ['not-connected', 'timeout', 'broker-error', 'read-only', 'confirmation-required'],
   }),
   applyWhenEmpty: mutation({
     doc: 'Waits until the group has no members, computes the plan again and applies it. Replaces any reset that is already waiting for this group. Runs in the back end as a job that the user can cancel.',

@@ -11,7 +11,6 @@ import {
   PartitionIndex,
   RecordTimestamp,
   SizeBytes,
-  TopicName,
 } from './values.ts'
 
 /** Maximum number of topics in one request for statistics. */
@@ -135,17 +134,6 @@ export const TopicConsumer = z.object({
 })
 export type TopicConsumer = z.infer<typeof TopicConsumer>
 
-/** A topic to create. */
-export const CreateTopicInput = z.object({
-  connectionId: ConnectionId,
-  name: TopicName,
-  partitionCount: z.number().int().min(1, 'A topic needs at least one partition.').max(10_000),
-  replicationFactor: z.number().int().min(1, 'A topic needs at least one replica.').max(32_767),
-  configs: z.record(z.string(), z.string()),
-  confirmation: Confirmation,
-})
-export type CreateTopicInput = z.infer<typeof CreateTopicInput>
-
 const TopicIdentityFields = { connectionId: ConnectionId, name: z.string() }
 
 /** The `topics` service. */
@@ -191,22 +179,6 @@ export const topics = {
     input: z.object(TopicIdentityFields),
     output: z.array(TopicConsumer),
     errors: ['not-connected', 'timeout', 'broker-error'],
-  }),
-  create: mutation({
-    doc: 'Creates a topic; resolves when its partitions have leaders.',
-    effect: 'cluster-change',
-    input: CreateTopicInput,
-    label: ({ name }) => ({ action: 'create a topic', objectName: name }),
-    output: z.object({ name: z.string(), topicId: z.string().nullable() }),
-    errors: [
-      'broker-error',
-      'invalid-input',
-      'already-exists',
-      'not-connected',
-      'timeout',
-      'read-only',
-      'confirmation-required',
-    ],
   }),
   deleteRecords: mutation({
     doc: 'Permanently deletes the records before the given offset of each partition. The offset -1 deletes all records.',

@@ -394,6 +394,11 @@ function createServices(
     latestSnapshot: (id) => sampler.latestSnapshot(id),
   }
   const ksqlUse = new KsqlUse(connections)
+  const changes = createChangesService(connections, {
+    plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
+    runners: { balancer: core.balancer, ksql: createKsqlRequests(ksqlServers), offsets },
+    clock,
+  })
   const services: AppServices = protectServices(connections, {
     connections: connections.service,
     localCluster: logActions(
@@ -416,7 +421,7 @@ function createServices(
       database,
       workspace,
       readRows: reader.records.readRows,
-      services: { offsets, producing, topics },
+      services: { changes, producing },
     }),
     history: createHistoryService(historySources),
     flow: createFlow(context, core, { historySources, ksqlUse, services: () => services }),
@@ -429,11 +434,7 @@ function createServices(
     schemas: createSchemasService(connections, schemaThread),
     connect: createConnectService(connections),
     mirror: createMirror(context, core, () => services),
-    changes: createChangesService(connections, {
-      plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
-      runners: { balancer: core.balancer, ksql: createKsqlRequests(ksqlServers) },
-      clock,
-    }),
+    changes,
     configFiles: createConfigFilesService({
       jobs,
       readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),

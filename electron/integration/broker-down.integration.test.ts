@@ -1,4 +1,5 @@
 /** Tests the services with a cluster in which one broker was killed. */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -11,6 +12,7 @@ import { ClusterWatches } from '../services/brokers/cluster-watches.ts'
 import type { Connections } from '../services/connections/connections-service.ts'
 import { createGroupsService } from '../services/groups/groups-service.ts'
 import { createTopicsService } from '../services/topics/topics-service.ts'
+import { addTopic, createChanges } from '../testing/changes-fixture.ts'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-down-'))
@@ -36,11 +38,13 @@ beforeAll(async () => {
   })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap)
-  const topicsService = createTopicsService(connections, clock)
-  await topicsService.create(
-    { connectionId, name: 'orders', partitionCount: 4, replicationFactor: 1, configs: {} },
-    context(),
-  )
+  await addTopic(createChanges(connections, dataDirectory), {
+    connectionId,
+    name: 'orders',
+    partitionCount: 4,
+    replicationFactor: 1,
+    configs: {},
+  })
   // The first offset commit creates the offsets topic, whose partitions have leaders on both brokers.
   await connections
     .client(connectionId)

@@ -4,7 +4,6 @@
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { KafkaError } from '#broker'
-import type { AppServices } from '#contract'
 import type { OffsetsResult, PlannedOffset, ResetStrategy } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import {
@@ -80,7 +79,7 @@ async function planReset(strategy: ResetStrategy): Promise<readonly PlannedOffse
   return (await fixture.service.plan(input, callContext())).partitions
 }
 
-type ApplyInput = Parameters<AppServices['offsets']['apply']>[0]
+type ApplyInput = Parameters<OffsetsFixture['reset']>[0]
 
 function toApplyInput(partitions: readonly PlannedOffset[], overrides: Partial<ApplyInput> = {}): ApplyInput {
   const readStartOffsets = partitions.flatMap((row) =>
@@ -98,8 +97,7 @@ function toApplyInput(partitions: readonly PlannedOffset[], overrides: Partial<A
   return { connectionId, groupId, offsets: readStartOffsets, reason: 'Earliest', ...overrides }
 }
 
-const apply = (partitions: readonly PlannedOffset[]) =>
-  fixture.service.apply(toApplyInput(partitions), callContext())
+const apply = (partitions: readonly PlannedOffset[]) => fixture.reset(toApplyInput(partitions), callContext())
 
 const undo = ({ snapshotId }: OffsetsResult) =>
   fixture.service.restore({ connectionId, groupId, snapshotId }, callContext())
@@ -112,7 +110,7 @@ describe('write protection', () => {
     const strategy = { type: 'earliest' } as const
     const snapshot = await service.saveSnapshot({ ...group, reason: 'allowed' }, callContext())
     const changes = [
-      service.apply(input, callContext()),
+      fixture.reset(input, callContext()),
       service.applyWhenEmpty(
         { ...group, strategy, topics: [], selected: null, moved: [], reason: 'Earliest' },
         callContext(),
@@ -130,7 +128,7 @@ describe('write protection', () => {
     const typedGuardConnection = { connectionId: await fixture.connect('typed') }
     const partitions = await planReset({ type: 'earliest' })
     const applyWithConfirmation = (confirmation?: string) =>
-      fixture.service.apply(
+      fixture.reset(
         toApplyInput(partitions, {
           ...typedGuardConnection,
           ...(confirmation === undefined ? {} : { confirmation }),
@@ -211,7 +209,7 @@ describe('an outdated reset plan', () => {
     await consumer.subscribe([topic])
     expect(await consumer.poll({ maxWaitMs: 30_000 })).not.toEqual([])
     await expect(apply(partitions)).rejects.toMatchObject({
-      detail: { kafkaError: 'NON_EMPTY_GROUP' },
+      code: 'broker-error',
       message: expect.stringContaining(`Group ${groupId} has 1 member.`),
     })
     await consumer.close()
@@ -323,7 +321,7 @@ describe('a cluster without OffsetDelete, such as Azure Event Hubs', () => {
       expectedOffset,
       offset: 9,
     }))
-    const { snapshotId, partitions: expected } = await service.apply(
+    const { snapshotId, partitions: expected } = await fixture.reset(
       toApplyInput([], { offsets }),
       callContext(),
     )
@@ -337,4 +335,17 @@ describe('a cluster without OffsetDelete, such as Azure Event Hubs', () => {
     ])
     expect(await readCommittedOffsets()).toEqual({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: 9 })
   })
+})
+
+it('saves a snapshot before a change that has no reason, such as that of an assistant', async () => {
+  const { connectionId, changes, service } = fixture
+  const offsets = [{ topic, partition: 0, offset: 3, metadata: 'm', expectedOffset: 4 }]
+  const change = { type: 'groupOffsets', groupId, offsets } as const
+  expect(await changes.apply({ connectionId, changes: [{ change }] }, callContext())).toMatchObject([
+    { state: 'done' },
+  ])
+  expect(await readCommittedOffsets()).toMatchObject({ [`${topic}-0`]: '3 m' })
+  expect(await service.snapshots({ connectionId, groupId }, callContext())).toMatchObject([
+    { reason: 'Before: Set offsets' },
+  ])
 })

@@ -55,7 +55,7 @@ it('reports what was changed when the coordinator is killed, and undo restores t
     expectedOffset: 1,
     offset: 0,
   }))
-  const applyPromise = service.apply({ ...group, offsets, reason: 'Earliest' }, callContext()).catch(String)
+  const applyPromise = fixture.reset({ ...group, offsets, reason: 'Earliest' }, callContext()).catch(String)
   // The snapshot is saved immediately before the offsets are written, so kill the coordinator as soon as the snapshot
   // exists.
   await expect.poll(() => service.snapshots(group, callContext()), { interval: 1 }).toHaveLength(1)

@@ -67,7 +67,7 @@ async function applyPlan(groupId: string, strategy: ResetStrategy, options = {})
   const offsets = partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
     newOffset === null ? [] : [{ topic, partition, expectedOffset: committedOffset, offset: newOffset }],
   )
-  return service.apply({ connectionId, groupId, offsets, reason: strategy.type }, callContext())
+  return fixture.reset({ connectionId, groupId, offsets, reason: strategy.type }, callContext())
 }
 
 describe('an offset reset plan', () => {

@@ -16,7 +16,7 @@ import { createMessagesService } from '../services/messages/messages-service.ts'
 import { ReaderThread } from '../services/messages/reader-thread.ts'
 import { ProducingService } from '../services/producing/producing-service.ts'
 import { protectServices } from '../services/shared/cluster/write-protection.ts'
-import { createTopicsService } from '../services/topics/topics-service.ts'
+import { addTopic, createChanges } from '../testing/changes-fixture.ts'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-runs-'))
@@ -47,11 +47,13 @@ afterAll(async () => {
 })
 
 async function createTopicAndRunInput(topic: string, overrides: Partial<RunInput> = {}): Promise<RunInput> {
-  const topics = createTopicsService(connections, clock)
-  await topics.create(
-    { connectionId, name: topic, partitionCount: 3, replicationFactor: 1, configs: {} },
-    context(),
-  )
+  await addTopic(createChanges(connections, dataDirectory), {
+    connectionId,
+    name: topic,
+    partitionCount: 3,
+    replicationFactor: 1,
+    configs: {},
+  })
   return {
     connectionId,
     topic,

@@ -1,8 +1,11 @@
 /** Dead letters, stuck groups and topic statistics, with the app's services and a real cluster. */
+
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type RunningCluster, readRecord, startCluster, systemRuntime } from '#broker'
+import { toResetInput } from '#contract/logic/single-change'
 import { buildLatestValuesSql, buildStatisticsSql, TopicStatistics } from '#contract/logic/topic-statistics'
 import { DEAD_LETTER_PAGE_RECORDS, type DeadLetterHeaders, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
+import { addTopic } from '../testing/changes-fixture.ts'
 import { committedOffsets } from '../testing/offsets-fixture.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../testing/sql-fixture.ts'
 
@@ -180,10 +183,13 @@ describe('dead letters', () => {
 
   it('sends the other records if the target refuses one, and remembers only those', async () => {
     const configs = { 'max.message.bytes': '1000' }
-    await app.services.topics.create(
-      { connectionId: app.connectionId, name: 'small', partitionCount: 1, replicationFactor: 1, configs },
-      CALL_CONTEXT,
-    )
+    await addTopic(app.services.changes, {
+      connectionId: app.connectionId,
+      name: 'small',
+      partitionCount: 1,
+      replicationFactor: 1,
+      configs,
+    })
     await Promise.all([app.createTopic('wide'), app.createTopic('c.dlq')])
     await app.produce(
       'c.dlq',
@@ -226,8 +232,12 @@ describe('a stuck group', () => {
       { key: bytes('k'), value: Buffer.from([255, 0]), headers: toHeaders({ trace: '1' }), timestampMs: 5 },
     ])
     const group = { connectionId, groupId: 'billing' }
-    await services.offsets.apply(
-      { ...group, reason: '', offsets: [{ topic: 'e', partition: 0, expectedOffset: null, offset: 6 }] },
+    await services.changes.apply(
+      toResetInput({
+        ...group,
+        reason: '',
+        offsets: [{ topic: 'e', partition: 0, expectedOffset: null, offset: 6 }],
+      }),
       CALL_CONTEXT,
     )
     const topicId = (await explain('e', 6)).record?.topicId ?? null

@@ -17,6 +17,7 @@ import { ReaderThread } from '../services/messages/reader-thread.ts'
 import { ProducingService } from '../services/producing/producing-service.ts'
 import { protectServices } from '../services/shared/cluster/write-protection.ts'
 import { createTopicsService } from '../services/topics/topics-service.ts'
+import { addTopic, createChanges } from '../testing/changes-fixture.ts'
 import { createConnections, PLAINTEXT_SETTINGS, saveConnection } from '../testing/connections-fixture.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-services-'))
@@ -54,10 +55,13 @@ afterAll(async () => {
 })
 
 async function createTopic(name: string, partitionCount = 2): Promise<string> {
-  await topicsService.create(
-    { connectionId, name, partitionCount, replicationFactor: 1, configs: {} },
-    context(),
-  )
+  await addTopic(createChanges(connections, dataDirectory), {
+    connectionId,
+    name,
+    partitionCount,
+    replicationFactor: 1,
+    configs: {},
+  })
   return name
 }
 
@@ -139,14 +143,16 @@ describe('topics', () => {
 
   it('cannot be created with a duplicate name or with more replicas than brokers', async () => {
     const create = (name: string, replicationFactor: number) =>
-      topicsService.create(
-        { connectionId, name, partitionCount: 1, replicationFactor, configs: {} },
-        context(),
-      )
+      addTopic(createChanges(connections, dataDirectory), {
+        connectionId,
+        name,
+        partitionCount: 1,
+        replicationFactor,
+        configs: {},
+      })
     await createTopic('taken')
-    await expect(create('taken', 1)).rejects.toMatchObject({ code: 'already-exists' })
+    await expect(create('taken', 1)).rejects.toThrow('already exists')
     await expect(create('wide', 9)).rejects.toMatchObject({
-      code: 'invalid-input',
       message: expect.stringMatching(/registered brokers/),
     })
   })
@@ -318,10 +324,14 @@ describe('records', () => {
 describe('write protection', () => {
   const tryCreateTopic = (id: ConnectionId, name: string, confirmation?: string) =>
     errorCodeOrDone(
-      topicsService.create(
-        { connectionId: id, name, partitionCount: 1, replicationFactor: 1, configs: {}, confirmation },
-        context(),
-      ),
+      addTopic(createChanges(connections, dataDirectory), {
+        connectionId: id,
+        name,
+        partitionCount: 1,
+        replicationFactor: 1,
+        configs: {},
+        confirmation,
+      }),
     )
 
   it('rejects every change on a read-only connection, even with a confirmation', async () => {

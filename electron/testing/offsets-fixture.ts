@@ -7,6 +7,9 @@ import { type KafkaClient, type RunningCluster, startCluster, systemRuntime } fr
 import { silentLogger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { GuardMode } from '#contract/connections'
+import type { CallContext } from '#contract/define'
+import { type OffsetReset, requireResetResult, toResetInput } from '#contract/logic/single-change'
+import type { OffsetsResult } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import { JobManager } from '../services/jobs/jobs.ts'
 import { createRecordsService } from '../services/messages/records-service.ts'
@@ -15,6 +18,7 @@ import { SnapshotStore } from '../services/offsets/snapshot-store.ts'
 import type { NewActivityEntry } from '../services/shared/cluster/cluster-access.ts'
 import { protectServices } from '../services/shared/cluster/write-protection.ts'
 import { Database } from '../store/database.ts'
+import { createChanges } from './changes-fixture.ts'
 import { createConnections, saveConnection } from './connections-fixture.ts'
 
 export const callContext = () => ({ signal: new AbortController().signal })
@@ -24,6 +28,9 @@ export interface OffsetsFixture {
   readonly client: KafkaClient
   readonly connectionId: ConnectionId
   readonly service: AppServices['offsets']
+  readonly changes: AppServices['changes']
+  /** Applies a reset through `changes`. */
+  readonly reset: (input: OffsetReset, context: CallContext) => Promise<OffsetsResult>
   readonly database: Database
   /** The entries of the activity log. */
   readonly activity: readonly NewActivityEntry[]
@@ -53,11 +60,14 @@ export async function startOffsetsFixture({ brokers = 1 } = {}): Promise<Offsets
     jobs: new JobManager({ clock, recordActivity: () => {} }),
     snapshots: new SnapshotStore({ database, clock, logger: silentLogger }),
   })
+  const changes = createChanges(connections, dataDirectory, { offsets })
   return {
     cluster,
     client,
     connectionId,
     service: protectServices(connections, { offsets }).offsets,
+    changes,
+    reset: (input, context) => changes.apply(toResetInput(input), context).then(requireResetResult),
     database,
     activity,
     connect,

@@ -1,4 +1,5 @@
 /** A fixture for SQL tests and benchmarks. It starts the app's services and connects them to a real cluster. */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -11,6 +12,7 @@ import { ConnectionId } from '#contract/values'
 import { createApp } from '../compose.ts'
 import { createHeadlessPlatform } from '../platform/headless/headless-platform.ts'
 import type { SqlOptions } from '../services/sql/sql-service.ts'
+import { addTopic } from './changes-fixture.ts'
 import { PLAINTEXT_SETTINGS } from './connections-fixture.ts'
 
 export const CALL_CONTEXT = { signal: new AbortController().signal }
@@ -59,10 +61,13 @@ export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOpt
     saveConnection,
     client,
     createTopic: (name: string, partitionCount = 1) =>
-      services.topics.create(
-        { connectionId, name, partitionCount, replicationFactor: 1, configs: { 'retention.ms': '-1' } },
-        CALL_CONTEXT,
-      ),
+      addTopic(services.changes, {
+        connectionId,
+        name,
+        partitionCount,
+        replicationFactor: 1,
+        configs: { 'retention.ms': '-1' },
+      }),
     produce: (topic: string, records: readonly (string | Partial<ProducerRecord>)[]) =>
       Promise.all(
         records.map((record) =>

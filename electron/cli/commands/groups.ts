@@ -1,5 +1,7 @@
 /** `loupe groups` */
+
 import { AppError } from '#contract/errors'
+import { requireResetResult, toResetInput } from '#contract/logic/single-change'
 import type { ResetStrategy } from '#contract/offsets'
 import { UsageError } from '../../options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
@@ -65,7 +67,9 @@ const reset = changeCommand({
     if (confirmation === null) return 0
     const reason = flags.to === undefined ? `Shift by ${flags['shift-by']}` : `To ${flags.to}`
     const { partitions } = await terminal.withoutInterruption(() =>
-      client.offsets.apply({ connectionId, groupId, offsets, reason, confirmation }),
+      client.changes
+        .apply(toResetInput({ connectionId, groupId, offsets, reason, confirmation }))
+        .then(requireResetResult),
     )
     await printRows(call, ['topic', 'partition', 'previousOffset', 'committedOffset', 'error'], partitions)
     const failedCount = partitions.filter(({ error }) => error !== null).length

@@ -20,6 +20,7 @@ import type {
   ChangeContext,
   ChangeDescription,
   ChangeHandler,
+  ChangeOutcome,
   ChangeRunners,
 } from '../shared/cluster/change-handler.ts'
 import { type ClusterAccess, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
@@ -96,8 +97,8 @@ type ApplyInput = Parameters<ChangesService['apply']>[0]
 export interface ChangesOptions {
   readonly plans: StagedChangesStore
   readonly clock: Clock
-  /** Only the changes `reassign` and `streamingSql` need them. */
-  readonly runners?: ChangeRunners
+  /** Only the changes `groupOffsets`, `reassign` and `streamingSql` need them. */
+  readonly runners?: Partial<ChangeRunners>
 }
 
 export function createChangesService(
@@ -111,9 +112,10 @@ export function createChangesService(
     signal: AbortSignal,
   ): ChangeContext => ({
     connectionId,
-    runners: () => {
-      assert(runners !== undefined, 'the service has runners')
-      return runners
+    runner: <Name extends keyof ChangeRunners>(name: Name) => {
+      const runner: ChangeRunners[Name] | undefined = runners?.[name]
+      assert(runner !== undefined, 'the service has the runner', { name })
+      return runner
     },
     client: access.client(connectionId),
     address: access.address(connectionId),
@@ -229,48 +231,56 @@ async function applyChanges(
       continue
     }
     const change = context.changes[index] ?? requestedChange.change
-    const error = await applyChange({ ...requestedChange, change }, description, context)
+    const { error, activity, offsets } = await applyChange(
+      { ...requestedChange, change },
+      description,
+      context,
+    )
     if (!isPermanentDeletionAt(index) && error !== null) haveNonDeletionsSucceeded = false
     const undo = error === null ? await findUndoChange(requestedChange.change, description, context) : null
-    access.recordActivity({
-      connectionId,
-      action: description.action,
-      objectName: description.objectName,
-      before: description.before === null ? null : `${description.property}=${description.before}`,
-      after: description.after === null ? null : `${description.property}=${description.after}`,
-      error,
-      command: description.command,
-      undo,
-      isUndo,
-      ...(error === null ? { change: withoutPassword(change) } : {}),
-    })
+    access.recordActivity(
+      activity ?? {
+        connectionId,
+        action: description.action,
+        objectName: description.objectName,
+        before: description.before === null ? null : `${description.property}=${description.before}`,
+        after: description.after === null ? null : `${description.property}=${description.after}`,
+        error,
+        command: description.command,
+        undo,
+        isUndo,
+        ...(error === null ? { change: withoutPassword(change) } : {}),
+      },
+    )
     results.set(index, {
       target,
       state: error === null ? 'done' : 'failed',
       error,
-      undo,
+      undo: activity?.undo ?? undo,
+      ...(offsets && { offsets }),
     })
   }
   return [...results].sort(([a], [b]) => a - b).map(([, result]) => result)
 }
 
-/** Applies one change. Returns the error message, or null on success. */
+/** Applies one change. */
 async function applyChange(
   { change, expectedBefore }: ApplyInput['changes'][number],
   { before, problem }: ChangeDescription,
   context: ChangeContext,
-): Promise<string | null> {
-  if (problem !== null) return problem
+): Promise<ChangeOutcome> {
+  if (problem !== null) return { error: problem }
   // A topic deletion skips the conflict check: its `before` is the record count, which changes constantly.
   if (change.type !== 'deleteTopic' && expectedBefore !== undefined && expectedBefore !== before)
-    return `Changed by another user to ${before ?? 'nothing'}. Check the change and apply it again.`
+    return {
+      error: `Changed by another user to ${before ?? 'nothing'}. Check the change and apply it again.`,
+    }
   try {
-    await getHandler(change).apply(change, context)
-    return null
+    return (await getHandler(change).apply(change, context)) ?? { error: null }
   } catch (error) {
     if (context.signal.aborted) throw error
     const appError = toAppError(error, 'The change')
-    return appError instanceof Error ? appError.message : String(appError)
+    return { error: appError instanceof Error ? appError.message : String(appError) }
   }
 }
 

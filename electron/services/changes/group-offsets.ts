@@ -1,17 +1,13 @@
-/** Sets committed offsets of a group. This is how a reset is staged, and how it is undone from the activity log. */
-import { int64FromJson } from '#broker/base/int64'
+/** Sets committed offsets of a group. This is how a reset is applied, staged, and undone from the activity log. */
 import { describeError } from '#broker/base/logger'
 import type { ClusterChange } from '#contract/changes'
-import { AppError } from '#contract/errors'
 import type { ChangeContext, ChangeHandler } from '../shared/cluster/change-handler.ts'
 import {
-  assertGroupIsEmpty,
-  assertNoNewCommits,
-  changeOffsets,
-  checkSnapshot,
+  checkOffsetsChange,
   formatOffsets,
   toOffsetsChange,
   toSavedOffsets,
+  toWantedOffsets,
 } from '../shared/cluster/change-offsets.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { readPositions } from '../shared/cluster/group-positions.ts'
@@ -49,40 +45,17 @@ export const groupOffsets: ChangeHandler<Change> = {
     }
     return descriptions
   },
-  apply: async (change, context) => {
-    const { groupState, after } = await readChange(change, context)
-    const results = await changeOffsets(context.client, {
-      groupId: change.groupId,
-      positions: groupState,
-      changes: after,
-      clock: context.clock,
-    })
-    const failures = results.filter(({ error }) => error !== null)
-    if (failures.length > 0)
-      throw new AppError(
-        'broker-error',
-        `${failures.length} of ${results.length} partitions failed: ${failures[0]?.error}`,
-      )
-  },
+  apply: (change, context) => context.runner('offsets').setOffsets(change, context),
 }
 
-async function readChange({ groupId, offsets }: Change, { client, signal }: ChangeContext) {
+async function readChange(change: Change, { client, signal }: ChangeContext) {
+  const { groupId, offsets } = change
   const groupState = await readPositions(client, { groupId, additionalPartitions: offsets }, signal)
-  const after = offsets.map(({ topic, partition, offset, metadata }) => ({
-    topic,
-    partition,
-    offset: offset === null ? null : int64FromJson(offset),
-    metadata,
-  }))
-  let problem = checkSnapshot(groupState, after).rejectedChanges[0]?.reason ?? null
+  let problem: string | null = null
   try {
-    assertGroupIsEmpty(groupState, groupId)
-    assertNoNewCommits(groupState, {
-      savedOffsets: after,
-      expectedOffsets: offsets.map((row) => ({ ...row, committedOffset: row.expectedOffset })),
-    })
+    checkOffsetsChange(groupState, change)
   } catch (error) {
     problem = describeError(error)
   }
-  return { groupState, before: toSavedOffsets(groupState, after), after, problem }
+  return { before: toSavedOffsets(groupState, offsets), after: toWantedOffsets(change), problem }
 }

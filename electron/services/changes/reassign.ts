@@ -14,7 +14,7 @@ export const reassign: ChangeHandler<Extract<ClusterChange, { type: 'reassign' }
         const { title, moves, pace } = change
         const result = await resultOrErrorMessage(
           'Checking the moves',
-          context.runners().balancer.check(change, context),
+          context.runner('balancer').check(change, context),
           context.signal,
         )
         return {
@@ -38,5 +38,5 @@ export const reassign: ChangeHandler<Extract<ClusterChange, { type: 'reassign' }
         }
       }),
     ),
-  apply: (change, context) => context.runners().balancer.start(change, context),
+  apply: (change, context) => context.runner('balancer').start(change, context),
 }

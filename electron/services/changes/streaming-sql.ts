@@ -46,7 +46,7 @@ export const streamingSql: ChangeHandler<SqlChange> = {
   apply: async (change, context) => {
     for (const { text } of await planSteps([change], context)) {
       const input = { ...toScript(text, context), startAt: change.startAt, allowsChanges: true }
-      for await (const line of context.runners().ksql.send('run', input, context)) {
+      for await (const line of context.runner('ksql').send('run', input, context)) {
         const event = KsqlEvent.parse(line)
         if (event.type === 'problem') throw new AppError('invalid-input', event.message)
       }
@@ -61,8 +61,8 @@ function toScript(text: string, { connectionId }: ChangeContext) {
 async function planSteps(changes: readonly SqlChange[], context: ChangeContext) {
   const { listSqlObjects } = await import('../shared/sql-objects.ts') // few commands need the parser
   const catalog = await context
-    .runners()
-    .ksql.call('catalog', { connectionId: context.connectionId }, context)
+    .runner('ksql')
+    .call('catalog', { connectionId: context.connectionId }, context)
   const objects = listSqlObjects(ksql.catalog.output.parse(catalog))
   return changes.map(({ sqlName, statement }) => {
     const current = objects.find(({ name }) => name === sqlName)
@@ -87,7 +87,7 @@ async function planSteps(changes: readonly SqlChange[], context: ChangeContext) 
 async function checkSteps(changes: readonly SqlChange[], context: ChangeContext) {
   const steps = await planSteps(changes, context)
   const script = toScript(steps.map(({ text }) => text).join(''), context)
-  const { problem } = ksql.check.output.parse(await context.runners().ksql.call('check', script, context))
+  const { problem } = ksql.check.output.parse(await context.runner('ksql').call('check', script, context))
   // The server cannot know a topic or a schema that an earlier change creates.
   const plannedTopics = context.changes.flatMap((change) =>
     change.type === 'registerSchema'

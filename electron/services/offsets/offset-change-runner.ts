@@ -18,7 +18,7 @@ import {
   toOffsetsChange,
   toSavedOffsets,
 } from '../shared/cluster/change-offsets.ts'
-import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import type { ClusterAccess, NewActivityEntry } from '../shared/cluster/cluster-access.ts'
 import type { GroupState } from '../shared/cluster/group-positions.ts'
 import type { SnapshotStore } from './snapshot-store.ts'
 
@@ -34,6 +34,8 @@ export interface PermittedChange {
   readonly rejectedChanges: readonly RejectedChange[]
   readonly groupState: GroupState
   readonly command: string | null
+  /** Receives the entry in place of the activity log. */
+  readonly onActivity?: (entry: NewActivityEntry) => void
 }
 
 export class OffsetChangeRunner {
@@ -116,7 +118,16 @@ export class OffsetChangeRunner {
   }
 
   #logActivity(
-    { connectionId, groupId, action = 'Reset offsets', isUndo, reason, changes, command }: PermittedChange,
+    {
+      connectionId,
+      groupId,
+      action = 'Reset offsets',
+      isUndo,
+      reason,
+      changes,
+      command,
+      onActivity = (entry) => this.#access.recordActivity(entry),
+    }: PermittedChange,
     {
       before,
       partitions,
@@ -126,7 +137,7 @@ export class OffsetChangeRunner {
     },
   ): void {
     const failedPartitions = partitions.filter(({ error }) => error !== null)
-    this.#access.recordActivity({
+    onActivity({
       connectionId,
       action,
       objectName: groupId,

@@ -1,21 +1,29 @@
-/** The `offsets` service: previews and applies offset resets, and manages offset snapshots. */
+/** The `offsets` service: previews offset resets, carries out the change `groupOffsets`, and manages offset snapshots. */
+
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { int64FromJson } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
+import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import type { PlannedOffset } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
+import type { ChangeContext, ChangeOutcome, ChangeRunners } from '../shared/cluster/change-handler.ts'
 import {
   assertGroupIsEmpty,
   assertNoNewCommits,
-  checkPlan,
+  checkOffsetsChange,
   checkSnapshot,
   type OffsetChange,
   toSavedOffsets,
 } from '../shared/cluster/change-offsets.ts'
-import { type ClusterAccess, formatKafkaCommand, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import {
+  type ClusterAccess,
+  formatKafkaCommand,
+  type NewActivityEntry,
+  withAppErrors,
+} from '../shared/cluster/cluster-access.ts'
 import { type GroupState, readPositions } from '../shared/cluster/group-positions.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { findFirstRecord, findTargets } from './find-targets.ts'
@@ -52,7 +60,7 @@ interface Plan extends ResetCommand {
 export function createOffsetsService(
   access: ClusterAccess,
   dependencies: OffsetsServiceDependencies,
-): Service {
+): Service & ChangeRunners['offsets'] {
   const { clock, scan, snapshots } = dependencies
   const waitingResets = new WaitingResetManager(dependencies)
   const context = {
@@ -85,8 +93,7 @@ export function createOffsetsService(
           ),
         )
       }),
-    apply: (input, { signal }) =>
-      withAppErrors('Changing offsets', () => applyOffsets(context, input, signal)),
+    setOffsets: (change, changeContext) => setOffsets(context, change, changeContext),
     applyWhenEmpty: (input, { signal }) => applyWhenEmpty(context, input, signal),
     waiting: (input, { signal }) => waitingResets.watch(input, signal),
     stopWaiting: async (input) => {
@@ -167,15 +174,23 @@ function resolveTopics(
   })
 }
 
-async function applyOffsets({ access, changeRunner }: Context, input: InputOf<'apply'>, signal: AbortSignal) {
-  const { connectionId, groupId, offsets, reason } = input
-  return changeRunner.run(input, async () => {
-    const client = access.client(connectionId)
-    const groupState = await readPositions(client, { groupId, additionalPartitions: offsets }, signal)
-    assertGroupIsEmpty(groupState, groupId)
+async function setOffsets(
+  { access, changeRunner }: Context,
+  change: Extract<ClusterChange, { type: 'groupOffsets' }>,
+  { connectionId, client, signal }: ChangeContext,
+): Promise<ChangeOutcome> {
+  const { groupId, reason = 'Set offsets' } = change
+  const isReset = change.reason !== undefined
+  let outcome: ChangeOutcome = { error: null }
+  const onActivity = (activity: NewActivityEntry) => {
+    outcome = { error: activity.error, ...(isReset && { activity }) }
+  }
+  const offsets = await changeRunner.run({ connectionId, groupId }, async () => {
+    const groupState = await readPositions(client, { groupId, additionalPartitions: change.offsets }, signal)
     const command = resetFromFileCommand(access, { connectionId, groupId, groupState })
-    return { ...checkPlan(groupState, offsets), reason, groupState, command }
+    return { ...checkOffsetsChange(groupState, change), reason, groupState, command, onActivity }
   })
+  return isReset ? { ...outcome, offsets } : outcome
 }
 
 async function applyWhenEmpty(context: Context, input: InputOf<'applyWhenEmpty'>, signal: AbortSignal) {

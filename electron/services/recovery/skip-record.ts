@@ -1,6 +1,8 @@
 /** Moves a group past one record. The copy is written first, so a failure never loses the record. */
+
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
+import { requireDone, requireResetResult, toResetInput } from '#contract/logic/single-change'
 import { assertGroupIsEmpty } from '../shared/cluster/change-offsets.ts'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { readPositions } from '../shared/cluster/group-positions.ts'
@@ -50,11 +52,14 @@ export async function skipRecord(context: RecoveryContext, input: Input, signal:
     offsets: [{ topic, partition, expectedOffset, offset: offset + 1 }],
     reason: 'Skip one record',
   }
-  return context.services.offsets.apply(change, { signal }).catch((cause: unknown) => {
-    if (deadLetterTopic === null) throw cause
-    const message = `The record was copied to ${deadLetterTopic}, but not skipped. ${describeError(cause)}`
-    throw new AppError('broker-error', message, { cause })
-  })
+  return context.services.changes
+    .apply(toResetInput(change), { signal })
+    .then(requireResetResult)
+    .catch((cause: unknown) => {
+      if (deadLetterTopic === null) throw cause
+      const message = `The record was copied to ${deadLetterTopic}, but not skipped. ${describeError(cause)}`
+      throw new AppError('broker-error', message, { cause })
+    })
 }
 
 async function copyRecord(
@@ -70,10 +75,8 @@ async function copyRecord(
     const appError = toAppError(error, `Reading ${topic}`)
     if (!(appError instanceof AppError && appError.code === 'not-found')) throw error
     const replicationFactor = (await lookUp(input.topic)).partitions[0]?.replicas.length ?? 1
-    await services.topics.create(
-      { connectionId, name: topic, partitionCount: 1, replicationFactor, configs: {} },
-      { signal },
-    )
+    const change = { type: 'createTopic', topic, partitionCount: 1, replicationFactor, configs: {} } as const
+    requireDone(await services.changes.apply({ connectionId, changes: [{ change }] }, { signal }))
   })
   const addedHeaders = Object.entries({
     'original.topic': input.topic,

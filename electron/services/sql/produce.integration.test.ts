@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RunningCluster, startCluster } from '#broker'
 import { getFormatsStorageKey, type PayloadFormats } from '#contract/messages'
 import type { SqlProduceOptions } from '#contract/sql'
+import { addTopic } from '../../testing/changes-fixture.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 
 let cluster: RunningCluster
@@ -180,16 +181,13 @@ it('uses the schema of the newest record if the topic has no subject', async () 
 })
 
 it('describes the records, and applies the rules of the topic before it writes', async () => {
-  await app.services.topics.create(
-    {
-      connectionId: app.connectionId,
-      name: 'strict',
-      partitionCount: 1,
-      replicationFactor: 1,
-      configs: { 'cleanup.policy': 'compact,delete', 'max.message.bytes': '1000' },
-    },
-    CALL_CONTEXT,
-  )
+  await addTopic(app.services.changes, {
+    connectionId: app.connectionId,
+    name: 'strict',
+    partitionCount: 1,
+    replicationFactor: 1,
+    configs: { 'cleanup.policy': 'compact,delete', 'max.message.bytes': '1000' },
+  })
   const plan = async (text: string) =>
     app.services.sql.planProduce(await inputFor(text, 'strict'), CALL_CONTEXT)
   expect(

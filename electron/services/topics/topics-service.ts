@@ -7,7 +7,7 @@ import type { KafkaClient, TopicMetadata } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import type { CreateTopicInput, PartitionDetail, TopicDetail, TopicSummary } from '#contract/topics'
+import type { PartitionDetail, TopicDetail, TopicSummary } from '#contract/topics'
 import {
   type ClusterAccess,
   formatItemError,
@@ -16,7 +16,6 @@ import {
   withAppErrors,
 } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
-import { createTopic, createTopicCommand } from '../shared/cluster/create-topic.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
 import { readTopicConsumers } from './topic-consumers.ts'
 import { readTopicLags } from './topic-lags.ts'
@@ -65,7 +64,7 @@ export function createTopicsService(access: ClusterAccess, clock: Clock): Topics
       withAppErrors(`Reading the consumers of ${name}`, () =>
         readTopicConsumers(access.client(connectionId), name, signal),
       ),
-    ...createWriteMethods(access, clock),
+    ...createWriteMethods(access),
   }
 }
 
@@ -73,18 +72,8 @@ export function createTopicsService(access: ClusterAccess, clock: Clock): Topics
  * The methods that change the cluster immediately. For changes that the user stages and applies later, see the
  * `changes` service.
  */
-function createWriteMethods(
-  access: ClusterAccess,
-  clock: Clock,
-): Pick<TopicsService, 'create' | 'deleteRecords'> {
+function createWriteMethods(access: ClusterAccess): Pick<TopicsService, 'deleteRecords'> {
   return {
-    create: (input, { signal }) =>
-      withAppErrors(`Creating topic ${input.name}`, () =>
-        runLoggedChange(access, toCreationChange(input), async () => {
-          const topicId = await createTopic(access.client(input.connectionId), input, { clock, signal })
-          return { name: input.name, topicId }
-        }),
-      ),
     deleteRecords: (input, { signal }) =>
       withAppErrors(`Deleting records of ${input.name}`, () =>
         runLoggedChange(access, toRecordDeletionChange(input), async () => {
@@ -102,22 +91,6 @@ function createWriteMethods(
           }))
         }),
       ),
-  }
-}
-
-function toCreationChange(input: CreateTopicInput): LoggedChange<unknown> {
-  const { name, partitionCount } = input
-  return {
-    connectionId: input.connectionId,
-    objectName: name,
-    log: {
-      action: 'Create topic',
-      command: createTopicCommand(input),
-      outcome: () => ({
-        after: partitionCount === 1 ? '1 partition' : `${partitionCount} partitions`,
-        undo: { type: 'deleteTopic', topic: name, onlyIfEmpty: true },
-      }),
-    },
   }
 }
 

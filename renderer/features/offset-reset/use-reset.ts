@@ -4,6 +4,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
+import { requireResetResult, toResetInput } from '#contract/logic/single-change'
 import { OffsetsResult, PlannedOffset } from '#contract/offsets'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useContractStream } from '../../bridge/contract-requests.ts'
@@ -110,7 +111,9 @@ export function useReset(input: ResetInput): Reset {
       const confirmedPlan = await confirmPlan('now')
       if (confirmedPlan === null) return
       const offsets = confirmedPlan.changes
-      const result = await client.offsets.apply({ ...group, offsets, reason, ...confirmedPlan.answer })
+      const result = await client.changes
+        .apply(toResetInput({ ...group, offsets, reason, ...confirmedPlan.answer }))
+        .then(requireResetResult)
       setApplied({ result, planned: confirmedPlan.plan.partitions })
       void refresh()
     },

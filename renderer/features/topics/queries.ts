@@ -1,5 +1,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { type CreateTopicInput, MAX_STATS_TOPICS } from '#contract/topics'
+import type { ClusterChange } from '#contract/changes'
+import { requireDone } from '#contract/logic/single-change'
+import { MAX_STATS_TOPICS } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { brokerQueries, topicQueries } from '../../domain/requests/queries.ts'
@@ -17,13 +19,16 @@ function useInvalidateQueries(): () => Promise<unknown> {
     ])
 }
 
+/** The user has just typed the name of the topic, which is the confirmation. */
 export function useCreateTopic() {
   const client = useClient()
   const connectionId = useConnectionId()
   const invalidateQueries = useInvalidateQueries()
   return useMutation({
-    mutationFn: (input: Omit<CreateTopicInput, 'connectionId'>) =>
-      client.topics.create({ ...input, connectionId }),
+    mutationFn: (change: Extract<ClusterChange, { type: 'createTopic' }>) =>
+      client.changes
+        .apply({ connectionId, changes: [{ change }], confirmation: change.topic })
+        .then(requireDone),
     onSuccess: invalidateQueries,
   })
 }

@@ -78,7 +78,7 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
   }
 }
 
-/** Returns a function that creates the topic. The user has just typed its name, which is the confirmation. */
+/** Returns a function that creates the topic. */
 function useSubmit(createMutation: ReturnType<typeof useCreateTopic>): (draft: TopicDraft) => void {
   const connection = useConnection()
   const openPage = useOpenPage()
@@ -86,7 +86,13 @@ function useSubmit(createMutation: ReturnType<typeof useCreateTopic>): (draft: T
     const { name, partitionCount, replicationFactor } = draft
     if (partitionCount === null || replicationFactor === null) return
     createMutation.mutate(
-      { name, partitionCount, replicationFactor, configs: configOverrides(draft), confirmation: name },
+      {
+        type: 'createTopic',
+        topic: name,
+        partitionCount,
+        replicationFactor,
+        configs: configOverrides(draft),
+      },
       { onSuccess: () => openPage(routes.topic(connection.id, name), { replaces: true }) },
     )
   }

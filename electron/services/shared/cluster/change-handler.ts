@@ -1,12 +1,14 @@
 /** A change handler describes and applies one type of change. The `changes` service lists the handlers. */
+
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Reassignment } from '#contract/balancer'
 import type { ClusterChange } from '#contract/changes'
+import type { OffsetsResult } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import type { ConnectAccess } from '../connect/connect-access.ts'
 import type { createKsqlRequests } from '../ksql-requests.ts'
-import type { ClusterAddress } from './cluster-access.ts'
+import type { ClusterAddress, NewActivityEntry } from './cluster-access.ts'
 
 /** The parts of other services that carry out changes. They neither check the write protection nor log. */
 export interface ChangeRunners {
@@ -16,11 +18,25 @@ export interface ChangeRunners {
     start(plan: Reassignment, context: ChangeContext): Promise<void>
   }
   readonly ksql: ReturnType<typeof createKsqlRequests>
+  readonly offsets: {
+    setOffsets(
+      change: Extract<ClusterChange, { type: 'groupOffsets' }>,
+      context: ChangeContext,
+    ): Promise<ChangeOutcome>
+  }
+}
+
+/** The result of a change that can succeed in part. */
+export interface ChangeOutcome {
+  readonly error: string | null
+  /** Replaces the entry that is derived from the description. */
+  readonly activity?: NewActivityEntry
+  readonly offsets?: OffsetsResult
 }
 
 export interface ChangeContext {
   readonly connectionId: ConnectionId
-  readonly runners: () => ChangeRunners
+  readonly runner: <Name extends keyof ChangeRunners>(name: Name) => ChangeRunners[Name]
   readonly client: KafkaClient
   readonly address: ClusterAddress
   readonly connect: ConnectAccess
@@ -60,7 +76,7 @@ export interface ChangeHandler<Change extends ClusterChange> {
     context: ChangeContext,
   ) => Promise<readonly ChangeDescription[]>
   /** Applies the change. Rejects with the error of the broker or registry. */
-  readonly apply: (change: Change, context: ChangeContext) => Promise<void>
+  readonly apply: (change: Change, context: ChangeContext) => Promise<ChangeOutcome | void>
   /**
    * Returns the change that undoes this change. Called after `apply` has succeeded. If a handler has no `findUndo`, the
    * `undo` from `describe` is used.

@@ -4,7 +4,6 @@ import { type Clock, delay } from '#broker/base/clock'
 import { clampInt64, type Int64, int64FromJson, int64ToJson } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
-import type { AppServices } from '#contract'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'
@@ -67,10 +66,7 @@ interface CheckedChanges {
  * or whose committed offset has changed since the plan was made. Clamps each new offset to the range from the log start
  * offset to the end offset, so that `auto.offset.reset` does not decide where the consumers start.
  */
-export function checkPlan(
-  groupState: GroupState,
-  offsets: Parameters<AppServices['offsets']['apply']>[0]['offsets'],
-): CheckedChanges {
+function checkPlan(groupState: GroupState, offsets: OffsetsChange['offsets']): CheckedChanges {
   return splitChanges(groupState, offsets, (row, position) => {
     const { topic, partition, expectedOffset } = row
     const currentOffset = position?.committedOffset ?? null
@@ -80,8 +76,34 @@ export function checkPlan(
       const changeDescription = committedOffset === null ? 'was deleted' : `changed to ${committedOffset}`
       return `Not changed: the committed offset ${changeDescription} after the plan was made.`
     }
-    return { topic, partition, offset: clampToLog(int64FromJson(row.offset), position), metadata: '' }
+    const offset = row.offset === null ? null : clampToLog(int64FromJson(row.offset), position)
+    return { topic, partition, offset, metadata: row.metadata }
   })
+}
+
+type OffsetsChange = Extract<ClusterChange, { type: 'groupOffsets' }>
+
+/** Checks a change against the group. @throws AppError with code `broker-error` if the whole change is refused. */
+export function checkOffsetsChange(groupState: GroupState, change: OffsetsChange): CheckedChanges {
+  assertGroupIsEmpty(groupState, change.groupId)
+  if (change.reason !== undefined) return checkPlan(groupState, change.offsets)
+  const savedOffsets = toWantedOffsets(change)
+  const expectedOffsets = change.offsets.map((row) => ({ ...row, committedOffset: row.expectedOffset }))
+  assertNoNewCommits(groupState, { savedOffsets, expectedOffsets })
+  const checkedChanges = checkSnapshot(groupState, savedOffsets)
+  const [rejectedChange] = checkedChanges.rejectedChanges
+  if (rejectedChange !== undefined) throw new AppError('broker-error', rejectedChange.reason)
+  return checkedChanges
+}
+
+/** Returns the offsets that a change asks for. */
+export function toWantedOffsets({ offsets }: OffsetsChange): SavedOffset[] {
+  return offsets.map(({ topic, partition, offset, metadata }) => ({
+    topic,
+    partition,
+    offset: offset === null ? null : int64FromJson(offset),
+    metadata,
+  }))
 }
 
 /**

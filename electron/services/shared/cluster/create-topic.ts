@@ -1,4 +1,4 @@
-/** Creates a topic, for the Create dialog and for the `createTopic` change. */
+/** Creates a topic, for the `createTopic` change and for the topic of the roles. */
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { AppError } from '#contract/errors'

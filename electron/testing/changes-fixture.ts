@@ -1,0 +1,40 @@
+/** Lets tests change a cluster the way the UI does. */
+import { systemRuntime } from '#broker'
+import { silentLogger } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import { requireDone } from '#contract/logic/single-change'
+import type { ConnectionId } from '#contract/values'
+import { createChangesService } from '../services/changes/changes-service.ts'
+import type { ChangeRunners } from '../services/shared/cluster/change-handler.ts'
+import { protectServices } from '../services/shared/cluster/write-protection.ts'
+import { StagedChangesStore } from '../store/staged-changes-store.ts'
+import type { createConnections } from './connections-fixture.ts'
+
+/** Returns the `changes` service, with write protection. */
+export function createChanges(
+  connections: ReturnType<typeof createConnections>,
+  dataDirectory: string,
+  runners: Partial<ChangeRunners> = {},
+): AppServices['changes'] {
+  const plans = new StagedChangesStore(dataDirectory, silentLogger)
+  const changes = createChangesService(connections, { plans, clock: systemRuntime.clock, runners })
+  return protectServices(connections, { changes }).changes
+}
+
+interface NewTopic {
+  readonly connectionId: ConnectionId
+  readonly name: string
+  readonly partitionCount: number
+  readonly replicationFactor: number
+  readonly configs: Record<string, string>
+  readonly confirmation?: string | undefined
+}
+
+export async function addTopic(
+  changes: AppServices['changes'],
+  { connectionId, confirmation, name, ...settings }: NewTopic,
+): Promise<void> {
+  const change = { type: 'createTopic', topic: name, ...settings } as const
+  const { signal } = new AbortController()
+  requireDone(await changes.apply({ connectionId, changes: [{ change }], confirmation }, { signal }))
+}
