@@ -1,7 +1,7 @@
 /**
  * Runs Kafka clients that are not npm packages. The Java tests need the `java` command, and the Apache Kafka jars in
  * LOUPE_KAFKA_CLASSPATH. The Python tests need LOUPE_CONFLUENT_PYTHON to point to a Python interpreter with
- * confluent-kafka 2.6 or later. If one of these environment variables is not set, the tests that need it are skipped.
+ * confluent-kafka 2.16 or later. If one of these environment variables is not set, the tests that need it are skipped.
  */
 import { spawn } from 'node:child_process'
 import { skipUnless } from '#broker/testing/requirements'

@@ -3,12 +3,7 @@
 import { z } from 'zod'
 import type { HttpRequest } from '../../http/http-request.ts'
 import type { HttpRoute } from '../../http/http-routes.ts'
-import {
-  DEFAULT_CONTEXT,
-  normalizeSubject,
-  parseSubject,
-  qualifyReferences,
-} from '../../registry-client/subject-name.ts'
+import { normalizeSubject, parseSubject, qualifyReferences } from '../../registry-client/subject-name.ts'
 import { contextRoutes } from './context-routes.ts'
 import { formatProblem, type Registry } from './registry.ts'
 import { RegistryError, subjectNotFoundError } from './registry-error.ts'
@@ -250,7 +245,8 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
           id: _id,
           ...schema
         } = toSchemaResponse(registry, request, firstVersionWithId(request))
-        const maxId = registry.state.nextId(DEFAULT_CONTEXT) - 1
+        const { context } = parseSubject(registry.resolveSubjectParameter(request.query.get('subject')))
+        const maxId = registry.state.nextId(context) - 1
         return reply({ ...schema, ...(isQueryFlagSet(request, 'fetchMaxId') ? { maxId } : {}) })
       },
     },

@@ -1,21 +1,20 @@
 /** Registers, looks up and deletes subjects and schemas. The behaviour follows Confluent's registry. */
 
-import { parseSubject, qualifyReferences, qualifySubject } from '../../registry-client/subject-name.ts'
+import {
+  normalizeSubject,
+  parseSubject,
+  qualifyReferences,
+  qualifySubject,
+} from '../../registry-client/subject-name.ts'
 import { type CompareSchemas, checkCompatibility, type VersionProblem } from './check-compatibility.ts'
 import type { ParsedSchema } from './formats/schema-format.ts'
 import { RegistryError, subjectNotFoundError } from './registry-error.ts'
 import type { RegistryChange } from './registry-record.ts'
 import type { RegistryState } from './registry-state.ts'
-import {
-  type Reference,
-  type RegistryConfig,
-  SCHEMA_TYPES,
-  type SchemaInput,
-  type StoredSchema,
-} from './registry-types.ts'
+import { type RegistryConfig, SCHEMA_TYPES, type SchemaInput, type StoredSchema } from './registry-types.ts'
 import { schemaGuid } from './schema-guid.ts'
 import type { SchemaLog } from './schema-log.ts'
-import { hasProperties, withConfiguredMetadataAndRules } from './schema-metadata.ts'
+import { hasProperties, metadataAndRulesKey, withConfiguredMetadataAndRules } from './schema-metadata.ts'
 import { SchemaParser, type SchemaSource } from './schema-parser.ts'
 
 /** A version number from a request path. `latest` and `-1` select the latest version. */
@@ -129,11 +128,10 @@ export class Registry {
     const config = this.state.effectiveConfig(subject)
     const input = this.#withDefaultsAndPinnedReferences(subject, requestedSchema)
     const isNormalized = normalize || config.normalize === true
-    const matchingVersion = this.#findIdenticalSchema(versions, {
-      input,
-      parsedSchema: this.#parser.parse({ ...input, subject }),
-      isNormalized,
-    })
+    const parsedSchema = this.#parser.parse({ ...input, subject })
+    const matchingVersion =
+      this.#findIdenticalSchema(versions, { input, parsedSchema, isNormalized }) ??
+      this.#findSourceOfDescriptor(versions, input, parsedSchema)
     if (matchingVersion === undefined) throw new RegistryError(40403, 'Schema not found')
     return matchingVersion
   }
@@ -162,23 +160,29 @@ export class Registry {
     return this.#parser.parse(storedSchema)[format] ?? storedSchema.schema
   }
 
-  /** Returns all versions that use the given schema id. @throws RegistryError 40403. */
-  versionsById(id: number, subject: string | null): readonly StoredSchema[] {
-    const { context } = parseSubject(subject ?? '')
+  /** Returns the subject that the parameter `subject` of a request for an id means. `:.staging` is a context. */
+  resolveSubjectParameter(text: string | null): string {
+    const subject = normalizeSubject((text ?? '').replace(/^:\.[^:]*$/, '$&:'))
+    return this.state.aliases().get(subject) ?? subject
+  }
+
+  /** Returns the versions with this id in the context of a subject, its own first. @throws RegistryError 40403. */
+  versionsById(id: number, subjectParameter: string | null): readonly StoredSchema[] {
+    const subject = this.resolveSubjectParameter(subjectParameter)
+    const { context } = parseSubject(subject)
     const matchingVersions = [...this.state.versionsInContext(context)].filter(
       (storedSchema) => storedSchema.id === id,
     )
     if (matchingVersions.length === 0) throw new RegistryError(40403, `Schema ${id} not found`)
-    return matchingVersions
+    return matchingVersions.sort((a, b) => Number(b.subject === subject) - Number(a.subject === subject))
   }
 
   /** Returns the schemas that refer to the given version. Ignores soft-deleted schemas. */
   referencesTo(subject: string, version: number): readonly StoredSchema[] {
-    const { context } = parseSubject(subject)
-    return [...this.state.versionsInContext(context)].filter(
-      ({ deleted, references }) =>
+    return [...this.state.allVersions()].filter(
+      ({ deleted, references, subject: referringSubject }) =>
         !deleted &&
-        qualifyReferences(references, subject).some(
+        qualifyReferences(references, referringSubject).some(
           (reference) => reference.subject === subject && reference.version === version,
         ),
     )
@@ -354,17 +358,37 @@ export class Registry {
     },
   ): StoredSchema | undefined {
     const { input, parsedSchema, isNormalized } = query
+    const inputKey = attachmentsKey(input, isNormalized)
     return versions.findLast((storedSchema) => {
-      if (
-        storedSchema.schemaType !== input.schemaType ||
-        !hasSameReferencesMetadataAndRules(storedSchema, input)
-      )
-        return false
+      if (attachmentsKey(storedSchema, isNormalized) !== inputKey) return false
       const storedKeys = this.#getSchemaKeys(storedSchema)
       return isNormalized
         ? storedKeys?.normalizedKey === parsedSchema.normalizedKey
         : storedKeys?.canonicalKey === parsedSchema.canonicalKey
     })
+  }
+
+  /**
+   * Finds the version that a Protobuf descriptor was made from. A descriptor does not tell how the file spelled its
+   * type names, and lacks the options that have no definition.
+   */
+  #findSourceOfDescriptor(
+    versions: readonly StoredSchema[],
+    input: SchemaInput,
+    parsedSchema: ParsedSchema,
+  ): StoredSchema | undefined {
+    const { descriptor } = parsedSchema
+    if (descriptor === undefined) return undefined
+    const candidates = versions.filter(
+      (version) =>
+        attachmentsKey(version, true) === attachmentsKey(input, true) &&
+        this.#getSchemaKeys(version) !== null,
+    )
+    return (
+      candidates.findLast((version) => this.getSchemaText(version, 'serialized') === input.schema) ??
+      this.#findIdenticalSchema(candidates, { input, parsedSchema, isNormalized: true }) ??
+      candidates.findLast(({ schema }) => schema === descriptor.reducedText)
+    )
   }
 
   /**
@@ -399,12 +423,13 @@ export class Registry {
     const candidates = [...this.state.versionsInContext(context)].filter(
       ({ id }) => input.id === null || id === input.id,
     )
-    const identicalSchema = this.#findIdenticalSchema(candidates, {
-      input,
-      parsedSchema,
-      isNormalized: false,
-    })
-    if (identicalSchema !== undefined) return identicalSchema.id
+    const query = { input, parsedSchema, isNormalized: false }
+    const id = this.#findIdenticalSchema(candidates, query)?.id
+    // Loupe 0.1.0 gave one id to Protobuf files that differ in options or services. Such an id gets no further use.
+    const isUnambiguous = candidates.every(
+      (other) => other.id !== id || this.#findIdenticalSchema([other], query) !== undefined,
+    )
+    if (id !== undefined && (isUnambiguous || input.id !== null)) return id
     if (input.id === null) return this.state.nextId(context)
     if (candidates.length === 0) return input.id
     throw new RegistryError(42205, `Overwrite new schema with id ${input.id} is not permitted.`)
@@ -430,14 +455,16 @@ function schemaTypeOf({ schemaType }: SchemaInput): StoredSchema['schemaType'] {
   return type
 }
 
-function hasSameReferencesMetadataAndRules(storedSchema: StoredSchema, input: SchemaInput): boolean {
-  const textOf = ({ references, metadata, ruleSet }: SchemaInput | StoredSchema) =>
-    JSON.stringify([references.map(referenceText), metadata, ruleSet])
-  return textOf(storedSchema) === textOf(input)
-}
-
-function referenceText({ name, subject, version }: Reference): string {
-  return `${name} ${subject} ${version}`
+/** Returns a key for all that identifies a schema beside its text. */
+function attachmentsKey(schema: SchemaInput | StoredSchema, isNormalized: boolean): string {
+  const references = schema.references.map(({ name, subject, version }) =>
+    JSON.stringify([name, subject, version]),
+  )
+  return [
+    schema.schemaType,
+    isNormalized ? references.sort() : references,
+    metadataAndRulesKey(schema),
+  ].join()
 }
 
 /** Confluent's registry reserves these names for its settings. */

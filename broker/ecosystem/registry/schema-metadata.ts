@@ -112,3 +112,30 @@ export function hasRuleOfType(ruleSet: Section | null, type: string): boolean {
   )
   return rules.some((rule) => isSection(rule) && rule['type'] === type)
 }
+
+/**
+ * Returns a key that is equal for equal metadata and rules. Clients differ in the order of properties and of sets, and
+ * in whether they write what is empty, null or false.
+ */
+export function metadataAndRulesKey({
+  metadata,
+  ruleSet,
+}: Pick<SchemaInput, 'metadata' | 'ruleSet'>): string {
+  return JSON.stringify(toComparable({ metadata, ruleSet }))
+}
+
+function toComparable(value: unknown): unknown {
+  if (Array.isArray(value)) {
+    if (value.length === 0) return null
+    // Tags and sensitive names are sets. Rules run in their order.
+    return value.every((item) => typeof item === 'string')
+      ? [...new Set(value)].sort()
+      : value.map(toComparable)
+  }
+  if (!isSection(value)) return value
+  const entries = Object.keys(value)
+    .sort()
+    .map((name) => [name, toComparable(value[name])] as const)
+    .filter(([name, item]) => item !== null && item !== undefined && !(name === 'disabled' && item === false))
+  return entries.length === 0 ? null : Object.fromEntries(entries)
+}

@@ -4,7 +4,52 @@
  * `google/protobuf`.
  */
 
-const OPTION_TARGETS = ['File', 'Message', 'Field', 'Oneof', 'Enum', 'EnumValue', 'Service', 'Method']
+import apiJson from 'protobufjs/google/protobuf/api.json' with { type: 'json' }
+import descriptorJson from 'protobufjs/google/protobuf/descriptor.json' with { type: 'json' }
+import typeJson from 'protobufjs/google/protobuf/type.json' with { type: 'json' }
+
+/** A message or an enum in the JSON files of protobufjs. */
+interface Definition {
+  readonly values?: Readonly<Record<string, number>>
+  readonly fields?: Readonly<
+    Record<string, { readonly rule?: string; readonly type: string; readonly id: number }>
+  >
+  readonly nested?: Readonly<Record<string, Definition>>
+}
+
+/** Returns the text of definitions. `label` is for the fields that have none. */
+function formatDefinitions(definitions: Readonly<Record<string, Definition>>, label = ''): string {
+  const texts = Object.entries(definitions).map(([name, { values, fields = {}, nested = {} }]) => {
+    if (values !== undefined)
+      return `enum ${name} { ${Object.entries(values)
+        .map((value) => `${value.join(' = ')};`)
+        .join(' ')} }`
+    const lines = Object.entries(fields).map(
+      ([field, { rule = label, type, id }]) =>
+        `${rule} ${type} ${field.replace(/[A-Z]/g, '_$&').toLowerCase()} = ${id};`,
+    )
+    return `message ${name} { ${lines.join(' ')} ${formatDefinitions(nested, label)} }`
+  })
+  return texts.join('\n')
+}
+
+const { Api, Method, Mixin } = apiJson.nested.google.nested.protobuf.nested
+const { Any: _, SourceContext, ...TYPE_DEFINITIONS } = typeJson.nested.google.nested.protobuf.nested
+
+/** The files in `google/protobuf` that the parser of protobufjs does not know. */
+const WELL_KNOWN_TYPES = {
+  api: `import "google/protobuf/type.proto"; ${formatDefinitions({ Api, Method, Mixin })}`,
+  source_context: formatDefinitions({ SourceContext }),
+  type: `import "google/protobuf/any.proto"; import "google/protobuf/source_context.proto"; ${formatDefinitions(TYPE_DEFINITIONS)}`,
+}
+
+const META_OPTIONS = Object.entries({
+  File: 'file',
+  Message: 'message',
+  Field: 'field',
+  Enum: 'enum',
+  EnumValue: 'enum_value',
+}).map(([target, name]) => `extend google.protobuf.${target}Options { Meta ${name}_meta = 1088; }`)
 
 /** Returns an enum whose values are numbered from 0. */
 function enumOf(name: string, values: string): string {
@@ -61,15 +106,34 @@ const GOOGLE_TYPES = {
 
 /** The text of each file, by its import path. */
 export const BUILT_IN_IMPORTS: ReadonlyMap<string, string> = new Map([
-  // Confluent's file only defines options. It can be empty here, because the parser accepts options that have no
-  // definition.
-  ['confluent/meta.proto', ''],
-  // Schemas extend these messages to define options. The messages can be empty here, because their fields have no
-  // effect on payloads.
+  [
+    'confluent/meta.proto',
+    `syntax = "proto3"; package confluent; import "google/protobuf/descriptor.proto";
+    message Meta { string doc = 1; map<string, string> params = 2; repeated string tags = 3; repeated Rule rules = 4; }
+    message Rule { string name = 1; string doc = 2; string expr = 3; string sql = 4; }
+    ${META_OPTIONS.join(' ')}`,
+  ],
   [
     'google/protobuf/descriptor.proto',
-    `package google.protobuf; ${OPTION_TARGETS.map((target) => `message ${target}Options {}`).join(' ')}`,
+    `package google.protobuf; ${formatDefinitions(descriptorJson.nested.google.nested.protobuf.nested, 'optional')}`,
   ],
+  ...Object.entries(WELL_KNOWN_TYPES).map(
+    ([name, text]) =>
+      [`google/protobuf/${name}.proto`, `syntax = "proto3"; package google.protobuf; ${text}`] as const,
+  ),
+  [
+    'confluent/type/variant.proto',
+    'syntax = "proto3"; package confluent.type; message Variant { bytes metadata = 1; bytes value = 2; }',
+  ],
+  [
+    'google/protobuf/json_enumvalue_options.proto',
+    `package pb.enumvalue; import "google/protobuf/descriptor.proto";
+    message JsonEnumValueOptions { optional string string = 1; }
+    extend google.protobuf.EnumValueOptions { optional JsonEnumValueOptions json = 998; }`,
+  ],
+  ['google/protobuf/json_options.proto', 'import public "google/protobuf/json_enumvalue_options.proto";'],
+  // Older Python clients have the decimal at this path.
+  ['confluent/types/decimal.proto', 'syntax = "proto3"; import public "confluent/type/decimal.proto";'],
   [
     'confluent/type/decimal.proto',
     'syntax = "proto3"; package confluent.type; message Decimal { bytes value = 1; uint32 precision = 2; int32 scale = 3; }',

@@ -38,7 +38,8 @@ describe.each([
 
   it('can be removed again, which restores the original schema', () => {
     const schema = changeTags({ schemaType, schema: schemaWithAddedTags() }, { tagsToRemove: tags })
-    expect(schemaFormats[schemaType].parse(schema, []).canonicalKey).toBe(
+    const withoutImport = schema.replace('import "confluent/meta.proto";', '') // the import of the tags stays
+    expect(schemaFormats[schemaType].parse(withoutImport, []).canonicalKey).toBe(
       schemaFormats[schemaType].parse(originalSchema, []).canonicalKey,
     )
   })

@@ -3,7 +3,8 @@
 import { toAvroJson } from '../../../../serde/avro/avro-codec.ts'
 import type { AvroType } from '../../../../serde/avro/avro-type.ts'
 import { type NamedTypes, parseAvroType } from '../../../../serde/avro/parse-avro.ts'
-import { compactJson, parseExactJson, sortedJson } from '../../../../serde/json-text/exact-json.ts'
+import { compactJson, parseExactJson } from '../../../../serde/json-text/exact-json.ts'
+import { normalizeJson } from '../normalize-json.ts'
 import type { ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { findReadProblems } from './avro-compatibility.ts'
 import { resolveReferences } from './resolve-references.ts'
@@ -26,7 +27,7 @@ export const avroFormat: SchemaFormat<AvroSchema> = {
     return {
       text: compactText,
       canonicalKey: compactText,
-      normalizedKey: sortedJson(schema),
+      normalizedKey: normalizeJson(compactText),
       root,
       get resolved() {
         return resolveReferences(compactText, references)

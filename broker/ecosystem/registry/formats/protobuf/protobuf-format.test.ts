@@ -266,7 +266,7 @@ describe('a Protobuf schema', () => {
     const parsedFromText = protobufFormat.parse(text, [])
     const base64 = parsedFromText.serialized
     const parsedFromDescriptor = protobufFormat.parse(base64, [])
-    expect(parsedFromDescriptor.text).toContain('map<string, Order.Line> by_sku = 3;')
+    expect(parsedFromDescriptor.text).toContain('map<string, .shop.Order.Line> by_sku = 3;')
     expect(parsedFromDescriptor.text).toContain('optional string note = 4;')
     expect(protobufFormat.findIncompatibilities(parsedFromText, parsedFromDescriptor)).toEqual([])
     expect(protobufFormat.findIncompatibilities(parsedFromDescriptor, parsedFromText)).toEqual([])

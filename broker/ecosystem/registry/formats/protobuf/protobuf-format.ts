@@ -1,12 +1,13 @@
 /** Protocol Buffers schemas in the registry. */
 
-import { parseExactJson, sortedJson } from '../../../../serde/json-text/exact-json.ts'
 import { allMessages } from '../../../../serde/protobuf/message-indexes.ts'
 import { type ProtoFile, parseProtoFile } from '../../../../serde/protobuf/parse-protobuf.ts'
 import { InvalidSchemaError } from '../../../../serde/schema-source.ts'
 import type { ParsedSchema, SchemaFormat } from '../schema-format.ts'
-import { descriptorToText, isFileDescriptor, textToDescriptor } from './file-descriptor.ts'
+import { descriptorToReducedText, descriptorToText } from './descriptor-to-text.ts'
+import { decodeDescriptor, isFileDescriptor, MAX_FIELD_NUMBER } from './file-descriptor.ts'
 import { findBreakingChanges } from './protobuf-compatibility.ts'
+import { textToDescriptor, textToKey } from './text-to-descriptor.ts'
 
 /** A parsed `.proto` file. */
 export interface ProtobufSchema extends ParsedSchema {
@@ -18,16 +19,23 @@ export interface ProtobufSchema extends ParsedSchema {
 export const protobufFormat: SchemaFormat<ProtobufSchema> = {
   type: 'PROTOBUF',
   parse: (source, references) => {
-    const text = isFileDescriptor(source) ? descriptorToText(source) : source
+    const descriptor = isFileDescriptor(source) ? decodeDescriptor(source) : null
+    const text = descriptor === null ? source : descriptorToText(descriptor, references)
     const file = parseProtoFile(text, references)
     checkFieldNumbers(file)
-    const types = file.types.map((type) => [type.fullName, type.toJSON({ keepComments: false })])
-    const { packageName, isProto2 } = file
-    const canonicalKey = JSON.stringify({ packageName, isProto2, types: Object.fromEntries(types) })
+    let canonicalKey: string | undefined
+    let normalizedKey: string | undefined
     return {
       text: text.trim(),
-      canonicalKey,
-      normalizedKey: sortedJson(parseExactJson(canonicalKey)),
+      get canonicalKey() {
+        canonicalKey ??= textToKey(text, file, 'canonical')
+        return canonicalKey
+      },
+      get normalizedKey() {
+        normalizedKey ??= textToKey(text, file, 'normalized')
+        return normalizedKey
+      },
+      ...(descriptor && { descriptor: { reducedText: descriptorToReducedText(descriptor) } }),
       file,
       get serialized() {
         return textToDescriptor(text, file)
@@ -36,8 +44,6 @@ export const protobufFormat: SchemaFormat<ProtobufSchema> = {
   },
   findIncompatibilities: (previous, next) => findBreakingChanges(previous.file, next.file),
 }
-
-const MAX_FIELD_NUMBER = 2 ** 29 - 1
 
 /** Rejects field numbers that are out of range, because protobufjs does not check the range. */
 function checkFieldNumbers({ types }: ProtoFile): void {

@@ -1,0 +1,14 @@
+import { parseExactJson, sortedJson } from '../../../serde/json-text/exact-json.ts'
+
+const STRINGS_AND_NUMBERS = /"(?:[^"\\]|\\.)*"|-?\d[\d.e+-]*/gi
+
+/** Returns a key for JSON without comments. It ignores the order of properties, and rounds no number. */
+export function normalizeJson(text: string): string {
+  // Numbers become strings, and a prefix tells the strings from them.
+  const markedText = text.replace(STRINGS_AND_NUMBERS, (token) =>
+    token.startsWith('"')
+      ? `"s${token.slice(1)}`
+      : `"${/^-?\d+\.\d+$/.test(token) ? token.replace(/\.0+$|(?<=[1-9])0+$/, '') : token}"`,
+  )
+  return sortedJson(parseExactJson(markedText))
+}
