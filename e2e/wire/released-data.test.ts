@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type ConsumerRecord, KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { skipUnless } from '#broker/testing/requirements'
-import { GroupId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { ConnectionId, GroupId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { type App, createApp } from '../../electron/compose.ts'
 import { resolveClusterDirectory } from '../../electron/platform/data-directory.ts'
 import { createHeadlessPlatform } from '../../electron/platform/headless/headless-platform.ts'
@@ -35,18 +35,18 @@ const CONFIGS_WITHOUT_EXPIRY = {
 }
 
 /** Unpacks the archive before the tests of a suite, and returns the data directory. */
-function useReleasedData(): () => string {
+function useReleasedData(commit: string): () => string {
   let folder = ''
   beforeAll(() => {
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-release-'))
-    execFileSync('tar', ['-xzf', path.resolve(RELEASES_FOLDER, 'data-4e2c4201.tar.gz'), '-C', folder])
+    execFileSync('tar', ['-xzf', path.resolve(RELEASES_FOLDER, `data-${commit}.tar.gz`), '-C', folder])
     return () => fs.rmSync(folder, { recursive: true, force: true })
   })
   return () => path.join(folder, 'data')
 }
 
 describe('the cluster of release 4e2c4201', REQUIRES_RELEASES, () => {
-  const dataDirectory = useReleasedData()
+  const dataDirectory = useReleasedData('4e2c4201')
   let cluster: RunningCluster
   let client: KafkaClient
   beforeAll(async () => {
@@ -67,29 +67,6 @@ describe('the cluster of release 4e2c4201', REQUIRES_RELEASES, () => {
     await cluster.stop()
   })
 
-  /** Returns all records of a topic. */
-  async function readTopic(
-    topic: string,
-    isolation: 'readCommitted' | 'readUncommitted' = 'readUncommitted',
-  ) {
-    const { topics } = await client.metadata({ topics: [topic] })
-    const partitions = (topics.get(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition }))
-    const logEnds = await client.admin.listOffsets(
-      partitions.map((partition) => ({ ...partition, timestampMs: LATEST_TIMESTAMP })),
-    )
-    const consumer = client.consumer({ isolation })
-    consumer.assign(partitions.map((partition) => ({ ...partition, offset: 'earliest' })))
-    const records: ConsumerRecord[] = []
-    await expect
-      .poll(async () => {
-        records.push(...(await consumer.poll({ maxWaitMs: 100 })))
-        return logEnds.map(({ partition }) => consumer.position(topic, partition))
-      })
-      .toEqual(logEnds.map(({ offset }) => offset))
-    await consumer.close()
-    return { partitionCount: partitions.length, records }
-  }
-
   async function readConfigs(name: string) {
     const [topic] = await client.admin.describeConfigs([{ type: 'topic', name }])
     return Object.fromEntries(topic?.configs.map((config) => [config.name, config.value]) ?? [])
@@ -100,7 +77,7 @@ describe('the cluster of release 4e2c4201', REQUIRES_RELEASES, () => {
   })
 
   it('contains the records, headers and configs of a topic', async () => {
-    const { partitionCount, records } = await readTopic('sales')
+    const { partitionCount, records } = await readTopic(client, 'sales')
     expect(partitionCount).toBe(3)
     const lines = records.map(({ key, value, headers }) =>
       [key, value, ...headers.map((header) => [header.key, header.value].join('='))].join(' '),
@@ -114,7 +91,7 @@ describe('the cluster of release 4e2c4201', REQUIRES_RELEASES, () => {
   })
 
   it('contains the latest values of a compacted topic with gzip batches', async () => {
-    const { records } = await readTopic('prices')
+    const { records } = await readTopic(client, 'prices')
     expect(
       Object.fromEntries(records.map(({ key, value }) => [String(key), value?.toString() ?? null])),
     ).toEqual({
@@ -127,7 +104,7 @@ describe('the cluster of release 4e2c4201', REQUIRES_RELEASES, () => {
 
   it('contains a committed and an aborted transaction, and their transactional id', async () => {
     const readValues = async (isolation: 'readCommitted' | 'readUncommitted') =>
-      (await readTopic('ledger', isolation)).records.map(({ value }) => String(value)).toSorted()
+      (await readTopic(client, 'ledger', isolation)).records.map(({ value }) => String(value)).toSorted()
     expect(await readValues('readCommitted')).toEqual(['committed-0', 'committed-1'])
     expect(await readValues('readUncommitted')).toEqual([
       'aborted-0',
@@ -149,18 +126,11 @@ describe('the cluster of release 4e2c4201', REQUIRES_RELEASES, () => {
 })
 
 describe('the app data of release 4e2c4201', REQUIRES_RELEASES, () => {
-  const dataDirectory = useReleasedData()
+  const dataDirectory = useReleasedData('4e2c4201')
   const connectionId = LOCAL_CONNECTION_ID
   let app: App
   beforeAll(async () => {
-    app = await createApp({
-      platform: createHeadlessPlatform({ dataDirectory: dataDirectory(), notice: null }),
-      logger: silentLogger,
-      clusterPort: 0,
-      isDemoAllowed: true,
-      printNotice: () => {},
-    })
-    await app.startLocalCluster()
+    app = await startApp(dataDirectory(), { isDemoAllowed: true })
   })
   afterAll(() => app.dispose())
 
@@ -213,6 +183,136 @@ describe('the app data of release 4e2c4201', REQUIRES_RELEASES, () => {
     ).toMatchObject([{ partitionCount: 1 }])
   })
 })
+
+describe('the data of release 92823404', REQUIRES_RELEASES, () => {
+  const dataDirectory = useReleasedData('92823404')
+  let app: App
+  let client: KafkaClient
+  const readStatus = () => app.services.localCluster.status({}, CALL_CONTEXT)
+  const readLines = async (topic: string) =>
+    (await readTopic(client, topic, 'readCommitted')).records.map(({ key, value }) =>
+      [key, value].join(' ').trim(),
+    )
+  beforeAll(async () => {
+    // The archive has no settings, so the broker count comes from `--brokers`.
+    app = await startApp(dataDirectory(), { isDemoAllowed: false, brokerCount: 1 })
+    const bootstrapServers = (await readStatus()).bootstrapServers.split(',')
+    client = new KafkaClient({ bootstrapServers, clientId: 'release', runtime: systemRuntime })
+  })
+  afterAll(async () => {
+    await client.close()
+    await app.dispose()
+  })
+
+  it('starts the same cluster with its activity log, and sets no file aside', async () => {
+    const { activity, system } = app.services
+    expect(await readStatus()).toMatchObject({
+      state: 'running',
+      clusterId: 'FPbvL3YDSf2Rt4eFZBVgvA',
+      brokerCount: 1,
+    })
+    expect(await readFirst(system.watchStorage({}, CALL_CONTEXT))).toEqual({
+      setAsideFiles: [],
+      databaseProblem: null,
+    })
+    const filter = { connectionId: null, search: '', show: 'all', sinceMs: null } as const
+    const { entries } = await readFirst(activity.watch(filter, CALL_CONTEXT))
+    expect(entries.filter(({ connectionId }) => connectionId === LOCAL_CONNECTION_ID)).toHaveLength(11)
+    expect(entries).toHaveLength(15) // with those of the second cluster
+  })
+
+  it('contains a topic and its finished copy', async () => {
+    for (const topic of ['payments', 'payments-copy'])
+      expect(await readLines(topic)).toEqual(['ann {"cents":100}', 'bob {"cents":20}', 'ann {"cents":5}'])
+    expect(await readFirst(app.services.copy.watch({}, CALL_CONTEXT))).toMatchObject([
+      { title: 'Copy payments to payments-copy', state: 'done' },
+    ])
+  })
+
+  it('continues the sums of a persistent query', async () => {
+    const readSums = async () => Object.fromEntries((await readLines('SPENT')).map((line) => line.split(' ')))
+    expect(await readSums()).toEqual({ ann: '{"CENTS":105}', bob: '{"CENTS":20}' })
+    await client
+      .producer()
+      .send({ topic: 'payments', partition: 0, key: Buffer.from('ann'), value: Buffer.from('{"cents":7}') })
+    await expect.poll(readSums).toEqual({ ann: '{"CENTS":112}', bob: '{"CENTS":20}' })
+    const response = await fetch(`${(await readStatus()).ksql}/ksql`, {
+      method: 'POST',
+      body: '{"ksql":"SHOW QUERIES;"}',
+    })
+    expect(await response.json()).toMatchObject([{ queries: [{ id: 'CTAS_SPENT_1', state: 'RUNNING' }] }])
+  })
+
+  it('continues a connector at its offset', async () => {
+    expect(await readLines('lines')).toEqual(['one', 'two'])
+    fs.appendFileSync(path.join(dataDirectory(), 'connect/files/lines.txt'), 'three\n')
+    await expect.poll(() => readLines('lines')).toEqual(['one', 'two', 'three'])
+  })
+
+  it('reads the records that are only in the remote tier', async () => {
+    expect(await readLines('archive')).toEqual(['old-1', 'old-2', 'old-3'])
+  })
+
+  it('contains a stopped cluster, and restores its snapshot', async () => {
+    const { localCluster, jobs } = app.services
+    const [, second = expect.fail('no second cluster')] = await readFirst(
+      localCluster.watch({}, CALL_CONTEXT),
+    )
+    expect(second).toMatchObject({ state: 'stopped', settings: { name: 'Second' } })
+    const connectionId = ConnectionId.parse(second.connectionId)
+    const [snapshot = expect.fail('no snapshot')] = await localCluster.snapshots(
+      { connectionId },
+      CALL_CONTEXT,
+    )
+    expect(snapshot.name).toBe('empty')
+    const { jobId } = await localCluster.restoreSnapshot(
+      { connectionId, snapshotId: snapshot.id },
+      CALL_CONTEXT,
+    )
+    await expect
+      .poll(() => readFirst(jobs.watch({}, CALL_CONTEXT)))
+      .toContainEqual(expect.objectContaining({ id: jobId, state: 'done' }))
+  })
+})
+
+async function startApp(
+  dataDirectory: string,
+  options: { readonly isDemoAllowed: boolean; readonly brokerCount?: number },
+): Promise<App> {
+  const app = await createApp({
+    platform: createHeadlessPlatform({ dataDirectory, notice: null }),
+    logger: silentLogger,
+    clusterPort: 0,
+    ...options,
+    printNotice: () => {},
+  })
+  await app.startLocalCluster()
+  return app
+}
+
+/** Returns all records of a topic. */
+async function readTopic(
+  client: KafkaClient,
+  topic: string,
+  isolation: 'readCommitted' | 'readUncommitted' = 'readUncommitted',
+) {
+  const { topics } = await client.metadata({ topics: [topic] })
+  const partitions = (topics.get(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition }))
+  const logEnds = await client.admin.listOffsets(
+    partitions.map((partition) => ({ ...partition, timestampMs: LATEST_TIMESTAMP })),
+  )
+  const consumer = client.consumer({ isolation })
+  consumer.assign(partitions.map((partition) => ({ ...partition, offset: 'earliest' })))
+  const records: ConsumerRecord[] = []
+  await expect
+    .poll(async () => {
+      records.push(...(await consumer.poll({ maxWaitMs: 100 })))
+      return logEnds.every(({ partition, offset }) => (consumer.position(topic, partition) ?? -1) >= offset)
+    })
+    .toBe(true)
+  await consumer.close()
+  return { partitionCount: partitions.length, records }
+}
 
 async function readFirst<Item>(stream: AsyncIterable<Item>): Promise<Item> {
   for await (const item of stream) return item

@@ -3,26 +3,35 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import readline from 'node:readline'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { z } from 'zod'
 import { parseAppFlags } from '../../electron/app-flags.ts'
-import { sql } from '../../electron/cli/commands/sql.ts'
+import { COMMANDS } from '../../electron/cli/commands.ts'
+import { TOOLS } from '../../electron/cli/mcp/server.ts'
 import { parseClusterFlags } from '../../electron/cluster-flags.ts'
 import { commandScript } from '../../electron/testing/command-script.ts'
 import {
   CLUSTER_LINE_FIELDS,
+  COMMAND_FLAGS,
   CONTROL_PORT_ROUTES,
   FLAGS,
   LIBRARY_TYPES,
   LIBRARY_VALUES,
+  MCP_TOOLS,
   METRICS_ROUTES,
   REGISTRY_ROUTES,
   type Routes,
+  STREAMS_TYPES,
+  STREAMS_VALUES,
 } from './released-names.ts'
 import { REQUIRES_BUILD, runTypeScriptProgram } from './typescript-project.ts'
 
 it('exports the released values and types from the library', REQUIRES_BUILD, () => {
+  const aliases = (names: string[]) => names.map((name) => `${name} as streams${name}`).join()
   const result = runTypeScriptProgram(`
     export { ${LIBRARY_VALUES.join()} } from 'loupe'
-    export type { ${LIBRARY_TYPES.join()} } from 'loupe'`)
+    export type { ${LIBRARY_TYPES.join()} } from 'loupe'
+    export { ${aliases(STREAMS_VALUES)} } from 'loupe/streams'
+    export type { ${aliases(STREAMS_TYPES)} } from 'loupe/streams'`)
   expect(result).toMatchObject({ status: 0, stderr: '' })
 })
 
@@ -38,11 +47,31 @@ describe.each([
   })
 })
 
-it('keeps the released flags of the sql command', () => {
-  const flags = Object.entries(sql.flags).map(([name, { placeholder }]) =>
-    placeholder === null ? name : `${name}=`,
+it.each(Object.entries(COMMAND_FLAGS))('keeps the command %s and its flags', (line, releasedFlags) => {
+  const [name, subcommand] = line.split(' ')
+  const entry = COMMANDS.find(({ usage }) => usage.split(' ')[0] === name)
+  const command =
+    entry && 'commands' in entry
+      ? entry.commands.find(({ usage }) => usage.split(' ')[0] === subcommand)
+      : entry
+  expect(command).toBeDefined()
+  const flags = Object.entries(command?.flags ?? {}).flatMap(
+    ([flag, { placeholder, short, choices = [] }]) => [
+      placeholder === null ? flag : `${flag}=`,
+      `${flag}/${short}`,
+      ...choices.map((choice) => `${flag}=${choice}`),
+    ],
   )
-  expect([...flags, 'help']).toEqual(expect.arrayContaining([...FLAGS.sql]))
+  expect(flags).toEqual(expect.arrayContaining(releasedFlags))
+})
+
+it.each(Object.entries(MCP_TOOLS))('keeps the tool %s, and requires no further input', (name, inputs) => {
+  const tool = TOOLS.find((candidate) => candidate.name === name) ?? expect.fail('the tool is missing')
+  const { properties = {}, required = [] } = z.toJSONSchema(tool.input, { io: 'input' })
+  expect(Object.keys(properties)).toEqual(
+    expect.arrayContaining(inputs.map((input) => input.replace('!', ''))),
+  )
+  expect(inputs).toEqual(expect.arrayContaining(required.map((input) => `${input}!`)))
 })
 
 describe('a running cluster command', () => {

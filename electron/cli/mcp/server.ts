@@ -17,7 +17,7 @@ import { RECORD_TOOLS } from './record-tools.ts'
 import { ScratchClusters } from './scratch-clusters.ts'
 import type { Tool } from './tool.ts'
 
-const TOOLS: readonly Tool[] = [
+export const TOOLS: readonly Tool[] = [
   ...READ_TOOLS,
   ...RECORD_TOOLS,
   ...CHANGE_TOOLS,
