@@ -58,6 +58,6 @@ export interface CodecOptions {
    * see how a consumer with the reader schema would decode the payload.
    */
   readonly reader?: SchemaText
-  /** If true, Avro decodes to its standard JSON encoding: unions name their branch, and logical types are not formatted. */
+  /** If true, Avro reads and writes its standard JSON encoding: unions name their branch, and logical types are not formatted. */
   readonly decodesToAvroJson?: boolean
 }

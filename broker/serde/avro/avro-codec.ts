@@ -40,7 +40,7 @@ export function openAvroCodec(
   return {
     decode: (bytes) => readPayload(readValue, toAvro(bytes)),
     encode: (text) => {
-      const bytes = encodeAvro(type, parseJsonNode(text))
+      const bytes = encodeAvro(type, parseJsonNode(text), isAvroJson)
       return hasNoLength ? bytes.subarray(new AvroCursor(bytes, 0, bytes.length).skipLengthPrefixed()) : bytes
     },
     describeText: () => avroTextSchema(type),

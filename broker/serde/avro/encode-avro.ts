@@ -25,8 +25,8 @@ const MAX_INT = 2_147_483_647n
 const MAX_LONG = 2n ** 63n - 1n
 
 /** Encodes parsed JSON as Avro binary data. @throws PayloadError with the location of an invalid value. */
-export function encodeAvro(type: AvroType, node: JsonNode): Buffer {
-  const encoder = new Encoder(true)
+export function encodeAvro(type: AvroType, node: JsonNode, isAvroJson = false): Buffer {
+  const encoder = new Encoder(isAvroJson ? 'avro-json' : 'text')
   encoder.write(type, node)
   return encoder.writtenBytes
 }
@@ -36,17 +36,20 @@ export function encodeAvro(type: AvroType, node: JsonNode): Buffer {
  * are values of the underlying type.
  */
 export function encodeDefault(type: AvroType, value: JsonValue): AvroCursor {
-  const encoder = new Encoder(false)
+  const encoder = new Encoder('default')
   encoder.write(type, parseJsonNode(stringifyExactly(value)))
   return new AvroCursor(encoder.writtenBytes, 0, encoder.writtenBytes.length)
 }
 
-class Encoder extends AvroWriter {
-  readonly #usesLogicalTypes: boolean
+/** Which reading wins where the JSON has two: that of Loupe's text, of Avro's JSON encoding, or of a default in a schema. */
+type Notation = 'text' | 'avro-json' | 'default'
 
-  constructor(usesLogicalTypes: boolean) {
+class Encoder extends AvroWriter {
+  readonly #notation: Notation
+
+  constructor(notation: Notation) {
     super()
-    this.#usesLogicalTypes = usesLogicalTypes
+    this.#notation = notation
   }
 
   write(type: AvroType, node: JsonNode): void {
@@ -108,7 +111,12 @@ class Encoder extends AvroWriter {
     const wrapperContent = unwrapUnionValue(type, node)
     const isWrapper =
       wrapperContent !== undefined &&
-      (hasWrappers(type) || unwrappedBranch === undefined || !mayFitType(unwrappedBranch, node))
+      (hasWrappers(type) ||
+        (this.#notation === 'avro-json' &&
+          (wrapperContent.node.kind === 'object' ||
+            !['map', 'record'].includes(wrapperContent.branch.kind))) ||
+        unwrappedBranch === undefined ||
+        !mayFitType(unwrappedBranch, node))
     const branch = isWrapper ? wrapperContent.branch : unwrappedBranch
     if (branch === undefined) return throwTypeMismatch(type, node)
     this.writeLong(type.branches.indexOf(branch))
@@ -140,8 +148,15 @@ class Encoder extends AvroWriter {
   }
 
   #parseBytes(type: PrimitiveType | FixedType, node: JsonNode): Uint8Array {
-    const logical = this.#usesLogicalTypes ? type.logical : undefined
+    const logical = this.#notation !== 'default' ? type.logical : undefined
     const sizeBytes = type.kind === 'fixed' ? type.sizeBytes : null
+    if (
+      logical?.name === 'decimal' &&
+      node.kind === 'string' &&
+      this.#notation === 'avro-json' &&
+      isDecimalBytes(node, logical, sizeBytes)
+    )
+      return Buffer.from(node.value, 'latin1')
     if (logical?.name === 'decimal' && (node.kind === 'number' || node.kind === 'string')) {
       const bytes = encodeDecimal(node, logical)
       return sizeBytes === null ? bytes : padDecimal(bytes, sizeBytes, node)
@@ -176,6 +191,28 @@ function encodeDecimal(
   const decimal = given.withScale(scale)
   if (decimal.hasAtMostDigits(precision)) return decimal.toBytes()
   throw new PayloadError(`The number must have at most ${precision} digits.`, node)
+}
+
+/** In Avro's JSON encoding, a string has the bytes of a decimal. People also write "19.99", which is read as a number if it cannot be bytes. */
+function isDecimalBytes(
+  node: Extract<JsonNode, { kind: 'string' }>,
+  { precision, scale }: DecimalType,
+  sizeBytes: number | null,
+): boolean {
+  const bytes = Buffer.from(node.value, 'latin1')
+  if (
+    bytes.length === 0 ||
+    bytes.length !== (sizeBytes ?? bytes.length) ||
+    bytes.toString('latin1') !== node.value
+  )
+    return false
+  const decimal = Decimal.fromBytes(bytes, scale)
+  if (!decimal.hasAtMostDigits(precision)) return false
+  if (!/^-?\d+\.\d+$/.test(node.value)) return true
+  throw new PayloadError(
+    `In Avro's JSON encoding, ${node.text} is the bytes of ${decimal.toString()}. Write the number that you mean without quotes.`,
+    node,
+  )
 }
 
 /** Sign-extends the value to the fixed size. */
@@ -213,10 +250,11 @@ function symbolIndex(type: EnumType, node: JsonNode): number {
 }
 
 function parseInteger(type: PrimitiveType, node: JsonNode): Int64 {
-  if (node.kind === 'string' && type.logical?.name === 'time')
-    return parseTime(node.value, type.logical) ?? throwTypeMismatch(type, node)
-  if (node.kind !== 'number' || !/^-?\d+$/.test(node.text)) return throwTypeMismatch(type, node)
-  const value = BigInt(node.text)
+  const time =
+    node.kind === 'string' && type.logical?.name === 'time' ? parseTime(node.value, type.logical) : null
+  const value = BigInt(
+    time ?? (node.kind === 'number' && /^-?\d+$/.test(node.text) ? node.text : throwTypeMismatch(type, node)),
+  )
   const max = type.kind === 'int' ? MAX_INT : MAX_LONG
   if (value > max || value < -max - 1n)
     throw new PayloadError(`The number is outside of the range of ${type.kind}.`, node)
@@ -224,7 +262,11 @@ function parseInteger(type: PrimitiveType, node: JsonNode): Int64 {
 }
 
 function parseFloatingPoint(type: PrimitiveType, node: JsonNode): number {
-  if (node.kind === 'number') return Number(node.text)
+  if (node.kind === 'number') {
+    const value = Number(node.text)
+    if (Number.isFinite(type.kind === 'float' ? Math.fround(value) : value)) return value
+    throw new PayloadError(`The number is outside of the range of ${type.kind}.`, node)
+  }
   if (node.kind === 'string' && ['NaN', 'Infinity', '-Infinity'].includes(node.value))
     return Number(node.value)
   return throwTypeMismatch(type, node)
@@ -235,7 +277,15 @@ function unwrapUnionValue(
   { branches }: UnionType,
   node: JsonNode,
 ): { readonly branch: AvroType; readonly node: JsonNode } | undefined {
-  const entry = node.kind === 'object' && node.entries.length === 1 ? node.entries[0] : undefined
+  if (node.kind !== 'object') return undefined
+  // In SQL, a wrapper is a struct in which the other branches are null.
+  const entries =
+    node.entries.length === 1
+      ? node.entries
+      : node.entries.filter(
+          ({ key, value }) => value.kind !== 'null' || !branches.some((other) => nameOfType(other) === key),
+        )
+  const entry = entries.length === 1 ? entries[0] : undefined
   const branch = branches.find((candidate) => entry !== undefined && nameOfType(candidate) === entry.key)
   return entry === undefined || branch === undefined ? undefined : { branch, node: entry.value }
 }
@@ -250,6 +300,9 @@ function findBranch(union: UnionType, node: JsonNode): AvroType | undefined {
       (possibleJsonTypes(branch) as string[]).includes(node.kind) ||
       (branch.kind === 'record' && node.kind === 'object'), // a variable decimal can also be given as a record
   )
+  // A decimal that a double would round comes as a string from the library.
+  if (candidates.length === 0 && node.kind === 'string')
+    return union.branches.find((branch) => 'logical' in branch && branch.logical?.name === 'decimal')
   return candidates.length === 1
     ? candidates[0]
     : (candidates.find((branch) => mayFitType(branch, node)) ?? candidates[0])

@@ -22,20 +22,25 @@ export type JsonObject = { readonly [key: string]: JsonValue }
 const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|\s+/g
 
 /** Every number that JavaScript rounds has this many digits, or an extreme exponent. */
-const LONG_NUMBER = /[\d.]{16}/
+const LONG_NUMBER = /[\d.]{16}|[eE][+-]?\d{3,}\s*[,\]}]/
+
+/** The texts of the numbers that `parseExactly` has rounded, by their object or array and their key. Null until there is one. */
+let roundedTexts: WeakMap<object, ReadonlyMap<string, string>> | null = null
 
 /**
  * Like `JSON.parse`, but an unsafe integer becomes a bigint. With `keepsDecimals`, a decimal that would be rounded becomes a string.
+ * Any other rounded number gets its digits back from `stringifyExactly`, if it stays unchanged in its object or array.
  * @throws SyntaxError, or PayloadError if the text is nested too deeply.
  */
 export function parseExactly(text: string, keepsDecimals = false): JsonValue {
   const value: JsonValue = JSON.parse(text)
   const isInexact = (token: string) =>
-    token.length >= 16 && /^[-\d]/.test(token) && typeof toNumber(token, keepsDecimals) !== 'number'
+    /^-?\d+$/.test(token) ? !Number.isSafeInteger(Number(token)) : /^[-\d]/.test(token) && !fitsDouble(token)
   if (!LONG_NUMBER.test(text) || !text.match(TOKENS)?.some(isInexact)) return value
-  return toJsonValue(parseJsonNode(text, { allowsDuplicateKeys: true }), (number) =>
-    toNumber(number, keepsDecimals),
-  )
+  const root = parseJsonNode(text, { allowsDuplicateKeys: true })
+  const exact = toJsonValue(root, (number) => toNumber(number, keepsDecimals))
+  rememberRoundedTexts(root, exact)
+  return exact
 }
 
 /** Returns the plain value of a node. `readNumber` gets the text of each number. */
@@ -46,27 +51,23 @@ export function toJsonValue(node: JsonNode, readNumber: (text: string) => JsonVa
   return Object.fromEntries(node.entries.map(({ key, value }) => [key, toJsonValue(value, readNumber)]))
 }
 
-/** Like `JSON.stringify`, but writes a bigint as a number. */
-export function stringifyExactly(value: unknown): string {
+/** Like `JSON.stringify`, but writes a bigint as a number. `keepsFloats` keeps -0, and writes NaN and the infinities as strings. */
+export function stringifyExactly(value: unknown, keepsFloats = false): string {
   try {
-    return JSON.stringify(value)
+    const text = JSON.stringify(value)
+    if (!(keepsFloats || roundedTexts !== null) || !hasSpecialNumber(value)) return text
   } catch {
     // A bigint is the usual cause. Any other error occurs again.
-    return stringifyWithNumbers(value, (item) => (typeof item === 'bigint' ? String(item) : undefined))
   }
-}
-
-/** Like `JSON.stringify`, but `writeNumber` can give the JSON text of a number or bigint. */
-export function stringifyWithNumbers(
-  value: unknown,
-  writeNumber: (item: number | bigint) => string | undefined,
-): string {
   // Each number leaves a 0 in the text, and these are filled in their order. So no string can be mistaken for a number.
   const numbers: string[] = []
-  const text = JSON.stringify(value, (_name, given: unknown) => {
+  const text = JSON.stringify(value, function (this: object, key, given: unknown) {
     const item = given instanceof Number ? given.valueOf() : given
     if (typeof item !== 'number' && typeof item !== 'bigint') return item
-    numbers.push(writeNumber(item) ?? JSON.stringify(item))
+    const original = roundedTexts?.get(this)?.get(key)
+    numbers.push(
+      original !== undefined && Number(original) === item ? original : writeNumber(item, keepsFloats),
+    )
     return 0
   })
   numbers.reverse()
@@ -135,4 +136,36 @@ function toNumber(text: string, keepsDecimals: boolean): number | bigint | strin
   const value = Number(text)
   if (/^-?\d+$/.test(text)) return Number.isSafeInteger(value) ? value : BigInt(text)
   return keepsDecimals && !/e/i.test(text) && !fitsDouble(text) ? text : value
+}
+
+function rememberRoundedTexts(node: JsonNode, value: unknown): void {
+  if (typeof value !== 'object' || value === null) return
+  const parts =
+    node.kind === 'object'
+      ? node.entries
+      : node.kind === 'array'
+        ? node.items.map((item, index) => ({ key: String(index), value: item }))
+        : []
+  const texts = new Map<string, string>()
+  for (const { key, value: part } of parts) {
+    const item: unknown = Reflect.get(value, key)
+    if (part.kind === 'number' && typeof item === 'number' && !fitsDouble(part.text))
+      texts.set(key, part.text)
+    else rememberRoundedTexts(part, item)
+  }
+  if (texts.size === 0) return
+  roundedTexts ??= new WeakMap()
+  roundedTexts.set(value, texts)
+}
+
+function hasSpecialNumber(value: unknown): boolean {
+  if (typeof value === 'number') return Object.is(value, -0) || !Number.isFinite(value)
+  if (typeof value !== 'object' || value === null) return false
+  return roundedTexts?.has(value) === true || Object.values(value).some(hasSpecialNumber)
+}
+
+function writeNumber(value: number | bigint, keepsFloats: boolean): string {
+  if (typeof value === 'bigint') return String(value)
+  if (!Number.isFinite(value)) return keepsFloats ? `"${value}"` : 'null'
+  return keepsFloats && Object.is(value, -0) ? '-0.0' : String(value)
 }

@@ -7,7 +7,16 @@ import { Decimal } from '../values/decimal.ts'
 import { DataError } from './data-error.ts'
 import { createProtobufReader } from './protobuf-reader.ts'
 import { createProtoText } from './protobuf-text.ts'
-import { isArray, isMap, LOGICAL_NAMES, type Schema, Struct, type Value } from './schema.ts'
+import {
+  isArray,
+  isMap,
+  isUint64,
+  LOGICAL_NAMES,
+  type Schema,
+  Struct,
+  toUnsigned,
+  type Value,
+} from './schema.ts'
 import { refuseValue, type SchemaFormat } from './schema-format.ts'
 
 const DAY_MS = 86_400_000
@@ -53,6 +62,11 @@ export function toObject(schema: Schema, value: Value): unknown {
       }),
     )
   }
+  if (
+    isUint64(schema) &&
+    (typeof value === 'number' || typeof value === 'bigint' || value instanceof Decimal)
+  )
+    return String(toUnsigned(value instanceof Decimal ? value.withScale(0).unscaled : value))
   if (value instanceof Decimal) return { value: value.toBytes(), scale: value.scale }
   if (typeof value !== 'number') return typeof value === 'bigint' ? String(value) : value
   const time = new Date(schema.name === LOGICAL_NAMES.date ? value * DAY_MS : value)

@@ -7,7 +7,15 @@ import { parseProtoFile } from '../protobuf/parse-protobuf.ts'
 import type { SchemaText } from '../schema-codec.ts'
 import { Decimal } from '../values/decimal.ts'
 import { DataError } from './data-error.ts'
-import { type Data, LOGICAL_NAMES, type Schema, Struct, type StructSchema, type Value } from './schema.ts'
+import {
+  type Data,
+  LOGICAL_NAMES,
+  type Schema,
+  Struct,
+  type StructSchema,
+  UINT64_SCHEMA,
+  type Value,
+} from './schema.ts'
 
 const DAY_MS = 86_400_000
 
@@ -91,9 +99,11 @@ function compileItem(field: protobuf.Field, readers: Map<protobuf.Type, Reader |
   if (type === 'bool') return { schema: { type: 'boolean' }, read: Boolean }
   if (type === 'float' || type === 'double')
     return { schema: { type: type === 'float' ? 'float32' : 'float64' }, read: Number }
-  // As in Java, an unsigned 64-bit number keeps its bits.
   if (type.endsWith('64'))
-    return { schema: { type: 'int64' }, read: (long) => toInt64(BigInt.asIntN(64, BigInt(String(long)))) }
+    return {
+      schema: /^(u|f)/.test(type) ? UINT64_SCHEMA : { type: 'int64' },
+      read: (long) => toInt64(BigInt.asIntN(64, BigInt(String(long)))),
+    }
   return { schema: { type: /^(u|f)/.test(type) ? 'int64' : 'int32' }, read: Number }
 }
 

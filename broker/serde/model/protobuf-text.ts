@@ -1,6 +1,6 @@
 /** Writes the `.proto` file for a struct. Fields are numbered in their order. */
 import { DataError } from './data-error.ts'
-import { type Field, LOGICAL_NAMES, type Schema, type StructSchema } from './schema.ts'
+import { type Field, isUint64, LOGICAL_NAMES, type Schema, type StructSchema } from './schema.ts'
 import { checkFieldName, toTypeName } from './schema-format.ts'
 
 const SCALARS = {
@@ -67,17 +67,14 @@ function toMessage(name: string, fields: readonly Field[], file: File): string[]
       throw new DataError(`Protobuf cannot hold the field ${fieldName}: it has keys that are no strings.`)
     const [logicalType, path] = LOGICAL_TYPES[item.name ?? ''] ?? []
     if (path !== undefined) file.imports.add(path)
+    const scalar = item.type === 'struct' ? '' : isUint64(item) ? 'uint64' : SCALARS[item.type]
     let type: string
     if (item.type === 'struct') {
       file.messageCount += 1
       type = file.dialect === 'sql' ? `ConnectDefault${file.messageCount}` : `${fieldName}_Message`
       nested.push(...toMessage(type, item.fields, file))
     } else
-      type =
-        logicalType ??
-        (item === schema && item.optional === true
-          ? toNullable(SCALARS[item.type], file)
-          : SCALARS[item.type])
+      type = logicalType ?? (item === schema && item.optional === true ? toNullable(scalar, file) : scalar)
     const label =
       schema.type === 'array' ? `repeated ${type}` : schema.type === 'map' ? `map<string, ${type}>` : type
     return `${label} ${checkFieldName(fieldName)} = ${index + 1}${toOption(item, file)};`

@@ -86,6 +86,20 @@ export const STRING_SCHEMA: Schema = { type: 'string' }
 /** The schema of an optional string. */
 export const OPTIONAL_STRING_SCHEMA: Schema = { type: 'string', optional: true }
 
+const PROTOBUF_TYPE = 'io.confluent.connect.protobuf.Type'
+/** Connect has no unsigned type. As in Java, the value keeps its bits, so it is negative from 2^63 on. */
+export const UINT64_SCHEMA: Schema = { type: 'int64', parameters: { [PROTOBUF_TYPE]: 'uint64' } }
+
+/** True for a schema like `UINT64_SCHEMA`. */
+export function isUint64({ type, parameters }: Schema): boolean {
+  return type === 'int64' && parameters?.[PROTOBUF_TYPE] === 'uint64'
+}
+
+/** Returns the number that a value of `UINT64_SCHEMA` stands for. */
+export function toUnsigned(value: number | bigint): bigint {
+  return BigInt.asUintN(64, BigInt(value))
+}
+
 const fieldIndexes = new WeakMap<StructSchema, ReadonlyMap<string, number>>()
 
 /** Returns the position of a field, or -1. */

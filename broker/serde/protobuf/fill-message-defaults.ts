@@ -1,6 +1,7 @@
 import protobuf from 'protobufjs'
 import { isObject } from '../../base/objects.ts'
 import { shortestFloat } from '../shortest-float.ts'
+import { hasPresence } from './negative-zeros.ts'
 
 /**
  * Adds the default-valued fields that Protobuf omits, so that users and filters see all fields. Rounds 32-bit floats to
@@ -53,7 +54,7 @@ function fillFieldDefaults(field: protobuf.Field, value: unknown): unknown {
   if (!isFloat && !(resolvedType instanceof protobuf.Type)) return value
   const fillValueDefaults = (item: unknown) => {
     if (resolvedType instanceof protobuf.Type) return fillMessageDefaults(resolvedType, item)
-    return typeof item === 'number' ? Number(shortestFloat(item)) : item
+    return typeof item === 'number' && item !== 0 ? Number(shortestFloat(item)) : item
   }
   if (Array.isArray(value) && field.repeated) return value.map(fillValueDefaults)
   if (field instanceof protobuf.MapField && isObject(value))
@@ -63,7 +64,7 @@ function fillFieldDefaults(field: protobuf.Field, value: unknown): unknown {
 
 function showsDefaultIfMissing(field: protobuf.Field): boolean {
   if (field.repeated || field instanceof protobuf.MapField) return true
-  return !(field.hasPresence || field.resolvedType instanceof protobuf.Type)
+  return !(hasPresence(field) || field.resolvedType instanceof protobuf.Type)
 }
 
 function fieldDefaultValue(field: protobuf.Field): unknown {

@@ -3,7 +3,7 @@
 import protobuf from 'protobufjs'
 import protojson from 'protobufjs/ext/protojson.js'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { toJsonValue } from '../json-text/exact-json.ts'
+import { stringifyExactly, toJsonValue } from '../json-text/exact-json.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { CodecOptions, SchemaCodec, SchemaText } from '../schema-codec.ts'
@@ -11,6 +11,7 @@ import type { ReferencedSchema } from '../schema-source.ts'
 import { tolerateUnknownAnyTypes } from './any-types.ts'
 import { fillMessageDefaults, isWellKnown } from './fill-message-defaults.ts'
 import { allMessages, encodeMessageIndexes, readMessageType } from './message-indexes.ts'
+import { keepNegativeZeros } from './negative-zeros.ts'
 import { type ProtoFile, parseProtoFile, parseProtoFiles } from './parse-protobuf.ts'
 import { isExtension, messagesUsedBy, protobufNames } from './protobuf-names.ts'
 import { protobufTextSchema } from './protobuf-text-schema.ts'
@@ -23,6 +24,7 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
   const file = parseProtoFile(text, references)
   const { reader } = options
   const readerFile = reader && parseProtoFile(reader.text, reader.references)
+  keepNegativeZeros(allMessages([...file.types, ...(readerFile?.types ?? [])]))
   tolerateUnknownAnyTypes(file.root)
   if (readerFile !== undefined) tolerateUnknownAnyTypes(readerFile.root)
   const compileFieldReader = (path: readonly string[]) => {
@@ -64,6 +66,7 @@ export function openPlainProtobufCodec(
 ): SchemaCodec {
   const types = parseProtoFiles(files)
   const type = findMessageType({ types }, messageName ?? undefined)
+  keepNegativeZeros([type])
   tolerateUnknownAnyTypes(type.root)
   return {
     decode: (bytes) => withPayloadErrors(() => decodeToJsonText(type, bytes)),
@@ -111,7 +114,7 @@ function findMessageType(file: Pick<ProtoFile, 'types'>, name: string | undefine
 }
 
 function decodeToJsonText(type: protobuf.Type, bytes: Buffer): string {
-  return JSON.stringify(fillMessageDefaults(type, protojson.toJson(type, type.decode(bytes))))
+  return stringifyExactly(fillMessageDefaults(type, protojson.toJson(type, type.decode(bytes))), true)
 }
 
 /**
@@ -141,7 +144,7 @@ function createPathReader(path: readonly string[]): (type: protobuf.Type, bytes:
       if (!Object.prototype.propertyIsEnumerable.call(value, name)) return null // excludes the length of an array
       value = Reflect.get(value, name)
     }
-    return JSON.stringify(value)
+    return stringifyExactly(value, true)
   }
 }
 
@@ -226,5 +229,7 @@ function splitIntoItems(
 
 /** An integer that would lose precision becomes a string, which ProtoJSON also accepts. */
 function readNumber(text: string): number | string {
-  return /^-?\d+$/.test(text) && !Number.isSafeInteger(Number(text)) ? text : Number(text)
+  const value = Number(text)
+  // Beyond 64 bits it can only be a double, and in a `Value` a string would stay a string.
+  return /^-?\d+$/.test(text) && !Number.isSafeInteger(value) && Math.abs(value) <= 2 ** 64 ? text : value
 }

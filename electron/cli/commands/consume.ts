@@ -121,7 +121,7 @@ export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string):
 async function printRecords(call: ConsumeCall, scan: ScanInput): Promise<number> {
   const { client, flags, terminal, options } = call
   const input = { ...scan, includesBytes: flags.format === 'json' }
-  const format = input.includesBytes ? createJsonFormatter(call, scan.topic) : createRecordFormatter(flags)
+  const format = input.includesBytes ? createJsonFormatter(call, scan.topic) : createRecordFormatter(call)
   let remainingCount = flags.limit ?? Number.POSITIVE_INFINITY
   const print = async (records: readonly WholeRecord[]) => {
     const printedRecords = records.slice(0, remainingCount)
@@ -183,12 +183,24 @@ function describeEmptyResult(
 
 /** Returns a function that formats the next records. The header comes before the first records. */
 function createRecordFormatter({
-  format,
-  spreadsheet,
-}: ConsumeCall['flags']): (records: readonly WholeRecord[]) => string {
+  flags: { format, spreadsheet },
+  terminal,
+}: ConsumeCall): (records: readonly WholeRecord[]) => string {
   if (format === 'raw') {
     const escape = process.stdout.isTTY ? toPrintableText : (text: string) => text
-    return (records) => records.map(({ value }) => `${escape(value.text)}\n`).join('')
+    let needsNote = !process.stdout.isTTY
+    return (records) => {
+      const record = needsNote
+        ? records.find(({ value }) => value.kind === 'binary' || /^$|^\ufeff|\n|\r$/.test(value.text))
+        : undefined
+      if (record !== undefined) {
+        needsNote = false
+        terminal.note(
+          `Values that are null, empty, binary or have several lines cannot be restored from raw lines; the first is at offset ${record.offset} of partition ${record.partition}. For that, use --format json and loupe import.`,
+        )
+      }
+      return records.map(({ value }) => `${escape(value.text)}\n`).join('')
+    }
   }
   let isFirst = true
   let formatLine = createLineFormatter([], [])

@@ -3,9 +3,10 @@ import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
+import type { PayloadInput } from '#contract/producing'
 import { TopicName } from '#contract/values'
 import { asSentence } from '../../services/shared/runtime/sentence.ts'
-import { findTopicEncoding, toPayloadInput } from '../encode-records.ts'
+import { findTopicEncoding, type TopicEncoding, toPayloadInput } from '../encode-records.ts'
 import { planReset, planTopicChanges } from '../plan-changes.ts'
 import { parseResetTarget } from '../read-cluster.ts'
 import { DRAFT_INPUT, toDraft } from './read-tools.ts'
@@ -16,6 +17,28 @@ const MAX_PRODUCED_RECORDS = 1_000
 export const STAGING_TEXT = 'On a remote cluster, this only stages the change for the user.'
 export const dryRun = z.boolean().default(false).describe('Only return the plan')
 const PartitionCount = z.int().min(1).max(10_000).optional()
+
+const RecordInput = z.strictObject({
+  key: z.string().nullable().default(null),
+  value: z.string().nullable().describe('Text or JSON text; null is a tombstone'),
+  headers: z
+    .record(z.string(), z.string())
+    .or(
+      z.array(
+        z
+          .array(z.string().nullable())
+          .length(2)
+          .refine(([name]) => name !== null, 'A header needs a name'),
+      ),
+    )
+    .default({})
+    .describe('An object, or pairs of name and value as get_record returns them'),
+  binaryParts: z
+    .array(z.string().regex(/^(key|value|headers\.\d+)$/))
+    .default([])
+    .describe('The parts that are bytes, written as "base64:…": key, value, headers.0'),
+  partition: z.int().min(0).nullable().default(null),
+})
 
 export const CHANGE_TOOLS: readonly Tool[] = [
   clusterTool({
@@ -96,17 +119,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
     effect: 'change',
     input: {
       topic: z.string(),
-      records: z
-        .array(
-          z.strictObject({
-            key: z.string().nullable().default(null),
-            value: z.string().nullable().describe('Text or JSON text; null is a tombstone'),
-            headers: z.record(z.string(), z.string()).default({}),
-            partition: z.int().min(0).nullable().default(null),
-          }),
-        )
-        .min(1)
-        .max(MAX_PRODUCED_RECORDS),
+      records: z.array(RecordInput).min(1).max(MAX_PRODUCED_RECORDS),
     },
     run: async ({ topic, records }, target) => {
       if (target.access !== 'apply')
@@ -118,16 +131,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
       const batch = {
         connectionId: target.writableId,
         topic,
-        records: records.map(({ key, value, headers, partition }) => ({
-          key: toPayloadInput(key, encoding.key),
-          value: toPayloadInput(value, encoding.value),
-          headers: Object.entries(headers).map(([name, text]) => ({
-            key: name,
-            value: { type: 'text', text } as const,
-          })),
-          partition,
-          timestampMs: null,
-        })),
+        records: records.map((record) => toBatchRecord(record, encoding)),
       }
       const { producing } = target.client
       const invalid = await producing.checkBatch(batch, target.options)
@@ -135,7 +139,14 @@ export const CHANGE_TOOLS: readonly Tool[] = [
         invalid === null
           ? await producing.sendBatch({ ...batch, feedId: randomUUID(), isLast: true, compression: 'none' })
           : { writtenCount: 0, problem: invalid }
-      if (problem === null) return { writtenCount, valueEncoding: encoding.value.description }
+      const hasBase64Text = batch.records
+        .flatMap(({ key, value, headers }) => [key, value, ...headers.map((header) => header.value)])
+        .some((part) => part.type === 'text' && part.text.startsWith('base64:'))
+      const warnings = [
+        'Text that starts with base64: was written as text. To write bytes, list the part in binaryParts.',
+      ]
+      if (problem === null)
+        return { writtenCount, valueEncoding: encoding.value.description, ...(hasBase64Text && { warnings }) }
       throw new AppError(
         'invalid-input',
         `records[${problem.index}]: ${asSentence(problem.message)} Records written: ${writtenCount}.`,
@@ -174,4 +185,34 @@ export async function submitChanges(
     'broker-error',
     `${errors.length} of ${results.length} changes failed; the others were applied. ${errors.join(' ')}`,
   )
+}
+
+function toBatchRecord(
+  { key, value, headers, binaryParts, partition }: z.output<typeof RecordInput>,
+  encoding: TopicEncoding,
+) {
+  const toInput = (part: string, text: string | null): PayloadInput => {
+    if (text === null) return { type: 'null' }
+    if (!binaryParts.includes(part))
+      return part === 'key' || part === 'value'
+        ? toPayloadInput(text, encoding[part])
+        : { type: 'text', text }
+    const base64 = text.replace(/^base64:/, '')
+    if (z.base64().safeParse(base64).success) return { type: 'base64', base64 }
+    throw new AppError(
+      'invalid-input',
+      `binaryParts lists ${part}, which is not base64. Nothing was written.`,
+    )
+  }
+  const pairs = Array.isArray(headers) ? headers : Object.entries(headers)
+  return {
+    key: toInput('key', key),
+    value: toInput('value', value),
+    headers: pairs.map(([name, text = null], index) => ({
+      key: name ?? '',
+      value: toInput(`headers.${index}`, text),
+    })),
+    partition,
+    timestampMs: null,
+  }
 }

@@ -150,5 +150,20 @@ function toResult(
     return `${kind === 'binary' ? 'base64:' : ''}${text.slice(0, maxCharacters)}${cutNote}`
   }
   const headerTexts = headers.map((header) => [header.key, toText(header.value)])
-  return { partition, offset, timestampMs, key: toText(key), headers: headerTexts, value: toText(value) }
+  const parts = {
+    key,
+    value,
+    ...Object.fromEntries(headers.map((header, index) => [`headers.${index}`, header.value])),
+  }
+  // A text can start with `base64:` too.
+  const binaryParts = Object.entries(parts).flatMap(([name, { kind }]) => (kind === 'binary' ? name : []))
+  return {
+    partition,
+    offset,
+    timestampMs,
+    ...(binaryParts.length > 0 && { binaryParts }),
+    key: toText(key),
+    headers: headerTexts,
+    value: toText(value),
+  }
 }

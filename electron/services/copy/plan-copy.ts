@@ -141,6 +141,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     sourceId: 'fingerprint' in reader ? reader.fingerprint : (source.sourceTopic?.topicId ?? null),
     layoutVersion: 2,
     compression,
+    plainParts: call.spec.source.type === 'file' ? await converter?.listPlainParts() : undefined,
     valueSchemaIds: isExact ? (converter?.mapper?.valueIds ?? []) : [],
   }
   return { plan, decisions, unchangedFields: findUnchangedFields(rows) }

@@ -26,6 +26,7 @@ const MAX_QUOTED_NUMBERS = 100
 const NO_HEADERS: readonly RecordHeader[] = []
 
 export interface ConverterOptions {
+  readonly plainParts?: readonly PayloadPart[] | undefined
   readonly target: TopicTarget
   readonly topic: Omit<TopicFacts, 'topicId'>
   readonly partitioning: 'same' | 'key'
@@ -98,6 +99,16 @@ export class RecordConverter {
     return [...this.#encodings.values()].flatMap((encoding) => encoding?.subject ?? [])
   }
 
+  /** Returns the parts without a subject in the target, of a source that has shown schemas or text. */
+  async listPlainParts(): Promise<PayloadPart[]> {
+    if (this.mappings.length + this.#encodings.size === 0) return []
+    const parts: PayloadPart[] = []
+    // After a failure, the run asks again if it needs the subject, and reports the error.
+    for (const part of PARTS)
+      if ((await this.#loadEncoding(part).catch(() => undefined)) === null) parts.push(part)
+    return parts
+  }
+
   /** @throws BadRecordError; LoadNeeded. */
   readonly convert = (record: SourceRecord): BatchRecord => {
     const headers = record.headerCount === 0 ? NO_HEADERS : record.headers()
@@ -151,7 +162,10 @@ export class RecordConverter {
 
   /** Encodes the text of a file with the latest schema of the target, if it has one. */
   #encodeText(bytes: Buffer, part: PayloadPart): Buffer {
-    const encoding = this.#targetSchemas === null ? null : this.#encodings.get(part)
+    const encoding =
+      this.#targetSchemas === null || this.#options.plainParts?.includes(part)
+        ? null
+        : this.#encodings.get(part)
     if (encoding === undefined)
       throw new LoadNeeded(async () => this.#encodings.set(part, await this.#loadEncoding(part)))
     if (encoding === null) return bytes

@@ -46,6 +46,8 @@ export const Decisions = z.object({
     .nullable(),
   /** The schemas of the values, oldest first, if the plan has seen all. They are registered in this order. */
   valueSchemaIds: z.array(z.number().int()),
+  /** The parts that had no subject in the target. Their text stays text, also after the import has registered the file's schemas. */
+  plainParts: z.array(z.enum(['key', 'value'])).optional(),
 })
 export type Decisions = z.infer<typeof Decisions>
 

@@ -9,6 +9,8 @@ import type { PayloadEncoder } from './payload-encoder.ts'
 
 /** Where `loupe rest-proxy` listens by default. */
 const DEFAULT_URL = 'http://127.0.0.1:8082'
+/** If such a string is a decimal, the proxy reads it as bytes. */
+const DIFFERS_IN_AVRO_JSON = /"[+-]?[\d.]+(?:e[+-]?\d+)?"/i
 
 interface CurlTarget {
   readonly address: ClusterAddress
@@ -58,6 +60,7 @@ export function writeCurl(
 /** Chooses the most readable type that keeps the bytes. */
 function writeData(input: PayloadInput, bytes: Buffer | null): string | null {
   if (bytes === null) return null
+  const binary = JSON.stringify({ type: 'BINARY', data: bytes.toString('base64') })
   if (
     input.type === 'text' &&
     input.schema &&
@@ -65,9 +68,10 @@ function writeData(input: PayloadInput, bytes: Buffer | null): string | null {
     input.schema.message === null &&
     !input.format
   )
-    return `{"schema_id":${input.schema.id},"data":${compactJson(input.text)}}`
-  if (input.type === 'base64' || !isUtf8(bytes))
-    return JSON.stringify({ type: 'BINARY', data: bytes.toString('base64') })
+    return DIFFERS_IN_AVRO_JSON.test(input.text)
+      ? binary
+      : `{"schema_id":${input.schema.id},"data":${compactJson(input.text)}}`
+  if (input.type === 'base64' || !isUtf8(bytes)) return binary
   const text = bytes.toString()
   return isCompactJson(text)
     ? `{"type":"JSON","data":${text}}`

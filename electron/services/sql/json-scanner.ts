@@ -13,6 +13,7 @@ import {
   openJsonBytes,
   skipWhitespace,
 } from '#broker/serde/json-text/json-bytes'
+import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { Kind, measureNumber, type Shape, widenPrecision } from '#broker/serde/json-text/shape'
 import { DOUBLE_DIGITS, findOrAddField, getOrCreateItemShape, MAX_TYPED_DEPTH } from './shape.ts'
 import { shapePattern } from './shape-pattern.ts'
@@ -50,6 +51,7 @@ export class JsonScanner {
   #json = openJsonBytes(Buffer.alloc(0))
   /** The start and end positions of numbers that must be quoted, so that DuckDB does not round them. */
   #quotePositions: number[] = []
+  #hasRepeatedKey = false
   #cachedIsValidJson: boolean | null = null
 
   constructor(shape: Shape) {
@@ -60,7 +62,7 @@ export class JsonScanner {
    * Updates the inferred types with a UTF-8 encoded JSON object. Returns the object as a single line, with quotes
    * around numbers that DuckDB would round. Returns null if the bytes are not a JSON object.
    */
-  scan(source: Buffer): Buffer | null {
+  scan(source: Buffer, mayRepeatKeys = true): Buffer | null {
     const bytes = hasTextAt(source, 0, BYTE_ORDER_MARK) ? source.subarray(BYTE_ORDER_MARK.length) : source
     this.hasFieldWithoutColumn = false
     if (bytes.length <= MAX_FAST_PATH_BYTES && this.#fastPathPattern?.test(bytes.toString('latin1')))
@@ -72,6 +74,7 @@ export class JsonScanner {
     }
     this.#json = openJsonBytes(bytes)
     if (this.#quotePositions.length > 0) this.#quotePositions = []
+    this.#hasRepeatedKey = false
     this.#cachedIsValidJson = null
     const start = skipWhitespace(this.#json, 0)
     if (bytes[start] !== CODES.openObject) return null
@@ -79,6 +82,11 @@ export class JsonScanner {
     if (end === INVALID || skipWhitespace(this.#json, end) !== bytes.length) return null
     if (this.#json.hasEscapes && bytes.toString('latin1').replace(VALID_ESCAPES, '').includes('\\'))
       return null
+    if (this.#hasRepeatedKey && mayRepeatKeys)
+      return this.scan(
+        Buffer.from(withoutRepeatedKeys(parseJsonNode(bytes.toString(), { allowsDuplicateKeys: true }))),
+        false,
+      )
     if (this.#quotePositions.length === 0 && !this.#json.hasLineBreaks) return bytes
     const segments = [0, ...this.#quotePositions].map((from, index) =>
       bytes.toString('latin1', from, this.#quotePositions[index]),
@@ -126,6 +134,8 @@ export class JsonScanner {
     this.#addKinds(shape, Kind.object)
     let position = skipWhitespace(this.#json, start + 1)
     if (bytes[position] === CODES.closeObject) return position + 1
+    // No key can repeat while the fields come in their usual order.
+    let seenFields: (Shape | null)[] | null = null
     for (let index = 0; bytes[position] === CODES.quote; index++) {
       const keyEnd = findStringEnd(this.#json, position)
       if (keyEnd === INVALID) break
@@ -138,6 +148,11 @@ export class JsonScanner {
       )
         field =
           shape === null || depth >= MAX_TYPED_DEPTH ? null : this.#findOrAddField(shape, position, keyEnd)
+      if (shape !== null && shape.hint !== 'map' && (seenFields !== null || field !== shape.fields[index])) {
+        seenFields ??= shape.fields.slice(0, index)
+        this.#hasRepeatedKey ||= field !== null && seenFields.includes(field)
+        seenFields.push(field)
+      }
       if (field === null && depth === 0) this.hasFieldWithoutColumn = true
       position = skipWhitespace(this.#json, keyEnd)
       if (bytes[position] !== CODES.colon) break
@@ -226,4 +241,14 @@ function inferStringKinds(text: string): number {
 
 function isDigit(byte: number): boolean {
   return byte >= ZERO && byte <= ZERO + 9
+}
+
+/** DuckDB takes the first value of a repeated key. Loupe's other readers take the last, as most parsers do. */
+function withoutRepeatedKeys(node: JsonNode): string {
+  if (node.kind === 'array') return `[${node.items.map(withoutRepeatedKeys).join()}]`
+  if (node.kind !== 'object') return 'text' in node ? node.text : String('value' in node ? node.value : null)
+  const members = new Map(
+    node.entries.map(({ key, keyText, value }) => [key, `${keyText}:${withoutRepeatedKeys(value)}`]),
+  )
+  return `{${[...members.values()].join()}}`
 }

@@ -16,6 +16,13 @@ const NESTED_TIMESTAMP = new RegExp(
   String.raw`(?:"((?:[^"\\]|\\.)*)":)?"${SQL_TIMESTAMP}"|"(?:[^"\\]|\\.)*"`,
   'g',
 )
+/** DuckDB's names, and those of the schema formats. */
+const NOT_FINITE: Readonly<Record<string, string>> = {
+  nan: 'NaN',
+  '-nan': 'NaN',
+  inf: 'Infinity',
+  '-inf': '-Infinity',
+}
 
 type RowRecord = Omit<ProducerRecord, 'topic'>
 
@@ -108,7 +115,11 @@ export class RowRecords {
   #fieldsAsJson(row: SqlRow): string {
     return formatRowAsJson(
       this.fieldColumns,
-      this.fieldColumns.map(({ index, type }) => withIsoTimestamps(row[index] ?? null, type)),
+      this.fieldColumns.map(
+        ({ index, type }) =>
+          (type === 'DOUBLE' || type === 'FLOAT' ? NOT_FINITE[row[index] ?? ''] : null) ??
+          withIsoTimestamps(row[index] ?? null, type),
+      ),
     )
   }
 

@@ -15,9 +15,12 @@ import {
   type Value,
 } from '../../../serde/model/schema.ts'
 import { writeReadableJson } from '../../../serde/model/write-json.ts'
+import { readAnyText, writeAnyText } from '../../../serde/values/utf8-text.ts'
 import type { Converter, ConverterPlugin } from '../plugin.ts'
 
 const OPTIONAL_BYTES_SCHEMA: Schema = { type: 'bytes', optional: true }
+/** A header that was read as bytes is written as it came. Other bytes are base64, as in Java. */
+const BINARY_HEADER_SCHEMA: Schema = { ...OPTIONAL_BYTES_SCHEMA }
 
 function plugin(name: string, converter: Converter, config: ConverterPlugin['config'] = []): ConverterPlugin {
   return {
@@ -59,8 +62,8 @@ export const SIMPLE_CONVERTERS: readonly ConverterPlugin[] = [
   plugin(
     'storage.String',
     {
-      toBytes: ({ schema, value }) => (value === null ? null : Buffer.from(formatJavaText(schema, value))),
-      toData: (bytes) => ({ schema: OPTIONAL_STRING_SCHEMA, value: bytes?.toString() ?? null }),
+      toBytes: ({ schema, value }) => (value === null ? null : writeAnyText(formatJavaText(schema, value))),
+      toData: (bytes) => ({ schema: OPTIONAL_STRING_SCHEMA, value: bytes && readAnyText(bytes) }),
     },
     [{ name: 'converter.encoding', default: 'UTF-8', choices: ['UTF-8', 'UTF8'], doc: 'The character set.' }],
   ),
@@ -77,6 +80,7 @@ export const SIMPLE_CONVERTERS: readonly ConverterPlugin[] = [
   plugin('storage.SimpleHeader', {
     toBytes: ({ schema, value }) => {
       if (value === null) return null
+      if (schema === BINARY_HEADER_SCHEMA && Buffer.isBuffer(value)) return value
       const hasParts = value instanceof Struct || isMap(value) || isArray(value)
       return Buffer.from(hasParts ? writeReadableJson(schema, value) : formatJavaText(schema, value))
     },
@@ -84,7 +88,7 @@ export const SIMPLE_CONVERTERS: readonly ConverterPlugin[] = [
       if (bytes === null) return NULL_DATA
       return isUtf8(bytes)
         ? { schema: STRING_SCHEMA, value: bytes.toString() }
-        : { schema: OPTIONAL_BYTES_SCHEMA, value: bytes }
+        : { schema: BINARY_HEADER_SCHEMA, value: bytes }
     },
   }),
   fixedSize(

@@ -1,12 +1,15 @@
 /** Maps between SQL and Connect's data model, in which `broker/serde` reads the registry's formats. */
 
+import { type Int64 } from '../../../base/int64.ts'
 import { formatJavaText } from '../../../serde/model/java-text.ts'
 import {
   isArray,
   isMap,
+  isUint64,
   LOGICAL_NAMES,
   type Schema,
   Struct,
+  toUnsigned,
   type Value,
 } from '../../../serde/model/schema.ts'
 import { Decimal } from '../../../serde/values/decimal.ts'
@@ -164,6 +167,7 @@ function compile(schema: Schema, type: SqlType): (value: never) => SqlValue {
     })
     return ({ values }: Struct) => fields.map(({ index, read }) => read(values[index] ?? null))
   }
+  if (isUint64(schema)) return compileUnsigned(type)
   const from = toSqlType(schema, true)
   if (type.kind === 'STRING' && from.kind !== 'STRING') return (value: Value) => formatJavaText(schema, value)
   if (type.kind === 'DECIMAL' && from.kind === 'DECIMAL')
@@ -181,4 +185,14 @@ function compile(schema: Schema, type: SqlType): (value: never) => SqlValue {
       throw new KsqlError(`The record has ${formatType(from)} where the column needs ${formatType(type)}.`)
     })
   )
+}
+
+function compileUnsigned(type: SqlType): (value: Int64) => SqlValue {
+  if (type.kind === 'DECIMAL') return (value) => fitDecimal(new Decimal(toUnsigned(value), 0), type, 'exact')
+  if (type.kind === 'STRING') return (value) => String(toUnsigned(value))
+  const read = createValueReader(SCHEMAS.BIGINT, type)
+  return (value) => {
+    if (value >= 0) return read(value)
+    throw new KsqlError(`${toUnsigned(value)} is too large for BIGINT. Declare the column as DECIMAL(20, 0).`)
+  }
 }

@@ -7,6 +7,7 @@ import {
   skipWhitespace,
 } from '../../../serde/json-text/json-bytes.ts'
 import { MAX_JSON_DEPTH } from '../../../serde/json-text/json-node.ts'
+import { readUtf8 } from '../../../serde/values/utf8-text.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 
 /** Reads JSON straight from bytes, so that unused values cost little and no number is rounded. Methods throw KsqlError. */
@@ -68,9 +69,9 @@ export class JsonCursor implements JsonBytes {
     const end = findStringEnd(this, start)
     if (end === INVALID) this.fail('a valid string')
     this.position = end
-    if (!this.hasEscapes) return this.bytes.toString('utf8', start + 1, end - 1)
+    if (!this.hasEscapes) return readUtf8(this.bytes, start + 1, end - 1) ?? this.fail('UTF-8')
     try {
-      return JSON.parse(this.bytes.toString('utf8', start, end))
+      return JSON.parse(readUtf8(this.bytes, start, end) ?? this.fail('UTF-8'))
     } catch {
       return this.fail('a valid string')
     }

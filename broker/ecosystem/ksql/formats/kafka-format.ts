@@ -1,5 +1,6 @@
 /** The format KAFKA: one column, as the serializers of Kafka's Java client write it. */
 import { type Int64, readInt64, writeInt64 } from '../../../base/int64.ts'
+import { readAnyText, writeAnyText } from '../../../serde/values/utf8-text.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { SqlType, SqlValue } from '../types/sql-type.ts'
 
@@ -21,7 +22,7 @@ const INT64 = fixedSize(
 
 /** The types that the format can hold. */
 export const KAFKA_CODECS: Partial<Record<SqlType['kind'], Codec>> = {
-  STRING: { read: (bytes) => bytes.toString(), write: (text: string) => Buffer.from(text) },
+  STRING: { read: readAnyText, write: writeAnyText },
   BYTES: { read: (bytes) => Buffer.from(bytes), write: (bytes: Buffer) => bytes },
   INTEGER: INT32,
   DATE: INT32,

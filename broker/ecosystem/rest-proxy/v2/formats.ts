@@ -1,6 +1,7 @@
 /** The embedded formats of v2, which a content type or a consumer chooses. */
 import type { ConsumerRecord } from '../../../client/index.ts'
 import { PayloadError } from '../../../serde/payload-error.ts'
+import { readUtf8 } from '../../../serde/values/utf8-text.ts'
 import { ProxyError } from '../proxy-error.ts'
 import type { Dialect } from '../proxy-options.ts'
 import type { SchemaStore } from '../schema-store.ts'
@@ -30,8 +31,8 @@ export async function writeRecord(
     try {
       if (bytes === null) return 'null'
       if (format === 'binary') return `"${bytes.toString('base64')}"`
-      if (format === 'text') return JSON.stringify(bytes.toString())
-      return format === 'json' ? checkJson(bytes.toString()) : await schemas.decode(bytes)
+      if (format === 'text') return JSON.stringify(toText(bytes))
+      return format === 'json' ? checkJson(toText(bytes)) : await schemas.decode(bytes)
     } catch (error) {
       if (!(error instanceof PayloadError || (error instanceof ProxyError && error.status === 422)))
         throw error
@@ -53,4 +54,10 @@ function checkJson(text: string): string {
   } catch {
     throw new PayloadError('It is not JSON.')
   }
+}
+
+function toText(bytes: Buffer): string {
+  const text = readUtf8(bytes)
+  if (text === null) throw new PayloadError('It is not UTF-8.')
+  return text
 }

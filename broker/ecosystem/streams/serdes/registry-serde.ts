@@ -58,7 +58,7 @@ export class RegistrySerde<T> implements Serde<T> {
   serialize(value: T): Buffer {
     if (this.#writer === null)
       throw invalid('The serde has no schema for writing, because "open" was not called')
-    const text = stringifyExactly(value)
+    const text = stringifyExactly(value, true)
     try {
       return withSchemaFrame(this.#writer.id, this.#writer.codec.encode(text))
     } catch (error) {

@@ -1,6 +1,7 @@
 /** The built-in serdes. Numbers and windowed keys have the formats of Java's serdes. */
 import { readClampedInt64, readInt64, writeInt64 } from '../../../base/int64.ts'
 import { parseExactly, stringifyExactly } from '../../../serde/json-text/exact-json.ts'
+import { readAnyText, readUtf8, writeAnyText } from '../../../serde/values/utf8-text.ts'
 import type { Windowed } from '../records.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { Serde } from './serde.ts'
@@ -13,9 +14,9 @@ const string: Serde<string> = {
   serialize(value) {
     if (typeof value !== 'string')
       throw invalid(`Expected a string, but got a value of type ${typeof value}. Pass a serde for it`)
-    return Buffer.from(value)
+    return writeAnyText(value)
   },
-  deserialize: (bytes) => bytes.toString(),
+  deserialize: readAnyText,
 }
 
 const bytes: Serde<Buffer> = { serialize: (value) => value, deserialize: (slice) => Buffer.from(slice) }
@@ -49,7 +50,8 @@ function json<T = unknown>(): Serde<T> {
       return Buffer.from(stringifyExactly(value))
     },
     deserialize(source) {
-      const text = source.toString()
+      const text = readUtf8(source)
+      if (text === null) throw invalid('The bytes are not valid JSON, because they are not UTF-8')
       // The caller names the type, as with `JSON.parse`.
       return parseExactly(text.charCodeAt(0) === BYTE_ORDER_MARK ? text.slice(1) : text) as T
     },
