@@ -51,6 +51,7 @@ export const FILE_GROUPS = {
       'schema-clients',
       'released-data',
       'released-names',
+      'round-trips',
       'simulation',
     ],
   },

@@ -21,6 +21,7 @@ import { mixedGroupPrograms } from './mixed-group.ts'
 import { offsetResetProgram } from './offset-resets.ts'
 import { oldKafkaProgram } from './old-kafka.ts'
 import type { Program, RunContext } from './program.ts'
+import { sameValuesProgram } from './same-values.ts'
 import { securedKafkaPrograms } from './security/secured-kafka.ts'
 import { securityToolsProgram } from './security/security-tools.ts'
 import { streamsOnKafkaProgram } from './streams/apache-kafka-streams.ts'
@@ -140,6 +141,7 @@ const otherPrograms: readonly Program[] = [
       'every codec, headers, null keys and values, both group protocols, admin calls, transactions',
     run: runWithBootstrap((args) => pythonCommand('confluent_client.py', args)),
   },
+  sameValuesProgram,
   {
     name: 'rskafka',
     toolchain: 'rust',

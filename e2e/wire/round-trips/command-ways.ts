@@ -1,0 +1,133 @@
+/** The ways through the `loupe` command and its tools for assistants. */
+import { execFile } from 'node:child_process'
+import fs from 'node:fs'
+import path from 'node:path'
+import { promisify } from 'node:util'
+import { ExportFormat } from '#contract/messages'
+import { openBackend } from '../../../electron/cli/backend.ts'
+import { formatResult } from '../../../electron/cli/mcp/limit-result.ts'
+import { ScratchClusters } from '../../../electron/cli/mcp/scratch-clusters.ts'
+import { TOOLS } from '../../../electron/cli/mcp/server.ts'
+import { commandScript } from '../../../electron/testing/command-script.ts'
+import { CALL_CONTEXT } from '../../../electron/testing/sql-fixture.ts'
+import { refuse, type Trip, type Way } from './trip.ts'
+
+export const COMMAND_WAYS: readonly Way[] = [
+  {
+    name: 'copy',
+    covers: ['command copy'],
+    sameness: 'bytes',
+    takesAllAtOnce: true,
+    move: (trip) => runLoupe(trip, ['copy', trip.source, trip.target, '--yes']),
+  },
+  {
+    name: 'consume as JSON and import',
+    covers: ['command consume', 'command import'],
+    sameness: 'bytes',
+    takesAllAtOnce: true,
+    move: async (trip) => {
+      const { stdout } = await runLoupe(trip, ['consume', trip.source, '--format', 'json'])
+      fs.writeFileSync(path.join(trip.app.dataDirectory, trip.source), stdout)
+      await runLoupe(trip, ['import', trip.source, trip.target, '--yes'])
+    },
+  },
+  ...ExportFormat.options.map((format) => exportWay(format)),
+  exportWay('csv', ['--spreadsheet']),
+  {
+    name: 'consume and produce',
+    covers: ['command produce'],
+    sameness: 'bytes',
+    takes: ({ kind }) => kind !== 'keys' && kind !== 'number',
+    refuses: Object.fromEntries(
+      ['odd JSON', 'text', 'binary', 'JSON null', 'empty objects'].map((name) => [
+        name,
+        /cannot be restored/,
+      ]),
+    ),
+    move: consumeAndProduce,
+  },
+  {
+    name: 'get_record and produce_records',
+    covers: ['tool get_record', 'tool produce_records'],
+    sameness: 'bytes',
+    move: copyAsAssistant,
+  },
+]
+
+export function runLoupe(
+  { app, cluster }: Pick<Trip, 'app' | 'cluster'>,
+  args: readonly string[],
+  input = '',
+) {
+  const address = ['-b', cluster.bootstrap, '--schema-registry', cluster.schemaRegistry ?? '']
+  const running = promisify(execFile)(process.execPath, [commandScript('loupe'), ...args, ...address], {
+    cwd: app.dataDirectory,
+    env: { ...process.env, LOUPE_HOME: app.dataDirectory },
+    maxBuffer: 2 ** 26,
+  })
+  running.child.stdin?.end(input)
+  return running
+}
+
+function exportWay(format: ExportFormat, flags: readonly string[] = []): Way {
+  return {
+    name: ['export as', format, ...flags, 'and import'].join(' '),
+    covers: ['command export-records'],
+    sameness: 'bytes',
+    takesAllAtOnce: true,
+    move: async (trip) => {
+      const file = `${trip.source}.${format}`
+      await runLoupe(trip, ['export-records', trip.source, file, ...flags])
+      await runLoupe(trip, ['import', file, trip.target, '--yes'])
+    },
+  }
+}
+
+async function consumeAndProduce(trip: Trip) {
+  // Lines have no place for the tombstone that starts most samples. Other samples check the warning about it.
+  const skipsFirst = trip.items[0]?.value === null
+  if (skipsFirst) await trip.app.produce(trip.target, [{ value: null }])
+  const { stdout, stderr } = await runLoupe(trip, [
+    'consume',
+    trip.source,
+    '--format',
+    'raw',
+    '--from',
+    skipsFirst ? '1' : '0',
+  ])
+  if (stderr !== '') refuse(stderr)
+  await runLoupe(trip, ['produce', trip.target, '--yes'], stdout)
+}
+
+async function copyAsAssistant({ app, cluster, source, target, items }: Trip) {
+  const clusters = new (class extends ScratchClusters {
+    override find = () => cluster
+  })()
+  const backend = await openBackend(app.dataDirectory, 'save')
+  const call = async (name: string, input: object) => {
+    const tool = TOOLS.find((each) => each.name === name) ?? refuse(`There is no tool ${name}.`)
+    return JSON.parse(
+      formatResult(
+        await tool.run(tool.input.parse({ connection: 'scratch', ...input }), {
+          backend,
+          clusters,
+          ...CALL_CONTEXT,
+        }),
+      ),
+    )
+  }
+  try {
+    const records = []
+    for (const offset of items.keys()) {
+      const { key, value, headers, binaryParts } = await call('get_record', {
+        topic: source,
+        partition: 0,
+        offset,
+      })
+      records.push({ key, value, headers, binaryParts })
+    }
+    await call('produce_records', { topic: target, records })
+  } finally {
+    await backend.close()
+  }
+}
