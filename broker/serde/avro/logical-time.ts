@@ -50,7 +50,7 @@ const TIMESTAMP_PATTERN = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d)(?:\.(\d{1
 
 /**
  * Parses ISO 8601 text. Returns null if the text is not a date or time of this type, or if it has too many fractional
- * second digits.
+ * second digits. A count of nanoseconds can exceed 64 bits.
  */
 export function parseTime(text: string, { kind, fractionDigits }: TimeType): Int64 | null {
   if (kind === 'date') {
@@ -66,7 +66,8 @@ export function parseTime(text: string, { kind, fractionDigits }: TimeType): Int
   const excessDigits = fraction.slice(fractionDigits)
   if (seconds === null || /[1-9]/.test(excessDigits)) return null
   const fractionUnits = BigInt(fraction.slice(0, fractionDigits).padEnd(fractionDigits, '0'))
-  return toInt64(BigInt(seconds - zoneOffsetSeconds(zone)) * 10n ** BigInt(fractionDigits) + fractionUnits)
+  const units = BigInt(seconds - zoneOffsetSeconds(zone)) * 10n ** BigInt(fractionDigits) + fractionUnits
+  return BigInt.asIntN(64, units) === units ? toInt64(units) : units
 }
 
 /** Parses a UTC date and time to epoch seconds. Returns null for a date that does not exist, such as February 30. */
