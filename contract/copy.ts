@@ -6,6 +6,7 @@ import { ExportFormat, FieldPath, RangeInput, ScanInput, SchemaKey } from './mes
 import {
   Confirmation,
   ConnectionId,
+  IgnoredRules,
   MAX_VALUE_BYTES,
   Offset,
   PartitionIndex,
@@ -147,6 +148,7 @@ export const TopicTarget = z.object({
   schemas: z.enum(['map', 'keep', 'json']).default('map'),
   /** The subject of the values. The default is the name of the topic with `-value`. */
   subject: z.string().min(1).max(1_024).optional(),
+  ignoreRules: IgnoredRules,
   usesTransactions: z.boolean().default(true),
 })
 export type TopicTarget = z.infer<typeof TopicTarget>
@@ -157,6 +159,7 @@ export const FileTarget = z.object({
   path: z.string().max(4_096),
   format: ExportFormat,
   csvForm: CsvForm.default('spreadsheet'),
+  ignoreRules: IgnoredRules,
 })
 export type FileTarget = z.infer<typeof FileTarget>
 

@@ -34,6 +34,7 @@ export const FILE_GROUPS = {
       'offset-failover',
       'own-access',
       'postgres',
+      'registry-clients',
       'remote-tier',
       'rest-proxy',
       'storage-servers',

@@ -37,6 +37,7 @@ describe('tidy', () => {
     ],
     ['direct use of Electron IPC', { 'electron/services/a.ts': 'ipcMain.handle("x", f)' }, 'MessagePort'],
     ['an Error without a code', { 'broker/log/a.ts': `throw new Error('x')` }, 'KafkaError'],
+    ['a way around the types', { 'broker/log/a.ts': 'Object(value).name' }, 'fieldsOf()'],
     ['a call of console.log', { 'broker/log/a.ts': `console.log('x')` }, 'Logger'],
     ['a conversion to BigInt', { 'broker/wire/a.ts': 'buffer.readBigInt64BE(0)' }, 'int64.ts'],
     [

@@ -74,6 +74,11 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
     suggestion: 'log through a Logger, or write to process.stdout in a command',
   },
   {
+    pattern: /(?<![\w.#])Object\(/,
+    allowedPaths: /^scripts\/tidy|[.](test|spec)[.]tsx?$/,
+    suggestion: 'use fieldsOf() from broker/base or a zod schema, because Object(x) has the type any',
+  },
+  {
     pattern: /\bthrow new Error\(/,
     allowedPaths: /^scripts\/tidy/,
     suggestion: 'throw a KafkaError, an AppError, or assert()',

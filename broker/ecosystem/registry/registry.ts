@@ -14,7 +14,12 @@ import type { RegistryState } from './registry-state.ts'
 import { type RegistryConfig, SCHEMA_TYPES, type SchemaInput, type StoredSchema } from './registry-types.ts'
 import { schemaGuid } from './schema-guid.ts'
 import type { SchemaLog } from './schema-log.ts'
-import { hasProperties, metadataAndRulesKey, withConfiguredMetadataAndRules } from './schema-metadata.ts'
+import {
+  hasProperties,
+  metadataAndRulesKey,
+  withConfiguredMetadataAndRules,
+  withRulesOf,
+} from './schema-metadata.ts'
 import { SchemaParser, type SchemaSource } from './schema-parser.ts'
 
 /** A version number from a request path. `latest` and `-1` select the latest version. */
@@ -23,6 +28,12 @@ export type VersionText = string
 const LATEST_VERSION_KEYWORDS: readonly VersionText[] = ['latest', '-1']
 
 type SchemaKeys = Pick<ParsedSchema, 'canonicalKey' | 'normalizedKey'>
+
+interface SchemaQuery {
+  readonly input: SchemaInput
+  readonly parsedSchema: ParsedSchema
+  readonly isNormalized: boolean
+}
 
 /** Implements the operations of the REST API. It stores every change in the `_schemas` topic. */
 export class Registry {
@@ -60,11 +71,19 @@ export class Registry {
     return this.#log.write((state) => {
       const mode = state.effectiveMode(subject)
       const config = state.effectiveConfig(subject)
-      const input = this.#withDefaultsAndPinnedReferences(subject, requestedSchema)
+      const versions = state.versions(subject, { withDeleted: false })
+      const inherits = mode !== 'IMPORT'
+      const input = this.#withDefaultsAndPinnedReferences(
+        subject,
+        withRulesOf(inherits ? versions.at(-1) : undefined, requestedSchema),
+      )
       const parsedSchema = this.#parser.parse({ ...input, subject })
       const isNormalized = normalize || config.normalize === true
-      const versions = state.versions(subject, { withDeleted: false })
-      const existingVersion = this.#findIdenticalSchema(versions, { input, parsedSchema, isNormalized })
+      const existingVersion =
+        this.#findIdenticalSchema(versions, { input, parsedSchema, isNormalized }) ??
+        (inherits
+          ? this.#findWithAnyRules(versions, { input: requestedSchema, parsedSchema, isNormalized })
+          : undefined)
       if (existingVersion !== undefined && (input.id === null || input.id === existingVersion.id))
         return { result: existingVersion, changes: [] }
       checkWritable(subject, mode)
@@ -131,6 +150,7 @@ export class Registry {
     const parsedSchema = this.#parser.parse({ ...input, subject })
     const matchingVersion =
       this.#findIdenticalSchema(versions, { input, parsedSchema, isNormalized }) ??
+      this.#findWithAnyRules(versions, { input: requestedSchema, parsedSchema, isNormalized }) ??
       this.#findSourceOfDescriptor(versions, input, parsedSchema)
     if (matchingVersion === undefined) throw new RegistryError(40403, 'Schema not found')
     return matchingVersion
@@ -349,14 +369,7 @@ export class Registry {
   }
 
   /** Returns the latest version that has the same schema, references, metadata and rules as `input`, or undefined. */
-  #findIdenticalSchema(
-    versions: readonly StoredSchema[],
-    query: {
-      readonly input: SchemaInput
-      readonly parsedSchema: ParsedSchema
-      readonly isNormalized: boolean
-    },
-  ): StoredSchema | undefined {
+  #findIdenticalSchema(versions: readonly StoredSchema[], query: SchemaQuery): StoredSchema | undefined {
     const { input, parsedSchema, isNormalized } = query
     const inputKey = attachmentsKey(input, isNormalized)
     return versions.findLast((storedSchema) => {
@@ -366,6 +379,17 @@ export class Registry {
         ? storedKeys?.normalizedKey === parsedSchema.normalizedKey
         : storedKeys?.canonicalKey === parsedSchema.canonicalKey
     })
+  }
+
+  /** A serializer knows only the text of its schema, and learns the rules from the registry. */
+  #findWithAnyRules(versions: readonly StoredSchema[], query: SchemaQuery): StoredSchema | undefined {
+    if (versions.every(({ ruleSet }) => ruleSet === null)) return undefined
+    return versions.findLast((stored) =>
+      this.#findIdenticalSchema([stored], {
+        ...query,
+        input: this.#withDefaultsAndPinnedReferences(stored.subject, withRulesOf(stored, query.input)),
+      }),
+    )
   }
 
   /**

@@ -10,6 +10,15 @@ import type { TagRequest } from './tags/schema-tags.ts'
 
 type Section = Readonly<Record<string, unknown>>
 
+/** A request that omits the rules keeps those of `previous`, with the metadata that holds their tags. An empty rule set removes them. */
+export function withRulesOf(
+  previous: Pick<SchemaInput, 'metadata' | 'ruleSet'> | undefined,
+  input: SchemaInput,
+): SchemaInput {
+  if (!previous?.ruleSet || input.ruleSet !== null) return input
+  return { ...input, ruleSet: previous.ruleSet, metadata: input.metadata ?? previous.metadata }
+}
+
 /** Applies the configured default and override metadata and rules to a schema. @throws RegistryError 42210. */
 export function withConfiguredMetadataAndRules(input: SchemaInput, config: RegistryConfig): SchemaInput {
   const { defaultMetadata, overrideMetadata, defaultRuleSet, overrideRuleSet } = config

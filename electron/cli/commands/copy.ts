@@ -24,6 +24,7 @@ import {
   choiceFlag,
   type FlagValues,
   FORMAT_FLAGS,
+  IGNORE_RULE_FLAG,
   integerFlag,
   listFlag,
   pairsFlag,
@@ -35,6 +36,7 @@ import { describeSkipped, followCopy } from '../follow-copy.ts'
 import { parseFilters, withTopicSuggestion } from '../read-records.ts'
 import { selectConnection } from '../select-connection.ts'
 import { withInputFile } from '../stage-input.ts'
+import { waitForRegistry } from '../wait-for-registry.ts'
 import { CONSUME_FLAGS, toScanInput } from './consume.ts'
 
 const pick = <Name extends keyof typeof CONSUME_FLAGS>(...names: readonly Name[]) =>
@@ -56,6 +58,7 @@ const PIPELINE_FLAGS = {
     min: 0,
     max: MAX_SKIPPED_RECORDS,
   }),
+  'ignore-rule': IGNORE_RULE_FLAG,
   resume: textFlag('ID', 'continue an interrupted or failed run of the same command'),
 }
 
@@ -193,6 +196,7 @@ export const exportRecords = clusterCommand({
       path: path.resolve(file),
       format,
       csvForm: flags.spreadsheet ? 'spreadsheet' : 'raw',
+      ...(flags['ignore-rule'].length > 0 && { ignoreRules: flags['ignore-rule'].slice() }),
     } as const
     const input = {
       ...toPipeline(flags),
@@ -203,7 +207,9 @@ export const exportRecords = clusterCommand({
     const { id } = await withTopicSuggestion({ ...call, ...options, topic }, async () => {
       // An export shows no plan, but a misspelled rule must not leave a field unmasked without a word.
       if (flags.resume === undefined)
-        for (const warning of (await client.copy.plan(input, options)).warnings) call.terminal.note(warning)
+        for (const warning of (await waitForRegistry(call.terminal, () => client.copy.plan(input, options)))
+          .warnings)
+          call.terminal.note(warning)
       return client.copy.export(input)
     })
     return followCopy(call, id)
@@ -244,10 +250,14 @@ async function copyToTopic(
     timestamps,
     schemas,
     subject,
+    ...(flags['ignore-rule'].length > 0 && { ignoreRules: [...flags['ignore-rule']] }),
     usesTransactions: !flags['no-transactions'],
   }
   const spec = { ...CopySpec.parse({ ...toPipeline(flags), source, target }), target }
-  const plan = flags.resume === undefined ? await client.copy.plan(spec, options) : null
+  const plan =
+    flags.resume === undefined
+      ? await waitForRegistry(call.terminal, () => client.copy.plan(spec, options))
+      : null
   if (typeof plan?.problem === 'string')
     throw new AppError('invalid-input', `${plan.problem} Nothing was changed.`)
   const row = (action: string, object: string, facts = {}) => ({

@@ -38,17 +38,22 @@ export interface SourceOptions extends SourcePosition {
 }
 
 export async function openSource(
-  { spec: { source }, sourceAddress }: PlanCall,
+  { spec: { source, target }, sourceAddress }: PlanCall,
   options: SourceOptions,
 ): Promise<{ readonly reader: TopicReader | FileReader; readonly payloads: PayloadReader }> {
+  const ignoreRules = target.ignoreRules ?? []
   if (source.type === 'file') {
     const reader = await openFileReader(source, options)
-    return { reader, payloads: new PayloadReader(reader.schemas, { topic: reader.schemas.topic }) }
+    reader.schemas.ignoreRules = ignoreRules
+    return {
+      reader,
+      payloads: new PayloadReader(reader.schemas, { topic: reader.schemas.topic }, ignoreRules),
+    }
   }
   const registry = sourceAddress?.schemaRegistry ?? null
   const schemas = registry && openRegistrySchemas(registry, source.topic)
   const reader = new TopicReader({ ...options, source, client: options.clients.of(sourceAddress) })
-  return { reader, payloads: new PayloadReader(schemas, source) }
+  return { reader, payloads: new PayloadReader(schemas, source, ignoreRules) }
 }
 
 /** Returns the options of a `RecordConverter` that concern the registries. */

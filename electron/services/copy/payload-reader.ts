@@ -16,6 +16,7 @@ import { encodeLike, type SourceSchemas } from './source-schemas.ts'
 export class PayloadReader {
   readonly schemas: SourceSchemas | null
   readonly formats: PayloadFormats
+  readonly #ignoreRules: readonly string[]
   readonly #decoded: DecodedRecord
   readonly #protoCodecs = new Map<PayloadPart, SchemaCodec>()
   #record: RecordView | null = null
@@ -26,7 +27,9 @@ export class PayloadReader {
       formats = AUTOMATIC_FORMATS,
       topic,
     }: { readonly formats?: PayloadFormats | undefined; readonly topic: string },
+    ignoreRules: readonly string[] = [],
   ) {
+    this.#ignoreRules = ignoreRules
     this.schemas = schemas
     this.formats = formats
     this.#decoded = new DecodedRecord({ ...formats, topic }, schemas)
@@ -41,7 +44,10 @@ export class PayloadReader {
     for (const part of PARTS) {
       const decoder = this.#decoded.schemaOf(part)?.decoder
       if (decoder !== undefined && 'reason' in decoder && decoder.cause === 'outage')
-        throw new AppError('not-connected', decoder.reason, { isRetriable: true })
+        throw new AppError('not-connected', decoder.reason, {
+          isRetriable: true,
+          detail: { isRegistryOutage: decoder.temporaryError !== undefined },
+        })
     }
     this.#record = record
   }
@@ -82,7 +88,7 @@ export class PayloadReader {
     const schema = this.#decoded.schemaOf(part)
     if (decoded === null || decoded.format === 'connect') return Buffer.from(text)
     if (schema !== null && decoded.key !== undefined) {
-      if (decoded.format === undefined) return encodeLike(schema.payload, schema.decoder, text)
+      if (decoded.format === undefined) return encodeLike(schema, text, this.#ignoreRules)
       throw new BadRecordError('A rule cannot change a windowed key that has a schema.')
     }
     const result = tryEncodeText(text, { format: decoded.format, schema: this.#protoSchema(part) })

@@ -10,6 +10,7 @@ import type { RecordHeader } from '#broker/wire/record'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { SchemaMapping, TopicTarget } from '#contract/copy'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
+import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
@@ -192,7 +193,9 @@ export class RecordConverter {
     const schemas = this.#targetSchemas
     const id = (await schemas?.findLatestId(subject)) ?? null
     if (id === null || schemas === null) return null
-    return { subject, id, codec: openSchemaCodec(await schemas.registry.schema(id)) }
+    const schema = await schemas.registry.schema(id)
+    checkWriteRules(schema, target.ignoreRules)
+    return { subject, id, codec: openSchemaCodec(schema) }
   }
 
   #choosePartition({ partition, details }: SourceRecord, key: Buffer | null): number | null {

@@ -6,11 +6,12 @@ import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
+import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { type SchemaDecoder, SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import type { Schemas } from '../shared/payloads/schema-matcher.ts'
-import type { PayloadPart, SchemaPayload } from '../shared/payloads/schema-payload.ts'
+import type { PayloadWithDecoder, Schemas } from '../shared/payloads/schema-matcher.ts'
+import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { PortableSchema } from './portable-schema.ts'
 import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
 
@@ -90,6 +91,7 @@ export class FileSchemas implements SourceSchemas {
   readonly topic = 'file'
   /** True if the text of a record was used, because the file lacks its schema. */
   hasUsedText = false
+  ignoreRules: readonly string[] = []
   readonly #schemas = new Map<
     SchemaIdOrGuid,
     { readonly schema: PortableSchema; readonly decoder: SchemaDecoder }
@@ -154,7 +156,7 @@ export class FileSchemas implements SourceSchemas {
       bytes: originalBytes.subarray(frame.sizeBytes),
       isInHeader: false,
     }
-    return encodeLike(payload, this.find(id), text)
+    return encodeLike({ payload, decoder: this.find(id) }, text, this.ignoreRules)
   }
 }
 
@@ -162,8 +164,13 @@ export class FileSchemas implements SourceSchemas {
 const messageCodecs = new WeakMap<SchemaCodec, Map<string, SchemaCodec>>()
 
 /** Encodes a text with the schema, the message type and the frame of a payload. @throws BadRecordError. */
-export function encodeLike(payload: SchemaPayload, decoder: SchemaDecoder, text: string): Buffer {
+export function encodeLike(
+  { payload, decoder }: Pick<PayloadWithDecoder, 'payload' | 'decoder'>,
+  text: string,
+  ignoreRules: readonly string[],
+): Buffer {
   if ('reason' in decoder) throw new BadRecordError(decoder.reason)
+  checkWriteRules(decoder.schema, ignoreRules)
   let { codec } = decoder
   const message = codec.messageNameOf?.(payload.bytes)
   if (message !== undefined) {

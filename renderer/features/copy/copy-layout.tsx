@@ -21,6 +21,7 @@ import { SourceSection } from './source-section.tsx'
 import { FailureSection, SpeedSection, TargetSection } from './target-section.tsx'
 import type { FileUpload } from './use-file-upload.ts'
 import './copy.css'
+import { IgnoreRules, refusedRulesOf } from '../../domain/records/ignore-rules.tsx'
 
 const MAX_LISTED_COPIES = 20
 
@@ -38,11 +39,21 @@ interface CopyLayoutProps extends SectionProps {
   readonly state: CopyState | null
   readonly copies: readonly Copy[]
   readonly upload: FileUpload
+  /** Why there is no plan. */
+  readonly planError?: unknown
   readonly actions: ReactNode
   readonly children: ReactNode
 }
 
-export function CopyLayout({ state, copies, upload, actions, children, ...form }: CopyLayoutProps) {
+export function CopyLayout({
+  state,
+  copies,
+  upload,
+  planError,
+  actions,
+  children,
+  ...form
+}: CopyLayoutProps) {
   const { draft, onChange } = form
   const { sourceType, topicTarget } = draft
   const fileName = sourceType === 'sql' ? 'SQL result' : draft.file.path.replace(/^.*[\\/]/, '')
@@ -78,6 +89,16 @@ export function CopyLayout({ state, copies, upload, actions, children, ...form }
             <SourceSection {...form} upload={upload} />
             <FilterAndRules {...form} />
             <TargetSection {...form} />
+            <IgnoreRules
+              names={refusedRulesOf(planError)}
+              ignoredNames={topicTarget.ignoreRules}
+              onChange={(ignoreRules) =>
+                onChange({
+                  topicTarget: { ...topicTarget, ignoreRules },
+                  fileTarget: { ...draft.fileTarget, ignoreRules },
+                })
+              }
+            />
           </fieldset>
           <fieldset disabled={state === 'done' || state === 'cancelled'}>
             <SpeedSection speed={draft.speed} onChange={(speed) => onChange({ speed })} />

@@ -79,6 +79,7 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
     <CopyLayout
       {...{ draft, plan, copies, upload }}
       state={null}
+      planError={planQuery.error}
       onChange={(change) => {
         start.reset()
         onChange(change)

@@ -4,7 +4,7 @@ import { fieldsOf } from '../../../base/objects.ts'
 import { fromJavaProperties, type KafkaClient } from '../../../client/index.ts'
 import { ConnectError } from '../../../serde/model/data-error.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
-import { RetriableError } from '../errors.ts'
+import { ConfigError, RetriableError } from '../errors.ts'
 import type { ConnectorPlugin, PluginContext } from '../plugin.ts'
 import { withPrefix } from '../settings.ts'
 import { type Pipeline, RecordError } from './pipeline.ts'
@@ -75,7 +75,12 @@ export function tolerate(
   error: unknown,
   { pipeline: { settings }, counts, send }: TaskContext,
 ): asserts error is RecordError {
-  if (!(error instanceof RecordError) || isRetriable(error) || settings.text('errors.tolerance') !== 'all')
+  if (
+    !(error instanceof RecordError) ||
+    error.cause instanceof ConfigError ||
+    isRetriable(error) ||
+    settings.text('errors.tolerance') !== 'all'
+  )
     throw error
   counts.skippedCount += 1
   if (settings.flag('errors.log.enable')) send({ type: 'log', text: `Skipped. ${describeError(error)}` })

@@ -152,7 +152,6 @@ class RegistryConverter implements Converter {
     return writeFramed
   }
 
-  /** Throws no DataError: errors.tolerance would skip every record that has the new schema. */
   async #requestId(subject: string, text: string): Promise<number> {
     const mustExist = !this.#settings.flag('auto.register.schemas')
     const { id, schema } = await this.#registry
@@ -165,7 +164,8 @@ class RegistryConverter implements Converter {
       ignoredNames: this.#settings.list(IGNORE_RULES_SETTING),
       advise: (names) => `set ${this.#part}.converter.${IGNORE_RULES_SETTING}=${names.join(',')}`,
     })
-    if (refusal !== null) throw new ConnectError(`Nothing is written for ${subject}. ${refusal}`)
+    if (refusal !== null)
+      throw new ConfigError(IGNORE_RULES_SETTING, `Nothing is written for ${subject}. ${refusal}`)
     return id
   }
 
