@@ -85,6 +85,7 @@ describe("Java's patterns", () => {
     ['group', String.raw`\Qraw.\E(\p{Alpha}+)`, 'raw.lamps', '<lamps>'],
     ['matches', 'orders|(?i)users', 'USERS', 'true'],
     ['matches', 'orders|(?i)users', 'ORDERS', 'false'],
+    ['find', '(?i:a)b', 'AB Ab', 'AB <Ab>'],
     ['matches', '(?:(a)|b)+', 'ab', 'true'],
     ['group', '(?:(a)|b)+', 'ab', 'refused'],
     ['matches', String.raw`\p{InGreek}`, 'a', 'refused'],
