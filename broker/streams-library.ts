@@ -1,5 +1,6 @@
 /** What `import … from 'loupe/streams'` offers (`docs/guides/streams.md`). Every name here is released and must keep working. */
 import path from 'node:path'
+import { createLogger, type LogRecord } from './base/logger.ts'
 import type { TlsIdentity } from './base/network.ts'
 import { KafkaClient } from './client/index.ts'
 import {
@@ -27,6 +28,8 @@ export {
   serdes,
   TestDriver,
   type TestDriverOptions,
+  type TestInput,
+  type TestOutput,
   type TestRecord,
   type Topology,
 } from './ecosystem/streams/index.ts'
@@ -36,8 +39,10 @@ export type * from './ecosystem/streams/serdes/serde.ts'
 export type * from './ecosystem/streams/topology-description.ts'
 
 /** The options of `KafkaStreams`. A secured cluster needs a `client`, which you close yourself. */
-export type KafkaStreamsOptions = RunOptions &
-  ({ readonly bootstrapServers: string | readonly string[] } | { readonly client: KafkaClient })
+export type KafkaStreamsOptions = RunOptions & {
+  /** Receives warnings, such as the counts of late and skipped records. Default: a line on stderr. */
+  readonly onLog?: (record: LogRecord) => void
+} & ({ readonly bootstrapServers: string | readonly string[] } | { readonly client: KafkaClient })
 
 /** Runs a topology on a cluster. */
 export class KafkaStreams extends StreamsRunner {
@@ -89,8 +94,14 @@ export function registrySerde<T = unknown>(options: RegistrySerdeOptions): Serde
 
 function openRunnerOptions(options: KafkaStreamsOptions) {
   const runtime = { ...createClientRuntime(null), disk: createNodeDisk() }
-  const { stateDirectory } = options
+  const { stateDirectory, onLog: sink = printLog } = options
   const shared = {
+    logger: createLogger({
+      source: 'loupe/streams',
+      level: 'warn',
+      nowMs: () => runtime.clock.nowMs(),
+      sink,
+    }),
     ...options,
     runtime,
     ...(stateDirectory !== undefined && { stateDirectory: path.resolve(stateDirectory) }),
@@ -102,4 +113,8 @@ function openRunnerOptions(options: KafkaStreamsOptions) {
     .flatMap((list) => list.split(',').map((server) => server.trim()))
   const client = new KafkaClient({ bootstrapServers, clientId: options.applicationId, runtime })
   return { options: { ...shared, client }, close: () => client.close() }
+}
+
+function printLog({ source, message, fields }: LogRecord): void {
+  process.stderr.write(`${source}: ${message} ${JSON.stringify(fields)}\n`)
 }

@@ -16,6 +16,7 @@ import type { ConsumerBatch, ConsumerOptions, ConsumerRecord } from './consumer-
 
 /** Default time that the leader waits for records before it responds to a fetch (`fetch.max.wait.ms`). */
 const FETCH_WAIT_MS = 500
+const QUICK_FETCH_WAIT_MS = 20
 
 /** Reads the assigned partitions of one consumer. */
 export class ConsumerReader {
@@ -42,7 +43,9 @@ export class ConsumerReader {
     this.#recordReader = new RecordReader(source, {
       runtime: core.runtime,
       isolation: options.isolation,
-      maxWaitMs: fetchMaxWaitMs,
+      get maxWaitMs() {
+        return options.wantsQuickFetch?.() ? Math.min(QUICK_FETCH_WAIT_MS, fetchMaxWaitMs) : fetchMaxWaitMs
+      },
       minBytes: options.fetchMinBytes,
       maxBytes: options.fetchMaxBytes,
       partitionMaxBytes: options.partitionFetchMaxBytes,

@@ -33,6 +33,8 @@ export interface ConsumerOptions extends GroupMemberOptions {
   readonly fetchMinBytes?: number
   /** Default 500 ms. */
   readonly fetchMaxWaitMs?: number
+  /** While this returns true, a fetch waits at most 20 ms. A long poll for idle partitions delays those that it left out. */
+  readonly wantsQuickFetch?: () => boolean
   /** Maximum size of a fetch response; default 16 MiB. A larger batch is still returned. */
   readonly fetchMaxBytes?: number
   /** Maximum size of one partition in a fetch response; by default at most 1 MiB. */

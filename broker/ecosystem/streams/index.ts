@@ -5,6 +5,7 @@ export type * from './dsl/processor-types.ts'
 export { StreamsBuilder } from './dsl/streams-builder.ts'
 export { PartitionedDriver } from './partitioned-driver.ts'
 export type * from './records.ts'
+export { SKIP_TYPES } from './runner/run-notices.ts'
 export type * from './runner/run-options.ts'
 export type { RunnerOptions } from './runner/runner-types.ts'
 export { StreamsRunner } from './runner/streams-runner.ts'
@@ -14,6 +15,13 @@ export { fromLatin1, type StorePartition, toId } from './state/state-store.ts'
 export { readKey, windowOf } from './state/store-reader.ts'
 export { StreamsError, type StreamsErrorCode } from './streams-error.ts'
 export type { InputRecord } from './task/input-record.ts'
-export { type OutputRecord, TestDriver, type TestDriverOptions, type TestRecord } from './test-driver.ts'
+export {
+  type OutputRecord,
+  TestDriver,
+  type TestDriverOptions,
+  type TestInput,
+  type TestOutput,
+  type TestRecord,
+} from './test-driver.ts'
 export { Topology } from './topology.ts'
 export type * from './topology-description.ts'

@@ -3,6 +3,7 @@ import type { TraceHook } from './records.ts'
 import type { StepMetrics } from './runner/run-options.ts'
 import { countPartitions } from './runner/topic-plan.ts'
 import { StateStore, type StorePartition } from './state/state-store.ts'
+import { AsyncCalls } from './task/async-calls.ts'
 import type { InputRecord } from './task/input-record.ts'
 import { Task, topicKey } from './task/task.ts'
 import { StepCounts, type TaskHost, type TopicRef, toStepMetrics } from './task/task-context.ts'
@@ -42,6 +43,7 @@ export class PartitionedDriver {
           record: { ...record, topic: topic.name, partition: record.partition ?? 0, offset: -1 },
         }),
     })
+    const calls = new AsyncCalls({ after: () => unreachable('the topology has no asynchronous step') })
     for (const { name } of layout.nodes) this.#counts.set(name, new StepCounts())
     for (const subtopology of layout.subtopologies) {
       const tasks = Array.from(
@@ -52,6 +54,7 @@ export class PartitionedDriver {
           return new Task(subtopology.nodes, {
             partition,
             output,
+            calls,
             isCacheEnabled: false,
             trace: (event) => trace(event, partition),
             onDrop: undefined,

@@ -24,6 +24,12 @@ export interface RecordContext extends RecordOrigin {
   report(error: unknown): void
 }
 
+/** The record of an asynchronous step. The object can be kept. */
+export interface AsyncContext extends Omit<RecordContext, 'report'> {
+  /** Aborted at the time limit, and when the application fails. */
+  readonly signal: AbortSignal
+}
+
 /** The key of a windowed result. The end of a time window is exclusive; that of a session or sliding window is inclusive. */
 export interface Windowed<K> {
   readonly key: K
@@ -75,8 +81,8 @@ export type DropHook = (event: Extract<TraceEvent, { readonly type: 'drop' }>) =
 
 /** A record that a step could not handle. */
 export interface RecordError {
-  /** `reported` comes from `RecordContext.report`; the handler's answer is ignored for it. */
-  readonly stage: 'deserialize' | 'process' | 'serialize' | 'reported'
+  /** `write` is for a record that the broker would refuse. `reported` comes from `RecordContext.report`; the handler's answer is ignored for it. */
+  readonly stage: 'deserialize' | 'process' | 'serialize' | 'write' | 'reported'
   readonly error: unknown
   readonly step: string
   readonly span: Span | null
@@ -90,3 +96,6 @@ export interface RecordError {
 
 /** Decides whether the step drops the record, or the application stops. Without a handler, it stops. */
 export type RecordErrorHandler = (error: RecordError) => 'continue' | 'fail'
+
+/** The result of a function that is not awaited. A promise does not fit: use a step whose name ends in `Async`. */
+export type Sync<T> = T extends PromiseLike<unknown> ? never : T

@@ -285,7 +285,7 @@ describe('an async function', () => {
     const builder = new StreamsBuilder()
     builder
       .stream('in')
-      .mapValues(async (value) => value)
+      .mapValues((value): unknown => Promise.resolve(value))
       .to('out')
     expect(() => new TestDriver(builder.build()).input('in').pipe('a', 5)).toThrow(/cannot be async/)
   })

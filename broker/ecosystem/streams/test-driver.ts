@@ -1,16 +1,19 @@
 import type { StoreReader } from './dsl/processor-types.ts'
 import type { Header, RecordErrorHandler, TraceHook } from './records.ts'
+import { prepareSerdes } from './runner/read-batch.ts'
+import { openSerdes } from './runner/start-checks.ts'
 import type { Deserializer, Serializer } from './serdes/serde.ts'
 import { serdes } from './serdes/serdes.ts'
 import { StateStore } from './state/state-store.ts'
 import { createStoreReader } from './state/store-reader.ts'
 import { StreamsError, unknownStoreError } from './streams-error.ts'
+import { AsyncCalls } from './task/async-calls.ts'
 import { type InputRecord, NO_HEADERS } from './task/input-record.ts'
 import { Task, topicKey } from './task/task.ts'
 import type { TaskHost, TopicRef, WrittenRecord } from './task/task-context.ts'
 import { StepCounts } from './task/task-context.ts'
 import type { TaskInput } from './task/task-input.ts'
-import type { Topology } from './topology.ts'
+import type { Topology, TopologyLayout } from './topology.ts'
 
 /** One input may cause this many records to be processed. A topology that feeds itself could run forever. */
 const MAX_RECORDS_PER_INPUT = 1_000_000
@@ -37,12 +40,27 @@ export interface TestRecord {
   readonly offset?: number
 }
 
+/** Writes typed records to a topology. */
+export interface TestInput<K, V> {
+  pipe(key: K | null, value: V | null, timestampMs?: number): void
+  pipeAsync(key: K | null, value: V | null, timestampMs?: number): Promise<void>
+}
+
+/** Reads typed records that a topology wrote. */
+export interface TestOutput<K, V> {
+  read(): OutputRecord<K | null, V | null>[]
+  /** Lets the serdes ask their registry first. */
+  readAsync(): Promise<OutputRecord<K | null, V | null>[]>
+}
+
 /** The options of a `TestDriver`. */
 export interface TestDriverOptions {
   readonly onRecordError?: RecordErrorHandler
   readonly trace?: TraceHook
   /** The start of the driver's wall clock. Default: 0. */
   readonly wallClockMs?: number
+  /** If false, records near the end of the grace period give the results of a cluster, not Java's. Default: true. */
+  readonly followsJava?: boolean
   /** Starts with the rows that this driver has in stores of the same name, as an upgraded application does. */
   readonly stateFrom?: TestDriver | undefined
 }
@@ -54,6 +72,9 @@ export interface TestDriverOptions {
 export class TestDriver {
   readonly #task: Task
   readonly #globalTask: Task
+  readonly #layout: TopologyLayout
+  readonly #calls = new AsyncCalls({ after })
+  #whenOpen: Promise<void> | null = null
   readonly #stores = new Map<string, StateStore>()
   readonly #nextOffsets = new Map<string, number>()
   /** The inputs that have records. Among equal timestamps, the first is next. */
@@ -63,12 +84,17 @@ export class TestDriver {
   #wallClockMs: number
 
   constructor({ layout }: Topology, options: TestDriverOptions = {}) {
+    this.#layout = layout
     this.#wallClockMs = options.wallClockMs ?? 0
     for (const spec of layout.nodes.flatMap(({ stores }) => stores))
       this.#stores.set(spec.name, new StateStore(spec))
+    const { followsJava = true } = options
+    if (followsJava) for (const store of this.#stores.values()) store.edgeMs = 0
     if (options.stateFrom !== undefined) this.#restoreFrom(options.stateFrom)
     const host: TaskHost = {
       partition: 0,
+      followsJava,
+      calls: this.#calls,
       isCacheEnabled: false,
       trace: options.trace,
       onDrop: undefined,
@@ -90,7 +116,7 @@ export class TestDriver {
   }
 
   /**
-   * Processes a record and all that follows from it. It does not call `open` or `prepare` of the serdes.
+   * Processes a record and all that follows from it. A registry serde or an asynchronous step needs `pipeAsync`.
    * @throws StreamsError `missing-topic` if no source reads the topic, or `record-failed`.
    */
   pipe(record: TestRecord): void {
@@ -100,8 +126,31 @@ export class TestDriver {
     this.#run()
   }
 
+  /** Like `pipe`, but lets the serdes ask their registry, and waits for asynchronous steps. */
+  async pipeAsync(record: TestRecord): Promise<void> {
+    this.#whenOpen ??= openSerdes(this.#layout, ({ name }) => name)
+    await this.#whenOpen
+    for (const input of [...this.#globalTask.inputs, ...this.#task.inputs])
+      if (topicKey(input.topic) === record.topic) await prepareSerdes(input, [record])
+    this.pipe(record)
+    await this.settle()
+  }
+
+  /** Waits for the calls of asynchronous steps, and processes their results. */
+  async settle(): Promise<void> {
+    while (this.#calls.size > 0) {
+      await this.#calls.settle()
+      this.#run()
+    }
+  }
+
   /** Removes and returns the records of a topic, or of all topics that are not internal, in the order of writing. */
   read(topic?: string): OutputRecord[] {
+    if (this.#calls.size > 0)
+      throw new StreamsError(
+        'state-unavailable',
+        'Asynchronous steps have not ended. Await pipeAsync or settle first',
+      )
     const isRead = (record: OutputRecord) => topic === undefined || record.topic === topic
     const records = this.#output.filter(isRead)
     this.#output = this.#output.filter((record) => !isRead(record))
@@ -112,17 +161,27 @@ export class TestDriver {
   input<K = string, V = unknown>(
     topic: string,
     options: { readonly key?: Serializer<K>; readonly value?: Serializer<V> } = {},
-  ): { pipe(key: K | null, value: V | null, timestampMs?: number): void } {
+  ): TestInput<K, V> {
+    const { key: keySerde = serdes.string, value: valueSerde = serdes.json() } = options
     const write = (serializer: Serializer<unknown>, item: unknown) =>
       item === null ? null : serializer.serialize(item)
+    const toRecord = (key: K | null, value: V | null, timestampMs?: number) => ({
+      topic,
+      key: write(keySerde, key),
+      value: write(valueSerde, value),
+      timestampMs,
+    })
+    let whenOpen: Promise<unknown> | undefined
     return {
-      pipe: (key, value, timestampMs) =>
-        this.pipe({
-          topic,
-          key: write(options.key ?? serdes.string, key),
-          value: write(options.value ?? serdes.json(), value),
-          timestampMs,
-        }),
+      pipe: (...parts) => this.pipe(toRecord(...parts)),
+      pipeAsync: async (...parts) => {
+        whenOpen ??= Promise.all([
+          keySerde.open?.({ topic, isKey: true, isWritten: true }),
+          valueSerde.open?.({ topic, isKey: false, isWritten: true }),
+        ])
+        await whenOpen
+        await this.pipeAsync(toRecord(...parts))
+      },
     }
   }
 
@@ -130,17 +189,24 @@ export class TestDriver {
   output<K = string, V = unknown>(
     topic: string,
     options: { readonly key?: Deserializer<K>; readonly value?: Deserializer<V> } = {},
-  ): { read(): OutputRecord<K | null, V | null>[] } {
+  ): TestOutput<K, V> {
     // Without a serde, K is string.
     const { key = serdes.string as Deserializer<unknown> as Deserializer<K>, value = serdes.json<V>() } =
       options
+    const decode = (record: OutputRecord) => ({
+      ...record,
+      key: record.key === null ? null : key.deserialize(record.key),
+      value: record.value === null ? null : value.deserialize(record.value),
+    })
     return {
-      read: () =>
-        this.read(topic).map((record) => ({
-          ...record,
-          key: record.key === null ? null : key.deserialize(record.key),
-          value: record.value === null ? null : value.deserialize(record.value),
-        })),
+      read: () => this.read(topic).map(decode),
+      readAsync: async () => {
+        await this.settle()
+        const records = this.read(topic)
+        await key.prepare?.(records.flatMap((record) => record.key ?? []))
+        await value.prepare?.(records.flatMap((record) => record.value ?? []))
+        return records.map(decode)
+      },
     }
   }
 
@@ -224,4 +290,11 @@ export class TestDriver {
     if (input !== undefined) this.#readyInputs.add(input)
     return (globalInput ?? input) !== undefined
   }
+}
+
+/** The time limit of a call is real time, because the driver's wall clock stands still. */
+function after(delayMs: number, task: () => void): () => void {
+  const signal = AbortSignal.timeout(delayMs)
+  signal.addEventListener('abort', task)
+  return () => signal.removeEventListener('abort', task)
 }

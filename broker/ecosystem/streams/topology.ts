@@ -92,8 +92,9 @@ function toSubtopology(nodes: readonly StepNode[]): Subtopology {
   }
 }
 
-function findSourceTopics(join: StepNode): TopicRef[] {
-  const ancestors = new Set([join])
+/** Returns the topics whose records reach a step without another topic in between. */
+export function findSourceTopics(step: StepNode): TopicRef[] {
+  const ancestors = new Set([step])
   for (const node of ancestors) for (const parent of [...node.inputs, ...node.reads]) ancestors.add(parent)
   return [...ancestors].flatMap(({ source }) => source?.topics ?? [])
 }

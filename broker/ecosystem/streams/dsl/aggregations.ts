@@ -50,6 +50,7 @@ export function planAggregation(grouping: Grouping, aggregator: AnyAggregator, o
     ...(shape !== null && {
       kind: over.type === 'session' ? 'session' : 'window',
       windowSizeMs: shape.sizeMs,
+      expiresByTimestamp: true,
       retentionMs: requireInteger(options.retentionMs ?? shape.retentionMs, 'retentionMs', shape.retentionMs),
     }),
   })

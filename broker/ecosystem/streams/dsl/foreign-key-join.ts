@@ -13,6 +13,7 @@ import type { Receiver, Step } from '../task/step.ts'
 import type { Joiner } from './dsl-types.ts'
 import { internalSerde } from './graph.ts'
 import type { ForeignKeyJoinOptions } from './options.ts'
+import { refusePromise } from './synchronous.ts'
 import { type Lookup, planSourceTable, type TablePlan } from './table-plan.ts'
 
 const HASH_BYTES = 16
@@ -105,7 +106,7 @@ function subscribe(
 ): Receiver {
   return (key, value, timestampMs, oldValue) => {
     step.at(timestampMs)
-    const foreignKey = value === null ? null : options.foreignKey(value, key)
+    const foreignKey = value === null ? null : refusePromise(options.foreignKey(value, key))
     const oldForeignKey = oldValue === null ? null : options.foreignKey(oldValue, key)
     const id = toId(right.key, foreignKey)
     const oldId = toId(right.key, oldForeignKey)

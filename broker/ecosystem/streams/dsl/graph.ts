@@ -120,12 +120,6 @@ export function outputSerde(inherited: Serde<unknown> | null): Serde<unknown> {
   return inherited === null || 'isFallback' in inherited ? serdes.json() : inherited
 }
 
-/** @throws StreamsError `invalid-topology` for an async function, whose promise would count as true. */
-export function requireSynchronous(predicate: (...values: never[]) => unknown): void {
-  if (predicate.constructor.name === 'AsyncFunction')
-    throw invalidTopology('A predicate cannot be async, because the steps of a topology do not wait')
-}
-
 /** Returns true if the deserializer is also a serializer. */
 export function canWrite(serde: Deserializer<unknown> | null | undefined): serde is Serde<unknown> {
   return serde !== null && serde !== undefined && 'serialize' in serde

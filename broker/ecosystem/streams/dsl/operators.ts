@@ -7,20 +7,25 @@ import { createProcessor } from '../operators/processor.ts'
 import { serdes } from '../serdes/serdes.ts'
 import { tupleSerde } from '../serdes/tuple-serde.ts'
 import { type StoreSpec, toId } from '../state/state-store.ts'
+import type { AsyncSpec } from '../task/async-calls.ts'
 import type { Receiver, Step, StepLabel } from '../task/step.ts'
 import { type AnyAggregator, type Grouping, planAggregation, type Windows } from './aggregations.ts'
+import { planAsyncStep } from './async-step.ts'
 import type * as Dsl from './dsl-types.ts'
 import { planForeignKeyJoin } from './foreign-key-join.ts'
-import { internalSerde, invalidTopology, outputSerde, requireInteger, requireSynchronous } from './graph.ts'
+import { internalSerde, invalidTopology, outputSerde, requireInteger } from './graph.ts'
 import type * as Options from './options.ts'
 import type { ProcessOptions, ProcessorFactory } from './processor-types.ts'
 import { joinWithTable, partitionByKey, planStreamJoin, repartition, type StreamPlan } from './stream-plan.ts'
 import { planSuppress } from './suppress.ts'
+import { refusePromise, synchronous } from './synchronous.ts'
 import { lookUpInStore, planSourceTable, type TablePlan } from './table-plan.ts'
 import { type JoinType, planTableFilter, planTableJoin, planTableMap } from './table-steps.ts'
 
 type Mapper<R = unknown> = Dsl.Mapper<unknown, unknown, R>
 type ValueMapper<R = unknown> = Dsl.ValueMapper<unknown, unknown, R>
+type AsyncMapper<R> = Dsl.AsyncMapper<unknown, unknown, R>
+type AsyncOptions = Options.AsyncOptions
 type Joiner = Dsl.Joiner<unknown, unknown, unknown, unknown>
 type Pair = readonly [unknown, unknown]
 type StepOptions = Options.StepOptions
@@ -51,65 +56,91 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
   }
 
   filter(predicate: Mapper<boolean>, options?: StepOptions): Stream {
-    requireSynchronous(predicate)
+    const test = synchronous(predicate)
     return this.#then(this.#label('filter', options), (step) => (key, value, timestampMs) => {
-      if (predicate(key, value, step.at(timestampMs))) step.forward(key, value, timestampMs, null)
+      if (test(key, value, step.at(timestampMs))) step.forward(key, value, timestampMs, null)
       else step.drop(FILTERED, { key, value, timestampMs })
     })
   }
 
   map(mapper: Mapper<Pair>, options?: StepOptions): Stream {
+    const call = synchronous(mapper)
     const create =
       (step: Step): Receiver =>
       (key, value, timestampMs) => {
-        const pair = mapper(key, value, step.at(timestampMs))
-        step.forward(pair[0], pair[1], timestampMs, null)
+        const pair = call(key, value, step.at(timestampMs))
+        step.forward(refusePromise(pair[0]), refusePromise(pair[1]), timestampMs, null)
       }
     return this.#then(this.#label('map', options), create, { ...NEW_KEY, ...NEW_VALUE })
   }
 
   mapValues(mapper: ValueMapper, options?: StepOptions): Stream {
+    const call = synchronous(mapper)
     const create =
       (step: Step): Receiver =>
       (key, value, timestampMs) =>
-        step.forward(key, mapper(value, key, step.at(timestampMs)), timestampMs, null)
+        step.forward(key, call(value, key, step.at(timestampMs)), timestampMs, null)
     return this.#then(this.#label('map-values', options), create, NEW_VALUE)
   }
 
   flatMap(mapper: Mapper<Iterable<Pair>>, options?: StepOptions): Stream {
+    const call = synchronous(mapper)
     const create =
       (step: Step): Receiver =>
       (key, value, timestampMs) => {
-        for (const pair of mapper(key, value, step.at(timestampMs)))
-          step.forward(pair[0], pair[1], timestampMs, null)
+        for (const pair of call(key, value, step.at(timestampMs)))
+          step.forward(refusePromise(pair[0]), refusePromise(pair[1]), timestampMs, null)
       }
     return this.#then(this.#label('flat-map', options), create, { ...NEW_KEY, ...NEW_VALUE })
   }
 
   flatMapValues(mapper: ValueMapper<Iterable<unknown>>, options?: StepOptions): Stream {
+    const call = synchronous(mapper)
     const create =
       (step: Step): Receiver =>
       (key, value, timestampMs) => {
-        for (const item of mapper(value, key, step.at(timestampMs)))
-          step.forward(key, item, timestampMs, null)
+        for (const item of call(value, key, step.at(timestampMs)))
+          step.forward(key, refusePromise(item), timestampMs, null)
       }
     return this.#then(this.#label('flat-map-values', options), create, NEW_VALUE)
   }
 
   selectKey(mapper: Mapper, options?: StepOptions): Stream {
-    return this.#then(this.#label('select-key', options), mapKey(mapper), NEW_KEY)
+    return this.#then(this.#label('select-key', options), mapKey(synchronous(mapper)), NEW_KEY)
   }
 
   mapKeyInPlace(mapper: Mapper, options: StateOptions = {}): Stream {
-    return this.#then(this.#label('map-key', options), mapKey(mapper), { key: options.key ?? null })
+    return this.#then(this.#label('map-key', options), mapKey(synchronous(mapper)), {
+      key: options.key ?? null,
+    })
   }
 
   peek(action: Mapper<void>, options?: StepOptions): Stream {
-    return this.#then(this.#label('peek', options), observe(action))
+    return this.#then(this.#label('peek', options), observe(synchronous(action)))
   }
 
   foreach(action: Mapper<void>, options?: StepOptions): void {
-    this.#then(this.#label('foreach', options), observe(action))
+    this.#then(this.#label('foreach', options), observe(synchronous(action)))
+  }
+
+  mapAsync(mapper: AsyncMapper<Pair>, options?: AsyncOptions): Stream {
+    const run: AsyncSpec['run'] = async (key, value, record) => [await mapper(key, value, record)]
+    return new Stream({ ...planAsyncStep(this.#plan, { kind: 'map-async', run }, options), ...NEW_KEY })
+  }
+
+  mapValuesAsync(mapper: AsyncMapper<unknown>, options?: AsyncOptions): Stream {
+    const run: AsyncSpec['run'] = async (key, value, record) => [[key, await mapper(value, key, record)]]
+    return new Stream(planAsyncStep(this.#plan, { kind: 'map-values-async', run }, options))
+  }
+
+  flatMapAsync(mapper: AsyncMapper<Iterable<Pair>>, options?: AsyncOptions): Stream {
+    const run: AsyncSpec['run'] = async (key, value, record) => [...(await mapper(key, value, record))]
+    return new Stream({ ...planAsyncStep(this.#plan, { kind: 'flat-map-async', run }, options), ...NEW_KEY })
+  }
+
+  foreachAsync(action: AsyncMapper<unknown>, options?: AsyncOptions): void {
+    const run: AsyncSpec['run'] = async (key, value, record) => [[key, await action(key, value, record)]]
+    planAsyncStep(this.#plan, { kind: 'foreach-async', run }, options)
   }
 
   branch(
@@ -117,8 +148,7 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
     options?: StepOptions,
   ): Record<string, Stream> {
     const label = this.#label('branch', options)
-    const tests = Object.values(predicates)
-    for (const predicate of tests) requireSynchronous(predicate)
+    const tests = Object.values(predicates).map(synchronous)
     const fork = this.#then(label, (step) => (key, value, timestampMs) => {
       const selectedIndex = tests.findIndex((predicate) => predicate(key, value, step.at(timestampMs)))
       if (selectedIndex < 0) return step.drop(FILTERED, { key, value, timestampMs })
@@ -155,10 +185,13 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
   }
 
   to(topic: string, options: Options.SinkOptions<unknown, unknown> = {}): void {
-    const { graph, node, key, value } = this.#plan
+    const { graph, node, key, value, isKeyChanged } = this.#plan
     graph.addSink(this.#label('sink', options), node, {
       ...options,
       topic: graph.topic(topic),
+      isKeyChanged,
+      timestamp: options.timestamp && synchronous(options.timestamp),
+      partition: options.partition && synchronous(options.partition),
       key: options.key ?? key ?? serdes.string,
       value: options.value ?? outputSerde(value),
     })
@@ -184,10 +217,11 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
 
   groupBy(selector: Mapper, options: StateOptions = {}): Grouped {
     const label = this.#label('group', options)
+    const select = synchronous(selector)
     const create =
       (step: Step): Receiver =>
       (key, value, timestampMs) => {
-        const groupKey = selector(key, value, step.at(timestampMs)) ?? null
+        const groupKey = select(key, value, step.at(timestampMs)) ?? null
         if (groupKey === null) step.drop({ type: 'null-key' }, { key, value, timestampMs })
         else step.forward(groupKey, value, timestampMs, null)
       }
@@ -195,31 +229,37 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
   }
 
   join(other: Stream, joiner: Joiner, options: StreamJoinOptions): Stream {
-    return new Stream(planStreamJoin([this.#plan, other.#plan], { type: 'inner', joiner }, options))
+    return new Stream(
+      planStreamJoin([this.#plan, other.#plan], { type: 'inner', joiner: synchronous(joiner) }, options),
+    )
   }
 
   leftJoin(other: Stream, joiner: Joiner, options: StreamJoinOptions): Stream {
-    return new Stream(planStreamJoin([this.#plan, other.#plan], { type: 'left', joiner }, options))
+    return new Stream(
+      planStreamJoin([this.#plan, other.#plan], { type: 'left', joiner: synchronous(joiner) }, options),
+    )
   }
 
   outerJoin(other: Stream, joiner: Joiner, options: StreamJoinOptions): Stream {
-    return new Stream(planStreamJoin([this.#plan, other.#plan], { type: 'outer', joiner }, options))
+    return new Stream(
+      planStreamJoin([this.#plan, other.#plan], { type: 'outer', joiner: synchronous(joiner) }, options),
+    )
   }
 
   joinTable(table: Table, joiner: Joiner, options: StateOptions = {}): Stream {
-    return this.#joinTable(table.plan, { joiner, isLeftJoin: false }, options)
+    return this.#joinTable(table.plan, { joiner: synchronous(joiner), isLeftJoin: false }, options)
   }
 
   leftJoinTable(table: Table, joiner: Joiner, options: StateOptions = {}): Stream {
-    return this.#joinTable(table.plan, { joiner, isLeftJoin: true }, options)
+    return this.#joinTable(table.plan, { joiner: synchronous(joiner), isLeftJoin: true }, options)
   }
 
   joinGlobal(table: GlobalTable, joiner: Joiner, options: GlobalJoinOptions): Stream {
-    return this.#joinGlobal(table, { joiner, isLeftJoin: false }, options)
+    return this.#joinGlobal(table, { joiner: synchronous(joiner), isLeftJoin: false }, options)
   }
 
   leftJoinGlobal(table: GlobalTable, joiner: Joiner, options: GlobalJoinOptions): Stream {
-    return this.#joinGlobal(table, { joiner, isLeftJoin: true }, options)
+    return this.#joinGlobal(table, { joiner: synchronous(joiner), isLeftJoin: true }, options)
   }
 
   process(
@@ -277,7 +317,7 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
     if (!this.#plan.graph.nodes.some(({ stores }) => stores.includes(store)))
       throw invalidTopology('The global table belongs to another builder')
     const create = (step: Step) =>
-      joinWithTable(step, lookUpInStore(store)(step), { ...join, lookupKey: options.lookupKey })
+      joinWithTable(step, lookUpInStore(store)(step), { ...join, lookupKey: synchronous(options.lookupKey) })
     return this.#then(this.#label('global-lookup', options), create, NEW_VALUE)
   }
 
@@ -300,19 +340,19 @@ export class Table implements MethodsOf<Dsl.KTable<unknown, unknown>> {
   }
 
   filter(predicate: Mapper<boolean>, options: TableOptions = {}): Table {
-    requireSynchronous(predicate)
-    return new Table(planTableFilter(this.plan, predicate, options))
+    return new Table(planTableFilter(this.plan, synchronous(predicate), options))
   }
 
   mapValues(mapper: ValueMapper, options?: TableOptions): Table {
+    const call = synchronous(mapper)
     return this.transformValues(
-      (value, key, record) => (value === null ? null : mapper(value, key, record)),
+      (value, key, record) => (value === null ? null : call(value, key, record)),
       options,
     )
   }
 
   transformValues(mapper: ValueMapper, options: TableOptions = {}): Table {
-    return new Table(planTableMap(this.plan, mapper, options))
+    return new Table(planTableMap(this.plan, synchronous(mapper), options))
   }
 
   toStream(options?: StepOptions): Stream {
@@ -343,7 +383,7 @@ export class Table implements MethodsOf<Dsl.KTable<unknown, unknown>> {
     this.plan.sendOldValues(true)
     const select = graph.add(label, {
       inputs: [this.plan.node],
-      create: (step) => regroup(step, selector, key),
+      create: (step) => regroup(step, synchronous(selector), key),
     })
     const { partitionCount } = options
     const node = graph.addRepartition(label, [select], {
@@ -359,26 +399,38 @@ export class Table implements MethodsOf<Dsl.KTable<unknown, unknown>> {
   }
 
   join(other: Table, joiner: Joiner, options: TableOptions = {}): Table {
-    return this.#join(other, { type: 'inner', joiner }, options)
+    return this.#join(other, { type: 'inner', joiner: synchronous(joiner) }, options)
   }
 
   leftJoin(other: Table, joiner: Joiner, options: TableOptions = {}): Table {
-    return this.#join(other, { type: 'left', joiner }, options)
+    return this.#join(other, { type: 'left', joiner: synchronous(joiner) }, options)
   }
 
   outerJoin(other: Table, joiner: Joiner, options: TableOptions = {}): Table {
-    return this.#join(other, { type: 'outer', joiner }, options)
+    return this.#join(other, { type: 'outer', joiner: synchronous(joiner) }, options)
   }
 
   joinOnForeignKey(other: Table, joiner: Joiner, options: ForeignKeyOptions): Table {
     return new Table(
-      planForeignKeyJoin({ left: this.plan, right: other.plan, isLeftJoin: false, joiner, options }),
+      planForeignKeyJoin({
+        left: this.plan,
+        right: other.plan,
+        isLeftJoin: false,
+        joiner: synchronous(joiner),
+        options,
+      }),
     )
   }
 
   leftJoinOnForeignKey(other: Table, joiner: Joiner, options: ForeignKeyOptions): Table {
     return new Table(
-      planForeignKeyJoin({ left: this.plan, right: other.plan, isLeftJoin: true, joiner, options }),
+      planForeignKeyJoin({
+        left: this.plan,
+        right: other.plan,
+        isLeftJoin: true,
+        joiner: synchronous(joiner),
+        options,
+      }),
     )
   }
 
@@ -425,7 +477,14 @@ class Grouped implements MethodsOf<Dsl.GroupedStream<unknown, unknown>> {
   }
 
   aggregate(aggregator: AnyAggregator, options: TableOptions = {}): Table {
-    return new Table(planAggregation(this.#grouping, aggregator, options))
+    // An aggregator has only the methods that its kind of aggregation calls.
+    const checked: AnyAggregator = {
+      initial: () => refusePromise(aggregator.initial()),
+      add: synchronous(aggregator.add.bind(aggregator)),
+      subtract: (aggregate, value, key) => refusePromise(aggregator.subtract(aggregate, value, key)),
+      merge: (left, right, key) => refusePromise(aggregator.merge(left, right, key)),
+    }
+    return new Table(planAggregation(this.#grouping, checked, options))
   }
 }
 

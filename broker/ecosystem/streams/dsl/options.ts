@@ -12,6 +12,14 @@ export interface StepOptions {
   readonly span?: Span
 }
 
+/** The options of an asynchronous step. */
+export interface AsyncOptions extends StepOptions {
+  /** The calls that run at once in one process. Calls for equal keys run one after the other. Default: 16. */
+  readonly concurrency?: number
+  /** A call that takes longer fails its record. Default: 30,000 ms. */
+  readonly timeoutMs?: number
+}
+
 /**
  * The serdes for a step's store or repartition topic. The default for keys is the serde that the stream was read with,
  * or `serdes.string` after the key has changed. The default for values is the serde that the stream was read with, if

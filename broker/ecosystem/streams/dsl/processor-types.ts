@@ -3,6 +3,9 @@ import type { Header, RecordContext } from '../records.ts'
 import type { Serde } from '../serdes/serde.ts'
 import type { StepOptions } from './options.ts'
 
+/** Any result except a promise. `void` alone would accept one. */
+type Ignored = void | null | boolean | number | string | (object & { readonly then?: never })
+
 /** A row of a store. `window` is null in a key-value store. */
 export interface StoreRow<K, V> {
   readonly key: K
@@ -60,11 +63,11 @@ export interface ProcessorContext<K, V> {
   /** Calls `punctuate` at an interval of stream time or of the clock. Missed intervals are skipped. Returns a function that cancels it. */
   schedule(
     options: { readonly intervalMs: number; readonly time: 'stream' | 'wall-clock' },
-    punctuate: (timestampMs: number) => void,
+    punctuate: (timestampMs: number) => Ignored,
   ): () => void
 }
 
 /** Called once for each task. Returns the function that processes the task's records. */
 export type ProcessorFactory<K, V, L, W> = (
   context: ProcessorContext<L, W>,
-) => (key: K, value: V, record: RecordContext) => void
+) => (key: K, value: V, record: RecordContext) => Ignored

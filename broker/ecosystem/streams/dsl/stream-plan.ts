@@ -70,7 +70,14 @@ export function planStreamJoin(
     const isOuter = type === 'outer' || (type === 'left' && isLeft)
     const value = internalSerde(isLeft ? options.value : options.otherValue, stream.value)
     const spec: JoinSideSpec = {
-      store: graph.store({ name, kind: 'join', key, value, retentionMs: sizeMs + graceMs }),
+      store: graph.store({
+        name,
+        kind: 'join',
+        key,
+        value,
+        retentionMs: sizeMs + graceMs,
+        expiresByTimestamp: true,
+      }),
       isOuter,
       unmatchedStore:
         isOuter && emitUnmatched === 'at-close'
@@ -110,6 +117,7 @@ export function joinWithTable(
     const row = tableKey === null ? null : lookUp(tableKey)
     if (row === null && !isLeftJoin)
       return step.drop({ type: tableKey === null ? 'null-key' : 'no-match' }, { key, value, timestampMs })
+    if (row !== null && row.timestampMs > timestampMs) step.counts.newerRowCount += 1
     step.at(timestampMs)
     step.forward(key, joiner(value, row?.value ?? null, key), timestampMs, null)
   }

@@ -6,6 +6,7 @@ import type { GlobalKTable, KStream, KTable } from './dsl-types.ts'
 import { canWrite, Graph, internalSerde, invalidTopology } from './graph.ts'
 import { type GlobalTable, Stream, Table } from './operators.ts'
 import type { SourceOptions, TableSourceOptions } from './options.ts'
+import { synchronous } from './synchronous.ts'
 import { planSourceTable, writeToStore } from './table-plan.ts'
 
 /** Builds a topology. A topic can be read by several sources, each with its own serdes. */
@@ -78,7 +79,7 @@ export class StreamsBuilder {
       key: options.key ?? serdes.string,
       value: options.value ?? serdes.json(),
       // The extractor receives what the serdes produce.
-      timestamp: options.timestamp as SourceSpec['timestamp'],
+      timestamp: (options.timestamp && synchronous(options.timestamp)) as SourceSpec['timestamp'],
       startAt: options.startAt,
     }
   }

@@ -24,7 +24,12 @@ export function planSuppress(parent: TablePlan, options: SuppressOptions): Table
   const limits = readLimits(parent, options)
   const label = graph.label('suppress', options)
   const value = internalSerde(null, parent.value)
-  const store = graph.store({ name: label.name, key: parent.key, value: tupleSerde([null, value, value]) })
+  const store = graph.store({
+    name: label.name,
+    key: parent.key,
+    logsTime: true,
+    value: tupleSerde([null, value, value]),
+  })
   parent.sendOldValues(true)
   const node = graph.add(label, {
     inputs: [parent.node],

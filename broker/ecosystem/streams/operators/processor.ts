@@ -1,5 +1,6 @@
 import { invalidTopology, requireInteger } from '../dsl/graph.ts'
 import type { ProcessorFactory, Store, StoreDefinition } from '../dsl/processor-types.ts'
+import { refusePromise, synchronous } from '../dsl/synchronous.ts'
 import { type StoreSpec, toId } from '../state/state-store.ts'
 import { createStoreReader } from '../state/store-reader.ts'
 import { StreamsError } from '../streams-error.ts'
@@ -15,7 +16,7 @@ export function createProcessor(
 ): Receiver {
   const { context } = step
   let currentTimestampMs = 0
-  const process = factory({
+  const process = synchronous(factory)({
     forward(key, value, { timestampMs = currentTimestampMs, headers } = {}) {
       if (!(Number.isSafeInteger(timestampMs) && timestampMs >= 0))
         return step.drop({ type: 'invalid-timestamp' }, { key, value, timestampMs })
@@ -57,7 +58,7 @@ export function createProcessor(
         run(timestampMs) {
           currentTimestampMs = timestampMs
           try {
-            punctuate(timestampMs)
+            refusePromise(punctuate(timestampMs))
           } catch (error) {
             step.fail({ stage: 'process', error, part: null }, { key: null, value: null, timestampMs })
           }
@@ -67,8 +68,9 @@ export function createProcessor(
       return () => void context.timers.delete(timer)
     },
   })
+  const call = synchronous(process)
   return (key, value, timestampMs) => {
     currentTimestampMs = timestampMs
-    process(key, value, step.at(timestampMs))
+    call(key, value, step.at(timestampMs))
   }
 }

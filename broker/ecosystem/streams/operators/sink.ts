@@ -33,7 +33,11 @@ export function createSink(step: Step, spec: SinkSpec): Receiver {
       return step.fail({ stage: 'serialize', error, part }, { key, value, timestampMs })
     }
     const partition = selectPartition(key, value, keyBytes)
-    output.write({ key: keyBytes, value: valueBytes, timestampMs, headers: context.headers, partition })
+    const refusal = output.write(
+      { key: keyBytes, value: valueBytes, timestampMs, headers: context.headers, partition },
+      context,
+    )
+    if (refusal !== undefined) return step.refuse(refusal, { key, value, timestampMs })
     step.forward(key, value, timestampMs, null)
   }
 }

@@ -58,12 +58,13 @@ export function joinStreams(step: Step, spec: StreamJoinSpec): readonly Receiver
 class StreamJoin {
   readonly #step: Step
   readonly #spec: StreamJoinSpec
+  readonly #followsJava: boolean
   #streamTimeMs: number
   /** Sorted by `compareUnmatched`, from `#firstIndex`. An entry that has found a partner stays until a scan passes it. */
   #unmatched: Unmatched[] = []
   #firstIndex = 0
   /**
-   * The next scan waits until the window of this time has closed. As in Kafka Streams, it is the time of the last entry that
+   * In Kafka Streams, the next scan waits until the window of this time has closed. It is the time of the last entry that
    * a scan has seen, so earlier entries can wait for up to one more window.
    */
   #scanAfterMs: number | null = null
@@ -71,6 +72,7 @@ class StreamJoin {
   constructor(step: Step, spec: StreamJoinSpec, sides: readonly Side[]) {
     this.#step = step
     this.#spec = spec
+    this.#followsJava = step.context.host.followsJava ?? false
     this.#streamTimeMs = Math.max(...sides.map(({ store }) => store.maxTimestampMs))
     for (const side of sides) {
       const store = side.unmatchedStore
@@ -90,7 +92,9 @@ class StreamJoin {
     const step = this.#step
     const { key, value, timestampMs } = record
     const id = toId(side.store.spec.key, key)
-    if (timestampMs > this.#streamTimeMs) this.#streamTimeMs = timestampMs
+    // Only a record that is stored moves the time, so that a restart finds the same time.
+    if (timestampMs > this.#streamTimeMs && (this.#followsJava || (id !== null && value !== null)))
+      this.#streamTimeMs = timestampMs
     if (value === null) return step.drop({ type: 'null-value' }, record)
     if (id === null)
       return side.isOuter ? this.#emit(side, record, null) : step.drop({ type: 'null-key' }, record)
@@ -105,9 +109,11 @@ class StreamJoin {
       const resultTimestampMs = Math.max(timestampMs, partner.timeMs)
       this.#emit(side, { key, value, timestampMs: resultTimestampMs }, other.store.read(partner))
     }
-    const isExpired = timestampMs < side.store.minLiveTimeMs
+    const isExpired = timestampMs < side.store.minLiveTimeMs - side.store.edgeMs
     if (partners.length === 0 && side.isOuter) {
-      if (side.unmatchedStore === null || toMs < this.#streamTimeMs) this.#emit(side, record, null)
+      // Kafka Streams ignores the grace period here. Loupe does not, because a partner can still come.
+      const closeMs = this.#followsJava ? toMs : toMs + this.#spec.graceMs
+      if (side.unmatchedStore === null || closeMs < this.#streamTimeMs) this.#emit(side, record, null)
       else
         this.#hold(
           { side, store: side.unmatchedStore, entry: side.unmatchedStore.locateDuplicate(id, timestampMs) },
@@ -162,10 +168,17 @@ class StreamJoin {
   /** Emits the records without a partner whose window has closed. */
   #emitClosed(receivingSide: Side): void {
     const closeMs = this.#streamTimeMs - this.#spec.graceMs
-    if (this.#scanAfterMs !== null && this.#scanAfterMs + receivingSide.afterMs >= closeMs) return
+    if (
+      this.#followsJava &&
+      this.#scanAfterMs !== null &&
+      this.#scanAfterMs + receivingSide.afterMs >= closeMs
+    )
+      return
     this.#scanAfterMs = null
     const items = this.#unmatched
     if (items.length === 0) return
+    const { left, right } = this.#spec
+    const minAfterMs = right.isOuter ? Math.min(left.afterMs, right.afterMs) : left.afterMs
     const openItems: Unmatched[] = []
     const openSides = new Set<Side>()
     const closedItems: Unmatched[] = []
@@ -174,7 +187,7 @@ class StreamJoin {
       const item = items[index]
       if (item === undefined || item.entry.value === null) continue
       this.#scanAfterMs = item.entry.timeMs
-      if (openSides.size === 2) break
+      if (openSides.size === 2 || (!this.#followsJava && item.entry.timeMs + minAfterMs >= closeMs)) break
       if (item.entry.timeMs + item.side.afterMs < closeMs) closedItems.push(item)
       else {
         openItems.push(item)

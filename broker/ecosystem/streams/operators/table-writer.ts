@@ -54,7 +54,7 @@ export class TableWriter {
     const oldValue = this.#options.sendsOldValues || step.isTraced ? store.decode(entry.bytes) : null
     let buffer: Buffer | null
     try {
-      buffer = store.encode(value)
+      buffer = store.encodeRow(entry, value)
     } catch (error) {
       if (this.#isCached)
         store.set(entry, entry.bytes === null ? null : Buffer.from(entry.bytes, 'latin1'), timestampMs)
@@ -80,5 +80,5 @@ export function storeRecord(
 ): void {
   if (step.isTraced)
     step.trace({ type: 'state', store: store.spec.name, oldValue: store.decode(entry.bytes) }, record)
-  store.set(entry, store.encode(record.value), record.timestampMs)
+  store.set(entry, store.encodeRow(entry, record.value), record.timestampMs)
 }

@@ -5,6 +5,7 @@
  * cannot be read is ignored.
  */
 import { crc32 } from 'node:zlib'
+import { assert } from '../../../base/assert.ts'
 import { delay } from '../../../base/clock.ts'
 import { DiskError, type DiskFile } from '../../../base/disk.ts'
 import { MIB } from '../../../base/units.ts'
@@ -16,6 +17,10 @@ const CHUNK_BYTES = MIB / 4
 const CHUNK_HEADER_BYTES = 8
 const RECORD_HEADER_BYTES = 16
 
+interface CheckpointContext extends Pick<RunContext, 'logger' | 'signal' | 'checkStateSize'> {
+  readonly options: Pick<RunContext['options'], 'runtime'>
+}
+
 /** What a checkpoint says about itself. */
 export interface CheckpointHeader {
   readonly topicId: string | null
@@ -25,11 +30,12 @@ export interface CheckpointHeader {
 
 /** Writes the file by rename. The store must have no uncommitted changes. @throws DiskError. */
 export async function writeCheckpoint(
-  run: RunContext,
+  run: CheckpointContext,
   path: string,
   { store, header }: { readonly store: StateStore; readonly header: CheckpointHeader },
 ): Promise<void> {
   const { disk, clock } = run.options.runtime
+  assert(store.changes.length === 0, 'a checkpoint has only committed state')
   const temporaryPath = `${path}.tmp`
   const file = disk.open(temporaryPath, { create: true })
   let position = 0
@@ -42,7 +48,9 @@ export async function writeCheckpoint(
   }
   try {
     file.truncate(0)
-    writeChunk(Buffer.from(JSON.stringify({ version: VERSION, ...header })))
+    writeChunk(
+      Buffer.from(JSON.stringify({ version: VERSION, ...header, maxTimestampMs: store.maxTimestampMs })),
+    )
     for (const chunk of encodeChunks(store)) {
       writeChunk(chunk)
       await delay(clock, 0)
@@ -59,7 +67,7 @@ export async function writeCheckpoint(
 
 /** Fills an empty store and returns the header. Returns null if `isUsable` rejects it or the file is damaged; discard the store then. */
 export async function readCheckpoint(
-  run: RunContext,
+  run: CheckpointContext,
   path: string,
   {
     store,
@@ -74,7 +82,7 @@ export async function readCheckpoint(
     for (const chunk of readChunks(file)) {
       if (chunk.length === 0) return header
       if (header !== null) decodeChunk(chunk, store)
-      header ??= parseHeader(chunk)
+      header ??= readHeader(chunk, store)
       if (header === null || !isUsable(header)) return null
       run.checkStateSize()
       await delay(clock, 0, run.signal)
@@ -140,10 +148,13 @@ function* readChunks(file: DiskFile): Generator<Buffer> {
   }
 }
 
-function parseHeader(chunk: Buffer): CheckpointHeader | null {
-  const { version, topicId, offset, writtenAtMs }: Record<string, unknown> = {
+/** The store's time is missing in older files. Their rows then give it. */
+function readHeader(chunk: Buffer, store: StateStore): CheckpointHeader | null {
+  const { version, topicId, offset, writtenAtMs, maxTimestampMs }: Record<string, unknown> = {
     ...JSON.parse(chunk.toString()),
   }
+  if (typeof maxTimestampMs === 'number') store.maxTimestampMs = maxTimestampMs
+  store.commit()
   const isValid = version === VERSION && typeof offset === 'number' && typeof writtenAtMs === 'number'
   return isValid ? { topicId: typeof topicId === 'string' ? topicId : null, offset, writtenAtMs } : null
 }

@@ -4,7 +4,6 @@
  * partitions (KIP-447).
  */
 import { delay } from '../../../base/clock.ts'
-import { readClampedInt64, writeInt64 } from '../../../base/int64.ts'
 import {
   type Consumer,
   createTaskAssignor,
@@ -14,6 +13,7 @@ import {
 } from '../../../client/index.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
 import type { Subtopology } from '../topology.ts'
+import { purgeTopics } from './purge-topics.ts'
 import { RecordWriter } from './record-writer.ts'
 import type { RunContext } from './runner-types.ts'
 import {
@@ -34,8 +34,6 @@ const REBALANCE_TIMEOUT_MS = 300_000
 /** A commit waits this long for a join. A join that takes longer is waiting for another member, so the generation is still valid. */
 const MAX_JOIN_WAIT_MS = 2_000
 const PURGE_INTERVAL_MS = 30_000
-/** The first byte of the offset metadata, as in Kafka Streams. */
-const METADATA_VERSION = 2
 
 type Assigned = Parameters<NonNullable<RebalanceListener['onAssigned']>>[0]
 
@@ -50,6 +48,7 @@ export class GroupSession implements Session {
   #member: TransactionalGroup['member'] = null
   #isAssigned = false
   #isClosing = false
+  #mayHaveLeftTasks = true
   #purgedAtMs: number
 
   constructor(run: RunContext, start: SessionStart, transactionalId: string | null) {
@@ -72,6 +71,7 @@ export class GroupSession implements Session {
     const coPartitionedTopics = run.layout.subtopologies.map((subtopology) => this.#topicsOf(subtopology))
     this.#consumer = client.consumer({
       ...SOURCE_CONSUMER_OPTIONS,
+      wantsQuickFetch: () => this.taskSet.hasWork,
       groupId: applicationId,
       ...(instanceId !== undefined && { groupInstanceId: instanceId }),
       sessionTimeoutMs,
@@ -85,7 +85,7 @@ export class GroupSession implements Session {
     this.taskSet = new TaskSet(run, {
       plan,
       consumer: this.#consumer,
-      output: (topic) => this.#writer.output(plan.get(topic)),
+      output: (topic) => this.#writer.output(plan, topic),
     })
   }
 
@@ -94,19 +94,7 @@ export class GroupSession implements Session {
     const watcher = watchTopics(run, this.#start.plan.all)
     try {
       await this.#writer.init(run.signal)
-      await this.#consumer.subscribe(
-        run.layout.subtopologies.flatMap((subtopology) => this.#topicsOf(subtopology)),
-        {
-          onAssigned: (partitions) => this.#addTasks(partitions),
-          onRevoked: (partitions) => this.#removeTasks(partitions),
-          onLost: () => {
-            throw new KafkaError(
-              'UNKNOWN_MEMBER_ID',
-              'The group gave the partitions of this process to another one',
-            )
-          },
-        },
-      )
+      await this.#join()
       while (!run.signal.aborted && !watcher.hasChanged()) await this.#runSlice()
       if (!run.signal.aborted) return 'topics-changed'
       await this.#commit()
@@ -114,12 +102,40 @@ export class GroupSession implements Session {
       return 'ended'
     } finally {
       this.#isClosing = true
+      this.taskSet.calls.close()
       watcher.stop()
       run.setReady(false)
       for (const { store } of this.#start.keeper.all) store.rollBack()
       await closeQuietly(run, this.#writer.close())
       await closeQuietly(run, this.#consumer.close())
     }
+  }
+
+  #join(): Promise<void> {
+    return this.#consumer.subscribe(
+      this.#run.layout.subtopologies.flatMap((subtopology) => this.#topicsOf(subtopology)),
+      {
+        onAssigned: (partitions) => this.#addTasks(partitions),
+        onRevoked: (partitions) => this.#removeTasks(partitions),
+        onLost: () => {
+          throw new KafkaError(
+            'UNKNOWN_MEMBER_ID',
+            'The group gave the partitions of this process to another one',
+          )
+        },
+      },
+    )
+  }
+
+  /**
+   * A task moves in two rebalances. If its owner dies between them and returns as a static member, it gets its old
+   * assignment without a rebalance, and nobody would run the task.
+   */
+  async #finishHandOver(): Promise<void> {
+    this.#mayHaveLeftTasks = false
+    const { layout, options } = this.#run
+    const taskCount = layout.subtopologies.reduce((sum, each) => sum + this.#start.plan.taskCount(each), 0)
+    if (options.instanceId !== undefined && this.taskSet.tasks.length < taskCount) await this.#join()
   }
 
   async #runSlice(): Promise<void> {
@@ -131,17 +147,19 @@ export class GroupSession implements Session {
       if (error === run.signal.reason) return []
       throw error
     })
+    if (this.#isAssigned && this.#mayHaveLeftTasks) await this.#finishHandOver()
     if (this.#consumer.isRebalancing()) this.#isAssigned = false
     run.setReady(this.#isAssigned)
     if (!isHeld()) {
       await taskSet.process(batches)
-      await this.#writer.sendCollected()
+      // The first send begins the transaction, which must not time out while a call is slow.
+      if (!run.layout.nodes.some(({ isAsync }) => isAsync)) await this.#writer.sendCollected()
       run.checkStateSize()
     }
     if (!this.#schedule.isDue(taskSet) && this.#isAssigned) return
     await this.#commit()
     await this.#start.keeper.checkpoint(taskSet.stores, 'if-far-behind')
-    this.#purgeRepartitionTopics()
+    this.#purgeIfDue()
   }
 
   async #addTasks(partitions: Assigned): Promise<void> {
@@ -165,7 +183,7 @@ export class GroupSession implements Session {
     keeper.retain([...this.taskSet.stores, ...addedStores])
     await keeper.restore(addedStores)
     for (const addition of additions) {
-      const { task, inputs } = this.taskSet.add(addition)
+      const { inputs } = this.taskSet.add(addition)
       for (const input of inputs) {
         const { topic, partition } = input
         const committed =
@@ -173,9 +191,7 @@ export class GroupSession implements Session {
             ?.committed ?? null
         if (committed === null)
           this.#consumer.seek(topic, partition, latestOffsets.get(topic)?.[partition] ?? 'earliest')
-        input.committedOffset = committed?.offset ?? null
-        input.queue.timeMs = decodeTime(committed?.metadata ?? '')
-        task.context.streamTimeMs = Math.max(task.context.streamTimeMs, input.queue.timeMs)
+        input.restore(committed)
       }
     }
     this.#isAssigned = true
@@ -202,20 +218,22 @@ export class GroupSession implements Session {
   async #commit(): Promise<void> {
     const { taskSet } = this
     const { stores } = taskSet
-    taskSet.flush()
+    await taskSet.flush()
     const positions = taskSet.inputs.flatMap((input) => {
-      const offset = taskSet.nextOffset(input)
-      return offset === null ? [] : [{ input, offset }]
+      const commit = input.toCommit()
+      return commit === null ? [] : [{ input, commit }]
     })
-    const hasMoved = positions.some(({ input, offset }) => offset !== input.committedOffset)
+    const hasMoved = positions.some(
+      ({ input: { committed }, commit }) =>
+        commit.offset !== committed?.offset || commit.metadata !== committed.metadata,
+    )
     const hasChanges = this.#writer.hasOutput || stores.some(({ store }) => store.changes.length > 0)
     if (hasChanges || (hasMoved && !this.#consumer.isRebalancing())) {
       const changelogOffsets = await this.#sendChangelogs(stores)
-      const offsets = positions.map(({ input: { topic, partition, queue }, offset }) => ({
+      const offsets = positions.map(({ input: { topic, partition }, commit }) => ({
         topic,
         partition,
-        offset,
-        metadata: encodeTime(queue.timeMs),
+        ...commit,
       }))
       await this.#writer.commit(async (transactions) =>
         transactions === null
@@ -226,7 +244,7 @@ export class GroupSession implements Session {
         kept.store.commit()
         kept.offset = Math.max(kept.offset, changelogOffsets.get(kept) ?? 0)
       }
-      for (const { input, offset } of positions) input.committedOffset = offset
+      for (const { input, commit } of positions) input.committed = commit
       this.#run.totals.commitCount += 1
     }
     this.#schedule.restart()
@@ -264,30 +282,15 @@ export class GroupSession implements Session {
     return { groupId: applicationId, member: this.#member }
   }
 
-  #purgeRepartitionTopics(): void {
-    const { client, runtime } = this.#run.options
+  #purgeIfDue(): void {
+    const { runtime } = this.#run.options
     if (runtime.clock.monotonicMs() - this.#purgedAtMs < PURGE_INTERVAL_MS) return
     this.#purgedAtMs = runtime.clock.monotonicMs()
     // The next purge deletes what this one misses.
-    for (const { topic, partition, queue, committedOffset: offset } of this.taskSet.inputs)
-      if (queue.topic.isInternal && offset !== null)
-        void client.admin
-          .deleteRecords(topic, [{ partition, offset }], { signal: this.#run.signal })
-          .catch(() => {})
+    void purgeTopics(this.#run, this.taskSet).catch(() => {})
   }
 
   #topicsOf({ sourceTopics }: Subtopology): string[] {
     return sourceTopics.map((topic) => this.#start.plan.get(topic).name)
   }
-}
-
-function encodeTime(timeMs: number): string {
-  const bytes = Buffer.alloc(9, METADATA_VERSION)
-  writeInt64(bytes, 1, timeMs)
-  return bytes.toString('base64')
-}
-
-function decodeTime(metadata: string): number {
-  const bytes = Buffer.from(metadata, 'base64')
-  return bytes.length >= 9 && bytes[0] === METADATA_VERSION ? readClampedInt64(bytes, 1) : -1
 }

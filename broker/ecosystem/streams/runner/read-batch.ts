@@ -30,7 +30,7 @@ export function readBatch(batch: ConsumerBatch, endOffset = Number.POSITIVE_INFI
 /** Lets the serdes of an input fetch what they need to read these records. */
 export async function prepareSerdes(
   { sources, topic }: TaskInput,
-  records: readonly InputRecord[],
+  records: readonly Pick<InputRecord, 'key' | 'value'>[],
 ): Promise<void> {
   for (const source of sources)
     for (const part of ['key', 'value'] as const) {

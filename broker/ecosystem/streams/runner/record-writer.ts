@@ -6,9 +6,11 @@ import type {
   SentBatch,
   TransactionalProducer,
 } from '../../../client/index.ts'
-import type { TopicOutput } from '../task/task-context.ts'
+import { withOrderHeader } from '../order/order-header.ts'
+import type { TopicOutput, TopicRef } from '../task/task-context.ts'
 import type { RunContext } from './runner-types.ts'
-import type { PlannedTopic } from './topic-plan.ts'
+import type { TopicPlan } from './topic-plan.ts'
+import { createWriteCheck } from './write-limits.ts'
 
 /** As in Kafka Streams. Until then, the open transaction of a dead process blocks its successor and the readers. */
 const TRANSACTION_TIMEOUT_MS = 10_000
@@ -16,6 +18,7 @@ const PRODUCER_OPTIONS = { batchBytes: 256 * KIB, lingerMs: 50, allowAutoTopicCr
 
 /** Collects the output of all tasks, and sends it in bulk. With a transactional id, the first send begins a transaction. */
 export class RecordWriter {
+  readonly #run: RunContext
   readonly #producer: BulkProducer & Pick<Producer, 'close'>
   readonly #transactions: TransactionalProducer | null
   readonly #flush: () => Promise<void>
@@ -24,7 +27,9 @@ export class RecordWriter {
   #failure: { readonly error: unknown } | null = null
   #isInTransaction = false
 
-  constructor({ options }: RunContext, transactionalId: string | null) {
+  constructor(run: RunContext, transactionalId: string | null) {
+    const { options } = run
+    this.#run = run
     if (transactionalId === null) {
       const producer = options.client.producer(PRODUCER_OPTIONS)
       this.#producer = producer
@@ -51,10 +56,20 @@ export class RecordWriter {
     await this.#transactions?.init({ signal })
   }
 
-  output({ name, partitionCount }: PlannedTopic): TopicOutput {
+  output(plan: TopicPlan, topic: TopicRef): TopicOutput {
+    const { name, partitionCount } = plan.get(topic)
     const buffer = this.#buffers.get(name) ?? { records: [] }
     this.#buffers.set(name, buffer)
-    return { partitionCount, write: (record) => void buffer.records.push(record) }
+    const limits = plan.limitsOf(topic)
+    const check = limits && createWriteCheck(limits, this.#run.options.runtime.clock)
+    const isSorted = topic.isInternal && !this.#run.order.isCyclic(topic)
+    return {
+      partitionCount,
+      write(written, stamp) {
+        const record = isSorted ? { ...written, headers: withOrderHeader(written.headers, stamp) } : written
+        return check?.(record) ?? void buffer.records.push(record)
+      },
+    }
   }
 
   /** Hands the collected records to the producer, and waits while its buffer is full. */

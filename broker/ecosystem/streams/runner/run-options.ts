@@ -20,6 +20,8 @@ export interface RunOptions {
   readonly startAt?: 'earliest' | 'latest'
   /** Default: 100 ms. */
   readonly commitIntervalMs?: number
+  /** How long a record waits for older ones from a partition that is caught up. Default: 500 ms. */
+  readonly maxIdleMs?: number
   /** If true (default), a table emits only the last update of a key per commit. If false, it emits every update. */
   readonly isCacheEnabled?: boolean
   /** A folder for checkpoints, which shorten the next start. Without it, state is restored from the changelogs. */
@@ -76,6 +78,14 @@ export interface RunMetrics {
   readonly consumedCount: number
   readonly producedCount: number
   readonly errorCount: number
+  /** Counts a record once for each closed window that it belongs to. */
+  readonly lateCount: number
+  /** Records that could not be read, processed or written, or that lack a key or a valid time. */
+  readonly skippedCount: number
+  /** The partitions for whose older records processing has waited for over a second. */
+  readonly awaitedPartitions: readonly { readonly topic: string; readonly partition: number }[]
+  /** Why results can be wrong, such as a joined topic with another partitioner. */
+  readonly warnings: readonly string[]
   readonly commitCount: number
   /** Changelog records that were read to restore state. */
   readonly restoredCount: number

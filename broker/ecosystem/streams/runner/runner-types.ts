@@ -1,6 +1,7 @@
 import type { Logger } from '../../../base/logger.ts'
 import type { Runtime } from '../../../base/runtime.ts'
 import type { KafkaClient } from '../../../client/index.ts'
+import type { OrderPlan } from '../order/order-plan.ts'
 import type { StateStore, StoreSpec } from '../state/state-store.ts'
 import type { StepCounts } from '../task/task-context.ts'
 import type { TopologyLayout } from '../topology.ts'
@@ -12,13 +13,19 @@ export interface RunnerOptions extends RunOptions {
   readonly client: KafkaClient
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>
   readonly logger?: Logger
+  /** Returns the lowest `completeAtMs` of the runners in this thread that write a source topic, or null if there are none. */
+  readonly writersCompleteAtMs?: (topic: string) => number | null
 }
 
 /** What the parts of one runner share. It outlives their sessions with the cluster. */
 export interface RunContext {
   readonly options: RunnerOptions
   readonly layout: TopologyLayout
+  readonly order: OrderPlan
+  readonly maxIdleMs: number
   readonly logger: Logger
+  /** Sets or clears the warning about a subject. */
+  readonly warn: (subject: string, text: string | null) => void
   /** Aborted when the runner has to stop. */
   readonly signal: AbortSignal
   readonly totals: { commitCount: number; restoredCount: number }

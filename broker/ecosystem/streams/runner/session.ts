@@ -59,9 +59,9 @@ export class CommitSchedule {
     )
   }
 
-  restart(): void {
+  restart(minIntervalMs = 0): void {
     const { runtime, commitIntervalMs = DEFAULT_COMMIT_INTERVAL_MS } = this.#run.options
-    this.#dueMs = runtime.clock.monotonicMs() + commitIntervalMs
+    this.#dueMs = runtime.clock.monotonicMs() + Math.max(commitIntervalMs, minIntervalMs)
   }
 }
 

@@ -2,6 +2,8 @@
 
 import type { Deserializer, SerdeUse, Serializer } from '../serdes/serde.ts'
 import { messageOf, StreamsError } from '../streams-error.ts'
+import type { TopicRef } from '../task/task-context.ts'
+import type { TopologyLayout } from '../topology.ts'
 import type { RunOptions } from './run-options.ts'
 import type { RunContext } from './runner-types.ts'
 import { changelogOf, listOffsets, type TopicPlan } from './topic-plan.ts'
@@ -27,6 +29,8 @@ export function checkOptions(options: RunOptions): void {
   require(['earliest', 'latest'].includes(startAt), 'startAt must be "earliest" or "latest"')
   for (const name of ['commitIntervalMs', 'maxStateBytes', 'replicationFactor', 'sessionTimeoutMs'] as const)
     require((options[name] ?? 1) >= 1, `${name} must be at least 1`)
+  require(Number.isFinite(options.maxIdleMs ?? 0) &&
+    (options.maxIdleMs ?? 0) >= 0, 'maxIdleMs must be at least 0')
   require(guarantee === 'at-least-once' ||
     options.transient !== undefined ||
     commitIntervalMs <=
@@ -34,7 +38,7 @@ export function checkOptions(options: RunOptions): void {
 }
 
 /** Calls `open` of each serde, for each topic that it is used with. */
-export async function openSerdes({ layout }: RunContext, plan: TopicPlan): Promise<void> {
+export async function openSerdes(layout: TopologyLayout, nameOf: (topic: TopicRef) => string): Promise<void> {
   const open = async (serde: Deserializer<unknown> | Serializer<unknown>, use: SerdeUse) => {
     try {
       await serde.open?.(use)
@@ -53,8 +57,8 @@ export async function openSerdes({ layout }: RunContext, plan: TopicPlan): Promi
       ...stores.map((store) => ({ ...store, topic: changelogOf(store), isWritten: true })),
     ]
     for (const { key, value, topic, isWritten } of uses) {
-      await open(key, { topic: plan.get(topic).name, isKey: true, isWritten })
-      await open(value, { topic: plan.get(topic).name, isKey: false, isWritten })
+      await open(key, { topic: nameOf(topic), isKey: true, isWritten })
+      await open(value, { topic: nameOf(topic), isKey: false, isWritten })
     }
   }
 }

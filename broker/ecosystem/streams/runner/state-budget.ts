@@ -2,6 +2,9 @@ import { getHeapStatistics } from 'node:v8'
 import { MIB } from '../../../base/units.ts'
 import { StreamsError } from '../streams-error.ts'
 
+/** A limit that the user has chosen may be this much above the shared one. Beyond that, the heap would be full first. */
+const MAX_CHOSEN_FACTOR = 1.2
+
 /** The latest sizes of all runners in this thread. They share one heap, and a full heap would end them all. */
 const sizeByBudget = new Map<StateBudget, number>()
 
@@ -23,7 +26,7 @@ export class StateBudget {
     const sharedLimitBytes = sizes.some((size) => size > sizeBytes)
       ? this.#sharedLimitBytes
       : this.#sharedLimitBytes - othersBytes
-    const limitBytes = this.#limitBytes ?? sharedLimitBytes
+    const limitBytes = Math.min(this.#limitBytes ?? sharedLimitBytes, sharedLimitBytes * MAX_CHOSEN_FACTOR)
     if (sizeBytes <= limitBytes) return
     const largest = stores.reduce((first, second) => (second.sizeBytes > first.sizeBytes ? second : first))
     const format = (bytes: number) => `${(Math.max(0, bytes) / MIB).toFixed(1)} MiB`

@@ -6,6 +6,7 @@ import { DiskError } from '../../../base/disk.ts'
 import { clampInt64 } from '../../../base/int64.ts'
 import type { TopicPartition } from '../../../client/index.ts'
 import { StateStore, type StoreSpec } from '../state/state-store.ts'
+import { NO_HEADERS } from '../task/input-record.ts'
 import { type CheckpointHeader, readCheckpoint, writeCheckpoint } from './checkpoint.ts'
 import type { RunContext } from './runner-types.ts'
 import { changelogOf, listOffsets, type TopicPlan } from './topic-plan.ts'
@@ -14,6 +15,8 @@ import { changelogOf, listOffsets, type TopicPlan } from './topic-plan.ts'
 const MAX_CHECKPOINT_AGE_MS = 24 * 60 * 60 * 1_000
 /** A running task writes a checkpoint when its changelog has grown by this many records, and by twice its rows. */
 const MIN_RECORDS_BETWEEN_CHECKPOINTS = 500_000
+/** One fetch of small rows can need more memory than is left. */
+const RECORDS_PER_SIZE_CHECK = 10_000
 
 /** One partition of a store. `topic` is its changelog. */
 export interface KeptStore extends TopicPartition {
@@ -156,8 +159,15 @@ export class StoreKeeper {
           batch.read((record) => {
             const key = record.key()
             if (key !== null)
-              store?.restore({ key, value: record.value(), timestampMs: clampInt64(record.timestampMs) })
-            run.totals.restoredCount += 1
+              store?.restore({
+                key,
+                value: record.value(),
+                timestampMs: clampInt64(record.timestampMs),
+                headers: record.headerCount === 0 ? NO_HEADERS : record.headers(),
+              })
+            if (++run.totals.restoredCount % RECORDS_PER_SIZE_CHECK !== 0) return
+            store?.commit()
+            run.checkStateSize()
           })
           store?.commit()
         }

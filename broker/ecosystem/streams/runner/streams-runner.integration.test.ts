@@ -327,3 +327,57 @@ it('fails when a source topic is deleted', async () => {
     'The topic doomed was deleted',
   ])
 })
+
+it('commits no record whose call has not ended', async () => {
+  await createTopics({ mails: 1 })
+  await send('mails', ['a fails', 'b works'])
+  const sent: string[] = []
+  const mail = (isDown: boolean) =>
+    start(
+      (builder) =>
+        builder.stream('mails', TEXT).foreachAsync(async (_, value) => {
+          if (isDown && value === 'fails')
+            await readTopic('mails').then(() => expect.unreachable('the server is down'))
+          sent.push(value)
+        }),
+      { applicationId: 'mails', commitIntervalMs: 1 },
+    )
+  const first = await mail(true)
+  await first.done
+  expect(first.error?.message).toContain('the server is down')
+  await mail(false)
+  await expect.poll(() => sent, WAIT).toEqual(['works', 'fails', 'works'])
+})
+
+it('names the empty partition that it waits for, and goes on when it gets a later record', async () => {
+  await createTopics({ busy: 1, quiet: 1 })
+  await send('busy', ['a x 5'])
+  const seen: string[] = []
+  const runner = await start(
+    (builder) =>
+      builder
+        .stream('busy', TEXT)
+        .joinTable(builder.table('quiet', TEXT), (_, row) => row)
+        .foreach((_, row) => void seen.push(row)),
+    { applicationId: 'idle', maxIdleMs: 3_600_000 },
+  )
+  await expect
+    .poll(() => runner.metrics().awaitedPartitions, WAIT)
+    .toEqual([{ topic: 'quiet', partition: 0 }])
+  await send('quiet', ['a old 1', 'a valid 5', 'a new 6'])
+  await expect.poll(() => seen, WAIT).toEqual(['valid'])
+})
+
+it('ends a restore whose state does not fit', async () => {
+  await createTopics({ grown: 1 })
+  await send(
+    'grown',
+    Array.from({ length: 500 }, (_, index) => `k v${index}`),
+  )
+  const first = await start(countValues('grown'), { applicationId: 'grown' })
+  await expect.poll(() => rowsOf(first), WAIT).toHaveLength(500)
+  await first.stop()
+  const second = await start(countValues('grown'), { applicationId: 'grown', maxStateBytes: 10_000 })
+  await second.done
+  expect(second.error?.code).toBe('state-too-large')
+})

@@ -10,6 +10,8 @@ import { silentLogger } from '../../../base/logger.ts'
 import { describeOutage, waitOutOutage } from '../../../http/wait-out-outage.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
 import type { StoreReader } from '../dsl/processor-types.ts'
+import { NEVER } from '../order/bounds.ts'
+import { OrderPlan } from '../order/order-plan.ts'
 import { StateStore, type StorePartition } from '../state/state-store.ts'
 import { createStoreReader } from '../state/store-reader.ts'
 import { messageOf, StreamsError, unknownStoreError } from '../streams-error.ts'
@@ -17,6 +19,7 @@ import { StepCounts, toStepMetrics } from '../task/task-context.ts'
 import type { Topology } from '../topology.ts'
 import { followGlobalTables } from './global-tables.ts'
 import { GroupSession } from './group-session.ts'
+import { RunNotices } from './run-notices.ts'
 import type { RunMetrics, RunState } from './run-options.ts'
 import type { RunContext, RunnerOptions } from './runner-types.ts'
 import type { Session, SessionStart } from './session.ts'
@@ -31,6 +34,8 @@ const BACKOFF = { firstMs: 100, maxMs: 5_000 }
 const MAX_FAILING_MS = 15 * 60 * 1_000
 /** `stop` does not wait longer for a cluster that does not answer. The open transaction then times out. */
 const STOP_TIMEOUT_MS = 15_000
+const DEFAULT_MAX_IDLE_MS = 500
+const DROP_LOG_INTERVAL_MS = 5_000
 const MAX_CAUSE_DEPTH = 5
 /** Errors that another attempt would repeat. */
 const PERMANENT_ERRORS =
@@ -51,7 +56,7 @@ export class StreamsRunner {
   #session: Session | null = null
   #isPaused: boolean
   #isReady = false
-  readonly #waitReasons = new Map<object, string>()
+  readonly #notices: RunNotices
 
   /** @throws StreamsError `invalid-option`. */
   constructor(topology: Topology, options: RunnerOptions) {
@@ -64,6 +69,9 @@ export class StreamsRunner {
     this.#run = {
       options,
       layout,
+      order: new OrderPlan(layout),
+      maxIdleMs: options.maxIdleMs ?? DEFAULT_MAX_IDLE_MS,
+      warn: (subject, text) => this.#notices.warn(subject, text),
       logger: options.logger ?? silentLogger,
       signal: this.#stopController.signal,
       totals: { commitCount: 0, restoredCount: 0 },
@@ -82,10 +90,11 @@ export class StreamsRunner {
         waitOutOutage(work, {
           ...options.runtime,
           signal: this.#run.signal,
-          onWait: (reason) => this.#reportWait(work, reason),
+          onWait: (reason) => this.#notices.reportWait(work, reason),
         }),
       checkStateSize: () => this.#budget.check(this.#stores),
     }
+    this.#notices = new RunNotices({ ...this.#run, applicationId: options.applicationId })
     this.#keeper = new StoreKeeper(this.#run)
   }
 
@@ -100,7 +109,18 @@ export class StreamsRunner {
 
   /** Says why processing waits for the schema registry, or is null. */
   get waitingFor(): string | null {
-    return this.#waitReasons.values().next().value ?? null
+    return this.#notices.waitingFor
+  }
+
+  /**
+   * The results of all source records that existed at this monotonic time are committed. Null unless the runner works on
+   * them. For streaming SQL; it is not part of the released API.
+   */
+  completeAtMs(): number | null {
+    if (this.#isPaused || this.#run.signal.aborted) return null
+    const survey = this.#session?.taskSet.survey
+    survey?.request()
+    return survey?.completeAtMs ?? NEVER
   }
 
   /** Resolves when the state is `stopped` or `failed`. Never rejects. */
@@ -119,7 +139,7 @@ export class StreamsRunner {
     this.#setState('rebalancing')
     try {
       const plan = await planTopics(run, null)
-      const openAll = () => openSerdes(run, plan)
+      const openAll = () => openSerdes(run.layout, (topic) => plan.get(topic).name)
       let openLater = () => Promise.resolve()
       await openAll().catch((error: unknown) => {
         if (describeOutage(error) === null) throw error
@@ -180,6 +200,8 @@ export class StreamsRunner {
     const { nodes } = layout
     return {
       ...totals,
+      ...this.#notices.summarize(),
+      awaitedPartitions: this.#state === 'running' ? (this.#session?.taskSet.awaitedPartitions ?? []) : [],
       consumedCount: sum(
         nodes
           .filter(({ source }) => source?.topics[0]?.isInternal === false)
@@ -248,6 +270,12 @@ export class StreamsRunner {
 
   async #runToEnd(start: SessionStart, endOffsets: SessionStart['latestOffsets'] | null): Promise<void> {
     const run = this.#run
+    void this.done.then(run.options.runtime.clock.every(DROP_LOG_INTERVAL_MS, () => this.#notices.logDrops()))
+    for (const { name } of run.order.unsortedTopics)
+      run.warn(
+        name,
+        `The records of ${name} cannot be put in order, because they return to the task that wrote them. On a backlog, windows and joins after it can miss records.`,
+      )
     const whenLoaded = deferred<void>()
     const globalTables = followGlobalTables(run, start.plan, () => whenLoaded.resolve()).catch(
       (error: unknown) => {
@@ -308,14 +336,6 @@ export class StreamsRunner {
     }
   }
 
-  #reportWait(work: object, reason: string | null): void {
-    if (reason === null) return void this.#waitReasons.delete(work)
-    const { logger, options } = this.#run
-    if (reason !== this.waitingFor)
-      logger.warn('waiting for a service', { applicationId: options.applicationId, reason })
-    this.#waitReasons.set(work, reason)
-  }
-
   async #removeStaticMember(instanceId: string | undefined): Promise<void> {
     const { client, applicationId } = this.#run.options
     if (instanceId === undefined) return
@@ -335,6 +355,8 @@ export class StreamsRunner {
 
   #finish(): void {
     this.#isReady = false
+    this.#notices.logDrops()
+    this.#session?.taskSet.calls.close()
     this.#session = null
     this.#keeper.retain([])
     this.#globalStores.clear()

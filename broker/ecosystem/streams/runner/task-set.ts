@@ -1,53 +1,28 @@
-/**
- * The tasks of one session, and the loop that feeds them. A task takes the record with the oldest timestamp among its
- * inputs. It waits for an input that has records on the broker but none in its queue, so that the order does not depend
- * on which fetch returns first. In a transient run, it also waits for the tasks that feed an empty input while they are
- * still at older records. Otherwise one side of a join would run ahead, and the other would arrive too late.
- */
-
+/** The tasks of one session, and the loop that feeds their lanes. */
 import { unreachable } from '../../../base/assert.ts'
 import { delay } from '../../../base/clock.ts'
-import { deferred } from '../../../base/deferred.ts'
-import type { Consumer, ConsumerBatch, TopicPartition } from '../../../client/index.ts'
+import { partitionKey } from '../../../base/partition-key.ts'
+import type { ConsumerBatch, TopicPartition } from '../../../client/index.ts'
+import { AsyncCalls } from '../task/async-calls.ts'
 import { Task } from '../task/task.ts'
-import type { TaskHost, TopicOutput, TopicRef } from '../task/task-context.ts'
-import type { TaskInput } from '../task/task-input.ts'
+import type { TaskHost } from '../task/task-context.ts'
 import type { Subtopology } from '../topology.ts'
-import { findFeeders } from './find-feeders.ts'
-import { MAX_RECORDS_PER_READ, prepareSerdes, readBatch } from './read-batch.ts'
+import { ActiveInput, type InputParts } from './active-input.ts'
+import { Lane, MAX_RECORDS_AHEAD } from './lane.ts'
+import { ProgressSurvey } from './progress-survey.ts'
 import type { PartitionProgress } from './run-options.ts'
 import type { RunContext } from './runner-types.ts'
 import type { KeptStore } from './store-keeper.ts'
-import { listOffsets, type TopicPlan } from './topic-plan.ts'
+import { changelogOf, listOffsets } from './topic-plan.ts'
+import { BATCH_OVERHEAD_BYTES, createTimeCheck } from './write-limits.ts'
 
 /** After this time, processing yields to the event loop, so that heartbeats and other runners go on. */
 const SLICE_MS = 8
-const RECORDS_PER_CLOCK_CHECK = 16
-/** A fetch that finds no records can end a task's wait, but does not end a poll. */
+/** A survey, or a fetch that finds no records, can end a lane's wait, but does not end a poll. */
 const BLOCKED_POLL_MS = 20
-/** A serde that needs longer to prepare goes on in the background, so that commits and other tasks are not held up. */
-const MAX_PREPARE_WAIT_MS = 50
 const PAUSED_LAG_INTERVAL_MS = 2_000
-/** In a transient run, the records that may wait for one task before the tasks that feed it are held back. */
-const MAX_LOCAL_QUEUE_RECORDS = 50_000
-/** With more records than this in one queue, a task no longer waits for its other inputs. */
-const MAX_WAITING_RECORDS = 4 * MAX_LOCAL_QUEUE_RECORDS
-
-/** One input partition of a task. */
-export interface ActiveInput extends TopicPartition {
-  readonly queue: TaskInput
-  /** True if the records come from another task of a transient run, not from the cluster. */
-  readonly isLocal: boolean
-  /** For a local input of a task with several, the steps that its records pass before. Otherwise empty. */
-  readonly feeders: ReadonlySet<Subtopology>
-  /** Records from this offset on are not read. */
-  endOffset: number
-  committedOffset: number | null
-  /** The first of the records whose serdes are still preparing, or null. */
-  preparingOffset: number | null
-  /** The end of the partition at the last lookup during a pause, when no fetch reports it. */
-  pausedEndOffset: number
-}
+/** Shorter waits are part of normal work, and are not reported. */
+const MIN_REPORTED_WAIT_MS = 1_000
 
 /** A task with its partitions and stores. */
 export interface ActiveTask {
@@ -63,6 +38,7 @@ export function createHost(run: RunContext): TaskHost {
   const { isCacheEnabled = true, trace, onDrop, onRecordError, runtime } = run.options
   return {
     partition: 0,
+    calls: new AsyncCalls(runtime.clock),
     isCacheEnabled,
     trace,
     onDrop,
@@ -78,36 +54,50 @@ export function createHost(run: RunContext): TaskHost {
 /** Runs tasks on the records of one consumer. */
 export class TaskSet {
   tasks: readonly ActiveTask[] = []
-  readonly #run: RunContext
-  readonly #plan: TopicPlan
-  readonly #consumer: Consumer
-  readonly #output: (topic: TopicRef) => TopicOutput
+  inputs: readonly ActiveInput[] = []
+  readonly survey: ProgressSurvey
+  readonly calls: AsyncCalls
+  readonly #parts: InputParts
+  readonly #host: TaskHost
   #inputsByTopic = new Map<string, ActiveInput[]>()
+  #lanes: readonly Lane[] | null = null
   #isProgressing = false
   #turn = 0
-  #failure: { readonly error: unknown } | null = null
   #nextLagLookupMs = 0
 
   constructor(
     run: RunContext,
-    session: {
-      readonly plan: TopicPlan
-      readonly consumer: Consumer
-      readonly output: (topic: TopicRef) => TopicOutput
-    },
+    {
+      plan,
+      consumer,
+      output,
+    }: Pick<InputParts, 'plan' | 'consumer'> & { readonly output: TaskHost['output'] },
   ) {
-    this.#run = run
-    this.#plan = session.plan
-    this.#consumer = session.consumer
-    this.#output = session.output
-  }
-
-  get inputs(): ActiveInput[] {
-    return this.tasks.flatMap(({ inputs }) => inputs)
+    this.survey = new ProgressSurvey(run, plan, (partition) => this.findInput(partition)?.committed)
+    this.#parts = { run, plan, consumer, survey: this.survey }
+    this.#host = { ...createHost(run), output }
+    this.calls = this.#host.calls
   }
 
   get stores(): KeptStore[] {
     return this.tasks.flatMap(({ stores }) => stores)
+  }
+
+  /** True if any record is known to exist that is not processed. */
+  get hasWork(): boolean {
+    return this.inputs.some((input) => input.waitingCount > 0 || input.hasUnfetchedRecords)
+  }
+
+  /** The partitions that have held a lane back for a while. */
+  get awaitedPartitions(): TopicPartition[] {
+    const sinceMs = this.#parts.run.options.runtime.clock.monotonicMs() - MIN_REPORTED_WAIT_MS
+    const awaited =
+      this.#lanes?.flatMap((lane) => (lane.movedAtMs <= sinceMs ? (lane.awaited ?? []) : [])) ?? []
+    return [
+      ...new Map(
+        awaited.map(({ topic, partition }) => [partitionKey({ topic, partition }), { topic, partition }]),
+      ).values(),
+    ]
   }
 
   /** Starts a task on restored stores. */
@@ -116,30 +106,19 @@ export class TaskSet {
     partition,
     stores,
   }: Pick<ActiveTask, 'subtopology' | 'partition' | 'stores'>): ActiveTask {
-    const host = createHost(this.#run)
+    const { plan } = this.#parts
+    for (const { store } of stores)
+      store.maxRowBytes =
+        (plan.limitsOf(changelogOf(store.spec))?.maxBytes ?? Number.POSITIVE_INFINITY) - BATCH_OVERHEAD_BYTES
     const task = new Task(subtopology.nodes, {
-      ...host,
+      ...this.#host,
       partition,
-      store: (spec) => stores.find(({ store }) => store.spec === spec)?.store ?? host.store(spec),
-      output: this.#output,
+      checkStateTime: this.#createStateTimeCheck(subtopology),
+      store: (spec) => stores.find(({ store }) => store.spec === spec)?.store ?? this.#host.store(spec),
     })
-    const isTransient = this.#run.options.transient !== undefined
     const inputs = task.inputs
-      .filter((queue) => partition < this.#plan.get(queue.topic).partitionCount)
-      .map((queue) => ({
-        topic: this.#plan.get(queue.topic).name,
-        partition,
-        queue,
-        isLocal: queue.topic.isInternal && isTransient,
-        feeders:
-          isTransient && task.inputs.length > 1
-            ? findFeeders(this.#run.layout, subtopology, queue.topic)
-            : new Set<Subtopology>(),
-        endOffset: Number.POSITIVE_INFINITY,
-        committedOffset: null,
-        preparingOffset: null,
-        pausedEndOffset: -1,
-      }))
+      .filter((queue) => partition < plan.get(queue.topic).partitionCount)
+      .map((queue) => new ActiveInput(this.#parts, task, queue))
     const active = { subtopology, partition, task, inputs, stores }
     this.setTasks([...this.tasks, active])
     return active
@@ -147,6 +126,8 @@ export class TaskSet {
 
   setTasks(tasks: readonly ActiveTask[]): void {
     this.tasks = tasks
+    this.inputs = tasks.flatMap(({ inputs }) => inputs)
+    this.#lanes = null
     this.#inputsByTopic = new Map()
     for (const input of this.inputs) {
       const inputs = this.#inputsByTopic.get(input.topic) ?? []
@@ -161,167 +142,133 @@ export class TaskSet {
 
   /** Fetches, and applies rebalances. It waits only if no task can go on. While `isHeld`, it returns no records. */
   async poll(maxWaitMs: number, isHeld: boolean): Promise<readonly ConsumerBatch[]> {
-    const consumer = this.#consumer
-    const { signal, options } = this.#run
-    if (this.#run.isPaused()) void this.#lookUpEndOffsets()
+    const { consumer, run } = this.#parts
+    const { signal, options } = run
+    if (run.isPaused()) void this.#lookUpEndOffsets()
     if (this.#isProgressing && !isHeld) {
       await delay(options.runtime.clock, 0)
       return consumer.pollBatches({ maxWaitMs: 0, signal })
     }
     // A poll returns at once while any partition has fetched records, so those that nobody wants now are paused.
-    const isUnwanted = (input: ActiveInput) =>
-      isHeld || input.queue.size > 0 || input.preparingOffset !== null || this.isAtEnd(input)
     const { inputs } = this
-    consumer.pause(inputs.filter(isUnwanted))
-    const isBlocked = !isHeld && inputs.some(({ queue }) => queue.size > 0)
+    consumer.pause(inputs.filter((input) => isHeld || !input.wantsRecords))
+    const isBlocked = !isHeld && inputs.some(({ waitingCount }) => waitingCount > 0)
     try {
       return await consumer.pollBatches({
         maxWaitMs: isBlocked ? Math.min(maxWaitMs, BLOCKED_POLL_MS) : maxWaitMs,
         signal,
       })
     } finally {
-      if (!isHeld) consumer.resume(inputs.filter((input) => !this.isAtEnd(input)))
+      if (!isHeld) consumer.resume(inputs.filter(({ isAtEnd }) => !isAtEnd))
     }
   }
 
-  /** Processes records for one slice of time. */
+  /** Processes records for one slice of time. No asynchronous call is open afterwards. */
   async process(batches: readonly ConsumerBatch[]): Promise<void> {
-    const { clock } = this.#run.options.runtime
-    if (this.#failure !== null && !this.#run.signal.aborted) throw this.#failure.error
+    const { clock } = this.#parts.run.options.runtime
     const deadlineMs = clock.monotonicMs() + SLICE_MS
     const batchByInput = new Map(batches.map((batch) => [this.findInput(batch), batch]))
-    const congested = this.tasks.filter((active) => hasLocalQueueAbove(active, MAX_LOCAL_QUEUE_RECORDS))
-    const awaited = congested.flatMap((active) => this.#awaitedBy(active))
-    const tasks = congested.length > 0 ? [...new Set([...congested, ...awaited])] : this.tasks
+    const lanes = (this.#lanes ??= this.#createLanes())
     this.#isProgressing = false
-    for (let idleCount = 0; idleCount < tasks.length && clock.monotonicMs() < deadlineMs; ) {
+    for (let idleCount = 0; idleCount < lanes.length && clock.monotonicMs() < deadlineMs; ) {
       this.#turn += 1
-      const active = tasks[this.#turn % tasks.length]
-      if (active === undefined) break
-      for (const input of active.inputs) {
-        const batch = batchByInput.get(input)
-        if (batch !== undefined && input.queue.size === 0 && input.preparingOffset === null)
-          await this.#fill(input, batch)
-      }
-      const hasProcessed = this.#processTask(active, deadlineMs)
+      const lane = lanes[this.#turn % lanes.length]
+      const hasProcessed = lane !== undefined && (await this.#runLane(lane, batchByInput, deadlineMs))
       idleCount = hasProcessed ? 0 : idleCount + 1
       this.#isProgressing ||= hasProcessed
     }
     for (const { task } of this.tasks) task.runWallClockTimers()
+    await this.calls.settle()
   }
 
-  /** Emits the cached updates of all tasks. */
-  flush(): void {
-    for (const { task } of this.tasks) task.flush()
+  /** Emits the cached updates of all tasks, and waits for the calls that they cause. */
+  async flush(): Promise<void> {
+    // The results of a call can fill a later cache. Each round passes one asynchronous step.
+    for (let hasCalls = true; hasCalls; await this.calls.settle()) {
+      for (const { task } of this.tasks) task.flush()
+      hasCalls = this.calls.size > 0
+    }
     this.#isProgressing ||= this.inputs.some(({ isLocal, queue }) => isLocal && queue.size > 0)
-    this.#run.checkStateSize()
-  }
-
-  /** Returns the offset of the next record to process, or null if the position is not known yet. */
-  nextOffset(input: ActiveInput): number | null {
-    return (
-      input.queue.head?.offset ??
-      input.preparingOffset ??
-      this.#consumer.position(input.topic, input.partition)
-    )
-  }
-
-  isAtEnd(input: ActiveInput): boolean {
-    if (input.preparingOffset !== null) return false
-    return input.isLocal || (this.#consumer.position(input.topic, input.partition) ?? -1) >= input.endOffset
+    this.#parts.run.checkStateSize()
   }
 
   progress(): PartitionProgress[] {
-    return this.inputs
-      .filter(({ isLocal }) => !isLocal)
-      .map((input) => {
-        const { topic, partition, queue } = input
-        const fetchedLag = this.#consumer.lag(topic, partition)
-        const pausedLag =
-          input.pausedEndOffset - (this.#consumer.position(topic, partition) ?? Number.POSITIVE_INFINITY)
-        const lag = pausedLag >= 0 ? Math.max(pausedLag, fetchedLag ?? 0) : fetchedLag
-        return {
-          topic,
-          partition,
-          offset: this.nextOffset(input) ?? 0,
-          committedOffset: input.committedOffset,
-          lagRecords: lag === null ? null : lag + queue.size,
-          streamTimeMs: queue.timeMs,
-        }
-      })
+    return this.inputs.filter(({ isLocal }) => !isLocal).map((input) => input.progress())
   }
 
-  async #fill(input: ActiveInput, batch: ConsumerBatch): Promise<void> {
-    const { queue } = input
-    const records = readBatch(batch, input.endOffset)
-    const [first] = records
-    if (first === undefined) return
-    if (queue.sources.every(({ key, value }) => !key.prepare && !value.prepare)) return queue.add(records)
-    input.preparingOffset = first.offset
-    const whenOver = deferred<void>()
-    const cancelTimer = this.#run.options.runtime.clock.after(MAX_PREPARE_WAIT_MS, whenOver.resolve)
-    void this.#run
-      .waitOutOutage(() => prepareSerdes(queue, records))
-      .then(() => {
-        queue.add(records)
-        input.preparingOffset = null
-      })
-      .catch((error: unknown) => (this.#failure ??= { error }))
-      .finally(whenOver.resolve)
-    await whenOver.promise
-    cancelTimer()
+  async #runLane(
+    lane: Lane,
+    batches: ReadonlyMap<ActiveInput | undefined, ConsumerBatch>,
+    deadlineMs: number,
+  ): Promise<boolean> {
+    const takeTurn = async () => {
+      for (const input of lane.inputs) {
+        const preparing = input.fill(batches.get(input))
+        if (preparing !== undefined) await preparing
+      }
+      return !this.#isCongested(lane) && lane.takeTurn(deadlineMs)
+    }
+    if (!(await takeTurn())) return false
+    if (this.calls.size === 0) return true
+    // A turn ends with the first empty queue, but the calls for all partitions should run together.
+    for (let count = 1; count < lane.inputs.length && (await takeTurn()); count += 1);
+    await this.calls.settle()
+    return true
+  }
+
+  /** In a transient run, a lane waits for a reader that has too many of its records, unless that reader waits for the lane. */
+  #isCongested(lane: Lane): boolean {
+    const { order, options } = this.#parts.run
+    if (options.transient === undefined) return false
+    const isFull = ({ queue }: ActiveInput) =>
+      queue.size > MAX_RECORDS_AHEAD && order.writerOf(queue.topic) === lane.subtopology
+    const feeds = (inputs: readonly ActiveInput[], awaited: TopicPartition): boolean =>
+      inputs.some((input) => input === this.findInput(awaited) || feeds(input.writerInputs, awaited))
+    if (lane.inputs.some(({ isCyclic, queue }) => isCyclic && queue.size > 0)) return false
+    return (
+      this.#lanes?.some(
+        ({ inputs, awaited }) => inputs.some(isFull) && (awaited === null || !feeds(lane.inputs, awaited)),
+      ) ?? false
+    )
+  }
+
+  /** A time from the future would stay in a row, and every later update of the row would be refused with it. */
+  #createStateTimeCheck({ nodes, stores }: Subtopology): TaskHost['checkStateTime'] {
+    const { run, plan } = this.#parts
+    const sinkTopics = nodes.flatMap(({ sink }) =>
+      sink === null || sink.timestamp !== undefined ? [] : sink.topic,
+    )
+    const [limits] = [...sinkTopics, ...stores.map(changelogOf)]
+      .flatMap((topic) => plan.limitsOf(topic) ?? [])
+      .sort((left, right) => left.afterMs - right.afterMs)
+    return (
+      limits && createTimeCheck({ ...limits, beforeMs: Number.POSITIVE_INFINITY }, run.options.runtime.clock)
+    )
+  }
+
+  #createLanes(): Lane[] {
+    const { run, plan } = this.#parts
+    for (const input of this.inputs.filter(({ isLocal, isCyclic }) => isLocal && !isCyclic))
+      input.writerInputs = run.order
+        .inputsBefore(input.queue.topic)
+        .flatMap((topic) => this.#inputsByTopic.get(plan.get(topic).name) ?? [])
+    return run.layout.subtopologies.flatMap((subtopology) => {
+      const groups = this.tasks.filter((task) => task.subtopology === subtopology).map(({ inputs }) => inputs)
+      return (run.order.sharesLane(subtopology) ? [groups.flat()] : groups).map(
+        (inputs) => new Lane({ ...this.#parts, calls: this.calls }, subtopology, inputs),
+      )
+    })
   }
 
   async #lookUpEndOffsets(): Promise<void> {
-    const nowMs = this.#run.options.runtime.clock.monotonicMs()
+    const { run } = this.#parts
+    const nowMs = run.options.runtime.clock.monotonicMs()
     if (nowMs < this.#nextLagLookupMs) return
     this.#nextLagLookupMs = nowMs + PAUSED_LAG_INTERVAL_MS
     const inputs = this.inputs.filter(({ isLocal }) => !isLocal)
     // After a failure, the lag keeps its last value.
-    const offsets = await listOffsets(this.#run, inputs, 'stable-end').catch(() => [])
+    const offsets = await listOffsets(run, inputs, 'stable-end').catch(() => [])
     for (const [index, input] of inputs.entries())
       input.pausedEndOffset = offsets[index] ?? input.pausedEndOffset
   }
-
-  #hasUnfetchedRecords(input: ActiveInput): boolean {
-    if (input.preparingOffset !== null) return true
-    return !this.isAtEnd(input) && this.#consumer.lag(input.topic, input.partition) !== 0
-  }
-
-  /** Returns the tasks that feed the empty inputs of a task. */
-  #awaitedBy(active: ActiveTask): ActiveTask[] {
-    const empty = active.inputs.filter(({ queue, feeders }) => queue.size === 0 && feeders.size > 0)
-    if (empty.length === 0 || hasLocalQueueAbove(active, MAX_WAITING_RECORDS)) return []
-    return this.tasks.filter(({ subtopology }) => empty.some(({ feeders }) => feeders.has(subtopology)))
-  }
-
-  /** Returns false if the task has no record, or must wait. */
-  #processTask(active: ActiveTask, deadlineMs: number): boolean {
-    const { task, inputs } = active
-    const { clock } = this.#run.options.runtime
-    if (inputs.some((input) => input.queue.size === 0 && this.#hasUnfetchedRecords(input))) return false
-    const limitMs = this.#awaitedBy(active)
-      .flatMap((feeder) => feeder.inputs)
-      .filter((input) => input.queue.size > 0 || this.#hasUnfetchedRecords(input))
-      .reduce((leastMs, { queue }) => Math.min(leastMs, queue.timeMs), Number.POSITIVE_INFINITY)
-    const queues = inputs.map(({ queue }) => queue).filter((queue) => queue.size > 0)
-    let [next] = queues
-    if (next === undefined) return false
-    for (let count = 1; count <= MAX_RECORDS_PER_READ; count += 1) {
-      if (queues.length > 1) next = queues.reduce(earlier)
-      if (limitMs < Number.POSITIVE_INFINITY && next.headTimestampMs() > limitMs) return count > 1
-      task.process(next)
-      if (next.size === 0 || (count % RECORDS_PER_CLOCK_CHECK === 0 && clock.monotonicMs() >= deadlineMs))
-        break
-    }
-    return true
-  }
-}
-
-function hasLocalQueueAbove({ inputs }: ActiveTask, recordCount: number): boolean {
-  return inputs.some(({ isLocal, queue }) => isLocal && queue.size > recordCount)
-}
-
-function earlier(first: TaskInput, second: TaskInput): TaskInput {
-  return second.headTimestampMs() < first.headTimestampMs() ? second : first
 }

@@ -8,6 +8,7 @@ import { topicKey } from '../task/task.ts'
 import type { TopicRef } from '../task/task-context.ts'
 import type { Subtopology, TopologyLayout } from '../topology.ts'
 import type { RunContext } from './runner-types.ts'
+import { readWriteLimits, type WriteLimits } from './write-limits.ts'
 
 const DAY_MS = 24 * 60 * 60 * 1_000
 /** A broker can take a moment to learn of a new topic. */
@@ -29,9 +30,15 @@ export interface PlannedTopic {
 /** The topics of an application. */
 export class TopicPlan {
   readonly #topics: ReadonlyMap<string, PlannedTopic>
+  readonly #limits: ReadonlyMap<string, WriteLimits>
 
-  constructor(topics: ReadonlyMap<string, PlannedTopic>) {
+  constructor(topics: ReadonlyMap<string, PlannedTopic>, limits: ReadonlyMap<string, WriteLimits>) {
     this.#topics = topics
+    this.#limits = limits
+  }
+
+  limitsOf(topic: TopicRef): WriteLimits | undefined {
+    return this.#limits.get(this.get(topic).name)
   }
 
   get all(): PlannedTopic[] {
@@ -117,7 +124,7 @@ export async function planTopics(run: RunContext, previous: TopicPlan | null): P
       )
     topics.set(topicKey(ref), topic)
   }
-  return new TopicPlan(topics)
+  return new TopicPlan(topics, await readWriteLimits(run, [...sinks, ...(existing?.keys() ?? [])]))
 }
 
 /** Returns true if a topic was deleted, replaced or extended. */
@@ -183,12 +190,15 @@ export function countPartitions(layout: TopologyLayout, counts: Map<string, numb
   return counts
 }
 
-function changelogConfigs({ kind, retentionMs }: StoreSpec): Record<string, string> {
+function changelogConfigs({ kind, retentionMs, expiresByTimestamp }: StoreSpec): Record<string, string> {
   if (retentionMs === null) return { 'cleanup.policy': 'compact' }
   const policy = kind === 'join' ? 'delete' : 'compact,delete'
   return {
     'cleanup.policy': policy,
-    'retention.ms': String(Math.min(retentionMs + DAY_MS, Number.MAX_SAFE_INTEGER)),
+    // The broker would expire the state of old records by its clock, so the runner purges these topics.
+    'retention.ms': expiresByTimestamp
+      ? '-1'
+      : String(Math.min(retentionMs + DAY_MS, Number.MAX_SAFE_INTEGER)),
   }
 }
 

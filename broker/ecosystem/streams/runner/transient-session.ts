@@ -15,6 +15,9 @@ import {
 import { TaskSet } from './task-set.ts'
 import { planTopics } from './topic-plan.ts'
 
+/** ksqlDB's commit interval. Until the existing records are read, the cache is kept this long, so that it emits final rows. */
+const BACKLOG_COMMIT_INTERVAL_MS = 2_000
+
 /** Runs all tasks in this process. Repartitioned records go straight to the queue of their task. */
 export class TransientSession implements Session {
   readonly taskSet: TaskSet
@@ -32,7 +35,10 @@ export class TransientSession implements Session {
     const { plan, keeper, latestOffsets } = start
     this.#run = run
     this.#start = start
-    this.#consumer = run.options.client.consumer(SOURCE_CONSUMER_OPTIONS)
+    this.#consumer = run.options.client.consumer({
+      ...SOURCE_CONSUMER_OPTIONS,
+      wantsQuickFetch: () => this.taskSet.hasWork,
+    })
     this.#writer = new RecordWriter(run, null)
     this.taskSet = new TaskSet(run, {
       plan,
@@ -70,10 +76,11 @@ export class TransientSession implements Session {
       run,
       sourceTopics.map((topic) => plan.get(topic)),
     )
-    const isDrained = () => taskSet.inputs.every((input) => input.queue.size === 0 && taskSet.isAtEnd(input))
+    const isDrained = () => taskSet.inputs.every((input) => input.queue.size === 0 && input.isAtEnd)
     try {
       run.setReady(true)
-      schedule.restart()
+      schedule.restart(BACKLOG_COMMIT_INTERVAL_MS)
+      let isInBacklog = true
       while (!run.signal.aborted) {
         if (watcher.hasChanged()) {
           await planTopics(run, plan)
@@ -86,9 +93,11 @@ export class TransientSession implements Session {
         if (!run.isPaused()) await taskSet.process(batches)
         await this.#writer.sendCollected()
         run.checkStateSize()
-        if (schedule.isDue(taskSet) || isDrained()) {
+        const hasCaughtUp: boolean = isInBacklog && !taskSet.hasWork
+        if (hasCaughtUp) isInBacklog = false
+        if (hasCaughtUp || schedule.isDue(taskSet) || isDrained()) {
           await this.#commit()
-          schedule.restart()
+          schedule.restart(isInBacklog ? BACKLOG_COMMIT_INTERVAL_MS : 0)
           if (isDrained()) break
         }
         const readerWait = run.options.transient?.waitForReader?.()
@@ -97,29 +106,27 @@ export class TransientSession implements Session {
       return 'ended'
     } finally {
       watcher.stop()
+      taskSet.calls.close()
       await closeQuietly(run, this.#writer.close())
       await closeQuietly(run, this.#consumer.close())
     }
   }
 
   async #commit(): Promise<void> {
-    this.taskSet.flush()
+    await this.taskSet.flush()
     await this.#writer.commit(() => Promise.resolve())
     for (const { store } of this.taskSet.stores) store.commit()
   }
 
   #output(ref: TopicRef): TopicOutput {
     const planned = this.#start.plan.get(ref)
-    if (!ref.isInternal) return this.#writer.output(planned)
+    if (!ref.isInternal) return this.#writer.output(this.#start.plan, ref)
     const { name: topic, partitionCount } = planned
-    let offset = 0
     return {
       partitionCount,
-      write: ({ key, value, timestampMs, headers, partition: chosenPartition }) => {
-        const partition = chosenPartition ?? 0
-        this.taskSet
-          .findInput({ topic, partition })
-          ?.queue.push({ topic, partition, offset: offset++, key, value, timestampMs, headers })
+      write: (record, { orderMs }) => {
+        this.taskSet.findInput({ topic, partition: record.partition ?? 0 })?.pushLocal(record, orderMs)
+        return undefined
       },
     }
   }

@@ -1,6 +1,11 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RunningCluster, startCluster } from '../../../index.ts'
-import { type RegistrySchemaOptions, registrySerde } from '../../../streams-library.ts'
+import {
+  type RegistrySchemaOptions,
+  registrySerde,
+  StreamsBuilder,
+  TestDriver,
+} from '../../../streams-library.ts'
 
 let cluster: RunningCluster
 const open = (options: RegistrySchemaOptions = {}) =>
@@ -43,4 +48,15 @@ it('fails only the records whose schema is unknown', async () => {
   expect(() => reader.deserialize(unknown)).toThrow('The registry has no schema 256')
   expect(() => reader.deserialize(plain)).toThrow('written without a registry')
   await expect(reader.open?.(writing('new'))).rejects.toThrow('no subject new-value')
+})
+
+it('works in the test driver', async () => {
+  const builder = new StreamsBuilder()
+  builder
+    .stream('in', { value: open() })
+    .mapValues((value) => `n${String(value)}`)
+    .to('out', { value: open({ schema: '"string"' }) })
+  const driver = new TestDriver(builder.build())
+  await driver.input('in', { value: open({ schema: '"int"' }) }).pipeAsync('k', 7)
+  expect(await driver.output('out', { value: open() }).readAsync()).toMatchObject([{ value: 'n7' }])
 })

@@ -57,7 +57,9 @@ export class RegistrySerde<T> implements Serde<T> {
 
   serialize(value: T): Buffer {
     if (this.#writer === null)
-      throw invalid('The serde has no schema for writing, because "open" was not called')
+      throw invalid(
+        'The serde has no schema for writing, because "open" was not called. In a test, use pipeAsync',
+      )
     const text = stringifyExactly(value, true)
     try {
       return withSchemaFrame(this.#writer.id, this.#writer.codec.encode(text))
@@ -73,7 +75,9 @@ export class RegistrySerde<T> implements Serde<T> {
     const frame = readSchemaFrame(bytes)
     if (frame === null)
       throw invalid('The bytes do not start with a schema id, so they were written without a registry')
-    const codec = this.#codecs.get(frame.key) ?? invalid(`The schema ${frame.key} was not fetched`)
+    const codec =
+      this.#codecs.get(frame.key) ??
+      invalid(`The schema ${frame.key} was not fetched. In a test, use pipeAsync and readAsync`)
     if (codec instanceof StreamsError) throw codec
     // The caller names the type of the schema's values.
     return parseExactly(codec.decode(bytes.subarray(frame.sizeBytes)), true) as T

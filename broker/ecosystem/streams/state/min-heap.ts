@@ -28,10 +28,22 @@ export class MinHeap<T> {
   }
 
   pop(): T | undefined {
+    const first = this.#items[0]
+    const last = this.#items.pop()
+    if (last !== undefined && this.#items.length > 0) this.#replaceFirst(last)
+    return first
+  }
+
+  /** Like `push` and then `pop`, but faster. Among equals, it returns its argument. */
+  exchange(item: T): T {
+    const first = this.#items[0]
+    if (first === undefined || !this.#isBefore(first, item)) return item
+    this.#replaceFirst(item)
+    return first
+  }
+
+  #replaceFirst(item: T): void {
     const items = this.#items
-    const first = items[0]
-    const last = items.pop()
-    if (last === undefined || items.length === 0) return first
     let index = 0
     for (;;) {
       const left = items[2 * index + 1]
@@ -39,12 +51,11 @@ export class MinHeap<T> {
       if (left === undefined) break
       const isRight = right !== undefined && this.#isBefore(right, left)
       const child = isRight ? right : left
-      if (!this.#isBefore(child, last)) break
+      if (!this.#isBefore(child, item)) break
       items[index] = child
       index = 2 * index + (isRight ? 2 : 1)
     }
-    items[index] = last
-    return first
+    items[index] = item
   }
 
   /** Removes the items that `isKept` rejects. */

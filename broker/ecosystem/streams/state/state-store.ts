@@ -4,9 +4,13 @@
  * Each changed entry remembers its committed value until `commit`, so that queries see only committed state, and
  * `rollBack` can undo an aborted transaction. Expired entries are invisible at once, and are removed by `commit`.
  */
+
+import { assert } from '../../../base/assert.ts'
 import { readClampedInt64, writeInt64 } from '../../../base/int64.ts'
+import type { Header } from '../records.ts'
 import type { Serde, Serializer } from '../serdes/serde.ts'
 import { serdes } from '../serdes/serdes.ts'
+import { StreamsError } from '../streams-error.ts'
 import type { StoreDescription } from '../topology-description.ts'
 import { type Change, Entry } from './entry.ts'
 import { type EntryIndex, KeyIndex, lowerBound, TimeIndex } from './entry-index.ts'
@@ -16,6 +20,7 @@ const KEYED_OVERHEAD_BYTES = 170
 const TIMED_OVERHEAD_BYTES = 220
 /** How many values a store keeps decoded for lookups. */
 const MAX_DECODED_VALUES = 10_000
+const TIME_HEADER = { key: 'loupe.time', version: 1, sizeBytes: 9 }
 const NON_ASCII = /[\u0080-\uffff]/
 
 /** Declares a store. A `buffer` holds a join's records until they are deleted. */
@@ -23,6 +28,10 @@ export interface StoreSpec extends StoreDescription {
   readonly key: Serde<unknown>
   readonly value: Serde<unknown>
   readonly windowSizeMs: number
+  /** True if no row outlives its timestamp by more than the retention time. */
+  readonly expiresByTimestamp?: boolean
+  /** True if the operator's stream time can be above the timestamps of all rows, so that the changelog must carry it. */
+  readonly logsTime?: boolean
 }
 
 /** A record of a changelog or a checkpoint. */
@@ -30,6 +39,7 @@ export interface ChangelogRecord {
   readonly key: Buffer
   readonly value: Buffer | null
   readonly timestampMs: number
+  readonly headers?: readonly Header[]
 }
 
 /** A store with the partition of its task. */
@@ -61,6 +71,10 @@ export class StateStore {
   maxTimestampMs = -1
   /** Called by `commit` before it removes an expired entry. */
   onExpire: ((entry: Entry) => unknown) | null = null
+  /** The largest key and value that fit into a record of the changelog. */
+  maxRowBytes = Number.POSITIVE_INFINITY
+  /** A record at the very end of the grace period needs the rows that expired this long ago. Kafka Streams misses them. */
+  edgeMs = 1
   #maxTimeMs = -1
   #committed = { maxTimeMs: -1, maxTimestampMs: -1 }
   #sequence = 0
@@ -103,7 +117,7 @@ export class StateStore {
     const entries = this.index.series(id)
     const found: Entry[] = []
     for (
-      let index = lowerBound(entries, Math.max(fromMs, this.minLiveTimeMs));
+      let index = lowerBound(entries, Math.max(fromMs, this.minLiveTimeMs - this.edgeMs));
       index < entries.length;
       index += 1
     ) {
@@ -161,6 +175,17 @@ export class StateStore {
     return value === null || value === undefined ? null : this.spec.value.serialize(value)
   }
 
+  /** Like `encode`, for a value that is to be stored. @throws StreamsError if the changelog would refuse it. */
+  encodeRow({ id }: Entry, value: unknown): Buffer | null {
+    const buffer = this.encode(value)
+    const sizeBytes = id.length + (buffer?.length ?? 0)
+    if (sizeBytes <= this.maxRowBytes) return buffer
+    throw new StreamsError(
+      'invalid-value',
+      `The row needs ${sizeBytes} bytes, but max.message.bytes of the changelog of ${this.spec.name} allows ${this.maxRowBytes}`,
+    )
+  }
+
   /** Stores a serialized value. Null deletes the row. */
   set(entry: Entry, buffer: Buffer | null, timestampMs: number): void {
     const change = this.#track(entry, timestampMs)
@@ -184,6 +209,7 @@ export class StateStore {
     const records = []
     for (const change of this.#changes) {
       const { entry, buffer } = change
+      assert(change.isCached === false, 'the cache is flushed before a commit')
       if (entry.change === change)
         records.push({
           key: this.changelogKey(entry),
@@ -192,7 +218,17 @@ export class StateStore {
           partition,
         })
     }
-    return records
+    const last = this.spec.logsTime ? this.#changes.at(-1)?.entry : undefined
+    if (last === undefined) return records
+    const value = Buffer.alloc(TIME_HEADER.sizeBytes, TIME_HEADER.version)
+    value.writeDoubleBE(this.maxTimestampMs, 1)
+    const carrier = records.pop() ?? {
+      key: this.changelogKey(last),
+      value: null,
+      timestampMs: last.timestampMs,
+      partition,
+    }
+    return [...records, { ...carrier, headers: [{ key: TIME_HEADER.key, value }] }]
   }
 
   /** Returns the key in Java's changelog format. */
@@ -207,7 +243,11 @@ export class StateStore {
   }
 
   /** Applies a committed record. Call `commit` after each batch, to remove what has expired. */
-  restore({ key, value, timestampMs }: ChangelogRecord): void {
+  restore({ key, value, timestampMs, headers }: ChangelogRecord): void {
+    assert(this.#changes.length === 0, 'a store is restored only without uncommitted changes')
+    const time = headers?.find((header) => header.key === TIME_HEADER.key)?.value
+    if (time?.[0] === TIME_HEADER.version)
+      this.maxTimestampMs = Math.max(this.maxTimestampMs, time.readDoubleBE(1))
     const idLength = key.length - this.#suffixBytes
     const id = key.toString('latin1', 0, idLength)
     let timeMs = 0

@@ -6,6 +6,8 @@ export interface InputRecord extends RecordOrigin {
   readonly value: Buffer | null
   readonly timestampMs: number
   readonly headers: readonly Header[]
+  /** For a repartitioned record, its order time. */
+  readonly orderMs?: number
 }
 
 /** Shared by all records without headers. */

@@ -21,6 +21,8 @@ export interface SinkSpec {
   readonly key: Serializer<unknown>
   readonly value: Serializer<unknown>
   readonly timestamp?: TimestampExtractor<unknown, unknown> | undefined
+  /** True if the records of one task can belong to any partition. */
+  readonly isKeyChanged?: boolean
   readonly partition?: ((key: unknown, value: unknown, partitionCount: number) => number) | undefined
 }
 
@@ -35,6 +37,7 @@ export interface StepNode extends StepLabel {
   readonly sink: SinkSpec | null
   /** True if the step needs equal keys of all its inputs and `reads` in the same partition. */
   readonly isJoin: boolean
+  readonly isAsync?: boolean
   /** Creates the step for one task, after the stores are restored. Returns one receiver for all inputs, or one for each. */
   readonly create: (step: Step) => Receiver | readonly Receiver[]
 }

@@ -26,7 +26,12 @@ const TIMING_INTERVAL = 64
 /** The weight of the newest time in the mean. The first records are much slower, because their code is not compiled yet. */
 const TIMING_WEIGHT = 0.1
 
-const DROP_TYPES = { deserialize: 'undecodable', process: 'failed', serialize: 'unencodable' } as const
+const DROP_TYPES = {
+  deserialize: 'undecodable',
+  process: 'failed',
+  serialize: 'unencodable',
+  write: 'unencodable',
+} as const
 
 /** One step in one task. It passes records on, and does the counting, tracing and error handling for the operator. */
 export class Step {
@@ -56,11 +61,14 @@ export class Step {
   }
 
   /** Wraps the operator's receiver. */
-  guard(receive: Receiver): Receiver {
+  guard(receive: Receiver, hasState: boolean): Receiver {
     const { counts, isTraced } = this
+    const checkTime = hasState ? this.context.host.checkStateTime : undefined
     return (key, value, timestampMs, oldValue) => {
       counts.inCount += 1
       if (isTraced) this.trace({ type: 'in' }, { key, value, timestampMs })
+      const refusal = checkTime?.(timestampMs)
+      if (refusal) return this.refuse(refusal, { key, value, timestampMs })
       try {
         // `bind` instead of a closure, which would move the arguments of every call to the heap.
         if (this.isTimed()) this.time(receive.bind(null, key, value, timestampMs, oldValue))
@@ -145,6 +153,11 @@ export class Step {
       `Step ${this.node.name} could not ${stage} ${part === null ? '' : `the ${part} of `}${subject}: ${messageOf(error)}`,
       { cause: error },
     )
+  }
+
+  /** Fails a record that a broker would refuse. */
+  refuse(reason: string, record: StepRecord): void {
+    this.fail({ stage: 'write', error: new StreamsError('invalid-value', reason), part: null }, record)
   }
 
   report(error: unknown): void {

@@ -1,3 +1,4 @@
+import type { OrderStamp } from '../order/order-header.ts'
 import type {
   DropHook,
   DropReason,
@@ -7,6 +8,7 @@ import type {
   TraceHook,
 } from '../records.ts'
 import type { StateStore, StoreSpec } from '../state/state-store.ts'
+import type { AsyncCalls } from './async-calls.ts'
 import { type InputRecord, NO_HEADERS, NO_INPUT } from './input-record.ts'
 
 /** A topic. The name of an internal topic lacks the application's prefix. */
@@ -22,6 +24,8 @@ export class StepCounts {
   inCount = 0
   outCount = 0
   errorCount = 0
+  /** The records that have looked up a row from after their time. */
+  newerRowCount = 0
   /** The recent time for one record, without that of later steps. */
   meanMs = 0
   readonly dropCounts: Partial<Record<DropReason['type'], number>> = {}
@@ -45,7 +49,8 @@ export interface WrittenRecord {
 /** Collects the records for one topic. */
 export interface TopicOutput {
   readonly partitionCount: number
-  write(record: WrittenRecord): void
+  /** Returns why the topic would refuse the record, which is then not written. */
+  write(record: WrittenRecord, stamp: OrderStamp): string | undefined
 }
 
 /** What a task needs from the runner or the test driver. */
@@ -55,6 +60,11 @@ export interface TaskHost {
   readonly trace: TraceHook | undefined
   readonly onDrop: DropHook | undefined
   readonly onRecordError: RecordErrorHandler | undefined
+  readonly calls: AsyncCalls
+  /** If true, joins and windows lose the results that Kafka Streams loses near the end of the grace period. */
+  readonly followsJava?: boolean
+  /** Returns why a record with this time must not enter a store, or null. */
+  readonly checkStateTime?: ((timestampMs: number) => string | null) | undefined
   nowMs(): number
   monotonicMs(): number
   store(spec: StoreSpec): StateStore
@@ -78,6 +88,9 @@ export class TaskContext implements RecordContext {
   headers: readonly Header[] = NO_HEADERS
   timestampMs = -1
   streamTimeMs = -1
+  /** What the runner stamps on repartitioned records. */
+  orderMs = -1
+  watermarkMs = -1
   /** While a step is timed, the time that it has spent in later steps. Otherwise -1. */
   laterStepsMs = -1
   /** The step that last handed this context to a function. */

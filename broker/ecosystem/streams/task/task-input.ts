@@ -76,13 +76,26 @@ export class TaskInput {
     return timestampMs
   }
 
+  /** Returns the order time of the first record, which is the highest time of the partition so far. */
+  headOrderMs(): number {
+    const timestampMs = this.headTimestampMs()
+    return timestampMs > this.timeMs && !this.#isTooFarAhead(timestampMs) ? timestampMs : this.timeMs
+  }
+
+  /** A time that cannot be written does not move the partition, because all later records would have to wait for it. */
+  #isTooFarAhead(timestampMs: number): boolean {
+    return Boolean(this.#context.host.checkStateTime?.(timestampMs))
+  }
+
   processHead(): void {
     const timestampMs = this.headTimestampMs()
     const record = this.head
     assert(record !== undefined, 'the queue has a record')
     const context = this.#context
-    if (timestampMs > this.timeMs) this.timeMs = timestampMs
-    if (timestampMs > context.streamTimeMs) context.streamTimeMs = timestampMs
+    if (timestampMs > this.timeMs && !this.#isTooFarAhead(timestampMs)) {
+      this.timeMs = timestampMs
+      if (timestampMs > context.streamTimeMs) context.streamTimeMs = timestampMs
+    }
     this.#headTimestampMs = null
     this.#headIndex += 1
     if (this.size === 0) this.add([])

@@ -25,7 +25,8 @@ export class Task {
       const receivers = node.create(step)
       for (const [index, input] of node.inputs.entries()) {
         const receiver: Receiver | undefined = typeof receivers === 'function' ? receivers : receivers[index]
-        if (receiver !== undefined) stepByNode.get(input)?.children.push(step.guard(receiver))
+        if (receiver !== undefined)
+          stepByNode.get(input)?.children.push(step.guard(receiver, node.stores.length > 0))
       }
       if (node.source === null) continue
       for (const topic of node.source.topics) {

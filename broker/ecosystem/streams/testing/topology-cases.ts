@@ -1,13 +1,14 @@
 /**
  * Random topologies with random records, out of order and late. A topology is a list of operators for a stack: each takes
- * its inputs from the stack and pushes its result. `java/RunTopologies.java` builds the same topologies. Aggregates
+ * its inputs from the stack and pushes its result. RunTopologies.java builds the same topologies. Aggregates
  * concatenate their values, so that they show any difference in content or order.
  */
-import type { Random } from '../../../broker/base/random.ts'
-import type { JoinWindow } from '../../../broker/streams-library.ts'
+import type { Random } from '../../../base/random.ts'
+import type { JoinWindow } from '../index.ts'
 
 type JoinType = 'inner' | 'left' | 'outer'
 
+/** One step. */
 export type Operator =
   | { readonly name: 'stream'; readonly topic: string }
   | { readonly name: 'table'; readonly topic: string; readonly hasStore: boolean }
@@ -33,6 +34,7 @@ export type Operator =
       readonly isFinal: boolean
     }
 
+/** A topology with its input. */
 export interface TopologyCase {
   readonly kind: string
   readonly operators: readonly Operator[]

@@ -1,0 +1,38 @@
+import { NEVER } from './bounds.ts'
+import { addToHistory } from './history.ts'
+
+/** Event time that runs this much faster than the clock is history. The margin allows for a producer's batching. */
+const REPLAY_SPEED = 2
+const REPLAY_MARGIN_MS = 1_000
+const MAX_SAMPLE_AGE_MS = 5_000
+
+/** When the records of one partition were first seen. All times are monotonic. */
+export class Arrivals {
+  readonly #maxIdleMs: number
+  readonly #ends: { readonly offset: number; readonly atMs: number }[] = []
+  #sample = { orderMs: NEVER, atMs: 0 }
+  #jumpedAtMs = NEVER
+
+  constructor(maxIdleMs: number) {
+    this.#maxIdleMs = maxIdleMs
+  }
+
+  noteEnd(offset: number, atMs: number): void {
+    if (offset > (this.#ends.at(-1)?.offset ?? 0)) addToHistory(this.#ends, { offset, atMs }, this.#maxIdleMs)
+  }
+
+  /** Returns when a record has waited long enough for the partitions that are caught up. */
+  dueAtMs(offset: number): number {
+    for (const end of this.#ends) if (offset < end.offset) return end.atMs + this.#maxIdleMs
+    return Number.POSITIVE_INFINITY
+  }
+
+  /** True while a producer fills the partition with history. More is about to come, even if all of it was read. */
+  isReplaying(orderMs: number, atMs: number): boolean {
+    const elapsedMs = atMs - this.#sample.atMs
+    const hasJumped = orderMs - this.#sample.orderMs > REPLAY_SPEED * elapsedMs + REPLAY_MARGIN_MS
+    if (hasJumped) this.#jumpedAtMs = atMs
+    if (hasJumped || elapsedMs > MAX_SAMPLE_AGE_MS) this.#sample = { orderMs, atMs }
+    return atMs < Math.min(this.#jumpedAtMs, this.#ends.at(-1)?.atMs ?? NEVER) + this.#maxIdleMs
+  }
+}

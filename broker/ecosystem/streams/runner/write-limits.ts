@@ -1,0 +1,90 @@
+/** What a broker refuses. A refused record would abort its whole transaction, again after each restart, so tasks check first. */
+import type { Clock } from '../../../base/clock.ts'
+import { encodeBatch } from '../../../wire/record-batch-records.ts'
+import type { WrittenRecord } from '../task/task-context.ts'
+import type { RunContext } from './runner-types.ts'
+
+/** More than a batch header and the framing of one record. */
+export const BATCH_OVERHEAD_BYTES = 128
+/** More than the framing of one header. */
+const HEADER_OVERHEAD_BYTES = 10
+const UNLIMITED = Number.POSITIVE_INFINITY
+
+/** The limits of one topic. */
+export interface WriteLimits {
+  readonly topic: string
+  readonly maxBytes: number
+  /** How far a timestamp may be before and after the clock. */
+  readonly beforeMs: number
+  readonly afterMs: number
+  readonly needsKey: boolean
+}
+
+/** A topic whose configs the user may not read has no known limits. */
+export async function readWriteLimits(
+  { options, signal }: RunContext,
+  names: readonly string[],
+): Promise<Map<string, WriteLimits>> {
+  if (names.length === 0) return new Map()
+  const topics = await options.client.admin.describeConfigs(
+    [...new Set(names)].map((name) => ({ type: 'topic', name })),
+    { signal },
+  )
+  return new Map(
+    topics.map(({ name: topic, configs }) => {
+      const textOf = (name: string) => configs.find((config) => config.name === name)?.value
+      const limitOf = (name: string) => Number(textOf(name) ?? UNLIMITED)
+      const timeLimitOf = (side: string) =>
+        textOf('message.timestamp.type') === 'LogAppendTime'
+          ? UNLIMITED
+          : Math.min(
+              limitOf(`message.timestamp.${side}.max.ms`),
+              limitOf('message.timestamp.difference.max.ms'),
+            )
+      const needsKey = textOf('cleanup.policy')?.includes('compact') ?? false
+      return [
+        topic,
+        {
+          topic,
+          needsKey,
+          maxBytes: limitOf('max.message.bytes'),
+          beforeMs: timeLimitOf('before'),
+          afterMs: timeLimitOf('after'),
+        },
+      ]
+    }),
+  )
+}
+
+/** Returns a function that says why the topic refuses a timestamp, or null. It rarely reads the clock. */
+export function createTimeCheck(
+  { topic, beforeMs, afterMs }: WriteLimits,
+  clock: Clock,
+): (timestampMs: number) => string | null {
+  let nowMs = clock.nowMs()
+  return (timestampMs) => {
+    if (timestampMs > nowMs + afterMs || beforeMs < nowMs) nowMs = clock.nowMs()
+    if (timestampMs <= nowMs + afterMs && timestampMs >= nowMs - beforeMs) return null
+    const isFuture = timestampMs > nowMs
+    return `The time ${timestampMs} is too far in the ${isFuture ? 'future' : 'past'} for ${topic}, whose message.timestamp.${isFuture ? 'after' : 'before'}.max.ms is ${isFuture ? afterMs : beforeMs}`
+  }
+}
+
+/** Returns a function that says why the topic refuses a record, or null. */
+export function createWriteCheck(
+  limits: WriteLimits,
+  clock: Clock,
+): (record: WrittenRecord) => string | null {
+  const { topic, maxBytes, needsKey } = limits
+  const checkTime = createTimeCheck(limits, clock)
+  return (record) => {
+    if (record.key === null && needsKey) return `The record has no key, but ${topic} is compacted`
+    let sizeBytes = BATCH_OVERHEAD_BYTES + (record.key?.length ?? 0) + (record.value?.length ?? 0)
+    for (const { key, value } of record.headers)
+      sizeBytes += HEADER_OVERHEAD_BYTES + 3 * key.length + (value?.length ?? 0)
+    if (sizeBytes > maxBytes) sizeBytes = encodeBatch({ records: [record], compression: 'none' }).length
+    return sizeBytes > maxBytes
+      ? `The record needs ${sizeBytes} bytes, but max.message.bytes of ${topic} is ${maxBytes}`
+      : checkTime(record.timestampMs)
+  }
+}
