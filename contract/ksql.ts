@@ -40,6 +40,18 @@ export const KsqlQuery = z.object({
   recordsPerSec: z.number().nullable(),
   lagRecords: z.number().nullable(),
   stateBytes: z.number().nullable(),
+  // The defaults are for the server of an older Loupe.
+  lateCount: z.number().default(0),
+  skippedCount: z.number().default(0),
+  /** Why results can be wrong. */
+  warnings: z.array(z.string()).readonly().default([]),
+  /** The partitions for whose older records the query waits. */
+  awaitedPartitions: z
+    .array(z.object({ topic: z.string(), partition: z.number() }))
+    .readonly()
+    .default([]),
+  /** True if processing again from the beginning solves the problem or a warning. */
+  needsReprocessing: z.boolean().default(false),
   errorCount: z.number(),
   lastError: KsqlRecordError.nullable(),
 })

@@ -9,6 +9,8 @@ export interface HttpReply {
   readonly headers?: Readonly<Record<string, string>>
   /** An async iterable is streamed with backpressure. */
   readonly body: string | Uint8Array | AsyncIterable<string | Uint8Array>
+  /** Over HTTP/2, sends each line of a streamed text in its own frame, for clients that parse each chunk alone. */
+  readonly hasFramePerLine?: boolean
 }
 
 /** Returns a JSON response with `Cache-Control: no-store`. */
@@ -31,5 +33,20 @@ export async function sendReply(response: http.ServerResponse, reply: HttpReply)
   response.writeHead(reply.status ?? 200, reply.headers)
   if (typeof reply.body === 'string' || reply.body instanceof Uint8Array) response.end(reply.body)
   else if (response.req.method === 'HEAD') response.end()
+  else if (reply.hasFramePerLine === true && response.req.httpVersionMajor === 2)
+    await sendFrames(response, reply.body)
   else await pipeline(Readable.from(reply.body, { objectMode: false }), response)
+}
+
+/** Node joins the writes that wait, so each line is written after the one before it has left. */
+async function sendFrames(
+  response: http.ServerResponse,
+  body: AsyncIterable<string | Uint8Array>,
+): Promise<void> {
+  for await (const chunk of body)
+    for (const line of typeof chunk === 'string' ? (chunk.match(/[^\n]*\n|[^\n]+/g) ?? []) : [chunk])
+      await new Promise<void>((resolve, reject) =>
+        response.write(line, (error) => (error ? reject(error) : resolve())),
+      )
+  response.end()
 }

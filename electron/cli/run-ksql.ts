@@ -19,14 +19,14 @@ export const KSQL_FLAGS = {
   'ksql-url': textFlag('URL', 'with --bootstrap: the server that `loupe ksql serve` or `loupe cluster` runs'),
 }
 
-type KsqlCall = ChangeCall<typeof KSQL_FLAGS>
+export type KsqlCall = ChangeCall<typeof KSQL_FLAGS>
 
-/** Checks the whole script before it runs any statement. */
-export async function runKsql(call: KsqlCall, script: string): Promise<void> {
+/** Checks the whole script before it runs any statement. `session` has earlier SET and DEFINE statements. */
+export async function runKsql(call: KsqlCall, script: string, session = ''): Promise<void> {
   const { client, connectionId, connection, flags, terminal, options } = call
-  const prefix = flags.define
-    .map(([name, value]) => `DEFINE ${name} = '${value.replaceAll("'", "''")}';`)
-    .join('')
+  const prefix =
+    flags.define.map(([name, value]) => `DEFINE ${name} = '${value.replaceAll("'", "''")}';`).join('') +
+    session
   const text = prefix + script
   const input = { connectionId, text, startAt: flags.latest ? 'latest' : 'earliest' } as const
   const fail = (problem: KsqlProblem) =>

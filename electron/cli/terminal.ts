@@ -19,6 +19,8 @@ export class Terminal {
   #stop: { readonly reason: 'interrupted' | 'closedPipe' | 'failed'; readonly atMs: number } | null = null
   #isChanging = false
   #hasProgressLine = false
+  /** Set by a shell, which owns stdin. */
+  readAnswer: ((question: string) => Promise<string>) | null = null
 
   constructor() {
     onStopRequest(() => this.#interrupt())
@@ -87,6 +89,7 @@ export class Terminal {
   /** Returns an empty answer at the end of the input. Requires `canAsk`. */
   async ask(question: string): Promise<string> {
     this.#clearProgress()
+    if (this.readAnswer !== null) return (await this.readAnswer(toPrintableText(question))).trim()
     const lines = readline.createInterface({ input: process.stdin, output: process.stderr })
     lines.on('SIGINT', () => this.#interrupt())
     try {

@@ -2,6 +2,7 @@
 export type { FlinkTarget } from './flink/flink-target.ts'
 export { quoteText } from './flink/flink-text.ts'
 export type { Query, Span } from './language/ast.ts'
+export { suggestStreaming } from './language/completion.ts'
 export { fingerprintOf, rewrite } from './language/expression-tree.ts'
 export { parseColumns, parseStatement } from './language/parse-statement.ts'
 export { labelOf } from './language/statement-label.ts'

@@ -15,7 +15,7 @@ const FUNCTION_FLAGS = { functions: textFlag('DIR', 'a folder with SQL functions
 
 const run = changeCommand({
   usage: 'run [statements]',
-  summary: 'run statements, or the script in --file; the word run can be left out',
+  summary: 'run statements, the script in --file, or a shell; the word run can be left out',
   examples: [
     'ksql "SELECT * FROM revenue EMIT CHANGES"',
     'ksql --file pipeline.sql --define topic=orders --yes',
@@ -25,8 +25,10 @@ const run = changeCommand({
   run: async (call) => {
     const [statements] = call.args
     const file = statements === '-' ? statements : call.flags.file
+    if (statements === undefined && file === undefined && process.stdin.isTTY)
+      return (await import('../ksql-shell.ts')).runKsqlShell(call)
     if ((statements === undefined) === (call.flags.file === undefined))
-      throw new UsageError('Pass either statements or --file.')
+      throw new UsageError('Pass either statements or --file. The shell needs a terminal.')
     return runKsql(call, file === undefined ? (statements ?? '') : await readUserFile(file, call.terminal))
   },
 })

@@ -44,7 +44,7 @@ export function parseSqlObject(script: string, span: Span = { start: 0, end: scr
 /** Returns the objects of a catalog, each with the statement that removes it. */
 export function listSqlObjects(catalog: {
   readonly sources: readonly KsqlSource[]
-  readonly queries: readonly KsqlQuery[]
+  readonly queries: readonly Pick<KsqlQuery, 'id' | 'sql'>[]
 }): (SqlObject & { readonly removal: string })[] {
   const quote = (name: string) => `\`${name.replaceAll('`', '``')}\``
   return [

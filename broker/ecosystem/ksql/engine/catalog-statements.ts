@@ -23,6 +23,7 @@ export function dropSource(
   const source = catalog.getSource(name)
   if (source.kind !== sourceKind)
     throw new KsqlError(`${label} is a ${source.kind.toLowerCase()}. Use DROP ${source.kind}.`, name.span)
+  if (source === catalog.builtInSource) return { message: `${label} is built in, so it stays.`, changes: [] }
   const creator = catalog.creatorOf(source.name)
   const users = [...catalog.readersOf(source.name), ...catalog.writersOf(source.name)].filter(
     (query) => query !== creator,

@@ -9,7 +9,10 @@ import type { SqlType } from '../types/sql-type.ts'
 import type { CatalogChange, QueryDefinition } from './command.ts'
 
 /** A query of the catalog. After a restart, a query that cannot be planned, for example without its user function, has only an error. */
-export type PersistentQuery = QueryDefinition & { readonly isPaused: boolean } & QueryPlanning
+export type PersistentQuery = QueryDefinition & {
+  readonly isPaused: boolean
+  readonly isBeingReset: boolean
+} & QueryPlanning
 
 /** The plan of a query, or the reason why it has none. */
 export type QueryPlanning =
@@ -28,10 +31,17 @@ export class Catalog {
   readonly types: ReadonlyMap<string, SqlType> = this.#types
   readonly queries: ReadonlyMap<string, PersistentQuery> = this.#queries
 
+  readonly builtInSource: DataSource | undefined
+
+  constructor(builtInSource?: DataSource) {
+    this.builtInSource = builtInSource
+  }
+
   /** @throws KsqlError with the nearest name. */
   getSource({ text, span }: Name): DataSource {
     const source = this.#sources.get(text)
     if (source !== undefined) return source
+    if (text === this.builtInSource?.name) return this.builtInSource
     const onTopic = [...this.#sources.values()].find(
       ({ topic }) => topic.toUpperCase() === text.toUpperCase(),
     )
@@ -39,6 +49,15 @@ export class Catalog {
       suggestName(text, this.#sources.keys()) ||
       (onTopic === undefined ? '' : ` The topic ${onTopic.topic} belongs to ${quoteName(onTopic.name)}.`)
     throw new KsqlError(`There is no stream or table ${quoteName(text)}.${hint}`, span)
+  }
+
+  /** Includes the built-in source. */
+  allSources(): DataSource[] {
+    const { builtInSource } = this
+    return [
+      ...this.#sources.values(),
+      ...(builtInSource === undefined || this.#sources.has(builtInSource.name) ? [] : [builtInSource]),
+    ]
   }
 
   /** Finds a query by its id, in any letter case. @throws KsqlError with the nearest id. */
@@ -80,20 +99,33 @@ export class Catalog {
       case 'dropType':
         return void this.#types.delete(change.name)
       case 'putQuery': {
-        const isPaused = this.#queries.get(change.query.id)?.isPaused ?? false
-        return void this.#queries.set(change.query.id, { ...change.query, isPaused, ...plan(change.query) })
+        const { isPaused = false, isBeingReset = false } = this.#queries.get(change.query.id) ?? {}
+        return void this.#queries.set(change.query.id, {
+          ...change.query,
+          isPaused,
+          isBeingReset,
+          ...plan(change.query),
+        })
       }
       case 'terminateQuery':
         return void this.#queries.delete(change.id)
       case 'pauseQuery':
-      case 'resumeQuery': {
-        const query = this.#queries.get(change.id)
-        return void (
-          query && this.#queries.set(query.id, { ...query, isPaused: change.type === 'pauseQuery' })
-        )
-      }
+      case 'resumeQuery':
+        return this.#update(change.id, (query) => ({ ...query, isPaused: change.type === 'pauseQuery' }))
+      case 'resetQuery':
+        return this.#update(change.id, (query) => ({ ...query, isBeingReset: true }))
+      case 'restartQuery':
+        return this.#update(change.id, (query) => {
+          const next = { ...query, properties: change.properties, isPaused: false, isBeingReset: false }
+          return { ...next, ...plan(next) }
+        })
       default:
         return assertNever(change)
     }
+  }
+
+  #update(id: string, update: (query: PersistentQuery) => PersistentQuery): void {
+    const query = this.#queries.get(id)
+    if (query !== undefined) this.#queries.set(id, update(query))
   }
 }

@@ -3,8 +3,8 @@ import type { DataSource } from '../plan/data-source.ts'
 import type { Properties } from '../plan/plan-context.ts'
 import type { SqlType } from '../types/sql-type.ts'
 
-/** The version of the commands that this code writes and reads. */
-export const COMMAND_VERSION = 1
+/** The highest version of a command that this code reads. */
+export const COMMAND_VERSION = 2
 
 /** A persistent query. It is planned again from its SQL after each restart. */
 export interface QueryDefinition {
@@ -28,10 +28,19 @@ export type CatalogChange =
   | { readonly type: 'dropType'; readonly name: string }
   | { readonly type: 'putQuery'; readonly query: QueryDefinition }
   | { readonly type: 'terminateQuery' | 'pauseQuery' | 'resumeQuery'; readonly id: string }
+  /** Between these two, the state is being deleted, so the query must not run. */
+  | { readonly type: 'resetQuery'; readonly id: string }
+  | { readonly type: 'restartQuery'; readonly id: string; readonly properties: Properties }
 
 /** What one statement changed. */
 export interface Command {
   readonly version: number
   readonly sql: string
   readonly changes: readonly CatalogChange[]
+}
+
+/** Only the changes of REPROCESS need version 2. An older Loupe can read a catalog without them. */
+export function toCommand(sql: string, changes: readonly CatalogChange[]): Command {
+  const isReprocess = changes.some(({ type }) => type === 'resetQuery' || type === 'restartQuery')
+  return { version: isReprocess ? 2 : 1, sql, changes }
 }

@@ -20,6 +20,7 @@ import {
   sinkColumnsOf,
 } from '../plan/plan-persistent-query.ts'
 import { planQueryBody, type QueryBody } from '../plan/plan-query.ts'
+import { REPARTITION_SETTING } from '../plan/plan-source.ts'
 import { fetchSchemaById } from '../plan/row-serdes.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { isSameType } from '../types/sql-type.ts'
@@ -101,7 +102,11 @@ export async function createAsSelect(
     )
   const defaults = { ...fromTopic, retentionMs: statement.query.window?.retentionMs ?? null }
   const { partitionCount, newTopic } = await resolveTopic(draft, clause, { environment, defaults })
-  const sink = completeFormats({ ...draft, partitionCount }, clause, properties)
+  const topicSettings =
+    newTopic === null
+      ? existing?.topicSettings
+      : { replicationFactor: newTopic.replicationFactor, configs: newTopic.configs }
+  const sink = completeFormats({ ...draft, partitionCount, topicSettings }, clause, properties)
   const plan = planSink(body, sink, { usesTimestampColumn: true })
   checkNoCycle(body, sink)
   const previous = catalog.creatorOf(name)
@@ -115,7 +120,11 @@ export async function createAsSelect(
     sql,
     sink: name,
     sources: sourceNamesOf(body),
-    properties,
+    // The state of a replaced query stays in its partitions.
+    properties:
+      previous === undefined
+        ? properties
+        : { ...properties, [REPARTITION_SETTING]: previous.properties[REPARTITION_SETTING] },
   }
   return {
     message: `Created query with ID ${id}`,

@@ -1,5 +1,6 @@
 /** All that the engine needs from the outside. A rejection makes the statement fail with that error. */
 import type { FunctionRegistry } from '../functions/function-types.ts'
+import type { DataSource } from '../plan/data-source.ts'
 import type { SchemaRegistryAccess } from '../plan/schema-access.ts'
 import type { PersistentQuery } from './catalog.ts'
 import type { Command } from './command.ts'
@@ -27,6 +28,9 @@ export interface InsertedRecord {
   readonly timestampMs: number
 }
 
+/** Why a query stops. */
+export type StopReason = 'terminated' | 'replaced' | 'reset'
+
 /** The cluster, the registry and the runner of queries. */
 export interface EngineEnvironment {
   /** Returns null if the topic does not exist. */
@@ -41,10 +45,12 @@ export interface EngineEnvironment {
   storeCommand(command: Command): Promise<void>
   /** Runs `query.plan.topology`, paused if `query.isPaused`. A failure belongs in the query's state, and should not reject. */
   startQuery(query: PersistentQuery): Promise<void>
-  /** After `replaced`, a query with the same id starts and needs the offsets and the state. After `terminated`, they can be deleted. */
-  stopQuery(id: string, reason: 'terminated' | 'replaced'): Promise<void>
+  /** After `replaced`, a query with the same id starts and needs the offsets and the state. After `terminated`, they can be deleted. After `reset`, they must be. */
+  stopQuery(id: string, reason: StopReason): Promise<void>
   pauseQuery(id: string): void
   resumeQuery(id: string): void
+  /** Exists without a statement, unless the user declares a source with its name. */
+  readonly builtInSource?: DataSource
   nowMs(): number
   /** Default: the built-in functions. */
   readonly functions?: FunctionRegistry

@@ -20,11 +20,19 @@ import { planTransientQuery, type RowListener, type TopologyPlan } from '../plan
 import { KsqlError } from '../types/ksql-error.ts'
 import { Catalog, type CatalogReader, type QueryPlanning } from './catalog.ts'
 import { controlQuery, createType, dropSource, dropType } from './catalog-statements.ts'
-import { type CatalogChange, COMMAND_VERSION, type Command, type QueryDefinition } from './command.ts'
+import {
+  type CatalogChange,
+  COMMAND_VERSION,
+  type Command,
+  type QueryDefinition,
+  toCommand,
+} from './command.ts'
 import { createAsSelect, insertSelect, planStoredQuery, type QueryEffect } from './create-query.ts'
 import { alterSource, createSource } from './create-source.ts'
 import type { EngineEnvironment } from './engine-environment.ts'
+import { reprocessQuery } from './reprocess-query.ts'
 import { createRecord, evaluateValues, type RowValues, writableColumnsOf } from './row-values.ts'
+import { findMissingTopic } from './source-topic.ts'
 import type { StatementContext, StatementEffect } from './statement-effect.ts'
 
 const CATALOG_STATEMENTS = [
@@ -36,6 +44,7 @@ const CATALOG_STATEMENTS = [
   'createType',
   'dropType',
   'controlQuery',
+  'reprocessQuery',
 ] as const
 
 /** A statement that changes the catalog. */
@@ -57,13 +66,14 @@ export interface Execution {
 
 /** The engine. Its methods throw KsqlError for a mistake in a statement, with a span if the place is known. */
 export class KsqlEngine {
-  readonly #catalog = new Catalog()
+  readonly #catalog: Catalog
   readonly #environment: EngineEnvironment
   #commandCount = 0
   #lastExecution: Promise<unknown> = Promise.resolve()
 
   constructor(environment: EngineEnvironment) {
     this.#environment = environment
+    this.#catalog = new Catalog(environment.builtInSource)
   }
 
   get catalog(): CatalogReader {
@@ -73,7 +83,7 @@ export class KsqlEngine {
   /** Rebuilds the catalog from the stored commands, and starts the queries that remain. It touches no topic and no schema. */
   async replay(commands: Iterable<Command>): Promise<void> {
     for (const command of commands) {
-      if (command.version !== COMMAND_VERSION)
+      if (command.version > COMMAND_VERSION)
         throw new KsqlError(
           `A stored statement has the format version ${command.version}, which this version of Loupe cannot read. Update Loupe.`,
         )
@@ -148,6 +158,14 @@ export class KsqlEngine {
     )
   }
 
+  /** Creates the topic that a query writes, if it is missing, with the settings of its statement. */
+  async createMissingSink(queryId: string): Promise<void> {
+    const query = this.#catalog.queries.get(queryId)
+    const sink = query?.kind === 'SOURCE_TABLE' ? undefined : this.#catalog.sources.get(query?.sink ?? '')
+    const topic = sink && (await findMissingTopic(sink, this.#environment))
+    if (topic) await this.#environment.createTopic(topic)
+  }
+
   /** Returns what the planner needs to compile against the current catalog. */
   planContext(properties: Properties): PlanContext {
     const environment = this.#environment
@@ -172,7 +190,7 @@ export class KsqlEngine {
   }
 
   async #carryOut(
-    { message, changes, newTopic, newSchemas = [], deletedTopic }: StatementEffect,
+    { message, changes, newTopic, newSchemas = [], deletedTopic, reset }: StatementEffect,
     sql: string,
   ): Promise<Execution> {
     if (changes.length === 0) return { message, command: null, queryId: null }
@@ -180,7 +198,8 @@ export class KsqlEngine {
     // The registry can refuse a schema, so it comes before the topic.
     for (const { subject, schema } of newSchemas) await environment.registry.register(subject, schema)
     if (newTopic) await environment.createTopic(newTopic)
-    const command = { version: COMMAND_VERSION, sql, changes }
+    if (reset !== undefined) await this.#reset(reset, sql)
+    const command = toCommand(sql, changes)
     await environment.storeCommand(command)
     const previousIds = new Set(this.#catalog.queries.keys())
     this.#apply(command)
@@ -191,6 +210,23 @@ export class KsqlEngine {
       command,
       queryId: changes.find((change) => change.type === 'putQuery')?.query.id ?? null,
     }
+  }
+
+  /** The first command keeps the queries from running on half of their state after a crash. */
+  async #reset({ queryIds, topics }: NonNullable<StatementEffect['reset']>, sql: string): Promise<void> {
+    const environment = this.#environment
+    // A source can have gained columns since the query was planned.
+    for (const query of queryIds.flatMap((id) => this.#catalog.queries.get(id) ?? []))
+      planStoredQuery(query, this.planContext(query.properties))
+    const command = toCommand(
+      sql,
+      queryIds.map((id) => ({ type: 'resetQuery', id })),
+    )
+    await environment.storeCommand(command)
+    this.#apply(command)
+    for (const id of queryIds.toReversed()) await environment.stopQuery(id, 'reset')
+    for (const topic of topics) await environment.deleteTopic(topic, [])
+    for (const id of queryIds) await this.createMissingSink(id)
   }
 
   #apply({ changes }: Command): void {
@@ -212,6 +248,8 @@ export class KsqlEngine {
     if (change.type === 'pauseQuery') environment.pauseQuery(change.id)
     else if (change.type === 'resumeQuery') environment.resumeQuery(change.id)
     else if (change.type === 'terminateQuery') await environment.stopQuery(change.id, 'terminated')
+    else if (change.type === 'restartQuery')
+      await environment.startQuery(this.#catalog.getQuery({ text: change.id, span: { start: 0, end: 0 } }))
     else if (change.type === 'putQuery') {
       const query = this.#catalog.queries.get(change.query.id)
       if (previousIds.has(change.query.id)) await environment.stopQuery(change.query.id, 'replaced')
@@ -241,6 +279,8 @@ function check(
       return dropType(statement, context)
     case 'controlQuery':
       return controlQuery(statement, context)
+    case 'reprocessQuery':
+      return reprocessQuery(statement, context)
     default:
       return assertNever(statement)
   }

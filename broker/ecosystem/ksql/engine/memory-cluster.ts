@@ -6,7 +6,13 @@ import type { SchemaRegistryAccess } from '../plan/schema-access.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { PersistentQuery } from './catalog.ts'
 import type { Command } from './command.ts'
-import type { EngineEnvironment, InsertedRecord, NewTopic, TopicFacts } from './engine-environment.ts'
+import type {
+  EngineEnvironment,
+  InsertedRecord,
+  NewTopic,
+  StopReason,
+  TopicFacts,
+} from './engine-environment.ts'
 
 /** The most records in all topics together. It ends queries that feed each other in a circle. */
 const MAX_RECORDS = 1_000_000
@@ -157,8 +163,8 @@ export class MemoryCluster implements EngineEnvironment {
     })
   }
 
-  async stopQuery(id: string, reason: 'terminated' | 'replaced'): Promise<void> {
-    if (reason === 'terminated') this.#queries.delete(id)
+  async stopQuery(id: string, reason: StopReason): Promise<void> {
+    if (reason !== 'replaced') this.#queries.delete(id)
   }
 
   pauseQuery(id: string): void {

@@ -1,8 +1,10 @@
 /** Checks the topic of a new stream or table against the WITH clause. */
+
+import { parseStatement } from '../language/parse-statement.ts'
 import type { DataSource } from '../plan/data-source.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { EngineEnvironment, NewTopic } from './engine-environment.ts'
-import type { WithClause } from './with-clause.ts'
+import { SINK_PROPERTIES, SOURCE_PROPERTIES, WithClause } from './with-clause.ts'
 
 /** The partitions of a source's topic, and how to create the topic if it does not exist. */
 export interface SourceTopic {
@@ -74,4 +76,24 @@ export async function resolveTopic(
       configs,
     },
   }
+}
+
+/** Returns the topic of a source as its statement declares it, or null if the topic exists. */
+export async function findMissingTopic(
+  source: DataSource,
+  environment: EngineEnvironment,
+): Promise<NewTopic | null> {
+  if ((await environment.describeTopic(source.topic)) !== null) return null
+  const { statement } = parseStatement(source.sql)
+  const properties =
+    statement.kind === 'createSource' || statement.kind === 'createAsSelect' ? statement.properties : []
+  const retentionMs =
+    statement.kind === 'createAsSelect' ? (statement.query.window?.retentionMs ?? null) : null
+  const { partitionCount } = source
+  const clause = new WithClause(properties, [...SOURCE_PROPERTIES, ...SINK_PROPERTIES])
+  const { newTopic } = await resolveTopic(source, clause, {
+    environment,
+    defaults: { partitionCount, replicationFactor: null, retentionMs },
+  })
+  return newTopic && { ...newTopic, ...source.topicSettings, partitionCount }
 }

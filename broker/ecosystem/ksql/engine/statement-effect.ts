@@ -21,5 +21,7 @@ export interface StatementEffect {
   readonly changes: readonly CatalogChange[]
   readonly newTopic?: NewTopic | null
   readonly newSchemas?: readonly { readonly subject: string; readonly schema: SchemaText }[]
+  /** The queries that lose their state, and the topics that are deleted, before the changes. */
+  readonly reset?: { readonly queryIds: readonly string[]; readonly topics: readonly string[] }
   readonly deletedTopic?: { readonly name: string; readonly subjects: readonly string[] }
 }

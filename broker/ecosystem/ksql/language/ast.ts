@@ -248,6 +248,7 @@ export type Statement =
   | Node<'createType', { name: Name; type: TypeNode; ifNotExists: boolean }>
   | Node<'dropType', { name: Name; ifExists: boolean }>
   /** `queryId` is null for ALL. */
+  | Node<'reprocessQuery', { queryId: Name; deletesTopic: boolean }>
   | Node<'controlQuery', { action: 'TERMINATE' | 'PAUSE' | 'RESUME'; queryId: Name | null }>
   | Node<
       'createConnector',

@@ -57,6 +57,11 @@ const STATEMENTS: Readonly<Record<string, (reader: TokenReader) => Body>> = {
   TERMINATE: (reader) => ({ kind: 'controlQuery', action: 'TERMINATE', queryId: readQueryId(reader) }),
   PAUSE: (reader) => ({ kind: 'controlQuery', action: 'PAUSE', queryId: readQueryId(reader) }),
   RESUME: (reader) => ({ kind: 'controlQuery', action: 'RESUME', queryId: readQueryId(reader) }),
+  REPROCESS: (reader) => ({
+    kind: 'reprocessQuery',
+    queryId: reader.name(),
+    deletesTopic: reader.accept('DELETE TOPIC'),
+  }),
   SET: (reader) => ({ kind: 'setProperty', name: reader.string(), value: readAssignedString(reader) }),
   UNSET: (reader) => ({ kind: 'setProperty', name: reader.string(), value: null }),
   DEFINE: (reader) => ({

@@ -19,6 +19,9 @@ import {
 } from './row-serdes.ts'
 import { compileTimestampColumn } from './timestamp-column.ts'
 
+/** Above 0, a query does not trust where the keys of its sources are, and spreads them over this many partitions itself. */
+export const REPARTITION_SETTING = 'loupe.repartition.sources'
+
 /** The topology that is being built. */
 export interface Planning {
   readonly builder: StreamsBuilder
@@ -74,9 +77,20 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
       { name: `columns-${source.name}`, span },
     )
   const value = createStateRowSerde(columns.length)
-  if (repartition !== undefined)
-    stream = stream.repartition({ name: `rekey-${source.name}`, span, key: repartition, value })
   const keyColumns = columnsOf(source, 'key')
+  // A join on a foreign key finds a row's partition from the bytes of this serde, so they must be the bytes that chose it.
+  const hasSchemaIds = FORMATS[source.key.format].schemaType !== null
+  const key =
+    repartition ?? (hasSchemaIds ? withWindow(createStateKeySerde(keyColumns), source.window) : serdes.key)
+  const partitionCount = keyColumns.length > 0 ? Number(context.properties[REPARTITION_SETTING] ?? 0) : 0
+  if (repartition !== undefined || partitionCount > 0)
+    stream = stream.repartition({
+      name: `rekey-${source.name}`,
+      span,
+      key,
+      value,
+      ...(partitionCount > 0 && { partitionCount }),
+    })
   const keyReferences = keyReferencesOf(from)
   const flow = {
     layout: columns.map(({ name, type }) => ({ expression: columnReference(alias, name, span), type })),
@@ -91,10 +105,6 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
   planning.shapes.set(`columns-${source.name}`, shapeOf(flow))
   if (source.kind === 'STREAM') return { ...flow, records: { kind: 'STREAM', stream } }
   const store = `table-${source.name}`
-  // A join on a foreign key finds a row's partition from the bytes of this serde, so they must be the bytes that chose it.
-  const hasSchemaIds = FORMATS[source.key.format].schemaType !== null
-  const key =
-    repartition ?? (hasSchemaIds ? withWindow(createStateKeySerde(keyColumns), source.window) : serdes.key)
   // A null value deletes a row, so the rows of a table are never null.
   const table = stream.toTable({ name: store, span, store, key, value }) as KTable<Key, Row>
   return { ...flow, records: { kind: 'TABLE', table, view: null } }

@@ -7,7 +7,13 @@ import { KsqlError } from '../types/ksql-error.ts'
 import { formatType } from '../types/sql-type.ts'
 import type { Answer } from './answer.ts'
 import { createConnector, describeConnector, dropConnector } from './connector-statements.ts'
-import { describeFunction, describePlan, describeQuery, describeSource } from './describe-catalog.ts'
+import {
+  describeDrops,
+  describeFunction,
+  describePlan,
+  describeQuery,
+  describeSource,
+} from './describe-catalog.ts'
 import type { KsqlServer } from './ksql-server.ts'
 import { list, listSources } from './list-statement.ts'
 import type { ScriptStep } from './script.ts'
@@ -32,17 +38,7 @@ export async function answerStatement(
       queryId: null,
       sequenceNumber: -1,
     })
-  if (isCatalogStatement(statement)) {
-    const { command, ...execution } = await server.execute(step, properties)
-    const remark =
-      server.parts.options.isReadOnly === true && command !== null
-        ? ' The connection is read-only, so it lasts only until Loupe quits.'
-        : ''
-    return toStatus(command === null ? 'stream/unchanged/execute' : commandIdOf(command), {
-      ...execution,
-      message: execution.message + remark,
-    })
-  }
+  if (isCatalogStatement(statement)) return changeCatalog(server, step)
   switch (statement.kind) {
     case 'insertValues':
       await server.engine.insertValues(statement, properties)
@@ -58,7 +54,9 @@ export async function answerStatement(
       const source = catalog.getSource(statement.name)
       const rows = source.columns.map(({ name, type, role }) => [name, formatType(type), role])
       const sourceDescription = describeSource(server, source, statement.isExtended)
-      const message = statement.isExtended ? source.sql : undefined
+      const message = statement.isExtended
+        ? [source.sql, ...describeDrops(server, source)].join('\n')
+        : undefined
       return {
         entity: { '@type': 'sourceDescription', sourceDescription },
         table: { columns: ['column', 'type', 'stored_in'], rows },
@@ -104,6 +102,25 @@ export async function answerStatement(
         'This statement returns a stream of rows. Send it to /query or /query-stream.',
         statement.span,
       )
+  }
+}
+
+async function changeCatalog(server: KsqlServer, step: ScriptStep): Promise<Answer> {
+  const previousIds = new Set<string | null>(server.engine.catalog.queries.keys())
+  const { command, ...execution } = await server.execute(step, step.properties)
+  const remark =
+    server.parts.options.isReadOnly === true && command !== null
+      ? ' The connection is read-only, so it lasts only until Loupe quits.'
+      : ''
+  const message = execution.message + remark
+  const answer = toStatus(command === null ? 'stream/unchanged/execute' : commandIdOf(command), {
+    ...execution,
+    message,
+  })
+  if (!previousIds.has(execution.queryId)) return answer
+  return {
+    ...answer,
+    message: `${message}. The change applies to new records. To process the old ones again, run REPROCESS ${execution.queryId} DELETE TOPIC;`,
   }
 }
 

@@ -42,7 +42,7 @@ export function describeSource(server: KsqlServer, source: DataSource, extended:
     })),
     timestamp: source.timestamp?.column ?? '',
     statistics: '',
-    errorStats: '',
+    errorStats: extended ? describeDrops(server, source).join('\n') : '',
     extended,
     partitions: source.partitionCount,
     replication: 0,
@@ -52,6 +52,17 @@ export function describeSource(server: KsqlServer, source: DataSource, extended:
     clusterStatistics: [],
     clusterErrorStats: [],
   }
+}
+
+/** Returns the counts and warnings of the queries that fill or read a source. */
+export function describeDrops({ engine: { catalog }, queries }: KsqlServer, { name }: DataSource): string[] {
+  return [...catalog.writersOf(name), ...catalog.readersOf(name)].flatMap((query) => {
+    const { lateCount, skippedCount, errorCount, warnings } = queries.statusOf(query)
+    return [
+      `${query.id} since its start: late-records: ${lateCount} skipped-records: ${skippedCount} errors: ${errorCount}`,
+      ...warnings,
+    ]
+  })
 }
 
 /** An entry of SHOW QUERIES. */
@@ -72,7 +83,7 @@ export function summarizeQuery(server: KsqlServer, query: PersistentQuery) {
 /** The answer to EXPLAIN. */
 export function describeQuery(server: KsqlServer, query: PersistentQuery, columns: readonly SqlField[]) {
   const { id, sinks, queryType, state } = summarizeQuery(server, query)
-  const { problem } = server.queries.statusOf(query)
+  const { problem, lateCount, skippedCount, warnings, awaitedPartitions } = server.queries.statusOf(query)
   return {
     ...describePlan(query.sql, {
       topology: query.plan?.topology.describe(),
@@ -85,6 +96,7 @@ export function describeQuery(server: KsqlServer, query: PersistentQuery, column
     state,
     overriddenProperties: query.properties,
     consumerGroupId: server.queries.applicationIdOf(id),
+    loupe: { lateCount, skippedCount, warnings, awaitedPartitions },
     queryErrors: problem === null ? [] : [{ errorMessage: problem, type: 'UNKNOWN' }],
   }
 }

@@ -35,10 +35,7 @@ export async function* rowEvents(source: RowSource, clock: Clock): AsyncGenerato
     readCount: source.readCount(),
     errorCount: errors.errorCount,
     lastError: errors.lastError,
-    ...(source.waitingFor?.() && { warning: source.waitingFor() }),
-    ...(source.laggingQueryId && {
-      warning: `The result may be incomplete, because ${source.laggingQueryId} has not processed all records yet.`,
-    }),
+    warning: source.warnings().join(' ') || undefined,
   })
   yield {
     type: 'columns',

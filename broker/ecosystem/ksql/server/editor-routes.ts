@@ -74,8 +74,15 @@ export function editorRoutes(server: KsqlServer): HttpRoute[] {
 }
 
 function describeCatalog({ engine: { catalog }, queries }: KsqlServer) {
+  // The lists of the app show the processing log when there is a reason to look at it.
+  const showsLog = [...catalog.queries.values()].some((query) => {
+    const { errorCount, lateCount, skippedCount } = queries.statusOf(query)
+    return (
+      errorCount + lateCount + skippedCount > 0 || query.sources.some((name) => !catalog.sources.has(name))
+    )
+  })
   return {
-    sources: [...catalog.sources.values()]
+    sources: (showsLog ? catalog.allSources() : [...catalog.sources.values()])
       .sort((left, right) => left.name.localeCompare(right.name))
       .map(({ name, kind, topic, value, window, columns, sql }) => ({
         name,
@@ -115,7 +122,7 @@ async function check(server: KsqlServer, script: Script) {
       ;({ span } = step)
       const isTransient = findTransientQuery(server, step) !== undefined
       if (!isTransient) await checkStep(step, sandbox)
-      const deletesTopic = statement.kind === 'dropSource' && statement.deletesTopic
+      const deletesTopic = 'deletesTopic' in statement && statement.deletesTopic
       steps.push({
         ...span,
         deletesTopic,

@@ -15,12 +15,12 @@ import {
   type Properties,
 } from '../engine/index.ts'
 import type { FunctionRegistry } from '../functions/function-types.ts'
-import { type ParsedStatement, parseStatement } from '../language/parse-statement.ts'
+import type { ParsedStatement } from '../language/parse-statement.ts'
 import { KsqlError, toKsqlError } from '../types/ksql-error.ts'
 import { ClusterTopics } from './cluster-topics.ts'
 import { CommandLog } from './command-log.ts'
 import { PersistentQueries } from './persistent-queries.ts'
-import { ProcessingLog } from './processing-log.ts'
+import { declareLogStream, ProcessingLog } from './processing-log.ts'
 import { RegistryAccess } from './registry-access.ts'
 import { createSandbox } from './sandbox.ts'
 import type { ServerOptions } from './server-options.ts'
@@ -52,6 +52,7 @@ export class KsqlServer {
   readonly parts: ServerParts
   readonly serviceId: string
   readonly commandTopic: string
+  readonly logTopic: string
   readonly maxStateBytes: number
   readonly topics: ClusterTopics
   readonly registry: RegistryAccess
@@ -61,7 +62,7 @@ export class KsqlServer {
   /** Null on a read-only server. */
   readonly processingLog: ProcessingLog | null
   readonly #log: CommandLog
-  readonly #environment: EngineEnvironment
+  #environment: EngineEnvironment
   /** The commands of a read-only server, which are lost when it stops. */
   readonly #unstoredCommands: Command[] = []
   #engine: KsqlEngine
@@ -89,15 +90,10 @@ export class KsqlServer {
       ? new ServiceClient(runtime, options.connect, { name: 'Kafka Connect', toError: toKsqlError })
       : null
     this.#log = new CommandLog(client, { topic: this.commandTopic, topics })
-    const execute = (sql: string) => this.execute(parseStatement(sql), {})
-    const logParts = {
-      topic: `${serviceId}_ksql_processing_log`,
-      topics,
-      clock: runtime.clock,
-      logger,
-      execute,
-    }
-    this.processingLog = isReadOnly ? null : new ProcessingLog(logParts)
+    this.logTopic = `${serviceId}_ksql_processing_log`
+    this.processingLog = isReadOnly
+      ? null
+      : new ProcessingLog({ topic: this.logTopic, topics, clock: runtime.clock, logger })
     this.queries = new PersistentQueries({
       client,
       runtime,
@@ -107,7 +103,12 @@ export class KsqlServer {
       ...(stateDirectory === undefined ? {} : { stateDirectory }),
       prefix: `_loupe-ksql-${serviceId}-`,
       replicationFactor: () => topics.defaultReplicationFactor(),
-      onRecordError: (queryId, error) => this.processingLog?.write(queryId, error),
+      log: this.processingLog,
+      createTopics: async ({ id, plan }) => {
+        if (plan?.topology.describe().sourceTopics.includes(this.logTopic))
+          await this.processingLog?.createTopic()
+        await this.#engine.createMissingSink(id)
+      },
     })
     this.#environment = this.#createEnvironment()
     this.#engine = new KsqlEngine(this.#environment)
@@ -166,9 +167,9 @@ export class KsqlServer {
     if (storedCount === this.#appliedCount) return
     this.#appliedCount = null
     await this.queries.stopAll()
-    const engine = new KsqlEngine(this.#environment)
-    await engine.replay(this.commands())
-    this.#engine = engine
+    this.#environment = { ...this.#environment, builtInSource: await declareLogStream(this.logTopic) }
+    this.#engine = new KsqlEngine(this.#environment)
+    await this.#engine.replay(this.commands())
     this.#appliedCount = storedCount
   }
 
@@ -193,7 +194,11 @@ export class KsqlServer {
     const { topics, queries, registry } = this
     const { runtime, functions, logger } = this.parts
     return {
-      describeTopic: (name) => topics.describe(name),
+      describeTopic: async (name) =>
+        (await topics.describe(name)) ??
+        (name === this.logTopic
+          ? { partitionCount: 1, replicationFactor: await topics.defaultReplicationFactor() }
+          : null),
       createTopic: (topic) => topics.create(topic),
       deleteTopic: async (name, subjects) => {
         await topics.delete(name)

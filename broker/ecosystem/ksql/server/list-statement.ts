@@ -96,7 +96,8 @@ export async function list(
 
 /** Also answers DESCRIBE STREAMS and DESCRIBE TABLES. */
 export function listSources(server: KsqlServer, kind: 'STREAM' | 'TABLE', isExtended: boolean): Answer {
-  const sources = [...server.engine.catalog.sources.values()]
+  const sources = server.engine.catalog
+    .allSources()
     .filter((source) => source.kind === kind)
     .sort(byName)
   const field = `${kind.toLowerCase()}s`
@@ -132,10 +133,21 @@ function listQueries(server: KsqlServer, isExtended: boolean): Answer {
   }))
   const rows = [
     ...persistent.map((query) => {
-      const { state, lagRecords, errorCount, problem } = server.queries.statusOf(query)
-      return [query.id, 'persistent', state, query.sink, lagRecords, errorCount, problem]
+      const { state, lagRecords, errorCount, problem, lateCount, skippedCount, warnings } =
+        server.queries.statusOf(query)
+      return [
+        query.id,
+        'persistent',
+        state,
+        query.sink,
+        lagRecords,
+        errorCount,
+        problem ?? warnings[0] ?? null,
+        lateCount,
+        skippedCount,
+      ]
     }),
-    ...transient.map(({ id }) => [id, 'push', 'running', null, null, null, null]),
+    ...transient.map(({ id }) => [id, 'push', 'running', null, null, null, null, null, null]),
   ]
   const describe = () =>
     persistent.map((query) => describeQuery(server, query, catalog.sources.get(query.sink)?.columns ?? []))
@@ -146,7 +158,10 @@ function listQueries(server: KsqlServer, isExtended: boolean): Answer {
           '@type': 'queries',
           queries: [...persistent.map((query) => summarizeQuery(server, query)), ...transient],
         },
-    table: { columns: ['query', 'type', 'state', 'sink', 'lag', 'errors', 'problem'], rows },
+    table: {
+      columns: ['query', 'type', 'state', 'sink', 'lag', 'errors', 'problem', 'late', 'skipped'],
+      rows,
+    },
   }
 }
 

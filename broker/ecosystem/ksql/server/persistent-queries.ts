@@ -3,12 +3,16 @@ import { createHash } from 'node:crypto'
 import { delay } from '../../../base/clock.ts'
 import { describeError } from '../../../base/logger.ts'
 import { LATEST_TIMESTAMP } from '../../../client/admin/offsets-admin.ts'
-import { type RecordError, type RunnerOptions, StreamsRunner } from '../../streams/index.ts'
+import type { TopologyDescription } from '../../streams/index.ts'
+import { type RunnerOptions, StreamsRunner } from '../../streams/index.ts'
 import { QueryMap } from '../debug/query-map.ts'
 import { QueryWatch, SAMPLE_INTERVAL_MS } from '../debug/query-watch.ts'
+import type { StopReason } from '../engine/engine-environment.ts'
 import type { PersistentQuery } from '../engine/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
+import type { ProcessingLog } from './processing-log.ts'
 import { ErrorTally } from './processing-log.ts'
+import { describeFailure, hasMisplacedKeys, toNotices } from './query-notices.ts'
 import { toRunOptions } from './query-settings.ts'
 
 const POLL_INTERVAL_MS = 20
@@ -25,7 +29,8 @@ export interface QueryParts
   readonly prefix: string
   readonly isReadOnly: boolean
   readonly replicationFactor: () => Promise<number>
-  readonly onRecordError: (queryId: string, error: RecordError) => void
+  readonly log: ProcessingLog | null
+  readonly createTopics: (query: PersistentQuery) => Promise<void>
 }
 
 interface Run {
@@ -34,6 +39,7 @@ interface Run {
   readonly runner: StreamsRunner | null
   /** Null if the query has no plan. */
   readonly watch: QueryWatch | null
+  readonly topics: Pick<TopologyDescription, 'sourceTopics' | 'sinkTopics'>
   readonly errors: ErrorTally
   rate: { readonly atMs: number; readonly count: number; readonly perSec: number | null }
 }
@@ -71,7 +77,7 @@ export class PersistentQueries {
 
   /** Resolves when the start offsets are fixed, so that the query sees every record that is written afterwards. */
   async start(query: PersistentQuery): Promise<void> {
-    const { isReadOnly, replicationFactor, onRecordError, ...shared } = this.#parts
+    const { isReadOnly, replicationFactor, log, createTopics, ...shared } = this.#parts
     const errors = new ErrorTally()
     const { clock } = shared.runtime
     const watch =
@@ -88,10 +94,14 @@ export class PersistentQueries {
             instanceId: 'server',
             replicationFactor: await replicationFactor(),
             isPaused: query.isPaused,
-            onDrop: watch.onDrop,
+            writersCompleteAtMs: (topic) => this.writersCompleteAtMs(topic, query.id),
+            onDrop: (drop) => {
+              watch.onDrop(drop)
+              log?.writeDrop(query.id, drop)
+            },
             onRecordError: (error) => {
               errors.add(error)
-              onRecordError(query.id, error)
+              log?.write(query.id, error)
               return 'continue'
             },
           })
@@ -99,10 +109,17 @@ export class PersistentQueries {
       query,
       runner,
       watch,
+      topics: query.plan?.topology.describe() ?? { sourceTopics: [], sinkTopics: [] },
       errors,
       rate: { atMs: clock.monotonicMs(), count: 0, perSec: null },
     })
-    if (runner === null) return
+    if (runner === null || query.isBeingReset) return
+    await createTopics(query).catch((error: unknown) =>
+      shared.logger.warn('the topic of a query cannot be created', {
+        id: query.id,
+        error: describeError(error),
+      }),
+    )
     void runner.done.then(
       clock.every(SAMPLE_INTERVAL_MS, () =>
         watch?.sample({ atMs: clock.nowMs(), steps: runner.metrics().steps }),
@@ -111,10 +128,12 @@ export class PersistentQueries {
     await runner.start().catch(() => {}) // the state of the runner has the error
   }
 
-  async stop(id: string, reason: 'terminated' | 'replaced'): Promise<void> {
+  async stop(id: string, reason: StopReason): Promise<void> {
     const runner = this.#runs.get(id)?.runner
-    this.#runs.delete(id)
+    // A reset that fails must find the runner again.
+    if (reason !== 'reset') this.#runs.delete(id)
     await runner?.stop()
+    if (reason === 'reset') return runner?.cleanUp()
     if (reason === 'replaced') return
     await runner?.cleanUp().catch((error: unknown) =>
       this.#parts.logger.error('the internal topics of a query cannot be deleted', {
@@ -139,11 +158,26 @@ export class PersistentQueries {
     else run?.runner?.resume()
   }
 
+  /** Tells a reader of a topic how far the queries that write it have come. Queries in a cycle do not wait for each other. */
+  writersCompleteAtMs(topic: string, readerId: string): number | null {
+    const runs = [...this.#runs.values()]
+    const fedTopics = new Set(this.#runs.get(readerId)?.topics.sinkTopics)
+    for (const fed of fedTopics)
+      for (const { topics } of runs)
+        if (topics.sourceTopics.includes(fed)) for (const sink of topics.sinkTopics) fedTopics.add(sink)
+    if (fedTopics.has(topic)) return null
+    const times = runs
+      .filter(({ topics, query }) => !query.isBeingReset && topics.sinkTopics.includes(topic))
+      .flatMap(({ runner }) => runner?.completeAtMs() ?? [])
+    return times.length === 0 ? null : Math.min(...times)
+  }
+
   runOf(id: string): Pick<Run, 'runner' | 'watch'> | undefined {
     return this.#runs.get(id)
   }
 
-  statusOf({ id, planError }: PersistentQuery) {
+  statusOf({ id, planError, isBeingReset }: PersistentQuery) {
+    const obstacle = isBeingReset ? `Its state is only partly deleted. Run REPROCESS ${id} again.` : planError
     const run = this.#runs.get(id)
     const runner = run?.runner ?? null
     const metrics = runner?.metrics() ?? null
@@ -155,15 +189,18 @@ export class PersistentQueries {
     const { isReadOnly } = this.#parts
     const isActive = runner?.state === 'running' || runner?.state === 'paused'
     return {
-      state: planError !== null ? 'failed' : STATES[runner?.state ?? (isReadOnly ? 'stopped' : 'created')],
+      state: obstacle !== null ? 'failed' : STATES[runner?.state ?? (isReadOnly ? 'stopped' : 'created')],
       problem:
-        planError ??
-        runner?.error?.message ??
+        obstacle ??
+        describeFailure(runner?.error) ??
         runner?.waitingFor ??
         (isReadOnly ? 'Queries do not run while the connection is read-only.' : null),
       recordsPerSec: isActive ? (run?.rate.perSec ?? null) : null,
       lagRecords: isActive ? (metrics?.lagRecords ?? null) : null,
       stateBytes: isActive ? (metrics?.stateBytes ?? null) : null,
+      ...toNotices(metrics),
+      needsReprocessing:
+        isBeingReset || runner?.error?.code === 'not-co-partitioned' || hasMisplacedKeys(metrics),
       errorCount: run?.errors.errorCount ?? 0,
       lastError: run?.errors.lastError ?? null,
     } as const

@@ -1,8 +1,13 @@
 /** Writes the records that queries could not handle to a topic, which the stream KSQL_PROCESSING_LOG reads. */
+
+import { assert } from '../../../base/assert.ts'
 import type { Clock } from '../../../base/clock.ts'
 import { describeError, type Logger } from '../../../base/logger.ts'
+import { fieldsOf } from '../../../base/objects.ts'
 import { KIB } from '../../../base/units.ts'
-import type { RecordError } from '../../streams/index.ts'
+import type { DropHook, DropReason, RecordError } from '../../streams/index.ts'
+import { type DataSource, KsqlEngine, MemoryCluster } from '../engine/index.ts'
+import { parseStatement } from '../language/parse-statement.ts'
 import type { ClusterTopics } from './cluster-topics.ts'
 
 /** A topic in the wrong format must not be copied into the log. Queries still count every error. */
@@ -10,6 +15,11 @@ const MAX_ENTRIES_PER_SECOND = 100
 const MAX_PENDING_ENTRIES = 1_000
 const MAX_RECORD_BYTES = 16 * KIB
 const MAX_MESSAGE_LENGTH = 1_000
+const DROP_TEXTS: Partial<Record<DropReason['type'], string>> = {
+  late: 'The record was dropped as late.',
+  'null-key': 'The record was skipped, because its key is null.',
+  'invalid-timestamp': 'The record was skipped, because it has no valid time.',
+}
 
 /** The errors of one query. */
 export class ErrorTally {
@@ -27,10 +37,9 @@ interface LogParts {
   readonly topics: ClusterTopics
   readonly clock: Clock
   readonly logger: Logger
-  readonly execute: (sql: string) => Promise<unknown>
 }
 
-/** The topic and the stream are created at the first error. */
+/** The topic is created with the first entry, or for the first persistent query that reads it. */
 export class ProcessingLog {
   readonly #parts: LogParts
   #whenCreated: Promise<unknown> | null = null
@@ -41,17 +50,42 @@ export class ProcessingLog {
     this.#parts = parts
   }
 
-  write(queryId: string, recordError: RecordError): void {
-    const { topic, topics, clock, logger, execute } = this.#parts
+  createTopic(): Promise<void> {
+    const { topic: name, topics } = this.#parts
+    return topics.create({ name, partitionCount: 1, replicationFactor: null, configs: {} })
+  }
+
+  write(queryId: string, error: RecordError): void {
+    this.#add(error, () => toEntry(queryId, error))
+  }
+
+  /** Logs the drops that are no errors, and that the query does not ask for. */
+  writeDrop(queryId: string, drop: Parameters<DropHook>[0]): void {
+    if (DROP_TEXTS[drop.reason.type] === undefined) return
+    this.#add(drop, () => ({
+      ...toEntry(queryId, {
+        ...drop,
+        stage: 'process',
+        error: describeDrop(drop),
+        part: null,
+        keyBytes: null,
+        valueBytes: null,
+      }),
+      level: 'WARN',
+    }))
+  }
+
+  #add({ origin }: Pick<RecordError, 'origin'>, createEntry: () => object): void {
+    const { topic, topics, clock, logger } = this.#parts
     const nowMs = clock.nowMs()
     if (Math.abs(nowMs - this.#second.startMs) >= 1_000) this.#second = { startMs: nowMs, count: 0 }
     // A query on the log would answer each error with another.
-    if (recordError.origin.topic === topic) return
+    if (origin.topic === topic) return
     if (this.#second.count >= MAX_ENTRIES_PER_SECOND || this.#pendingCount >= MAX_PENDING_ENTRIES) return
     this.#second.count += 1
     this.#pendingCount += 1
-    const value = Buffer.from(JSON.stringify(toEntry(queryId, recordError, nowMs)))
-    this.#whenCreated ??= execute(createStatement(topic))
+    const value = Buffer.from(JSON.stringify({ ...createEntry(), time: nowMs }))
+    this.#whenCreated ??= this.createTopic()
     void this.#whenCreated
       .then(() => topics.produce({ topic, key: null, value, timestampMs: nowMs }))
       .catch((error: unknown) => {
@@ -63,40 +97,57 @@ export class ProcessingLog {
   }
 }
 
-function createStatement(topic: string): string {
-  return `CREATE STREAM IF NOT EXISTS KSQL_PROCESSING_LOG (
+/** Returns the stream, without creating anything. */
+export async function declareLogStream(topic: string): Promise<DataSource> {
+  const { statement, text } = parseStatement(`CREATE STREAM KSQL_PROCESSING_LOG (
   logger STRING, level STRING, time BIGINT,
   message STRUCT<
     type INT,
-    deserializationError STRUCT<target STRING, errorMessage STRING, recordB64 STRING, \`topic\` STRING>,
-    recordProcessingError STRUCT<errorMessage STRING>,
-    serializationError STRUCT<target STRING, errorMessage STRING>>,
+    deserializationError STRUCT<target STRING, errorMessage STRING, recordB64 STRING, cause ARRAY<STRING>, \`topic\` STRING>,
+    recordProcessingError STRUCT<errorMessage STRING, record STRING, cause ARRAY<STRING>>,
+    productionError STRUCT<errorMessage STRING>,
+    serializationError STRUCT<target STRING, errorMessage STRING, record STRING, cause ARRAY<STRING>, \`topic\` STRING>,
+    kafkaStreamsThreadError STRUCT<errorMessage STRING, threadName STRING, cause ARRAY<STRING>>>,
   record STRUCT<topic STRING, partition INT, offset BIGINT, key BYTES, value BYTES>
-) WITH (KAFKA_TOPIC = '${topic}', VALUE_FORMAT = 'JSON', PARTITIONS = 1);`
+) WITH (KAFKA_TOPIC = '${topic}', VALUE_FORMAT = 'JSON', PARTITIONS = 1);`)
+  assert(statement.kind === 'createSource', 'the statement declares a stream')
+  const engine = new KsqlEngine(new MemoryCluster())
+  await engine.execute({ statement, text })
+  return engine.catalog.getSource(statement.name)
+}
+
+function describeDrop({ reason, timestampMs }: Parameters<DropHook>[0]): string {
+  const times =
+    reason.type === 'late'
+      ? ` Its time is ${timestampMs}. Its window closed at ${reason.windowEndMs + reason.graceMs}, and the stream time is ${reason.streamTimeMs}.`
+      : ''
+  return `${DROP_TEXTS[reason.type]}${times}`
 }
 
 /** `message` has the fields and type numbers of ksqlDB's log. `record` is Loupe's addition. */
 function toEntry(
   queryId: string,
   { stage, step, error, part: target, origin, keyBytes, valueBytes }: RecordError,
-  time: number,
 ) {
-  const errorMessage = describeError(error).slice(0, MAX_MESSAGE_LENGTH)
+  const toText = (each: unknown) => describeError(each).slice(0, MAX_MESSAGE_LENGTH)
+  const errorMessage = toText(error)
+  const cause = [toText(fieldsOf(error)['cause'] ?? error)]
   const [key, value] = [keyBytes, valueBytes].map((bytes) => bytes?.toString('base64', 0, MAX_RECORD_BYTES))
   const { topic, partition, offset } = origin
-  const message =
-    stage === 'deserialize'
-      ? {
-          type: 0,
-          deserializationError: { target, errorMessage, recordB64: target === 'key' ? key : value, topic },
-        }
-      : stage === 'serialize'
-        ? { type: 3, serializationError: { target, errorMessage } }
-        : { type: 1, recordProcessingError: { errorMessage } }
+  const processing = { type: 1, recordProcessingError: { errorMessage, cause } }
+  const message = {
+    deserialize: {
+      type: 0,
+      deserializationError: { target, errorMessage, recordB64: target === 'key' ? key : value, cause, topic },
+    },
+    process: processing,
+    reported: processing,
+    write: { type: 2, productionError: { errorMessage } },
+    serialize: { type: 3, serializationError: { target, errorMessage, cause } },
+  }[stage]
   return {
     logger: `processing.${queryId}.${step}`,
     level: 'ERROR',
-    time,
     message,
     record: { topic, partition, offset, key, value },
   }

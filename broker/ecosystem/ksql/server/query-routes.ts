@@ -91,7 +91,7 @@ function toReply(batches: AsyncIterable<readonly string[]>, type: string): HttpR
     }
     if (type !== DELIMITED) yield separator === '[' ? '[]\n' : ']\n'
   }
-  return { headers: { 'content-type': type }, body: body() }
+  return { headers: { 'content-type': type }, body: body(), hasFramePerLine: type === DELIMITED }
 }
 
 function createRowWriter({ columns }: RowSource): (row: ResultRow) => string {

@@ -2,6 +2,7 @@
 import type { RunOptions } from '../../streams/index.ts'
 import type { Properties } from '../engine/index.ts'
 import { suggestName } from '../language/suggest-name.ts'
+import { REPARTITION_SETTING } from '../plan/plan-source.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 
 /** Each setting with its values. The first is the default. */
@@ -14,6 +15,8 @@ const NUMBERS = {
   'commit.interval.ms': { fallback: 100, min: 1, max: 30_000 },
   'cache.max.bytes.buffering': { fallback: 10_000_000, min: 0, max: Number.MAX_SAFE_INTEGER },
   'statestore.cache.max.bytes': { fallback: 10_000_000, min: 0, max: Number.MAX_SAFE_INTEGER },
+  'max.task.idle.ms': { fallback: 500, min: -1, max: Number.MAX_SAFE_INTEGER },
+  [REPARTITION_SETTING]: { fallback: 0, min: 0, max: 10_000 },
   /** How long a pull query waits until its table has the records that were written before it. */
   'loupe.pull.catch.up.ms': { fallback: 0, min: 0, max: 60_000 },
 } as const
@@ -34,7 +37,10 @@ export function withSetting(properties: Properties, fullName: string, value: unk
   const range = Object.entries(NUMBERS).find(([each]) => each === name)?.[1]
   if (choices?.includes(text.toLowerCase()) === false)
     throw new KsqlError(`${name} must be one of ${choices.join(', ')}.`)
-  if (range !== undefined && !(/^\d+$/.test(text) && Number(text) >= range.min && Number(text) <= range.max))
+  if (
+    range !== undefined &&
+    !(/^-?\d+$/.test(text) && Number(text) >= range.min && Number(text) <= range.max)
+  )
     throw new KsqlError(`${name} must be a whole number from ${range.min} to ${range.max}.`)
   // Scripts for ksqlDB set many properties of its server and its clients, so only a near miss is refused.
   const hint =
@@ -56,6 +62,7 @@ export function toRunOptions(properties: Properties) {
     startAt: properties['auto.offset.reset'] === 'earliest' ? 'earliest' : 'latest',
     guarantee: properties['processing.guarantee'] === 'at_least_once' ? 'at-least-once' : 'exactly-once',
     commitIntervalMs: readNumber(properties, 'commit.interval.ms'),
+    maxIdleMs: Math.max(0, readNumber(properties, 'max.task.idle.ms')),
     isCacheEnabled:
       readNumber(properties, 'cache.max.bytes.buffering') *
         readNumber(properties, 'statestore.cache.max.bytes') >

@@ -1,19 +1,15 @@
 /** Reads topics without a stream: for PRINT, and to find their columns. */
 import type { ConsumerRecord } from '../../../client/index.ts'
 import { planRanges } from '../../../client/records/plan-ranges.ts'
-import { openSchemaCodec } from '../../../serde/open-schema-codec.ts'
-import type { SchemaCodec } from '../../../serde/schema-codec.ts'
-import { readSchemaFrame, type SchemaIdOrGuid } from '../../../serde/schema-frame.ts'
-import { readText } from '../../../serde/text-decoder.ts'
 import type { StatementOf } from '../language/ast.ts'
 import { suggestName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { BIGINT, INTEGER, STRING, TIMESTAMP } from '../types/sql-type.ts'
 import type { KsqlServer } from './ksql-server.ts'
+import { createPrintDecoder } from './print-decoder.ts'
 import { ErrorTally } from './processing-log.ts'
 import { HEARTBEAT_MS, type ResultRow, type RowSource } from './row-source.ts'
 
-const MAX_CODECS = 100
 const SAMPLE_RECORDS = 200
 const SAMPLE_PARTITIONS = 16
 
@@ -34,24 +30,7 @@ export async function openPrint(
   const { fromBeginning, interval, limit } = statement
   const topic = statement.topic.text
   const ranges = await findRanges(server, topic)
-  const codecs = new Map<SchemaIdOrGuid, SchemaCodec | null>()
-  const decode = async (bytes: Buffer | null): Promise<string | null> => {
-    if (bytes === null) return null
-    const frame = readSchemaFrame(bytes)
-    try {
-      if (frame !== null && !codecs.has(frame.key) && codecs.size < MAX_CODECS) {
-        codecs.set(frame.key, null)
-        const schema = await server.registry.findById(frame.key)
-        codecs.set(frame.key, schema && openSchemaCodec(schema))
-      }
-      const codec = frame && codecs.get(frame.key)
-      if (frame && codec) return codec.decode(bytes.subarray(frame.sizeBytes))
-    } catch {
-      // Bytes that only look like a record with a schema are printed as they are.
-    }
-    const text = readText(bytes)
-    return typeof text === 'string' ? text : `0x${bytes.toString('hex')}`
-  }
+  const decode = createPrintDecoder(server, topic)
   let readCount = 0
   async function* batches() {
     const consumer = server.parts.client.consumer({ isolation: 'readCommitted', autoOffsetReset: 'earliest' })
@@ -68,8 +47,8 @@ export async function openPrint(
           if (rows.length === remainingCount || readCount++ % (interval ?? 1) !== 0) continue
           const values = [
             Number(record.timestampMs),
-            await decode(record.key),
-            await decode(record.value),
+            await decode(record.key, 'key'),
+            await decode(record.value, 'value'),
             record.partition,
             record.offset,
           ]
@@ -92,6 +71,7 @@ export async function openPrint(
     batches: batches(),
     errors,
     readCount: () => readCount,
+    warnings: () => [],
   }
 }
 

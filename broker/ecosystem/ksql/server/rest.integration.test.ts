@@ -55,7 +55,10 @@ it('answers statements, their status and the health check in the shapes of ksqlD
     commandId: 'stream/`PLAYS`/create',
     commandStatus: { status: 'SUCCESS' },
   })
-  expect(streams.streams).toMatchObject([{ name: 'PLAYS', topic: 'plays', valueFormat: 'JSON' }])
+  expect(streams.streams).toMatchObject([
+    { name: 'KSQL_PROCESSING_LOG' },
+    { name: 'PLAYS', topic: 'plays', valueFormat: 'JSON' },
+  ])
   expect(described.sourceDescription.fields[0]).toMatchObject({
     name: 'SONG',
     type: 'KEY',

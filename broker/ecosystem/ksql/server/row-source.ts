@@ -21,10 +21,8 @@ export interface RowSource {
   readonly batches: AsyncIterable<readonly ResultRow[]>
   readonly errors: ErrorTally
   readonly readCount: () => number
-  /** Says which service the query is waiting for, if any. */
-  readonly waitingFor?: () => string | null
-  /** A query that fills the source of a pull query, and did not catch up before the rows were read. */
-  readonly laggingQueryId?: string | null
+  /** Why the result may be incomplete. */
+  readonly warnings: () => readonly string[]
 }
 
 /** Keeps each message to a client small. */

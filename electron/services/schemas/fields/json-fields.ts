@@ -92,7 +92,7 @@ class PropertyCollector {
     const describeNestedType = (value: JsonValue | undefined) =>
       this.#describeType({ schema: isJsonObject(value) ? value : {}, document }, depth + 1)
     if (Array.isArray(schema['enum'])) {
-      const values = schema['enum'].map(stringifyExactly)
+      const values = schema['enum'].map((value) => stringifyExactly(value))
       return { ...typeInfoFromText(`enum of ${values.length}`), signature: `enum ${values.join(', ')}` }
     }
     if (schema['const'] !== undefined) return typeInfoFromText(`always ${stringifyExactly(schema['const'])}`)

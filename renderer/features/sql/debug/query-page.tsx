@@ -29,6 +29,8 @@ import { asReplacement, useCatalogActions } from '../streaming/use-catalog-actio
 import { newDryRunLink } from './dry-run-tabs.ts'
 import { PERIODS, QueryOverview } from './query-overview.tsx'
 import '../sql.css'
+import type { MenuAction } from '../../../ui/menu.tsx'
+import { QueryNotices, ReprocessButton } from '../streaming/query-notices.tsx'
 
 const POLL_INTERVAL_MS = 2_000
 
@@ -102,7 +104,7 @@ export function QueryPage() {
     running: `Running for ${formatDuration(Math.max(1_000, Math.floor((dataUpdatedAt - (startedAtMs ?? 0)) / 1_000) * 1_000))}`,
     ...(restoredCount > 0 && { starting: `Restoring: ${plural(restoredCount, 'record')}` }),
   }
-  const notice = query.problem ?? ((actionError ?? error) && errorMessage(actionError ?? error))
+  const notice = (actionError ?? error) && errorMessage(actionError ?? error)
   return (
     <Page
       title={query.sink ?? queryId}
@@ -151,6 +153,7 @@ export function QueryPage() {
         </>
       }
     >
+      <QueryNotices query={query} actions={actions} />
       {notice && (
         <p className="notice-strip" role="alert">
           {notice}
@@ -171,7 +174,7 @@ export function QueryPage() {
           />
         )}
         {(view === 'versions' || (view === 'overview' && data.stages.length === 0)) && (
-          <Versions versions={versions} />
+          <Versions versions={versions} actions={actions} />
         )}
       </TabPanel>
       {isFlinkOpen && (
@@ -186,7 +189,13 @@ export function QueryPage() {
 }
 
 /** Shows each statement with its changes since the one before. */
-function Versions({ versions }: { readonly versions: readonly string[] }) {
+function Versions({
+  versions,
+  actions,
+}: {
+  readonly versions: readonly string[]
+  readonly actions: readonly MenuAction[]
+}) {
   const [choice, setChoice] = useState<string | null>(null)
   const index = Number(choice ?? versions.length - 1)
   const options = versions.map((_, position) => ({
@@ -203,6 +212,7 @@ function Versions({ versions }: { readonly versions: readonly string[] }) {
           options={options}
           onChange={setChoice}
         />
+        {versions.length > 1 && <ReprocessButton actions={actions} />}
       </div>
       <CodeEditor
         label="Statement"

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { memo } from 'react'
+import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
 import type { KsqlSource } from '#contract/ksql'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
@@ -8,7 +9,6 @@ import { asStringList, asText } from '../../../lib/local-store.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
 import { FilterBox } from '../../../ui/filter-box.tsx'
 import { NameTree, type TreeRow } from '../name-tree.tsx'
-import { quoteName } from './streaming-completion.ts'
 
 interface SourcesTreeProps {
   /** What a topic becomes: a stream, or a table of Flink. */

@@ -40,7 +40,7 @@ function textColumn<Row>(header: string, width: number, textOf: (row: Row) => st
 
 function numberColumn(
   header: string,
-  field: 'recordsPerSec' | 'lagRecords' | 'stateBytes' | 'errorCount',
+  field: 'recordsPerSec' | 'lagRecords' | 'stateBytes' | 'errorCount' | 'lateCount',
   Value: typeof Count,
 ): Column<KsqlQuery> {
   return {
@@ -72,12 +72,14 @@ export const QUERY_COLUMNS: readonly Column<KsqlQuery>[] = [
     ...numberColumn('State size', 'stateBytes', Bytes),
     hint: 'An estimate of the memory for tables, windows and joins',
   },
+  { ...numberColumn('Late', 'lateCount', Count), hint: 'Records dropped as late since the query started' },
   { ...numberColumn('Errors', 'errorCount', Count), hint: 'Errors in records since the query started' },
   {
     ...textColumn<KsqlQuery>(
       'Flow or failure',
       240,
-      ({ problem, sources, sink }) => problem ?? `${sources.join(', ')} → ${sink ?? 'its state'}`,
+      ({ problem, warnings, sources, sink }) =>
+        problem ?? warnings[0] ?? `${sources.join(', ')} → ${sink ?? 'its state'}`,
     ),
     isFlexible: true,
   },

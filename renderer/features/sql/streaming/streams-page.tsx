@@ -27,6 +27,7 @@ import { RecordErrors } from './streaming-results.tsx'
 import { QUERY_COLUMNS, SOURCE_COLUMNS } from './streams-columns.tsx'
 import { useCatalogActions } from './use-catalog-actions.ts'
 import '../sql.css'
+import { QueryNotices } from './query-notices.tsx'
 
 const POLL_INTERVAL_MS = 2_000
 
@@ -172,7 +173,7 @@ function Details({
           </Button>
         ))}
       </div>
-      {isQuery && object.problem !== null && <p className="notice-strip">{object.problem}</p>}
+      {isQuery && <QueryNotices query={object} />}
       {isQuery && <RecordErrors {...object} />}
       <CodeEditor label="Statement" language="sql" wrapsLines value={object.sql} />
     </section>

@@ -1,5 +1,6 @@
 /** What the user can do with a stream, a table or a persistent query. */
 import { useMutation } from '@tanstack/react-query'
+import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
 import { AppError } from '#contract/errors'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 import { useClient } from '../../../bridge/client-context.tsx'
@@ -9,7 +10,8 @@ import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import type { MenuAction } from '../../../ui/menu.tsx'
 import { newQueryLink } from '../query-tabs.ts'
-import { quoteName } from './streaming-completion.ts'
+
+export const REPROCESS_LABEL = 'Process again from the beginning…'
 
 /** Turns the CREATE statement of something that exists into one that replaces it. */
 export function asReplacement(sql: string): string {
@@ -94,6 +96,17 @@ export function useCatalogActions(refresh: () => unknown) {
             'The query continues at the next record.',
           )
         : change('Pause', `PAUSE ${id}`, 'The query keeps its state and its position.'),
+      row.sink === null || /^INSERT/i.test(row.sql)
+        ? change(
+            REPROCESS_LABEL,
+            `REPROCESS ${id}`,
+            'The query forgets its state, and reads its sources again. The records that it has written stay, and are written again.',
+          )
+        : change(
+            REPROCESS_LABEL,
+            `REPROCESS ${id} DELETE TOPIC`,
+            `The topic of ${row.sink} is deleted, and so are those of the queries that follow it. They are filled again from the records that the sources still have. There is no undo.`,
+          ),
       change(
         'Terminate…',
         `TERMINATE ${id}`,

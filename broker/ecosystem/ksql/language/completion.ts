@@ -1,16 +1,14 @@
-/** Completion and hover text for the streaming engine. */
-import { RESERVED_WORDS } from '#broker/ecosystem/ksql/language/token-reader'
-import { tokenize } from '#broker/ecosystem/ksql/language/tokens'
-import type { KsqlSource } from '#contract/ksql'
-import type { SqlFunction } from '#contract/sql'
-import type { Suggestion, Suggestions } from '../../../ui/code-editor/code-editor-props.ts'
+/** Completion and hover text for the editor and the shell. */
+
+import { quoteName } from './suggest-name.ts'
+import { tokenize } from './tokens.ts'
 
 const KEYWORDS =
   `SELECT,FROM,WHERE,GROUP BY,PARTITION BY,HAVING,EMIT CHANGES,EMIT FINAL,LIMIT,JOIN,LEFT JOIN,FULL JOIN,WITHIN,ON,AS,AND,OR,NOT,IN,
   IS NULL,LIKE,BETWEEN,CASE,WHEN,THEN,ELSE,END,CAST,WINDOW TUMBLING,WINDOW HOPPING,WINDOW SESSION,SIZE,ADVANCE BY,GRACE PERIOD,
   RETENTION,SECONDS,MINUTES,HOURS,DAYS,CREATE STREAM,CREATE TABLE,CREATE OR REPLACE,INSERT INTO,VALUES,WITH,KEY,PRIMARY KEY,
   KAFKA_TOPIC,KEY_FORMAT,VALUE_FORMAT,PARTITIONS,DROP STREAM,DROP TABLE,DELETE TOPIC,SHOW STREAMS,SHOW TABLES,SHOW QUERIES,SHOW TOPICS,
-  DESCRIBE,EXPLAIN,PRINT,TERMINATE,PAUSE,RESUME,STRING,BIGINT,INTEGER,DOUBLE,DECIMAL,BOOLEAN,TIMESTAMP,ARRAY,MAP,STRUCT`.split(
+  DESCRIBE,EXPLAIN,PRINT,TERMINATE,PAUSE,RESUME,REPROCESS,STRING,BIGINT,INTEGER,DOUBLE,DECIMAL,BOOLEAN,TIMESTAMP,ARRAY,MAP,STRUCT`.split(
     /,\s*/,
   )
 
@@ -22,24 +20,28 @@ const PSEUDO_COLUMNS = new Map([
   ['WINDOWEND', 'The end of the window, in milliseconds since 1970.'],
 ])
 
+/** The names that a statement can use. */
 export interface StreamingVocabulary {
-  readonly sources: readonly KsqlSource[]
-  readonly functions: readonly SqlFunction[]
+  readonly sources: readonly {
+    readonly name: string
+    readonly kind: string
+    readonly topic: string
+    readonly columns: readonly { readonly name: string; readonly type: string }[]
+  }[]
+  readonly functions: readonly {
+    readonly name: string
+    readonly signature: string
+    readonly description: string
+  }[]
   /** The statement at the cursor. */
   readonly statement: string
 }
 
-/** Unquoted names become upper case, so any other name needs backticks. */
-export function quoteName(name: string): string {
-  return /^[A-Z_][A-Z\d_]*$/.test(name) && !RESERVED_WORDS.has(name)
-    ? name
-    : `\`${name.replaceAll('`', '``')}\``
-}
-
-export function suggestStreaming(vocabulary: StreamingVocabulary, line: string, caret: number): Suggestions {
+/** Returns the range of the word at the caret, and all that could stand there. */
+export function suggestStreaming(vocabulary: StreamingVocabulary, line: string, caret: number) {
   const before = line.slice(0, caret)
   const [, qualifier, word = ''] = /(?:(\w+)\.)?(\w*)$/.exec(before) ?? []
-  const suggestion = (label: string, detail: string): Suggestion => ({ label, detail, insertText: label })
+  const suggestion = (label: string, detail: string) => ({ label, detail, insertText: label })
   const range = { start: caret - word.length, end: caret }
   // Enter would replace a new name with a suggestion.
   if (
@@ -65,6 +67,7 @@ export function suggestStreaming(vocabulary: StreamingVocabulary, line: string, 
   return { ...range, items: [...new Map(columns).values(), ...(qualifier === undefined ? others : [])] }
 }
 
+/** Returns the lines that explain a column, a source or a function. */
 export function describeStreamingWord(vocabulary: StreamingVocabulary, word: string): string[] {
   const name = word.toUpperCase()
   const columns = findSources(vocabulary).flatMap(({ source }) =>

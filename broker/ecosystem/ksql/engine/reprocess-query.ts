@@ -1,0 +1,80 @@
+/** REPROCESS, which lets a query read its sources again from the beginning, with empty state. */
+import type { StatementOf } from '../language/ast.ts'
+import type { Properties } from '../plan/plan-context.ts'
+import { REPARTITION_SETTING } from '../plan/plan-source.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import type { CatalogReader, PersistentQuery } from './catalog.ts'
+import type { CatalogChange } from './command.ts'
+import type { StatementContext, StatementEffect } from './statement-effect.ts'
+
+/** @throws KsqlError */
+export async function reprocessQuery(
+  { queryId, deletesTopic }: StatementOf<'reprocessQuery'>,
+  context: StatementContext,
+): Promise<StatementEffect> {
+  const first = context.catalog.getQuery(queryId)
+  const { queries, topics } = deletesTopic
+    ? findDependents(context.catalog, first)
+    : { queries: [first], topics: [] }
+  const changes: CatalogChange[] = []
+  for (const query of queries)
+    changes.push({
+      type: 'restartQuery',
+      id: query.id,
+      properties: await settingsFor(query, { ...context, topics }),
+    })
+  const ids = queries.map(({ id }) => id)
+  const outcome =
+    topics.length > 0
+      ? ` The old results in ${topics.join(', ')} are deleted.`
+      : first.kind === 'SOURCE_TABLE'
+        ? ''
+        : ' The old results stay in the topic, and the new ones follow them.'
+  return {
+    message: `Processing again from the beginning: ${ids.join(', ')}.${outcome}`,
+    changes,
+    reset: { queryIds: ids, topics },
+  }
+}
+
+/** Every query that reads or writes a deleted topic must start again too, or it would lose records or count them twice. */
+function findDependents(catalog: CatalogReader, first: PersistentQuery) {
+  const queries = new Set([first])
+  const topics = new Set<string>()
+  for (const { id, kind, sink } of queries) {
+    const target = catalog.sources.get(sink)
+    if (kind === 'SOURCE_TABLE' || target === undefined) continue
+    if (catalog.creatorOf(sink) === undefined)
+      throw new KsqlError(
+        `${id} writes to the topic ${target.topic}, which can have records of other writers, so it is not deleted. ${id === first.id ? 'Leave out DELETE TOPIC' : `Terminate ${id} first`}.`,
+      )
+    topics.add(target.topic)
+    for (const { name, topic } of catalog.sources.values())
+      if (topic === target.topic)
+        for (const user of [...catalog.writersOf(name), ...catalog.readersOf(name)]) queries.add(user)
+  }
+  return { queries: [...catalog.queries.values()].filter((query) => queries.has(query)), topics: [...topics] }
+}
+
+/** After partitions were added, a key is in two of them. The sides of a join can also have different partitioners. */
+async function settingsFor(
+  query: PersistentQuery,
+  { catalog, environment, topics }: StatementContext & { readonly topics: readonly string[] },
+): Promise<Properties> {
+  if (query.plan === null) throw new KsqlError(`The query ${query.id} cannot run: ${query.planError}`)
+  let partitionCount = 0
+  let mayBeMisplaced = query.sources.length > 1
+  for (const source of query.sources.flatMap((name) => catalog.sources.get(name) ?? [])) {
+    const facts = topics.includes(source.topic) ? source : await environment.describeTopic(source.topic)
+    if (facts === null)
+      throw new KsqlError(`The topic ${source.topic}, which ${query.id} reads, does not exist.`)
+    partitionCount = Math.max(partitionCount, facts.partitionCount)
+    mayBeMisplaced ||= facts.partitionCount !== source.partitionCount
+  }
+  const hasState = query.plan.topology.describe().stores.length > 0
+  return {
+    ...query.properties,
+    'auto.offset.reset': 'earliest',
+    ...(hasState && mayBeMisplaced && { [REPARTITION_SETTING]: partitionCount }),
+  }
+}

@@ -1,0 +1,128 @@
+/** What a server does and says when records are lost, or results must be computed again. */
+import http2 from 'node:http2'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '../../../index.ts'
+
+const SETTINGS = { 'auto.offset.reset': 'earliest', 'loupe.pull.catch.up.ms': 20_000, 'max.task.idle.ms': 50 }
+let cluster: RunningCluster
+let client: KafkaClient
+
+const post = async (route: string, body: object) =>
+  (await fetch(`${cluster.ksql}${route}`, { method: 'POST', body: JSON.stringify(body) })).text()
+const ksql = (text: string) => post('/ksql', { ksql: text, streamsProperties: SETTINGS })
+const create = async (text: string): Promise<string> =>
+  JSON.parse(await ksql(text)).at(-1).commandStatus.queryId
+const select = async (sql: string) =>
+  (await post('/query-stream', { sql, properties: SETTINGS })).trim().split('\n').slice(1).sort().join(' ')
+const declare = (name: string, partitionCount = 1) =>
+  `CREATE STREAM ${name} (k STRING KEY, n BIGINT) WITH (KAFKA_TOPIC = '${name}', VALUE_FORMAT = 'JSON', PARTITIONS = ${partitionCount});`
+const send = (topic: string, partition: number, n: number) =>
+  client.producer().send({ topic, partition, key: Buffer.from('a'), value: Buffer.from(`{"n":${n}}`) })
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1, profile: 'fast', ksql: true })
+  client = new KafkaClient({
+    bootstrapServers: [cluster.bootstrap],
+    clientId: 'test',
+    runtime: systemRuntime,
+  })
+})
+afterAll(async () => {
+  await client.close()
+  await cluster.stop()
+})
+
+it('has a processing log from the start, and tells of late and refused records', async () => {
+  expect(
+    await post('/query-stream', {
+      sql: 'SELECT message->deserializationError->cause FROM ksql_processing_log;',
+    }),
+  ).toContain('ARRAY<STRING>')
+  expect([...(await client.metadata({ fresh: true })).topics.keys()].join()).not.toContain('ksql')
+  const entries = select(
+    'SELECT level, message->type, record->offset FROM ksql_processing_log EMIT CHANGES LIMIT 2;',
+  )
+  await ksql(`${declare('taps').replace(');', ", TIMESTAMP = 'n');")}
+    CREATE TABLE minutes AS SELECT k, COUNT(*) AS c FROM taps WINDOW TUMBLING (SIZE 1 MINUTE, GRACE PERIOD 0 SECONDS) GROUP BY k;`)
+  const startMs = Math.floor(Date.now() / 60_000) * 60_000
+  for (const timeMs of [startMs, startMs - 1, 2 * startMs, startMs]) await send('taps', 0, timeMs)
+  expect(await entries).toBe('["ERROR",2,2] ["WARN",1,1]')
+  expect(await select('SELECT c FROM minutes;')).toBe('[2]')
+  expect(await ksql('DESCRIBE minutes EXTENDED;')).toContain('late-records: 1 skipped-records: 1')
+  expect(await select('PRINT MINUTES FROM BEGINNING LIMIT 1;')).toContain(`[a@${startMs}/-]`)
+})
+
+it('computes a corrected query and those that follow it again', async () => {
+  const id = await create(
+    `${declare('sales')} CREATE STREAM large WITH (PARTITIONS = 3, RETENTION_MS = 123456789) AS SELECT * FROM sales WHERE n < 10;`,
+  )
+  await ksql('CREATE TABLE total AS SELECT k, SUM(n) AS n FROM large GROUP BY k;')
+  for (const n of [1, 20, 300]) await send('sales', 0, n)
+  expect(await select('SELECT n FROM total;')).toBe('[1]')
+  expect(
+    await ksql(
+      `CREATE OR REPLACE STREAM large AS SELECT * FROM sales WHERE n > 10; REPROCESS ${id} DELETE TOPIC;`,
+    ),
+  ).toContain('LARGE, TOTAL are deleted')
+  expect(await select('SELECT n FROM total;')).toBe('[320]')
+  expect(await select('SELECT n FROM large;')).toBe('[20] [300]')
+  expect((await client.metadata({ fresh: true })).topics.get('LARGE')?.partitions).toHaveLength(3)
+  const described = await client.admin.describeConfigs(
+    ['LARGE', 'TOTAL'].map((name) => ({ type: 'topic', name })),
+  )
+  expect(
+    described.map(({ configs }) =>
+      ['retention.ms', 'cleanup.policy'].map(
+        (name) => [...configs.values()].find((config) => config.name === name)?.value,
+      ),
+    ),
+  ).toEqual([
+    ['123456789', 'delete'],
+    [expect.any(String), 'compact'],
+  ])
+})
+
+it('does not delete a topic that others write', async () => {
+  const id = await create(`${declare('mine')} ${declare('theirs')} INSERT INTO theirs SELECT * FROM mine;`)
+  expect(await ksql(`REPROCESS ${id} DELETE TOPIC;`)).toContain('records of other writers')
+})
+
+it('sums a key that is in two partitions after partitions were added', async () => {
+  const id = await create(
+    `${declare('grows')} CREATE TABLE sums AS SELECT k, SUM(n) AS n FROM grows GROUP BY k;`,
+  )
+  await send('grows', 0, 1)
+  await client.admin.createPartitions('grows', 2)
+  await expect.poll(() => ksql(`EXPLAIN ${id};`)).toContain('with REPROCESS')
+  await client.metadata({ fresh: true })
+  await send('grows', 1, 20)
+  await ksql(`REPROCESS ${id} DELETE TOPIC;`)
+  expect(await select('SELECT n FROM sums;')).toBe('[21]')
+})
+
+it('warns of a joined topic with another partitioner, and repairs the join', async () => {
+  const id = await create(
+    `${declare('l', 2)} ${declare('r', 2)} CREATE STREAM pairs AS SELECT l.k, l.n + r.n AS n FROM l JOIN r WITHIN 1 HOUR ON l.k = r.k;`,
+  )
+  await Promise.all([send('l', 0, 1), send('r', 1, 20)])
+  await expect.poll(() => ksql(`EXPLAIN ${id};`)).toContain('not partitioned by murmur2')
+  await ksql(`REPROCESS ${id} DELETE TOPIC;`)
+  expect(await select('SELECT n FROM pairs;')).toBe('[21]')
+})
+
+it('sends final counts from the cache, each row in its own frame', async () => {
+  await ksql(declare('votes'))
+  for (const n of [1, 1, 1, 2, 2]) await send('votes', 0, n)
+  const session = http2.connect(cluster.ksql ?? '')
+  const request = session.request({ ':method': 'POST', ':path': '/query-stream' })
+  const chunks: string[] = []
+  request.on('data', (chunk) => chunks.push(String(chunk)))
+  request.end(
+    JSON.stringify({
+      sql: 'SELECT n, COUNT(*) FROM votes GROUP BY n EMIT CHANGES LIMIT 2;',
+      properties: SETTINGS,
+    }),
+  )
+  await expect.poll(() => chunks.slice(1)).toEqual(['[1,3]\n', '[2,2]\n'])
+  session.close()
+})

@@ -1,0 +1,46 @@
+/** Says why the result of a query can be incomplete, in the words of streaming SQL. */
+import type { RunMetrics, StreamsError } from '../../streams/index.ts'
+import { REPARTITION_SETTING } from '../plan/plan-source.ts'
+
+/** Counts start when the query does. */
+export type QueryNotices = Pick<RunMetrics, 'lateCount' | 'skippedCount' | 'warnings' | 'awaitedPartitions'>
+
+const isAboutPartitioner = (warning: string) => warning.includes('murmur2')
+
+/** A query that does not run has no metrics. */
+export function toNotices(metrics: RunMetrics | null): QueryNotices {
+  const { lateCount = 0, skippedCount = 0, warnings = [], awaitedPartitions = [] } = metrics ?? {}
+  const advice = ` REPROCESS does that for a persistent query, and SET '${REPARTITION_SETTING}' = '4' for a new one.`
+  return {
+    lateCount,
+    skippedCount,
+    awaitedPartitions,
+    warnings: warnings.map((text) => (isAboutPartitioner(text) ? text + advice : text)),
+  }
+}
+
+/** True if a joined topic has another partitioner. */
+export function hasMisplacedKeys(metrics: RunMetrics | null): boolean {
+  return metrics?.warnings.some(isAboutPartitioner) ?? false
+}
+
+/** Replaces the library's advice after a change of partitions. */
+export function describeFailure(error: StreamsError | null | undefined): string | undefined {
+  if (error?.code !== 'not-co-partitioned') return error?.message
+  return `${error.message.replace(/\. [^.]+$/, '')}. Process the query again from the beginning, with REPROCESS.`
+}
+
+/** Returns one sentence for each thing that affects the result. */
+export function describeLosses(
+  { lateCount, skippedCount, warnings }: QueryNotices,
+  subject: string,
+): string[] {
+  const records = (count: number) => (count === 1 ? '1 record' : `${count} records`)
+  return [
+    ...(lateCount > 0 ? [`${subject} has dropped ${records(lateCount)} as late.`] : []),
+    ...(skippedCount > 0
+      ? [`${subject} has skipped ${records(skippedCount)} with an error, or without a key or a time.`]
+      : []),
+    ...warnings,
+  ]
+}

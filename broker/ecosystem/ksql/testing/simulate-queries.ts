@@ -1,0 +1,204 @@
+/** Runs a generated case on the real runner and real brokers, under virtual time, with slow links, kills and a second process. */
+import type { KafkaClient } from '../../../client/index.ts'
+import { findUnhealthyPart } from '../../../testing/simulation/checks/final-checks.ts'
+import { chooseScenario } from '../../../testing/simulation/scenario.ts'
+import { SimulatedCluster } from '../../../testing/simulation/simulated-cluster.ts'
+import { ClientMachine } from '../../../testing/simulation/workloads/client-machine.ts'
+import { SimulatedDisk } from '../../../testing/simulation/world/simulated-disk.ts'
+import type { World } from '../../../testing/simulation/world/world.ts'
+import { type RunOptions, StreamsRunner, type Topology } from '../../streams/index.ts'
+import type { Properties } from '../engine/index.ts'
+import { isCatalogStatement, KsqlEngine, MemoryCluster } from '../engine/index.ts'
+import { parseStatement } from '../language/parse-statement.ts'
+import { REPARTITION_SETTING } from '../plan/plan-source.ts'
+import { type CaseRow, type QueryCase, TOPICS } from './query-cases.ts'
+
+const MAX_RUN_MS = 300_000
+/** After the expected result has appeared, this much time is left for a wrong row to follow. */
+const AFTERMATH_MS = 700
+
+/** Returns the sorted rows of the result, once they are the expected ones or the time is over. */
+export async function simulateQueries(
+  world: World,
+  queryCase: QueryCase,
+  expectedRows: readonly string[],
+): Promise<string[]> {
+  const scenario = {
+    ...chooseScenario(world.dice.fork()),
+    brokerCount: 3,
+    controllerCount: 1,
+    isCombined: true,
+    storage: 'keep',
+    syncsEveryWrite: false,
+    replicaFetchBytes: 1_000_000,
+  } as const
+  const cluster = new SimulatedCluster(world, scenario)
+  const partitionCount = world.dice.pick([1, 2, 4, 4, 6])
+  const isScattered = world.dice.chance(0.15)
+  const topologies = await compile(queryCase, partitionCount, isScattered ? { [REPARTITION_SETTING]: 3 } : {})
+  let rows: string[] | null = null
+  world.director.spawn(async () => {
+    for (const node of cluster.nodes) node.start()
+    await cluster.eventually('the cluster starts', () => findUnhealthyPart(cluster))
+    // The checks of the brokers after each event would take most of the time.
+    for (const node of cluster.nodes) node.inspect = () => {}
+    const client = cluster.connect(world.director)
+    const names = new Set(
+      topologies.flatMap((topology) => [
+        ...topology.describe().sourceTopics,
+        ...topology.describe().sinkTopics,
+      ]),
+    )
+    await client.admin.createTopics(
+      [...names].map((name) => ({ name, partitionCount, replicationFactor: 1 })),
+    )
+    const [first = [], second = []] = queryCase.loads.map((load) =>
+      load.filter(({ topic }) => names.has(topic)),
+    )
+    await write(client, first, isScattered ? partitionCount : null)
+    const machines = createMachines(cluster, topologies)
+    await Promise.all([
+      world.director
+        .sleep(world.dice.below(2_500))
+        .then(() => write(client, second, isScattered ? partitionCount : null)),
+      ...machines.map(({ disturb }) => disturb()),
+    ])
+    const result = await readResult(world, client, {
+      expectedRows,
+      isTable: queryCase.statements.at(-1)?.startsWith('CREATE TABLE') === true,
+    })
+    for (const { machine } of machines) machine.end()
+    await client.close()
+    for (const node of cluster.nodes) node.stop({ checksLeaks: false })
+    await cluster.eventually(
+      'a clean stop ends',
+      () => cluster.nodes.find(({ isStopping }) => isStopping)?.host,
+    )
+    rows = result
+  })
+  await world.scheduler.runUntil(() => rows !== null)
+  return rows ?? []
+}
+
+async function compile(
+  { statements }: QueryCase,
+  partitionCount: number,
+  properties: Properties,
+): Promise<Topology[]> {
+  const engine = new KsqlEngine(new MemoryCluster())
+  const sources = TOPICS.map(
+    (
+      name,
+    ) => `CREATE ${name < 't' ? `STREAM ${name} (id STRING` : `TABLE ${name} (id STRING PRIMARY`} KEY, g STRING, v INT)
+      WITH (KAFKA_TOPIC='${name}', VALUE_FORMAT='JSON', PARTITIONS=${partitionCount})`,
+  )
+  for (const { statement, text } of [...sources, ...statements].map((sql) => parseStatement(sql)))
+    if (isCatalogStatement(statement)) await engine.execute({ statement, text }, properties)
+  return [...engine.catalog.queries.values()].flatMap(({ plan }) => plan?.topology ?? [])
+}
+
+/** Small batches let the size of a fetch matter. With `scatterCount`, the partitions of the streams have nothing to do with their keys. */
+async function write(
+  client: KafkaClient,
+  rows: readonly CaseRow[],
+  scatterCount: number | null,
+): Promise<void> {
+  const producer = client.producer({ batchBytes: 600 })
+  await Promise.all(
+    rows.map(({ topic, id, g, v, ts }) =>
+      producer.send({
+        topic,
+        key: Buffer.from(id),
+        value: g === null ? null : Buffer.from(JSON.stringify({ g, v })),
+        timestampMs: ts,
+        ...(scatterCount !== null && topic < 't' && { partition: Math.abs(v) % scatterCount }),
+      }),
+    ),
+  )
+  await producer.close()
+}
+
+/** A chain runs in one process, as on a server. A transient run, like a push query, does not survive a restart. */
+function createMachines(cluster: SimulatedCluster, topologies: readonly Topology[]) {
+  const { world } = cluster
+  const { dice, director, network } = world
+  const isTransient = topologies.length === 1 && dice.chance(0.15)
+  const hosts = ['app-1', 'app-2'].slice(0, isTransient || topologies.length > 1 ? 1 : dice.pick([1, 2, 2]))
+  const options = {
+    commitIntervalMs: dice.pick([20, 100, 300]),
+    isCacheEnabled: dice.chance(0.7),
+    sessionTimeoutMs: 1_500,
+    replicationFactor: 1,
+    stateDirectory: '/state',
+    ...(isTransient && { transient: {} }),
+  } satisfies Partial<RunOptions>
+  return hosts.map((host) => {
+    for (const broker of cluster.brokers) {
+      const maxDelayMs = dice.pick([0, 10, 80])
+      network.addFault({
+        affects: (from, to) => from === broker.host && to === host,
+        delayMs: () => dice.next() * maxDelayMs,
+      })
+    }
+    const disk = new SimulatedDisk()
+    let runners: StreamsRunner[] = []
+    const machine = new ClientMachine(cluster, host, async ({ client, owner }) => {
+      const openConsumer = client.consumer.bind(client)
+      const partitionFetchMaxBytes = dice.pick([700, 700, 3_000, 1_000_000])
+      client.consumer = (consumerOptions) => openConsumer({ ...consumerOptions, partitionFetchMaxBytes })
+      runners = topologies.map(
+        (topology, index) =>
+          new StreamsRunner(topology, {
+            ...options,
+            client,
+            applicationId: `query-${index}`,
+            instanceId: host,
+            runtime: { clock: owner, random: owner.dice, disk: disk.viewOf(owner) },
+            logger: world.loggerOf(owner),
+            writersCompleteAtMs: (topic) =>
+              topic === 'MIDDLE' ? (runners[0]?.completeAtMs() ?? null) : null,
+            onStateChange: (_, error) => error && owner.onUncaught(error),
+          }),
+      )
+      await Promise.all(runners.map((runner) => runner.start()))
+      await new Promise(() => {})
+    })
+    const disturb = async () => {
+      await director.sleep(dice.pick([0, 0, 600]))
+      machine.start()
+      for (let count = isTransient ? 0 : dice.below(3); count > 0; count -= 1) {
+        await director.sleep(dice.spread(150, 2_500))
+        if (dice.chance(0.3)) await Promise.all(runners.map((runner) => runner.stop()))
+        machine.kill()
+        await director.sleep(dice.spread(10, 2_500))
+        machine.start()
+      }
+    }
+    return { machine, disturb }
+  })
+}
+
+async function readResult(
+  world: World,
+  client: KafkaClient,
+  { expectedRows, isTable }: { readonly expectedRows: readonly string[]; readonly isTable: boolean },
+): Promise<string[]> {
+  const rows = new Map<string | number | undefined, string>()
+  const consumer = client.consumer({ isolation: 'readCommitted' })
+  const partitions = (await client.metadata({ topics: ['RESULT'] })).topics.get('RESULT')?.partitions ?? []
+  consumer.assign(partitions.map(({ partition }) => ({ topic: 'RESULT', partition, offset: 'earliest' })))
+  for (let endMs = world.nowMs + MAX_RUN_MS, changedAtMs = world.nowMs; world.nowMs < endMs; ) {
+    for (const { key, value } of await consumer.poll({ maxWaitMs: 200 })) {
+      const id = isTable ? key?.toString('hex') : rows.size
+      if (value === null) rows.delete(id)
+      else rows.set(id, Object.values(JSON.parse(value.toString())).join())
+      changedAtMs = world.nowMs
+    }
+    if (
+      world.nowMs - changedAtMs > AFTERMATH_MS &&
+      [...rows.values()].sort().join(' ') === expectedRows.join(' ')
+    )
+      break
+  }
+  return [...rows.values()].sort()
+}

@@ -1,0 +1,48 @@
+import type { KsqlQuery } from '#contract/ksql'
+import { Button } from '../../../ui/button.tsx'
+import type { MenuAction } from '../../../ui/menu.tsx'
+import { REPROCESS_LABEL } from './use-catalog-actions.ts'
+
+const MAX_LISTED_PARTITIONS = 3
+
+/** Says why a persistent query has failed, waits, or can have wrong results. */
+export function QueryNotices({
+  query,
+  actions = [],
+}: {
+  readonly query: KsqlQuery
+  readonly actions?: readonly MenuAction[]
+}) {
+  const { problem, warnings, awaitedPartitions, needsReprocessing } = query
+  const text = [problem ?? [], warnings].flat().join(' ')
+  const awaited = awaitedPartitions
+    .slice(0, MAX_LISTED_PARTITIONS)
+    .map(({ topic, partition }) => `partition ${partition} of ${topic}`)
+  return (
+    <>
+      {text !== '' && (
+        <p className="notice-strip streaming-errors" role="alert">
+          <span className="fill">{text}</span>
+          {needsReprocessing && <ReprocessButton actions={actions} />}
+        </p>
+      )}
+      {awaited.length > 0 && (
+        <p className="notice-strip">
+          The query waits for older records from {awaited.join(', ')}
+          {awaitedPartitions.length > awaited.length ? ' and others' : ''}.
+        </p>
+      )}
+    </>
+  )
+}
+
+export function ReprocessButton({ actions }: { readonly actions: readonly MenuAction[] }) {
+  const action = actions.find(({ id }) => id === REPROCESS_LABEL)
+  return (
+    action && (
+      <Button isSmall disabledReason={action.disabledReason} onClick={action.onSelect}>
+        {action.label}
+      </Button>
+    )
+  )
+}
