@@ -203,17 +203,17 @@ describe('SQL sees', () => {
   })
 })
 
-it('reports the records that an unavailable registry leaves undecoded, and does not reuse that snapshot', async () => {
+it('reports the records that a refusing registry leaves undecoded, and does not reuse that snapshot', async () => {
   const { encode } = await register('stock-key', 'string')
   await createTopic('stock', [{ key: encode('"lamp"'), value: Buffer.from('{"n":1}') }])
   const value = (await register('prices-value', recordOf('Price', { cents: 'int' }))).encode('{"cents":5}')
   await createTopic('prices', [{ value }])
-  const gateway = http.createServer((_, response) => response.writeHead(503, { 'retry-after': '0' }).end())
+  const gateway = http.createServer((_, response) => response.writeHead(403).end())
   await new Promise<void>((resolve) => gateway.listen(0, '127.0.0.1', resolve))
   const schemaRegistry = `http://127.0.0.1:${(gateway.address() as AddressInfo).port}`
   const failingApp = await openSqlFixture({ ...cluster, schemaRegistry })
   try {
-    const notes = [expect.stringMatching(/^1 key of stock cannot be decoded\..*503/)]
+    const notes = [expect.stringMatching(/^1 key of stock cannot be decoded\..*403/)]
     expect(await failingApp.run('FROM stock')).toMatchObject({ notes })
     await failingApp.produce('stock', ['{"n":2}'])
     expect(await failingApp.run('SELECT sum(n) FROM stock', { scope: 'snapshot' })).toMatchObject({

@@ -152,7 +152,7 @@ describe('the catalog', () => {
   })
 
   it('refuses the commands of a later version', async () => {
-    await expect(engine.replay([{ version: 2, sql: '', changes: [] }])).rejects.toThrow('version 2')
+    await expect(engine.replay([{ version: 3, sql: '', changes: [] }])).rejects.toThrow('version 3')
   })
 
   it('gives each step a stable name and its part of the SQL', async () => {
