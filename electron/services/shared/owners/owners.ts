@@ -1,0 +1,160 @@
+/**
+ * Decides which service owns a topic or a group, from the configs of the services and their documented default names.
+ * What has no owner belongs to a user. It does no I/O: `read-owner-facts.ts` reads the facts.
+ */
+import type { ConnectorConfig } from '#contract/connect'
+
+const NOUNS = {
+  kafka: 'Kafka',
+  loupe: 'Loupe',
+  platform: 'the platform',
+  registry: 'the schema registry',
+  connect: 'Kafka Connect',
+  sql: 'streaming SQL',
+  connector: 'the connector',
+  mirror: 'the mirror',
+  query: 'the query',
+  streams: 'the Streams application',
+}
+
+export interface Owner {
+  readonly kind: keyof typeof NOUNS
+  /** Null if only the kind is known. */
+  readonly name: string | null
+  /** True for the state of a service, and false for the records that it writes for others. */
+  readonly isInternal: boolean
+}
+
+export interface OwnerFacts {
+  readonly groups: readonly { readonly groupId: string; readonly protocolType: string }[]
+  /** `writtenTopics` are those that the worker reports for a source connector (KIP-558). */
+  readonly connectors: readonly {
+    readonly name: string
+    readonly config: ConnectorConfig
+    readonly writtenTopics?: readonly string[]
+  }[]
+  /** `name` is that of the stream or table that the query fills. */
+  readonly queries: readonly { readonly id: string; readonly name: string; readonly topic: string | null }[]
+  /** The configs of Connect clusters, which their REST API does not show. */
+  readonly workers: readonly { readonly name: string; readonly config: ConnectorConfig }[]
+}
+
+const DEFAULT_TOPICS: readonly (readonly [RegExp, Owner['kind'], string?])[] = [
+  [
+    /^(_schemas(_acl)?|_schema_encoders|_dek_registry_keys|_exporter_(configs|states)|kafkasql-(journal|snapshots))$/,
+    'registry',
+  ],
+  [/^_(loupe|confluent)-ksql-|ksql_processing_log$/, 'sql'],
+  [/^mm2-.*\.internal$|\.checkpoints\.internal$|^mirrormaker2-cluster-(configs|offsets|status)$/, 'mirror'],
+  [/(^|[._-])connect([._-].*)?[._-](configs?|offsets|status(es)?)$/, 'connect'],
+  [/^strimzi\.cruisecontrol\.|^__(Kafka)?CruiseControl/, 'platform', 'Cruise Control'],
+  [/^__strimzi/, 'platform', 'Strimzi'],
+  [/^_confluent|^confluent-audit-log-events$/, 'platform', 'Confluent'],
+  [/^_redpanda\./, 'platform', 'Redpanda'],
+  [/^_loupe-/, 'loupe'],
+  [/^__/, 'kafka'],
+]
+
+const STREAMS_TOPIC = /.-.+-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$/i
+const STATE_SETTING = /(storage|history(\.internal)?\.kafka|signal\.kafka|control)\.topic$/
+const OUTPUT_SETTING = /(^|\.)topic(\.name)?$/
+
+/** Knows only the default names of the services' own topics, so it needs no request. */
+export function findOwnerByName(topic: string): Owner | null {
+  const [, kind, name = null] = DEFAULT_TOPICS.find(([pattern]) => pattern.test(topic)) ?? []
+  return kind === undefined ? null : { kind, name, isInternal: true }
+}
+
+export function findTopicOwner(topic: string, facts: OwnerFacts): Owner | null {
+  const defaultOwner = findOwnerByName(topic)
+  const query = facts.queries.find(
+    (each) => each.topic === topic || (defaultOwner?.kind === 'sql' && containsId(topic, each.id)),
+  )
+  if (query !== undefined) return { kind: 'query', name: query.name, isInternal: query.topic !== topic }
+  const isNamedIn = (config: ConnectorConfig, setting: RegExp) =>
+    Object.entries(config).some(([key, value]) => value === topic && setting.test(key))
+  const workerName =
+    facts.workers.find(({ config }) => isNamedIn(config, STATE_SETTING))?.name ??
+    facts.groups.find(
+      ({ groupId, protocolType }) =>
+        protocolType === 'connect' &&
+        /^_?(.*)[._-](configs?|offsets?|status(es)?)$/.exec(topic)?.[1] === groupId,
+    )?.groupId
+  if (workerName !== undefined) return { kind: 'connect', name: workerName, isInternal: true }
+  if (defaultOwner !== null) return defaultOwner
+  for (const { name, config, writtenTopics } of facts.connectors) {
+    const isMirror = /Mirror\w+Connector$/.test(config['connector.class'] ?? '')
+    const isInternal = isNamedIn(config, STATE_SETTING)
+    if (
+      isInternal ||
+      isNamedIn(config, OUTPUT_SETTING) ||
+      writtenTopics?.includes(topic) ||
+      hasOutputPrefix(topic, config)
+    )
+      return { kind: isMirror ? 'mirror' : 'connector', name, isInternal }
+  }
+  if (/(^|\.)heartbeats$/.test(topic)) return { kind: 'mirror', name: null, isInternal: true }
+  return STREAMS_TOPIC.test(topic)
+    ? { kind: 'streams', name: findApplicationId(topic, facts), isInternal: true }
+    : null
+}
+
+/** `topics` are all topics of the cluster, which show whether a group is a Streams application. */
+export function findGroupOwner(groupId: string, facts: OwnerFacts, topics: readonly string[]): Owner | null {
+  const toOwner = (kind: Owner['kind'], name: string | null) => ({ kind, name, isInternal: true })
+  const protocolType = facts.groups.find((each) => each.groupId === groupId)?.protocolType
+  if (protocolType === 'connect') return toOwner('connect', groupId)
+  if (protocolType === 'sr') return toOwner('registry', null)
+  const connector = facts.connectors.find(
+    ({ name, config }) => (config['consumer.override.group.id'] ?? `connect-${name}`) === groupId,
+  )
+  if (connector !== undefined) return toOwner('connector', connector.name)
+  if (findOwnerByName(groupId)?.kind === 'sql') {
+    const query = facts.queries.find(({ id }) => containsId(groupId, id))
+    return query === undefined ? toOwner('sql', null) : toOwner('query', query.name)
+  }
+  const isStreams =
+    protocolType === 'streams' ||
+    topics.some(
+      (topic) =>
+        topic.startsWith(groupId) && STREAMS_TOPIC.test(topic) && findApplicationId(topic, facts) === groupId,
+    )
+  return isStreams ? toOwner('streams', groupId) : null
+}
+
+/** For example `the connector orders-cdc`. */
+export function formatOwner({ kind, name }: Owner): string {
+  if (name === null) return NOUNS[kind].replace(/^the (?=mirror|Streams)/, 'a ')
+  return kind === 'platform' ? name : `${NOUNS[kind]} ${name}`
+}
+
+function containsId(name: string, queryId: string): boolean {
+  return `${name}-`.includes(`${queryId}-`)
+}
+
+/** Mirrors, Debezium and the JDBC source name their topics after a prefix. */
+function hasOutputPrefix(topic: string, config: ConnectorConfig): boolean {
+  const { 'connector.class': className = '', 'topic.prefix': prefix = '' } = config
+  if (className.endsWith('MirrorSourceConnector'))
+    return (
+      !config['replication.policy.class']?.includes('Identity') &&
+      topic.startsWith(
+        `${config['source.cluster.alias'] ?? 'source'}${config['replication.policy.separator'] ?? '.'}`,
+      )
+    )
+  return (
+    prefix !== '' &&
+    (className.includes('Jdbc') ? topic.startsWith(prefix) : `${topic}.`.startsWith(`${prefix}.`))
+  )
+}
+
+/** The group of an application that has been stopped for long has expired. */
+function findApplicationId(topic: string, { groups }: OwnerFacts): string | null {
+  return (
+    groups
+      .map(({ groupId }) => groupId)
+      .filter((id) => topic.startsWith(`${id}-`))
+      .sort()
+      .at(-1) ?? null
+  )
+}

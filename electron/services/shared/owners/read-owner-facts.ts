@@ -1,0 +1,66 @@
+/** Reads what `owners.ts` needs. It contacts only the services that the caller passes. */
+import { z } from 'zod'
+import type { KafkaClient } from '#broker'
+import { describeError } from '#broker/base/logger'
+import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import { type ConnectClient, connectorPath } from '../connect/connect-client.ts'
+import { inParallel } from '../runtime/in-parallel.ts'
+import type { OwnerFacts } from './owners.ts'
+
+const MAX_PARALLEL_REQUESTS = 8
+const TopicsReply = z.record(z.string(), z.object({ topics: z.array(z.string()) }))
+
+interface OwnerSources {
+  readonly client: KafkaClient
+  readonly connectClusters: readonly ConnectClient[]
+  readonly readCatalog: () => Promise<{ sources: KsqlSource[]; queries: KsqlQuery[] } | null>
+  readonly signal: AbortSignal
+}
+
+/** `gaps` has a sentence for each source that has failed. Owners may then be missing. */
+export async function readOwnerFacts({
+  client,
+  connectClusters,
+  readCatalog,
+  signal,
+}: OwnerSources): Promise<OwnerFacts & { readonly gaps: string[] }> {
+  const gaps: string[] = []
+  const noteGap = (noun: string) => (error: unknown) => {
+    signal.throwIfAborted()
+    gaps.push(`The ${noun} cannot be read: ${describeError(error)}`)
+    return null
+  }
+  const [listing, connectors, catalog] = await Promise.all([
+    client.admin.listGroups({ signal }).catch(noteGap('groups')),
+    Promise.all(connectClusters.map((rest) => readConnectors(rest).catch(noteGap('connectors')))),
+    readCatalog().catch(noteGap('queries')),
+  ])
+  for (const { brokerId, error } of listing?.failedBrokers ?? [])
+    noteGap(`groups of broker ${brokerId}`)(error)
+  return {
+    groups: listing?.groups ?? [],
+    connectors: connectors.flatMap((each) => each ?? []),
+    queries:
+      catalog?.queries.map(({ id, sink }) => ({
+        id,
+        name: sink ?? id,
+        topic: catalog.sources.find(({ name }) => name === sink)?.topic ?? null,
+      })) ?? [],
+    workers: [],
+    gaps,
+  }
+}
+
+async function readConnectors(rest: ConnectClient): Promise<OwnerFacts['connectors']> {
+  const names = await rest.request(z.array(z.string()), { path: 'connectors' })
+  return inParallel(names, MAX_PARALLEL_REQUESTS, async (name) => {
+    const config = (await rest.readConfig(name)) ?? {}
+    const isSink =
+      ('topics' in config || 'topics.regex' in config) && !config['connector.class']?.includes('Source')
+    // A worker can have topic tracking turned off.
+    const reply = isSink
+      ? null
+      : await rest.request(TopicsReply, { path: connectorPath(name, '/topics') }).catch(() => null)
+    return { name, config, writtenTopics: reply?.[name]?.topics ?? [] }
+  })
+}
