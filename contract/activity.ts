@@ -59,3 +59,12 @@ export const activity = {
     errors: ['unsupported'],
   }),
 } as const
+
+/** Leaves out what has failed or is undone, and the undos themselves, so that repeated undos go back step by step. */
+export function listEntriesInEffect(entries: readonly ActivityEntry[]): ActivityEntry[] {
+  const undoIds = new Set(entries.map(({ undoneBy }) => undoneBy?.id))
+  return entries.filter(
+    ({ id, undoneBy, error, undo }) =>
+      undoneBy === null && !undoIds.has(id) && (error === null || undo !== null),
+  )
+}

@@ -7,6 +7,7 @@ import { Acl } from './acls.ts'
 import { Reassignment } from './balancer.ts'
 import { ConnectorConfig, ConnectorName, ConnectorOffset, ConnectUrlChoice } from './connect.ts'
 import { mutation, query, stream } from './define.ts'
+import { isSecretSetting } from './logic/connector-secrets.ts'
 import { MAX_RESET_PARTITIONS, OffsetsResult } from './offsets.ts'
 import { formatQuotaEntity, QuotaEntity, QuotaName } from './quotas.ts'
 import { RoleDefinition, RoleName } from './roles.ts'
@@ -20,25 +21,43 @@ export const MAX_CHANGES = 500
 /** Maximum number of schema versions in one `restoreSchema` change. */
 export const MAX_RESTORED_VERSIONS = 1_000
 
+const Change = z.object({
+  /** Only in an undo: the properties of the object as the undone change left them. Other values are a conflict. */
+  leftAs: z.record(z.string(), z.string()).optional(),
+})
 const OfConnector = { connector: ConnectorName, connectUrl: ConnectUrlChoice }
 const TargetState = z.enum(['RUNNING', 'PAUSED', 'STOPPED'])
 
 /** A change to one object of a cluster, such as a topic, a subject or an ACL. */
 export const ClusterChange = z.discriminatedUnion('type', [
-  z.object({
+  Change.extend({
     type: z.literal('topicConfig'),
     topic: z.string().min(1).max(249),
     config: z.string().min(1).max(249),
     /** Null removes the override, so that the default applies. */
     value: z.string().max(100_000).nullable(),
   }),
-  z.object({
+  Change.extend({
+    type: z.literal('brokerConfig'),
+    /** Null changes the default of all brokers. */
+    brokerId: z.number().int().min(0).nullable(),
+    config: z
+      .string()
+      .min(1)
+      .max(249)
+      .refine(
+        (name) => !isSecretSetting(name),
+        'Loupe saves changes on disk. Set a secret with kafka-configs.',
+      ),
+    value: z.string().max(100_000).nullable(),
+  }),
+  Change.extend({
     type: z.literal('addPartitions'),
     topic: z.string().min(1).max(249),
     /** The new total number of partitions. */
     partitionCount: z.number().int().min(1).max(10_000),
   }),
-  z.object({
+  Change.extend({
     type: z.literal('createTopic'),
     topic: TopicName,
     /** Null selects the default of the brokers, here and in `replicationFactor`. */
@@ -46,7 +65,7 @@ export const ClusterChange = z.discriminatedUnion('type', [
     replicationFactor: z.number().int().min(1).max(32_767).nullable(),
     configs: z.record(z.string(), z.string()),
   }),
-  z.object({
+  Change.extend({
     type: z.literal('deleteTopic'),
     topic: z.string().min(1).max(249),
     /** True to refuse a topic that has records. The undo of `createTopic` must not destroy data. */
@@ -56,7 +75,7 @@ export const ClusterChange = z.discriminatedUnion('type', [
    * Saves a snapshot, sets committed offsets and reads them back. Refused if the group has members, or has committed
    * another offset than the expected one.
    */
-  z.object({
+  Change.extend({
     type: z.literal('groupOffsets'),
     groupId: GroupId,
     offsets: z
@@ -79,8 +98,8 @@ export const ClusterChange = z.discriminatedUnion('type', [
     reason: z.string().max(1_000).optional(),
   }),
   /** Adds a version to a subject of the schema registry. Creates the subject if it does not exist. */
-  z.object({ type: z.literal('registerSchema'), subject: SubjectName, schema: SchemaText }),
-  z.object({
+  Change.extend({ type: z.literal('registerSchema'), subject: SubjectName, schema: SchemaText }),
+  Change.extend({
     type: z.literal('deleteSchema'),
     subject: SubjectName,
     /** Null deletes all versions. */
@@ -92,28 +111,30 @@ export const ClusterChange = z.discriminatedUnion('type', [
     isPermanent: z.boolean(),
   }),
   /** Registers deleted versions again. They keep their schema ids and get new version numbers. */
-  z.object({
+  Change.extend({
     type: z.literal('restoreSchema'),
     subject: SubjectName,
     versions: z.array(z.number().int().min(1)).min(1).max(MAX_RESTORED_VERSIONS),
+    /** The compatibility level that was deleted with the subject. */
+    level: CompatibilityLevel.optional(),
   }),
-  z.object({
+  Change.extend({
     type: z.literal('schemaCompatibility'),
     /** Null changes the default of the registry. */
     subject: SubjectName.nullable(),
     /** Null removes the compatibility level, so that the default applies. */
     level: CompatibilityLevel.nullable(),
   }),
-  z.object({
+  Change.extend({
     type: z.literal('schemaMode'),
     /** Null changes the default of the registry. */
     subject: SubjectName.nullable(),
     /** Null removes the mode, so that the default applies. */
     mode: RegistryMode.nullable(),
   }),
-  z.object({ type: z.literal('createAcl'), acl: Acl }),
-  z.object({ type: z.literal('deleteAcl'), acl: Acl }),
-  z.object({
+  Change.extend({ type: z.literal('createAcl'), acl: Acl }),
+  Change.extend({ type: z.literal('deleteAcl'), acl: Acl }),
+  Change.extend({
     type: z.literal('quota'),
     entity: QuotaEntity,
     quota: QuotaName,
@@ -121,7 +142,7 @@ export const ClusterChange = z.discriminatedUnion('type', [
     value: z.number().min(0).nullable(),
   }),
   /** Creates the user if it does not exist. */
-  z.object({
+  Change.extend({
     type: z.literal('setPassword'),
     user: UserName,
     mechanism: ScramMechanism,
@@ -129,36 +150,36 @@ export const ClusterChange = z.discriminatedUnion('type', [
     password: z.string().min(1).max(1_000).optional(),
   }),
   /** Deletes the user's SCRAM credentials for all mechanisms. */
-  z.object({ type: z.literal('deleteUser'), user: UserName }),
+  Change.extend({ type: z.literal('deleteUser'), user: UserName }),
   /** Creates a connector, or replaces its config. The plan and the activity log hold references instead of passwords. */
-  z.object({
+  Change.extend({
     type: z.literal('saveConnector'),
     ...OfConnector,
     config: ConnectorConfig,
     /** If set, the connector must not exist, and starts in this state. */
     createAs: TargetState.optional(),
   }),
-  z.object({ type: z.literal('connectorState'), ...OfConnector, state: TargetState }),
-  z.object({
+  Change.extend({ type: z.literal('connectorState'), ...OfConnector, state: TargetState }),
+  Change.extend({
     type: z.literal('restartConnector'),
     ...OfConnector,
     /** A number is the id of one task. */
     tasks: z.union([z.enum(['all', 'failed']), z.number().int().min(0)]),
   }),
-  z.object({
+  Change.extend({
     type: z.literal('deleteConnector'),
     ...OfConnector,
     /** True to also drop the replication slot, which cannot be undone. */
     dropsSlot: z.boolean().optional(),
   }),
   /** Sets offsets of a stopped connector. Null removes all of them. */
-  z.object({
+  Change.extend({
     type: z.literal('connectorOffsets'),
     ...OfConnector,
     offsets: z.array(ConnectorOffset).min(1).max(MAX_RESET_PARTITIONS).nullable(),
   }),
   /** Saves a role, and creates and deletes its ACLs. */
-  z.object({
+  Change.extend({
     type: z.literal('role'),
     role: RoleName,
     /** Null deletes the role. */
@@ -169,7 +190,7 @@ export const ClusterChange = z.discriminatedUnion('type', [
     keptKeys: z.array(z.string()).optional(),
   }),
   /** Creates or replaces a stream, a table or an INSERT query of the built-in streaming SQL. */
-  z.object({
+  Change.extend({
     type: z.literal('streamingSql'),
     sqlName: z.string().min(1),
     /** Null drops the object. Its topic stays. */
@@ -177,7 +198,7 @@ export const ClusterChange = z.discriminatedUnion('type', [
     startAt: z.enum(['earliest', 'latest']),
   }),
   /** Checks moves against the cluster again, and starts a run of the balancer. A cluster has one run at a time. */
-  Reassignment.extend({ type: z.literal('reassign') }),
+  Change.extend({ ...Reassignment.shape, type: z.literal('reassign') }),
 ])
 export type ClusterChange = z.infer<typeof ClusterChange>
 
@@ -195,6 +216,12 @@ export const ChangePreview = z.object({
   consequence: z.string(),
   /** True when the change cannot be undone. */
   isPermanent: z.boolean(),
+  /** True if the change deletes an object for good, or lets Kafka delete records. The app then asks for a typed name. */
+  destroysData: z.boolean().optional(),
+  /** Only for a cluster-wide change: what it applies to. */
+  affects: z.string().optional(),
+  /** Equals `problem` if the only obstacle is that the object of an undo has changed since. The user can override it. */
+  conflict: z.string().optional(),
   command: z.string(),
   /** Reason why the change cannot be applied, or null. */
   problem: z.string().nullable(),
@@ -258,6 +285,10 @@ export const changes = {
              * fails. Undefined skips this check.
              */
             expectedBefore: z.string().nullable().optional(),
+            /** The `destroysData` of the preview. If it is false, a change that would destroy data fails. */
+            expectedDataLoss: z.boolean().optional(),
+            /** The `conflict` that the user has seen and overrides. */
+            overriddenConflict: z.string().optional(),
           }),
         )
         .min(1)
@@ -281,6 +312,7 @@ export const changes = {
 /** The name of the changed object; null if the change applies to the whole cluster or schema registry. */
 export function getChangedObjectName(change: ClusterChange): string | null {
   if (change.type === 'reassign') return null
+  if (change.type === 'brokerConfig') return change.brokerId === null ? null : `broker ${change.brokerId}`
   if ('role' in change) return change.role
   if ('sqlName' in change) return change.sqlName
   if ('acl' in change) return change.acl.principal

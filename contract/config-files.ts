@@ -60,6 +60,8 @@ export const ClusterDifference = z.object({
   /** Makes the target like the source. If it is null, `note` says why. */
   change: ClusterChange.nullable(),
   note: z.string().nullable(),
+  /** True if promoting it removes or stops something. Its change replaces an earlier one of the same connector or role. */
+  isRemoval: z.boolean(),
 })
 export type ClusterDifference = z.infer<typeof ClusterDifference>
 
@@ -86,6 +88,8 @@ export const configFiles = {
     input: Cluster.extend({
       files: z.array(ConfigFile).max(MAX_CONFIG_FILES),
       prune: z.array(ObjectScope),
+      /** The files and folders from which `files` were read. Pruning checks that nothing in them was skipped. */
+      paths: z.array(FilePath).max(MAX_CONFIG_FILES).optional(),
       /** Set for a local cluster that has just started from these files. Topics are fitted to it. */
       localBrokerCount: z.int().min(1).optional(),
     }),
@@ -125,7 +129,10 @@ export const configFiles = {
   }),
   compare: query({
     doc: 'The differences, in the order in which their changes must be applied. `gaps` names what could not be read, and `notes` what one side does not offer.',
-    input: Clusters,
+    input: Clusters.extend({
+      /** True if the caller applies no removal, so that their owners need not be read. */
+      ignoresRemovals: z.boolean().optional(),
+    }),
     output: z.object({
       differences: z.array(ClusterDifference),
       gaps: z.array(z.string()),

@@ -69,5 +69,33 @@ test('undoes a config change in the activity log', async ({ loupe: { page } }) =
   await saveScreenshotVariants(page, 'activity')
   const resetRow = activityLog.getByRole('row', { name: /Reset config payments/ })
   await resetRow.getByRole('button', { name: 'Undo' }).click()
+  await expect(page.getByRole('dialog')).toContainText(/Deletes about [\d,]+ of [\d,]+ records/)
+  await page.getByRole('dialog').getByRole('textbox').fill('payments')
+  await page.keyboard.press('Enter')
   await expect(resetRow).toContainText('Undone at')
+})
+
+test('changes a broker config twice, and shows both values before it undoes the first change', async ({
+  loupe: { page },
+}) => {
+  const dialog = page.getByRole('dialog')
+  await goTo(page, 'Brokers')
+  await page.getByRole('grid', { name: 'Brokers' }).getByRole('row').nth(1).dblclick()
+  for (const value of ['2000000', '3000000']) {
+    await page.getByRole('button', { name: /^Edit message.max.bytes/ }).click()
+    await page.getByRole('textbox', { name: 'message.max.bytes' }).fill(value)
+    await page.keyboard.press('Enter')
+    await expect(dialog).toContainText('It affects broker 1, and the topics')
+    await dialog.getByRole('button', { name: 'Change' }).click()
+  }
+  await page.getByRole('button', { name: 'Activity' }).click()
+  const rows = page.getByRole('row', { name: /Change config broker 1/ })
+  await rows.nth(1).getByRole('button', { name: 'Undo' }).click()
+  await expect(dialog).toContainText('was left as 2000000, and is now 3000000')
+  await saveScreenshotVariants(page, 'undo-conflict')
+  await dialog.getByRole('button', { name: 'Cancel' }).click()
+  await rows.nth(1).click()
+  await page.getByRole('button', { name: 'Go back 2 changes' }).click()
+  await dialog.getByRole('button', { name: 'Undo', exact: true }).click()
+  await expect(rows.filter({ hasText: 'Undone at' })).toHaveCount(2)
 })

@@ -1,6 +1,7 @@
 /** Applies a plan of any length, in batches. */
-import { type ChangeResult, getConfirmationText, MAX_CHANGES } from '#contract/changes'
+import { type ChangeResult, getConfirmationText } from '#contract/changes'
 import type { ConfigPlan } from '#contract/config-files'
+import { splitIntoBatches, toReviewedChange } from '#contract/logic/change-batches'
 import type { ClusterCall } from './call.ts'
 
 export type Step = ConfigPlan['steps'][number]
@@ -11,8 +12,8 @@ export async function applySteps(
   steps: readonly Step[],
 ): Promise<ChangeResult[]> {
   const results: ChangeResult[] = []
-  for (const batch of splitIntoBatches(steps)) {
-    const changes = batch.map(({ change, preview }) => ({ change, expectedBefore: preview.before }))
+  for (const batch of splitIntoBatches(steps, startsBatch)) {
+    const changes = batch.map(({ change, preview }) => toReviewedChange(change, preview))
     const confirmation = getConfirmationText(
       batch.map(({ change }) => change),
       connection.name,
@@ -24,22 +25,14 @@ export async function applySteps(
 }
 
 /** A batch is checked before any of it is applied. So a schema that depends on an earlier change starts a batch. */
-function splitIntoBatches(steps: readonly Step[]): Step[][] {
-  const batches: Step[][] = []
-  for (const step of steps) {
-    const { change } = step
-    const batch = batches.at(-1)
-    const isDependent =
-      change.type === 'deleteSchema' ||
-      (change.type === 'registerSchema' && change.schema.references.length > 0)
-    const isFirstDeletion = isPruning(step) && !batch?.some(isPruning)
-    if (batch === undefined || batch.length === MAX_CHANGES || isDependent || isFirstDeletion)
-      batches.push([step])
-    else batch.push(step)
-  }
-  return batches
+function startsBatch(step: Step, batch: readonly Step[]): boolean {
+  const { change } = step
+  const isDependent =
+    change.type === 'deleteSchema' ||
+    (change.type === 'registerSchema' && change.schema.references.length > 0)
+  return isDependent || (isPruning(step) && !batch.some(isPruning))
 }
 
-function isPruning({ source }: Step): boolean {
-  return source === 'prune'
+function isPruning({ source, change }: Step): boolean {
+  return source === 'prune' && change.type !== 'topicConfig'
 }

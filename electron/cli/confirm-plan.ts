@@ -1,7 +1,8 @@
 /** The steps of every change: show the plan, get the user's consent, apply it, and report each result. */
 
-import { type ClusterChange, getConfirmationText } from '#contract/changes'
+import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/changes'
 import { AppError } from '#contract/errors'
+import { toReviewedChange } from '#contract/logic/change-batches'
 import type { ChangeCall } from './call.ts'
 import { formatTable, printRows, type Row } from './output.ts'
 import { EXIT_CODES } from './terminal.ts'
@@ -63,13 +64,17 @@ async function showPlan(call: PlanCall, { rows, notes = [] }: Omit<Plan, 'object
 export async function applyChanges(
   call: ChangeCall,
   changes: readonly ClusterChange[],
-  { isUndo = false }: { readonly isUndo?: boolean } = {},
+  { isUndo = false, isForced = false }: { readonly isUndo?: boolean; readonly isForced?: boolean } = {},
 ): Promise<number> {
   const { client, connectionId, terminal } = call
   const previews = await client.changes.preview({ connectionId, changes: [...changes] }, call.options)
-  const problems = previews.flatMap(({ problem }) => problem ?? [])
+  const problems = previews.flatMap(({ problem, conflict }) =>
+    isForced && conflict !== undefined ? [] : (problem ?? []),
+  )
+  const conflicts = previews.flatMap(({ conflict }) => conflict ?? [])
+  const advice = isUndo && !isForced && conflicts.length > 0 ? ' To undo it anyway, pass --force.' : ''
   if (problems.length > 0)
-    throw new AppError('invalid-input', `${[...new Set(problems)].join(' ')} Nothing was changed.`)
+    throw new AppError('invalid-input', `${[...new Set(problems)].join(' ')} Nothing was changed.${advice}`)
   const rows = previews.map(({ action, objectName, property, before, after }) => ({
     action,
     object: objectName,
@@ -79,13 +84,17 @@ export async function applyChanges(
   }))
   const confirmation = await confirmPlan(call, {
     rows,
-    notes: previews
-      .map(({ consequence, isPermanent }) => `${consequence}${isPermanent ? ' There is no undo.' : ''}`)
-      .filter(Boolean),
+    notes: [
+      ...conflicts,
+      ...previews
+        .map(({ consequence, isPermanent }) => `${consequence}${isPermanent ? ' There is no undo.' : ''}`)
+        .filter(Boolean),
+      ...listClusterWideNotes(previews),
+    ],
     objectName: getConfirmationText(changes, call.connection.name),
   })
   if (confirmation === null) return 0
-  const checkedChanges = changes.map((change, index) => ({ change, expectedBefore: previews[index]?.before }))
+  const checkedChanges = changes.map((change, index) => toReviewedChange(change, previews[index]))
   const results = await terminal.withoutInterruption(() =>
     client.changes.apply({ connectionId, changes: checkedChanges, isUndo, confirmation }),
   )
@@ -99,4 +108,13 @@ export async function applyChanges(
   if (failures.length === 0) return 0
   terminal.note(`${failures.length} of ${results.length} changes were not applied. ${failures[0]?.error}`)
   return EXIT_CODES.failed
+}
+
+/** Repeats each cluster-wide change below the table, with what it affects. */
+export function listClusterWideNotes(previews: readonly ChangePreview[]): string[] {
+  return previews.flatMap(({ objectName, property, before, after, affects }) =>
+    affects === undefined
+      ? []
+      : `Cluster-wide: ${property} of ${objectName} changes from ${before ?? 'none'} to ${after ?? 'none'}. It affects ${affects}.`,
+  )
 }

@@ -193,7 +193,7 @@ it('manages a role with commands, and undoes its deletion', async () => {
   ])
 }, 60_000)
 
-it('refuses the line that has changed since the plan, and offers an undo for the others', async () => {
+it('refuses the line that has changed since the plan, and the other configs of its topic', async () => {
   const planned = await plan(
     resource('KafkaTopic', 'customers', {
       config: { 'min.insync.replicas': 2, 'retention.ms': 7_000_000, 'segment.ms': 8_000_000 },
@@ -202,7 +202,7 @@ it('refuses the line that has changed since the plan, and offers an undo for the
   await change({ type: 'topicConfig', topic: 'customers', config: 'retention.ms', value: '9000000' })
   expect(await applyPlan(planned)).toMatchObject([
     { state: 'failed', error: expect.stringContaining('Changed by another user') },
-    { state: 'done', undo: { value: null } },
+    { state: 'failed', error: expect.stringContaining('another config') },
   ])
 })
 

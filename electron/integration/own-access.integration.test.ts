@@ -155,7 +155,10 @@ it('keeps ANONYMOUS for a connection without a login, and warns about the ACLs o
 it('warns if a file takes ACLs from the principal of the connection', async () => {
   expect(await plan(adminId, [], 'admin')).toMatchObject({
     steps: [{ change: { type: 'deleteAcl' } }],
-    warnings: [expect.stringMatching(/^f:1: .*User:admin.*lock/)],
+    warnings: [
+      expect.stringContaining('keeps its password'),
+      expect.stringMatching(/^f:1: .*User:admin.*lock/),
+    ],
   })
 })
 

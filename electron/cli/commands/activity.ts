@@ -1,10 +1,10 @@
 /** `loupe activity` and `loupe undo` */
-import { type ActivityEntry, MAX_ACTIVITY_ENTRIES } from '#contract/activity'
+import { listEntriesInEffect, MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { AppError } from '#contract/errors'
 import { UsageError } from '../../options.ts'
 import { changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
-import { integerFlag, textFlag } from '../flags.ts'
+import { integerFlag, switchFlag, textFlag } from '../flags.ts'
 import { countText, printRows } from '../output.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 import { EXIT_CODES } from '../terminal.ts'
@@ -40,6 +40,7 @@ export const undo = changeCommand({
   summary: 'undo the latest change, or the one with this id in loupe activity',
   examples: ['undo', 'undo 42 --connection Staging', 'undo --last 5'],
   flags: {
+    force: switchFlag('undo even if the object has changed since'),
     last: integerFlag('undo this many of the latest changes, newest first', {
       min: 1,
       max: MAX_ACTIVITY_ENTRIES,
@@ -51,13 +52,9 @@ export const undo = changeCommand({
       throw new UsageError('Pass either an id or --last.')
     const count = call.flags.last ?? 1
     const entries = await readEntries(call, '')
-    const undoIds = new Set(entries.map(({ undoneBy }) => undoneBy?.id))
-    // Skipping the undos themselves lets repeated calls go back step by step.
-    const isInEffect = (entry: ActivityEntry) =>
-      entry.undoneBy === null && !undoIds.has(entry.id) && (entry.error === null || entry.undo !== null)
-    const selected = entries
-      .filter((entry) => (id === undefined ? isInEffect(entry) : String(entry.id) === id))
-      .slice(0, count)
+    const selected = (
+      id === undefined ? listEntriesInEffect(entries) : entries.filter((entry) => String(entry.id) === id)
+    ).slice(0, count)
     if (selected.length < count) {
       const found = selected.length === 0 ? 'no change' : `only ${countText(selected.length, 'change')}`
       throw new AppError(
@@ -73,7 +70,7 @@ export const undo = changeCommand({
     })
     if (changes.length === 0)
       throw new AppError('invalid-input', 'To undo another change, pass its id from loupe activity.')
-    const exitCode = await applyChanges(call, changes, { isUndo: true })
+    const exitCode = await applyChanges(call, changes, { isUndo: true, isForced: call.flags.force })
     return changes.length < count ? EXIT_CODES.failed : exitCode
   },
 })

@@ -1,16 +1,15 @@
 /** `loupe compare`, `loupe promote` and `loupe local-copy` */
-import { MAX_CHANGES } from '#contract/changes'
 import { MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
 import { BootstrapServers, type ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../options.ts'
-import type { Step } from '../apply-steps.ts'
 import type { BackendCall } from '../call.ts'
 import { backendCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { CHANGE_FLAGS, FORMAT_FLAGS, integerFlag, switchFlag } from '../flags.ts'
 import { countText, printRows } from '../output.ts'
+import { planPromotion } from '../plan-promotion.ts'
 import { selectConnection } from '../select-connection.ts'
 import { EXIT_CODES } from '../terminal.ts'
 import { confirmAndApply, PASSWORD_FLAGS, refuseProblems, scopeFlag } from './config-files.ts'
@@ -26,7 +25,7 @@ export const compare = backendCommand({
   run: async (call) => {
     const { client, flags, terminal } = call
     const { differences, gaps, notes } = await client.configFiles.compare(
-      (await selectSides(call)).input,
+      { ...(await selectSides(call)).input, ignoresRemovals: true },
       call.options,
     )
     const toCell = (text: string | null) => {
@@ -56,7 +55,8 @@ export const promote = backendCommand({
   use: 'change',
   flags: {
     ...FLAGS,
-    prune: switchFlag('also remove what only the target has; needs --only'),
+    prune: switchFlag('also remove what only the target has, and stop connectors; needs --only'),
+    'broker-configs': switchFlag('also change the dynamic configs of the brokers; not with --only'),
     ...PASSWORD_FLAGS,
     ...CHANGE_FLAGS,
   },
@@ -64,38 +64,23 @@ export const promote = backendCommand({
     const { client, flags, terminal, options } = call
     if (flags.prune && flags.only.length === 0)
       throw new UsageError("--prune needs a scope, such as --only 'topic:orders.*'.")
+    if (flags['broker-configs'] && flags.only.length > 0)
+      throw new UsageError('Pass either --broker-configs or --only.')
     const { input, source, connection } = await selectSides(call)
     const { connectionId } = input
-    const { differences, gaps, notes } = await client.configFiles.compare(input, options)
+    const { differences, gaps, notes } = await client.configFiles.compare(
+      { ...input, ignoresRemovals: !flags.prune },
+      options,
+    )
     refuseProblems(call, gaps)
-    const removals = differences.filter((each) => each.source === null)
-    const selected = [...differences.filter((each) => each.source !== null), ...(flags.prune ? removals : [])]
-    if (!flags.prune && removals.length > 0)
-      notes.push(
-        `Without --prune, what only ${connection.name} has stays: ${countText(removals.length, 'difference')}.`,
-      )
-    const planned = selected.flatMap(({ name, note, change, source: value }) => {
-      // A second run would otherwise start the connector that the first has created stopped.
-      const isStart = change?.type === 'connectorState' && change.state !== 'STOPPED'
-      if (note !== null || isStart)
-        notes.push(`${name}: ${note ?? 'Check its settings, and change its state with loupe connectors.'}`)
-      return change === null || isStart ? [] : [{ change, source: value === null ? 'prune' : source.name }]
+    const { steps, notes: planNotes } = await planPromotion({ ...call, connectionId }, differences, {
+      prunes: flags.prune,
+      hasBrokerConfigs: flags['broker-configs'],
+      sourceName: source.name,
+      targetName: connection.name,
     })
-    for (const note of new Set(planned.length === 0 ? [...notes, 'There is nothing to promote.'] : notes))
-      terminal.note(note)
-    const steps: Step[] = []
-    for (let start = 0; start < planned.length; start += MAX_CHANGES) {
-      const batch = planned.slice(start, start + MAX_CHANGES)
-      const previews = await client.changes.preview(
-        { connectionId, changes: batch.map(({ change }) => change) },
-        options,
-      )
-      steps.push(
-        ...previews.flatMap((preview, index) =>
-          batch[index] === undefined ? [] : [{ ...batch[index], preview }],
-        ),
-      )
-    }
+    for (const note of new Set([...notes, ...planNotes])) terminal.note(note)
+    if (steps.length === 0) terminal.note('There is nothing to promote.')
     refuseProblems(
       call,
       steps.flatMap(({ preview: { objectName, problem } }) =>

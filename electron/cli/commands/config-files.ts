@@ -1,4 +1,5 @@
 /** `loupe plan`, `loupe apply` and `loupe export-config` */
+import path from 'node:path'
 import { MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { getConfirmationText } from '#contract/changes'
 import { type ConfigPlan, ObjectKind, type ObjectScope, parseScope } from '#contract/config-files'
@@ -8,7 +9,7 @@ import { listConfigFiles } from '../../services/config-files/disk-files.ts'
 import { applySteps, type Step } from '../apply-steps.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { changeCommand, clusterCommand, readCommand } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
+import { confirmPlan, listClusterWideNotes } from '../confirm-plan.ts'
 import { fillSecrets, savePasswords } from '../fill-secrets.ts'
 import { type Flag, listFlag, switchFlag, textFlag } from '../flags.ts'
 import { countText, printRows } from '../output.ts'
@@ -89,7 +90,8 @@ async function readPlan(call: ClusterCall<typeof PLAN_FLAGS>): Promise<ConfigPla
   const files = []
   for (const name of await listConfigFiles(call.args))
     files.push({ name: name === '-' ? 'stdin' : name, text: await readUserFile(name, terminal) })
-  const input = { connectionId, connectUrl: flags['connect-url'], files, prune: flags.prune }
+  const paths = call.args.filter((name) => name !== '-').map((name) => path.resolve(name))
+  const input = { connectionId, connectUrl: flags['connect-url'], files, paths, prune: flags.prune }
   const result = await client.configFiles.plan(input, call.options)
   for (const note of [...result.warnings, ...result.manualSteps]) terminal.note(note)
   refuseProblems(call, result.problems)
@@ -113,9 +115,13 @@ function toRow({ preview: { action, objectName, property, before, after }, sourc
 
 /** The table lacks the configs of a new topic, and what cannot be undone. */
 function listNotes(steps: readonly Step[]): string[] {
-  return steps
-    .filter(({ change, preview }) => preview.isPermanent || change.type === 'createTopic')
+  const notes = steps
+    .filter(
+      ({ change, preview }) =>
+        preview.isPermanent || preview.property === 'cleanup.policy' || change.type === 'createTopic',
+    )
     .map(({ preview }) => `${preview.objectName}: ${preview.consequence}`)
+  return [...new Set(notes), ...listClusterWideNotes(steps.map(({ preview }) => preview))]
 }
 
 /** Returns the exit code. */

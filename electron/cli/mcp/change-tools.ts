@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
+import { toReviewedChange } from '#contract/logic/change-batches'
 import type { PayloadInput } from '#contract/producing'
 import { TopicName } from '#contract/values'
 import { asSentence } from '../../services/shared/runtime/sentence.ts'
@@ -178,7 +179,10 @@ export async function submitChanges(
       plan,
     }
   }
-  const results = await client.changes.apply({ connectionId, changes: changes.map((change) => ({ change })) })
+  const results = await client.changes.apply({
+    connectionId,
+    changes: changes.map((change, index) => toReviewedChange(change, previews[index])),
+  })
   const errors = results.flatMap(({ error }) => error ?? [])
   if (errors.length === 0) return { state: 'applied', plan }
   throw new AppError(

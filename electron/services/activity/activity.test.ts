@@ -86,6 +86,8 @@ describe('the activity log', () => {
     expect(entries.map(({ action }) => action)).toEqual(['Delete topic', 'Change config'])
     expect(entries[1]).toEqual({
       ...configChange,
+      // The entry has the form of an earlier release.
+      undo: { ...configChange.undo, leftAs: { 'retention.ms': '60000' } },
       id: 1,
       kind: 'change',
       timeMs: 1_700_000_000_123,

@@ -11,6 +11,7 @@ import { AppError } from '#contract/errors'
 import { ConnectionId, withoutVariant } from '#contract/values'
 import type { Database, SqlRow, SqlValue } from '../../store/database.ts'
 import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
+import { normalizeAll } from '../shared/cluster/config-values.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
 
 /** Maximum number of entries. The oldest entries are deleted first. */
@@ -21,6 +22,8 @@ const INSERTS_PER_PRUNE = 1_000
 
 /** Maximum number of entries in the write queue. The oldest entries are dropped first. */
 const MAX_PENDING_ENTRIES = 10_000
+
+const MAX_ROWS_PER_INSERT = 100
 
 /** How often queued entries are written again while the database cannot be opened. */
 const RETRY_INTERVAL_MS = 5_000
@@ -97,13 +100,17 @@ export class ActivityLog {
 
   async #writeAll(): Promise<void> {
     while (this.#pendingEntries.length > 0) {
-      const entry = this.#pendingEntries.shift()
-      if (entry === undefined) return
+      // An entry that changes earlier rows ends its batch.
+      const endIndex = this.#pendingEntries.findIndex(
+        ({ isUndo, change }, index) =>
+          isUndo || change?.type === 'deleteTopic' || index + 1 === MAX_ROWS_PER_INSERT,
+      )
+      const entries = this.#pendingEntries.splice(0, endIndex < 0 ? MAX_ROWS_PER_INSERT : endIndex + 1)
       try {
-        await this.#write(entry)
+        await this.#write(entries)
       } catch (error) {
         if (error instanceof AppError && error.isRetriable) {
-          this.#pendingEntries.unshift(entry)
+          this.#pendingEntries.unshift(...entries)
           this.#cancelRetry = this.#clock.after(RETRY_INTERVAL_MS, () => this.#startWriting())
           return
         }
@@ -114,12 +121,12 @@ export class ActivityLog {
     for (const listener of this.#listeners) listener()
   }
 
-  async #write(entry: PendingEntry): Promise<void> {
-    const [insertedRow] = await this.#database.run(
+  async #write(entries: readonly PendingEntry[]): Promise<void> {
+    const insertedRows = await this.#database.run(
       `INSERT INTO activity (time, connection, kind, action, object, before, after, error, command, undo)
-       VALUES (make_timestamp($1::BIGINT * 1000), $2, $3, $4, $5, $6, $7, $8, $9, $10)
+       VALUES ${entries.map(() => `(make_timestamp(?::BIGINT * 1000)${', ?::VARCHAR'.repeat(9)})`).join()}
        RETURNING id::DOUBLE AS id`,
-      [
+      entries.flatMap((entry) => [
         entry.timeMs,
         entry.connectionId,
         entry.kind ?? 'change',
@@ -129,14 +136,15 @@ export class ActivityLog {
         truncate(entry.after),
         truncate(entry.error),
         truncate(entry.command),
-        entry.undo ? JSON.stringify(entry.undo) : null,
-      ],
+        entry.undo ? formatChange(entry.undo) : null,
+      ]),
     )
-    if (entry.isUndo === true && entry.change !== undefined)
-      await this.#markUndone(entry, Number(insertedRow?.['id']))
-    if (entry.change?.type === 'deleteTopic')
+    const entry = entries.at(-1)
+    if (entry?.isUndo === true && entry.change !== undefined)
+      await this.#markUndone(entry, Number(insertedRows.at(-1)?.['id']))
+    if (entry?.change?.type === 'deleteTopic')
       await this.#removeConfigUndo(entry.connectionId, entry.change.topic)
-    this.#insertsUntilPrune -= 1
+    this.#insertsUntilPrune -= entries.length
     if (this.#insertsUntilPrune > 0) return
     this.#insertsUntilPrune = INSERTS_PER_PRUNE
     await this.#database.run('DELETE FROM activity WHERE id <= (SELECT max(id) FROM activity) - $1::BIGINT', [
@@ -151,9 +159,9 @@ export class ActivityLog {
   async #markUndone({ connectionId, change }: PendingEntry, id: number): Promise<void> {
     const [undoneRow] = await this.#database.run(
       `UPDATE activity SET undone_by = $1::BIGINT WHERE id = (
-         SELECT max(id) FROM activity WHERE connection = $2 AND undo = $3 AND undone_by IS NULL AND id < $1::BIGINT
+         SELECT max(id) FROM activity WHERE connection = $2 AND undo IN ($3, $4) AND undone_by IS NULL AND id < $1::BIGINT
        ) RETURNING id::DOUBLE AS id`,
-      [id, connectionId, JSON.stringify(change)],
+      [id, connectionId, formatChange(change), formatChange(change && { ...change, leftAs: undefined })],
     )
     if (undoneRow === undefined) return
     await this.#database.run('UPDATE activity SET undone_by = NULL WHERE undone_by = $1::BIGINT', [
@@ -230,7 +238,11 @@ function toActivityEntry(row: SqlRow): ActivityEntry {
     after: readTextColumn('after'),
     error: readTextColumn('error'),
     command: readTextColumn('command'),
-    undo: parseUndo(readTextColumn('undo')),
+    undo: parseUndo({
+      text: readTextColumn('undo'),
+      action: readTextColumn('action'),
+      after: readTextColumn('after'),
+    }),
     undoneBy:
       typeof row['undoneBy'] === 'number' && typeof row['undoneMs'] === 'number'
         ? { id: row['undoneBy'], timeMs: row['undoneMs'] }
@@ -238,8 +250,22 @@ function toActivityEntry(row: SqlRow): ActivityEntry {
   }
 }
 
-function parseUndo(text: string | null): ClusterChange | null {
-  return text === null ? null : (ClusterChange.safeParse(JSON.parse(text)).data ?? null)
+/** Parsing puts the fields in one order, so that equal changes have the same text. */
+function formatChange(change: ClusterChange | undefined): string {
+  return JSON.stringify(ClusterChange.safeParse(change).data ?? change)
+}
+
+/** Entries of earlier releases have no `leftAs`. For a config or a quota, their `after` tells it. */
+function parseUndo({
+  text,
+  action,
+  after,
+}: Record<'text' | 'action' | 'after', string | null>): ClusterChange | null {
+  const undo = text === null ? null : (ClusterChange.safeParse(JSON.parse(text)).data ?? null)
+  if (undo?.leftAs !== undefined || (undo?.type !== 'topicConfig' && undo?.type !== 'quota')) return undo
+  if (action === 'Reset config' || action === 'Remove quota') return { ...undo, leftAs: {} }
+  const [, name, value = ''] = /^(.*?)=(.*)$/s.exec(after ?? '') ?? []
+  return name === undefined ? undo : { ...undo, leftAs: normalizeAll({ [name]: value }) }
 }
 
 function truncate(text: string | null): string | null {

@@ -1,7 +1,7 @@
 /**
  * Runs a stored plan, wave by wave. Each step compares the plan with the cluster and does what is missing, so it can be
  * repeated after any error or crash. A run never ends, pauses or is cancelled before it has restored the throttles,
- * unless the user gives up a broker that is down.
+ * unless the user gives up a broker that is down, or cancels without the permission to restore them.
  */
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
@@ -165,29 +165,34 @@ export class WaveRunner {
     const client = this.#parts.client()
     const { brokers } = await client.metadata({ topics: [], fresh: true, signal })
     const upIds = new Set(brokers.map(({ brokerId }) => brokerId))
+    let isDenied = false
     await client.admin
       .setThrottles(
         throttles.previous.filter((item) => isReachable(item, upIds)),
         { signal },
       )
       .catch((cause: unknown) => {
+        isDenied = cause instanceof KafkaError && cause.errorName.endsWith('AUTHORIZATION_FAILED')
+        if (isDenied && state === 'cancelling') return
         throw new AppError(
           'broker-error',
           `The throttles are not all restored yet. ${describeError(cause)}`,
           { cause },
         )
       })
-    const remaining = throttles.previous.filter((item) => !isReachable(item, upIds))
+    const remaining = throttles.previous.filter((item) => isDenied || !isReachable(item, upIds))
     if (remaining[0] === undefined) return null
-    if (skipsDownBrokers !== true)
+    if (skipsDownBrokers !== true && !isDenied)
       throw new AppError(
         'broker-error',
         `Broker ${remaining[0].resource.name} is down, so its throttle cannot be restored. If it will not come back, cancel the run${state === 'cancelling' ? ' again (in the app: Force cancel)' : ''}.`,
       )
     const steps = remaining.map(
       ({ resource, name, value }) =>
-        `${value === null ? `delete ${name}` : `set ${name}=${value}`} on broker ${resource.name}`,
+        `${value === null ? `delete ${name}` : `set ${name}=${value}`} on ${resource.type} ${resource.name}`,
     )
+    if (isDenied)
+      return `The connection may not restore the throttles. With the permission AlterConfigs, ${steps.join(', ')}.`
     return `A broker that is down keeps its throttle. If it comes back, ${steps.join(', ')}.`
   }
 

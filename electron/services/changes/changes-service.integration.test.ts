@@ -79,7 +79,7 @@ describe('changes', () => {
       retentionChangeFor(topic, '60000'),
       { type: 'addPartitions', topic, partitionCount: 3 },
       { type: 'deleteTopic', topic },
-      retentionChangeFor(topic, 'soon'),
+      retentionChangeFor(await createTopic('mistyped'), 'soon'),
       { type: 'addPartitions', topic: 'missing', partitionCount: 3 },
     ]
     const previews = await createService().preview(

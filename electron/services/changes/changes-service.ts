@@ -5,6 +5,7 @@
 
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
+import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import {
   type ChangePreview,
@@ -14,6 +15,8 @@ import {
   MAX_CHANGES,
 } from '#contract/changes'
 import { AppError } from '#contract/errors'
+import { getConfigResource } from '#contract/logic/change-batches'
+import { groupBy } from '#contract/logic/group-by'
 import type { ConnectionId } from '#contract/values'
 import type { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import type {
@@ -28,6 +31,8 @@ import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.t
 import { watchValue } from '../shared/runtime/watch.ts'
 import { createAcl, deleteAcl } from './acl-changes.ts'
 import { addPartitions } from './add-partitions.ts'
+import { checkPermissions } from './check-permissions.ts'
+import { configChanges } from './config-changes.ts'
 import {
   connectorOffsets,
   connectorState,
@@ -38,6 +43,7 @@ import {
 import { createTopic } from './create-topic.ts'
 import { deleteSchema } from './delete-schema.ts'
 import { deleteTopic } from './delete-topic.ts'
+import { findConflicts } from './find-conflicts.ts'
 import { groupOffsets } from './group-offsets.ts'
 import { quota } from './quota.ts'
 import { reassign } from './reassign.ts'
@@ -48,7 +54,6 @@ import { schemaCompatibility } from './schema-compatibility.ts'
 import { schemaMode } from './schema-mode.ts'
 import { StagedPasswords, withoutPassword } from './staged-passwords.ts'
 import { streamingSql } from './streaming-sql.ts'
-import { topicConfig } from './topic-config.ts'
 import { deleteUser, setPassword } from './user-changes.ts'
 
 type Handlers = {
@@ -56,7 +61,8 @@ type Handlers = {
 }
 
 const HANDLERS: Handlers = {
-  topicConfig,
+  topicConfig: configChanges,
+  brokerConfig: configChanges,
   addPartitions,
   createTopic,
   deleteTopic,
@@ -121,6 +127,7 @@ export function createChangesService(
     address: access.address(connectionId),
     connect: access.connect(connectionId),
     changes: changes.map((change) => passwords.withStoredPassword(connectionId, change)),
+    isPreview: false,
     clock,
     signal,
   })
@@ -158,8 +165,11 @@ export function createChangesService(
     },
     preview: ({ connectionId, changes }, { signal }) =>
       withAppErrors('Reading the current values', async () => {
-        const descriptions = await describeChanges(createContext(connectionId, changes, signal))
-        return changes.map((change, index) => toPreview(change, descriptions[index]))
+        const steps = await describeChanges({
+          ...createContext(connectionId, changes, signal),
+          isPreview: true,
+        })
+        return steps.map(toPreview)
       }),
     apply: (input, { signal }) =>
       withAppErrors('Applying the changes', async () => {
@@ -178,8 +188,15 @@ export function createChangesService(
   }
 }
 
+interface Step {
+  readonly change: ClusterChange
+  readonly description: ChangeDescription
+}
+
+type RequestedStep = Step & ApplyInput['changes'][number]
+
 /** Reads the current values and returns one description for each change, in the same order. */
-async function describeChanges(context: ChangeContext): Promise<readonly (ChangeDescription | undefined)[]> {
+async function describeChanges(context: ChangeContext): Promise<Step[]> {
   const { changes } = context
   const descriptions = new Map<ClusterChange, ChangeDescription>()
   await Promise.all(
@@ -194,13 +211,24 @@ async function describeChanges(context: ChangeContext): Promise<readonly (Change
       }
     }),
   )
-  return changes.map((change) => descriptions.get(change))
+  const steps = changes.map((change) => {
+    const description = descriptions.get(change)
+    assert(description !== undefined, 'every change has a description', { type: change.type })
+    return { change, description }
+  })
+  const refusals = await checkPermissions(context)
+  const conflicts = findConflicts(steps, context)
+  return steps.map(({ change, description }, index) => {
+    const problem = description.problem ?? refusals[index] ?? null
+    const conflict = problem === null ? (conflicts[index] ?? undefined) : undefined
+    const destroysData = description.destroysData ?? isPermanentDeletion(change)
+    return { change, description: { ...description, problem, conflict, destroysData } }
+  })
 }
 
-function toPreview(change: ClusterChange, description: ChangeDescription | undefined): ChangePreview {
-  if (description === undefined) throw new AppError('internal', 'A change has no description.')
-  const { undo: _, ...previewFields } = description
-  return { target: targetOf(change), ...previewFields }
+function toPreview({ change, description }: Step): ChangePreview {
+  const { undo: _undo, state: _state, forcedChange: _forcedChange, ...fields } = description
+  return { target: targetOf(change), ...fields, problem: fields.problem ?? fields.conflict ?? null }
 }
 
 /** Applies all changes. Permanent deletions run last, and only if all other changes succeeded. */
@@ -209,35 +237,15 @@ async function applyChanges(
   { connectionId, changes, isUndo }: ApplyInput,
   context: ChangeContext,
 ): Promise<ChangeResult[]> {
-  const descriptions = await describeChanges(context)
-  const results = new Map<number, ChangeResult>()
-  const isPermanentDeletionAt = (index: number) => {
-    const requestedChange = changes[index]
-    return requestedChange !== undefined && isPermanentDeletion(requestedChange.change)
-  }
-  const applyOrder = [...changes.keys()].sort(
-    (a, b) => Number(isPermanentDeletionAt(a)) - Number(isPermanentDeletionAt(b)),
+  const steps = (await describeChanges(context)).map(
+    (step, index): RequestedStep => ({ ...changes[index], ...step }),
   )
-  const hasNonDeletions = applyOrder.some((index) => !isPermanentDeletionAt(index))
-  let haveNonDeletionsSucceeded = true
-  for (const index of applyOrder) {
-    const requestedChange = changes[index]
-    const description = descriptions[index]
-    if (requestedChange === undefined || description === undefined) continue
-    const target = targetOf(requestedChange.change)
-    if (isPermanentDeletionAt(index) && hasNonDeletions && !haveNonDeletionsSucceeded) {
-      const error = 'Not deleted, because another change failed.'
-      results.set(index, { target, state: 'skipped', error, undo: null })
-      continue
-    }
-    const change = context.changes[index] ?? requestedChange.change
-    const { error, activity, offsets } = await applyChange(
-      { ...requestedChange, change },
-      description,
-      context,
-    )
-    if (!isPermanentDeletionAt(index) && error !== null) haveNonDeletionsSucceeded = false
-    const undo = error === null ? await findUndoChange(requestedChange.change, description, context) : null
+  const results = new Map<Step, ChangeResult>()
+  const record = async (step: Step, outcome: ChangeOutcome) => {
+    const { change, description } = step
+    const { error, activity, offsets } = outcome
+    // The change has succeeded. If its undo cannot be found, it has none.
+    const undo = error === null ? await findUndoChange(step, outcome, context).catch(() => null) : null
     access.recordActivity(
       activity ?? {
         connectionId,
@@ -252,49 +260,89 @@ async function applyChanges(
         ...(error === null ? { change: withoutPassword(change) } : {}),
       },
     )
-    results.set(index, {
-      target,
+    results.set(step, {
+      target: targetOf(change),
       state: error === null ? 'done' : 'failed',
       error,
       undo: activity?.undo ?? undo,
       ...(offsets && { offsets }),
     })
   }
-  return [...results].sort(([a], [b]) => a - b).map(([, result]) => result)
+  const applyAll = async (selectedSteps: readonly RequestedStep[]) => {
+    const toRequestKey = ({ change }: Step) =>
+      'apply' in getHandler(change) ? change : (getConfigResource(change) ?? change.type)
+    for (const group of groupBy(selectedSteps, toRequestKey).values())
+      for (const [step, outcome] of await applyGroup(group, context)) await record(step, outcome)
+  }
+  await applyAll(steps.filter(({ change }) => !isPermanentDeletion(change)))
+  if ([...results.values()].every(({ error }) => error === null))
+    await applyAll(steps.filter(({ change }) => isPermanentDeletion(change)))
+  const error = 'Not deleted, because another change failed.'
+  return steps.map(
+    (step) => results.get(step) ?? { target: targetOf(step.change), state: 'skipped', error, undo: null },
+  )
 }
 
-/** Applies one change. */
-async function applyChange(
-  { change, expectedBefore }: ApplyInput['changes'][number],
-  { before, problem }: ChangeDescription,
+/** Applies the changes that share a request. */
+async function applyGroup(
+  steps: readonly RequestedStep[],
   context: ChangeContext,
-): Promise<ChangeOutcome> {
-  if (problem !== null) return { error: problem }
-  // A topic deletion skips the conflict check: its `before` is the record count, which changes constantly.
-  if (change.type !== 'deleteTopic' && expectedBefore !== undefined && expectedBefore !== before)
-    return {
-      error: `Changed by another user to ${before ?? 'nothing'}. Check the change and apply it again.`,
-    }
+): Promise<Map<Step, ChangeOutcome>> {
+  const outcomes = new Map<Step, ChangeOutcome>(steps.map((step) => [step, { error: findRefusal(step) }]))
+  const readySteps = steps.filter((step) => outcomes.get(step)?.error === null)
+  const changes = readySteps.map(({ change, description }) => description.forcedChange ?? change)
+  const [first] = changes
+  if (first === undefined) return outcomes
   try {
-    return (await getHandler(change).apply(change, context)) ?? { error: null }
+    if (getConfigResource(first) !== null && readySteps.length < steps.length)
+      throw new AppError('invalid-input', 'Not changed, because another config of the same resource failed.')
+    const handler = getHandler(first)
+    const results =
+      'apply' in handler
+        ? [await handler.apply(first, context)]
+        : await handler.applyTogether(changes, context)
+    assert(results.length === changes.length, 'every change has an outcome')
+    for (const [index, step] of readySteps.entries()) outcomes.set(step, results[index] ?? { error: null })
   } catch (error) {
     if (context.signal.aborted) throw error
-    const appError = toAppError(error, 'The change')
-    return { error: appError instanceof Error ? appError.message : String(appError) }
+    for (const step of readySteps)
+      outcomes.set(step, { error: describeError(toAppError(error, 'The change')) })
   }
+  return outcomes
+}
+
+/** Returns why a change must not be applied, or null. */
+function findRefusal({
+  change,
+  description,
+  expectedBefore,
+  expectedDataLoss,
+  overriddenConflict,
+}: RequestedStep): string | null {
+  const { before, problem, conflict, destroysData, consequence } = description
+  if (problem !== null) return problem
+  if (conflict !== undefined && conflict !== overriddenConflict) return conflict
+  // A topic deletion skips this check: its `before` is the record count, which changes constantly.
+  if (change.type !== 'deleteTopic' && expectedBefore !== undefined && expectedBefore !== before)
+    return `Changed by another user to ${before ?? 'nothing'}. Check the change and apply it again.`
+  return destroysData && expectedDataLoss === false
+    ? `The plan did not show this effect: ${consequence} Check the change and apply it again.`
+    : null
 }
 
 /** Returns the change that undoes an applied change, or null. */
 async function findUndoChange(
-  change: ClusterChange,
-  { undo }: ChangeDescription,
+  { change, description }: Step,
+  outcome: ChangeOutcome,
   context: ChangeContext,
 ): Promise<ClusterChange | null> {
   const { findUndo } = getHandler(change)
-  // The change has already succeeded, so ignore a failure of `findUndo`. The only effect is that the change cannot be
-  // undone.
-  if (findUndo !== undefined) return findUndo(change, context).catch(() => null)
-  const [storedUndo = null] = undo === null ? [] : await storeSecrets(context.connect, [undo]).catch(() => [])
+  if (findUndo !== undefined) return findUndo(change, context)
+  const { undo, state } = description
+  if (undo === null || state === undefined) return undo
+  const values = { ...state.after, ...outcome.leftAs }
+  const leftAs = change.type === 'saveConnector' ? await context.connect.storeSecrets(values) : values
+  const [storedUndo = null] = await storeSecrets(context.connect, [{ ...undo, leftAs }])
   return storedUndo
 }
 

@@ -7,7 +7,12 @@ import { type ConnectorConfig, type ConnectorOffset, UNCHANGED_CONFIG } from '#c
 import { AppError } from '#contract/errors'
 import { listChangedSettings, maskSecrets } from '#contract/logic/connector-secrets'
 import { formatShellCommand } from '#contract/logic/shell-command'
-import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
+import {
+  type ChangeContext,
+  type ChangeDescription,
+  type ChangeHandler,
+  toPropertyState,
+} from '../shared/cluster/change-handler.ts'
 import { type ConnectClient, connectorPath } from '../shared/connect/connect-client.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
@@ -57,14 +62,17 @@ export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
     const format = (values: ConnectorConfig) =>
       names.map((name) => `${name}=${maskSecrets(values)[name] ?? '(not set)'}`).join(', ') ||
       UNCHANGED_CONFIG
+    const state = { object: `connector/${connector}`, before: current ?? {}, after: config }
     if (current === null)
       return {
+        state,
         action: 'Create connector',
         after: format(config),
         consequence: 'The connector starts at the offsets that its name has, if any.',
         undo: { type: 'deleteConnector', connector, connectUrl },
       }
     return {
+      state,
       action: 'Change connector',
       before: format(current),
       after: format(config),
@@ -90,7 +98,11 @@ export const connectorState = toHandler<ChangeOf<'connectorState'>>({
   request: toStateRequest,
   read: async (change, worker) => {
     const before = await readTargetState(change, worker)
-    return { before, undo: before === change.state ? null : { ...change, state: before } }
+    const state = toPropertyState(`connectorState/${change.connector}`, 'state', {
+      before,
+      after: change.state,
+    })
+    return { before, state, undo: before === change.state ? null : { ...change, state: before } }
   },
   apply: async (change, worker) => {
     await worker.rest.send(toStateRequest(change))
@@ -136,6 +148,7 @@ export const deleteConnector = toHandler<ChangeOf<'deleteConnector'>>({
     return {
       before: config['connector.class'] ?? connector,
       isPermanent: dropsSlot,
+      state: { object: `connector/${connector}`, before: config, after: {} },
       undo: dropsSlot ? null : { type: 'saveConnector', connector, connectUrl, config, createAs },
     }
   },
@@ -174,7 +187,16 @@ export const connectorOffsets = toHandler<ChangeOf<'connectorOffsets'>>({
         partition,
         offset: byPartition.get(toObjectId(partition)) ?? null,
       })) ?? current
-    return { before: formatOffsets(offsets), undo: offsets.length === 0 ? null : { ...change, offsets } }
+    const state = {
+      object: `connectorOffsets/${change.connector}`,
+      before: toOffsetProperties(offsets),
+      after: toOffsetProperties(change.offsets ?? []),
+    }
+    return {
+      state,
+      before: formatOffsets(offsets),
+      undo: offsets.length === 0 ? null : { ...change, offsets },
+    }
   },
 })
 
@@ -252,6 +274,14 @@ async function waitForState(
     if (state === null || isReached(state)) return
     await delay(clock, STATE_POLL_MS, signal)
   }
+}
+
+function toOffsetProperties(offsets: readonly ConnectorOffset[]): Record<string, string> {
+  return Object.fromEntries(
+    offsets.flatMap(({ partition, offset }) =>
+      offset === null ? [] : [[toObjectId(partition), toObjectId(offset)]],
+    ),
+  )
 }
 
 function formatOffsets(offsets: readonly ConnectorOffset[]): string {

@@ -2,20 +2,22 @@
 import type { ClusterChange } from '#contract/changes'
 import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
-import { createTopic as create, createTopicCommand } from '../shared/cluster/create-topic.ts'
-import { resultOrErrorMessage } from './result-or-error-message.ts'
+import { normalizeAll } from '../shared/cluster/config-values.ts'
+import { createTopicCommand, createTopics } from '../shared/cluster/create-topic.ts'
+import { toTopicIdentity } from './delete-topic.ts'
+import { toErrorMessage } from './result-or-error-message.ts'
 
 export const createTopic: ChangeHandler<Extract<ClusterChange, { type: 'createTopic' }>> = {
   targetOf: ({ topic }) => `createTopic/${topic}`,
   describe: async (changes, { client, address, clock, signal }) => {
+    const errors = await createTopics(
+      client,
+      changes.map((change) => ({ ...change, name: change.topic })),
+      { clock, signal, validateOnly: true },
+    )
     const descriptions = []
     for (const change of changes) {
       const topic = { ...change, name: change.topic }
-      const checkResult = await resultOrErrorMessage(
-        `Creating topic ${change.topic}`,
-        create(client, topic, { clock, signal, validateOnly: true }).then(() => ({})),
-        signal,
-      )
       const configs = Object.entries(change.configs).map(([name, value]) => `, ${name}=${value}`)
       const replicationText =
         change.replicationFactor === null
@@ -31,12 +33,23 @@ export const createTopic: ChangeHandler<Extract<ClusterChange, { type: 'createTo
         isPermanent: false,
         command: formatKafkaCommand(address, createTopicCommand(topic)),
         undo: { type: 'deleteTopic', topic: change.topic, onlyIfEmpty: true } as const,
-        problem: typeof checkResult === 'string' ? checkResult : null,
+        state: { object: `topic/${change.topic}`, before: {}, after: normalizeAll(change.configs) },
+        problem: toErrorMessage(`Creating topic ${change.topic}`, errors.get(change.topic)),
       })
     }
     return descriptions
   },
-  apply: async (change, context) => {
-    await create(context.client, { ...change, name: change.topic }, context)
+  applyTogether: async (changes, context) => {
+    const { client, signal } = context
+    const errors = await createTopics(
+      client,
+      changes.map((change) => ({ ...change, name: change.topic })),
+      context,
+    )
+    const { topics } = await client.metadata({ topics: changes.map(({ topic }) => topic), signal })
+    return changes.map(({ topic }) => ({
+      error: toErrorMessage('The change', errors.get(topic)),
+      leftAs: toTopicIdentity(topics.get(topic)),
+    }))
   },
 }

@@ -5,7 +5,12 @@ import { type ClusterChange, MAX_RESTORED_VERSIONS } from '#contract/changes'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
-import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
+import {
+  createRegistryReader,
+  curlCommand,
+  describeRegistryChanges,
+  toVersionState,
+} from './registry-change.ts'
 
 type DeleteSchema = Extract<ClusterChange, { type: 'deleteSchema' }>
 
@@ -67,9 +72,16 @@ async function describeVersions(
       ? deletableVersions
       : deletableVersions.filter((versionNumber) => versionNumber === version)
   const canRestore = !isPermanent && versions.length > 0 && versions.length <= MAX_RESTORED_VERSIONS
+  const remainingVersions = activeVersions.filter((each) => !versions.includes(each))
+  // The registry deletes the level of a subject with its last version.
+  const level =
+    canRestore && remainingVersions.length === 0 ? await registry.explicitLevel(subject, signal) : null
   return {
+    state: toVersionState(subject, { before: activeVersions, after: remainingVersions }),
     before: versions.join(', '),
-    undo: canRestore ? { type: 'restoreSchema', subject, versions: [...versions] } : null,
+    undo: canRestore
+      ? { type: 'restoreSchema', subject, versions: [...versions], ...(level && { level }) }
+      : null,
     problem:
       checkVersionState({ subject, version, isPermanent }, { activeVersions, allVersions }) ??
       (followsDeletion ? null : await checkNoReferences(registry, { subject, versions, signal })),

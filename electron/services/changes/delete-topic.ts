@@ -3,15 +3,30 @@ import type { KafkaClient, TopicMetadata } from '#broker'
 import type { ClusterChange } from '#contract/changes'
 import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { toTopicOverrides } from '../shared/cluster/config-entries.ts'
+import { normalizeAll } from '../shared/cluster/config-values.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
+import { toErrorMessage } from './result-or-error-message.ts'
+import { describeTopicUse } from './topic-use.ts'
 
 export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTopic' }>> = {
   targetOf: ({ topic }) => `deleteTopic/${topic}`,
-  describe: async (changes, { client, address, signal }) => {
+  describe: async (changes, context) => {
+    const { client, address, signal } = context
     const names = [...new Set(changes.map(({ topic }) => topic))]
     const { topics } = await client.metadata({ topics: names, fresh: true, signal })
     const existingTopics = [...topics.values()].filter(({ error }) => error === null)
     const recordCounts = await countRecords(client, existingTopics, signal)
+    const uses = context.isPreview ? await describeTopicUse(existingTopics, context) : null
+    const configs = await client.admin.describeConfigs(
+      changes
+        .filter(({ leftAs }) => leftAs !== undefined)
+        .map(({ topic }) => ({ type: 'topic', name: topic, omitsDetails: true })),
+      { signal },
+    )
+    const overrides = new Map(
+      configs.map((each) => [each.name, normalizeAll(toTopicOverrides(each.configs))]),
+    )
     return changes.map(({ topic, onlyIfEmpty = false }) => {
       const recordCount = recordCounts.get(topic)
       const emptinessProblem =
@@ -24,7 +39,13 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
         property: 'records',
         before: recordCount === undefined ? null : String(recordCount),
         after: null,
-        consequence: 'Deletes the topic, its records and its configuration.',
+        consequence: `${uses?.get(topic) ?? ''} Deletes the topic, its records and its configuration.`.trim(),
+        destroysData: !onlyIfEmpty,
+        state: {
+          object: `topic/${topic}`,
+          before: { ...overrides.get(topic), ...toTopicIdentity(topics.get(topic)) },
+          after: {},
+        },
         isPermanent: true,
         command: formatKafkaCommand(address, ['kafka-topics.sh', '--delete', '--topic', topic]),
         undo: null,
@@ -34,10 +55,18 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
       }
     })
   },
-  apply: async ({ topic }, { client, signal }) => {
-    const [deleteResult] = await client.admin.deleteTopics([topic], { signal })
-    if (deleteResult?.error) throw deleteResult.error
+  applyTogether: async (changes, { client, signal }) => {
+    const results = await client.admin.deleteTopics([...new Set(changes.map(({ topic }) => topic))], {
+      signal,
+    })
+    const errors = new Map(results.map(({ name, error }) => [name, error]))
+    return changes.map(({ topic }) => ({ error: toErrorMessage('The change', errors.get(topic)) }))
   },
+}
+
+/** The id tells a topic from a later one with the same name. */
+export function toTopicIdentity(topic: TopicMetadata | undefined): Record<string, string> {
+  return { 'topic id': String(topic?.topicId), partitions: String(topic?.partitions.length) }
 }
 
 /**

@@ -21,7 +21,7 @@ export const groupOffsets: ChangeHandler<Change> = {
     const descriptions = []
     for (const change of changes) {
       const { groupId } = change
-      const { before, after, problem } = await readChange(change, context)
+      const { before, after, ...obstacles } = await readChange(change, context)
       descriptions.push({
         action: 'Set offsets',
         objectName: groupId,
@@ -40,7 +40,7 @@ export const groupOffsets: ChangeHandler<Change> = {
           '--execute',
         ]),
         undo: toOffsetsChange(groupId, { from: after, to: before }),
-        problem,
+        ...obstacles,
       })
     }
     return descriptions
@@ -51,11 +51,17 @@ export const groupOffsets: ChangeHandler<Change> = {
 async function readChange(change: Change, { client, signal }: ChangeContext) {
   const { groupId, offsets } = change
   const groupState = await readPositions(client, { groupId, additionalPartitions: offsets }, signal)
-  let problem: string | null = null
-  try {
-    checkOffsetsChange(groupState, change)
-  } catch (error) {
-    problem = describeError(error)
+  const findProblem = (candidate: Change) => {
+    try {
+      checkOffsetsChange(groupState, candidate)
+      return null
+    } catch (error) {
+      return describeError(error)
+    }
   }
-  return { before: toSavedOffsets(groupState, offsets), after: toWantedOffsets(change), problem }
+  const values = { before: toSavedOffsets(groupState, offsets), after: toWantedOffsets(change) }
+  const problem = findProblem(change)
+  if (problem === null || change.reason !== undefined) return { ...values, problem }
+  const forcedChange = toOffsetsChange(groupId, { from: values.before, to: values.after })
+  return { ...values, problem: findProblem(forcedChange), conflict: problem, forcedChange }
 }

@@ -1,7 +1,7 @@
 /** Sets or removes one client quota. */
 import type { ClusterChange } from '#contract/changes'
 import { entityKey, formatQuotaEntity, getEntityComponents } from '#contract/quotas'
-import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { readQuotas } from '../shared/cluster/read-quotas.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
@@ -30,7 +30,14 @@ export const quota: ChangeHandler<QuotaChange> = {
             ? 'A less specific quota applies, if one exists.'
             : 'Each broker throttles clients above this limit.',
         isPermanent: false,
+        affects: Object.values(change.entity).every((name) => name === null)
+          ? 'every client without a more specific quota'
+          : undefined,
         command: formatKafkaCommand(address, buildCliArguments(change)),
+        state: toPropertyState(`quota/${entityKey(change.entity)}`, change.quota, {
+          before,
+          after: change.value,
+        }),
         undo: { ...change, value: before },
         problem: typeof quotasOrError === 'string' ? quotasOrError : null,
       }

@@ -10,6 +10,7 @@ import {
   curlCommand,
   describeRegistryChanges,
   toSchemaRequestBody,
+  toVersionState,
 } from './registry-change.ts'
 
 type RegisterSchema = Extract<ClusterChange, { type: 'registerSchema' }>
@@ -52,7 +53,8 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
       body: toSchemaRequestBody(schema),
       signal: context.signal,
     })
-    return { type: 'deleteSchema', subject, version, isPermanent: false }
+    const leftAs = toVersionState(subject, { before: [], after: [version] }).after
+    return { type: 'deleteSchema', subject, version, isPermanent: false, leftAs }
   },
 }
 

@@ -2,7 +2,11 @@
 import { AppError } from '#contract/errors'
 import { formatShellCommand } from '#contract/logic/shell-command'
 import type { SchemaText } from '#contract/schemas'
-import type { ChangeContext, ChangeDescription } from '../shared/cluster/change-handler.ts'
+import {
+  type ChangeContext,
+  type ChangeDescription,
+  toPropertyState,
+} from '../shared/cluster/change-handler.ts'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { buildCurlSecurityOptions } from '../shared/cluster/curl-options.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
@@ -73,4 +77,15 @@ export function curlCommand(
   const bodyOptions =
     body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)]
   return formatShellCommand(['curl', '-X', method, ...buildCurlSecurityOptions(address), ...bodyOptions, url])
+}
+
+/** Returns the state for a change of a subject's active versions. */
+export function toVersionState(
+  subject: string,
+  { before, after }: Record<'before' | 'after', readonly number[]>,
+) {
+  return toPropertyState(`subject/${subject}`, 'the latest version', {
+    before: before.at(-1),
+    after: after.at(-1),
+  })
 }

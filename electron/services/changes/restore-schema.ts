@@ -8,7 +8,9 @@ import {
   curlCommand,
   describeRegistryChanges,
   toSchemaRequestBody,
+  toVersionState,
 } from './registry-change.ts'
+import { buildConfigRequest } from './schema-compatibility.ts'
 
 export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restoreSchema' }>> = {
   targetOf: ({ subject }) => `restoreSchema/${subject}`,
@@ -39,12 +41,18 @@ export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restor
         const commands = schemas.map((schema) =>
           curlCommand(context, { method: 'POST', path, body: toSchemaRequestBody(schema) }),
         )
-        return { command: commands.join('\n') }
+        const before = await registry.versionNumbers(subject, { withDeleted: false, signal })
+        return { command: commands.join('\n'), state: toVersionState(subject, { before, after: versions }) }
       },
     }),
-  apply: async ({ subject, versions }, context) => {
+  apply: async ({ subject, versions, level }, context) => {
     const registry = createRegistryReader(context)
     const { signal } = context
+    if (level !== undefined && (await registry.explicitLevel(subject, signal)) === null)
+      await registry.client.request(z.unknown(), {
+        ...buildConfigRequest({ type: 'schemaCompatibility', subject, level }),
+        signal,
+      })
     for (const schema of await registry.versions(subject, versions))
       await registry.client.request(z.unknown(), {
         method: 'POST',

@@ -17,3 +17,8 @@ export async function resultOrErrorMessage<Values extends object>(
     return describeError(toAppError(error, operationName))
   }
 }
+
+/** Returns the message for the error of one item of a request, or null. */
+export function toErrorMessage(operationName: string, error: Error | null | undefined): string | null {
+  return error ? describeError(toAppError(error, operationName)) : null
+}

@@ -5,7 +5,7 @@ import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { findRoleProblem, formatRole, planRole } from '#contract/roles'
 import { fromKafkaAcl, toKafkaAcl } from '../shared/cluster/acl-values.ts'
-import type { ChangeContext, ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { MAX_ROLES, ROLES_DENIED, readRoles, writeRole } from '../shared/cluster/role-topic.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
@@ -46,7 +46,8 @@ export const role: ChangeHandler<Extract<ClusterChange, { type: 'role' }>> = {
         consequence: `Creates ${created.length} and deletes ${deleted.length} ACLs.`,
         isPermanent: false,
         command: [...toCommands('--add', created), ...toCommands('--remove', deleted)].join('\n'),
-        undo: { type: 'role', role: name, definition: current, basedOn: after },
+        state: toPropertyState(`role/${name}`, 'the role', { before, after }),
+        undo: { type: 'role', role: name, definition: current },
         problem: typeof result === 'string' ? result : (conflict ?? problem),
       }
     })

@@ -2,10 +2,16 @@
 import { z } from 'zod'
 import { nullIfNotFound } from '#broker/http/service-error'
 import type { ClusterChange } from '#contract/changes'
-import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
+import { type RegistryReader } from '../shared/payloads/registry-reader.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
+import { formatNames } from '../shared/runtime/sentence.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 
 type SchemaCompatibility = Extract<ClusterChange, { type: 'schemaCompatibility' }>
+
+const MAX_CHECKED_SUBJECTS = 1_000
+const MAX_PARALLEL_REQUESTS = 8
 
 export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
   targetOf: ({ subject }) => `schemaCompatibility/${subject ?? ''}`,
@@ -35,6 +41,12 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
         return {
           before: formatLevel(ownLevel),
           after: formatLevel(level),
+          state: toPropertyState(`subject/${subject ?? ''}`, 'compatibility', {
+            before: ownLevel,
+            after: level ?? (subject === null ? 'BACKWARD' : null),
+          }),
+          affects:
+            subject === null && context.isPreview ? await describeFollowers(registry, signal) : undefined,
           undo: { type, subject, level: ownLevel },
         }
       },
@@ -49,9 +61,19 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
   },
 }
 
-function buildConfigRequest({ subject, level }: SchemaCompatibility) {
+export function buildConfigRequest({ subject, level }: SchemaCompatibility) {
   const path = subject === null ? 'config' : `config/${encodeURIComponent(subject)}`
   return level === null
     ? ({ method: 'DELETE', path } as const)
     : ({ method: 'PUT', path, body: { compatibility: level } } as const)
+}
+
+async function describeFollowers(registry: RegistryReader, signal: AbortSignal): Promise<string> {
+  const subjects = await registry.subjects({ withDeleted: false, signal })
+  if (subjects.length > MAX_CHECKED_SUBJECTS)
+    return `those of ${subjects.length} subjects without their own level`
+  const levels = await inParallel(subjects, MAX_PARALLEL_REQUESTS, (subject) =>
+    registry.explicitLevel(subject, signal),
+  )
+  return `every subject without its own level: ${formatNames(subjects.filter((_, index) => levels[index] === null))}`
 }

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { nullIfNotFound } from '#broker/http/service-error'
 import type { ClusterChange } from '#contract/changes'
 import { RegistryMode } from '#contract/schemas'
-import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 
@@ -45,6 +45,11 @@ export const schemaMode: ChangeHandler<SchemaMode> = {
         return {
           before: formatMode(ownMode),
           after: formatMode(mode),
+          state: toPropertyState(`subject/${subject ?? ''}`, 'mode', {
+            before: ownMode,
+            after: mode ?? (subject === null ? 'READWRITE' : null),
+          }),
+          affects: subject === null ? 'every subject without its own mode' : undefined,
           undo: parsedMode.success ? { type, subject, mode: parsedMode.data } : null,
         }
       },

@@ -3,7 +3,7 @@ import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { KsqlEvent, ksql } from '#contract/ksql'
 import { formatShellCommand } from '#contract/logic/shell-command'
-import type { ChangeContext, ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 type SqlChange = Extract<ClusterChange, { type: 'streamingSql' }>
@@ -38,6 +38,7 @@ export const streamingSql: ChangeHandler<SqlChange> = {
         consequence,
         isPermanent: false,
         command: formatShellCommand(['loupe', 'ksql', text]),
+        state: toPropertyState(`sql/${sqlName}`, 'the statement', { before, after: statement }),
         undo: { ...change, statement: before },
         problem,
       }

@@ -4,7 +4,7 @@
  */
 import { assert } from '#broker/base/assert'
 import type { ClusterChange } from '#contract/changes'
-import type { ChangeContext, ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
@@ -28,6 +28,7 @@ export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassw
         consequence: `${exists ? `${NO_UNDO_WARNING} ` : ''}Clients need this password the next time they connect.`,
         isPermanent: exists,
         command: buildUserConfigCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),
+        state: toPropertyState(`user/${user}`, 'mechanisms', { before: null, after: mechanism }),
         undo: exists ? null : { type: 'deleteUser', user },
         problem: password === undefined ? LOST_PASSWORD_MESSAGE : problem,
       }
@@ -56,6 +57,7 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
         command: mechanisms
           .map((mechanism) => buildUserConfigCommand(context, user, ['--delete-config', mechanism]))
           .join(' && '),
+        state: toPropertyState(`user/${user}`, 'mechanisms', { before: mechanisms.join(', '), after: null }),
         undo: null,
         problem: problem ?? (mechanisms.length === 0 ? `The user ${user} does not exist.` : null),
       }

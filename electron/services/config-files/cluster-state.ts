@@ -6,6 +6,7 @@ import type { EntityQuotas } from '#contract/quotas'
 import type { RoleDefinition } from '#contract/roles'
 import type { CompatibilityLevel, SchemaType } from '#contract/schemas'
 import type { ScramMechanism } from '#contract/users'
+import { findOwnerByName } from '../shared/owners/owners.ts'
 import type { SqlObject } from '../shared/sql-objects.ts'
 
 /** Null leaves a value as it is, or to the default of the brokers. */
@@ -69,10 +70,6 @@ export interface ClusterState {
 
 export type ObjectFilter = (kind: ObjectKind, name: string) => boolean
 
-/** Kafka, the registry, Connect, mirrors and streaming SQL own these topics. */
-const SERVICE_TOPIC =
-  /^(__|_schemas$|_loupe-|_confluent|mm2-.*\.internal$)|\.checkpoints\.internal$|(^|[._-])connect([._-].*)?[._-](configs?|offsets|status(es)?)$|ksql_processing_log$/
-
 export function createEmptyState(): ClusterState {
   return {
     topic: new Map(),
@@ -87,7 +84,7 @@ export function createEmptyState(): ClusterState {
 /** A topic of a service is in no scope. */
 export function toScopeFilter(scopes: readonly ObjectScope[]): ObjectFilter {
   return (kind, name) =>
-    !(kind === 'topic' && SERVICE_TOPIC.test(name)) &&
+    !(kind === 'topic' && findOwnerByName(name) !== null) &&
     scopes.some((scope) => scope.kind === kind && matchesParts(name, scope.pattern.split('*')))
 }
 

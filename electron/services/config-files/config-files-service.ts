@@ -50,12 +50,12 @@ export function createConfigFilesService(parts: Dependencies): AppServices['conf
     completions: async () => (await import('./editor-help.ts')).listCompletions(),
     open: ({ path }) => openPath(path),
     save: (file) => saveDiskFile(file).then(() => ({})),
-    compare: ({ sourceId, connectionId, scopes }, context) =>
+    compare: ({ sourceId, connectionId, ...options }, context) =>
       withAppErrors('Comparing the clusters', async () => {
         const { compareClusters } = await import('./compare/compare-clusters.ts')
         return compareClusters(
           { source: toCluster(sourceId, context), target: toCluster(connectionId, context) },
-          scopes,
+          options,
         )
       }),
     copyToLocal: (input, context) =>

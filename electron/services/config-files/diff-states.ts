@@ -5,6 +5,7 @@ import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/config-files'
 import { maskSecrets } from '#contract/logic/connector-secrets'
 import { QuotaName } from '#contract/quotas'
 import { expandRole, formatRole } from '#contract/roles'
+import { normalize } from '../shared/cluster/config-values.ts'
 import {
   type ClusterState,
   type ConnectorState,
@@ -186,13 +187,6 @@ function diffTopic({ name: topic, wanted, actual }: Pair<TopicState>): Finding[]
       findings.push({ path: ['config', config], change: { type: 'topicConfig', topic, config, value } })
   }
   return findings
-}
-
-/** Kafka reports a parsed value: `0.50` as `0.5`, `1` as `1.0`, and lists without spaces. */
-export function normalize(value: string | null): string | null {
-  const text = value?.trim().replaceAll(/ ?, */g, ',') ?? null
-  if (text !== null && /^\d*\.\d+(e-?\d+)?$/i.test(text)) return String(Number(text))
-  return text?.replace(/^(true|false)$/i, (word) => word.toLowerCase()) ?? null
 }
 
 function diffSchema({ name: subject, wanted, actual }: Pair<SchemaState>): Finding[] {

@@ -16,12 +16,29 @@ const YAML_NAME = /\.ya?ml$/i
 
 /** Replaces each folder with its YAML files. A file that is named twice is listed once. */
 export async function listConfigFiles(paths: readonly string[]): Promise<string[]> {
+  return [...(await walkFiles(paths)).values()]
+}
+
+function isConfigEntry(name: string, isFolder: boolean): boolean {
+  return !/^(\.|node_modules$|kustomization\.ya?ml$)/.test(name) && (isFolder || YAML_NAME.test(name))
+}
+
+/** Returns the names of files by their real paths. It follows links, and enters each folder once. */
+export async function walkFiles(
+  paths: readonly string[],
+  isIncluded = isConfigEntry,
+): Promise<Map<string, string>> {
   const names = new Map<string, string>()
-  let folderCount = 0
+  const folders = new Set<string>()
+  // Reading reports a file that is missing.
+  const leadsToFolder = async (name: string) =>
+    (await fs.stat(name).catch(() => null))?.isDirectory() === true
   const visit = async (name: string, isFolder: boolean): Promise<void> => {
-    if (isFolder) folderCount += 1
-    else names.set(path.resolve(name), name)
-    if (names.size > MAX_CONFIG_FILES || folderCount > MAX_FOLDERS)
+    const realPath = await fs.realpath(name).catch(() => path.resolve(name))
+    if (folders.has(realPath) || names.has(realPath)) return
+    if (isFolder) folders.add(realPath)
+    else names.set(realPath, name)
+    if (names.size > MAX_CONFIG_FILES || folders.size > MAX_FOLDERS)
       throw new AppError(
         'invalid-input',
         `A plan has at most ${MAX_CONFIG_FILES} files in ${MAX_FOLDERS} folders.`,
@@ -29,16 +46,14 @@ export async function listConfigFiles(paths: readonly string[]): Promise<string[
     const entries = isFolder
       ? await fs.readdir(name, { withFileTypes: true }).catch(refuse(name, 'read'))
       : []
-    for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1)))
-      if (
-        !/^(\.|node_modules$|kustomization\.ya?ml$)/.test(entry.name) &&
-        (entry.isDirectory() || YAML_NAME.test(entry.name))
-      )
-        await visit(path.join(name, entry.name), entry.isDirectory())
+    for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
+      const child = path.join(name, entry.name)
+      const isChildFolder = !entry.isFile() && (await leadsToFolder(child))
+      if (isIncluded(entry.name, isChildFolder)) await visit(child, isChildFolder)
+    }
   }
-  // Reading reports a file that is missing.
-  for (const name of paths) await visit(name, (await fs.stat(name).catch(() => null))?.isDirectory() === true)
-  return [...names.values()]
+  for (const name of paths) await visit(name, await leadsToFolder(name))
+  return names
 }
 
 export async function readDiskFiles(names: readonly string[]) {
@@ -63,12 +78,16 @@ export async function readDiskFiles(names: readonly string[]) {
   return files
 }
 
-/** Opens a path as people paste it: with `~`, or with the quotes of Windows' "Copy as path". */
-export async function openPath(text: string) {
-  const root = text
+/** Reads a path as people paste it: with `~`, or with the quotes of Windows' "Copy as path". */
+export function expandPath(text: string): string {
+  return text
     .trim()
     .replace(/^"(.*)"$/, '$1')
     .replace(/^~(?=$|[\\/])/, () => os.homedir())
+}
+
+export async function openPath(text: string) {
+  const root = expandPath(text)
   if (!path.isAbsolute(root)) throw new AppError('invalid-input', `Enter the whole path of ${root}.`)
   await fs.access(root).catch(refuse(root, 'read'))
   const names = (await listConfigFiles([root])).filter((name) => YAML_NAME.test(name))

@@ -1,16 +1,20 @@
 /** Compares files with a cluster, and lets the cluster check each change. */
 import { topicConfigs } from '#broker/config/topic-configs'
-import { ClusterChange, MAX_CHANGES } from '#contract/changes'
+import { ClusterChange } from '#contract/changes'
 import { type ConfigPlan, ObjectKind, type ObjectScope } from '#contract/config-files'
+import { splitIntoBatches } from '#contract/logic/change-batches'
 import { findNearestName } from '#contract/logic/nearest-name'
-import { type ClusterState, type ObjectFilter, toScopeFilter } from './cluster-state.ts'
+import { THROTTLE_CONFIG } from '../shared/cluster/config-entries.ts'
+import { type ClusterState, type ObjectFilter, toScopeFilter, toSecretPlaceholder } from './cluster-state.ts'
 import { type Difference, diffStates } from './diff-states.ts'
+import { findKeptObjects } from './find-kept-objects.ts'
 import { findLockout } from './find-lockout.ts'
+import { findSkippedFiles } from './find-skipped-files.ts'
 import { fitTopic } from './fit-topic.ts'
 import { findOwnPrincipal, type OwnPrincipal } from './own-principal.ts'
 import { readBrokerConfigs } from './read-broker-configs.ts'
 import type { ConfigFiles } from './read-files.ts'
-import { type LiveCluster, readLiveState, THROTTLE_CONFIG } from './read-live-state.ts'
+import { type LiveCluster, readLiveState } from './read-live-state.ts'
 import { resolveSchemas } from './resolve-schemas.ts'
 
 type PlannedChange = Extract<Difference, { change: ClusterChange }>
@@ -20,8 +24,13 @@ export async function planFiles(
   files: ConfigFiles,
   {
     prune,
+    paths = [],
     localBrokerCount,
-  }: { readonly prune: readonly ObjectScope[]; readonly localBrokerCount?: number | undefined },
+  }: {
+    readonly prune: readonly ObjectScope[]
+    readonly paths?: readonly string[] | undefined
+    readonly localBrokerCount?: number | undefined
+  },
 ): Promise<ConfigPlan> {
   const plan: ConfigPlan = {
     steps: [],
@@ -38,6 +47,9 @@ export async function planFiles(
   // With a scope to prune, an empty folder would delete everything.
   if (files.isEmpty && plan.problems.length === 0)
     plan.problems.push(`The files define none of ${files.kinds.join(', ')}.`)
+  if (prune.length > 0)
+    for (const reason of [...files.skippedInputs, ...(await findSkippedFiles(paths))])
+      plan.problems.push(`${reason} Pruning could delete what it defines.`)
   if (plan.problems.length > 0) return plan
   const isInScope = toScopeFilter(prune)
   const isPruned: ObjectFilter = (kind, name) => isInScope(kind, name) && files.locate(kind, name) === null
@@ -49,7 +61,7 @@ export async function planFiles(
   })
   const { schemas, uncheckedSubjects, problems, warnings } = await resolveSchemas(cluster, files, actual)
   plan.problems.push(...problems)
-  plan.warnings.push(...actual.warnings, ...warnings)
+  plan.warnings.push(...actual.warnings, ...warnings, ...listKeptPasswords(files, actual))
   const wanted = { ...files.state, schema: schemas }
   const own = await readOwnPrincipal(cluster, actual)
   const changes: PlannedChange[] = []
@@ -68,7 +80,11 @@ export async function planFiles(
       if (lockout !== null) plan.warnings.push(`${source}: ${lockout.warning}`)
       const [issue] = ClusterChange.safeParse(change).error?.issues ?? []
       if (issue !== undefined) plan.problems.push(`${source}: ${issue.path.join('.')}: ${issue.message}`)
-      else if ((change.type === 'createAcl' || change.type === 'role') && !actual.hasAuthorizer)
+      else if (
+        (change.type === 'createAcl' || change.type === 'role') &&
+        !actual.hasAuthorizer &&
+        !actual.refusedParts.has('ACLs')
+      )
         plan.warnings.push(
           `${source}: The ACLs of ${difference.name} are skipped, because the cluster has no authorizer.`,
         )
@@ -76,8 +92,39 @@ export async function planFiles(
         changes.push(difference)
     }
   }
-  for (let start = 0; start < changes.length; start += MAX_CHANGES) {
-    const batch = changes.slice(start, start + MAX_CHANGES)
+  const { owners, gaps } = await findKeptObjects(
+    cluster,
+    changes.map(({ change }) => change),
+    files.workers,
+  )
+  plan.problems.push(...gaps)
+  for (const { change, kind, name } of changes)
+    if (owners.has(change))
+      plan.warnings.push(`The ${kind} ${name} is not deleted, because it belongs to ${owners.get(change)}.`)
+  const { steps, refusals } = await previewChanges(
+    cluster,
+    changes.filter(({ change }) => !owners.has(change)),
+    { files, uncheckedSubjects },
+  )
+  return {
+    ...plan,
+    steps,
+    problems: [...new Set([...plan.problems, ...refusals])],
+    warnings: [...new Set(plan.warnings)],
+  }
+}
+
+async function previewChanges(
+  cluster: LiveCluster,
+  changes: readonly PlannedChange[],
+  {
+    files,
+    uncheckedSubjects,
+  }: { readonly files: ConfigFiles; readonly uncheckedSubjects: ReadonlySet<string> },
+) {
+  const steps: ConfigPlan['steps'] = []
+  const refusals: string[] = []
+  for (const [batchIndex, batch] of splitIntoBatches(changes).entries()) {
     const input = { connectionId: cluster.connectionId, changes: batch.map(({ change }) => change) }
     const previews = await cluster.services.changes.preview(input, cluster.context)
     for (const [index, difference] of batch.entries()) {
@@ -88,13 +135,26 @@ export async function planFiles(
       const isUnchecked =
         change.type === 'registerSchema'
           ? uncheckedSubjects.has(change.subject)
-          : change.type === 'streamingSql' && start > 0
+          : change.type === 'streamingSql' && batchIndex > 0
       const problem = isUnchecked ? null : preview.problem
-      plan.steps.push({ change, preview: { ...preview, problem }, source: locate(files, difference) })
-      if (problem !== null) plan.problems.push(explainProblem(files, difference, problem))
+      steps.push({ change, preview: { ...preview, problem }, source: locate(files, difference) })
+      if (problem !== null) refusals.push(explainProblem(files, difference, problem))
     }
   }
-  return { ...plan, warnings: [...new Set(plan.warnings)] }
+  return { steps, refusals }
+}
+
+/** Strimzi deletes such a password, and sets one that differs. Loupe does neither, because it cannot be restored. */
+function listKeptPasswords(files: ConfigFiles, actual: ClusterState): string[] {
+  return [...files.state.user].flatMap(([name, { mechanisms, password }]) => {
+    if (!actual.user.get(name)?.mechanisms.includes('SCRAM-SHA-512')) return []
+    const place = files.locate('user', name)
+    if (mechanisms.length === 0)
+      return `${place}: ${name} has no authentication, but keeps its password. Strimzi would delete it; delete the user in the app to do the same.`
+    return password === toSecretPlaceholder({ owner: name, key: 'password' })
+      ? []
+      : `${place}: The password in the Secret is ignored, because ${name} has one.`
+  })
 }
 
 async function readOwnPrincipal(cluster: LiveCluster, { user, role }: ClusterState): Promise<OwnPrincipal> {

@@ -1,25 +1,41 @@
-/** Reads the configs of the broker with the lowest id, which stands for its cluster. */
+/** Reads the configs of every running broker. */
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
+import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import type { LiveCluster } from './read-live-state.ts'
 
 /** A value is null if it is not set, and undefined if it is hidden. Kafka hides secrets, and configs such as `super.users`. */
 export type BrokerValues = ReadonlyMap<string, string | null | undefined>
 
-/** If the broker refuses, as hosted clusters do, there are no values, and `problem` says why. */
+export interface BrokerConfigs {
+  readonly brokerId: number
+  readonly values: BrokerValues
+  /** The dynamic configs of this broker, which win over the default of all brokers. */
+  readonly ownNames: readonly string[]
+  readonly readOnlyNames: readonly string[]
+}
+
+/** `values` are those of the first broker. A broker that refuses, as hosted ones do, has none, and `problem` says why. */
 export async function readBrokerConfigs({
   access,
   connectionId,
   context: { signal },
-}: LiveCluster): Promise<{ brokerCount: number; values: BrokerValues; problem: string | null }> {
+}: LiveCluster): Promise<{ brokers: BrokerConfigs[]; values: BrokerValues; problem: string | null }> {
   const client = access.client(connectionId)
-  const { brokers } = await client.metadata({ topics: [], fresh: true, signal })
-  const name = String(Math.min(...brokers.map(({ brokerId }) => brokerId)))
-  const [result] = await client.admin.describeConfigs([{ type: 'broker', name, omitsDetails: true }], {
-    signal,
-  })
+  const metadata = await client.metadata({ topics: [], fresh: true, signal })
+  const ids = metadata.brokers.map(({ brokerId }) => brokerId).sort((a, b) => a - b)
+  const results = await client.admin.describeConfigs(
+    ids.map((id) => ({ type: 'broker', name: String(id), omitsDetails: true })),
+    { signal },
+  )
+  const brokers = results.map(({ name, configs }) => ({
+    brokerId: Number(name),
+    values: new Map(configs.map((each) => [each.name, each.isSensitive ? undefined : each.value])),
+    ownNames: toConfigEntries(configs).flatMap((each) => (each.source === 'broker' ? each.name : [])),
+    readOnlyNames: configs.flatMap((each) => (each.isReadOnly ? each.name : [])),
+  }))
   return {
-    brokerCount: brokers.length,
-    values: new Map(result?.configs.map((each) => [each.name, each.isSensitive ? undefined : each.value])),
-    problem: formatItemError(result?.error ?? null),
+    brokers,
+    values: brokers[0]?.values ?? new Map(),
+    problem: formatItemError(results.find(({ error }) => error !== null)?.error ?? null),
   }
 }

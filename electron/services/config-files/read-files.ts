@@ -1,11 +1,12 @@
 /** Turns files into the state that they describe. It does no I/O. */
 import { z } from 'zod'
 import { KsqlError, splitStatements } from '#broker/ecosystem/ksql/index'
-import type { ObjectKind } from '#contract/config-files'
+import { ObjectKind } from '#contract/config-files'
 import { replaceSecrets } from '#contract/logic/connector-secrets'
 import { lineNumberAt } from '#contract/logic/text-file'
 import { findRoleProblem } from '#contract/roles'
 import { TopicName } from '#contract/values'
+import { type OwnerFacts } from '../shared/owners/owners.ts'
 import { parseSqlObject } from '../shared/sql-objects.ts'
 import { type ConnectorState, createEmptyState, toSecretPlaceholder } from './cluster-state.ts'
 import { KafkaMirrorMaker2, listMirrorConnectors } from './mirror-resource.ts'
@@ -25,6 +26,7 @@ import {
   StreamingSql,
   toConnectorState,
 } from './resource-kinds.ts'
+import { checkClusterLabels, findReasonToLeave, listIgnoredParts, listWorkers } from './strimzi-extras.ts'
 
 /** They describe servers, which Loupe does not deploy. */
 const SERVER_KINDS = [
@@ -36,12 +38,18 @@ const SERVER_KINDS = [
   'KafkaMirrorMaker',
 ]
 
+/** Other operators define the same objects with kinds of their own, and templates contain them. */
+const OBJECT_KIND = /topic|user|acl|schema|connector|^(Template|HelmRelease)$/i
+
 const Header = z.object({ apiVersion: z.string(), kind: z.string() })
 
 export class ConfigFiles {
   readonly state = createEmptyState()
   readonly problems: string[] = []
   readonly warnings: string[] = []
+  /** The inputs that may define objects, but are not understood. Pruning would delete those objects. */
+  readonly skippedInputs: string[] = []
+  readonly workers: OwnerFacts['workers']
   readonly #resources = new Map<string, Resource>()
   readonly #secrets = new Map<string, string>()
   readonly #readers = new Map<string, (resource: Resource) => void>([
@@ -64,6 +72,18 @@ export class ConfigFiles {
     const isSecret = ({ value }: Resource) => Header.safeParse(value).data?.kind === 'Secret'
     for (const resource of resources) if (isSecret(resource)) this.#readSecret(resource)
     for (const resource of resources) if (!isSecret(resource)) this.#read(resource)
+    this.workers = resources.flatMap(listWorkers)
+    this.warnings.push(...checkClusterLabels(resources))
+    // A failed template or download leaves an empty file.
+    for (const { name, text } of files) if (text.trim() === '') this.skippedInputs.push(`${name} is empty.`)
+    for (const kind of ObjectKind.options)
+      for (const name of this.state[kind].keys()) {
+        const resource = this.#resources.get(`${kind} ${name}`)
+        const reason = resource && findReasonToLeave(resource)
+        if (!reason) continue
+        this.state[kind].delete(name)
+        this.warnings.push(`${resource.locate([])}: Skipped, because the ${kind} ${name} ${reason}.`)
+      }
   }
 
   get isEmpty(): boolean {
@@ -82,6 +102,13 @@ export class ConfigFiles {
     const read = apiVersion.includes('.k8s.io/') ? undefined : this.#readers.get(kind) // Kubernetes has a Role too
     const versions: readonly string[] = LOUPE_KINDS.includes(kind) ? [LOUPE_VERSION] : STRIMZI_VERSIONS
     const place = resource.locate(['kind'])
+    const ignoredParts = read === undefined ? [] : listIgnoredParts(resource)
+    if (ignoredParts.length > 0)
+      this.warnings.push(
+        `${place}: Ignored, because only Strimzi's operator uses them: ${ignoredParts.join(', ')}.`,
+      )
+    if (read === undefined && !apiVersion.includes('.k8s.io/') && OBJECT_KIND.test(kind))
+      this.skippedInputs.push(`${place}: The ${kind} of ${apiVersion} is not read.`)
     if (read !== undefined && versions.includes(apiVersion)) read(resource)
     else if (read !== undefined)
       this.problems.push(
@@ -120,10 +147,7 @@ export class ConfigFiles {
         `${resource.locate(['metadata', 'name'])}: ${name} is not a topic name. ${issue.message}`,
       )
     this.#define('topic', name, resource)
-    if (topic.metadata.annotations?.['strimzi.io/managed'] === 'false')
-      this.warnings.push(`${resource.locate([])}: Skipped, because the topic ${name} is not managed.`)
-    else
-      this.state.topic.set(name, { partitionCount: partitions, replicationFactor: replicas, configs: config })
+    this.state.topic.set(name, { partitionCount: partitions, replicationFactor: replicas, configs: config })
   }
 
   #readUser(resource: Resource): void {
@@ -133,6 +157,10 @@ export class ConfigFiles {
     const name = `${authentication?.type.startsWith('tls') ? 'CN=' : ''}${user.metadata.name}`
     // Strimzi keeps the password that it generates in a Secret with the name of the user.
     const { name: owner = name, key = 'password' } = authentication?.password?.valueFrom.secretKeyRef ?? {}
+    if (authentication?.type === 'tls')
+      this.warnings.push(
+        `${resource.locate(['spec', 'authentication'])}: Unlike Strimzi, Loupe issues no certificate for ${name}.`,
+      )
     this.#define('user', name, resource)
     this.state.user.set(name, {
       mechanisms: authentication?.type === 'scram-sha-512' ? ['SCRAM-SHA-512'] : [],

@@ -1,15 +1,17 @@
 /** Reads the configuration of a cluster. If a part cannot be read, the call fails: a gap would look like a difference. */
 import { z } from 'zod'
+import { KafkaError } from '#broker'
 import type { AppServices } from '#contract'
 import { type Acl, aclKey } from '#contract/acls'
 import type { ObjectKind } from '#contract/config-files'
+import { type ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { groupBy } from '#contract/logic/group-by'
 import type { EntityQuotas } from '#contract/quotas'
 import { countRoleDrift, type Role } from '#contract/roles'
 import type { ConnectionId } from '#contract/values'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
-import { toConfigEntries } from '../shared/cluster/config-entries.ts'
+import { toTopicOverrides } from '../shared/cluster/config-entries.ts'
 import { ROLES_DENIED } from '../shared/cluster/role-topic.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { openRegistry as openRegistryClient } from '../shared/payloads/open-registry.ts'
@@ -22,14 +24,18 @@ import { RESOURCE_TYPES } from './resource-kinds.ts'
 export const MAX_PARALLEL_REQUESTS = 8
 const MAX_TOPICS_PER_REQUEST = 500
 
+const REFUSALS = [
+  'UNSUPPORTED_VERSION',
+  'CLUSTER_AUTHORIZATION_FAILED',
+  'INVALID_REQUEST',
+  'POLICY_VIOLATION',
+]
+
 const ACLS_DENIED =
   'Users and ACLs cannot be read. The connection needs the Describe permission on the cluster.'
 
-/** The balancer sets these while it moves replicas. */
-export const THROTTLE_CONFIG = /^(leader|follower)\.replication\.throttled\.replicas$/
-
 export interface LiveCluster {
-  readonly access: ClusterAndConnectAccess & { profileOf(id: ConnectionId): { readonly name: string } }
+  readonly access: ClusterAndConnectAccess & { profileOf(id: ConnectionId): ConnectionProfile }
   readonly services: AppServices
   /** The kinds whose servers the connection has, and which can be read without starting one. */
   readonly kinds: readonly ObjectKind[]
@@ -46,8 +52,12 @@ export interface LiveState extends ClusterState {
   /** What the cluster has, but a user cannot express. */
   otherAcls: readonly Acl[]
   otherQuotas: readonly EntityQuotas[]
+  /** The parts of users that the cluster refuses to list, as hosted services do. They look empty. */
+  readonly refusedParts: Set<UserPart>
   readonly warnings: string[]
 }
+
+type UserPart = 'passwords' | 'quotas' | 'ACLs'
 
 type Reader = (cluster: LiveCluster, state: LiveState, isSelected: (name: string) => boolean) => Promise<void>
 
@@ -72,6 +82,7 @@ export async function readLiveState(
     acls: [],
     otherAcls: [],
     otherQuotas: [],
+    refusedParts: new Set(),
     warnings: [],
   }
   const readers = {
@@ -112,20 +123,15 @@ const readTopics: Reader = async ({ access, services, connectionId, context }, s
       topics.slice(start, start + MAX_TOPICS_PER_REQUEST).map((topic) => [topic.name, topic]),
     )
     const results = await access.client(connectionId).admin.describeConfigs(
-      [...batch.keys()].map((name) => ({ type: 'topic', name })),
+      [...batch.keys()].map((name) => ({ type: 'topic', name, omitsDetails: true })),
       { signal: context.signal },
     )
     for (const { name, error, configs } of results) {
       if (error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') continue
       if (error)
         throw new AppError('broker-error', `The configs of ${name} cannot be read. ${formatItemError(error)}`)
-      const overrides = toConfigEntries(configs).flatMap((entry) =>
-        entry.source === 'topic' && entry.value !== null && !THROTTLE_CONFIG.test(entry.name)
-          ? [[entry.name, entry.value]]
-          : [],
-      )
       const { partitionCount = null, replicationFactor = null } = batch.get(name) ?? {}
-      state.topic.set(name, { partitionCount, replicationFactor, configs: Object.fromEntries(overrides) })
+      state.topic.set(name, { partitionCount, replicationFactor, configs: toTopicOverrides(configs) })
     }
   }
 }
@@ -143,13 +149,42 @@ const readSchemas: Reader = async (cluster, state, isSelected) => {
   })
 }
 
-const readUsers: Reader = async ({ services, connectionId, context }, state, isSelected) => {
-  const [users, listing, quotas] = await Promise.all([
-    services.users.list({ connectionId }, context),
-    services.acls.list({ connectionId }, context),
-    services.quotas.list({ connectionId }, context),
+/** Returns null, with a warning, if the cluster does not offer this API to the connection. */
+async function unlessRefused<Value>(
+  state: LiveState,
+  part: UserPart,
+  request: Promise<Value | null>,
+): Promise<Value | null> {
+  const value = await request.catch((error: unknown) => {
+    if (
+      error instanceof AppError &&
+      error.cause instanceof KafkaError &&
+      REFUSALS.includes(error.cause.errorName)
+    )
+      return null
+    throw error
+  })
+  if (value !== null) return value
+  state.refusedParts.add(part)
+  state.warnings.push(`The cluster refuses to list ${part}, so they are left out.`)
+  return null
+}
+
+async function listAcls({ services, connectionId, context }: LiveCluster, state: LiveState) {
+  const listing = await unlessRefused(state, 'ACLs', services.acls.list({ connectionId }, context))
+  if (listing?.state === 'denied') throw new AppError('broker-error', ACLS_DENIED)
+  return listing ?? ({ state: 'no-authorizer' } as const)
+}
+
+const readUsers: Reader = async (cluster, state, isSelected) => {
+  const { services, connectionId, context } = cluster
+  const [listedUsers, listing, listedQuotas] = await Promise.all([
+    unlessRefused(state, 'passwords', services.users.list({ connectionId }, context)),
+    listAcls(cluster, state),
+    unlessRefused(state, 'quotas', services.quotas.list({ connectionId }, context)),
   ])
-  if (users === null || listing.state === 'denied') throw new AppError('broker-error', ACLS_DENIED)
+  const users = listedUsers ?? []
+  const quotas = listedQuotas ?? []
   state.hasAuthorizer = listing.state === 'listed'
   state.acls = listing.state === 'listed' ? listing.acls : []
   const roles = state.hasAuthorizer ? await services.roles.list({ connectionId }, context) : []
@@ -178,11 +213,11 @@ const readUsers: Reader = async ({ services, connectionId, context }, state, isS
   )
 }
 
-const readRoles: Reader = async ({ services, connectionId, context }, state, isSelected) => {
-  const listing = await services.acls.list({ connectionId }, context)
+const readRoles: Reader = async (cluster, state, isSelected) => {
+  const { services, connectionId, context } = cluster
+  const listing = await listAcls(cluster, state)
   state.hasAuthorizer = listing.state !== 'no-authorizer'
-  if (listing.state === 'no-authorizer') return
-  if (listing.state === 'denied') throw new AppError('broker-error', ACLS_DENIED)
+  if (listing.state !== 'listed') return
   const roles = await services.roles.list({ connectionId }, context)
   // Kafka also denies a topic that does not exist, so most such clusters have no roles. Changing one is refused later.
   if (roles === null) state.warnings.push(ROLES_DENIED)

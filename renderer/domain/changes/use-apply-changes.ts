@@ -1,5 +1,5 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import type { ClusterChange } from '#contract/changes'
+import { type ChangeResult, type ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
@@ -24,13 +24,15 @@ export function useApplyChanges() {
         changes: changes.map((change) => ({ change })),
         ...rest,
       })
-      const errors = results.flatMap(({ error }) => error ?? [])
-      const [firstError] = errors
-      if (firstError === undefined) return
-      const messagePrefix =
-        changes.length === 1 ? '' : `${errors.length} of ${changes.length} changes failed. `
-      throw new AppError('broker-error', messagePrefix + firstError)
+      requireAllDone(results)
     },
     onSettled: () => queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
   })
+}
+
+/** @throws AppError with the first error. */
+export function requireAllDone(results: readonly ChangeResult[]): void {
+  const errors = results.flatMap(({ error }) => error ?? [])
+  const messagePrefix = results.length === 1 ? '' : `${errors.length} of ${results.length} changes failed. `
+  if (errors.length > 0) throw new AppError('broker-error', messagePrefix + errors[0])
 }

@@ -1,38 +1,21 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { type ClusterChange, getChangedObjectName, getConfirmationText } from '#contract/changes'
-import { AppError } from '#contract/errors'
-import { useClient } from '../../bridge/client-context.tsx'
-import { connectionKey } from '../../bridge/contract-requests.ts'
-import { useConnection } from '../connection/connection-context.tsx'
-import { useGuardedAction } from './guarded-action.tsx'
+import { useMutation } from '@tanstack/react-query'
+import type { ClusterChange } from '#contract/changes'
+import type { ConnectionId } from '#contract/values'
+import { useConnection, useConnectionId } from '../connection/connection-context.tsx'
+import { useReviewedChanges } from './use-reviewed-changes.tsx'
 
-/**
- * Returns a mutation that restores a previous value by applying the given change. The mutation asks for a confirmation
- * if the connection’s protection mode requires one, and resolves to false if the user cancels.
- */
-export function useUndo() {
-  const client = useClient()
-  const queryClient = useQueryClient()
-  const { id, name } = useConnection()
-  const { confirm } = useGuardedAction()
+/** Returns a mutation that applies the undos of changes, newest first. It resolves to false if the user cancels. */
+export function useUndo(connectionId?: ConnectionId) {
+  const { id, name } = useConnection(connectionId)
+  const isElsewhere = useConnectionId() !== id
+  const apply = useReviewedChanges(id)
   return useMutation({
-    mutationFn: async (change: ClusterChange): Promise<boolean> => {
-      const answer = await confirm({
-        title: 'Undo change',
-        description: `Restores the previous value for ${getChangedObjectName(change) ?? 'the schema registry'}. Deleted records are not restored.`,
+    mutationFn: (changes: readonly ClusterChange[]) =>
+      apply(changes, {
+        title: `Undo ${changes.length === 1 ? 'change' : `${changes.length} changes`}${isElsewhere ? ` on ${name}` : ''}`,
         confirmLabel: 'Undo',
-        objectName: getConfirmationText([change], name),
-      })
-      if (answer === null) return false
-      const [result] = await client.changes.apply({
-        connectionId: id,
-        changes: [{ change }],
+        alwaysNeedsConfirmation: isElsewhere,
         isUndo: true,
-        ...answer,
-      })
-      if (typeof result?.error === 'string') throw new AppError('broker-error', result.error)
-      return true
-    },
-    onSuccess: () => queryClient.invalidateQueries({ queryKey: connectionKey(id) }),
+      }),
   })
 }

@@ -120,6 +120,7 @@ export function ActivityPage() {
         <EntryInspector
           key={activeEntry.id}
           entry={activeEntry}
+          entries={entries}
           getSelectEntryAction={getSelectEntryAction}
         />
       )}

@@ -1,5 +1,5 @@
 import { Undo2 } from 'lucide-react'
-import type { ActivityEntry } from '#contract/activity'
+import { type ActivityEntry, listEntriesInEffect } from '#contract/activity'
 import { useUndo } from '../../domain/changes/use-undo.ts'
 import { readableConfigValue } from '../../domain/config-table/config-text.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
@@ -13,18 +13,25 @@ import { parsePropertyValues } from './property-values.ts'
 
 export interface EntryInspectorProps {
   readonly entry: ActivityEntry
+  /** All listed entries, newest first. */
+  readonly entries: readonly ActivityEntry[]
   /** Returns a function that selects the entry with this id, or null if the list does not contain the entry. */
   readonly getSelectEntryAction: (id: number) => (() => void) | null
 }
 
 /** Shows an entry's exact values and equivalent CLI command, and an Undo button if the change is reversible. */
-export function EntryInspector({ entry, getSelectEntryAction }: EntryInspectorProps) {
-  const { current, profiles } = useConnections()
-  const undo = useUndo()
+export function EntryInspector({ entry, entries, getSelectEntryAction }: EntryInspectorProps) {
+  const { profiles } = useConnections()
+  const undo = useUndo(entry.connectionId)
   const { undo: undoChange, command, error, undoneBy } = entry
   const selectUndoEntry = undoneBy === null ? null : getSelectEntryAction(undoneBy.id)
   const connectionName = profiles.find(({ id }) => id === entry.connectionId)?.name ?? entry.connectionId
-  const isCurrentConnection = current?.id === entry.connectionId
+  const disabledReason = profiles.some(({ id }) => id === entry.connectionId)
+    ? null
+    : `${connectionName} is no saved connection. Use loupe undo ${entry.id} with its address.`
+  const laterUndos = listEntriesInEffect(entries).flatMap((each) =>
+    each.id > entry.id && each.connectionId === entry.connectionId ? (each.undo ?? []) : [],
+  )
   return (
     <Inspector
       title={
@@ -65,10 +72,19 @@ export function EntryInspector({ entry, getSelectEntryAction }: EntryInspectorPr
           <Button
             icon={<Undo2 size={13} />}
             isBusy={undo.isPending}
-            disabledReason={isCurrentConnection ? null : `Open ${connectionName} to undo this change`}
-            onClick={() => undo.mutate(undoChange)}
+            disabledReason={disabledReason}
+            onClick={() => undo.mutate([undoChange])}
           >
             Undo
+          </Button>
+        )}
+        {undoChange !== null && undoneBy === null && laterUndos.length > 0 && (
+          <Button
+            isBusy={undo.isPending}
+            disabledReason={disabledReason}
+            onClick={() => undo.mutate([...laterUndos, undoChange])}
+          >
+            Go back {laterUndos.length + 1} changes
           </Button>
         )}
         <p role="status" className={undo.isError ? 'activity-problem' : 'secondary'}>

@@ -10,12 +10,19 @@ import { Button } from '../../ui/button.tsx'
  * same button in the inspector.
  */
 export function UndoCell({ entry: { undo, undoneBy, connectionId } }: { readonly entry: ActivityEntry }) {
-  const { current } = useConnections()
-  return undo !== null && undoneBy === null && current?.id === connectionId && <UndoButton change={undo} />
+  const { profiles } = useConnections()
+  return (
+    undo !== null &&
+    undoneBy === null &&
+    profiles.some(({ id }) => id === connectionId) && <UndoButton change={undo} connectionId={connectionId} />
+  )
 }
 
-function UndoButton({ change }: { readonly change: ClusterChange }) {
-  const undo = useUndo()
+function UndoButton({
+  change,
+  connectionId,
+}: { readonly change: ClusterChange } & Pick<ActivityEntry, 'connectionId'>) {
+  const undo = useUndo(connectionId)
   return (
     <Button
       isSmall
@@ -23,7 +30,7 @@ function UndoButton({ change }: { readonly change: ClusterChange }) {
       tabIndex={-1}
       isBusy={undo.isPending}
       title={undo.isError ? errorMessage(undo.error) : undefined}
-      onClick={() => undo.mutate(change)}
+      onClick={() => undo.mutate([change])}
     >
       {undo.isError ? <span className="activity-problem">Failed</span> : 'Undo'}
     </Button>

@@ -4,6 +4,7 @@ import { useMemo, useRef } from 'react'
 import { z } from 'zod'
 import type { Broker } from '#contract/brokers'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useConfigEditing } from '../../domain/changes/use-config-editing.ts'
 import { brokerCountText } from '../../domain/cluster/broker-count.ts'
 import { controllerText } from '../../domain/cluster/controller-text.ts'
 import { EventFeed } from '../../domain/cluster/event-feed.tsx'
@@ -169,6 +170,12 @@ function BrokerConfigs({ broker, onClose }: { readonly broker: Broker; readonly 
   const client = useClient()
   const connectionId = useConnectionId()
   const configsQuery = useQuery(brokerQueries.configs(client, connectionId, broker.id))
+  const editing = useConfigEditing((config, value) => ({
+    type: 'brokerConfig',
+    brokerId: broker.id,
+    config,
+    value,
+  }))
   return (
     <section
       className="broker-configs"
@@ -193,6 +200,7 @@ function BrokerConfigs({ broker, onClose }: { readonly broker: Broker; readonly 
       <ConfigTable
         label={`broker ${broker.id}`}
         configs={configsQuery.data}
+        {...editing}
         error={configsQuery.error}
         onRetry={() => void configsQuery.refetch()}
       />

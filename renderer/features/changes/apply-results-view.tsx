@@ -16,7 +16,7 @@ export function ApplyResultsView({ lines }: { readonly lines: readonly AppliedLi
   const succeededLines = lines.filter(({ result }) => result.state === 'done')
   const undoLine = ({ result }: AppliedLine) => {
     if (result.undo === null) return
-    undo.mutate(result.undo, {
+    undo.mutate([result.undo], {
       onSuccess: (isUndone) => {
         if (isUndone) setUndoneChangeTargets((current) => new Set([...current, result.target]))
       },

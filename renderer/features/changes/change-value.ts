@@ -8,6 +8,7 @@ const MAX_PARTITIONS = 10_000
 export function editableValue(change: ClusterChange): string | null {
   switch (change.type) {
     case 'topicConfig':
+    case 'brokerConfig':
       return change.value ?? ''
     case 'addPartitions':
       return String(change.partitionCount)
@@ -18,7 +19,8 @@ export function editableValue(change: ClusterChange): string | null {
 
 /** Parses `text` and returns a copy of the change with that value. Returns null if the text is not valid. */
 export function withValue(change: ClusterChange, text: string): ClusterChange | null {
-  if (change.type === 'topicConfig') return { ...change, value: toRawConfigValue(change.config, text) }
+  if (change.type === 'topicConfig' || change.type === 'brokerConfig')
+    return { ...change, value: toRawConfigValue(change.config, text) }
   if (change.type !== 'addPartitions' || !/^\d+$/.test(text.trim())) return null
   const partitionCount = Number(text)
   return partitionCount >= 1 && partitionCount <= MAX_PARTITIONS ? { ...change, partitionCount } : null

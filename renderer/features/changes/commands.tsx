@@ -4,7 +4,7 @@ import type { StagedLine } from './queries.ts'
 /** Shows the Kafka CLI commands that are equivalent to the given changes. */
 export function CliCommands({ lines }: { readonly lines: readonly StagedLine[] }) {
   if (lines.length === 0) return null
-  const text = lines.map(({ preview }) => preview.command).join('\n')
+  const text = [...new Set(lines.map(({ preview }) => preview.command))].join('\n')
   return (
     <div className="changes-commands">
       <header>

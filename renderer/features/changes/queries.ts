@@ -1,5 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import type { ChangePreview, ChangeResult, ClusterChange } from '#contract/changes'
+import { toReviewedChange } from '#contract/logic/change-batches'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
@@ -64,7 +65,7 @@ export function useApplyStagedChanges() {
     }): Promise<readonly AppliedLine[]> => {
       const results = await client.changes.apply({
         connectionId,
-        changes: input.lines.map(({ change, preview }) => ({ change, expectedBefore: preview.before })),
+        changes: input.lines.map(({ change, preview }) => toReviewedChange(change, preview)),
         confirmation: input.confirmation,
       })
       return input.lines.flatMap((line, index) => {

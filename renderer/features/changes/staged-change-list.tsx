@@ -1,4 +1,5 @@
 import { X } from 'lucide-react'
+import { describeEffect } from '../../domain/changes/describe-effect.ts'
 import { useStore } from '../../lib/create-store.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { Checkbox } from '../../ui/text-field.tsx'
@@ -42,8 +43,8 @@ export function StagedChangeList({ lines, readyLines, onCheckedChange }: StagedC
                 <ValueEditor change={change} label={name} onClose={() => editedTargetStore.set(null)} />
               )
             }
-            note={problem ?? preview.consequence}
-            tone={problem !== null ? 'bad' : preview.isPermanent ? 'notice' : null}
+            note={problem ?? describeEffect(preview)}
+            tone={problem !== null ? 'bad' : preview.isPermanent || preview.affects ? 'notice' : null}
           >
             {editableValue(change) !== null && !isBeingEdited && (
               <Button

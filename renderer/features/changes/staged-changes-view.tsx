@@ -83,7 +83,8 @@ function useApplyWithConfirmation(readyLines: readonly StagedLine[]) {
   const nameInputRef = useRef<HTMLInputElement>(null)
   const changes = readyLines.map(({ change }) => change)
   const objectName = getConfirmationText(changes, name)
-  const needsTypedName = readyLines.length > 0 && (guard === 'typed' || changes.some(isPermanentDeletion))
+  const needsTypedName =
+    readyLines.length > 0 && (guard === 'typed' || readyLines.some(({ preview }) => preview.destroysData))
   const apply = async () => {
     if (readyLines.length === 0 || readOnlyReason !== null || applyMutation.isPending) return
     if (needsTypedName && typedName !== objectName) {

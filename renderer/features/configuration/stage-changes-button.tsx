@@ -1,8 +1,9 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { type ClusterChange, MAX_CHANGES } from '#contract/changes'
+import type { ClusterChange } from '#contract/changes'
 import { fillPlaceholders } from '#contract/config-files'
 import { AppError } from '#contract/errors'
+import { splitIntoBatches } from '#contract/logic/change-batches'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -19,7 +20,8 @@ export function StageChangesButton(props: {
   readonly changes: readonly ClusterChange[]
   readonly disabledReason: string | null
 }) {
-  const changes = props.changes.slice(0, MAX_CHANGES)
+  const [firstBatch = []] = splitIntoBatches(props.changes.map((change) => ({ change })))
+  const changes = firstBatch.map(({ change }) => change)
   const { stage } = useStagedChanges()
   const { readOnlyReason } = useGuardedAction()
   const [secrets, setSecrets] = useState<Readonly<Record<string, string>> | null>(null)

@@ -2,6 +2,7 @@
 import type { ClusterDifference, ObjectScope } from '#contract/config-files'
 import type { ClusterState } from '../cluster-state.ts'
 import { sortByReferences } from '../diff-states.ts'
+import { findKeptObjects, getPrunedTopic } from '../find-kept-objects.ts'
 import { findLockout } from '../find-lockout.ts'
 import { findOwnPrincipal } from '../own-principal.ts'
 import { readBrokerConfigs } from '../read-broker-configs.ts'
@@ -10,59 +11,73 @@ import { compareSettings } from './compare-settings.ts'
 import { listDifferences } from './list-differences.ts'
 import { readBoth, type Sides } from './read-both.ts'
 import { RegistryPair } from './registry-pair.ts'
+import { splitDifference } from './split-difference.ts'
 
-export async function compareClusters(clusters: Sides<LiveCluster>, scopes: readonly ObjectScope[]) {
+export async function compareClusters(
+  clusters: Sides<LiveCluster>,
+  {
+    scopes,
+    ignoresRemovals,
+  }: { readonly scopes: readonly ObjectScope[]; readonly ignoresRemovals?: boolean | undefined },
+) {
   const { source, target, gaps, notes } = await readBoth(clusters, scopes)
   const { schemas, obstacles } = await translateSchemas(clusters, { source, target })
-  const { brokerCount, values } = await readBrokerConfigs(clusters.target)
+  const rows = listDifferences({ source: { ...source, schema: schemas }, target }).flatMap((each) =>
+    splitDifference(each, target),
+  )
+  const changes = rows.flatMap(({ change }) => change ?? [])
+  const kept = await findKeptObjects(clusters.target, ignoresRemovals ? [] : changes)
+  const needsBrokers = changes.some(({ type }) =>
+    ['createTopic', 'deleteAcl', 'deleteUser', 'role'].includes(type),
+  )
+  const { brokers, values } = needsBrokers
+    ? await readBrokerConfigs(clusters.target)
+    : { brokers: [], values: new Map<string, string>() }
   const defaultReplicaCount = Number(values.get('default.replication.factor') ?? USUAL_REPLICA_COUNT)
   const { access, connectionId } = clusters.target
   const own = await findOwnPrincipal(access.address(connectionId).access, values)
-  const differences = listDifferences({ source: { ...source, schema: schemas }, target }).map(
-    (difference): ClusterDifference => {
-      const { change, name } = difference
-      const lockout = change && findLockout(change, target, own)
-      if (lockout?.principal)
-        return {
-          ...difference,
-          change: null,
-          note: `It stays, because the connection logs in as ${lockout.principal}.`,
-        }
-      if (lockout !== null) {
-        if (!notes.includes(lockout.warning)) notes.push(lockout.warning)
-        return difference
-      }
-      if (change?.type === 'registerSchema' && obstacles.has(name))
-        return { ...difference, change: null, note: obstacles.get(name) ?? null }
-      if (change?.type === 'saveConnector') {
-        const note = 'Its settings may point to the systems of the source.'
-        return change.createAs === undefined
-          ? { ...difference, note }
-          : {
-              ...difference,
-              change: { ...change, createAs: 'STOPPED' },
-              note: `It is created stopped. ${note}`,
-            }
-      }
-      if (change?.type !== 'createTopic') return difference
-      // The single replica of a development cluster must not reach production.
-      const replicationFactor = Math.min(
-        brokerCount,
-        Math.max(defaultReplicaCount, change.replicationFactor ?? 1),
-      )
-      if (replicationFactor === change.replicationFactor) return difference
-      const isUnwritable = Number(change.configs['min.insync.replicas']) > replicationFactor
-      const configs = {
-        ...change.configs,
-        ...(isUnwritable && { 'min.insync.replicas': String(replicationFactor) }),
-      }
+  const differences = rows.map((difference): ClusterDifference => {
+    const { change, name } = difference
+    const lockout = change && findLockout(change, target, own)
+    if (lockout?.principal)
       return {
         ...difference,
-        change: { ...change, replicationFactor, configs },
-        note: `It is created with the replication factor${isUnwritable ? ' and min.insync.replicas' : ''} ${replicationFactor}.`,
+        change: null,
+        note: `It stays, because the connection logs in as ${lockout.principal}.`,
       }
-    },
-  )
+    if (lockout !== null) {
+      if (!notes.includes(lockout.warning)) notes.push(lockout.warning)
+      return difference
+    }
+    if (change?.type === 'registerSchema' && obstacles.has(name))
+      return { ...difference, change: null, note: obstacles.get(name) ?? null }
+    if (change !== null && kept.owners.has(change))
+      return {
+        ...difference,
+        change: null,
+        note: `It stays, because it belongs to ${kept.owners.get(change)}.`,
+      }
+    if (change !== null && kept.gaps.length > 0 && getPrunedTopic(change) !== null)
+      return { ...difference, change: null, note: 'It stays, because its owner is not known.' }
+    if (change?.type !== 'createTopic') return difference
+    // The single replica of a development cluster must not reach production.
+    const replicationFactor = Math.min(
+      brokers.length,
+      Math.max(defaultReplicaCount, change.replicationFactor ?? 1),
+    )
+    if (replicationFactor === change.replicationFactor) return difference
+    const isUnwritable = Number(change.configs['min.insync.replicas']) > replicationFactor
+    const configs = {
+      ...change.configs,
+      ...(isUnwritable && { 'min.insync.replicas': String(replicationFactor) }),
+    }
+    return {
+      ...difference,
+      change: { ...change, replicationFactor, configs },
+      note: `It is created with the replication factor${isUnwritable ? ' and min.insync.replicas' : ''} ${replicationFactor}.`,
+    }
+  })
+  gaps.push(...kept.gaps)
   if (scopes.length > 0) return { differences, gaps, notes }
   const settings = await compareSettings(clusters)
   // They come last, so that schemas are registered under the level with which the preview has checked them.

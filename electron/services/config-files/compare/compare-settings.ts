@@ -2,8 +2,8 @@
 import { describeError } from '#broker/base/logger'
 import { brokerConfigs } from '#broker/config/broker-configs'
 import type { ClusterDifference } from '#contract/config-files'
-import { normalize } from '../diff-states.ts'
-import { type BrokerValues, readBrokerConfigs } from '../read-broker-configs.ts'
+import { findBrokerValue, normalize } from '../../shared/cluster/config-values.ts'
+import { type BrokerConfigs, readBrokerConfigs } from '../read-broker-configs.ts'
 import { type LiveCluster, openRegistry } from '../read-live-state.ts'
 import { nameOf, type Sides } from './read-both.ts'
 
@@ -19,16 +19,16 @@ const SITE_CONFIG =
 
 /** Such a config applies only if the one in milliseconds is not set. */
 const COARSE_CONFIG = /^log\..*\.(minutes|hours)$/
-const MS_PER_UNIT = { minutes: 60_000, hours: 3_600_000 }
+const NOT_SET = 'not set'
 
 export async function compareSettings(clusters: Sides<LiveCluster>): Promise<Comparison> {
   const result: Comparison = { differences: [], gaps: [], notes: [] }
   await compareLevels(clusters, result)
   const read = async (cluster: LiveCluster) => {
-    const { values, problem } = await readBrokerConfigs(cluster)
-    // It is no gap, because nothing of it could be promoted.
+    const { brokers, problem } = await readBrokerConfigs(cluster)
+    // It is no gap, because hosted clusters never show them.
     if (problem !== null) result.notes.push(`Broker configs are left out. ${nameOf(cluster)}: ${problem}`)
-    return problem === null ? values : null
+    return problem === null ? brokers : null
   }
   const [source, target] = await Promise.all([read(clusters.source), read(clusters.target)])
   if (source === null || target === null) return result
@@ -40,38 +40,60 @@ export async function compareSettings(clusters: Sides<LiveCluster>): Promise<Com
 }
 
 /** Only known configs are compared, because that of a vendor can be a secret or belong to one node. */
-export function diffBrokerConfigs({ source, target }: Sides<BrokerValues>): {
+export function diffBrokerConfigs({ source, target }: Sides<readonly BrokerConfigs[]>): {
   differences: ClusterDifference[]
   oneSidedCount: number
 } {
   const names = [...brokerConfigs.keys()].filter(
     (name) => !SITE_CONFIG.test(name) && !COARSE_CONFIG.test(name),
   )
-  const countSides = (name: string) => [source, target].filter((side) => side.get(name) !== undefined).length
+  const countSides = (name: string) =>
+    [source, target].filter((side) => side.every(({ values }) => values.get(name) !== undefined)).length
   const differences = names
     .filter((name) => countSides(name) === 2)
-    .map(
-      (property): ClusterDifference => ({
-        kind: 'broker',
-        name: 'brokers',
-        property,
-        source: readEffectiveValue(source, property),
-        target: readEffectiveValue(target, property),
-        change: null,
-        note: 'Staged changes cannot set broker configs. Use kafka-configs or server.properties.',
-      }),
-    )
-    .filter((row) => normalize(row.source) !== normalize(row.target))
+    .flatMap((name) => diffBrokerConfig(name, { source, target }))
   return { differences, oneSidedCount: names.filter((name) => countSides(name) === 1).length }
 }
 
-/** It is never null, which would mean that promoting removes something. */
-function readEffectiveValue(values: BrokerValues, name: string): string {
-  const [coarseValue] = Object.entries(MS_PER_UNIT).flatMap(([unit, factor]) => {
-    const text = values.get(name.replace(/\.ms$/, `.${unit}`))
-    return text ? String(Math.max(-1, Number(text) * factor)) : [] // any negative retention means no limit
+/** Returns one row for all brokers of the target, or, if they are not alike, one for each that differs. */
+function diffBrokerConfig(
+  config: string,
+  { source, target }: Sides<readonly BrokerConfigs[]>,
+): ClusterDifference[] {
+  const read = ({ values }: BrokerConfigs) =>
+    normalize(findBrokerValue(config, (name) => values.get(name))) || NOT_SET
+  const isUniform = (brokers: readonly BrokerConfigs[]) => new Set(brokers.map(read)).size === 1
+  const format = (brokers: readonly BrokerConfigs[]) =>
+    [
+      ...new Set(
+        brokers.map((each) => (isUniform(brokers) ? read(each) : `${read(each)} on broker ${each.brokerId}`)),
+      ),
+    ].join(', ')
+  const value = format(source)
+  const isDynamic =
+    value !== NOT_SET &&
+    brokerConfigs.get(config)?.updateMode === 'cluster-wide' &&
+    !target.some(({ readOnlyNames }) => readOnlyNames.includes(config))
+  const note = isUniform(source)
+    ? isDynamic
+      ? null
+      : 'Change it in server.properties.'
+    : 'The brokers of the source differ.'
+  const toRow = (brokerId: number | null, current: string): ClusterDifference => ({
+    kind: 'broker',
+    name: brokerId === null ? 'brokers' : `broker ${brokerId}`,
+    property: config,
+    source: value,
+    target: current,
+    change: note === null ? { type: 'brokerConfig', brokerId, config, value } : null,
+    note,
+    isRemoval: false,
   })
-  return values.get(name) || coarseValue || 'not set'
+  const isShared =
+    !isUniform(source) || (isUniform(target) && !target.some(({ ownNames }) => ownNames.includes(config)))
+  return (
+    isShared ? [toRow(null, format(target))] : target.map((each) => toRow(each.brokerId, read(each)))
+  ).filter((row) => row.target !== value)
 }
 
 async function compareLevels(
@@ -102,6 +124,7 @@ async function compareLevels(
       source,
       target,
       change: { type: 'schemaCompatibility', subject: null, level: source },
+      isRemoval: false,
       note: 'The default compatibility applies to every subject without its own level.',
     })
 }

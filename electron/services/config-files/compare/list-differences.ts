@@ -37,6 +37,7 @@ export function listDifferences(states: Sides<LiveState>): ClusterDifference[] {
       ...subject,
       source: toText(source),
       target: toText(target),
+      isRemoval: toText(source) === null,
       change: 'change' in difference ? difference.change : null,
       note:
         'problem' in difference

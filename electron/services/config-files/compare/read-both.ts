@@ -78,6 +78,14 @@ export async function readBoth(
     for (const kind of failedKinds) state[kind].clear()
     if (!hasAllUsers) Object.assign(state, { otherAcls: [], otherQuotas: [] })
     if (!source.hasAuthorizer || !target.hasAuthorizer) removeAcls(state)
+    const refusedParts = new Set([...source.refusedParts, ...target.refusedParts])
+    if (refusedParts.has('quotas')) state.otherQuotas = []
+    for (const [name, user] of state.user)
+      state.user.set(name, {
+        ...user,
+        ...(refusedParts.has('passwords') && { mechanisms: [] }),
+        ...(refusedParts.has('quotas') && { quotas: {} }),
+      })
   }
   return { source, target, gaps, notes }
 }

@@ -3,7 +3,7 @@
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Reassignment } from '#contract/balancer'
-import type { ClusterChange } from '#contract/changes'
+import { type ChangePreview, type ClusterChange } from '#contract/changes'
 import type { OffsetsResult } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import type { ConnectAccess } from '../connect/connect-access.ts'
@@ -32,6 +32,8 @@ export interface ChangeOutcome {
   /** Replaces the entry that is derived from the description. */
   readonly activity?: NewActivityEntry
   readonly offsets?: OffsetsResult
+  /** The properties of the object that are known only after the change. */
+  readonly leftAs?: ObjectState['after']
 }
 
 export interface ChangeContext {
@@ -42,11 +44,35 @@ export interface ChangeContext {
   readonly connect: ConnectAccess
   /** All changes that are previewed or applied together, in the order in which they are applied. */
   readonly changes: readonly ClusterChange[]
+  /** False while the changes are applied. Nobody reads the consequences then, so they need no estimates. */
+  readonly isPreview: boolean
   readonly clock: Clock
   readonly signal: AbortSignal
 }
 
-export interface ChangeDescription {
+/** The properties that a change overwrites. An undo compares its `before` with the `after` of the undone change. */
+export interface ObjectState {
+  /** For example `topic/orders`. */
+  readonly object: string
+  readonly before: Readonly<Record<string, string>>
+  readonly after: Readonly<Record<string, string>>
+}
+
+/** Returns the state for a change of one property. */
+export function toPropertyState(
+  object: string,
+  property: string,
+  values: Record<'before' | 'after', string | number | null | undefined>,
+): ObjectState {
+  const toProperties = (value: typeof values.before) =>
+    value === null || value === undefined ? {} : { [property]: String(value) }
+  return { object, before: toProperties(values.before), after: toProperties(values.after) }
+}
+
+export interface ChangeDescription extends Pick<ChangePreview, 'destroysData' | 'affects' | 'conflict'> {
+  readonly state?: ObjectState
+  /** What is applied instead if the user overrides `conflict`. */
+  readonly forcedChange?: ClusterChange
   /** For example `Change config`. */
   readonly action: string
   readonly objectName: string
@@ -64,7 +90,20 @@ export interface ChangeDescription {
   readonly problem: string | null
 }
 
-export interface ChangeHandler<Change extends ClusterChange> {
+/** Both ways to apply reject with the error of the broker or registry. */
+export type ChangeHandler<Change extends ClusterChange> = ChangeReader<Change> &
+  (
+    | { readonly apply: (change: Change, context: ChangeContext) => Promise<ChangeOutcome | void> }
+    | {
+        /** Gets all changes of its type, or the configs of one resource. Returns one outcome for each. */
+        readonly applyTogether: (
+          changes: readonly Change[],
+          context: ChangeContext,
+        ) => Promise<ChangeOutcome[]>
+      }
+  )
+
+interface ChangeReader<Change extends ClusterChange> {
   /**
    * Returns a key that identifies what the change modifies, such as one config of one topic. Only one change per key
    * can be staged.
@@ -75,8 +114,6 @@ export interface ChangeHandler<Change extends ClusterChange> {
     changes: readonly Change[],
     context: ChangeContext,
   ) => Promise<readonly ChangeDescription[]>
-  /** Applies the change. Rejects with the error of the broker or registry. */
-  readonly apply: (change: Change, context: ChangeContext) => Promise<ChangeOutcome | void>
   /**
    * Returns the change that undoes this change. Called after `apply` has succeeded. If a handler has no `findUndo`, the
    * `undo` from `describe` is used.

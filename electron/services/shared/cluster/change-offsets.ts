@@ -364,7 +364,7 @@ export function formatOffsets(
 export function toOffsetsChange(
   groupId: string,
   { from, to }: Readonly<Record<'from' | 'to', readonly SavedOffset[]>>,
-): ClusterChange {
+): OffsetsChange {
   const toJson = (offset: Int64 | null = null) => (offset === null ? null : int64ToJson(offset))
   const expectedOffsets = new Map(from.map((row) => [partitionKey(row), row.offset]))
   const offsets = to

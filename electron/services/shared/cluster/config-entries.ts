@@ -31,6 +31,18 @@ export function toConfigEntries(configs: readonly ConfigDescription[]): ConfigEn
   return [...configs].sort((a, b) => a.name.localeCompare(b.name)).map(toConfigEntry)
 }
 
+/** The balancer sets these while it moves replicas. */
+export const THROTTLE_CONFIG = /^(leader|follower)\.replication\.throttled\.replicas$/
+
+/** Returns the configs that a topic sets itself, without throttles. */
+export function toTopicOverrides(configs: readonly ConfigDescription[]): Record<string, string> {
+  return Object.fromEntries(
+    toConfigEntries(configs).flatMap(({ name, source, value }) =>
+      source === 'topic' && value !== null && !THROTTLE_CONFIG.test(name) ? [[name, value]] : [],
+    ),
+  )
+}
+
 function toConfigEntry(config: ConfigDescription): ConfigEntry {
   const source = toConfigSource(config.sourceId)
   const synonyms = config.synonyms.map(({ name, value, sourceId }) => ({
@@ -72,7 +84,7 @@ function convertSynonymValue(
 ): string | null {
   if (synonym === null || synonym.value === null || !name.endsWith('.ms')) return synonym?.value ?? null
   const factor = MS_PER_UNIT_SUFFIX.find(([suffix]) => synonym.name.endsWith(suffix))?.[1] ?? 1
-  return factor === 1 ? synonym.value : String(Number(synonym.value) * factor)
+  return factor === 1 ? synonym.value : String(Math.max(-1, Number(synonym.value) * factor))
 }
 
 function toConfigSource(id: number): ConfigSource {

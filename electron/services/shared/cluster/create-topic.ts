@@ -1,7 +1,6 @@
-/** Creates a topic, for the `createTopic` change and for the topic of the roles. */
-import type { KafkaClient } from '#broker'
+/** Creates topics, for the `createTopic` change and for the topic of the roles. */
+import { type KafkaClient, KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
-import { AppError } from '#contract/errors'
 import { waitForLeaders } from './wait-for-leaders.ts'
 
 /** A count of null selects the default of the brokers. */
@@ -12,25 +11,43 @@ interface NewTopic {
   readonly configs: Readonly<Record<string, string>>
 }
 
-/** Returns the topic id when all partitions have leaders. With `validateOnly`, creates nothing. @throws KafkaError. */
-export async function createTopic(
+/** A KRaft controller refuses a request that needs more than 10,000 metadata records. */
+const MAX_RECORDS_PER_REQUEST = 5_000
+const ASSUMED_PARTITION_COUNT = 50
+
+/** Returns the errors by topic, when the other topics have leaders. With `validateOnly`, creates nothing. */
+export async function createTopics(
   client: KafkaClient,
-  { name, partitionCount, replicationFactor, configs }: NewTopic,
+  topics: readonly NewTopic[],
   options: { readonly clock: Clock; readonly signal: AbortSignal; readonly validateOnly?: boolean },
-): Promise<string | null> {
+): Promise<Map<string, KafkaError>> {
   const { signal, validateOnly = false } = options
-  const topic = {
-    name,
-    partitionCount: partitionCount ?? -1,
-    replicationFactor: replicationFactor ?? -1,
-    configs: new Map(Object.entries(configs)),
+  const recordCounts = topics.map(
+    ({ partitionCount, configs }) =>
+      1 + (partitionCount ?? ASSUMED_PARTITION_COUNT) + Object.keys(configs).length,
+  )
+  const topicsPerRequest = Math.ceil(MAX_RECORDS_PER_REQUEST / Math.max(...recordCounts))
+  const errors = new Map<string, KafkaError>()
+  for (let start = 0; start < topics.length; start += topicsPerRequest) {
+    const batch = topics
+      .slice(start, start + topicsPerRequest)
+      .map(({ name, partitionCount, replicationFactor, configs }) => ({
+        name,
+        partitionCount: partitionCount ?? -1,
+        replicationFactor: replicationFactor ?? -1,
+        configs: new Map(Object.entries(configs)),
+      }))
+    const results = await client.admin
+      .createTopics(batch, { signal, validateOnly })
+      .catch((error: unknown) => {
+        if (error instanceof KafkaError) return batch.map(({ name }) => ({ name, error }))
+        throw error
+      })
+    for (const { name, error } of results) if (error !== null) errors.set(name, error)
   }
-  const [result] = await client.admin.createTopics([topic], { signal, validateOnly })
-  if (result === undefined)
-    throw new AppError('broker-error', 'The CreateTopics response does not contain the topic.')
-  if (result.error !== null) throw result.error
-  if (!validateOnly) await waitForLeaders(client, name, options)
-  return result.topicId
+  const createdNames = topics.map(({ name }) => name).filter((name) => !errors.has(name))
+  if (!validateOnly && createdNames.length > 0) await waitForLeaders(client, createdNames, options)
+  return errors
 }
 
 /** Returns the equivalent command, without `--bootstrap-server`. */

@@ -4,9 +4,9 @@ import { type KafkaClient, KafkaError } from '#broker'
 import { AppError } from '#contract/errors'
 import { Role } from '#contract/roles'
 import type { ChangeContext } from './change-handler.ts'
-import { createTopic } from './create-topic.ts'
+import { createTopics } from './create-topic.ts'
 
-const ROLE_TOPIC = '_loupe-roles'
+export const ROLE_TOPIC = '_loupe-roles'
 const MAX_REPLICAS = 3
 export const MAX_ROLES = 1_000
 
@@ -48,11 +48,12 @@ export async function writeRole(
   const { brokers, topics } = await client.metadata({ topics: [ROLE_TOPIC], fresh: true, signal })
   if (topics.get(ROLE_TOPIC)?.error !== null) {
     const replicationFactor = Math.min(MAX_REPLICAS, brokers.length)
-    await createTopic(
+    const errors = await createTopics(
       client,
-      { name: ROLE_TOPIC, partitionCount: 1, replicationFactor, configs: { 'cleanup.policy': 'compact' } },
+      [{ name: ROLE_TOPIC, partitionCount: 1, replicationFactor, configs: { 'cleanup.policy': 'compact' } }],
       context,
     )
+    for (const error of errors.values()) throw error
   }
   const producer = client.producer({ allowAutoTopicCreation: false })
   const value = role && Buffer.from(JSON.stringify({ version: 1, ...role }))

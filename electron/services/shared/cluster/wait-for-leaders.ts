@@ -6,18 +6,21 @@ const LEADERS_TIMEOUT_MS = 10_000
 const POLL_INTERVAL_MS = 50
 
 /**
- * Resolves when every partition of the topic has a leader, or when the timeout expires. A timeout is not an error.
+ * Resolves when every partition of the topics has a leader, or when the timeout expires. A timeout is not an error.
  */
 export async function waitForLeaders(
   client: KafkaClient,
-  topicName: string,
+  topicNames: string | readonly string[],
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
 ): Promise<void> {
+  const names = [topicNames].flat()
   const deadlineMs = clock.monotonicMs() + LEADERS_TIMEOUT_MS
   while (clock.monotonicMs() < deadlineMs) {
-    const { topics } = await client.metadata({ topics: [topicName], fresh: true, signal })
-    const topic = topics.get(topicName)
-    if (topic?.error === null && topic.partitions.every(({ leaderId }) => leaderId >= 0)) return
+    const { topics } = await client.metadata({ topics: names, fresh: true, signal })
+    const isReady = names
+      .map((name) => topics.get(name))
+      .every((topic) => topic?.error === null && topic.partitions.every(({ leaderId }) => leaderId >= 0))
+    if (isReady) return
     await delay(clock, POLL_INTERVAL_MS, signal)
   }
 }

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { ArrowLeftRight } from 'lucide-react'
 import { useMemo, useState } from 'react'
+import { type ClusterDifference } from '#contract/config-files'
 import type { ConnectionProfile } from '#contract/connections'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
@@ -13,6 +14,7 @@ import { useFilterText } from '../../../navigation/use-filter-text.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { EmptyState, ErrorState } from '../../../ui/empty-state.tsx'
 import { FilterBox } from '../../../ui/filter-box.tsx'
+import { Segmented } from '../../../ui/segmented.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { Checkbox } from '../../../ui/text-field.tsx'
 import { route } from '../route.ts'
@@ -82,15 +84,17 @@ function Comparison({ source }: { readonly source: ConnectionProfile }) {
   const [filter, setFilter] = useFilterText()
   // Hidden at first, so that selecting all rows deletes nothing.
   const [showsRemovals, setShowsRemovals] = useState(false)
+  const [scope, setScope] = useState<'objects' | 'cluster'>('objects')
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set())
   const rows = useMemo(() => {
     const words = filter.toLowerCase().split(/\s+/)
     return (data?.differences ?? []).filter(
       (row) =>
-        (showsRemovals || row.source !== null) &&
+        (showsRemovals || !row.isRemoval) &&
+        isClusterWide(row) === (scope === 'cluster') &&
         words.every((word) => `${row.kind} ${row.name} ${row.property}`.toLowerCase().includes(word)),
     )
-  }, [data, filter, showsRemovals])
+  }, [data, filter, showsRemovals, scope])
   if (error !== null)
     return (
       <ErrorState
@@ -110,15 +114,24 @@ function Comparison({ source }: { readonly source: ConnectionProfile }) {
         </p>
       ))}
       <div className="configuration-bar">
+        <Segmented
+          label="Scope"
+          value={scope}
+          onChange={setScope}
+          options={[
+            { value: 'objects', label: 'Objects' },
+            { value: 'cluster', label: `Cluster-wide ${differences.filter(isClusterWide).length}` },
+          ]}
+        />
         <FilterBox
           label="Filter differences"
           placeholder="Kind, name or property"
-          width={240}
+          width={200}
           value={filter}
           onChange={setFilter}
         />
         <Checkbox
-          label={`Show what only ${name} has (${differences.filter((row) => row.source === null).length})`}
+          label={`Show what only ${name} has (${differences.filter((row) => row.isRemoval).length})`}
           isChecked={showsRemovals}
           onChange={setShowsRemovals}
         />
@@ -149,5 +162,13 @@ function Comparison({ source }: { readonly source: ConnectionProfile }) {
         }
       />
     </>
+  )
+}
+
+function isClusterWide({ kind, change }: ClusterDifference): boolean {
+  return (
+    kind === 'broker' ||
+    kind === 'registry' ||
+    (change?.type === 'quota' && Object.values(change.entity).every((name) => name === null))
   )
 }

@@ -92,9 +92,9 @@ export function DifferenceTable({
   )
 }
 
-function effectOf({ change, source, target }: ClusterDifference): keyof typeof TONES {
+function effectOf({ change, isRemoval, target }: ClusterDifference): keyof typeof TONES {
   if (change === null) return 'By hand'
-  return source === null ? 'Remove' : target === null ? 'Add' : 'Change'
+  return isRemoval ? 'Remove' : target === null ? 'Add' : 'Change'
 }
 
 /** A registry returns a schema in one line. */

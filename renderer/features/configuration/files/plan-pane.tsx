@@ -115,7 +115,9 @@ function PlanLines({
           onClick={() => onShowLine(source)}
         >
           <span className="row">
-            <Badge tone={/^(Delete|Drop)/.test(preview.action) ? 'bad' : 'neutral'}>{preview.action}</Badge>
+            <Badge tone={preview.destroysData || /^(Delete|Drop)/.test(preview.action) ? 'bad' : 'neutral'}>
+              {preview.action}
+            </Badge>
             <span className="mono truncate fill">{preview.objectName}</span>
             <span className="muted truncate">{source}</span>
           </span>
@@ -123,6 +125,7 @@ function PlanLines({
             <span className="secondary nowrap">{preview.property}</span>
             <ValueChange {...preview} />
           </span>
+          {preview.isPermanent && <span className="secondary">{preview.consequence}</span>}
         </button>
       ))}
       {hiddenCount > 0 && <p className="configuration-line">And {plural(hiddenCount, 'more line')}.</p>}

@@ -5,7 +5,7 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { parseScopes } from '../scopes.ts'
-import type { OpenFile } from './files-draft.ts'
+import { draftStore, type OpenFile } from './files-draft.ts'
 
 export type Planning = ReturnType<typeof usePlan>
 
@@ -21,7 +21,14 @@ export function usePlan(files: readonly OpenFile[], readFiles: () => Promise<Ope
   const { data, error, isFetching } = useQuery({
     queryKey: [...connectionKey(connectionId), 'configFiles', requestId],
     queryFn: async ({ signal }) => {
-      const input = { ...options, connectionId, prune: parseScopes(options.prune), files: await readFiles() }
+      const { path } = draftStore().get()
+      const input = {
+        ...options,
+        paths: path === null ? [] : [path],
+        connectionId,
+        prune: parseScopes(options.prune),
+        files: await readFiles(),
+      }
       return { options, files: input.files, plan: await client.configFiles.plan(input, { signal }) }
     },
     enabled: requestId !== null,

@@ -1,0 +1,156 @@
+/** Decides from the values in effect whether a change of configs lets Kafka delete records, and estimates how many. */
+import { partitionKey } from '#broker/base/partition-key'
+import type { ChangeContext } from '../shared/cluster/change-handler.ts'
+import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
+import { resultOrErrorMessage } from './result-or-error-message.ts'
+
+/** The timestamp with which ListOffsets returns the first offset on the broker's disk (KIP-405). */
+const EARLIEST_LOCAL = -4
+
+/** The topic configs that decide which records a topic keeps. */
+export const RETENTION_CONFIGS = [
+  'cleanup.policy',
+  'retention.ms',
+  'retention.bytes',
+  'min.compaction.lag.ms',
+  'delete.retention.ms',
+  'remote.storage.enable',
+]
+
+const VICTIMS = {
+  age: 'the records that exceed the new retention time',
+  size: 'the records that exceed the new retention size',
+  compaction: 'all but the latest record for each key',
+  tombstones: 'tombstones sooner',
+  remote: 'the records that are only in remote storage',
+}
+
+export interface DataLoss {
+  readonly topic: string
+  readonly reason: keyof typeof VICTIMS
+  /** In milliseconds or bytes. */
+  readonly limit: number
+  /** The changed topic configs that cause it. */
+  readonly causes: readonly string[]
+}
+
+type ReadValue = (topicConfig: string) => string | null
+
+export function findDataLoss(topic: string, values: Record<'before' | 'after', ReadValue>): DataLoss[] {
+  const before = toLimits(values.before)
+  const after = toLimits(values.after)
+  return (
+    [
+      ['age', 'retention.ms'],
+      ['size', 'retention.bytes'],
+      ['compaction', 'min.compaction.lag.ms'],
+      ['tombstones', 'delete.retention.ms'],
+      ['remote', 'remote.storage.enable'],
+    ] as const
+  )
+    .filter(
+      ([reason]) =>
+        after[reason] < before[reason] && (reason !== 'tombstones' || before.compaction < Infinity),
+    )
+    .map(([reason, config]) => ({
+      topic,
+      reason,
+      limit: after[reason],
+      causes: [config, 'cleanup.policy'].filter((name) => values.before(name) !== values.after(name)),
+    }))
+}
+
+/** Infinity means that nothing is deleted for this reason. */
+function toLimits(read: ReadValue): Record<DataLoss['reason'], number> {
+  const limit = (policy: string, config: string) =>
+    read('cleanup.policy')?.includes(policy) && Number(read(config)) >= 0 ? Number(read(config)) : Infinity
+  return {
+    age: limit('delete', 'retention.ms'),
+    size: limit('delete', 'retention.bytes'),
+    compaction: limit('compact', 'min.compaction.lag.ms'),
+    tombstones: limit('compact', 'delete.retention.ms'),
+    remote: read('remote.storage.enable')?.trim().toLowerCase() === 'true' ? Infinity : 0,
+  }
+}
+
+export async function describeDataLoss(losses: readonly DataLoss[], context: ChangeContext): Promise<string> {
+  const victims = [...new Set(losses.map(({ reason }) => VICTIMS[reason]))].join(', and ')
+  if (!context.isPreview) return `Deletes ${victims}.`
+  const counts = await resultOrErrorMessage('Counting them', countRecords(losses, context), context.signal)
+  if (typeof counts === 'string') return `Deletes ${victims}. ${counts}`
+  const isUpperBound = losses.some(({ reason }) => reason === 'compaction' || reason === 'tombstones')
+  return `Deletes ${isUpperBound ? 'up to' : 'about'} ${counts.lostCount.toLocaleString('en')} of ${counts.totalCount.toLocaleString('en')} records now: ${victims}.`
+}
+
+/** It counts offsets, and takes all records of a partition to be of one size. */
+async function countRecords(losses: readonly DataLoss[], { client, clock, signal }: ChangeContext) {
+  const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
+  const { topics } = await client.metadata({
+    topics: [...new Set(losses.map(({ topic }) => topic))],
+    fresh: true,
+    ...options,
+  })
+  const counts = new Map<string, { lostCount: number; totalCount: number }>()
+  for (const { reason, limit, group } of groupByLimit(losses)) {
+    const partitions = [...group].flatMap(
+      (topic) =>
+        topics.get(topic)?.partitions.map(({ partition, leaderId }) => ({ topic, partition, leaderId })) ??
+        [],
+    )
+    const readOffsets = async (timestampMs: number) =>
+      (
+        await client.admin.listOffsets(
+          partitions.map((each) => ({ ...each, timestampMs })),
+          options,
+        )
+      ).map(({ error, offset }) => {
+        if (error !== null) throw error
+        return offset
+      })
+    const [starts, ends, firstKept, logDirs] = await Promise.all([
+      readOffsets(EARLIEST),
+      readOffsets(LATEST),
+      readOffsets(
+        reason === 'remote'
+          ? EARLIEST_LOCAL
+          : reason === 'age'
+            ? Math.max(0, Math.floor(clock.nowMs() - limit))
+            : LATEST,
+      ),
+      reason === 'size'
+        ? client.admin.describeLogDirs([...new Set(partitions.map(({ leaderId }) => leaderId))], {
+            partitions,
+            ...options,
+          })
+        : [],
+    ])
+    for (const { error } of logDirs) if (error !== null) throw error
+    const sizes = new Map(
+      logDirs.flatMap(({ replicas }) => replicas.map((each) => [partitionKey(each), each.sizeBytes])),
+    )
+    for (const [index, key] of partitions.map(partitionKey).entries()) {
+      const start = starts[index] ?? 0
+      const totalCount = (ends[index] ?? 0) - start
+      const keptOffset = firstKept[index] ?? -1
+      const lostCount =
+        reason === 'size'
+          ? Math.round(totalCount * (1 - limit / (sizes.get(key) || 1)))
+          : keptOffset < 0
+            ? totalCount
+            : keptOffset - start
+      counts.set(key, { totalCount, lostCount: Math.max(lostCount, counts.get(key)?.lostCount ?? 0) })
+    }
+  }
+  const sum = (field: 'lostCount' | 'totalCount') =>
+    [...counts.values()].reduce((total, each) => total + each[field], 0)
+  return { lostCount: sum('lostCount'), totalCount: sum('totalCount') }
+}
+
+function groupByLimit(losses: readonly DataLoss[]) {
+  const groups = new Map<string, DataLoss & { readonly group: Set<string> }>()
+  for (const loss of losses) {
+    const key = `${loss.reason} ${loss.limit}`
+    groups.set(key, { ...loss, group: (groups.get(key)?.group ?? new Set<string>()).add(loss.topic) })
+  }
+  return groups.values()
+}

@@ -1,0 +1,62 @@
+/** Finds the signs that topics are in use: groups that read them, and recent records. */
+import type { TopicMetadata } from '#broker'
+import type { ChangeContext } from '../shared/cluster/change-handler.ts'
+import { readGroupsWithOffsets } from '../shared/cluster/group-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
+import { formatNames } from '../shared/runtime/sentence.ts'
+
+const MAX_GROUPS = 1_000
+const DAY_MS = 86_400_000
+
+/** Returns a sentence for each topic that is in use, or may be. */
+export async function describeTopicUse(
+  topics: readonly TopicMetadata[],
+  { client, clock, signal }: ChangeContext,
+): Promise<Map<string, string>> {
+  const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
+  const timestampMs = Math.floor(clock.nowMs() - DAY_MS)
+  const readGroups = async () => {
+    const { groups, failedBrokers } = await client.admin.listGroups(options)
+    const readers = await readGroupsWithOffsets(
+      client,
+      groups.slice(0, MAX_GROUPS).map(({ groupId }) => groupId),
+      options,
+    )
+    return {
+      readers,
+      isComplete:
+        failedBrokers.length === 0 &&
+        groups.length <= MAX_GROUPS &&
+        readers.every(({ error }) => error === null),
+    }
+  }
+  const [{ readers, isComplete }, recentOffsets] = await Promise.all([
+    readGroups().catch(() => ({ readers: [], isComplete: false })),
+    client.admin.listOffsets(
+      topics.flatMap(({ name, partitions }) =>
+        partitions.map(({ partition }) => ({ topic: name, partition, timestampMs })),
+      ),
+      options,
+    ),
+  ])
+  const writtenTopics = new Set(
+    recentOffsets.filter(({ error, offset }) => error === null && offset >= 0).map(({ topic }) => topic),
+  )
+  const subscriptions = readers.map(({ group, offsets }) => ({
+    groupId: group.groupId,
+    names: new Set(
+      [...offsets, ...group.members.flatMap(({ assignment }) => assignment)].map(({ topic }) => topic),
+    ),
+  }))
+  return new Map(
+    topics.flatMap(({ name }): [string, string][] => {
+      const groupIds = subscriptions.filter(({ names }) => names.has(name)).map(({ groupId }) => groupId)
+      const signs = [
+        ...(groupIds.length > 0 ? [`read by ${formatNames(groupIds)}`] : []),
+        ...(writtenTopics.has(name) ? ['written in the last 24 hours'] : []),
+      ]
+      if (signs.length > 0) return [[name, `In use: ${signs.join('; ')}.`]]
+      return isComplete ? [] : [[name, 'It may be in use, because not all groups can be read.']]
+    }),
+  )
+}

@@ -1,0 +1,18 @@
+import type { ClusterChange } from '#contract/changes'
+import { useGuardedAction } from './guarded-action.tsx'
+import { useStagedChanges } from './staged-changes-context.tsx'
+import { useReviewedChanges } from './use-reviewed-changes.tsx'
+
+/** Returns the props with which a `ConfigTable` applies and stages changes. */
+export function useConfigEditing(toChange: (config: string, value: string | null) => ClusterChange) {
+  const apply = useReviewedChanges()
+  const { stage } = useStagedChanges()
+  return {
+    readOnlyReason: useGuardedAction().readOnlyReason,
+    onStage: (config: string, value: string | null) => stage([toChange(config, value)]),
+    onChange: async (config: string, value: string | null) => {
+      const confirmLabel = value === null ? 'Reset' : 'Change'
+      await apply([toChange(config, value)], { title: `${confirmLabel} config`, confirmLabel })
+    },
+  }
+}

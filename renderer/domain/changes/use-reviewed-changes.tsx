@@ -1,0 +1,72 @@
+import { useQueryClient } from '@tanstack/react-query'
+import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/changes'
+import { AppError } from '#contract/errors'
+import { toReviewedChange } from '#contract/logic/change-batches'
+import type { ConnectionId } from '#contract/values'
+import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
+import { useConnection } from '../connection/connection-context.tsx'
+import { describeEffect } from './describe-effect.ts'
+import { type ChangeRequest, useGuardedAction } from './guarded-action.tsx'
+import { requireAllDone } from './use-apply-changes.ts'
+import { ValueChange } from './value-change.tsx'
+
+/**
+ * Returns a function that previews changes, asks if their effect or the connection requires it, and applies them. It
+ * resolves to false if the user cancels. Applies to the current connection by default.
+ */
+export function useReviewedChanges(id?: ConnectionId) {
+  const client = useClient()
+  const queryClient = useQueryClient()
+  const { id: connectionId, name } = useConnection(id)
+  const { confirm } = useGuardedAction(id)
+  return async (
+    changes: readonly ClusterChange[],
+    {
+      isUndo,
+      ...request
+    }: Pick<ChangeRequest, 'title' | 'confirmLabel' | 'alwaysNeedsConfirmation'> & {
+      readonly isUndo?: boolean
+    },
+  ): Promise<boolean> => {
+    const previews = await client.changes.preview({ connectionId, changes: [...changes] })
+    for (const { problem, conflict } of previews)
+      if (problem !== null && conflict === undefined) throw new AppError('invalid-input', problem)
+    const hasConflict = previews.some(({ conflict }) => conflict !== undefined)
+    const answer = await confirm({
+      ...request,
+      ...(hasConflict && { confirmLabel: `${request.confirmLabel} anyway` }),
+      ...((hasConflict || previews.length > 1 || previews[0]?.affects !== undefined) && {
+        alwaysNeedsConfirmation: true,
+      }),
+      description: previews.map((preview, index) => <PreviewLines key={index} preview={preview} />),
+      objectName: getConfirmationText(changes, name),
+      isDestructive: previews.some(({ destroysData }) => destroysData),
+    })
+    if (answer === null) return false
+    const reviewedChanges = changes.map((change, index) => toReviewedChange(change, previews[index]))
+    const results = await client.changes.apply({ connectionId, changes: reviewedChanges, isUndo, ...answer })
+    await queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) })
+    requireAllDone(results)
+    return true
+  }
+}
+
+function PreviewLines({ preview }: { readonly preview: ChangePreview }) {
+  return (
+    <div>
+      {preview.conflict !== undefined && (
+        <p role="alert">
+          <strong>{preview.conflict}</strong>
+        </p>
+      )}
+      <p>
+        {preview.action}: <span className="mono">{preview.objectName}</span>
+      </p>
+      <p className="row">
+        {preview.property} <ValueChange {...preview} />
+      </p>
+      <p className="secondary">{describeEffect(preview)}</p>
+    </div>
+  )
+}
