@@ -20,6 +20,7 @@ import { metricsAgentPrograms } from './metrics-agents.ts'
 import { mixedGroupPrograms } from './mixed-group.ts'
 import { offsetResetProgram } from './offset-resets.ts'
 import { oldKafkaProgram } from './old-kafka.ts'
+import { plansOnKafkaProgram } from './plans-on-kafka.ts'
 import type { Program, RunContext } from './program.ts'
 import { sameValuesProgram } from './same-values.ts'
 import { securedKafkaPrograms } from './security/secured-kafka.ts'
@@ -169,6 +170,7 @@ export const programs: readonly Program[] = [
   killedCopyProgram,
   balanceKafkaProgram,
   configureKafkaProgram,
+  plansOnKafkaProgram,
   oldKafkaProgram,
   ...metricsPrograms,
   ...metricsAgentPrograms,

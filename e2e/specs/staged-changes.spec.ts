@@ -88,7 +88,8 @@ test('changes a broker config twice, and shows both values before it undoes the 
     await expect(dialog).toContainText('It affects broker 1, and the topics')
     await dialog.getByRole('button', { name: 'Change' }).click()
   }
-  await page.getByRole('button', { name: 'Activity' }).click()
+  await expect(dialog).toBeHidden()
+  await page.getByLabel('Activity', { exact: true }).click()
   const rows = page.getByRole('row', { name: /Change config broker 1/ })
   await rows.nth(1).getByRole('button', { name: 'Undo' }).click()
   await expect(dialog).toContainText('was left as 2000000, and is now 3000000')
