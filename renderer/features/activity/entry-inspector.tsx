@@ -63,30 +63,32 @@ export function EntryInspector({ entry, entries, getSelectEntryAction }: EntryIn
             <CopyButton isSmall text={command} what="command" />
           </div>
         )}
-        {selectUndoEntry !== null && (
-          <Button isSmall onClick={selectUndoEntry}>
-            Show the undo entry
-          </Button>
-        )}
-        {undoChange !== null && undoneBy === null && (
-          <Button
-            icon={<Undo2 size={13} />}
-            isBusy={undo.isPending}
-            disabledReason={disabledReason}
-            onClick={() => undo.mutate([undoChange])}
-          >
-            Undo
-          </Button>
-        )}
-        {undoChange !== null && undoneBy === null && laterUndos.length > 0 && (
-          <Button
-            isBusy={undo.isPending}
-            disabledReason={disabledReason}
-            onClick={() => undo.mutate([...laterUndos, undoChange])}
-          >
-            Go back {laterUndos.length + 1} changes
-          </Button>
-        )}
+        <div className="row">
+          {selectUndoEntry !== null && (
+            <Button isSmall onClick={selectUndoEntry}>
+              Show the undo entry
+            </Button>
+          )}
+          {undoChange !== null && undoneBy === null && (
+            <Button
+              icon={<Undo2 size={13} />}
+              isBusy={undo.isPending}
+              disabledReason={disabledReason}
+              onClick={() => undo.mutate([undoChange])}
+            >
+              Undo
+            </Button>
+          )}
+          {undoChange !== null && undoneBy === null && laterUndos.length > 0 && (
+            <Button
+              isBusy={undo.isPending}
+              disabledReason={disabledReason}
+              onClick={() => undo.mutate([...laterUndos, undoChange])}
+            >
+              Go back {laterUndos.length + 1} changes
+            </Button>
+          )}
+        </div>
         <p role="status" className={undo.isError ? 'activity-problem' : 'secondary'}>
           {undo.isError ? errorMessage(undo.error) : undo.data === true && 'The previous value was restored.'}
         </p>
