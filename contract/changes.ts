@@ -3,11 +3,11 @@
  * then apply it.
  */
 import { z } from 'zod'
+import { isSecretSetting } from '#broker/base/config-secrets'
 import { Acl } from './acls.ts'
 import { Reassignment } from './balancer.ts'
 import { ConnectorConfig, ConnectorName, ConnectorOffset, ConnectUrlChoice } from './connect.ts'
 import { mutation, query, stream } from './define.ts'
-import { isSecretSetting } from './logic/connector-secrets.ts'
 import { MAX_RESET_PARTITIONS, OffsetsResult } from './offsets.ts'
 import { formatQuotaEntity, QuotaEntity, QuotaName } from './quotas.ts'
 import { RoleDefinition, RoleName } from './roles.ts'

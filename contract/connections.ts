@@ -423,8 +423,14 @@ export const connections = {
     output: ConnectionProfile,
     errors: ['invalid-input'],
   }),
+  uses: query({
+    doc: 'The titles of the jobs, mirrors and servers that stop if the connection or its local cluster is deleted.',
+    input: z.object({ connectionId: ConnectionId }),
+    output: z.array(z.string()),
+    errors: ['not-found', 'not-connected', 'timeout', 'broker-error'],
+  }),
   remove: mutation({
-    doc: 'Deletes a remote connection and closes its sockets. The cluster itself does not change.',
+    doc: 'Stops the `uses` of a remote connection, deletes it and closes its sockets.',
     effect: 'local-setting',
     input: z.object({ connectionId: ConnectionId }),
     output: z.object({}),

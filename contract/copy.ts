@@ -332,7 +332,10 @@ export const copy = {
   }),
   watch: stream({
     doc: 'The copies that can continue and the latest finished ones, oldest first. Sent again after each change.',
-    input: z.object({}),
+    input: z.object({
+      /** The copy of the calling command. It pauses when the stream ends. */
+      commandCopyId: z.string().optional(),
+    }),
     item: z.array(Copy),
     errors: [],
   }),

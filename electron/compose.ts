@@ -25,6 +25,7 @@ import { EventStore } from './services/brokers/event-store.ts'
 import { createChangesService } from './services/changes/changes-service.ts'
 import { createConfigFilesService } from './services/config-files/config-files-service.ts'
 import { createConnectService } from './services/connect/connect-service.ts'
+import { ConnectionUses } from './services/connections/connection-uses.ts'
 import { Connections } from './services/connections/connections-service.ts'
 import { CopyService } from './services/copy/copy-service.ts'
 import { createExperimentsService } from './services/experiments/experiments-service.ts'
@@ -153,6 +154,7 @@ export async function createApp(options: AppOptions): Promise<App> {
   const reader = new ReaderThread(logger.child('reader'))
   resources.defer(() => reader.dispose())
   const balancer = new BalancerService({
+    isCommand: options.isCommand === true,
     access: connections,
     dataDirectory: options.platform.dataDirectory,
     jobs,
@@ -248,13 +250,15 @@ function createClusterHost(
     ksql: toKsqlOptions(undefined, platform.dataDirectory),
     connect: {
       ...toConnectOptions({}, platform.dataDirectory),
+      appToken: secrets.connectToken,
       // Read at each start of the runtime.
       get secrets() {
         return Object.fromEntries(secrets.connectorSecrets(id))
       },
     },
-    startDemo: ({ bootstrapServers, credentials }) =>
+    startDemo: ({ bootstrapServers, credentials }, start) =>
       startDemo({
+        ...start,
         bootstrap: bootstrapServers.join(','),
         runtime: createClientRuntime(credentials),
         schemaRegistry: clusterHost.registryEndpoint,
@@ -366,6 +370,7 @@ function createServices(
     access: connections,
     dataDirectory: platform.dataDirectory,
     masking: () => settings.value,
+    isCommand: context.isCommand === true,
     exportSql: sql.service.export,
     jobs,
     clock,
@@ -399,10 +404,25 @@ function createServices(
     runners: { balancer: core.balancer, ksql: createKsqlRequests(ksqlServers), offsets },
     clock,
   })
+  const uses = new ConnectionUses({
+    connections,
+    jobs,
+    copies,
+    ksqlServers,
+    clock,
+    services: () => services,
+    listWorkerIds: () => clusters.list().flatMap(({ id }) => listConnectUrls(core, id).map(() => id)),
+    localPortOf: (id) => clusters.find(id)?.settings.read().port,
+  })
   const services: AppServices = protectServices(connections, {
-    connections: connections.service,
+    connections: { ...connections.service, ...uses.methods },
     localCluster: logActions(
-      createLocalClusterService(clusters, { jobs, clock, secrets: core.secrets }),
+      createLocalClusterService(clusters, {
+        jobs,
+        clock,
+        secrets: core.secrets,
+        stopUses: (id) => uses.stop(id),
+      }),
       clusters,
       connections.recordActivity,
     ),

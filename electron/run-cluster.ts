@@ -196,6 +196,8 @@ async function startClusterDemo(cluster: LocalCluster, { schemaRegistry }: Clust
   const { startDemo } = await import('../resources/demo/demo.ts') // its codecs would slow every start
   const access = internalAccessOf(cluster)
   return startDemo({
+    directory: cluster.directory.path,
+    isRequested: true,
     bootstrap: access.bootstrapServers.join(','),
     runtime: createClientRuntime(access.credentials),
     schemaRegistry: schemaRegistry?.endpoint ?? null,

@@ -21,6 +21,7 @@ export const FILE_GROUPS = {
     defaultTier: 'fast',
     exceptions: [
       'balancer',
+      'canary',
       'config-commands',
       'configuration',
       'copy-commands',
@@ -40,6 +41,7 @@ export const FILE_GROUPS = {
       'remote-tier',
       'rest-proxy',
       'storage-servers',
+      'unattended-work',
       'web-and-files',
     ],
   },

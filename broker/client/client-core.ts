@@ -78,7 +78,11 @@ export class ClientCore {
       ...coordinatorOptions,
       keyType: COORDINATOR_KEY.TRANSACTION,
     })
-    this.#metadata = new MetadataCache(options.runtime.clock, (query) => this.#requestMetadata(query))
+    this.#metadata = new MetadataCache(
+      options.runtime.clock,
+      (query) => this.#requestMetadata(query),
+      options.clusterId,
+    )
   }
 
   /** Creates the `CallScope` (deadline and abort signal) for one client call. */

@@ -10,6 +10,8 @@ export interface KafkaClientOptions {
   readonly bootstrapServers: readonly string[]
   /** The `client.id` that is sent with every request. */
   readonly clientId: string
+  /** If the brokers report another cluster id, calls that need metadata fail with INCONSISTENT_CLUSTER_ID. */
+  readonly clusterId?: string | undefined
   readonly runtime: Pick<Runtime, 'clock' | 'network' | 'random'>
   readonly logger?: Logger
   /** Time limit to open a connection; default 5,000 ms. */

@@ -2,12 +2,14 @@
  * The cached metadata of the cluster: brokers, topics, leaders. Entries expire; topics with an error are not
  * cached. Identical concurrent requests are merged into one.
  */
+
 import type { Clock } from '../base/clock.ts'
 import type {
   MetadataResponse,
   MetadataResponsePartition,
   MetadataResponseTopic,
 } from '../wire/generated/metadata.ts'
+import { KafkaError } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import type { BrokerAddress, ClusterMetadata, PartitionMetadata, TopicMetadata } from './client-types.ts'
 import { errorFromCode } from './failures.ts'
@@ -35,6 +37,7 @@ interface CachedTopic {
 /** Caches brokers, topics and leaders of one cluster. */
 export class MetadataCache {
   readonly #clock: Clock
+  readonly #expectedClusterId: string | undefined
   readonly #send: (query: MetadataQuery) => Promise<MetadataResponse>
   readonly #pendingRequests = new Map<string, Promise<ClusterMetadata>>()
   #topics = new Map<string, CachedTopic>()
@@ -51,7 +54,12 @@ export class MetadataCache {
    * `send` sends one metadata request. Several callers can share one request, so the request has its own timeout and
    * cannot be cancelled.
    */
-  constructor(clock: Clock, send: (query: MetadataQuery) => Promise<MetadataResponse>) {
+  constructor(
+    clock: Clock,
+    send: (query: MetadataQuery) => Promise<MetadataResponse>,
+    expectedClusterId?: string,
+  ) {
+    this.#expectedClusterId = expectedClusterId
     this.#clock = clock
     this.#send = send
   }
@@ -116,8 +124,21 @@ export class MetadataCache {
     return { ...this.#cluster, topics }
   }
 
+  #checkClusterId({ clusterId }: Pick<ClusterMetadata, 'clusterId'>): void {
+    if (this.#expectedClusterId === undefined || clusterId === this.#expectedClusterId) return
+    this.invalidate()
+    throw new KafkaError(
+      'INCONSISTENT_CLUSTER_ID',
+      `Another cluster answers at this address: its id is ${clusterId}, not ${this.#expectedClusterId}`,
+    )
+  }
+
   async #refresh(query: MetadataQuery, generation: number): Promise<ClusterMetadata> {
+    // The request itself would create a topic in the wrong cluster.
+    if (query.allowAutoTopicCreation && this.#expectedClusterId !== undefined)
+      this.#checkClusterId(await this.#send({ topics: [], allowAutoTopicCreation: false }))
     const clusterMetadata = toClusterMetadata(await this.#send(query))
+    this.#checkClusterId(clusterMetadata)
     const { topics, ...cluster } = clusterMetadata
     this.#cluster = cluster
     const cachedAtMs = this.#clock.monotonicMs()

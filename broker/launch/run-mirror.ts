@@ -9,7 +9,7 @@ import { openClient } from '../node/open-client.ts'
 import { systemClock } from '../node/system-clock.ts'
 import { systemRandom } from '../node/system-random.ts'
 
-interface MirrorOptions extends Pick<FlowHost, 'signal' | 'report'> {
+interface MirrorOptions extends Pick<FlowHost, 'signal' | 'report' | 'approveWrites'> {
   readonly isDryRun: boolean
   /** The aliases of the clusters whose flows run. Empty for all. */
   readonly targets: readonly string[]
@@ -21,7 +21,7 @@ interface MirrorOptions extends Pick<FlowHost, 'signal' | 'report'> {
  */
 export function runMirror(
   text: string,
-  { signal, report, isDryRun, targets }: MirrorOptions,
+  { signal, report, approveWrites, isDryRun, targets }: MirrorOptions,
 ): ReturnType<typeof runFlows> {
   const { flows, warnings } = readMirrorFile(parseProperties(text), targets)
   for (const warning of warnings) report(warning)
@@ -40,6 +40,7 @@ export function runMirror(
       createLauncher({ bootstrapServers: client.bootstrapServers, credentials: access }),
     signal,
     report,
+    approveWrites,
   }
   return runFlows(flows, host, { isDryRun })
 }

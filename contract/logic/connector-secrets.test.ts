@@ -3,6 +3,22 @@ import { CONNECTOR_MASK, maskSecrets } from './connector-secrets.ts'
 
 it.each([
   ['database.password', 'p w', '#'],
+  ['connect.cosmos.master.key', 'abc', '#'],
+  ['azure.eventhubs.sas.key', 'abc', '#'],
+  ['camel.kamelet.sink.accessKey', 'abc', '#'],
+  ['connection.url', 'jdbc:oracle:thin:shop/abc@db:1521/shop', 'jdbc:oracle:thin:shop/#@db:1521/shop'],
+  ['connection.url', 'jdbc:sqlserver://db;password={a;b};user=x', 'jdbc:sqlserver://db;password={#};user=x'],
+  ['connection.url', 'jdbc:db2://db:5/s:password=a b;', 'jdbc:db2://db:5/s:password=#;'],
+  ['connection.uri', 'amqp://app:a/b@mq/x', 'amqp://app:#@mq/x'],
+  ['connection.string', 'AccountName=a;AccountKey=b/c==;X=y', 'AccountName=a;AccountKey=#;X=y'],
+  ['url', 'https://blob/x?sv=1&sig=a%2F&se=2', 'https://blob/x?sv=1&sig=#&se=2'],
+  ['dsn', 'host=db password=abc user=x', 'host=db password=# user=x'],
+  ['body', '{"client_secret":"a,b","id":1}', '{"client_secret":"#","id":1}'],
+  [
+    'sasl.jaas.config',
+    'M required username="${env:U}" password="x";',
+    'M required username="${env:U}" password="#";',
+  ],
   ['aws.secret.access.key', 'abc', '#'],
   ['value.converter.basic.auth.user.info', 'a:b', '#'],
   ['producer.override.sasl.jaas.config', 'Module required password="x";', '#'],
@@ -29,6 +45,10 @@ it('keeps references, and settings that only sound secret', () => {
     'connection.url': 'http://app:${env:PASSWORD}@search:9200',
     'value.converter.basic.auth.credentials.source': 'USER_INFO',
     'oauth2.token.url': 'https://login:8443/token',
+    'transforms.a.renames': 'token:t,password:p',
+    'transforms.a.type': 'org.apache.kafka.connect.transforms.ValueToKey',
+    'partition.key': 'id',
+    url: 'https://token:8443/users?mail=a@b.org',
     'pk.mode': 'record_key',
   }
   expect(maskSecrets(config)).toEqual(config)

@@ -1,4 +1,6 @@
 /** Finds the passwords in the config of a connector. */
+import { isSecretSetting, replaceSecretParts } from '#broker/base/config-secrets'
+
 type Config = Readonly<Record<string, string>>
 
 /** Stands for a password that the worker has. It is never saved. */
@@ -7,29 +9,26 @@ export const CONNECTOR_MASK = '••••••••'
 /** Refers to a password in the app's secret store. */
 export const STORED_SECRET = /\$\{loupe:([^}:]+)\}/g
 
-const SECRET_SETTING =
-  /(password|passwd|passphrase|secret|token|credentials?(\.json)?|user\.info|jaas\.config|keyfile|authorization|(secret|secret.?access|private|api|account|keystore).?key)$/i
-/** In the user part of a URL, in a URL parameter or JAAS option, and in an HTTP header. */
-const EMBEDDED_SECRET =
-  /(?<=:\/\/[^\s/:@]{0,200}:)[^\s/]+(?=@)|(?<=[?&;](?:password|pwd|token|access_token|api_?key)=)[^&;\s]+|(?<=\b(?:authorization|x-api-key) ?: ?(?:(?:basic|bearer) )?)(?!basic |bearer )[^\s,|"]+/gi
-const REFERENCE = /\$\{[\w-]+:[^}]*\}/
+const SERVER_SETTING =
+  /(^|[._-])(url|uri|host|hostname|server|endpoint|port|address(es)?|node|proxy|connection.string|contact.?point)s?$/i
 
-/** True if the whole value of this setting is a password. */
-export function isSecretSetting(name: string): boolean {
-  return SECRET_SETTING.test(name)
-}
-
-/** Replaces each password that stands in the config as plain text. References and masks stay. */
+/**
+ * Replaces each password that stands in the config as plain text. References and masks stay. `passwordSettings` are
+ * those that a plugin declares with the type PASSWORD.
+ */
 export function replaceSecrets(
   config: Config,
   replace: (secret: string, setting: string) => string,
+  passwordSettings?: ReadonlySet<string>,
 ): Record<string, string> {
   const entries = Object.entries(config).map(([name, value]) => {
-    const replaceOne = (text: string) =>
-      /^(true|false|)$/.test(text) || text.includes(CONNECTOR_MASK) || REFERENCE.test(text)
-        ? text
-        : replace(text, name)
-    return [name, isSecretSetting(name) ? replaceOne(value) : value.replace(EMBEDDED_SECRET, replaceOne)]
+    const isWhole = isSecretSetting(name) || passwordSettings?.has(name) === true
+    return [
+      name,
+      replaceSecretParts(value, isWhole, (text) =>
+        text.includes(CONNECTOR_MASK) ? text : replace(text, name),
+      ),
+    ]
   })
   return Object.fromEntries(entries)
 }
@@ -40,10 +39,33 @@ export function maskSecrets(config: Config): Record<string, string> {
 }
 
 /** Returns the passwords that stand in the config as plain text. */
-export function listSecrets(config: Config): string[] {
+export function listSecrets(config: Config, passwordSettings?: ReadonlySet<string>): string[] {
   const secrets: string[] = []
-  replaceSecrets(config, (secret) => String(secrets.push(secret)))
+  replaceSecrets(config, (secret) => String(secrets.push(secret)), passwordSettings)
   return secrets
+}
+
+/** Returns a text that changes if the password in `setting` would go to another plugin or server. */
+export function describeRecipient(config: Config, setting: string): string {
+  const converterOf = (name: string) => /^\w+\.converter\./.exec(name)?.[0]
+  const servers = Object.entries(maskSecrets(config))
+    .filter(
+      ([name, value]) =>
+        value !== '' &&
+        converterOf(name) === converterOf(setting) &&
+        (SERVER_SETTING.test(name) || (value.includes('://') && !name.startsWith('transforms.'))),
+    )
+    .map(([name, value]) => {
+      const text = value.replaceAll(/\$\{(loupe:|env:LOUPE_SECRET_)[^}]*\}/g, CONNECTOR_MASK).trim()
+      const hosts = text.includes('://')
+        ? text.match(/\w+:\/\/[^/?;\s]*|[?&;]\w*(host|server|port|proxy)\w*=[^&;]*/gi)
+        : null
+      return `${name}=${hosts?.join() ?? text}`
+    })
+  return JSON.stringify([
+    config['connector.class']?.trim().replaceAll(/^.*\.|Connector$/g, ''),
+    servers.sort(),
+  ])
 }
 
 /** Returns the names of the settings that differ. */

@@ -4,6 +4,8 @@ export function listServers(bootstrapServers: string): string[] {
     server
       .trim()
       .toLowerCase()
-      .replace(/^localhost:/, '127.0.0.1:'),
+      .replace(/^\w+:\/\//, '')
+      .replace(/^[^:]+$/, '$&:9092')
+      .replace(/^(localhost|\[::1\]):/, '127.0.0.1:'),
   )
 }

@@ -36,7 +36,7 @@ export function describeSkipped({ partition, offset, reason }: SkippedRecord): s
 
 async function waitForEnd({ client, terminal }: ClusterCall, id: string): Promise<Copy> {
   let lastReason: string | null = null
-  for await (const copies of client.copy.watch({})) {
+  for await (const copies of client.copy.watch({ commandCopyId: id })) {
     const copy = copies.find((candidate) => candidate.id === id)
     if (copy === undefined) break
     const { state, message, progress } = copy

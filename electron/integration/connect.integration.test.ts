@@ -159,6 +159,50 @@ it('keeps passwords out of results and files, and never saves a mask', async () 
   }
 })
 
+it('lets a stored password serve only the app, its connector and its server', async () => {
+  const config = { ...source, topic: 'other', 'api.url': 'https://a.invalid/x', 'api.password': 'bound' }
+  const save = async (connector: string, values: Record<string, string>) =>
+    (await apply({ type: 'saveConnector', connector, config: values })).error
+  const draft = await app.services.connect.storeSecrets(
+    { ...local, config: { 'api.password': 'bound' } },
+    context,
+  )
+  expect(await save('bound', { ...config, ...draft })).toBeNull()
+  const saved = (await describeConnector('bound')).config
+  expect(await save('twin', saved)).toMatch(/another connector or server/)
+  expect(await save('bound', { ...saved, 'api.url': 'https://b.invalid/x' })).toMatch(
+    /another connector or server/,
+  )
+  expect(await save('bound', { ...saved, topic: saved['api.password'] ?? '' })).toMatch(
+    /another connector or server/,
+  )
+  expect(await save('bound', { ...saved, 'api.url': 'https://a.invalid/y' })).toBeNull()
+  for (const [method, route, body, status] of [
+    ['PUT', 'connectors/twin/config', { ...saved, name: 'twin' }, 403],
+    ['PATCH', 'connectors/bound/config', { topic: 'x' }, 403],
+    ['PUT', 'connectors/bound/stop', {}, 403],
+    ['PUT', 'connector-plugins/FileStreamSource/config/validate', saved, 403],
+    ['POST', 'loupe/preview', { config: saved }, 403],
+    ['POST', 'loupe/inspect', { config: saved }, 403],
+    ['PUT', 'loupe/secrets', { mine: 'x' }, 200],
+    ['PUT', 'connectors/twin/config', { ...config, 'api.password': '${loupe:mine}' }, 201],
+  ] as const) {
+    const headers = { 'content-type': 'application/json' }
+    expect(
+      (await fetch(`${url}/${route}`, { method, headers, body: JSON.stringify(body) })).status,
+      route,
+    ).toBe(status)
+  }
+  const value = JSON.stringify({ properties: { ...saved, topic: 'edited' } })
+  await fixture.run(['produce', 'connect-configs', '--key', 'connector-bound', '--yes'], value)
+  await apply({ type: 'deleteConnector', connector: 'twin' }) // the worker reads its topic before a change
+  await expect
+    .poll(async () => (await describeConnector('bound')).failure?.trace, POLL)
+    .toMatch(/has not saved it/)
+  expect(await save('bound', saved)).toBeNull()
+  expect((await describeConnector('bound')).connectorState).toBe('RUNNING')
+})
+
 it('applies a file once with the command, and refuses an invalid config', async () => {
   const run = (...args: string[]) =>
     fixture.run(['connectors', ...args, '--format', 'json'], JSON.stringify(source))

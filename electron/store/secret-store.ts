@@ -2,6 +2,7 @@
  * Stores encrypted passwords on disk, for connections and for the local cluster. The passwords are decrypted once and
  * kept in the memory of this process, because every new Kafka client needs them.
  */
+import { randomBytes } from 'node:crypto'
 import path from 'node:path'
 import { z } from 'zod'
 import type { PasswordStore } from '#broker'
@@ -23,6 +24,8 @@ const toRemoteTierId = (id: ConnectionId) => `remote-tier/${id}`
 const toConnectorPrefix = (id: ConnectionId) => `connector/${id}/`
 
 export class SecretStore {
+  /** Proves to the built-in Connect runtime that a request comes from this process. */
+  readonly connectToken = randomBytes(24).toString('base64url')
   readonly #store: JsonStore<EncryptedSecrets>
   readonly #cipher: SecretCipher
   readonly #logger: Logger

@@ -39,11 +39,11 @@ export function createCommandFixture() {
       return result
     },
     /** Starts the services of the app, without its local cluster. */
-    startApp: async () => {
+    startApp: async (logger = silentLogger) => {
       const platform = createHeadlessPlatform({ dataDirectory, notice: null })
       const app = await createApp({
         platform,
-        logger: silentLogger,
+        logger,
         isDemoAllowed: false,
         printNotice: () => {},
         brokerCount: 1,

@@ -6,6 +6,7 @@ import type { HttpEndpoint } from '#broker/http/http-client'
 import { ServiceClient } from '#broker/http/service-client'
 import { PRODUCTS } from './shop.ts'
 
+export const CONNECTOR_TOPIC = 'warehouse.deliveries'
 const DATABASE_FILE = 'demo/warehouse.db'
 const WAREHOUSES = ['Hamburg', 'Lyon', 'Porto', 'Gdańsk']
 const CONVERTERS = {
@@ -26,7 +27,7 @@ const CONNECTORS = {
   },
   'deliveries-to-parquet': {
     'connector.class': 'loupe.connect.FolderSinkConnector',
-    topics: 'warehouse.deliveries',
+    topics: CONNECTOR_TOPIC,
     folder: 'demo',
     'format.class': 'io.confluent.connect.s3.format.parquet.ParquetFormat',
     'flush.size': '1000',

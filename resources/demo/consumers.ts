@@ -11,7 +11,11 @@ const SLOW_PHASE_MS = 90_000
 const CATCH_UP_PHASE_MS = 15_000
 
 /** Runs both groups until `signal` aborts. Rejects if a consumer fails with an unrecoverable error. */
-export async function runConsumers(client: KafkaClient, signal: AbortSignal): Promise<void> {
+export async function runConsumers(
+  client: KafkaClient,
+  ownTopics: ReadonlySet<string>,
+  signal: AbortSignal,
+): Promise<void> {
   const createConsumer = (groupId: string) =>
     client.consumer({
       groupId,
@@ -20,12 +24,13 @@ export async function runConsumers(client: KafkaClient, signal: AbortSignal): Pr
       maxPollRecords: 200,
       fetchMaxWaitMs: COMMIT_INTERVAL_MS,
     })
+  const isOwn = (topic: string) => ownTopics.has(topic)
   await Promise.all([
-    consume(createConsumer('order-fulfilment'), ['orders', 'payments'], {
+    consume(createConsumer('order-fulfilment'), ['orders', 'payments'].filter(isOwn), {
       signal,
       getPauseMs: () => 0,
     }),
-    consume(createConsumer('click-analytics'), ['clicks'], {
+    consume(createConsumer('click-analytics'), ['clicks'].filter(isOwn), {
       signal,
       getPauseMs: createSlowPauseCalculator(),
     }),
@@ -50,6 +55,7 @@ async function consume(
 ): Promise<void> {
   const { clock } = systemRuntime
   try {
+    if (topics.length === 0) return
     await consumer.subscribe(topics)
     let committedAtMs = clock.monotonicMs()
     let hasUncommittedOffsets = false

@@ -6,10 +6,11 @@ import { KafkaClient, type KafkaClientOptions, type Producer, systemRuntime } fr
 import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { SeededRandom } from '#broker/base/random'
-import { HOUR_MS, MIB } from '#broker/base/units'
-import type { HttpEndpoint } from '#broker/http/http-client'
+import { HOUR_MS } from '#broker/base/units'
+import { AppError } from '#contract/errors'
 import { DEMO_CLIENT_ID } from '#contract/logic/demo-client-id'
-import { addDemoConnectors, type UnusedWorker } from './connectors.ts'
+import { type ClaimOptions, claimTopics, isNameFree } from './claim-topics.ts'
+import { addDemoConnectors, CONNECTOR_TOPIC, type UnusedWorker } from './connectors.ts'
 import { runConsumers } from './consumers.ts'
 import { CUSTOMER_COUNT, Shop, type ShopRecord } from './shop.ts'
 import { openShopEncoder, type ShopEncoder } from './shop-schemas.ts'
@@ -34,31 +35,6 @@ const DELAY_THRESHOLD_MS = 600
 /** Backoff before a retry after an error. */
 const RETRY_DELAY_MS = 2_000
 
-const limitedRetention = (bytes: number) => ({
-  'retention.bytes': String(bytes),
-  'segment.bytes': String(Math.max(MIB, bytes / 4)),
-})
-
-interface TopicSpec {
-  readonly name: string
-  readonly partitionCount: number
-  readonly configs: Readonly<Record<string, string>>
-}
-
-/** All topics together use at most about 140 MiB. */
-const TOPICS: readonly TopicSpec[] = [
-  { name: 'orders', partitionCount: 6, configs: limitedRetention(4 * MIB) },
-  { name: 'payments', partitionCount: 3, configs: limitedRetention(4 * MIB) },
-  { name: 'shipments', partitionCount: 3, configs: limitedRetention(4 * MIB) },
-  { name: 'clicks', partitionCount: 6, configs: limitedRetention(8 * MIB) },
-  {
-    name: 'customers',
-    partitionCount: 3,
-    configs: { ...limitedRetention(4 * MIB), 'cleanup.policy': 'compact,delete', 'retention.ms': '-1' },
-  },
-  { name: 'orders.dead-letters', partitionCount: 1, configs: limitedRetention(4 * MIB) },
-]
-
 export interface Demo {
   readonly recordsPerSec: () => number
   /** The current error, or null. */
@@ -75,31 +51,28 @@ export interface Demo {
   stop(): Promise<void>
 }
 
-/**
- * The replication factor of the demo topics. A cluster with fewer brokers gets one replica per broker. Replicas let the
- * demo survive a broker failure.
- */
-const MAX_REPLICATION_FACTOR = 3
-
 /** Starts the demo. If the cluster is not available, the demo retries until `stop()`. */
-export function startDemo(options: {
-  readonly bootstrap: string
-  /** The runtime of the Kafka client. The default runtime does not authenticate. */
-  readonly runtime?: KafkaClientOptions['runtime']
-  /** If null, all record values are plain JSON. */
-  readonly schemaRegistry: HttpEndpoint | null
-  /** Asked each second. The demo does not start Connect, but adds its connectors when something else has. */
-  readonly findUnusedConnectWorker?: () => UnusedWorker | null
-  /** While this returns false, the demo sends the same records in fewer, larger batches. Default: true. */
-  readonly isWatched?: () => boolean
-  readonly onError: (message: string) => void
-}): Demo {
+export function startDemo(
+  options: ClaimOptions & {
+    readonly bootstrap: string
+    /** The runtime of the Kafka client. The default runtime does not authenticate. */
+    readonly runtime?: KafkaClientOptions['runtime']
+    /** Called if the demo does not start, because nobody asked for it and the cluster is in use. */
+    readonly onDeclined?: () => void
+    /** Asked each second. The demo does not start Connect, but adds its connectors when something else has. */
+    readonly findUnusedConnectWorker?: () => UnusedWorker | null
+    /** While this returns false, the demo sends the same records in fewer, larger batches. Default: true. */
+    readonly isWatched?: () => boolean
+    readonly onError: (message: string) => void
+  },
+): Demo {
   const stopController = new AbortController()
-  const status = {
+  const status: DemoStatus = {
     ackedThisSecond: 0,
     recordsPerSec: 0,
-    error: null as string | null,
+    error: null,
     delayedCount: 0,
+    client: null,
     lostCount: 0,
     sentAtMsByRecord: new Map<ShopRecord, number>(),
   }
@@ -108,10 +81,11 @@ export function startDemo(options: {
   let addingConnectors: Promise<void> | null = null
   const stopRateTimer = clock.every(1_000, () => {
     const worker = addingConnectors === null ? options.findUnusedConnectWorker?.() : null
-    if (worker)
-      addingConnectors = addDemoConnectors(worker, stopController.signal).catch((error: unknown) =>
-        options.onError(describeError(error)),
-      )
+    const { signal } = stopController
+    if (worker && status.client !== null)
+      addingConnectors = isNameFree(status.client, { ...options, topic: CONNECTOR_TOPIC }, signal)
+        .then((isFree) => (isFree ? addDemoConnectors(worker, signal) : undefined))
+        .catch((error: unknown) => options.onError(describeError(error)))
     // An average, because the number of ticks differs from second to second.
     recentCounts = [...recentCounts, status.ackedThisSecond].slice(-RATE_SECONDS)
     status.recordsPerSec = recentCounts.reduce((sum, count) => sum + count) / recentCounts.length
@@ -120,7 +94,7 @@ export function startDemo(options: {
   const runWithRetries = async () => {
     while (!stopController.signal.aborted) {
       try {
-        await runUntilError(options, status, stopController.signal)
+        return await runUntilError(options, status, stopController.signal)
       } catch (error) {
         if (stopController.signal.aborted) return
         status.error = describeError(error)
@@ -150,6 +124,9 @@ export function startDemo(options: {
 }
 
 interface DemoStatus {
+  /** Null unless the demo writes. */
+  client: KafkaClient | null
+  recordsPerSec: number
   ackedThisSecond: number
   error: string | null
   delayedCount: number
@@ -159,15 +136,11 @@ interface DemoStatus {
 }
 
 async function runUntilError(
-  {
-    bootstrap,
-    schemaRegistry,
-    runtime = systemRuntime,
-    isWatched = () => true,
-  }: Pick<Parameters<typeof startDemo>[0], 'bootstrap' | 'schemaRegistry' | 'runtime' | 'isWatched'>,
+  options: Parameters<typeof startDemo>[0],
   status: DemoStatus,
   signal: AbortSignal,
 ): Promise<void> {
+  const { bootstrap, schemaRegistry, runtime = systemRuntime, isWatched = () => true } = options
   const client = new KafkaClient({
     bootstrapServers: bootstrap.split(','),
     clientId: DEMO_CLIENT_ID,
@@ -178,44 +151,29 @@ async function runUntilError(
   const abortAttempt = () => attemptController.abort(signal.reason)
   signal.addEventListener('abort', abortAttempt, { once: true })
   try {
-    const isNewShop = await createTopics(client, signal)
-    const encode = await openShopEncoder(schemaRegistry, signal)
+    const claim = await claimTopics(client, options, signal)
+    if (claim === null) return options.onDeclined?.()
+    if (claim.ownTopics.size === 0)
+      throw new AppError(
+        'already-exists',
+        'Your own topics have all the names of the demo, so it writes nothing.',
+      )
+    const encode = await openShopEncoder(schemaRegistry, claim.ownTopics, signal)
+    status.client = client
     status.error = null
     await Promise.all([
-      produceShopRecords(client, { status, encode, isNewShop, isWatched, signal: attemptController.signal }),
-      runConsumers(client, attemptController.signal),
+      produceShopRecords(client, { status, encode, ...claim, isWatched, signal: attemptController.signal }),
+      runConsumers(client, claim.ownTopics, attemptController.signal),
     ]).catch((error: unknown) => {
       attemptController.abort(error)
       throw error
     })
   } finally {
+    status.client = null
     signal.removeEventListener('abort', abortAttempt)
     attemptController.abort()
     await client.close()
   }
-}
-
-/**
- * Creates the missing topics. If all topics exist, it sends no CreateTopics request, so the demo can start while the
- * controller is down. Returns true if no topic existed.
- */
-async function createTopics(client: KafkaClient, signal: AbortSignal): Promise<boolean> {
-  const { topics, brokers } = await client.metadata({ fresh: true, signal })
-  const missingTopics = TOPICS.filter(({ name }) => topics.get(name) === undefined)
-  if (missingTopics.length === 0) return false
-  const results = await client.admin.createTopics(
-    missingTopics.map(({ name, partitionCount, configs }) => ({
-      name,
-      partitionCount,
-      replicationFactor: Math.min(MAX_REPLICATION_FACTOR, brokers.length),
-      configs: new Map(Object.entries(configs)),
-    })),
-    { signal },
-  )
-  for (const { error } of results) {
-    if (error !== null && error.errorName !== 'TOPIC_ALREADY_EXISTS') throw error
-  }
-  return missingTopics.length === TOPICS.length
 }
 
 /**
@@ -230,11 +188,12 @@ async function produceShopRecords(
     readonly status: DemoStatus
     readonly encode: ShopEncoder
     readonly isNewShop: boolean
+    readonly ownTopics: ReadonlySet<string>
     readonly isWatched: () => boolean
     readonly signal: AbortSignal
   },
 ): Promise<void> {
-  const { status, encode, signal } = options
+  const { status, encode, ownTopics, signal } = options
   const { clock } = systemRuntime
   const random = new SeededRandom(SEED)
   const shop = new Shop(random, clock.nowMs())
@@ -245,6 +204,7 @@ async function produceShopRecords(
   })
   let failure: { readonly error: unknown } | null = null
   const send = (record: ShopRecord, nowMs = clock.nowMs()) => {
+    if (!ownTopics.has(record.topic)) return
     const sentAtMs = clock.monotonicMs()
     status.sentAtMsByRecord.set(record, sentAtMs)
     sendRecord(producer, record, { encode, nowMs })
@@ -262,7 +222,7 @@ async function produceShopRecords(
   }
   try {
     const startMs = clock.nowMs() - (options.isNewShop ? PAST.spanMs : 0)
-    if (options.isNewShop) await producePast(producer, { shop, encode, startMs })
+    if (options.isNewShop) await producePast(producer, { shop, encode, ownTopics, startMs })
     // A join finds only the customers that are older than the order.
     const customerMs = startMs - 1
     for (let index = 0; index < CUSTOMER_COUNT; index += 1)
@@ -302,14 +262,24 @@ async function produceShopRecords(
 
 async function producePast(
   producer: Producer,
-  { shop, encode, startMs }: { readonly shop: Shop; readonly encode: ShopEncoder; readonly startMs: number },
+  {
+    shop,
+    encode,
+    ownTopics,
+    startMs,
+  }: {
+    readonly ownTopics: ReadonlySet<string>
+    readonly shop: Shop
+    readonly encode: ShopEncoder
+    readonly startMs: number
+  },
 ): Promise<void> {
   const sends = Array.from({ length: PAST.spanMs / PAST.clickIntervalMs }, (_, index) => {
     const nowMs = startMs + index * PAST.clickIntervalMs
     const purchase = index % PAST.clicksPerPurchase === 0 ? shop.nextPurchase(nowMs) : []
-    return [shop.nextClick(nowMs), ...purchase].map((record) =>
-      sendRecord(producer, record, { encode, nowMs }),
-    )
+    return [shop.nextClick(nowMs), ...purchase]
+      .filter(({ topic }) => ownTopics.has(topic))
+      .map((record) => sendRecord(producer, record, { encode, nowMs }))
   })
   await Promise.all(sends.flat()) // about 3,600 records
 }

@@ -89,12 +89,14 @@ export type ShopEncoder = (text: string, schema: ShopSchemaName) => Buffer
  */
 export async function openShopEncoder(
   registry: HttpEndpoint | null,
+  ownTopics: ReadonlySet<string>,
   signal: AbortSignal,
 ): Promise<ShopEncoder> {
   if (registry === null) return (text) => Buffer.from(text)
   const client = new RegistryClient(systemRuntime, registry)
   const encoders = new Map<string, (text: string) => Buffer>()
   for (const [name, schema] of Object.entries(SHOP_SCHEMAS)) {
+    if (!ownTopics.has(schema.subject.replace(/-value$/, ''))) continue
     const { id } = await client.register(schema.subject, { type: schema.type, text: schema.text }, { signal })
     const codec = openSchemaCodec(schema)
     encoders.set(name, (text) => withSchemaFrame(id, codec.encode(text)))

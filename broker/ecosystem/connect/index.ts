@@ -12,3 +12,5 @@ export {
 } from './connectors/mirror/index.ts'
 export { readSettingValues, withoutNulls } from './rest/rest-body.ts'
 export { hideSecrets } from './system/config-providers.ts'
+
+export { APP_TOKEN_HEADER } from './worker-options.ts'

@@ -1,4 +1,5 @@
 /** Starts Kafka Connect in this thread: its worker and its REST API. */
+
 import { MIB } from '../../base/units.ts'
 import { KafkaClient } from '../../client/index.ts'
 import { HttpError } from '../../http/http-error.ts'
@@ -18,6 +19,7 @@ import { ConnectWorker } from './runtime/worker.ts'
 import type { WorkerParts } from './runtime/worker-parts.ts'
 import { WorkerTopics } from './runtime/worker-topics.ts'
 import { createFolders } from './system/allowed-paths.ts'
+import { AppSecrets } from './system/app-secrets.ts'
 import { hasRunConnectors } from './system/marker-file.ts'
 import { readWorkerNames } from './worker-options.ts'
 
@@ -36,6 +38,8 @@ export async function openConnect(
   const { clock } = runtime
   createFolders(options.ownFolders ?? [])
   const client = new KafkaClient({ bootstrapServers, clientId: 'connect-worker', runtime })
+  const topics = new WorkerTopics(client, options)
+  const appSecrets = new AppSecrets(options, topics)
   const worker = new ConnectWorker(
     {
       client,
@@ -44,8 +48,9 @@ export async function openConnect(
       launch,
       network,
       openClient,
-      options: { ...options, secrets: { ...options.secrets } }, // the REST API adds to the secrets
-      topics: new WorkerTopics(client, options),
+      options: appSecrets.options,
+      appSecrets,
+      topics,
       plugins: new PluginRegistry(options.pluginFolder, { launch, clock }),
       logLevels: new LogLevels(),
       workerId: () => `127.0.0.1:${server.port}`,
@@ -63,6 +68,8 @@ export async function openConnect(
           try {
             await guard?.check(request, { operation: route.method === 'GET' ? 'READ' : 'WRITE', topic })
             if (route.path.startsWith('/connectors')) await worker.refresh()
+            if (route.method !== 'GET' && route.path.startsWith('/connectors/{name}'))
+              appSecrets.authorize(request, topics.configOf(request.param('name')) ?? {})
             return await route.handle(request)
           } catch (error) {
             if (error instanceof ConnectError) throw new HttpError(400, error.message)

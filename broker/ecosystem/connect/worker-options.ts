@@ -2,6 +2,9 @@
 import type { HttpEndpoint } from '../../http/http-client.ts'
 import type { Config } from './settings.ts'
 
+/** The header in which the app sends `ConnectOptions.appToken`. */
+export const APP_TOKEN_HEADER = 'x-loupe-app-token'
+
 /** What the user of a worker can choose. */
 export interface ConnectOptions {
   /** The folders in which connectors and `${file:…}` may read and write. Default: none. */
@@ -14,6 +17,8 @@ export interface ConnectOptions {
   readonly environment?: Config
   /** The values that `${loupe:NAME}` may use. `PUT /loupe/secrets` adds more, which last until the worker stops. */
   readonly secrets?: Config
+  /** If set, `secrets` serve only requests with this value in `APP_TOKEN_HEADER`, and the configs that those saved. */
+  readonly appToken?: string | undefined
   /**
    * Worker properties as in Java: `group.id`, the three `*.storage.topic`, `exactly.once.source.support`, the default
    * converters, and client settings with the prefix `producer.` or `consumer.`.

@@ -3,7 +3,9 @@
  * own in a secured cluster: each request reaches the brokers with the credentials of its caller. It acknowledges a record
  * only after all in-sync replicas have it.
  */
+
 import { MIB, MINUTE_MS } from '../../base/units.ts'
+import { HttpError } from '../../http/http-error.ts'
 import { jsonReply } from '../../http/http-reply.ts'
 import type { HttpRoute } from '../../http/http-routes.ts'
 import { openHttpServer } from '../../http/http-server.ts'
@@ -57,6 +59,11 @@ export async function openRestProxy(
     path,
     handle: async (request) => {
       const { authorization, host } = request.headers
+      if (options.isReadOnly === true && method !== 'GET')
+        throw new HttpError(
+          403,
+          'The saved connection to this cluster is read-only, so the proxy serves only GET.',
+        )
       try {
         return await callers.use(usesLogins ? authorization : undefined, (caller) =>
           answer({ request, caller, dialect, clock, origin: `${scheme}://${host}` }),

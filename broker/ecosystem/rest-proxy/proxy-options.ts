@@ -20,4 +20,6 @@ export interface ProxyOptions extends RestProxyOptions {
   readonly schemaRegistry?: HttpEndpoint | null | undefined
   /** If true, a caller without credentials gets the SASL login of the proxy. */
   readonly sharesLogin?: boolean | undefined
+  /** If true, only GET is served. That excludes consumers, because they join a group and commit. */
+  readonly isReadOnly?: boolean | undefined
 }

@@ -1,8 +1,10 @@
 /** `loupe connect` */
+
 import { once } from 'node:events'
 import { parseProperties } from '#broker/base/java-properties'
 import { toConnectOptions } from '../../connect-flags.ts'
 import { UsageError } from '../../options.ts'
+import { approveService, SERVICE_FLAGS } from '../approve-service.ts'
 import { plainCommand } from '../command.ts'
 import { ADDRESS_FLAGS, integerFlag, listFlag, textFlag } from '../flags.ts'
 import { readUserFile } from '../read-input.ts'
@@ -24,6 +26,7 @@ export const connect = plainCommand({
     plugins: textFlag('DIR', 'a folder with JavaScript plugins'),
     env: listFlag('NAME', 'an environment variable that configs may use as ${env:NAME}'),
     ...ADDRESS_FLAGS,
+    ...SERVICE_FLAGS,
   },
   run: async (call) => {
     const { flags, terminal } = call
@@ -38,6 +41,7 @@ export const connect = plainCommand({
     })
     if (address === null)
       throw new UsageError('Pass --bootstrap, --command-config or a worker.properties file.')
+    await approveService(call, [{ ...address, action: 'Run connectors, and store their state in topics' }])
     // Imported here, because they load the Kafka client.
     const { startConnect } = await import('#broker')
     const { toServiceAccess } = await import('../service-access.ts')

@@ -110,10 +110,15 @@ const remove = backendCommand({
     const row = { action: 'Remove connection', object: profile.name }
     // Removing a connection also removes the write protection of its servers, so a strict one asks for its name.
     const connection = { ...profile, guard: profile.guard === 'readOnly' ? 'typed' : profile.guard } as const
-    if ((await confirmPlan({ ...call, connection }, { rows: [row], objectName: profile.name })) === null)
-      return
+    const uses = await call.client.connections.uses({ connectionId: profile.id }, call.options)
+    const rows = [row, ...uses.map((object) => ({ action: 'Stop', object }))]
+    if ((await confirmPlan({ ...call, connection }, { rows, objectName: profile.name })) === null) return
     await call.client.connections.remove({ connectionId: profile.id })
-    await printRows(call, ['action', 'object', 'result'], [{ ...row, result: 'done' }])
+    await printRows(
+      call,
+      ['action', 'object', 'result'],
+      rows.map((each) => ({ ...each, result: 'done' })),
+    )
   },
 })
 

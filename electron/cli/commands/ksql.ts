@@ -1,9 +1,11 @@
 /** `loupe ksql` */
+
 import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
 import { toKsqlOptions } from '../../ksql-flags.ts'
 import { UsageError } from '../../options.ts'
+import { approveService, SERVICE_FLAGS } from '../approve-service.ts'
 import { type CommandGroup, changeCommand, plainCommand } from '../command.ts'
 import { ADDRESS_FLAGS, integerFlag, textFlag } from '../flags.ts'
 import { readUserFile } from '../read-input.ts'
@@ -78,6 +80,7 @@ const serve = plainCommand({
     'service-id': textFlag('ID', 'names the topic with the statements (default: default)'),
     ...FUNCTION_FLAGS,
     ...ADDRESS_FLAGS,
+    ...SERVICE_FLAGS,
   },
   run: async (call) => {
     const { flags, terminal } = call
@@ -87,6 +90,9 @@ const serve = plainCommand({
     const options = toKsqlOptions(flags.functions, null)
     const address = await readAddress(call)
     if (address === null) throw new UsageError('Pass --bootstrap or --command-config.')
+    const { isReadOnly } = await approveService(call, [
+      { ...address, action: 'Run streaming SQL, and store its statements in a topic', canRunReadOnly: true },
+    ])
     // Imported here, because they load the Kafka client.
     const { startKsql } = await import('#broker')
     const { toServiceAccess } = await import('../service-access.ts')
@@ -94,7 +100,7 @@ const serve = plainCommand({
     const server = await startKsql({
       ...access,
       port: flags.port ?? null,
-      ksql: { ...options, serviceId, schemaRegistry },
+      ksql: { ...options, serviceId, schemaRegistry, isReadOnly },
     })
     await terminal.print(`${JSON.stringify({ ksql: server.url })}\n`)
     if (!terminal.signal.aborted) await once(terminal.signal, 'abort')

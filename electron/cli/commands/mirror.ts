@@ -1,4 +1,5 @@
 /** `loupe mirror` */
+import { approveService, SERVICE_FLAGS } from '../approve-service.ts'
 import { plainCommand } from '../command.ts'
 import { FORMAT_FLAGS, listFlag, switchFlag } from '../flags.ts'
 import { printRows } from '../output.ts'
@@ -16,6 +17,7 @@ export const mirror = plainCommand({
     'dry-run': switchFlag('check the file and the clusters, and list the topics that would be copied'),
     clusters: listFlag('ALIAS', 'run only the flows to this cluster'),
     ...FORMAT_FLAGS,
+    ...SERVICE_FLAGS,
   },
   run: async (call) => {
     const { flags, terminal } = call
@@ -25,6 +27,7 @@ export const mirror = plainCommand({
     const copies = await runMirror(text, {
       targets: flags.clusters.flatMap((list) => list.split(',')),
       isDryRun: flags['dry-run'],
+      approveWrites: async (writes) => void (await approveService(call, writes)),
       signal: terminal.signal,
       report: (line) => terminal.note(line),
     })

@@ -1,7 +1,9 @@
 /** `loupe rest-proxy` */
+
 import { once } from 'node:events'
 import { DIALECTS } from '#broker/ecosystem/rest-proxy/index'
 import { UsageError } from '../../options.ts'
+import { approveService, SERVICE_FLAGS } from '../approve-service.ts'
 import { plainCommand } from '../command.ts'
 import { ADDRESS_FLAGS, choiceFlag, integerFlag, switchFlag } from '../flags.ts'
 import { readAddress } from '../select-connection.ts'
@@ -21,11 +23,15 @@ export const restProxy = plainCommand({
     dialect: choiceFlag('whose error codes and commits apply', DIALECTS, 'confluent'),
     'share-login': switchFlag('callers without credentials use the SASL login of --command-config'),
     ...ADDRESS_FLAGS,
+    ...SERVICE_FLAGS,
   },
   run: async (call) => {
     const { flags, terminal } = call
     const address = await readAddress(call)
     if (address === null) throw new UsageError('Pass --bootstrap or --command-config.')
+    const { isReadOnly } = await approveService(call, [
+      { ...address, action: 'Let the callers of a REST proxy make changes', canRunReadOnly: true },
+    ])
     // Imported here, because they load the Kafka client.
     const { startRestProxy } = await import('#broker')
     const { toServiceAccess } = await import('../service-access.ts')
@@ -33,7 +39,7 @@ export const restProxy = plainCommand({
     const server = await startRestProxy({
       ...access,
       port: flags.port ?? null,
-      restProxy: { dialect: flags.dialect, sharesLogin: flags['share-login'], schemaRegistry },
+      restProxy: { dialect: flags.dialect, sharesLogin: flags['share-login'], schemaRegistry, isReadOnly },
     })
     await terminal.print(`${JSON.stringify({ restProxy: server.url })}\n`)
     if (!terminal.signal.aborted) await once(terminal.signal, 'abort')

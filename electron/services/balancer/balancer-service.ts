@@ -30,6 +30,8 @@ type Service = AppServices['balancer']
 interface BalancerParts {
   readonly access: ClusterAccess & { profileOf(connectionId: ConnectionId): ConnectionProfile }
   readonly dataDirectory: string
+  /** True in the process of a command. */
+  readonly isCommand?: boolean
   readonly jobs: JobRunner
   readonly clock: Clock
   readonly logger: Logger
@@ -166,7 +168,7 @@ export class BalancerService implements Service {
     for (const folder of listRunFolders(this.#parts.dataDirectory)) {
       const progress = new StoredRun(folder, this.#parts.logger).value?.progress
       try {
-        if (progress === undefined || !isActive(progress.state)) continue
+        if (progress === undefined || !isActive(progress.state) || progress.isFromCommand === true) continue
         this.#parts.access.profileOf(progress.connectionId)
         this.#change(folder, () => {})
       } catch (error) {
@@ -210,6 +212,7 @@ export class BalancerService implements Service {
       change(own.stored)
       const { value } = own.stored
       if (value === null || !isActive(value.progress.state)) return end()
+      own.stored.update({ isFromCommand: this.#parts.isCommand === true })
       this.#parts.jobs.start({
         connectionId: value.progress.connectionId,
         title: `Reassign partitions: ${value.plan.title}`,

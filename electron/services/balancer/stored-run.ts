@@ -45,6 +45,8 @@ const Progress = z.object({
   rollsBack: z.boolean(),
   /** Set by a second cancel: the run ends without restoring the throttles of brokers that are down. */
   skipsDownBrokers: z.boolean().optional(),
+  /** If true, the app does not continue the run by itself. */
+  isFromCommand: z.boolean().optional(),
   skippedCount: z.int(),
   skipped: z.array(z.string()),
 })

@@ -5,7 +5,7 @@ import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import type { ClusterChange } from '#contract/changes'
 import { type ConnectorConfig, type ConnectorOffset, UNCHANGED_CONFIG } from '#contract/connect'
 import { AppError } from '#contract/errors'
-import { listChangedSettings, maskSecrets } from '#contract/logic/connector-secrets'
+import { listChangedSettings } from '#contract/logic/connector-secrets'
 import { formatShellCommand } from '#contract/logic/shell-command'
 import {
   type ChangeContext,
@@ -39,7 +39,7 @@ interface Definition<Change> {
   readonly outline: (
     change: Change,
   ) => Pick<ChangeDescription, 'action' | 'property' | 'after' | 'consequence'>
-  readonly request: (change: Change) => Request
+  readonly request: (change: Change, worker: Worker) => Request
   /** `config` is null only for a connector that does not exist. @throws AppError with the problem. */
   readonly read: (change: Change, worker: Worker) => Promise<Partial<ChangeDescription>>
   /** Default: sends `request`. */
@@ -53,14 +53,14 @@ interface Worker extends ChangeContext {
 
 export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
   outline: () => ({ action: 'Save connector', property: 'config', after: 'new config', consequence: '' }),
-  request: (change) => toSaveRequest(change, maskSecrets(change.config)),
+  request: (change, { connect }) => toSaveRequest(change, connect.mask(change.config)),
   read: async ({ type, connector, connectUrl, ...change }, { connect, config: current }) => {
     if (current !== null && change.createAs !== undefined)
       throw new AppError('already-exists', `The connector ${connector} already exists.`)
     const config = connect.unmask({ ...change.config, name: connector }, current)
     const names = listChangedSettings(connect.resolve(current ?? {}), connect.resolve(config))
     const format = (values: ConnectorConfig) =>
-      names.map((name) => `${name}=${maskSecrets(values)[name] ?? '(not set)'}`).join(', ') ||
+      names.map((name) => `${name}=${connect.mask(values)[name] ?? '(not set)'}`).join(', ') ||
       UNCHANGED_CONFIG
     const state = { object: `connector/${connector}`, before: current ?? {}, after: config }
     if (current === null)
@@ -82,7 +82,10 @@ export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
   },
   apply: async (change, worker) => {
     const { connect, rest } = worker
-    const config = await connect.prepare(rest, connect.unmask(change.config, worker.config))
+    const config = await connect.prepare(
+      rest,
+      connect.unmask({ ...change.config, name: change.connector }, worker.config),
+    )
     await rest.send(toSaveRequest(change, config)).catch((error: unknown) => {
       throw new AppError('invalid-input', connect.hide(describeError(error), config))
     })
@@ -206,11 +209,12 @@ function toHandler<Change extends ConnectorChange>(definition: Definition<Change
     const config = await rest.readConfig(change.connector)
     if (config === null && change.type !== 'saveConnector')
       throw new AppError('not-found', `The connector ${change.connector} does not exist.`)
+    await context.connect.loadTypes(rest, [config, change.type === 'saveConnector' ? change.config : null])
     return { ...context, rest, config }
   }
   const read = async (change: Change, context: ChangeContext) => {
     const worker = await openWorker(change, context)
-    const command = formatCurlCommand(worker.rest, definition.request(change))
+    const command = formatCurlCommand(worker.rest, definition.request(change, worker))
     return { command, ...(await definition.read(change, worker)) }
   }
   const describe = async (change: Change, context: ChangeContext): Promise<ChangeDescription> => {
@@ -231,7 +235,7 @@ function toHandler<Change extends ConnectorChange>(definition: Definition<Change
     describe: (changes, context) => Promise.all(changes.map((change) => describe(change, context))),
     apply: async (change, context) => {
       const worker = await openWorker(change, context)
-      await (definition.apply?.(change, worker) ?? worker.rest.send(definition.request(change)))
+      await (definition.apply?.(change, worker) ?? worker.rest.send(definition.request(change, worker)))
     },
   }
 }

@@ -1,6 +1,6 @@
 /** Finds the undos whose object has changed since the change that they take back. */
 import type { ClusterChange } from '#contract/changes'
-import { listChangedSettings, maskSecrets } from '#contract/logic/connector-secrets'
+import { listChangedSettings } from '#contract/logic/connector-secrets'
 import type { ChangeContext, ChangeDescription } from '../shared/cluster/change-handler.ts'
 
 /** Returns a text with both values, or null, for each step. A step meets the object as the earlier steps leave it. */
@@ -23,7 +23,7 @@ export function findConflicts(
     if (leftAs === undefined) return null
     const differences = listChangedSettings(connect.resolve(leftAs), connect.resolve(current)).map(
       (name) =>
-        `${name} was left as ${maskSecrets(leftAs)[name] ?? '(not set)'}, and is now ${maskSecrets(current)[name] ?? '(not set)'}`,
+        `${name} was left as ${connect.mask(leftAs)[name] ?? '(not set)'}, and is now ${connect.mask(current)[name] ?? '(not set)'}`,
     )
     return differences.length === 0 ? null : `${objectName} has changed since: ${differences.join('; ')}.`
   })

@@ -2,7 +2,7 @@
 import { aclKey } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/config-files'
-import { maskSecrets } from '#contract/logic/connector-secrets'
+import { describeRecipient, maskSecrets } from '#contract/logic/connector-secrets'
 import { QuotaName } from '#contract/quotas'
 import { expandRole, formatRole } from '#contract/roles'
 import { normalize } from '../shared/cluster/config-values.ts'
@@ -262,7 +262,9 @@ function diffConnector(
     const maskedConfig = maskSecrets(actual.config) // a mask keeps the password that the worker has
     const entries = Object.entries(wanted.config).map(([name, value]) => [
       name,
-      isSame(name) ? maskedConfig[name] : value,
+      isSame(name) && describeRecipient(wanted.config, name) === describeRecipient(actual.config, name)
+        ? maskedConfig[name]
+        : value,
     ])
     findings.push({
       path: ['config'],

@@ -1,7 +1,7 @@
 /** Writes a state as YAML. The order is fixed, so that two exports can be compared. It contains no password. */
 import { stringify } from 'yaml'
 import { type Acl, toKafkaCliName } from '#contract/acls'
-import { replaceSecrets, STORED_SECRET } from '#contract/logic/connector-secrets'
+import { CONNECTOR_MASK, replaceSecrets, STORED_SECRET } from '#contract/logic/connector-secrets'
 import { groupBy } from '#contract/logic/group-by'
 import { RoleResourceType } from '#contract/roles'
 import {
@@ -145,7 +145,9 @@ export function toPortableConfig(owner: string, config: ConnectorState['config']
   return Object.fromEntries(
     entries.map(([key, value]) => [
       key,
-      value.replace(STORED_SECRET, () => toSecretPlaceholder({ owner, key })),
+      value
+        .replace(STORED_SECRET, CONNECTOR_MASK)
+        .replaceAll(CONNECTOR_MASK, () => toSecretPlaceholder({ owner, key })),
     ]),
   )
 }

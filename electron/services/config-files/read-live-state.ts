@@ -254,8 +254,9 @@ const readConnectors: Reader = async ({ access, connectionId, connectUrl, contex
     if (values === null) return
     const { name: _, ...config } = values
     const reportedState = status?.connector.state
+    await connect.loadTypes(rest, [config])
     state.connector.set(name, {
-      config,
+      config: connect.mask(config),
       resolvedConfig: connect.resolve(config),
       state: reportedState === 'PAUSED' || reportedState === 'STOPPED' ? reportedState : 'RUNNING',
     })

@@ -1,10 +1,10 @@
 import type { KafkaClient } from '#broker'
+import type { Masker } from '#broker/serde/masker'
 import type { ConnectorConfig } from '#contract/connect'
 import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { ConnectAccess } from '../shared/connect/connect-access.ts'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'
-import type { Masker } from '../shared/payloads/masker.ts'
 
 /** What one call of the `connect` service works with. */
 export interface ConnectCall {
@@ -23,5 +23,6 @@ export async function prepareDraft({ connect, rest }: ConnectCall, config: Conne
     (value) => value.includes(CONNECTOR_MASK) || value.includes('${loupe:'),
   )
   const current = hasSecrets && config['name'] ? await rest.readConfig(config['name']) : null
+  await connect.loadTypes(rest, [config, current])
   return connect.prepare(rest, connect.unmask(config, current))
 }

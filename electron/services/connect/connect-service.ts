@@ -1,5 +1,6 @@
 /** The `connect` service. It only reads; the `changes` service changes connectors. It holds no state and no timer. */
 import { z } from 'zod'
+import { Masker } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
 import { ServerFinding } from '#contract/connect'
 import { AppError } from '#contract/errors'
@@ -7,7 +8,6 @@ import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { connectorPath } from '../shared/connect/connect-client.ts'
-import { Masker } from '../shared/payloads/masker.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 import { previewConnector } from './preview-connector.ts'
 import { readConnectorConfig } from './read-config.ts'
@@ -76,6 +76,7 @@ export function createConnectService(access: ClusterAndConnectAccess): AppServic
         }),
       ),
     readConfig: async ({ text }) => readConnectorConfig(text),
-    storeSecrets: async ({ connectionId, config }) => access.connect(connectionId).storeSecrets(config),
+    storeSecrets: async ({ connectionId, config }) =>
+      access.connect(connectionId).storeSecrets(config, { isDraft: true }),
   }
 }

@@ -5,13 +5,13 @@
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
 import { TimeLimiter } from '#broker/ecosystem/time-limit'
+import { MASK, type Masker } from '#broker/serde/masker'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { JavaRegex } from '#broker/serde/values/java-regex'
 import { type ConfigFix, type ConnectorConfig, type ConnectorPreview, PreviewStep } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'
-import { MASK, type Masker } from '../shared/payloads/masker.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 import { listPlugins } from './read-plugins.ts'
@@ -45,15 +45,28 @@ export async function previewConnector(
   const suggestion = toSuggestion(config, choices)
   if (isSink && samples.length === 0)
     return { records: [], suggestion, note: 'The topics have no records to preview.' }
-  const pipeline = Object.fromEntries(Object.entries(config).filter(([name]) => PIPELINE_SETTING.test(name)))
-  const draft = isSink ? { ...pipeline, ...STAND_IN, name: config['name'] || 'preview' } : config
+  const toDraft = (values: ConnectorConfig): ConnectorConfig => {
+    const pipeline = Object.fromEntries(
+      Object.entries(values).filter(([name]) => PIPELINE_SETTING.test(name)),
+    )
+    return isSink ? { ...pipeline, ...STAND_IN, name: values['name'] || 'preview' } : values
+  }
   try {
     const { records, note } = isLoupe
-      ? { records: await runPreview(call.rest, { config: await prepareDraft(call, draft) }), note: null }
-      : await simulate(call, { config: draft, samples, choices, builtIn: openBuiltIn() })
+      ? {
+          records: await runPreview(call.rest, {
+            config: toDraft(await prepareDraft(call, config)),
+            masking: call.address.masking,
+          }),
+          note: null,
+        }
+      : await simulate(call, { config: toDraft(config), samples, choices, builtIn: openBuiltIn() })
     return {
       records: records.map((steps) => steps.map((step) => maskStep(step, call.masker))),
-      note,
+      note:
+        call.masker !== null && config['transforms']
+          ? `${note ?? ''} Masking is on, so the transforms get masked fields as text.`.trim()
+          : note,
       suggestion,
     }
   } catch (error) {
@@ -62,13 +75,19 @@ export async function previewConnector(
   }
 }
 
-async function runPreview(rest: ConnectClient, body: object): Promise<PreviewStep[][]> {
-  const Reply = z.object({ records: z.array(z.array(PreviewStep)) })
-  return (await rest.request(Reply, { method: 'POST', path: 'loupe/preview', body })).records
+async function runPreview(
+  rest: ConnectClient,
+  body: { config: object; samples?: object; masking: object | undefined },
+): Promise<PreviewStep[][]> {
+  const Reply = z.object({ records: z.array(z.array(PreviewStep)), isMasked: z.boolean().default(false) })
+  const { records, isMasked } = await rest.request(Reply, { method: 'POST', path: 'loupe/preview', body })
+  if (body.masking !== undefined && !isMasked)
+    throw new AppError('unsupported', 'This worker cannot mask a preview. Update its Loupe.')
+  return records
 }
 
 async function simulate(
-  { address: { schemaRegistry } }: ConnectCall,
+  { address: { schemaRegistry, masking } }: ConnectCall,
   input: { config: ConnectorConfig; samples: Sample[]; choices: ConverterChoices; builtIn: ConnectClient },
 ) {
   const { samples, choices, builtIn } = input
@@ -97,6 +116,7 @@ async function simulate(
       : []),
   ])
   const records = await runPreview(builtIn, {
+    masking,
     config: {
       ...Object.fromEntries(assumed.flatMap(({ settings }) => Object.entries(settings))),
       ...config,

@@ -3,7 +3,6 @@ import { z } from 'zod'
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Connector, ConnectorFailure, ConnectWorker } from '#contract/connect'
-import { maskSecrets } from '#contract/logic/connector-secrets'
 import { computeLag, readOffsetsOfGroups, sumLags } from '../shared/cluster/group-offsets.ts'
 import { readEndOffsets, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
 import { ConfigReply, connectorPath, StatusReply } from '../shared/connect/connect-client.ts'
@@ -47,6 +46,10 @@ export async function readConnectors(
     rest.describeWorker(),
     name === null ? rest.request(Expanded, { path: 'connectors?expand=info&expand=status' }) : readOne(name),
   ])
+  await call.connect.loadTypes(
+    rest,
+    Object.values(entries).map(({ info }) => info?.config),
+  )
   const extras = worker.isLoupe ? await rest.request(LoupeTasks, { path: 'loupe/tasks' }) : null
   const connectors = Object.entries(entries)
     .map(([each, entry]) =>
@@ -107,7 +110,7 @@ function toConnector(
     type,
     connectorState,
     state: ['FAILED', 'RESTARTING', 'UNASSIGNED'].find((state) => states.includes(state)) ?? connectorState,
-    config: maskSecrets(config),
+    config: connect.mask(config),
     tasks,
     failure:
       toFailure(status?.connector.trace, null) ?? tasks.find(({ failure }) => failure)?.failure ?? null,

@@ -114,7 +114,7 @@ export class Connections implements ClusterAccess {
     )
   }
 
-  get service(): AppServices['connections'] {
+  get service(): Omit<AppServices['connections'], 'uses'> {
     return {
       list: async () => this.profiles(),
       save: (input) => this.#save(input),
@@ -208,6 +208,7 @@ export class Connections implements ClusterAccess {
       restoreId: this.#findLocal(withoutVariant(connectionId))?.host.restoreId,
       securityFolder: getClientConfigFolder(profile),
       masking: this.maskingFor(id),
+      isAssistant: connectionId !== id,
     }
   }
 
@@ -216,7 +217,9 @@ export class Connections implements ClusterAccess {
     return new ConnectAccess(connectionId, this.#options.secrets, () => {
       if (isLocalId(connectionId)) {
         const endpoint = this.#findLocal(connectionId)?.host.connectEndpoint ?? null
-        return endpoint === null ? [] : [{ ...endpoint, isBuiltIn: true }]
+        return endpoint === null
+          ? []
+          : [{ ...endpoint, isBuiltIn: true, appToken: this.#options.secrets.connectToken }]
       }
       const cache: Pick<OpenClient, 'connect'> = this.#openClients.get(connectionId) ?? {}
       cache.connect ??= buildConnectEndpoints(

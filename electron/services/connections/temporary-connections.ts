@@ -4,8 +4,8 @@
  */
 import { createHash } from 'node:crypto'
 import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contract/connections'
-import { GuardMode } from '#contract/connections'
 import { listServers } from '#contract/logic/list-servers'
+import { findStrictestProfile } from '#contract/logic/strictest-profile'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { separateSecrets } from './separate-secrets.ts'
 
@@ -36,13 +36,9 @@ export class TemporaryConnections {
   attach(input: AttachInput, savedProfiles: readonly ConnectionProfile[]) {
     const { secrets, isLocal, isScratch, ksqlUrl, ...settings } = separateSecrets(input)
     const servers = listServers(settings.bootstrapServers)
-    const [saved] = savedProfiles
-      .filter(({ id, bootstrapServers }) =>
-        isLocal
-          ? id === LOCAL_CONNECTION_ID
-          : listServers(bootstrapServers).some((server) => servers.includes(server)),
-      )
-      .sort((a, b) => GuardMode.options.indexOf(b.guard) - GuardMode.options.indexOf(a.guard))
+    const saved = isLocal
+      ? savedProfiles.find(({ id }) => id === LOCAL_CONNECTION_ID)
+      : findStrictestProfile(savedProfiles, settings.bootstrapServers)
     const label = (saved?.id ?? servers[0] ?? '').replaceAll('#', '').slice(0, MAX_LABEL_CHARACTERS)
     const hash = createHash('sha256')
       .update(JSON.stringify([settings, isScratch, ksqlUrl]))

@@ -80,6 +80,11 @@ export class CopyJob {
     this.#wakeUp.notify()
   }
 
+  /** Keeps the app from continuing the copy by itself. */
+  markAsFromCommand(): void {
+    if (!this.stored.isFromCommand) this.#save({ isFromCommand: true })
+  }
+
   async adjust({
     speed,
     maxSkipped,

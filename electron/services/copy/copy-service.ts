@@ -10,7 +10,7 @@ import type { CopySpec, FileTarget } from '#contract/copy'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { MaskingRules } from '#contract/settings'
-import type { ConnectionId } from '#contract/values'
+import { type ConnectionId, withoutVariant } from '#contract/values'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
 import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
 import { buildExportFilePath } from '../shared/runtime/export-file.ts'
@@ -33,6 +33,8 @@ interface CopyServiceOptions {
   readonly access: Pick<ClusterAccess, 'address'> & { profileOf(id: ConnectionId): ConnectionProfile }
   readonly dataDirectory: string
   readonly jobs: JobRunner
+  /** True in the process of a command. */
+  readonly isCommand?: boolean
   readonly masking: () => { readonly maskingRules: MaskingRules; readonly isMasking: boolean }
   readonly exportSql: AppServices['sql']['export']
   readonly clock: Clock
@@ -75,15 +77,17 @@ export class CopyService {
         } = await this.#start(spec, context)
         return { id, filePath: target.type === 'file' ? target.path : '' }
       },
-      watch: (_, { signal }) =>
-        watchValue(
+      watch: ({ commandCopyId }, { signal }) => {
+        if (commandCopyId !== undefined) this.#tieToCommand(this.#require(commandCopyId), signal)
+        return watchValue(
           () => [...this.#copies.values()].map(({ view }) => view),
           (listener) => {
             this.#listeners.add(listener)
             return () => void this.#listeners.delete(listener)
           },
           signal,
-        ),
+        )
+      },
       get: async ({ id }) => {
         const { spec } = this.#require(id).stored
         const saved = this.#store.checkpoints(id).value
@@ -124,10 +128,23 @@ export class CopyService {
     const warn = (error: unknown) =>
       this.#options.logger.warn('could not continue a copy', { error: describeError(error) })
     const resume = async (copy: CopyJob) =>
-      copy.view.state === 'paused' && copy.steer(copy.isInterrupted ? 'run' : 'pause')
+      copy.view.state === 'paused' &&
+      copy.steer(copy.isInterrupted && !copy.stored.isFromCommand ? 'run' : 'pause')
     await this.#removeOld()
       .then(() => Promise.all([...this.#copies.values()].map((copy) => resume(copy).catch(warn))))
       .catch(warn)
+  }
+
+  /** Returns the copies that read or write a connection, and have not ended or failed. */
+  listUses(connectionId: ConnectionId) {
+    const isOnConnection = (end: ResolvedSpec['source' | 'target']) =>
+      end.type === 'topic' && withoutVariant(end.connectionId) === connectionId
+    return [...this.#copies.values()]
+      .filter(
+        ({ isFinished, stored: { spec, state } }) =>
+          !isFinished && state !== 'failed' && [spec.source, spec.target].some(isOnConnection),
+      )
+      .map((copy) => ({ id: copy.stored.id, title: copy.stored.title, stop: () => copy.steer('cancel') }))
   }
 
   async dispose(): Promise<void> {
@@ -138,6 +155,15 @@ export class CopyService {
   get #copies(): Map<string, CopyJob> {
     this.#loadedCopies ??= new Map(this.#store.load().map((stored) => [stored.id, this.#createJob(stored)]))
     return this.#loadedCopies
+  }
+
+  /** A command that hands its copy to the app cannot stop it after a kill, so the end of its stream does. */
+  #tieToCommand(copy: CopyJob, signal: AbortSignal): void {
+    copy.markAsFromCommand()
+    if (this.#options.isCommand === true) return
+    signal.addEventListener('abort', () => {
+      if (['running', 'waiting'].includes(copy.view.state)) copy.steer('pause')
+    })
   }
 
   async #plan(input: CopySpec, context: CallContext) {
@@ -175,6 +201,7 @@ export class CopyService {
       id: randomUUID(),
       title: formatTitle(spec),
       state: 'running',
+      isFromCommand: this.#options.isCommand === true,
       message: null,
       startedAtMs: this.#options.clock.nowMs(),
     }

@@ -19,6 +19,8 @@ const StoredCopy = Copy.omit({ progress: true }).extend({
   /** The rules at the start, so that all records are masked alike. */
   maskingRules: MaskingRules,
   isScreenMasked: z.boolean(),
+  /** If true, the app does not continue the copy by itself. */
+  isFromCommand: z.boolean().default(false),
 })
 export type StoredCopy = z.infer<typeof StoredCopy>
 

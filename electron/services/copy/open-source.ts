@@ -7,18 +7,36 @@ import { PayloadReader } from './payload-reader.ts'
 import type { SourcePosition } from './source-record.ts'
 import { openRegistrySchemas } from './source-schemas.ts'
 import { TopicReader } from './topic-source.ts'
-import type { PlanCall } from './worker-contract.ts'
+import type { PlanCall, RunCall } from './worker-contract.ts'
 
 /** The clients of one plan or run. Closing them ends all its requests. */
 export class Clients {
   readonly #clients = new Map<ClusterAddress, KafkaClient>()
+  readonly #run: RunCall | undefined
+
+  /** The clients of a run accept only the clusters of its plan. */
+  constructor(run?: RunCall) {
+    this.#run = run
+  }
+
+  async readClusterId(address: ClusterAddress | null, signal: AbortSignal): Promise<string | undefined> {
+    if (address === null) return undefined
+    return (await this.of(address).metadata({ topics: [], signal })).clusterId ?? undefined
+  }
 
   of(address: ClusterAddress | null): KafkaClient {
     assert(address !== null, 'a topic has a cluster')
     const { bootstrapServers, access } = address
+    const clusterId =
+      this.#run?.decisions[address === this.#run.targetAddress ? 'targetClusterId' : 'sourceClusterId']
     const client =
       this.#clients.get(address) ??
-      new KafkaClient({ bootstrapServers, clientId: 'loupe-copy', runtime: createClientRuntime(access) })
+      new KafkaClient({
+        bootstrapServers,
+        clusterId,
+        clientId: 'loupe-copy',
+        runtime: createClientRuntime(access),
+      })
     this.#clients.set(address, client)
     return client
   }

@@ -1,15 +1,17 @@
 /** Runs a copy on a sample without writing anything, and estimates the whole from it. */
+
 import type { OffsetRange } from '#broker'
+import { Masker } from '#broker/serde/masker'
 import type { CopyPlan, CopyRule, CopySpeed, FileLayout, SampleRecord } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { describeLayout } from '#contract/logic/file-layout'
 import type { TextPayload } from '#contract/logic/record-text'
 import { PREVIEW_CHARACTERS } from '#contract/messages'
-import { Masker } from '../shared/payloads/masker.ts'
 import { formatHex } from '../shared/payloads/payload-format.ts'
 import { createLineConverter, toTextRecord } from './files/export-line.ts'
 import { readJsonCells } from './files/json-rows.ts'
 import { requireDuckDb } from './files/parquet.ts'
+import { maskBeforeScripts } from './mask-before-scripts.ts'
 import { type Clients, describeRegistries, openSource } from './open-source.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
@@ -140,6 +142,8 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     partitions: toPositions(source.ranges),
     sourceId: 'fingerprint' in reader ? reader.fingerprint : (source.sourceTopic?.topicId ?? null),
     layoutVersion: 2,
+    sourceClusterId: await context.clients.readClusterId(call.sourceAddress, context.signal),
+    targetClusterId: await context.clients.readClusterId(call.targetAddress, context.signal),
     compression,
     plainParts: call.spec.source.type === 'file' ? await converter?.listPlainParts() : undefined,
     valueSchemaIds: isExact ? (converter?.mapper?.valueIds ?? []) : [],
@@ -227,8 +231,15 @@ async function describeRows(
   const pipeline = new Pipeline({ filters: [], predicate: '', rules: [] }, { ...call, payloads, convert })
   const { target } = call.spec
   const rows: CopyPlan['rows'] = []
+  const maskedSpec = maskBeforeScripts(call)
+  const maskedPipeline =
+    maskedSpec === call.spec
+      ? null
+      : new Pipeline(maskedSpec, { ...call, payloads, convert: (record) => record })
   for (const pair of pairs) {
-    const unedited = [pair.before, pair.after].map((record) =>
+    const [result] = (await maskedPipeline?.process([pair.before])) ?? [pair.after]
+    if (!result || result instanceof BadRecordError) continue
+    const unedited = [pair.before, result].map((record) =>
       Object.assign(record, { details: record.details && { ...record.details, editedValue: undefined } }),
     )
     // A registry that does not answer must not block a copy that needs no schemas.

@@ -1,17 +1,19 @@
 /** One run of a copy: it continues from the last checkpoint until the source ends, the user stops it, or it fails. */
+
 import { existsSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import { systemRuntime } from '#broker'
 import { ChangeNotifier } from '#broker/base/change-notifier'
 import { silentLogger } from '#broker/base/logger'
+import { Masker } from '#broker/serde/masker'
 import type { CopySpeed } from '#contract/copy'
 import { AppError } from '#contract/errors'
-import { Masker } from '../shared/payloads/masker.ts'
 import { type Checkpoint, type CheckpointStore, openCheckpoints } from './checkpoint.ts'
 import { createLineConverter } from './files/export-line.ts'
 import { openFileWriter } from './files/file-writer.ts'
 import { partialPath } from './files/partial-path.ts'
 import { Ledger, SkipLimitError, toEvent } from './ledger.ts'
+import { maskBeforeScripts } from './mask-before-scripts.ts'
 import { Clients, openSource } from './open-source.ts'
 import { Pacer } from './pacer.ts'
 import { Pipeline } from './pipeline.ts'
@@ -66,7 +68,7 @@ export class CopyRun {
     const { committed } = store.value
     if (target.type === 'file' && committed.isComplete && !existsSync(partialPath(target.path)))
       return yield toEvent(committed)
-    const clients = new Clients()
+    const clients = new Clients(call)
     const abort = () => {
       this.steer(null)
       void clients.close()
@@ -129,7 +131,12 @@ export class CopyRun {
     const { reader, writer, payloads } = parts
     const stopSignal = this.#stopper.signal
     try {
-      const pipeline = new Pipeline(this.#call.spec, { ...this.#call, payloads, convert: writer.convert })
+      const { spec } = this.#call
+      const pipeline = new Pipeline(spec.target.type === 'file' ? maskBeforeScripts(this.#call) : spec, {
+        ...this.#call,
+        payloads,
+        convert: writer.convert,
+      })
       const ledger = new Ledger({ ...parts, pipeline, call: this.#call, refusals: this.#refusals })
       yield ledger.saveStart()
       let isComplete = writer.start.isComplete

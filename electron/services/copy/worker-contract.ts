@@ -28,6 +28,9 @@ export const Decisions = z.object({
   partitions: CopyProgress.shape.partitions,
   /** The id of the source topic, or the fingerprint of the file. */
   sourceId: z.string().nullable(),
+  /** Another cluster can take over an address. Absent for a file. */
+  sourceClusterId: z.string().optional(),
+  targetClusterId: z.string().optional(),
   /**
    * A copy must continue with the rows that it has counted. In version 1, each table has a header, and neither the
    * exports of other tools nor columns in plain text are detected.

@@ -107,6 +107,10 @@ export class JobManager implements JobRunner {
     this.#runningJobs.get(id)?.abortController.abort(new AppError('cancelled', 'The job was stopped.'))
   }
 
+  listRunning(): Job[] {
+    return [...this.#jobs.values()].filter(({ state }) => state === 'running')
+  }
+
   isRunning(id: string): boolean {
     return this.#runningJobs.has(id)
   }

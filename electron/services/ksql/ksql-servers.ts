@@ -66,6 +66,10 @@ export class KsqlServers {
     return { url: (await server.service).url, authorization: `Bearer ${server.token}` }
   }
 
+  isRunningFor(id: ConnectionId): boolean {
+    return [...this.#serversByAddress.values()].some(({ connectionIds }) => connectionIds.has(id))
+  }
+
   dispose(): Promise<void> {
     return this.#stop(() => true)
   }

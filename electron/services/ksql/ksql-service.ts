@@ -1,10 +1,12 @@
 /** The `ksql` service: a client of the routes in `broker/ecosystem/ksql/server/editor-routes.ts`, and of the remote engines. */
+
+import { MASK, Masker } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { KsqlEvent, type KsqlProblem, ksql } from '#contract/ksql'
 import { runLoggedChange } from '../shared/cluster/cluster-access.ts'
 import { createKsqlRequests } from '../shared/ksql-requests.ts'
-import { MASK, Masker } from '../shared/payloads/masker.ts'
+import { ColumnMasker, type SqlCatalog } from '../shared/payloads/column-masker.ts'
 import type { KsqlAccess, KsqlServers } from './ksql-servers.ts'
 import { createFlinkTranslator } from './remote/flink-translator.ts'
 import type { RemoteEngines } from './remote/remote-engines.ts'
@@ -22,9 +24,21 @@ export function createKsqlService(
 ): AppServices['ksql'] {
   const { send, call } = createKsqlRequests(servers)
   const translator = createFlinkTranslator(access, call)
+  const readCatalog = async (input: Pick<RemoteScript, 'connectionId' | 'server'>, context: CallContext) => {
+    const { connectionId, server } = input
+    if (server === undefined)
+      return ksql.catalog.output.parse(await call('catalog', { connectionId }, context))
+    return {
+      sources: server === 'ksqlDb' ? await engines.ksqlDb.listSources(connectionId, context.signal) : [],
+      queries: [],
+    }
+  }
   async function* run(input: RemoteScript, context: CallContext) {
     const { masking } = access.address(input.connectionId)
-    const mask = masking === undefined ? null : createEventMasker(new Masker(masking))
+    const mask =
+      masking === undefined
+        ? null
+        : createEventMasker(new Masker(masking), input.text, await readCatalog(input, context))
     const { server } = input
     const lines =
       server === undefined ? send('run', input, context) : engines[server].run(input, context.signal)
@@ -39,10 +53,20 @@ export function createKsqlService(
       : { steps: engines[input.server].listSteps(input), problem: null }
   return {
     catalog: async (input, context) => {
-      if (input.server === undefined) return ksql.catalog.output.parse(await call('catalog', input, context))
-      const sources =
-        input.server === 'ksqlDb' ? await engines.ksqlDb.listSources(input.connectionId, context.signal) : []
-      return { sources, queries: [] }
+      const catalog = await readCatalog(input, context)
+      const { masking } = access.address(input.connectionId)
+      if (masking === undefined) return catalog
+      const masker = new Masker(masking)
+      const queries = catalog.queries.map((query) => {
+        const { sql, lastError, problem } = query
+        const mask = (text: string) => new ColumnMasker(masker, sql, catalog).maskRecordError(text)
+        return {
+          ...query,
+          problem: problem && mask(problem),
+          lastError: lastError && { ...lastError, message: mask(lastError.message) },
+        }
+      })
+      return { ...catalog, queries }
     },
     functions: async (input, context) => ksql.functions.output.parse(await call('functions', input, context)),
     infer: async (input, context) => {
@@ -92,16 +116,23 @@ export function createKsqlService(
 }
 
 /** Rules for fields apply to the columns of the result. The message of a bad record can quote it. */
-function createEventMasker(masker: Masker): (event: KsqlEvent) => KsqlEvent {
-  let hiddenFlags: readonly boolean[] = []
+function createEventMasker(
+  masker: Masker,
+  script: string,
+  catalog: SqlCatalog,
+): (event: KsqlEvent) => KsqlEvent {
+  const columns = new ColumnMasker(masker, script, catalog)
+  let cellMaskers: readonly ((cell: string) => string)[] = []
   return (event) => {
-    if (event.type === 'columns') hiddenFlags = event.columns.map(({ name }) => masker.hidesField(name))
+    if (event.type === 'columns') cellMaskers = event.columns.map(({ name }) => columns.forColumn(name))
     if (event.type === 'progress' && event.lastError !== null)
-      return { ...event, lastError: { ...event.lastError, message: masker.mask(event.lastError.message) } }
+      return {
+        ...event,
+        lastError: { ...event.lastError, message: columns.maskRecordError(event.lastError.message) },
+      }
     if (event.type === 'problem') return { ...event, message: masker.mask(event.message) }
     if (event.type !== 'rows') return event
-    const maskCell = (cell: string | null, index: number) =>
-      cell && (hiddenFlags[index] ? MASK : masker.mask(cell))
+    const maskCell = (cell: string | null, index: number) => cell && (cellMaskers[index]?.(cell) ?? MASK)
     return { ...event, rows: event.rows.map((row) => ({ ...row, cells: row.cells.map(maskCell) })) }
   }
 }

@@ -70,7 +70,11 @@ export class ClusterHost {
 
   constructor(options: ClusterHostOptions) {
     this.#options = options
-    this.demo = new HostedDemo(options, () => this.#cluster)
+    this.demo = new HostedDemo(
+      options,
+      () => this.#cluster,
+      () => void this.setDemo(false),
+    )
     this.services = new HostedServices(options)
     this.actions = new NodeActions({
       logger: options.logger,

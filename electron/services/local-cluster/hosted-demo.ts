@@ -14,7 +14,10 @@ interface RunningDemo {
 type InternalAccess = ReturnType<typeof internalAccessOf>
 
 export interface HostedDemoOptions {
-  readonly startDemo: (access: InternalAccess) => RunningDemo
+  readonly startDemo: (
+    access: InternalAccess,
+    start: { readonly directory: string; readonly isRequested: boolean; readonly onDeclined: () => void },
+  ) => RunningDemo
   readonly isDemoEnabled: boolean
 }
 
@@ -23,8 +26,11 @@ export class HostedDemo {
   readonly #cluster: () => LocalCluster | null
   #demo: RunningDemo | null = null
   #isEnabled: boolean
+  #isRequested = false
+  readonly #onDeclined: () => void
 
-  constructor(options: HostedDemoOptions, cluster: () => LocalCluster | null) {
+  constructor(options: HostedDemoOptions, cluster: () => LocalCluster | null, onDeclined: () => void) {
+    this.#onDeclined = onDeclined
     this.#options = options
     this.#cluster = cluster
     this.#isEnabled = options.isDemoEnabled
@@ -50,6 +56,7 @@ export class HostedDemo {
 
   async setEnabled(isEnabled: boolean): Promise<void> {
     this.#isEnabled = isEnabled
+    this.#isRequested = isEnabled
     if (isEnabled) this.start()
     else await this.stop()
   }
@@ -57,7 +64,11 @@ export class HostedDemo {
   start(): void {
     const cluster = this.#cluster()
     if (!this.#isEnabled || this.#demo !== null || cluster === null || cluster.state === 'stopped') return
-    this.#demo = this.#options.startDemo(internalAccessOf(cluster))
+    this.#demo = this.#options.startDemo(internalAccessOf(cluster), {
+      directory: cluster.directory.path,
+      isRequested: this.#isRequested,
+      onDeclined: this.#onDeclined,
+    })
   }
 
   async stop(): Promise<void> {

@@ -19,7 +19,8 @@ type RecentLogLine = ReturnType<LocalCluster['recentLogs']>[number]
 
 export function createLocalClusterService(
   clusters: LocalClusters,
-  dependencies: SnapshotDependencies & RemoteTierDependencies,
+  dependencies: SnapshotDependencies &
+    RemoteTierDependencies & { readonly stopUses: (id: ConnectionId) => Promise<void> },
 ): AppServices['localCluster'] {
   /** Creates a method that acts on the cluster of its input, and returns the status. */
   const onCluster =
@@ -45,8 +46,7 @@ export function createLocalClusterService(
     remove: async ({ connectionId, confirmation }) => {
       const cluster = clusters.get(connectionId)
       requireConfirmation(confirmation, cluster.settings.read().name, 'name of the cluster')
-      if (cluster.file !== null && cluster.snapshotJobId !== null)
-        dependencies.jobs.cancel(cluster.snapshotJobId)
+      if (cluster.file !== null) await dependencies.stopUses(connectionId)
       await clusters.remove(cluster)
       return {}
     },

@@ -2,8 +2,9 @@
  * Masks records before they leave the reader thread. Binary payloads are hidden completely, because masking rules apply
  * only to text.
  */
+
+import { MASK, type Masker } from '#broker/serde/masker'
 import type { Payload, PayloadPreview, RecordDetail, RecordPreview } from '#contract/messages'
-import { MASK, type Masker } from '../shared/payloads/masker.ts'
 import { type ExportRow, isExportRow } from './export-row.ts'
 
 /** Masks a record row for the message grid or for an export. */

@@ -4,6 +4,7 @@ import { type FoundRecord, type KafkaClient, type RecordAddress, readRecord } fr
 import type { Clock } from '#broker/base/clock'
 import { int64ToJson } from '#broker/base/int64'
 import type { Random } from '#broker/base/random'
+import { Masker } from '#broker/serde/masker'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
 import {
@@ -14,7 +15,6 @@ import {
   type ScanInput,
 } from '#contract/messages'
 import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { Masker } from '../shared/payloads/masker.ts'
 import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { createRowWithBytes, isExportRow, toExportRow } from './export-row.ts'
@@ -42,6 +42,7 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
     client: options.clientFor(address),
     schemas: options.schemasFor(address),
     masker: address.masking === undefined ? null : new Masker(address.masking),
+    isAssistant: address.isAssistant === true,
   })
   return {
     scan: async function* ({ input, ...address }, { signal }) {

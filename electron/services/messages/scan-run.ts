@@ -3,6 +3,7 @@
  * for a few milliseconds at a time, so that other work in the thread can run. If a partition stays unreadable for
  * `MAX_FAILING_MS`, it is marked as failed, and the scan continues with the other partitions.
  */
+
 import {
   type BatchFilter,
   type BatchHeader,
@@ -17,9 +18,9 @@ import {
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
+import { type Masker } from '#broker/serde/masker'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AUTOMATIC_FORMATS, type RecordPreview, type ScanInput } from '#contract/messages'
-import { type Masker } from '../shared/payloads/masker.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { type SchemaLoader, waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
@@ -27,6 +28,7 @@ import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { planRecoveredPartition, type ScanPlan, type ScanPlanClient } from '../shared/records/scan-ranges.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
 import { maskRow } from './mask-records.ts'
+import { MaskedView } from './masked-view.ts'
 import { createExcerptAdder, type ExcerptAdder } from './match-excerpt.ts'
 import { toRecordRow } from './record-rows.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
@@ -80,8 +82,10 @@ export interface ScanRunOptions {
   readonly onChange: () => void
   /** Creates the row of a record. Default: `toRecordRow`. */
   readonly toRow?: typeof toRecordRow
-  /** Masks the rows. Filters still see the unmasked records. */
+  /** Masks the rows. */
   readonly masker?: Masker | null
+  /** If true, the filters see masked records too. */
+  readonly isAssistant?: boolean
 }
 
 export class ScanRun {
@@ -100,6 +104,7 @@ export class ScanRun {
   readonly #onChange: () => void
   readonly #toRow: typeof toRecordRow
   readonly #masker: Masker | null
+  readonly #filterMasker: Masker | null
   readonly #addExcerpt: ExcerptAdder | null
   readonly #cursorOptions: CursorOptions
   readonly #cursors = new Map<PartitionReader, PartitionCursor>()
@@ -142,6 +147,7 @@ export class ScanRun {
     )
     this.#onChange = options.onChange
     this.#masker = options.masker ?? null
+    this.#filterMasker = options.isAssistant === true && this.#matcher.isFiltering ? this.#masker : null
     this.#toRow = options.toRow ?? toRecordRow
     this.#addExcerpt = options.toRow === undefined ? createExcerptAdder(input.filters) : null
     this.#cursorOptions = cursorOptionsFor(input, Math.max(1, plan.ranges.length))
@@ -283,7 +289,10 @@ export class ScanRun {
       cursor.scannedRecords += 1
       cursor.trackTimestamp(record.timestampMs)
       const decodedRecord = this.#decodedRecord.decodedView(record)
-      const isMatch = this.#matcher.matches(decodedRecord, cursor.partition)
+      const isMatch = this.#matcher.matches(
+        this.#filterMasker === null ? decodedRecord : new MaskedView(decodedRecord, this.#filterMasker),
+        cursor.partition,
+      )
       const undecodedReason =
         decodedRecord === record ? null : findDecodingFailure(this.#decodedRecord, isMatch)
       const isUndecoded = undecodedReason !== null
@@ -313,7 +322,7 @@ export class ScanRun {
       cursor.trackTimestamp(this.#isBackward ? batch.baseTimestampMs : batch.maxTimestampMs)
       return false
     }
-    cursor.reader.read(visit, this.#matcher.isFiltering ? filter : undefined)
+    cursor.reader.read(visit, this.#matcher.isFiltering && this.#filterMasker === null ? filter : undefined)
   }
 
   /**

@@ -26,7 +26,10 @@ const MAX_BACKLOG_WAIT_MS = 1_000
 const MAX_ROWS_PER_EVENT = 1_000
 
 export interface ScanOptions
-  extends Pick<ScanRunOptions, 'client' | 'input' | 'clock' | 'random' | 'toRow' | 'masker' | 'schemas'> {
+  extends Pick<
+    ScanRunOptions,
+    'client' | 'input' | 'clock' | 'random' | 'toRow' | 'masker' | 'isAssistant' | 'schemas'
+  > {
   readonly signal: AbortSignal
 }
 

@@ -29,7 +29,8 @@ import type { MirrorCall, SideAddress, TargetNote, workerContract } from './work
 const MAX_FINDINGS = 50
 const LEVELS = ['error', 'warning', 'ok']
 /** The lines in the log of Loupe's source connector that tell of gaps and replaced topics. */
-const GAP_LOG_LINE = /^Gap in |was deleted (and created again )?on |was truncated or replaced/
+const GAP_LOG_LINE =
+  /^Gap in |was deleted (and created again )?on |was truncated or replaced|has gone back in time/
 
 const StoredOffset = z.object({
   partition: z.object({ cluster: z.string(), topic: z.string(), partition: z.number() }),
@@ -208,6 +209,7 @@ async function planMirror(
   const worker = access.connect(connectionId).open(connectUrl, context.signal).endpoint
   const { configs, config, names, findings, plainSecrets } = draftMirror(input, {
     workerId: connectionId,
+    clusterIds: worker.isBuiltIn === true ? await readClusterIds(dependencies, input, context) : {},
     worker,
     ...sides,
   })
@@ -246,6 +248,24 @@ async function planMirror(
     plainSecrets,
     writesToSource,
   }
+}
+
+/** The cluster of the worker needs no id. The inspection reports a side that does not answer. */
+async function readClusterIds(
+  { access }: MirrorDependencies,
+  input: Worker & MirrorSpec,
+  { signal }: CallContext,
+) {
+  const entries = (['source', 'target'] as const).map(async (side) => {
+    const id = input[`${side}Id`]
+    if (id === input.connectionId) return []
+    const metadata = await access
+      .client(id)
+      .metadata({ topics: [], fresh: true, signal })
+      .catch(() => null)
+    return metadata?.clusterId ? [[`${side}.cluster.id`, metadata.clusterId] as const] : []
+  })
+  return Object.fromEntries((await Promise.all(entries)).flat())
 }
 
 /** The mirrors on the workers of both sides. One that does not answer must not prevent a fail-back. */

@@ -21,6 +21,8 @@ const DEFAULT_EXCLUDES = String.raw`mm2.*\.internal,.*\.replica,__.*`
 export interface Surroundings {
   readonly workerId: ConnectionId
   readonly worker: ConnectEndpoint
+  /** The settings `source.cluster.id` and `target.cluster.id`. */
+  readonly clusterIds: ConnectorConfig
   readonly source: { readonly name: string; readonly address: ClusterAddress }
   readonly target: { readonly name: string; readonly address: ClusterAddress }
 }
@@ -69,6 +71,7 @@ export function draftMirror(spec: MirrorSpec, surroundings: Surroundings) {
     settings: {
       ...(spec.topics === '' ? { 'topics.exclude': `${DEFAULT_EXCLUDES},${SERVICE_TOPICS}` } : {}),
       ...(spec.readsSourceOnly ? { 'offset-syncs.topic.location': 'target' } : {}),
+      ...surroundings.clusterIds,
       ...settings,
     },
   })

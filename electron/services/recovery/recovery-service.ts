@@ -1,11 +1,11 @@
 /** The `recovery` service: dead letters, and the record at which a group is stuck. */
 import { describeError } from '#broker/base/logger'
+import { MASK } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { type PayloadPreview, PREVIEW_CHARACTERS, type RecordPreview } from '#contract/messages'
 import { DEAD_LETTER_PAGE_RECORDS, type DeadLetter } from '#contract/recovery'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { MASK } from '../shared/payloads/masker.ts'
 import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { describeDeadLetter } from './dead-letter-headers.ts'

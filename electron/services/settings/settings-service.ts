@@ -1,14 +1,20 @@
 /** The `settings` service: reads and writes the settings, and notifies every window. */
+import { describeError } from '#broker/base/logger'
+import { Masker } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
+import { AppError } from '#contract/errors'
 import type { SettingsStore } from '../../store/settings-store.ts'
-import { Masker } from '../shared/payloads/masker.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
 
 export function createSettingsService(store: SettingsStore): AppServices['settings'] {
   return {
     get: async () => store.value,
     update: async (change) => {
-      if (change.maskingRules !== undefined) void new Masker(change.maskingRules) // the constructor throws if a pattern is invalid
+      try {
+        if (change.maskingRules !== undefined) void new Masker(change.maskingRules)
+      } catch (cause) {
+        throw new AppError('invalid-input', describeError(cause), { cause })
+      }
       return store.update(change)
     },
     watch: (_input, { signal }) =>

@@ -3,10 +3,10 @@
  * copy), from Kafka, or from both.
  */
 import { type OffsetRange, systemRuntime } from '#broker'
+import type { Masker } from '#broker/serde/masker'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql-text'
 import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
-import type { Masker } from '../shared/payloads/masker.ts'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'

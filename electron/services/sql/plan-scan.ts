@@ -3,10 +3,10 @@
  * extra records.
  */
 import { type KafkaClient, type OffsetRange, planRanges, type RangeStart } from '#broker'
+import { MASK } from '#broker/serde/masker'
 import { AppError } from '#contract/errors'
 import type { PayloadFormats } from '#contract/messages'
 import { type KeySample, locateKey } from '../shared/cluster/key-partition.ts'
-import { MASK } from '../shared/payloads/masker.ts'
 import type { ScanRequirements } from './parse-statement.ts'
 import { countOffsets, MAX_FAILURE_MS, readRanges } from './read-ranges.ts'
 import type { Condition } from './syntax-tree.ts'

@@ -1,10 +1,10 @@
 /** Decodes records and converts them to lines of JSON for DuckDB. */
 import { isUtf8 } from 'node:buffer'
 import type { RecordView } from '#broker'
+import { MASK, type Masker } from '#broker/serde/masker'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import { readSchemaFrame } from '#broker/serde/schema-frame'
 import type { PayloadFormats } from '#contract/messages'
-import { MASK, type Masker } from '../shared/payloads/masker.ts'
 import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'

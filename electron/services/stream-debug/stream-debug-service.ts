@@ -1,12 +1,22 @@
 /** The `streamDebug` service: a client of the routes in `broker/ecosystem/ksql/server/debug-routes.ts`. It adds masking. */
+
 import { z } from 'zod'
+import { Masker } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
+import { ksql } from '#contract/ksql'
 import { DryRunEvent, Field, streamDebug } from '#contract/stream-debug'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
 import { createKsqlRequests, type Input, type KsqlEndpoints } from '../shared/ksql-requests.ts'
-import { MASK, Masker } from '../shared/payloads/masker.ts'
+import { ColumnMasker } from '../shared/payloads/column-masker.ts'
 import { writeStateFile } from './write-state-file.ts'
+
+/** Names the query of a call. */
+interface Subject {
+  readonly queryId?: string
+  readonly runId?: string
+  readonly text?: string
+}
 
 export function createStreamDebugService(
   access: ClusterAccess,
@@ -14,14 +24,23 @@ export function createStreamDebugService(
   addFile: AppServices['sql']['addFile'],
 ): AppServices['streamDebug'] {
   const { send, call } = createKsqlRequests(servers)
-  const maskerOf = ({ connectionId }: Input) => {
+  /** The SQL of the dry runs that are open. */
+  const textByRunId = new Map<string, string>()
+  const maskerOf = async (input: Input & Subject & { readonly subject?: Subject }, context: CallContext) => {
+    const { connectionId } = input
     const { masking } = access.address(connectionId)
-    return masking === undefined ? null : new Masker(masking)
+    if (masking === undefined) return null
+    const catalog = ksql.catalog.output.parse(await call('catalog', { connectionId }, context))
+    const { queryId, runId = '', text = textByRunId.get(runId) } = input.subject ?? input
+    const query = catalog.queries.find(({ id }) => id.toUpperCase() === queryId?.toUpperCase())
+    return new ColumnMasker(new Masker(masking), text ?? query?.sql ?? '', catalog)
   }
   const ask =
     <Output>(route: string, { output }: { readonly output: z.ZodType<Output> }) =>
-    async (input: Input, context: CallContext) =>
-      output.parse(maskAll(await call(`debug/${route}`, input, context), maskerOf(input)))
+    async (input: Input, context: CallContext) => {
+      const masker = await maskerOf(input, context)
+      return output.parse(maskAll(await call(`debug/${route}`, input, context), masker))
+    }
   return {
     query: ask('query', streamDebug.query),
     drops: ask('drops', streamDebug.drops),
@@ -29,12 +48,20 @@ export function createStreamDebugService(
     state: ask('state', streamDebug.state),
     item: ask('item', streamDebug.item),
     async *dryRun(input, context) {
-      const masker = maskerOf(input)
-      for await (const line of send('debug/dry-run', input, context))
-        yield DryRunEvent.parse(maskAll(line, masker))
+      const masker = await maskerOf(input, context)
+      let runId = ''
+      try {
+        for await (const line of send('debug/dry-run', input, context)) {
+          const event = DryRunEvent.parse(maskAll(line, masker))
+          if (event.type === 'ready') textByRunId.set((runId = event.runId), input.text)
+          yield event
+        }
+      } finally {
+        textByRunId.delete(runId)
+      }
     },
-    exportState(input, context) {
-      const masker = maskerOf(input)
+    async exportState(input, context) {
+      const masker = await maskerOf(input, context)
       return writeStateFile(send('debug/export', input, context), {
         name: `${'queryId' in input.subject ? input.subject.queryId : 'dry-run'}-${input.store}`,
         mask: (field) => (masker === null ? field.value : maskField(field, masker)),
@@ -42,7 +69,7 @@ export function createStreamDebugService(
       })
     },
     async test(input, context) {
-      const masker = maskerOf(input)
+      const masker = await maskerOf(input, context)
       const fields =
         masker === null ? [] : z.array(Field).parse(await call('debug/test-fields', input, context))
       const hiddenFields = fields.filter(
@@ -54,15 +81,11 @@ export function createStreamDebugService(
   }
 }
 
-/** A name can be a path or an expression, such as `UCASE(U.EMAIL)`. Each of its words counts as a field. */
-function maskField({ name, value }: Field, masker: Masker): string | null {
-  if (value === null) return null
-  return [name, ...name.split(/[^\p{L}\d_]+/u)].some((word) => word !== '' && masker.hidesField(word))
-    ? MASK
-    : masker.mask(value)
+function maskField({ name, value }: Field, masker: ColumnMasker): string | null {
+  return masker.maskCell(name, value)
 }
 
-function maskAll(answer: unknown, masker: Masker | null): unknown {
+function maskAll(answer: unknown, masker: ColumnMasker | null): unknown {
   if (masker === null || typeof answer !== 'object' || answer === null) return answer
   if (Array.isArray(answer)) return answer.map((item) => maskAll(item, masker))
   if ('name' in answer && 'value' in answer)
@@ -70,7 +93,9 @@ function maskAll(answer: unknown, masker: Masker | null): unknown {
   return Object.fromEntries(
     Object.entries(answer).map(([name, item]) => [
       name,
-      name === 'message' && typeof item === 'string' ? masker.mask(item) : maskAll(item, masker),
+      (name === 'message' || name === 'problem') && typeof item === 'string'
+        ? masker.maskRecordError(item)
+        : maskAll(item, masker),
     ]),
   )
 }

@@ -8,6 +8,7 @@ import {
 } from '#contract/connections'
 import type { PastedSettings } from '#contract/logic/client-config/read-settings'
 import { connectionDialogStore } from '../../domain/connection/connection-dialog-store.ts'
+import { ConnectionUses } from '../../domain/connection/connection-uses.tsx'
 import { ENVIRONMENT_LABELS, GUARD_EXPLANATIONS, GUARD_LABELS } from '../../domain/connection/environment.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { useStore } from '../../lib/create-store.ts'
@@ -214,20 +215,24 @@ function RemoveButton({
   const remove = useRemoveConnection()
   const openPage = useOpenPage()
   return (
-    <Button
-      variant="quiet"
-      isBusy={remove.isPending}
-      onClick={() => {
-        if (!isConfirming) return setIsConfirming(true)
-        remove.mutate(profile.id, {
-          onSuccess: () => {
-            onRemoved()
-            openPage(routes.overview('local'))
-          },
-        })
-      }}
-    >
-      {isConfirming ? `Remove ${profile.name}: click again` : 'Remove this connection'}
-    </Button>
+    <>
+      <Button
+        variant="quiet"
+        isBusy={remove.isPending}
+        onClick={() => {
+          if (!isConfirming) return setIsConfirming(true)
+          remove.mutate(profile.id, {
+            onSuccess: () => {
+              onRemoved()
+              openPage(routes.overview('local'))
+            },
+          })
+        }}
+      >
+        {isConfirming ? `Remove ${profile.name}: click again` : 'Remove this connection'}
+      </Button>
+      {isConfirming && <ConnectionUses connectionId={profile.id} />}
+      {remove.isError && <p role="alert">{errorMessage(remove.error)}</p>}
+    </>
   )
 }

@@ -3,6 +3,7 @@ import type { LocalClusterStatus } from '#contract/local-cluster'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
+import { ConnectionUses } from '../../domain/connection/connection-uses.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 
@@ -34,6 +35,7 @@ export function DeleteClusterDialog({
         The cluster stops. Its topics, records, schemas, connectors, queries and snapshots are deleted
         permanently, and so is its connection.
       </p>
+      <ConnectionUses connectionId={connectionId} />
     </ConfirmDialog>
   )
 }

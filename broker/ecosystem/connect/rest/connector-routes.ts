@@ -19,7 +19,7 @@ const INITIAL_STATES: Readonly<Record<string, TargetState>> = {
 
 /** Returns the routes. */
 export function connectorRoutes(worker: ConnectWorker): HttpRoute[] {
-  const { topics } = worker.parts
+  const { topics, appSecrets } = worker.parts
   /** A route of one connector, which must exist. */
   const route = (
     method: HttpRoute['method'],
@@ -60,12 +60,13 @@ export function connectorRoutes(worker: ConnectWorker): HttpRoute[] {
     },
     route('PATCH', '/config', async (name, request) => {
       const config = withoutNulls({ ...worker.configOf(name), ...readSettingValues(await readBody(request)) })
-      await worker.save(name, { config: await checkConfig(worker, name, config) })
+      const checkedConfig = await checkConfig(worker, request, { name, config })
+      await appSecrets.approve(name, checkedConfig, () => worker.save(name, { config: checkedConfig }))
       return jsonReply(await describeConnector(worker, name))
     }),
     route('GET', '', async (name) => jsonReply(await describeConnector(worker, name))),
     route('DELETE', '', async (name) => {
-      await worker.save(name, { config: null, state: null })
+      await appSecrets.approve(name, null, () => worker.save(name, { config: null, state: null }))
       await forgetTopics(name)
       return emptyReply(204)
     }),
@@ -161,13 +162,15 @@ async function saveConnector(
     return isNew
   }
   checkIsNew()
-  const checkedConfig = await checkConfig(worker, name, config)
+  const checkedConfig = await checkConfig(worker, request, { name, config })
   return worker.change(async () => {
     const isNew = checkIsNew()
-    await worker.save(name, {
-      config: checkedConfig,
-      ...(state === undefined || state === 'STARTED' ? {} : { state }),
-    })
+    await worker.parts.appSecrets.approve(name, checkedConfig, () =>
+      worker.save(name, {
+        config: checkedConfig,
+        ...(state === undefined || state === 'STARTED' ? {} : { state }),
+      }),
+    )
     const location = `${'encrypted' in request.socket ? 'https' : 'http'}://${request.headers.host}/connectors/${encodeURIComponent(name)}`
     return jsonReply(
       await describeConnector(worker, name),
@@ -177,7 +180,11 @@ async function saveConnector(
 }
 
 /** Returns the config with its name. @throws HttpError 400. */
-async function checkConfig({ parts }: ConnectWorker, name: string, config: Config): Promise<Config> {
+async function checkConfig(
+  { parts }: ConnectWorker,
+  request: HttpRequest,
+  { name, config }: { name: string; config: Config },
+): Promise<Config> {
   if ((config['name'] ?? name) !== name)
     throw new HttpError(
       400,
@@ -186,6 +193,7 @@ async function checkConfig({ parts }: ConnectWorker, name: string, config: Confi
   const namedConfig = { ...config, name }
   const results = await validateConfig(namedConfig, {
     ...parts,
+    options: parts.appSecrets.authorize(request, namedConfig),
     plugins: (await parts.plugins.load()).plugins,
   })
   const errors = results.flatMap((result) => result.errors)

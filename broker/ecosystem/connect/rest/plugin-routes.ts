@@ -23,13 +23,11 @@ const PREVIEW_RECORDS = 20
 /** Each preview has a thread or process of its own. */
 const MAX_RUNNING_PREVIEWS = 4
 
-const MAX_SECRETS = 1_000
-
 const ALL_TYPES = ['source', 'sink', 'transformation', 'predicate', 'converter'] as const
 
 /** Returns the routes. */
 export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
-  const { client, plugins, options } = worker.parts
+  const { client, plugins, options, appSecrets } = worker.parts
   const findByPath = async (request: HttpRequest) => {
     try {
       return findPlugin((await plugins.load()).plugins, {
@@ -78,7 +76,11 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
           toValidationReply(
             name,
             config,
-            await validateConfig(config, { ...worker.parts, plugins: pluginSet.plugins }),
+            await validateConfig(config, {
+              ...worker.parts,
+              options: appSecrets.authorize(request, config),
+              plugins: pluginSet.plugins,
+            }),
           ),
         )
       },
@@ -92,10 +94,7 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
       method: 'PUT',
       path: '/loupe/secrets',
       handle: async (request) => {
-        const values = withoutNulls(readSettingValues(await readBody(request)))
-        if (Object.keys({ ...options.secrets, ...values }).length > MAX_SECRETS)
-          throw new HttpError(400, `A worker keeps at most ${MAX_SECRETS} secrets.`)
-        Object.assign(options.secrets ?? {}, values)
+        appSecrets.add(request, withoutNulls(readSettingValues(await readBody(request))))
         return jsonReply({})
       },
     },
@@ -138,7 +137,7 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
         if (previewCount >= MAX_RUNNING_PREVIEWS)
           throw new HttpError(503, 'Too many previews are running. Try again.')
         previewCount += 1
-        return preview(worker, body, request.signal).finally(() => (previewCount -= 1))
+        return preview(worker, body, request).finally(() => (previewCount -= 1))
       },
     },
   ]
@@ -177,10 +176,8 @@ async function callConnector<Result>(
   request: HttpRequest,
   call: (connector: ConnectorPlugin, settings: Settings, context: PluginContext) => Result,
 ): Promise<Awaited<Result>> {
-  const { config, secrets } = resolveConfig(
-    withoutNulls(readSettingValues(getJsonProperty(await readBody(request), 'config'))),
-    parts.options,
-  )
+  const rawConfig = withoutNulls(readSettingValues(getJsonProperty(await readBody(request), 'config')))
+  const { config, secrets } = resolveConfig(rawConfig, parts.appSecrets.authorize(request, rawConfig))
   const connector = findConnector((await parts.plugins.load()).plugins, config)
   try {
     // Settings that Loupe cannot run with do not matter for a look at the server.
@@ -197,17 +194,21 @@ async function callConnector<Result>(
   }
 }
 
-async function preview({ parts }: ConnectWorker, body: JsonNode, signal: AbortSignal) {
-  const resolved = resolveConfig(
-    { name: 'preview', ...withoutNulls(readSettingValues(getJsonProperty(body, 'config'))) },
-    parts.options,
-  )
+async function preview({ parts }: ConnectWorker, body: JsonNode, request: HttpRequest) {
+  const { signal } = request
+  const config = { name: 'preview', ...withoutNulls(readSettingValues(getJsonProperty(body, 'config'))) }
+  const resolved = resolveConfig(config, parts.appSecrets.authorize(request, config))
+  const rules = getJsonProperty(body, 'masking')
+  const masking =
+    rules === undefined
+      ? null
+      : { fields: readTexts(rules, 'fields'), patterns: readTexts(rules, 'patterns') }
   const list = getJsonProperty(body, 'samples')
   const samples = list?.kind === 'array' ? list.items.slice(0, PREVIEW_RECORDS).map(readSample) : null
   const pluginFiles = (await parts.plugins.load()).filesOf(resolved.config)
   const options = { ...parts.options, environment: {}, secrets: {} }
   const job = superviseJob(
-    { type: 'preview', ...resolved, options, pluginFiles, samples, limit: PREVIEW_RECORDS },
+    { type: 'preview', ...resolved, options, pluginFiles, samples, masking, limit: PREVIEW_RECORDS },
     parts,
   )
   const stop = () => job.stop()
@@ -215,7 +216,13 @@ async function preview({ parts }: ConnectWorker, body: JsonNode, signal: AbortSi
   const { failure, result } = await job.outcome
   signal.removeEventListener('abort', stop)
   if (failure !== null) throw new HttpError(400, failure.message)
-  return jsonReply({ records: result })
+  return jsonReply({ records: result, ...(masking === null ? {} : { isMasked: true }) })
+}
+
+function readTexts(node: JsonNode, name: string): string[] {
+  const list = getJsonProperty(node, name)
+  if (list?.kind !== 'array') throw new HttpError(400, `masking.${name} must be a list of texts.`)
+  return list.items.flatMap((item) => (item.kind === 'string' ? item.value : []))
 }
 
 function readSample(node: JsonNode, index: number): SampleRecord {

@@ -52,7 +52,7 @@ export class RunningConnector {
     let secrets: readonly string[] = []
     try {
       const connector = findConnector(pluginSet.plugins, config)
-      const resolved = resolveConfig(config, parts.options)
+      const resolved = resolveConfig(config, parts.appSecrets.optionsOf({ ...config, name }))
       secrets = resolved.secrets
       const settings = new Settings([...commonSettingsFor(connector), ...connector.config], resolved.config)
       const maxTasks = Math.min(settings.number('tasks.max'), MAX_TASKS_PER_CONNECTOR)
@@ -151,7 +151,8 @@ export class RunningConnector {
   async #prepareTask(taskId: number, transactionalId: string | null): Promise<TaskJob> {
     const { plugins, options } = this.#parts
     const pluginSet = await plugins.load()
-    const { config, secrets } = resolveConfig({ ...this.config, name: this.#name }, options)
+    const rawConfig = { ...this.config, name: this.#name }
+    const { config, secrets } = resolveConfig(rawConfig, this.#parts.appSecrets.optionsOf(rawConfig))
     const isSource = findConnector(pluginSet.plugins, config).type === 'source'
     const readOffsets = async ({ client, topics }: SourceStore) => {
       if (transactionalId !== null) await this.#fence(client, transactionalId)

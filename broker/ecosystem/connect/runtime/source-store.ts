@@ -25,7 +25,7 @@ export async function withSourceStore<Result>(
 ): Promise<Result> {
   if (connector?.type !== 'source' || connector.openTarget === undefined) return use(parts)
   const { clock, network, options } = parts
-  const { config } = resolveConfig(rawConfig, options)
+  const { config } = resolveConfig(rawConfig, parts.appSecrets.optionsOf(rawConfig))
   const settings = new Settings(connector.config, config)
   return withKafkaClients(parts, async (kafka) => {
     // Each request has its own time limit.

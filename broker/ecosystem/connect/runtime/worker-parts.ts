@@ -1,6 +1,7 @@
 import type { Network } from '../../../base/network.ts'
 import type { Random } from '../../../base/random.ts'
 import type { KafkaClient } from '../../../client/index.ts'
+import type { AppSecrets } from '../system/app-secrets.ts'
 import type { OpenClient } from '../tasks/kafka-clients.ts'
 import type { WorkerOptions } from '../worker-options.ts'
 import type { LogLevels } from './log-levels.ts'
@@ -18,6 +19,7 @@ export interface WorkerParts extends JobRunner {
   readonly topics: WorkerTopics
   readonly plugins: PluginRegistry
   readonly options: WorkerOptions
+  readonly appSecrets: AppSecrets
   readonly logLevels: LogLevels
   /** `host:port` of the REST API. */
   readonly workerId: () => string

@@ -1,6 +1,8 @@
 /** Resolves `${file:PATH:KEY}`, `${directory:PATH:FILE}`, `${env:NAME}` and `${loupe:NAME}`, and hides their values. */
+
 import fs from 'node:fs'
 import path from 'node:path'
+import { listSecretParts } from '../../../base/config-secrets.ts'
 import { parseProperties } from '../../../base/java-properties.ts'
 import { ConfigError } from '../errors.ts'
 import type { Config } from '../settings.ts'
@@ -9,7 +11,6 @@ import { allowPath } from './allowed-paths.ts'
 
 /** Other placeholders, such as `${topic}`, belong to plugins. */
 const REFERENCE = /\$\{(file|directory|env|loupe):(?:([^}]*):)?([^}:]*)\}/g
-const SECRET_NAME = /password|secret|token|credential|user\.info|jaas/i
 /** Hiding a shorter value would garble the message, and would not protect the value. */
 const MIN_HIDDEN_CHARACTERS = 3
 
@@ -39,16 +40,17 @@ export function resolveReferences(config: Config, options: ConnectOptions): Reso
         return secret
       },
     )
-    if (SECRET_NAME.test(setting)) secrets.push(value)
-    secrets.push(
-      ...(/(?:\/\/[^/:@]*:|[?&;]password=)([^@&;/]+)(?=[@&;]|$)/i
-        .exec(value)
-        ?.slice(1)
-        .filter((part) => !/^\d{1,5}$/.test(part)) ?? []),
-    )
+    secrets.push(...listSecretParts(setting, value))
     return [setting, value]
   })
   return { config: Object.fromEntries(entries), secrets }
+}
+
+/** Returns the names in the `${loupe:NAME}` of a config. */
+export function listStoredSecrets(config: Config): string[] {
+  return Object.values(config).flatMap((text) =>
+    [...text.matchAll(REFERENCE)].flatMap(([, provider, , key = '']) => (provider === 'loupe' ? key : [])),
+  )
 }
 
 /** Replaces each secret in a message or trace. */

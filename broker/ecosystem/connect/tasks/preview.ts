@@ -1,11 +1,14 @@
 /** Passes a few real records through the converters and each transform, and writes nothing. */
+
 import { isUtf8 } from 'node:buffer'
 import { describeError } from '../../../base/logger.ts'
 import type { KafkaClient } from '../../../client/index.ts'
+import { Masker, type MaskerRules } from '../../../serde/masker.ts'
 import type { Data } from '../../../serde/model/schema.ts'
 import { writeJsonSchema, writeReadableJson } from '../../../serde/model/write-json.ts'
 import type { ConnectRecord, PluginContext, SourcePlugin } from '../plugin.ts'
 import { toConnectRecord, toEncodedRecord } from './encoded-records.ts'
+import { maskRecord } from './mask-record.ts'
 import type { Pipeline, RawRecord } from './pipeline.ts'
 import type { SampleRecord } from './task-messages.ts'
 
@@ -30,6 +33,7 @@ interface PreviewOptions {
   readonly pipeline: Pipeline
   readonly plugin: PluginContext
   readonly limit: number
+  readonly masking: MaskerRules | null
   readonly samples: readonly SampleRecord[] | null
 }
 
@@ -37,8 +41,11 @@ interface PreviewOptions {
 export async function previewRecords(options: PreviewOptions): Promise<PreviewStep[][]> {
   const { pipeline, samples } = options
   const results: PreviewStep[][] = []
+  const masker = options.masking && new Masker(options.masking)
+  const mask = (record: ConnectRecord) => (masker === null ? record : maskRecord(record, masker))
+  const maskBytes = (bytes: Buffer | null) => bytes && (masker?.maskBytes(bytes) ?? bytes)
   if (pipeline.connector.type === 'source') {
-    for (const record of await readFirstRecords(pipeline.connector, options))
+    for (const record of (await readFirstRecords(pipeline.connector, options)).map(mask))
       results.push(
         await traceRecord(pipeline, {
           first: describeRecord('the source', record),
@@ -59,8 +66,12 @@ export async function previewRecords(options: PreviewOptions): Promise<PreviewSt
   for (const record of rawRecords)
     results.push(
       await traceRecord(pipeline, {
-        first: describeBytes(`offset ${record.offset} of partition ${record.partition}`, record),
-        load: async () => pipeline.decode(record),
+        first: describeBytes(`offset ${record.offset} of partition ${record.partition}`, {
+          ...record,
+          key: maskBytes(record.key),
+          value: maskBytes(record.value),
+        }),
+        load: async () => mask(await pipeline.decode(record)),
       }),
     )
   return results

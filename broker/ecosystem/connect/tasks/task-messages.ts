@@ -1,5 +1,6 @@
 /** The messages between the worker and the thread or process of a task. All of them are JSON. */
 
+import type { MaskerRules } from '../../../serde/masker.ts'
 import type { Plugin, RecordOrigin } from '../plugin.ts'
 import type { Config, SettingDefinition } from '../settings.ts'
 import type { WorkerOptions } from '../worker-options.ts'
@@ -37,6 +38,7 @@ export type Job =
   | (ConnectorJob & {
       readonly type: 'preview'
       readonly limit: number
+      readonly masking: MaskerRules | null
       readonly samples: readonly SampleRecord[] | null
     })
   | { readonly type: 'describe'; readonly file: string }

@@ -16,7 +16,7 @@ import {
 } from './describe-catalog.ts'
 import type { KsqlServer } from './ksql-server.ts'
 import { list, listSources } from './list-statement.ts'
-import type { ScriptStep } from './script.ts'
+import { isChange, type ScriptStep } from './script.ts'
 
 const DEFAULT_ASSERT_TIMEOUT_MS = 1_000
 const MAX_ASSERT_TIMEOUT_MS = 600_000
@@ -38,6 +38,8 @@ export async function answerStatement(
       queryId: null,
       sequenceNumber: -1,
     })
+  if (server.parts.options.isReadOnly === true && isChange(statement, true))
+    throw new KsqlError('The connection is read-only, so this statement cannot run.', statement.span)
   if (isCatalogStatement(statement)) return changeCatalog(server, step)
   switch (statement.kind) {
     case 'insertValues':

@@ -17,6 +17,8 @@ export async function openInserts(
   server: KsqlServer,
   body: AsyncIterable<string>,
 ): Promise<AsyncIterable<readonly string[]>> {
+  if (server.parts.options.isReadOnly === true)
+    throw new HttpError(403, 'The connection is read-only, so no row can be inserted.')
   const lines = body[Symbol.asyncIterator]()
   const { target, properties } = parseBody(
     parseFirstLine((await lines.next()).value),

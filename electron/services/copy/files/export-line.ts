@@ -1,5 +1,6 @@
 /** Converts records to the lines of an export. */
 import { int64ToJson } from '#broker/base/int64'
+import { MASK, type Masker } from '#broker/serde/masker'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { FileTarget } from '#contract/copy'
@@ -10,7 +11,6 @@ import {
   type TextPayload,
   type TextRecord,
 } from '#contract/logic/record-text'
-import { MASK, type Masker } from '../../shared/payloads/masker.ts'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import type { SourceRecord } from '../source-record.ts'

@@ -1,10 +1,10 @@
 /** Compiles the rules of a copy to functions that change a record. */
 import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
+import { MASK, Masker } from '#broker/serde/masker'
 import { PayloadError } from '#broker/serde/payload-error'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { CopyRule } from '#contract/copy'
 import type { MaskingRules } from '#contract/settings'
-import { MASK, Masker } from '../../shared/payloads/masker.ts'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { BadRecordError, PARTS } from '../source-record.ts'
 import type { Draft } from './draft.ts'

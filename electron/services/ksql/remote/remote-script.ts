@@ -2,16 +2,15 @@
  * Runs the statements of a script on a remote engine. The engine's own parser has the last word, so only the first words of a
  * statement are read here. An unknown statement counts as a change.
  */
+import { listSecretParts } from '#broker/base/config-secrets'
 import { KsqlError, labelOf, type Span, tokenize } from '#broker/ecosystem/ksql/index'
+import { MASK } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { KsqlEvent, KsqlStep, RemoteEngine } from '#contract/ksql'
 import type { ConnectionId } from '#contract/values'
 import { EngineClient } from '../../shared/engines/engine-client.ts'
-import { MASK } from '../../shared/payloads/masker.ts'
 import type { KsqlAccess } from '../ksql-servers.ts'
-
-const SECRET_OPTION = /password|secret|token|jaas|user.?info|keystore\.key|api.?key/i
 
 export type RemoteScript = Parameters<AppServices['ksql']['check']>[0] & { readonly allowsChanges: boolean }
 
@@ -106,8 +105,8 @@ export function hideSecrets(text: string, secrets: readonly string[]): string {
 /** Returns the values of options such as `'password' = '…'`. */
 function findSecrets(script: string): string[] {
   return tokenize(script).flatMap(({ kind, text }, index, tokens) =>
-    kind === 'string' && tokens[index - 1]?.text === '=' && SECRET_OPTION.test(tokens[index - 2]?.text ?? '')
-      ? [text, ...(/password="([^"]+)"/.exec(text)?.slice(1) ?? [])]
+    kind === 'string' && tokens[index - 1]?.text === '='
+      ? listSecretParts(tokens[index - 2]?.text ?? '', text)
       : [],
   )
 }

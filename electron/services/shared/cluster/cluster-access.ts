@@ -33,6 +33,8 @@ export interface ClusterAddress {
    * exported.
    */
   readonly masking?: MaskingRules | undefined
+  /** If true, filters see only masked records, because their matches would reveal a value. */
+  readonly isAssistant?: boolean
 }
 
 /** An entry to add to the activity log. */

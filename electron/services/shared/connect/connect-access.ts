@@ -2,15 +2,20 @@
  * Opens the Connect clusters of a connection, and keeps passwords out of everything that Loupe stores or shows. A
  * typed password goes to the secret store and becomes `${loupe:NAME}`. The built-in runtime resolves this reference
  * itself; any other worker receives the password.
+ *
+ * The name of a stored password ends with its scope: a hash of its connector, setting and servers. It serves nothing
+ * else. A password in an open editor has the scope `draft` until the config is staged or saved.
  */
-import { randomBytes } from 'node:crypto'
+
+import { createHash, randomBytes } from 'node:crypto'
+import { listSecretParts } from '#broker/base/config-secrets'
 import { hideSecrets } from '#broker/ecosystem/connect/index'
 import type { ConnectorConfig } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import {
   CONNECTOR_MASK,
+  describeRecipient,
   listSecrets,
-  maskSecrets,
   replaceSecrets,
   STORED_SECRET,
 } from '#contract/logic/connector-secrets'
@@ -22,6 +27,11 @@ import { ConnectClient, type ConnectEndpoint } from './connect-client.ts'
 /** For each connection. The built-in runtime has the same limit. */
 const MAX_STORED_SECRETS = 1_000
 
+const DRAFT_SCOPE = 'draft'
+/** Staging a change also works while the worker is down. */
+const TYPES_TIMEOUT_MS = 5_000
+const PLUGIN_SETTING = /^(?:connector\.class|(\w+\.converter)|((?:transforms|predicates)\.[^.]+)\.type)$/
+
 export interface ClusterAndConnectAccess extends ClusterAccess {
   /** Returns the Kafka Connect clusters of a connection. It contacts none of them. */
   connect(connectionId: ConnectionId): ConnectAccess
@@ -30,6 +40,7 @@ export interface ClusterAndConnectAccess extends ClusterAccess {
 export class ConnectAccess {
   readonly #connectionId: ConnectionId
   readonly #store: SecretStore
+  readonly #passwordSettings = new Set<string>()
   readonly #endpoints: () => readonly ConnectEndpoint[]
 
   constructor(connectionId: ConnectionId, store: SecretStore, endpoints: () => readonly ConnectEndpoint[]) {
@@ -55,17 +66,51 @@ export class ConnectAccess {
     return new ConnectClient(endpoint, signal)
   }
 
+  /** Asks the worker which settings of these configs are passwords. The other methods then treat them so. */
+  async loadTypes(
+    client: ConnectClient,
+    configs: readonly (ConnectorConfig | null | undefined)[],
+  ): Promise<void> {
+    for (const [setting, className] of configs.flatMap((config) => Object.entries(config ?? {}))) {
+      const match = PLUGIN_SETTING.exec(setting)
+      if (match === null || !/\w/.test(className)) continue
+      const prefix = match[1] ?? match[2]
+      for (const name of await client.readPasswordSettings(className.trim()))
+        this.#passwordSettings.add(prefix === undefined ? name : `${prefix}.${name}`)
+    }
+  }
+
+  /** Returns the config without its passwords. */
+  mask(config: ConnectorConfig): ConnectorConfig {
+    return replaceSecrets(config, () => CONNECTOR_MASK, this.#passwordSettings)
+  }
+
   /** Stores the passwords of a config, and returns it with references. A stored password never changes, so Undo works. */
-  async storeSecrets(config: ConnectorConfig): Promise<ConnectorConfig> {
+  async storeSecrets(config: ConnectorConfig, { isDraft = false } = {}): Promise<ConnectorConfig> {
+    const signal = AbortSignal.timeout(TYPES_TIMEOUT_MS)
+    await Promise.allSettled(
+      this.#endpoints().map((endpoint) => this.loadTypes(new ConnectClient(endpoint, signal), [config])),
+    )
     const stored = this.#secrets()
     const added = new Map<string, string>()
-    const result = replaceSecrets(config, (secret, setting) => {
-      const prefix = `${config['name'] ?? 'connector'}.${setting}.`.replaceAll(/[^\w.-]/g, '_')
-      const [name = prefix + randomBytes(3).toString('hex')] =
-        [...stored].find(([each, value]) => each.startsWith(prefix) && value === secret) ?? []
+    const toReference = (secret: string, setting: string) => {
+      const prefix = toNamePrefix(config, setting)
+      const suffix = `-${isDraft ? DRAFT_SCOPE : this.#scopeOf(config, setting)}`
+      const [name = prefix + randomBytes(6).toString('hex') + suffix] =
+        [...stored].find(
+          ([each, value]) => each.startsWith(prefix) && each.endsWith(suffix) && value === secret,
+        ) ?? []
       if (!stored.has(name)) added.set(name, secret)
       return `\${loupe:${name}}`
-    })
+    }
+    const result = mapValues(replaceSecrets(config, toReference, this.#passwordSettings), (value, setting) =>
+      value.replace(STORED_SECRET, (reference, name: string) => {
+        const secret = stored.get(name)
+        return !isDraft && secret !== undefined && readScope(name) === DRAFT_SCOPE
+          ? toReference(secret, setting)
+          : reference
+      }),
+    )
     if (stored.size + added.size > MAX_STORED_SECRETS)
       throw new AppError(
         'invalid-input',
@@ -85,12 +130,17 @@ export class ConnectAccess {
 
   /**
    * Replaces each mask with the password of the current config.
-   * @throws AppError with code `invalid-input` if a mask or a reference has no password.
+   * @throws AppError with code `invalid-input` if a mask or a reference has no password, or one for something else.
    */
   unmask(config: ConnectorConfig, current: ConnectorConfig | null): ConnectorConfig {
-    const masked = maskSecrets(current ?? {})
+    const masked = this.mask(current ?? {})
     const resolved = this.resolve(config)
     return mapValues(config, (value, name) => {
+      if (!this.#isInScope(config, name, current))
+        throw new AppError(
+          'invalid-input',
+          `The password in ${name} was saved for another connector or server. Enter it again.`,
+        )
       if (value === masked[name]) return current?.[name] ?? value
       if (value.includes(CONNECTOR_MASK) || value === '[hidden]' || resolved[name]?.match(STORED_SECRET))
         throw new AppError('invalid-input', `Loupe does not have the password in ${name}. Enter it again.`)
@@ -110,12 +160,48 @@ export class ConnectAccess {
 
   /** Removes the passwords of a config from a message or a trace. */
   hide(text: string, config: ConnectorConfig): string {
-    return hideSecrets(text, listSecrets(this.resolve(config)))
+    const resolved = this.resolve(config)
+    return hideSecrets(text, [
+      ...listSecrets(resolved, this.#passwordSettings),
+      ...Object.entries(resolved).flatMap(([name, value]) => listSecretParts(name, value)),
+    ])
+  }
+
+  #scopeOf(config: ConnectorConfig, setting: string): string {
+    const text = JSON.stringify([config['name'], setting, describeRecipient(this.mask(config), setting)])
+    return createHash('sha256').update(text).digest('hex').slice(0, 16)
+  }
+
+  #isInScope(config: ConnectorConfig, setting: string, current: ConnectorConfig | null): boolean {
+    const value = config[setting] ?? ''
+    const hasSameRecipient = () =>
+      current === null ||
+      describeRecipient(this.mask(config), setting) === describeRecipient(this.mask(current), setting)
+    if (value.includes(CONNECTOR_MASK) && !hasSameRecipient()) return false
+    // The runtime also accepts `${loupe:PATH:NAME}`.
+    return [...value.matchAll(/\$\{loupe:(?:[^}]*:)?([^}:]*)\}/g)].every(([, name = '']) => {
+      const scope = readScope(name)
+      if (scope === DRAFT_SCOPE || !this.#secrets().has(name)) return true
+      if (scope !== undefined) return scope === this.#scopeOf(config, setting)
+      // Earlier releases stored no scope.
+      return (
+        (name.startsWith(toNamePrefix(config, setting)) || current?.[setting]?.includes(name) === true) &&
+        hasSameRecipient()
+      )
+    })
   }
 
   #secrets(): ReadonlyMap<string, string> {
     return this.#store.connectorSecrets(this.#connectionId)
   }
+}
+
+function toNamePrefix(config: ConnectorConfig, setting: string): string {
+  return `${config['name'] ?? 'connector'}.${setting}.`.replaceAll(/[^\w.-]/g, '_')
+}
+
+function readScope(name: string): string | undefined {
+  return /-(\w+)$/.exec(name)?.[1]
 }
 
 function mapValues(config: ConnectorConfig, map: (value: string, name: string) => string): ConnectorConfig {

@@ -1,7 +1,9 @@
 /** A client for the REST API of Kafka Connect. Java workers and the built-in runtime share it. */
+
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
+import { APP_TOKEN_HEADER } from '#broker/ecosystem/connect/index'
 import type { HttpEndpoint, HttpResponse } from '#broker/http/http-client'
 import { ServiceClient, type ServiceRequest } from '#broker/http/service-client'
 import type { ServiceError } from '#broker/http/service-error'
@@ -14,6 +16,11 @@ import { fromServiceError } from '../runtime/service-failure.ts'
 const MAX_CLIENTS = 64
 /** Calls share the connections to a worker, because pages poll it. */
 const clients = new BoundedCache<string, ServiceClient>(MAX_CLIENTS)
+
+const MAX_CACHED_PLUGINS = 500
+/** A plugin can be replaced while the app runs. */
+const PLUGIN_CACHE_MS = 60_000
+const passwordsByPlugin = new BoundedCache<string, readonly string[]>(MAX_CACHED_PLUGINS)
 
 const ERROR_CODES: Readonly<Record<number, AppErrorCode>> = { 400: 'invalid-input', 404: 'not-found' }
 
@@ -34,6 +41,8 @@ export const ConfigReply = z
 export interface ConnectEndpoint extends HttpEndpoint {
   /** True for the runtime in this app, which resolves `${loupe:NAME}` itself. */
   readonly isBuiltIn?: boolean
+  /** Lets a request to that runtime use the secrets of the app. */
+  readonly appToken?: string
 }
 
 interface ConnectRequest extends Pick<ServiceRequest, 'method' | 'path'> {
@@ -55,7 +64,16 @@ export class ConnectClient {
     this.#client = clients.getOrCreate(
       JSON.stringify(endpoint),
       () =>
-        new ServiceClient(systemRuntime, endpoint, { name: 'Kafka Connect', isBusy: isRebalancing, toError }),
+        new ServiceClient(systemRuntime, endpoint, {
+          name: 'Kafka Connect',
+          isBusy: isRebalancing,
+          toError,
+          headers: {
+            accept: 'application/json',
+            'content-type': 'application/json',
+            ...(endpoint.appToken && { [APP_TOKEN_HEADER]: endpoint.appToken }),
+          },
+        }),
     )
     this.#signal = signal
   }
@@ -78,6 +96,28 @@ export class ConnectClient {
   /** Returns null if the connector does not exist. */
   readConfig(name: string): Promise<ConnectorConfig | null> {
     return this.request(ConfigReply, { path: connectorPath(name, '/config') }).catch(nullIfMissing)
+  }
+
+  /** Returns the settings of a plugin that have the type PASSWORD. */
+  async readPasswordSettings(className: string): Promise<readonly string[]> {
+    const key = JSON.stringify([
+      this.endpoint.url,
+      className,
+      Math.floor(systemRuntime.clock.monotonicMs() / PLUGIN_CACHE_MS),
+    ])
+    const cachedNames = passwordsByPlugin.get(key)
+    if (cachedNames !== undefined) return cachedNames
+    const Reply = z.array(z.object({ name: z.string(), type: z.string() }))
+    const definitions = await this.request(Reply, {
+      path: `connector-plugins/${encodeURIComponent(className)}/config`,
+    }).catch((error: unknown) => {
+      if (!(error instanceof AppError) || ['not-connected', 'timeout', 'cancelled'].includes(error.code))
+        throw error
+      return [] // the plugin is not installed, or the worker is older than Kafka 3.2
+    })
+    return passwordsByPlugin.getOrCreate(key, () =>
+      definitions.flatMap(({ name, type }) => (type === 'PASSWORD' ? name : [])),
+    )
   }
 
   /** Returns null if the connector has no status, as just after its creation. */

@@ -1,6 +1,7 @@
 import { useState } from 'react'
+import { isSecretSetting } from '#broker/base/config-secrets'
 import type { ConnectorSetting } from '#contract/connect'
-import { CONNECTOR_MASK, isSecretSetting } from '#contract/logic/connector-secrets'
+import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
 import { groupBy } from '#contract/logic/group-by'
 import { findNearestName } from '#contract/logic/nearest-name'
 import { Button } from '../../../ui/button.tsx'

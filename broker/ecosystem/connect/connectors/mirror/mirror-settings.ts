@@ -75,6 +75,10 @@ const NAMING: readonly SettingDefinition[] = [
 
 const COMMON: readonly SettingDefinition[] = [
   ...NAMING,
+  ...['source', 'target'].map((side) => ({
+    name: `${side}.cluster.id`,
+    doc: `The mirror fails if the brokers of the ${side} have another cluster id. Only in Loupe.`,
+  })),
   flag('enabled', 'Whether the connector copies anything. Heartbeats ignore it.'),
   ...withoutEffect('admin.timeout.ms consumer.poll.timeout.ms metric.reporters metric.names.formats'),
   ...refused('forwarding.admin.class=org.apache.kafka.clients.admin.ForwardingAdmin'),

@@ -79,10 +79,12 @@ export function readSideProperties(
   const prefixes = [`${side}.cluster.`, `${role}.`, `${side}.cluster.${role}.`, `${side}.${role}.`]
   const setting = `${side}.cluster.bootstrap.servers`
   try {
-    return fromJavaProperties(config, {
+    const properties = fromJavaProperties(config, {
       prefixes: side === 'source' ? prefixes : [...prefixes, 'producer.override.'],
       readFile: (file) => fs.readFileSync(allowPath(setting, file)),
     })
+    const clusterId = config[`${side}.cluster.id`]?.trim() || undefined
+    return { ...properties, client: { ...properties.client, clusterId } }
   } catch (cause) {
     const alias = config[`${side}.cluster.alias`] ?? ''
     throw new ConfigError(

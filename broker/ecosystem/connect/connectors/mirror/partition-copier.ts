@@ -13,11 +13,13 @@ import {
   TopicReplacedError,
 } from '../../../../client/index.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
+import type { RecordView } from '../../../../wire/record.ts'
 import { RetriableError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Mirror } from './mirror-sides.ts'
 import type { OffsetSyncWriter } from './offset-sync-writer.ts'
 import { toPartitionKey } from './partition-key.ts'
+import { hasDiverged, toRecordMark } from './record-mark.ts'
 import { SchemaIdCheck } from './schema-id-check.ts'
 import { type CopiedPartition, findStarts, type Start, toSourcePartition } from './start-offsets.ts'
 
@@ -39,6 +41,9 @@ interface Copy extends CopiedPartition {
   /** The position that was last passed on to the worker. */
   storedOffset: number | null
   hasRecords: boolean
+  lastRecord: string | undefined
+  /** True after a failed fetch, because the source may return with an earlier state. */
+  needsCheck: boolean
 }
 
 interface CopierParts {
@@ -122,6 +127,7 @@ export class PartitionCopier {
         for (const copy of readable) {
           while (this.#unacknowledgedBytes > MAX_UNACKNOWLEDGED_BYTES)
             await this.#changes.wait(clock, Number.POSITIVE_INFINITY, signal)
+          if (copy.needsCheck && copy.reader.failingSinceMs === null) await this.#checkHistory(copy)
           if (this.#copies.get(toPartitionKey(copy)) === copy) yield await this.#takeBatch(copy)
         }
         if (this.#failure !== null) throw this.#failure.error
@@ -131,13 +137,25 @@ export class PartitionCopier {
     }
   }
 
+  async #checkHistory(copy: Copy): Promise<void> {
+    copy.needsCheck = false
+    if (copy.lastRecord === undefined || (await hasDiverged(this.#mirror, copy, copy.lastRecord)) === false)
+      return
+    if (this.#copies.get(toPartitionKey(copy)) === copy) this.#remove(copy)
+    this.needsAssignment = true
+  }
+
   async #takeBatch(copy: Copy): Promise<SourceBatch> {
     const { topic, partition, remoteTopic, reader, fromOffset } = copy
     const records: BatchRecord[] = []
     const offsets: number[] = []
     let [sizeBytes, largestBytes] = [0, 0]
+    let leaderEpoch = -1
+    let lastTimestampMs: RecordView['timestampMs'] = -1
     try {
-      reader.read((view) => {
+      reader.read((view, batch) => {
+        leaderEpoch = batch.partitionLeaderEpoch
+        lastTimestampMs = view.timestampMs
         const [key, value] = [view.key(), view.value()]
         const headers = view.headerCount === 0 ? NO_HEADERS : view.headers()
         // A record of the format v0 has no time, and would be deleted at once with the time -1.
@@ -156,6 +174,12 @@ export class PartitionCopier {
       throw new ConnectError(message, { cause })
     }
     copy.storedOffset = reader.offset
+    const offset = offsets.at(-1)
+    if (offset !== undefined)
+      copy.lastRecord = toRecordMark(
+        { offset, timestampMs: lastTimestampMs, value: records.at(-1)?.value ?? null },
+        leaderEpoch,
+      )
     const position = { partition: toSourcePartition(this.#mirror, copy), offset: toOffset(copy) }
     const range = { topic, partition, fromOffset, endOffset: reader.offset, offsets }
     if (records.length === 0) {
@@ -196,6 +220,8 @@ export class PartitionCopier {
       fromOffset,
       storedOffset,
       hasRecords: false,
+      lastRecord: start.lastRecord,
+      needsCheck: false,
     })
   }
 
@@ -216,6 +242,7 @@ export class PartitionCopier {
     const { source, warn } = this.#mirror
     const copy = this.#copies.get(toPartitionKey(reader))
     if (copy === undefined) return
+    copy.needsCheck = true
     const problem = `${copy.topic}-${copy.partition} cannot be read from ${source.label}: ${error.message}`
     const isGone = /^(OFFSET_OUT_OF_RANGE|UNKNOWN_TOPIC_ID|UNKNOWN_TOPIC_OR_PARTITION)$/.test(error.errorName)
     // The fetched records before the failed fetch are copied first.
@@ -231,6 +258,11 @@ export class PartitionCopier {
 const NO_HEADERS: NonNullable<BatchRecord['headers']> = []
 
 /** Java stores only `offset`, and continues after it. With the ids, Loupe notices a replaced topic after a restart. */
-function toOffset({ reader, topicId, remoteTopicId }: Copy): OffsetFields {
-  return { offset: reader.offset - 1, topicId, remoteTopicId }
+function toOffset({ reader, topicId, remoteTopicId, lastRecord }: Copy): OffsetFields {
+  return {
+    offset: reader.offset - 1,
+    topicId,
+    remoteTopicId,
+    ...(lastRecord === undefined ? {} : { lastRecord }),
+  }
 }

@@ -1,4 +1,5 @@
 /** Runs the flows of a MirrorMaker 2 file, each with a worker on its target. */
+
 import { delay } from '../../../../base/clock.ts'
 import type { MappedProperties } from '../../../../client/index.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
@@ -9,7 +10,9 @@ import { PluginRegistry } from '../../runtime/plugin-registry.ts'
 import { resolveConfig, validateConfig } from '../../runtime/validate-config.ts'
 import type { WorkerParts } from '../../runtime/worker-parts.ts'
 import { WorkerTopics } from '../../runtime/worker-topics.ts'
+import type { Config } from '../../settings.ts'
 import { allowPath } from '../../system/allowed-paths.ts'
+import { AppSecrets } from '../../system/app-secrets.ts'
 import type { LaunchJob } from '../../tasks/task-messages.ts'
 import type { ConnectOptions } from '../../worker-options.ts'
 import type { MirrorFlow } from './mirror-file.ts'
@@ -24,6 +27,10 @@ export interface FlowHost extends Pick<WorkerParts, 'clock' | 'random' | 'networ
   readonly options: Pick<ConnectOptions, 'allowedFolders' | 'environment'>
   readonly createLauncher: (target: MappedProperties) => LaunchJob
   readonly signal: AbortSignal
+  /** Receives each cluster that the flows would write to, before they start. It rejects to refuse them. */
+  readonly approveWrites: (
+    writes: readonly { readonly bootstrapServers: string; readonly action: string }[],
+  ) => Promise<void>
   /** Receives warnings, and the logs of the tasks. */
   readonly report: (text: string) => void
 }
@@ -46,7 +53,11 @@ export async function runFlows(
   try {
     await Promise.all(openFlows.map(validateFlow))
     const copies = await listCopies(openFlows, host)
-    if (!isDryRun) await runWorkers(openFlows, host)
+    if (isDryRun) return copies
+    await host.approveWrites(openFlows.flatMap(listWrites))
+    const pinnedFlows = await Promise.all(openFlows.map((flow) => pinClusters(flow, host)))
+    openFlows.push(...pinnedFlows)
+    await runWorkers(pinnedFlows, host)
     return copies
   } finally {
     await Promise.all(openFlows.map(({ parts }) => parts.client.close()))
@@ -59,10 +70,9 @@ function createParts(
 ): WorkerParts {
   const { clock, network, openClient } = host
   const options = { ...host.options, properties: workerProperties }
-  const target = readSideProperties('target', resolveConfig(config, options).config, (setting, file) =>
-    allowPath(options.allowedFolders ?? [], setting, file),
-  )
+  const target = readSide('target', config, options)
   const client = openClient(target)
+  const topics = new WorkerTopics(client, options)
   const launch = host.createLauncher(target)
   return {
     random: host.random,
@@ -72,11 +82,50 @@ function createParts(
     network,
     openClient,
     options,
-    topics: new WorkerTopics(client, options),
+    topics,
+    appSecrets: new AppSecrets(options, topics),
     plugins: new PluginRegistry(undefined, { launch, clock }),
     logLevels: new LogLevels(),
     workerId: () => name,
   }
+}
+
+function readSide(side: 'source' | 'target', config: Config, options: ConnectOptions): MappedProperties {
+  return readSideProperties(side, resolveConfig(config, options).config, (setting, file) =>
+    allowPath(options.allowedFolders ?? [], setting, file),
+  )
+}
+
+function listWrites({ name, isEnabled, connectors: [config = {}], parts: { options } }: OpenFlow) {
+  const toWrite = (side: 'source' | 'target', action: string) => ({
+    bootstrapServers: readSide(side, config, options).client.bootstrapServers.join(),
+    action,
+  })
+  if (!isEnabled)
+    return [toWrite('target', `Write heartbeats (unless ${name}.emit.heartbeats.enabled=false)`)]
+  const hasSyncsOnSource =
+    new MirrorNames(resolveConfig(config, options).config).offsetSyncsSide === 'source' &&
+    config['emit.offset-syncs.enabled']?.toLowerCase() !== 'false'
+  return [
+    toWrite('target', `Write the copies of ${name}`),
+    ...(hasSyncsOnSource
+      ? [toWrite('source', `Write offset syncs (unless ${name}.offset-syncs.topic.location=target)`)]
+      : []),
+  ]
+}
+
+/** Returns the flow with the ids of the clusters that answer at its start, and with a client of its own. */
+async function pinClusters(flow: OpenFlow, host: FlowHost): Promise<OpenFlow> {
+  const ids: Record<string, string> = {}
+  for (const side of flow.isEnabled ? (['source', 'target'] as const) : (['target'] as const)) {
+    const client = host.openClient(readSide(side, flow.connectors[0] ?? {}, flow.parts.options))
+    const { clusterId } = await client
+      .metadata({ topics: [], signal: host.signal })
+      .finally(() => client.close())
+    ids[`${side}.cluster.id`] = clusterId ?? ''
+  }
+  const pinnedFlow = { ...flow, connectors: flow.connectors.map((config) => ({ ...config, ...ids })) }
+  return { ...pinnedFlow, parts: createParts(pinnedFlow, host) }
 }
 
 async function validateFlow({ name, connectors, parts }: OpenFlow): Promise<void> {
@@ -94,11 +143,7 @@ async function listCopies(flows: readonly OpenFlow[], { openClient, signal }: Fl
       .filter(({ isEnabled }) => isEnabled)
       .map(async ({ name, connectors: [rawConfig = {}], parts: { options } }) => {
         const { config } = resolveConfig(rawConfig, options)
-        const client = openClient(
-          readSideProperties('source', config, (setting, file) =>
-            allowPath(options.allowedFolders ?? [], setting, file),
-          ),
-        )
+        const client = openClient(readSide('source', rawConfig, options))
         const { topics } = await client.metadata({ signal }).finally(() => client.close())
         return { name, names: new MirrorNames(config), topics: [...topics.keys()].sort() }
       }),

@@ -1,12 +1,15 @@
 /** Decides where the copy of a partition continues, and reports what has happened to it since the last record. */
+
 import type { TopicPartition } from '../../../../client/index.ts'
 import type { OffsetFields } from '../../plugin.ts'
 import type { Mirror } from './mirror-sides.ts'
+import { hasDiverged } from './record-mark.ts'
 
 const EARLIEST = -2
 const LATEST = -1
 /** A partition without a leader must not hold up the others for long. It is tried again. */
 const LOOKUP_TIMEOUT_MS = 5_000
+const MAX_PARALLEL_PROBES = 16
 
 /** A partition of the source whose topic exists on the target. An id is null before Kafka 2.8. */
 export interface CopiedPartition extends TopicPartition {
@@ -22,6 +25,8 @@ export interface Start {
   readonly fromOffset: number
   /** True if this is the stored position. */
   readonly isStored: boolean
+  /** The mark of the last record that was copied. */
+  readonly lastRecord?: string
 }
 
 /** Returns the key of a partition's offset. Java compares its bytes, so the order of the fields matters. */
@@ -46,7 +51,7 @@ export async function findStarts(
     'cannot read the offsets of',
     Promise.all([lookUp(EARLIEST), lookUp(LATEST)]),
   )
-  return partitions.map((partition, index) => {
+  const results = partitions.map((partition, index) => {
     const [start, end] = [starts[index], ends[index]]
     const error = start?.error ?? end?.error
     if (error?.isRetriable === false)
@@ -58,6 +63,23 @@ export async function findStarts(
       end: end.offset,
     })
   })
+  const check = async (partition: CopiedPartition, index: number) => {
+    const { lastRecord, offset } = results[index] ?? {}
+    const isDiverged = lastRecord !== undefined && (await hasDiverged(mirror, partition, lastRecord))
+    if (isDiverged === null) results[index] = null
+    if (isDiverged !== true) return
+    warn(
+      `${partition.topic}-${partition.partition} has gone back in time on ${source.label}: it has other records before offset ${offset} than those that were copied. It is copied again from its start, so ${partition.remoteTopic} repeats records, and keeps those that the source has lost.`,
+    )
+    results[index] = { offset: starts[index]?.offset ?? 0, fromOffset: 0, isStored: false }
+  }
+  for (let first = 0; first < partitions.length; first += MAX_PARALLEL_PROBES)
+    await Promise.all(
+      partitions
+        .slice(first, first + MAX_PARALLEL_PROBES)
+        .map((partition, index) => check(partition, first + index)),
+    )
+  return results
 }
 
 function chooseStart(
@@ -88,7 +110,10 @@ function chooseStart(
     )
     return { offset: start, fromOffset: offset, isStored: false }
   }
-  if (offset <= end) return { offset, fromOffset: offset, isStored: true }
+  const lastRecord = String(stored['lastRecord'])
+  const markedOffset = Number.parseInt(lastRecord, 10)
+  const mark = start <= markedOffset && markedOffset < offset ? { lastRecord } : {}
+  if (offset <= end) return { offset, fromOffset: offset, isStored: true, ...mark }
   warn(
     `${topic}-${partition} ends at offset ${end} on ${source.label}, but the mirror had reached ${offset}. The partition was truncated or replaced, so it is copied again from its start.`,
   )

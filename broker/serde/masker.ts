@@ -2,10 +2,17 @@
  * Masks sensitive parts of a text. Valid JSON stays valid. Values that match no rule do not change. Truncated JSON,
  * such as the preview of a record value, is also supported. Patterns use RE2, so every rule runs in linear time.
  */
+
 import { RE2JS } from 're2js'
-import { describeError } from '#broker/base/logger'
-import { AppError } from '#contract/errors'
-import type { MaskingRules } from '#contract/settings'
+import { isSecretSetting, replaceSecretParts } from '../base/config-secrets.ts'
+import { describeError } from '../base/logger.ts'
+import { DataError } from './model/data-error.ts'
+
+/** Names of fields, in which `*` stands for any text, and RE2 patterns of values. */
+export interface MaskerRules {
+  readonly fields: readonly string[]
+  readonly patterns: readonly string[]
+}
 
 /** The text that replaces a masked value. Its length is fixed, so it does not reveal the length of the value. */
 export const MASK = '••••'
@@ -16,14 +23,18 @@ const MAX_CACHED_NAMES = 10_000
 /** The default rule `*name` is for people. These headers of a dead letter name Java classes and a connector. */
 const CONNECT_NAME_HEADERS = /^__connect\.errors\.(exception\.class|class|connector)\.name$/
 
+/** A record of Connect's config topic. It has the passwords that every other view of a connector hides. */
+const CONNECTOR_CONFIG = /^\{\s*"properties"\s*:\s*\{/
+
+/** Applies masking rules. */
 export class Masker {
   readonly #fields: readonly string[]
   readonly #fieldNamePatterns: readonly RE2JS[]
   readonly #valuePatterns: readonly RE2JS[]
   readonly #isHiddenByName = new Map<string, boolean>()
 
-  /** @throws AppError with code `invalid-input` for an invalid pattern. */
-  constructor({ fields, patterns }: MaskingRules) {
+  /** @throws DataError for an invalid pattern. */
+  constructor({ fields, patterns }: MaskerRules) {
     this.#fields = fields
     this.#fieldNamePatterns = fields.map((field) =>
       compilePattern(
@@ -62,6 +73,12 @@ export class Masker {
     return this.#maskMatches(text.slice(0, jsonStart)) + this.#maskJson(text.slice(jsonStart))
   }
 
+  /** Binary data is hidden completely, because rules cannot find a field in it. */
+  maskBytes(bytes: Buffer): Buffer {
+    const text = bytes.toString()
+    return Buffer.from(/\uFFFD|[^\P{Cc}\t\n\r]/u.test(text) ? MASK : this.mask(text))
+  }
+
   #maskMatches(text: string): string {
     return this.#valuePatterns.reduce(
       (maskedText, pattern) =>
@@ -73,15 +90,18 @@ export class Masker {
   #maskJson(text: string): string {
     let maskedText = ''
     let lastString = ''
+    const isConfig = CONNECTOR_CONFIG.test(text)
     for (let start = 0, end = 0; start < text.length; start = end) {
       end = findTokenEnd(text, start)
       const token = text.slice(start, end)
-      if (token === ':' && this.hidesField(lastString)) {
+      if (token === ':' && (this.hidesField(lastString) || (isConfig && isSecretSetting(lastString)))) {
         end = findValueEnd(text, end)
         maskedText += `:"${MASK}"`
       } else if (token.startsWith('"')) {
         lastString = decodeJsonString(token)
-        const maskedContent = this.mask(lastString)
+        const maskedContent = this.mask(
+          isConfig ? replaceSecretParts(lastString, false, () => MASK) : lastString,
+        )
         maskedText += maskedContent === lastString ? token : JSON.stringify(maskedContent)
       } else {
         const maskedContent = PUNCTUATION.includes(token) ? token : this.#maskMatches(token)
@@ -135,7 +155,7 @@ function compilePattern(pattern: string): RE2JS {
   try {
     return RE2JS.compile(pattern)
   } catch (error) {
-    throw new AppError('invalid-input', `The pattern ${pattern} is invalid: ${describeError(error)}`, {
+    throw new DataError(`The pattern ${pattern} is invalid: ${describeError(error)}`, {
       cause: error,
     })
   }

@@ -1,0 +1,536 @@
+/**
+ * Puts a canary into each place for a secret and into masked fields, calls everything that reads, and looks for the
+ * canaries. Then it tries every change on a read-only connection. The lists come from the definitions of the methods,
+ * commands and tools, and a call that fails is named here, so that it cannot pass by returning nothing.
+ */
+
+import { once } from 'node:events'
+import fs from 'node:fs'
+import http from 'node:http'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import { z } from 'zod'
+import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { describeError, type Logger, silentLogger } from '#broker/base/logger'
+import { createTopic, readContents } from '#broker/ecosystem/connect/testing/mirror-fixture'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { contract } from '#contract'
+import { NO_CONNECTION_SECURITY, SecretName } from '#contract/connections'
+import { TopicSource } from '#contract/copy'
+import type { Area } from '#contract/define'
+import { MirrorSpec } from '#contract/mirror'
+import { openBackend } from '../cli/backend.ts'
+import { COMMANDS } from '../cli/commands.ts'
+import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
+import { TOOLS } from '../cli/mcp/server.ts'
+import type { App } from '../compose.ts'
+import { inParallel } from '../services/shared/runtime/in-parallel.ts'
+import { createCommandFixture } from '../testing/command-fixture.ts'
+import { sampleInput } from '../testing/sample-input.ts'
+
+vi.setConfig({ testTimeout: 10 * WAIT_TIMEOUT_MS, hookTimeout: 4 * WAIT_TIMEOUT_MS })
+
+/** `stored` is in the secret store, `plain` in the config of a worker, and `masked` in a record. Also in Base64. */
+const CANARY = /canary_[a-z]+_\w+|Y2FuYXJ5|NhbmFyeV|jYW5hcnl/gi
+const STORED_CANARY = /canary_stored_\w+/g
+
+const MAX_PARALLEL_COMMANDS = 3
+
+const METHODS = Object.entries<Area>(contract).flatMap(([area, methods]) =>
+  Object.entries(methods).map(([method, definition]) => ({
+    area,
+    method,
+    definition,
+    name: `${area}.${method}`,
+  })),
+)
+const ALL_COMMANDS = COMMANDS.flatMap((entry) =>
+  'commands' in entry
+    ? entry.commands.map((command) => ({ ...command, usage: `${entry.usage} ${command.usage}` }))
+    : entry,
+).map((command) => ({ ...command, name: command.usage.replace(/ [<[].*/, '') }))
+
+const PLUGIN = `export default { type: 'sink', name: 'Vault', version: '1', config: [{ name: 'sesame', type: 'PASSWORD', doc: '' }],
+  open(settings) { throw new TypeError('Refused: ' + Object.values(settings.config).join(' ')) } }`
+const RENAME = {
+  topics: 'cards',
+  'key.converter': 'StringConverter',
+  'value.converter': 'JsonConverter',
+  'value.converter.schemas.enable': 'false',
+  transforms: 'r',
+  'transforms.r.type': 'ReplaceField$Value',
+  'transforms.r.renames': 'iban:moved',
+}
+const SINK = { name: 'preview', 'connector.class': 'FileStreamSink', file: 'out.txt', ...RENAME }
+const SELECT = `SELECT *, UCASE(c.iban) AS loud, CAST(c.payer AS STRING), CAST(c.iban AS INT) AS broken
+  FROM cards c JOIN moved m WITHIN 1 HOUR ON c.k = m.k EMIT CHANGES`
+const SCHEMA = { type: 'AVRO', text: '"string"', references: [] }
+const YAML =
+  'apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata: {name: fresh}\nspec: {partitions: 1}\n'
+
+const fixture = createCommandFixture()
+const inFolder = (...names: string[]) => path.join(fixture.dataDirectory, ...names)
+const lifetime = new AbortController()
+const logLines: string[] = []
+const webServer = http.createServer((_, response) =>
+  response.end('kafka_server_replicamanager_leadercount 1\n'),
+)
+const script = (text: string) => ({ text, start: 0, end: text.length, startAt: 'earliest' })
+const readField = (result: string, name: string) => new RegExp(`"${name}":"([^"]+)`).exec(result)?.[1] ?? ''
+
+const values: Record<string, unknown> = {
+  connectionId: 'local',
+  sourceId: 'local',
+  targetId: 'local',
+  connection: 'local',
+  topic: 'cards',
+  name: 'cards',
+  names: ['cards'],
+  topics: ['cards'],
+  groupId: 'readers',
+  group: 'readers',
+  groupIds: ['readers'],
+  subject: 'notes',
+  subjects: ['notes'],
+  draft: SCHEMA,
+  connector: 'plain',
+  config: SINK,
+  brokerId: 1,
+  limit: 10,
+  recordCount: 1,
+  principal: 'User:reader',
+  resourceName: 'cards',
+  text: 'SELECT *, upper(iban) AS loud FROM cards',
+  query: 'SELECT upper(iban) AS loud FROM cards',
+  fromMs: Date.now(),
+  toMs: Date.now() + 3_600_000,
+  queryId: 'CTAS_TOTALS_1',
+}
+let app: App
+let client: KafkaClient
+let frozenId: string
+
+function toSecretConfig(kind: string) {
+  return {
+    'connector.class': 'Vault',
+    topics: 'cards',
+    'key.converter': 'StringConverter',
+    'value.converter': 'StringConverter',
+    sesame: `canary_${kind}_type`,
+    'db.password': `canary_${kind}_name`,
+    'a.url': `jdbc:oracle:thin:shop/canary_${kind}_oracle@db.invalid:1521/shop`,
+    'b.url': `https://shop:canary_${kind}_user@db.invalid/?sig=canary_${kind}_parameter`,
+    'connection.string': `AccountName=shop;AccountKey=canary_${kind}_azure`,
+    headers: `X-Auth-Token: canary_${kind}_header`,
+  }
+}
+
+/** Returns the result as JSON. A stream stays open, and is read until it ends or its items match `until`. */
+async function call(name: string, input: object = {}, until?: RegExp): Promise<string> {
+  const { area = '', method = '', definition } = METHODS.find((each) => each.name === name) ?? {}
+  const parsed = definition?.input.safeParse({ ...sampleInput(definition.input, values), ...input })
+  if (parsed?.success !== true) return `INVALID ${parsed?.error.message}`
+  const items: unknown[] = []
+  try {
+    const result = await Reflect.get(app.services, area)[method](parsed.data, { signal: lifetime.signal })
+    if (definition?.kind !== 'stream') return JSON.stringify(result)
+    const iterator: AsyncIterator<unknown> = result[Symbol.asyncIterator]()
+    for (let next = await iterator.next(); !next.done; next = await iterator.next())
+      if (items.push(next.value) && until?.test(JSON.stringify(next.value))) break
+    return JSON.stringify(items)
+  } catch (error) {
+    return `FAILED ${describeError(error)} ${JSON.stringify(items)}`
+  }
+}
+
+async function prepare(...args: Parameters<typeof call>): Promise<string> {
+  const result = await call(...args)
+  expect(result).not.toMatch(/^(FAILED|INVALID)|"(error|problem)":["{]/)
+  return result
+}
+
+async function callTool(name: string, input: object = {}): Promise<string> {
+  const tool = TOOLS.find((each) => each.name === name)
+  const backend = await openBackend(fixture.dataDirectory, 'read')
+  onTestFinished(async () => void (await backend.close()))
+  try {
+    const context = { backend, clusters: new ScratchClusters(), signal: lifetime.signal }
+    return JSON.stringify(
+      await tool?.run(
+        tool.input.parse({
+          ...sampleInput(tool.input, { ...values, schema: '"string"', to: 'earliest' }),
+          ...input,
+        }),
+        context,
+      ),
+    )
+  } catch (error) {
+    return `FAILED ${describeError(error)}`
+  }
+}
+
+/** `lines` has the arguments of the commands whose placeholders are not in `values`. */
+async function runCommands(
+  commands: typeof ALL_COMMANDS,
+  lines: Readonly<Record<string, readonly string[]>>,
+  connection: string,
+) {
+  const results: Record<string, string> = {}
+  await inParallel(commands, MAX_PARALLEL_COMMANDS, async ({ name, usage, flags }) => {
+    const args =
+      lines[name] ??
+      [...usage.matchAll(/<(\w+)/g)].map(([, key = '']) => (key in values ? String(values[key]) : '1'))
+    const options = [
+      ...('connection' in flags ? ['-c', connection] : []),
+      ...('yes' in flags ? ['--yes'] : []),
+    ]
+    const { status, stdout, stderr } = await fixture.run([...name.split(' '), ...args, ...options], 'a line')
+    results[name] = `${status === 0 ? '' : 'FAILED '}${stderr}${stdout}`
+  })
+  return results
+}
+
+function expectNoCanary(results: Readonly<Record<string, string>>, pattern = CANARY): void {
+  expect
+    .soft(
+      Object.entries(results).flatMap(([name, text]) =>
+        [...new Set(text.match(pattern))].map((found) => `${name}: ${found}`),
+      ),
+    )
+    .toEqual([])
+}
+
+/** Expects that only the named results pass the test, each for the given reason. */
+function expectOnly(
+  results: Readonly<Record<string, string>>,
+  pattern: RegExp,
+  reasons: Readonly<Record<string, string>>,
+): void {
+  const found = Object.entries(results).flatMap(([name, text]) =>
+    pattern.test(text) ? [[name, text.replaceAll(/\s+/g, ' ').slice(0, 300)]] : [],
+  )
+  expect
+    .soft(Object.fromEntries(found))
+    .toEqual(
+      Object.fromEntries(
+        Object.entries(reasons).map(([name, reason]) => [name, expect.stringContaining(reason)]),
+      ),
+    )
+}
+
+beforeAll(async () => {
+  const log = (...parts: unknown[]) => void logLines.push(JSON.stringify(parts))
+  const logger: Logger = {
+    ...silentLogger,
+    debug: log,
+    info: log,
+    warn: log,
+    error: log,
+    child: () => logger,
+  }
+  fs.mkdirSync(inFolder('connect', 'plugins'), { recursive: true })
+  fs.mkdirSync(inFolder('exports'))
+  const files = {
+    'connect/plugins/vault.mjs': PLUGIN,
+    'sink.json': JSON.stringify(SINK),
+    'a.avsc': '"string"',
+    'a.yaml': YAML,
+    'a.csv': 'a,b\n1,2\n',
+  }
+  for (const [name, text] of Object.entries(files)) fs.writeFileSync(inFolder(name), text)
+  app = await fixture.startApp(logger)
+  await app.startLocalCluster()
+  const profiles = await prepare('connections.list')
+  const bootstrapServers = readField(profiles, 'bootstrapServers')
+  client = new KafkaClient({ bootstrapServers: [bootstrapServers], clientId: 'test', runtime: systemRuntime })
+  await createTopic(client, 'cards')
+  await client.producer().send({
+    topic: 'cards',
+    key: Buffer.from('k'),
+    value: Buffer.from(
+      '{"id":"visible","iban":"canary_masked_field","payer":{"iban":"canary_masked_nested"}}',
+    ),
+    headers: [{ key: 'authorization', value: Buffer.from('canary_masked_header') }],
+  })
+  await client.admin.alterGroupOffsets('readers', [{ topic: 'cards', partition: 0, offset: 0 }])
+  const connectUrls = readField(await prepare('connect.list'), 'url')
+  const secrets = Object.fromEntries(SecretName.options.map((name) => [name, `canary_stored_${name}`]))
+  const security = { ...NO_CONNECTION_SECURITY, connectUrls, connectUsername: 'u', registryUsername: 'u' }
+  const profile = {
+    name: 'Frozen',
+    guard: 'readOnly',
+    bootstrapServers,
+    schemaRegistry: readField(profiles, 'schemaRegistry'),
+    security,
+    secrets,
+  }
+  frozenId = readField(await prepare('connections.save', profile), 'id')
+  await prepare('settings.update', {
+    isMasking: true,
+    assistantAccess: { local: 'read', [frozenId]: 'change' },
+  })
+  await fetch(`${connectUrls}/connectors/plain/config`, {
+    method: 'PUT',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(toSecretConfig('plain')),
+  })
+  const changes = [
+    { type: 'saveConnector', connector: 'stored', config: toSecretConfig('stored') },
+    { type: 'setPassword', user: 'reader', mechanism: 'SCRAM-SHA-512', password: 'canary_stored_scram' },
+    { type: 'registerSchema', subject: 'notes', schema: SCHEMA },
+  ]
+  await prepare('changes.apply', { changes: changes.map((change) => ({ change })) })
+  await call('changes.stage', {
+    changes: [...changes, { type: 'saveConnector', connector: 'plain', config: SINK }],
+  })
+  await once(webServer.listen(0, '127.0.0.1'), 'listening')
+  const url = `http://127.0.0.1:${z.object({ port: z.number() }).parse(webServer.address()).port}`
+  await prepare('metrics.setWebhook', { url: `${url}/canary_stored_webhook` })
+  await prepare(
+    'ksql.execute',
+    script(`
+    CREATE STREAM cards (k STRING KEY, id STRING, iban STRING, payer STRUCT<iban STRING>, h ARRAY<STRUCT<key STRING, value BYTES>> HEADERS)
+      WITH (KAFKA_TOPIC='cards', VALUE_FORMAT='JSON');
+    CREATE STREAM moved AS SELECT k, LCASE(iban) AS account, CAST(iban AS INT) AS n FROM cards;
+    CREATE TABLE totals AS SELECT account AS who, COUNT(*) AS total FROM moved GROUP BY account;`),
+  )
+  await vi.waitUntil(async () => (await readContents(client, 'TOTALS')).length > 0, WAIT_TIMEOUT_MS)
+  await vi.waitUntil(async () => (await call('connect.describe')).includes('Refused: '), WAIT_TIMEOUT_MS)
+  Object.assign(values, {
+    bootstrapServers,
+    changes,
+    queryId: /CTAS_\w+/.exec(await call('ksql.catalog'))?.[0],
+  })
+})
+
+afterAll(async () => {
+  lifetime.abort()
+  webServer.close()
+  await client.close()
+  await app.dispose()
+  fixture.remove()
+})
+
+it('shows no canary in any query or stream', async () => {
+  const dryRun = { text: `${SELECT};`, recordCount: 10 }
+  const runId = readField(await call('streamDebug.dryRun', dryRun, /"ready"/), 'runId')
+  values['runId'] = readField(await prepare('sql.run'), 'id')
+  const copy = {
+    source: sampleInput(TopicSource, values),
+    rules: [{ action: 'script', source: 'value.moved = value.iban' }],
+  }
+  const exported = await prepare('copy.export', {
+    ...copy,
+    target: { type: 'file', format: 'ndjson', path: inFolder('exports') },
+  })
+  await prepare('copy.watch', {}, /"state":"(done|failed)"/)
+  await prepare('sql.export', { format: 'csv', file: inFolder('exports', 'result.csv') })
+  await prepare('connections.export', { folder: inFolder('exports'), passphrase: 'a long passphrase' })
+  const store = /"stores":\[\{"name":"([^"]+)/.exec(await call('streamDebug.query'))?.[1]
+  const select = script(`${SELECT} LIMIT 1;`)
+  const source = await startCluster({ brokers: 1, profile: 'fast' })
+  onTestFinished(() => source.stop())
+  const sourceId = readField(
+    await prepare('connections.save', { name: 'Source', bootstrapServers: source.bootstrap }),
+    'id',
+  )
+  const settings = 'source.cluster.basic.auth.user.info=u:canary_stored_mirror'
+  const spec = {
+    ...sampleInput(MirrorSpec, values),
+    name: 'm',
+    sourceId,
+    sourceAlias: 'a',
+    topics: '',
+    readsSourceOnly: true,
+    settings,
+  }
+  const mirror = { connector: readField(await call('mirror.create', spec), 'connector') }
+  onTestFinished(async () => void (await prepare('connections.remove', { connectionId: sourceId })))
+  const inputs: Record<string, object> = {
+    'mirror.plan': { spec },
+    ...Object.fromEntries(
+      ['describe', 'status', 'verify', 'drill'].map((name) => [`mirror.${name}`, mirror]),
+    ),
+    'connections.test': { id: frozenId },
+    'copy.plan': { ...copy, target: { type: 'topic', connectionId: 'local', topic: 'fresh' } },
+    'copy.get': { id: readField(exported, 'id') },
+    'metrics.names': { metric: 'event_loop_delay' },
+    'schemas.compare': { from: 1, to: 1 },
+    'copy.schema': { id: 1 },
+    'flow.trace': { value: 'k' },
+    'ksql.read': select,
+    'ksql.check': select,
+    'ksql.translate': select,
+    'streamDebug.dryRun': dryRun,
+    'streamDebug.state': { subject: { queryId: values['queryId'] }, store },
+    'streamDebug.item': { runId, index: 1 },
+    'streamDebug.test': { runId, index: 1 },
+    'configFiles.compare': { sourceId: frozenId },
+    'configFiles.open': { path: inFolder('a.yaml') },
+    'configFiles.plan': {
+      files: [{ name: 'a.yaml', text: YAML }],
+      prune: [{ kind: 'connector', pattern: '*' }],
+    },
+    'connect.readConfig': { text: JSON.stringify(SINK) },
+  }
+  const results: Record<string, string> = {}
+  for (const { name } of METHODS.filter(({ definition }) => definition.kind !== 'mutation')) {
+    const isEndless = /\.(watch\w*|logs|map|events|waiting|plan)$/.test(name)
+    results[name] = await call(name, inputs[name], isEndless ? /./ : /"type":"ready"/)
+  }
+  expectNoCanary(results)
+  expectOnly(results, /^(FAILED|INVALID)/, {
+    'localCluster.adminPassword': 'not secured',
+    'producing.describeSchema': 'not found',
+    'metrics.searchMBeans': 'no metrics endpoint',
+    'metrics.readMBean': 'no metrics endpoint',
+    'ksql.jobs': 'no ksqlDB server',
+    'streamDebug.miss': 'drops',
+    'sql.planProduce': 'masked values',
+    'acls.matrix': 'no authorizer',
+    'acls.checkAccess': 'no authorizer',
+  })
+  for (const name of [
+    'messages.scan',
+    'messages.get',
+    'sql.rows',
+    'ksql.read',
+    'streamDebug.item',
+    'connect.preview',
+    'copy.plan',
+  ])
+    expect.soft(results[name], name).toContain('visible')
+})
+
+it('shows no canary to an assistant, and lets no filter find one', async () => {
+  await prepare('settings.update', { isMasking: false })
+  onTestFinished(async () => void (await prepare('settings.update', { isMasking: true })))
+  expect(await call('messages.get')).toContain('canary_masked_field')
+  const results: Record<string, string> = {}
+  for (const { name } of TOOLS.filter(({ effect }) => effect === 'read'))
+    results[name] = await callTool(name, name === 'preview_connector' ? { settings: RENAME } : {})
+  expectNoCanary(results)
+  expectOnly(results, /^FAILED/, { list_acls: 'no authorizer' })
+  const search = (filter: string) => callTool('search_records', { filters: [filter] })
+  expect(await search('id = visible')).toContain('visible')
+  for (const filter of ['canary', 'iban ~ ^can', 'header authorization ~ ^can'])
+    expect(await search(filter)).toContain('"records":[]')
+  // A record does not tell the types of its plugin.
+  expect(new Set((await callTool('search_records', { topic: 'connect-configs' })).match(CANARY))).toEqual(
+    new Set(['canary_plain_type']),
+  )
+})
+
+it('shows no canary in any reading command', async () => {
+  const others = ['app', 'cluster', 'mcp', 'completion', 'ksql test', 'ksql serve', 'connections add']
+  const commands = ALL_COMMANDS.filter(
+    ({ name, flags }) => name === 'ksql run' || !('confirm' in flags || others.includes(name)),
+  )
+  const results = await runCommands(
+    commands,
+    {
+      'export-records': ['cards', 'exports/cards.csv'],
+      'schemas check': ['notes', 'a.avsc'],
+      'connectors describe': ['plain', '--trace'],
+      'connectors preview': ['sink.json'],
+      'acls check': ['--principal', 'User:reader', '--operation', 'read', '--topic', 'cards'],
+      'ksql run': ['SELECT * FROM totals;'],
+      'connections test': ['Frozen'],
+      plan: ['a.yaml'],
+      compare: ['Frozen', 'local'],
+    },
+    'local',
+  )
+  expectNoCanary(results)
+  expectOnly(results, /^FAILED/, {
+    'acls list': 'no authorizer',
+    'balancer check-stop': 'not safe',
+  })
+})
+
+it('writes no canary to the log or an export, and no stored secret to a file or a topic', async () => {
+  const readFiles = (folder: string) =>
+    Object.fromEntries(
+      fs
+        .readdirSync(folder, { recursive: true, withFileTypes: true })
+        .filter((entry) => entry.isFile() && !/(\.tmp|index)$/.test(entry.name))
+        .map((entry) => path.join(entry.parentPath, entry.name))
+        .map((file) => [file, fs.readFileSync(file, 'latin1')]),
+    )
+  expectNoCanary({ ...readFiles(inFolder('exports')), log: logLines.join() })
+  const contents = readFiles(inFolder())
+  for (const topic of (await client.metadata({ fresh: true })).topics.keys())
+    contents[topic] = (await readContents(client, topic)).join()
+  expectNoCanary(contents, STORED_CANARY)
+})
+
+it('changes nothing through a read-only connection', async () => {
+  const readCluster = async () => [
+    await prepare('configFiles.export'),
+    [...(await client.metadata({ fresh: true })).topics.keys()].sort(),
+    await readContents(client, 'cards'),
+    await client.admin.listGroupOffsets(['readers']),
+  ]
+  await prepare('changes.apply', {
+    changes: [{ change: { type: 'connectorState', connector: 'plain', state: 'STOPPED' } }],
+  })
+  const before = await readCluster()
+  const results: Record<string, string> = {}
+  const inputs: Record<string, object> = {
+    'mirror.create': { topics: 'cards' },
+    'changes.apply': { changes: [{ change: { type: 'deleteTopic', topic: 'cards' } }] },
+  }
+  for (const { name, definition } of METHODS) {
+    // A method with a label changes a cluster, whatever effect it declares.
+    const isChange =
+      definition.kind === 'mutation' &&
+      (definition.effect !== 'local-setting' || definition.label !== undefined)
+    if (isChange)
+      results[name] = await call(name, { ...inputs[name], connectionId: frozenId, confirmation: 'Frozen' })
+  }
+  results['ksql.read'] = await call('ksql.read', {
+    connectionId: frozenId,
+    ...script("CREATE STREAM s (a INT) WITH (KAFKA_TOPIC='fresh', PARTITIONS=1, VALUE_FORMAT='JSON');"),
+  })
+  for (const { name } of TOOLS.filter(({ effect, name }) => effect !== 'read' && name !== 'start_cluster'))
+    results[name] = await callTool(name, { connection: 'Frozen' })
+  // The commands that run a service are in `unattended-work.integration.test.ts`. Those for ACLs, roles and the balancer
+  // have no plan on one broker without an authorizer; the mutations that they send are tried above.
+  const commands = ALL_COMMANDS.filter(
+    ({ name, flags }) =>
+      'confirm' in flags &&
+      ('connection' in flags || name === 'promote') &&
+      !/^(acls|roles|balancer) /.test(name),
+  )
+  Object.assign(
+    results,
+    await runCommands(
+      commands,
+      {
+        'topics create': ['fresh'],
+        'topics alter': ['cards', '--partitions', '2'],
+        copy: ['cards', 'fresh'],
+        import: ['a.csv', 'cards'],
+        'groups reset': ['readers', '--to', 'latest'],
+        'schemas register': ['fresh', 'a.avsc'],
+        'schemas compatibility': ['notes', 'NONE'],
+        'connectors create': ['sink.json'],
+        'connectors apply': ['sink.json'],
+        'connectors set-offset': ['plain', '{}', '{}'],
+        'ksql run': [
+          "CREATE STREAM s (a INT) WITH (KAFKA_TOPIC='cards', VALUE_FORMAT='JSON'); DROP STREAM s DELETE TOPIC;",
+        ],
+        apply: ['a.yaml'],
+        promote: ['local', 'Frozen'],
+      },
+      'Frozen',
+    ),
+  )
+  expectNoCanary(results)
+  expectOnly(results, /^(?!.*(read-only|may only read))/s, {
+    stop_cluster: 'not a throw-away cluster',
+    promote: 'nothing to promote',
+    undo: 'no change to undo',
+  })
+  expect(await readCluster()).toEqual(before)
+})

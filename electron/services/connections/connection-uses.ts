@@ -1,0 +1,128 @@
+/** Lists the work that Loupe does with a connection, and stops it before the connection or its cluster is deleted. */
+import { type Clock, delay } from '#broker/base/clock'
+import type { AppServices } from '#contract'
+import { AppError } from '#contract/errors'
+import { listServers } from '#contract/logic/list-servers'
+import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
+import type { Connections } from './connections-service.ts'
+
+/** A job needs its connection to end cleanly, but a cluster that is down must not block the deletion. */
+const MAX_STOP_POLLS = 150
+const STOP_POLL_MS = 100
+const WORKER_TIMEOUT_MS = 30_000
+
+type Mirror = Awaited<ReturnType<AppServices['mirror']['list']>>[number]
+
+interface Use {
+  readonly title: string
+  readonly stop: () => unknown
+}
+
+interface Parts {
+  readonly connections: Connections
+  readonly jobs: {
+    listRunning(): readonly {
+      id: string
+      title: string
+      connectionId: ConnectionId
+      copyId?: string | undefined
+    }[]
+    cancel(id: string): void
+  }
+  readonly copies: { listUses(id: ConnectionId): readonly (Use & { readonly id: string })[] }
+  readonly ksqlServers: { isRunningFor(id: ConnectionId): boolean }
+  readonly clock: Clock
+  readonly services: () => Pick<AppServices, 'mirror' | 'changes'>
+  /** The local clusters whose Connect runs. A mirror on another worker does not depend on Loupe. */
+  readonly listWorkerIds: () => readonly ConnectionId[]
+  /** A stopped local cluster has a port, but no address. */
+  readonly localPortOf: (id: ConnectionId) => number | undefined
+}
+
+export class ConnectionUses {
+  readonly #parts: Parts
+
+  constructor(parts: Parts) {
+    this.#parts = parts
+  }
+
+  get methods(): Pick<AppServices['connections'], 'uses' | 'remove'> {
+    return {
+      uses: async ({ connectionId }) => (await this.#list(connectionId)).map(({ title }) => title),
+      remove: async (input, context) => {
+        if (!isLocalId(input.connectionId)) await this.stop(input.connectionId)
+        return this.#parts.connections.service.remove(input, context)
+      },
+    }
+  }
+
+  /** @throws AppError if something cannot be stopped. */
+  async stop(id: ConnectionId): Promise<void> {
+    const { jobs, copies, clock } = this.#parts
+    const copyIds = copies.listUses(id).map((copy) => copy.id)
+    for (const use of await this.#list(id)) await use.stop()
+    const isBusy = () =>
+      jobs
+        .listRunning()
+        .some(
+          ({ connectionId, copyId = '' }) => withoutVariant(connectionId) === id || copyIds.includes(copyId),
+        )
+    for (let pollCount = 0; pollCount < MAX_STOP_POLLS && isBusy(); pollCount += 1)
+      await delay(clock, STOP_POLL_MS)
+  }
+
+  async #list(id: ConnectionId): Promise<Use[]> {
+    const { jobs, copies, ksqlServers } = this.#parts
+    return [
+      ...(await this.#listMirrors(id)),
+      ...copies.listUses(id),
+      ...jobs
+        .listRunning()
+        .filter(({ connectionId, copyId }) => copyId === undefined && withoutVariant(connectionId) === id)
+        .map((job) => ({ title: job.title, stop: () => jobs.cancel(job.id) })),
+      // The server stops when it learns that its connection is gone.
+      ...(ksqlServers.isRunningFor(id) ? [{ title: 'Streaming SQL in this app', stop: () => {} }] : []),
+    ]
+  }
+
+  async #listMirrors(id: ConnectionId): Promise<Use[]> {
+    const { connections, services, listWorkerIds, localPortOf } = this.#parts
+    const servers = listServers(connections.profileOf(id).bootstrapServers || `localhost:${localPortOf(id)}`)
+    const isAffected = ({ source, target }: Mirror) =>
+      [source, target].some((side) =>
+        listServers(side.bootstrapServers).some((server) => servers.includes(server)),
+      )
+    const lists = listWorkerIds().map(async (connectionId) => {
+      const isOwn = connectionId === id
+      const mirrors = await services()
+        .mirror.list({ connectionId }, { signal: AbortSignal.timeout(WORKER_TIMEOUT_MS) })
+        // A worker ends with its own cluster, even if it does not answer.
+        .catch((error: unknown) => (isOwn ? [] : Promise.reject(error)))
+      return mirrors
+        .filter(
+          (mirror) =>
+            (isOwn || isAffected(mirror)) && mirror.connectors.some(({ state }) => state !== 'STOPPED'),
+        )
+        .map((mirror) => ({
+          title: `Mirror ${mirror.name} on ${connections.profileOf(connectionId).name}`,
+          stop: () => isOwn || this.#stopMirror(connectionId, mirror),
+        }))
+    })
+    return (await Promise.all(lists)).flat()
+  }
+
+  async #stopMirror(connectionId: ConnectionId, { name, connectors }: Mirror): Promise<void> {
+    const changes = connectors.map(({ name: connector }) => ({
+      change: { type: 'connectorState', connector, state: 'STOPPED' } as const,
+    }))
+    const results = await this.#parts
+      .services()
+      .changes.apply({ connectionId, changes }, { signal: new AbortController().signal })
+    const error = results.find((result) => result.error !== null)?.error
+    if (error)
+      throw new AppError(
+        'invalid-input',
+        `Nothing was deleted, because the mirror ${name} cannot be stopped. ${error}`,
+      )
+  }
+}

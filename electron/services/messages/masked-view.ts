@@ -1,0 +1,30 @@
+import { MASK, type Masker } from '#broker/serde/masker'
+import { RecordView } from '#broker/wire/record'
+
+/** A record as the filters of an assistant see it. It contains no byte of a hidden value. */
+export class MaskedView extends RecordView {
+  readonly #headers: ReturnType<RecordView['headers']>
+
+  constructor(record: RecordView, masker: Masker) {
+    super()
+    const mask = (bytes: Buffer | null) => bytes && masker.maskBytes(bytes)
+    const key = mask(record.key())
+    const value = mask(record.value())
+    this.copyFrom(record)
+    this.bytes = Buffer.concat([key, value].filter((part) => part !== null))
+    this.keyStart = key === null ? -1 : 0
+    this.keyEnd = key?.length ?? -1
+    this.valueStart = value === null ? -1 : (key?.length ?? 0)
+    this.valueEnd = value === null ? -1 : this.bytes.length
+    this.headersStart = this.bytes.length
+    this.end = this.bytes.length
+    this.#headers = record.headers().map((header) => ({
+      key: header.key,
+      value: masker.hidesHeader(header.key) ? Buffer.from(MASK) : mask(header.value),
+    }))
+  }
+
+  override headers(): ReturnType<RecordView['headers']> {
+    return this.#headers
+  }
+}
