@@ -29,6 +29,9 @@ class Shell {
   #newestEntry: string | undefined
   #running: AbortController | null = null
   #isClosed = false
+  /** Lines that were pasted or typed ahead, and how many of them are left out because a statement before them failed. */
+  #waitingCount = 0
+  #discardCount = 0
 
   constructor(call: KsqlCall) {
     this.#call = call
@@ -48,6 +51,7 @@ class Shell {
     // The history gets whole statements instead of lines and answers.
     this.#lines.on('history', (entries) => entries[0] === this.#newestEntry || entries.shift())
     this.#newestEntry = this.#history[0]
+    this.#lines.on('line', () => (this.#waitingCount += 1))
     this.#lines.on('SIGINT', () => this.#interrupt())
     this.#lines.on('close', () => (this.#isClosed = true))
   }
@@ -58,6 +62,12 @@ class Shell {
       this.#lines.question(question, { signal: this.#running?.signal ?? terminal.signal }).catch(() => '')
     this.#prompt()
     for await (const line of this.#lines) {
+      this.#waitingCount -= 1
+      if (this.#discardCount > 0) {
+        this.#discardCount -= 1
+        this.#prompt()
+        continue
+      }
       const word = this.#pendingText === '' ? /^\s*(\w+)\s*;?\s*$/.exec(line)?.[1]?.toLowerCase() : undefined
       if (word === 'exit' || word === 'quit') break
       if (word === 'help') terminal.note(HELP)
@@ -84,6 +94,8 @@ class Shell {
       }
     } catch (error) {
       call.terminal.note(signal.aborted ? 'Stopped.' : describeError(error))
+      this.#discardCount = this.#waitingCount
+      if (this.#discardCount > 0) call.terminal.note('The lines after this statement were not run.')
     }
     this.#running = null
   }
@@ -128,7 +140,7 @@ class Shell {
   }
 
   #prompt(): void {
-    if (this.#isClosed) return
+    if (this.#isClosed || this.#waitingCount > 0) return
     this.#lines.setPrompt(this.#pendingText === '' ? 'ksql> ' : '   -> ')
     this.#lines.prompt(true)
   }
