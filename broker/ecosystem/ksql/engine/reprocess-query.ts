@@ -6,6 +6,7 @@ import { KsqlError } from '../types/ksql-error.ts'
 import type { CatalogReader, PersistentQuery } from './catalog.ts'
 import type { CatalogChange } from './command.ts'
 import type { StatementContext, StatementEffect } from './statement-effect.ts'
+import { findCachedWriters, WITHOUT_CACHE } from './table-history.ts'
 
 /** @throws KsqlError */
 export async function reprocessQuery(
@@ -56,25 +57,31 @@ function findDependents(catalog: CatalogReader, first: PersistentQuery) {
   return { queries: [...catalog.queries.values()].filter((query) => queries.has(query)), topics: [...topics] }
 }
 
-/** After partitions were added, a key is in two of them. The sides of a join can also have different partitioners. */
+/** A key can be in two partitions, as after partitions were added. The sides of a join can also have different partitioners. */
 async function settingsFor(
   query: PersistentQuery,
   { catalog, environment, topics }: StatementContext & { readonly topics: readonly string[] },
 ): Promise<Properties> {
   if (query.plan === null) throw new KsqlError(`The query ${query.id} cannot run: ${query.planError}`)
   let partitionCount = 0
-  let mayBeMisplaced = query.sources.length > 1
   for (const source of query.sources.flatMap((name) => catalog.sources.get(name) ?? [])) {
     const facts = topics.includes(source.topic) ? source : await environment.describeTopic(source.topic)
     if (facts === null)
       throw new KsqlError(`The topic ${source.topic}, which ${query.id} reads, does not exist.`)
     partitionCount = Math.max(partitionCount, facts.partitionCount)
-    mayBeMisplaced ||= facts.partitionCount !== source.partitionCount
   }
-  const hasState = query.plan.topology.describe().stores.length > 0
+  const reliesOnPartitioning = query.plan.topology.layout.subtopologies.some(
+    ({ nodes, sourceTopics }) =>
+      sourceTopics.some(({ isInternal }) => !isInternal) && nodes.some(({ stores }) => stores.length > 0),
+  )
+  const mayBeMisplaced = query.sources.length > 1 || (reliesOnPartitioning && partitionCount > 1)
+  const isLookedUp = [...catalog.queries.values()].some(({ sources, plan }) =>
+    findCachedWriters(catalog, sources, plan?.topology).includes(query),
+  )
   return {
     ...query.properties,
     'auto.offset.reset': 'earliest',
-    ...(hasState && mayBeMisplaced && { [REPARTITION_SETTING]: partitionCount }),
+    ...(isLookedUp && topics.length > 0 && WITHOUT_CACHE),
+    ...(mayBeMisplaced && { [REPARTITION_SETTING]: partitionCount }),
   }
 }

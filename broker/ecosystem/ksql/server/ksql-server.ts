@@ -104,6 +104,7 @@ export class KsqlServer {
       prefix: `_loupe-ksql-${serviceId}-`,
       replicationFactor: () => topics.defaultReplicationFactor(),
       log: this.processingLog,
+      catalog: () => this.#engine.catalog,
       createTopics: async ({ id, plan }) => {
         if (plan?.topology.describe().sourceTopics.includes(this.logTopic))
           await this.processingLog?.createTopic()

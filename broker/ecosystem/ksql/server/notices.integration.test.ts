@@ -110,6 +110,26 @@ it('warns of a joined topic with another partitioner, and repairs the join', asy
   expect(await select('SELECT n FROM pairs;')).toBe('[21]')
 })
 
+it('warns of a joined table that lacks versions of its rows, and writes them all', async () => {
+  const insert = (name: string, times: number[]) =>
+    times
+      .map(
+        (n) => `INSERT INTO ${name} (ROWTIME, k, n) VALUES (${Date.now() - 100_000 + n * 1_000}, 'a', ${n});`,
+      )
+      .join('')
+  const tableId =
+    await create(`${declare('quotes')} ${declare('trades')} ${insert('quotes', [1, 3, 5])} ${insert('trades', [2, 4, 6])}
+    CREATE TABLE prices AS SELECT k, LATEST_BY_OFFSET(n) AS price FROM quotes GROUP BY k;`)
+  const id = await create(
+    'CREATE STREAM priced AS SELECT t.k, n, price FROM trades t JOIN prices p ON t.k = p.k;',
+  )
+  const repair = `REPROCESS ${tableId} DELETE TOPIC`
+  expect(await ksql(`EXPLAIN ${id};`)).toContain(repair)
+  await ksql(`${repair};`)
+  expect(await select('SELECT n, price FROM priced;')).toBe('[2,1] [4,3] [6,5]')
+  expect(await ksql(`EXPLAIN ${id};`)).not.toContain(repair)
+})
+
 it('sends final counts from the cache, each row in its own frame', async () => {
   await ksql(declare('votes'))
   for (const n of [1, 1, 1, 2, 2]) await send('votes', 0, n)

@@ -1,9 +1,10 @@
 /** Starts a push query or a pull query. */
 import type { CatalogReader, TablePullPlan } from '../engine/index.ts'
+import { findCachedWriters } from '../engine/table-history.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { KsqlServer } from './ksql-server.ts'
 import { ErrorTally } from './processing-log.ts'
-import { describeLosses } from './query-notices.ts'
+import { describeCachedWriter, describeLosses } from './query-notices.ts'
 import { readNumber, toRunOptions } from './query-settings.ts'
 import { MAX_BATCH_ROWS, type ResultRow, type RowSource } from './row-source.ts'
 import { runTopology, type Selection, WaitingRows } from './transient-query.ts'
@@ -61,7 +62,12 @@ export async function openSelect(server: KsqlServer, selection: Selection): Prom
     waiting,
     id: `${onlyFollows ? 'SCALABLE_PUSH_QUERY' : 'transient'}_${number}`,
   })
-  return { ...source, warnings: () => [...source.warnings(), ...upstreamWarnings()] }
+  const cachedWriters =
+    toRunOptions(properties).startAt === 'earliest'
+      ? findCachedWriters(catalog, plan.sourceNames, plan.topology)
+      : []
+  const cacheWarnings = cachedWriters.map((writer) => describeCachedWriter(writer, 'push'))
+  return { ...source, warnings: () => [...source.warnings(), ...cacheWarnings, ...upstreamWarnings()] }
 }
 
 /** Returns the queries that fill these sources, also indirectly. Each comes after those that feed it. */

@@ -8,11 +8,12 @@ import { type RunnerOptions, StreamsRunner } from '../../streams/index.ts'
 import { QueryMap } from '../debug/query-map.ts'
 import { QueryWatch, SAMPLE_INTERVAL_MS } from '../debug/query-watch.ts'
 import type { StopReason } from '../engine/engine-environment.ts'
-import type { PersistentQuery } from '../engine/index.ts'
+import type { CatalogReader, PersistentQuery } from '../engine/index.ts'
+import { findCachedWriters } from '../engine/table-history.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { ProcessingLog } from './processing-log.ts'
 import { ErrorTally } from './processing-log.ts'
-import { describeFailure, hasMisplacedKeys, toNotices } from './query-notices.ts'
+import { describeCachedWriter, describeFailure, hasMisplacedKeys, toNotices } from './query-notices.ts'
 import { toRunOptions } from './query-settings.ts'
 
 const POLL_INTERVAL_MS = 20
@@ -30,6 +31,7 @@ export interface QueryParts
   readonly isReadOnly: boolean
   readonly replicationFactor: () => Promise<number>
   readonly log: ProcessingLog | null
+  readonly catalog: () => CatalogReader
   readonly createTopics: (query: PersistentQuery) => Promise<void>
 }
 
@@ -176,7 +178,7 @@ export class PersistentQueries {
     return this.#runs.get(id)
   }
 
-  statusOf({ id, planError, isBeingReset }: PersistentQuery) {
+  statusOf({ id, plan, planError, isBeingReset, sources, properties }: PersistentQuery) {
     const obstacle = isBeingReset ? `Its state is only partly deleted. Run REPROCESS ${id} again.` : planError
     const run = this.#runs.get(id)
     const runner = run?.runner ?? null
@@ -186,7 +188,12 @@ export class PersistentQueries {
       const count = metrics.producedCount
       run.rate = { atMs, count, perSec: ((count - run.rate.count) * 1_000) / (atMs - run.rate.atMs) }
     }
-    const { isReadOnly } = this.#parts
+    const { isReadOnly, catalog } = this.#parts
+    const notices = toNotices(metrics)
+    const cachedWriters =
+      toRunOptions(properties).startAt === 'earliest'
+        ? findCachedWriters(catalog(), sources, plan?.topology)
+        : []
     const isActive = runner?.state === 'running' || runner?.state === 'paused'
     return {
       state: obstacle !== null ? 'failed' : STATES[runner?.state ?? (isReadOnly ? 'stopped' : 'created')],
@@ -198,7 +205,11 @@ export class PersistentQueries {
       recordsPerSec: isActive ? (run?.rate.perSec ?? null) : null,
       lagRecords: isActive ? (metrics?.lagRecords ?? null) : null,
       stateBytes: isActive ? (metrics?.stateBytes ?? null) : null,
-      ...toNotices(metrics),
+      ...notices,
+      warnings: [
+        ...notices.warnings,
+        ...cachedWriters.map((writer) => describeCachedWriter(writer, 'persistent')),
+      ],
       needsReprocessing:
         isBeingReset || runner?.error?.code === 'not-co-partitioned' || hasMisplacedKeys(metrics),
       errorCount: run?.errors.errorCount ?? 0,

@@ -1,11 +1,12 @@
 /** Says why the result of a query can be incomplete, in the words of streaming SQL. */
 import type { RunMetrics, StreamsError } from '../../streams/index.ts'
+import type { PersistentQuery } from '../engine/index.ts'
 import { REPARTITION_SETTING } from '../plan/plan-source.ts'
 
 /** Counts start when the query does. */
 export type QueryNotices = Pick<RunMetrics, 'lateCount' | 'skippedCount' | 'warnings' | 'awaitedPartitions'>
 
-const isAboutPartitioner = (warning: string) => warning.includes('murmur2')
+const isAboutPartitioner = (warning: string) => warning.startsWith('The keys of ')
 
 /** A query that does not run has no metrics. */
 export function toNotices(metrics: RunMetrics | null): QueryNotices {
@@ -19,7 +20,7 @@ export function toNotices(metrics: RunMetrics | null): QueryNotices {
   }
 }
 
-/** True if a joined topic has another partitioner. */
+/** True if a joined topic has another partitioner, or a key is in two partitions. */
 export function hasMisplacedKeys(metrics: RunMetrics | null): boolean {
   return metrics?.warnings.some(isAboutPartitioner) ?? false
 }
@@ -43,4 +44,13 @@ export function describeLosses(
       : []),
     ...warnings,
   ]
+}
+
+/** The warning for a join on a backlog, about one result of `findCachedWriters`. */
+export function describeCachedWriter({ id, sink }: PersistentQuery, reader: 'persistent' | 'push'): string {
+  const advice =
+    reader === 'persistent'
+      ? `run REPROCESS ${id} DELETE TOPIC`
+      : `create ${sink} after SET 'cache.max.bytes.buffering' = '0'`
+  return `${sink} gets only the last update of a row in each commit, so old records can miss the row that was valid at their time. To get every update, ${advice}.`
 }

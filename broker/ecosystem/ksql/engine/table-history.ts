@@ -1,0 +1,25 @@
+/** A join needs every version of a row, but a query with the cache writes only the last one of each commit. */
+import type { Topology } from '../../streams/index.ts'
+import type { CatalogReader, PersistentQuery } from './catalog.ts'
+
+const CACHE_SETTINGS = ['cache.max.bytes.buffering', 'statestore.cache.max.bytes'] as const
+
+export const WITHOUT_CACHE = { [CACHE_SETTINGS[0]]: 0 }
+
+/** Returns the queries that leave out versions of the rows which this topology looks up. Each follows those that feed it. */
+export function findCachedWriters(
+  catalog: CatalogReader,
+  sourceNames: readonly string[],
+  topology: Topology | undefined,
+): PersistentQuery[] {
+  if (!topology?.layout.nodes.some(({ kind }) => kind === 'table-lookup')) return []
+  const names = new Set(sourceNames)
+  const writers = new Set<PersistentQuery>()
+  for (const name of names) {
+    const writer = catalog.sources.get(name)?.kind === 'TABLE' ? catalog.creatorOf(name) : undefined
+    if (writer === undefined || writer.kind === 'SOURCE_TABLE') continue
+    if (CACHE_SETTINGS.every((setting) => Number(writer.properties[setting]) !== 0)) writers.add(writer)
+    for (const source of writer.sources) names.add(source)
+  }
+  return [...catalog.queries.values()].filter((query) => writers.has(query))
+}
