@@ -10,6 +10,7 @@ import { serdes } from '../serdes/serdes.ts'
 import { tupleSerde } from '../serdes/tuple-serde.ts'
 import { fromLatin1, type StoreSpec, toId } from '../state/state-store.ts'
 import type { Receiver, Step } from '../task/step.ts'
+import type { TaskContext } from '../task/task-context.ts'
 import type { Joiner } from './dsl-types.ts'
 import { internalSerde } from './graph.ts'
 import type { ForeignKeyJoinOptions } from './options.ts'
@@ -42,10 +43,14 @@ export function planForeignKeyJoin(join: ForeignKeyJoin): TablePlan {
   const createRightLookup = right.prepareLookup()
   const leftValue = internalSerde(null, left.value)
 
+  const subscribers = new WeakMap<TaskContext, Step>()
   const subscribeLabel = graph.sublabel(label, 'subscribe')
   const subscriber = graph.add(subscribeLabel, {
     inputs: [left.node],
-    create: (step) => subscribe(step, join, leftValue),
+    create(step) {
+      subscribers.set(step.context, step)
+      return subscribe(step, join, leftValue)
+    },
   })
   const subscriptions = graph.addRepartition(subscribeLabel, [subscriber], {
     suffix: 'topic',
@@ -76,14 +81,29 @@ export function planForeignKeyJoin(join: ForeignKeyJoin): TablePlan {
     reads: [left.node],
     isJoin: true,
     create(step) {
+      step.readsEmittedRows = true
       const lookUp = createLeftLookup(step)
       return (key, value, timestampMs) => {
         // Only `answer` writes to the topic.
         const [rightValue, hash] = value as Answer
         const current = lookUp(key)?.value ?? null
-        if (hash !== hashOf(leftValue, current))
-          return step.drop({ type: 'no-match' }, { key, value: rightValue, timestampMs })
+        const currentHash = hashOf(leftValue, current)
         step.at(timestampMs)
+        if (hash !== currentHash) {
+          // An inner join may get no answer for the newer value, so it must not lose a deletion: it asks again.
+          if (rightValue === null && !join.isLeftJoin) {
+            const foreignKey = current === null ? null : options.foreignKey(current, key)
+            if (toId(right.key, foreignKey) === null) return step.forward(key, null, timestampMs, null)
+            const request: Subscription = [
+              REQUEST.subscribeAndAnswer,
+              key,
+              currentHash,
+              step.context.host.partition,
+            ]
+            subscribers.get(step.context)?.forward(foreignKey, request, timestampMs, null)
+          }
+          return step.drop({ type: 'no-match' }, { key, value: rightValue, timestampMs })
+        }
         const hasResult = current !== null && (rightValue !== null || join.isLeftJoin)
         step.forward(key, hasResult ? join.joiner(current, rightValue, key) : null, timestampMs, null)
       }
@@ -136,6 +156,7 @@ function answer(
   { left, right }: ForeignKeyJoin,
   { spec, lookUp }: { readonly spec: StoreSpec; readonly lookUp: Lookup },
 ): readonly Receiver[] {
+  step.readsEmittedRows = true
   const store = step.store(spec)
   const idsByPrefix = new Map<string, Set<string>>()
   const remember = (prefix: string, id: string) =>

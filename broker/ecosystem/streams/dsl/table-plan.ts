@@ -35,6 +35,11 @@ export function lookUpInStore(spec: StoreSpec): (step: Step) => Lookup {
     const store = step.store(spec)
     return (key) => {
       const id = toId(spec.key, key)
+      const pending = id !== null && step.readsEmittedRows ? store.locate(id) : null
+      if (pending?.change?.isCached)
+        return pending.bytes === null
+          ? null
+          : { value: store.decode(pending.bytes), timestampMs: pending.timestampMs }
       const entry = id === null ? null : store.find(id)
       return entry === null ? null : { value: store.read(entry), timestampMs: entry.timestampMs }
     }

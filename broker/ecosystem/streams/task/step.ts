@@ -41,6 +41,8 @@ export class Step {
   /** The receivers of the next steps, in the order of their creation. */
   readonly children: Receiver[] = []
   readonly isTraced: boolean
+  /** Set by an operator whose lookups must not see cached rows, because it may never hear that they were deleted. */
+  readsEmittedRows = false
   /** Set by an operator with a cache. Emits what the cache holds. */
   flush: (() => void) | null = null
   /** Set by an operator with its own stream time. Moves it without a record, and emits what closes. */
