@@ -36,6 +36,17 @@ it('limits the open calls, has one for each key, and keeps the order of the resu
   expect(maxCount).toBe(3)
 })
 
+it('passes each result on once if several records are piped at the same time', async () => {
+  const driver = drive((stream) => stream.mapValuesAsync((value) => setImmediate(value)).to('out'))
+  await Promise.all([1, 2, 3].map((value) => driver.input('in').pipeAsync('k', value)))
+  expect(
+    driver
+      .output('out')
+      .read()
+      .map(({ value }) => value),
+  ).toEqual([1, 2, 3])
+})
+
 it('fails a call at its time limit, and aborts its signal', async () => {
   const signals: AbortSignal[] = []
   const driver = drive((stream) =>

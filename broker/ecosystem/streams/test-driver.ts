@@ -75,6 +75,7 @@ export class TestDriver {
   readonly #layout: TopologyLayout
   readonly #calls = new AsyncCalls({ after })
   #whenOpen: Promise<void> | null = null
+  #whenSettled: Promise<void> | null = null
   readonly #stores = new Map<string, StateStore>()
   readonly #nextOffsets = new Map<string, number>()
   /** The inputs that have records. Among equal timestamps, the first is next. */
@@ -139,7 +140,9 @@ export class TestDriver {
   /** Waits for the calls of asynchronous steps, and processes their results. */
   async settle(): Promise<void> {
     while (this.#calls.size > 0) {
-      await this.#calls.settle()
+      // Callers share one wait, or each would pass the same results on.
+      this.#whenSettled ??= this.#calls.settle().finally(() => (this.#whenSettled = null))
+      await this.#whenSettled
       this.#run()
     }
   }
