@@ -4,6 +4,7 @@ import type { CatalogReader, PersistentQuery } from './catalog.ts'
 
 const CACHE_SETTINGS = ['cache.max.bytes.buffering', 'statestore.cache.max.bytes'] as const
 
+/** The setting with which a table gets every update. */
 export const WITHOUT_CACHE = { [CACHE_SETTINGS[0]]: 0 }
 
 /** Returns the queries that leave out versions of the rows which this topology looks up. Each follows those that feed it. */

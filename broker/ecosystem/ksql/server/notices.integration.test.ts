@@ -100,6 +100,16 @@ it('sums a key that is in two partitions after partitions were added', async () 
   expect(await select('SELECT n FROM sums;')).toBe('[21]')
 })
 
+it('warns of a key that is in two partitions from the start, and repairs its sum', async () => {
+  const id = await create(
+    `${declare('split', 2)} CREATE TABLE parts AS SELECT k, SUM(n) AS n FROM split GROUP BY k;`,
+  )
+  await Promise.all([send('split', 0, 1), send('split', 1, 20)])
+  await expect.poll(() => ksql(`EXPLAIN ${id};`)).toMatch(/occur in several partitions.*REPROCESS/)
+  await ksql(`REPROCESS ${id} DELETE TOPIC;`)
+  expect(await select('SELECT n FROM parts;')).toBe('[21]')
+})
+
 it('warns of a joined topic with another partitioner, and repairs the join', async () => {
   const id = await create(
     `${declare('l', 2)} ${declare('r', 2)} CREATE STREAM pairs AS SELECT l.k, l.n + r.n AS n FROM l JOIN r WITHIN 1 HOUR ON l.k = r.k;`,

@@ -80,7 +80,9 @@ export function StreamsPage() {
         rows={queries.filter((query) => matches(query, query.id))}
         rowKey={({ id }) => id}
         columns={QUERY_COLUMNS}
-        rowTone={({ state }) => (state === 'failed' ? 'bad' : undefined)}
+        rowTone={({ state, warnings }) =>
+          state === 'failed' ? 'bad' : warnings.length > 0 ? 'notice' : undefined
+        }
         onActiveChange={(row) => setActiveName(row?.id ?? null)}
       />
     ) : (
