@@ -5,7 +5,7 @@ import type { StepCounts } from '../task/task-context.ts'
 import type { TopologyLayout } from '../topology.ts'
 
 /** The other drops are what the topology asks for, such as those of a filter. */
-export const SKIP_TYPES: readonly DropReason['type'][] = [
+const SKIP_TYPES: readonly DropReason['type'][] = [
   'undecodable',
   'unencodable',
   'failed',

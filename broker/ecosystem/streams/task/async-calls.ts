@@ -2,7 +2,7 @@
 import type { Clock } from '../../../base/clock.ts'
 import type { AsyncContext } from '../records.ts'
 import { StreamsError } from '../streams-error.ts'
-import type { Step, StepRecord } from './step.ts'
+import type { InputRecord } from './input-record.ts'
 
 /** More records than running calls may wait, so that a slow call or a frequent key does not leave the others unused. */
 const WAITING_CALLS_PER_SLOT = 4
@@ -16,6 +16,23 @@ export interface AsyncSpec {
     value: unknown,
     record: AsyncContext,
   ) => Promise<(readonly [unknown, unknown])[]>
+}
+
+interface CallRecord {
+  readonly key: unknown
+  readonly value: unknown
+  readonly timestampMs: number
+}
+
+/** What a call needs of its `Step`. */
+interface CallingStep {
+  readonly context: Omit<AsyncContext, 'signal'> & {
+    readonly input: InputRecord
+    readonly orderMs: number
+    readonly watermarkMs: number
+  }
+  forward(key: unknown, value: unknown, timestampMs: number, oldValue: null): void
+  fail(failure: { stage: 'process'; error: unknown; part: null }, record: CallRecord): void
 }
 
 /** The calls of one step, over all tasks. */
@@ -46,7 +63,7 @@ export class AsyncCalls {
   }
 
   /** Calls with the same `keyId` run one after the other. */
-  add(step: Step, spec: AsyncSpec, record: StepRecord & { readonly keyId: string | null }): void {
+  add(step: CallingStep, spec: AsyncSpec, record: CallRecord & { readonly keyId: string | null }): void {
     const { key, value, timestampMs, keyId } = record
     const { context } = step
     const { input, headers, orderMs, watermarkMs, streamTimeMs, topic, partition, offset } = context
