@@ -102,7 +102,7 @@ export class RecordLineWriter {
     failures.count += 1
     failures.first ??= description
     const decoder = this.#decoder.schemaOf(part)?.decoder
-    content.wasRegistryFailing ||= decoder !== undefined && 'reason' in decoder && decoder.cause === 'outage'
+    content.wasRegistryFailing ||= decoder !== undefined && 'reason' in decoder && decoder.cause !== 'missing'
   }
 
   #decodeKey(record: RecordView, partition: number): string | null {

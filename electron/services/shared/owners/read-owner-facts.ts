@@ -13,7 +13,10 @@ const TopicsReply = z.record(z.string(), z.object({ topics: z.array(z.string()) 
 interface OwnerSources {
   readonly client: KafkaClient
   readonly connectClusters: readonly ConnectClient[]
-  readonly readCatalog: () => Promise<{ sources: KsqlSource[]; queries: KsqlQuery[] } | null>
+  readonly readCatalog: () => Promise<{
+    sources: KsqlSource[]
+    queries: Pick<KsqlQuery, 'id' | 'sink'>[]
+  } | null>
   readonly signal: AbortSignal
 }
 
