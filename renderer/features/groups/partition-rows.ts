@@ -155,6 +155,8 @@ function groupByTopic(partitions: readonly GroupPartition[]): Map<string, GroupP
 /** Returns whether two values are equal, including their nested arrays and objects. */
 function isDeepEqual(left: unknown, right: unknown): boolean {
   if (Object.is(left, right)) return true
+  if (Array.isArray(left) && Array.isArray(right))
+    return left.length === right.length && left.every((item, index) => isDeepEqual(item, right[index]))
   if (!isObject(left) || !isObject(right)) return false
   const keys = Object.keys(left)
   return keys.length === Object.keys(right).length && keys.every((key) => isDeepEqual(left[key], right[key]))
