@@ -3,7 +3,13 @@ import type { ChangelogEntry } from '#contract/system'
 
 type EntryType = ChangelogEntry['entries'][number]['type']
 
-const ENTRY_TYPES: ReadonlySet<string> = new Set<EntryType>(['Added', 'Improved', 'Fixed', 'Removed'])
+const ENTRY_TYPES: ReadonlySet<string> = new Set<EntryType>([
+  'Changed',
+  'Added',
+  'Improved',
+  'Fixed',
+  'Removed',
+])
 
 /**
  * Returns the versions in file order. An indented line continues the previous entry. Any other line that is not a
