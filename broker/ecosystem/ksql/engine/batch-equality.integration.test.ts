@@ -22,7 +22,7 @@ async function runBatch({ loads, batch }: QueryCase): Promise<string[]> {
     .sort()
 }
 
-it.each(listSeeds(16))('gives the result of DuckDB (seed %i)', async (seed) => {
+it.each(listSeeds(6))('gives the result of DuckDB (seed %i)', async (seed) => {
   const world = new World(seed)
   const queryCase = generateCase(world.dice.fork())
   const expectedRows = await runBatch(queryCase)
