@@ -12,8 +12,9 @@ const REFERENCE = /\$\{[\w-]{1,50}:[^}]{0,1000}\}/g
 /** The first group of each is the secret. */
 const SECRET_PARTS = [
   // The user part of a URL. People do not always escape `/` and `@` there.
-  /:\/\/[^\s/:@]{0,200}:(?!\d{1,5}[/?;,])([^\s@]{1,2000}(?:@[^\s/?;,@]{0,200}){0,8})@/dg,
-  /https?:\/\/([\w-]{16,500})@/dg,
+  /:\/\/[^\s/:@]{0,200}(?:@[\w.-]{1,200})?:(?!\d{1,5}[/?;,])([^\s@]{1,2000}(?:@[^\s/?;,@]{0,200}){0,8})@/dg,
+  /https?:\/\/([\w-]{16,500}):?@/dg,
+  /rediss?:\/\/([^\s/:@]{1,500})@/dg,
   /jdbc:oracle:\w{1,10}:[^\s/@]{1,200}\/("[^"]{1,500}"|\S{1,500})@/dgi,
   /^[\w.-]{1,200}:(\S{1,500})@(?:tcp|unix)\(/dg,
   /hooks\.slack\.com\/services\/([\w/]+)/dg,
@@ -25,7 +26,8 @@ const SECRET_PARTS = [
 export function isSecretSetting(name: string): boolean {
   return (
     SECRET_NAME.test(name.replaceAll(/(?<=[a-z])(?=[A-Z])|[_-]/g, '.').toLowerCase()) ||
-    /password$/i.test(name)
+    // Hadoop puts the host of an Azure account after the name.
+    /password$|fs\.azure\.(account\.(key|oauth2\.client\.secret)|sas\.fixed\.token)\./i.test(name)
   )
 }
 

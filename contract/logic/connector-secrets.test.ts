@@ -12,6 +12,12 @@ it.each([
   ['connection.uri', 'amqp://app:a/b@mq/x', 'amqp://app:#@mq/x'],
   ['connection.string', 'AccountName=a;AccountKey=b/c==;X=y', 'AccountName=a;AccountKey=#;X=y'],
   ['url', 'https://blob/x?sv=1&sig=a%2F&se=2', 'https://blob/x?sv=1&sig=#&se=2'],
+  ['connection.url', 'postgres://app@server:abc@db/shop', 'postgres://app@server:#@db/shop'],
+  ['redis.uri', 'rediss://abc@cache:6379', 'rediss://#@cache:6379'],
+  ['url', 'https://abcdefgh_12345678:@api/x', 'https://#:@api/x'],
+  ['iceberg.hadoop.fs.azure.account.key.shop.dfs.core.windows.net', 'abc', '#'],
+  ['fs.azure.account.oauth2.client.secret.shop.dfs.core.windows.net', 'abc', '#'],
+  ['fs.azure.sas.fixed.token.shop.dfs.core.windows.net', 'abc', '#'],
   ['dsn', 'host=db password=abc user=x', 'host=db password=# user=x'],
   ['body', '{"client_secret":"a,b","id":1}', '{"client_secret":"#","id":1}'],
   [
@@ -49,6 +55,7 @@ it('keeps references, and settings that only sound secret', () => {
     'transforms.a.type': 'org.apache.kafka.connect.transforms.ValueToKey',
     'partition.key': 'id',
     url: 'https://token:8443/users?mail=a@b.org',
+    paths: 'abfss://a@shop,abfss://b@shop,sftp://app@files:22/a@b',
     'pk.mode': 'record_key',
   }
   expect(maskSecrets(config)).toEqual(config)
