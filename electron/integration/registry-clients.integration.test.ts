@@ -148,6 +148,22 @@ describe('a schema with an ENCRYPT rule', () => {
     },
   )
 
+  it('is not given to exported records that were written without the rule', async () => {
+    // An empty rule set, as in `createTopic`, would inherit no rules.
+    await client.admin.createTopics([{ name: 'clear', partitionCount: 1, replicationFactor: 1 }])
+    await post(`${cluster.schemaRegistry}/subjects/clear-value/versions`, { schema: SCHEMA })
+    await createTopic('same', [RULE])
+    await createTopic('evolved', [RULE], SCHEMA.replace('"string"', '"string","default":""'))
+    await start(['produce', 'clear', '--yes'], VALUE).result
+    await start(['export-records', 'clear', 'clear.ndjson']).result
+    for (const topic of ['same', 'evolved'])
+      expect((await start(['import', 'clear.ndjson', topic, '--dry-run']).result).stderr).toContain(REFUSAL)
+    await start(['import', 'clear.ndjson', 'same', '--yes', '--ignore-rule', 'hideCard']).result
+    await start(['export-records', 'same', 'ruled.ndjson']).result
+    await start(['import', 'ruled.ndjson', 'same', '--yes']).result
+    expect(await countRecords('same')).toBe(2)
+  })
+
   it('is refused by the serde, unless the rule is named, disabled or only for readers', async () => {
     await createTopic('serde', [RULE])
     await createTopic('harmless', [

@@ -65,7 +65,14 @@ export class RecordConverter {
     this.#targetSchemas = registry && new SchemaDecoders(registry, systemRuntime.clock)
     this.#mapper =
       registry && source && !isSameRegistry
-        ? new SchemaMapper({ source, registry, topic: target.topic, valueSubject: target.subject, isDryRun })
+        ? new SchemaMapper({
+            source,
+            registry,
+            topic: target.topic,
+            valueSubject: target.subject,
+            ignoreRules: target.ignoreRules ?? [],
+            isDryRun,
+          })
         : null
     const warnsOfSchemas = isDryRun && target.schemas === 'map' && registry === null
     this.#readsSchemas =

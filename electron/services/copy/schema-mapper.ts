@@ -1,18 +1,20 @@
 /** Finds the id of each source schema in the target's registry, and registers the schemas that it lacks. */
 import { z } from 'zod'
-import { nullIfNotFound } from '#broker/http/service-error'
+import { nullIfNotFound, nullIfStatus } from '#broker/http/service-error'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
 import { subjectPath } from '#broker/registry-client/registry-client'
+import { listWriteRules } from '#broker/registry-client/write-rules'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { SchemaMapping } from '#contract/copy'
 import { AppError } from '#contract/errors'
+import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import type { Definition, PortableSchema } from './portable-schema.ts'
 import { BadRecordError, LoadNeeded } from './source-record.ts'
 import type { SourceSchemas } from './source-schemas.ts'
 
-const Version = z.object({ id: z.number().int(), version: z.number().int() })
+const Version = z.object({ id: z.number().int(), version: z.number().int(), ruleSet: z.unknown().optional() })
 const Compatibility = z.object({ is_compatible: z.boolean(), messages: z.array(z.string()).nullish() })
 const MAX_REASON_CHARACTERS = 400
 
@@ -21,6 +23,7 @@ interface SchemaMapperOptions {
   readonly registry: RegistryClient
   readonly topic: string
   readonly valueSubject: string | undefined
+  readonly ignoreRules: readonly string[]
   /** If true, nothing is registered. */
   readonly isDryRun: boolean
 }
@@ -72,12 +75,33 @@ export class SchemaMapper {
         references.push({ name: reference.name, subject: reference.subject, version: found.version })
       }
       const { found, isNew } = await this.#findOrRegister(schema, { subject: targetSubject, references })
+      await this.#checkAddedRules(schema, targetSubject, found)
       return { ...mapping, targetId: found?.id ?? null, state: isNew ? 'new' : 'exists' }
     } catch (error) {
-      if (!(error instanceof AppError && error.code === 'invalid-input')) throw error
+      if (!(error instanceof AppError && error.code === 'invalid-input') || error.detail?.writeRules)
+        throw error
       const reason = asSentence(error.message.slice(0, MAX_REASON_CHARACTERS))
       return { ...mapping, targetId: null, state: 'incompatible', reason }
     }
+  }
+
+  /** The target can give a schema rules that the writer of the records has not executed. @throws AppError. */
+  async #checkAddedRules(
+    schema: PortableSchema,
+    subject: string,
+    found: z.infer<typeof Version> | null,
+  ): Promise<void> {
+    const { registry, ignoreRules } = this.#options
+    // A new version without rules gets those of the latest one.
+    const target =
+      found === null && !schema.ruleSet
+        ? await nullIfStatus(
+            [403, 404],
+            registry.request(Version, { path: `${subjectPath(subject)}/versions/latest` }),
+          )
+        : found
+    if (target !== null)
+      checkWriteRules(target, [...ignoreRules, ...listWriteRules(schema).map(({ name }) => name)])
   }
 
   /** A subject that is named after a record, and not after a topic, keeps its name. */
