@@ -178,6 +178,16 @@ describe('a schema with an ENCRYPT rule', () => {
     await expect(open('harmless')).resolves.toBeUndefined()
   })
 
+  it('is not passed in silence by records whose own schema has an empty rule set', async () => {
+    await createTopic('open')
+    await createTopic('closed', [RULE])
+    await start(['produce', 'open', '--yes'], `${VALUE}\n`).result
+    const copy = await start(['copy', 'open', 'closed', '--dry-run']).result
+    expect(copy.stderr).toContain('which a copy does not execute')
+    await start(['export-records', 'open', 'open.ndjson']).result
+    expect((await start(['import', 'open.ndjson', 'closed', '--yes']).result).stderr).toContain(REFUSAL)
+  })
+
   it('fails a connector, whatever it tolerates', async () => {
     await createTopic('lines', [RULE], '"string"')
     const config = {

@@ -122,6 +122,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
           ? 'The file contains no records.'
           : 'The range contains no records. Check its start and its end.'),
       ...(topicPlan?.warnings ?? []),
+      ...((await converter?.listRuleWarnings()) ?? []),
       ...spec.rules.flatMap((rule, index) =>
         written.length === 0 || pipeline.appliedRules.has(index) ? [] : describeUnusedRule(rule),
       ),

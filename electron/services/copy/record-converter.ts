@@ -1,6 +1,7 @@
 /** Converts records for a topic: their schema ids, partitions and timestamps. Refuses records that the broker would. */
 import { type BatchRecord, partitionForKey, systemRuntime } from '#broker'
 import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
+import { listWriteRules } from '#broker/registry-client/write-rules'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readSchemaFrame, SCHEMA_HEADERS, withSchemaFrame } from '#broker/serde/schema-frame'
@@ -115,6 +116,21 @@ export class RecordConverter {
     for (const part of PARTS)
       if ((await this.#loadEncoding(part).catch(() => undefined)) === null) parts.push(part)
     return parts
+  }
+
+  /** Warns of the target's write rules if records keep their own schemas, which nothing compares with them. */
+  async listRuleWarnings(): Promise<string[]> {
+    const { isSameRegistry, target } = this.#options
+    if (!isSameRegistry) return []
+    const subject = target.subject ?? `${target.topic}-value`
+    // Such a copy needs no registry, so it does not fail with one.
+    const latest = await this.#targetSchemas?.registry.version(subject, 'latest').catch(() => undefined)
+    return listWriteRules(latest?.schema ?? {})
+      .filter(({ name }) => !target.ignoreRules?.includes(name))
+      .map(
+        ({ name, type }) =>
+          `${subject} has the write rule ${name} (${type}), which a copy does not execute. A field that is clear text in the source stays so.`,
+      )
   }
 
   /** @throws BadRecordError; LoadNeeded. */

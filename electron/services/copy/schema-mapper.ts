@@ -75,7 +75,7 @@ export class SchemaMapper {
         references.push({ name: reference.name, subject: reference.subject, version: found.version })
       }
       const { found, isNew } = await this.#findOrRegister(schema, { subject: targetSubject, references })
-      await this.#checkAddedRules(schema, targetSubject, found)
+      if (found !== null) await this.#checkAddedRules(schema, targetSubject, found)
       return { ...mapping, targetId: found?.id ?? null, state: isNew ? 'new' : 'exists' }
     } catch (error) {
       if (!(error instanceof AppError && error.code === 'invalid-input') || error.detail?.writeRules)
@@ -87,19 +87,18 @@ export class SchemaMapper {
 
   /** The target can give a schema rules that the writer of the records has not executed. @throws AppError. */
   async #checkAddedRules(
-    schema: PortableSchema,
+    schema: Pick<Definition, 'ruleSet'>,
     subject: string,
     found: z.infer<typeof Version> | null,
   ): Promise<void> {
     const { registry, ignoreRules } = this.#options
-    // A new version without rules gets those of the latest one.
+    // A new version gets the rules of the latest one, or would replace them.
     const target =
-      found === null && !schema.ruleSet
-        ? await nullIfStatus(
-            [403, 404],
-            registry.request(Version, { path: `${subjectPath(subject)}/versions/latest` }),
-          )
-        : found
+      found ??
+      (await nullIfStatus(
+        [403, 404],
+        registry.request(Version, { path: `${subjectPath(subject)}/versions/latest` }),
+      ))
     if (target !== null)
       checkWriteRules(target, [...ignoreRules, ...listWriteRules(schema).map(({ name }) => name)])
   }
@@ -131,6 +130,7 @@ export class SchemaMapper {
       registry.request(reply, { path, body, isRepeatable: true })
     const found = await nullIfNotFound(post(Version, subjectPath(subject)))
     if (found !== null) return { found, isNew: false }
+    await this.#checkAddedRules({ ruleSet }, subject, null)
     if (!isDryRun) {
       await post(z.object({}), `${subjectPath(subject)}/versions`)
       return { found: await post(Version, subjectPath(subject)), isNew: true }

@@ -203,7 +203,9 @@ function findColumn(source: FileSource, names: readonly string[], wanted: string
   const name = names.find((candidate) => normalizeColumnName(candidate) === normalizeColumnName(wanted))
   if (name !== undefined) return name
   const known =
-    names.length === 0 ? 'It has no columns.' : `It has ${names.slice(0, MAX_NAMED_COLUMNS).join(', ')}.`
+    names.length === 0
+      ? 'It has no columns, or no row that can be read. A plan without this choice shows which.'
+      : `It has ${names.slice(0, MAX_NAMED_COLUMNS).join(', ')}.`
   throw new AppError('invalid-input', `${path.basename(source.path)} has no column “${wanted}”. ${known}`)
 }
 
