@@ -27,7 +27,9 @@ export function isSecretSetting(name: string): boolean {
   return (
     SECRET_NAME.test(name.replaceAll(/(?<=[a-z])(?=[A-Z])|[_-]/g, '.').toLowerCase()) ||
     // Hadoop puts the host of an Azure account after the name.
-    /password$|fs\.azure\.(account\.(key|oauth2\.client\.secret)|sas\.fixed\.token)\./i.test(name)
+    /password$|^confluent\.license$|fs\.azure\.(account\.(key|oauth2\.client\.secret)|sas\.fixed\.token)\./i.test(
+      name,
+    )
   )
 }
 

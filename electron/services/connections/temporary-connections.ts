@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contract/connections'
+import { GuardMode, splitConnectUrls } from '#contract/connections'
 import { listServers } from '#contract/logic/list-servers'
 import { findStrictestProfile } from '#contract/logic/strictest-profile'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
@@ -31,7 +32,7 @@ export class TemporaryConnections {
 
   /**
    * Adds a connection. If it shares a server with saved connections, it gets the name and the write protection of the
-   * strictest one, so that `--bootstrap` is no way around that protection.
+   * strictest one, so that `--bootstrap` is no way around that protection. A shared Connect URL passes on only the protection.
    */
   attach(input: AttachInput, savedProfiles: readonly ConnectionProfile[]) {
     const { secrets, isLocal, isScratch, ksqlUrl, ...settings } = separateSecrets(input)
@@ -39,6 +40,10 @@ export class TemporaryConnections {
     const saved = isLocal
       ? savedProfiles.find(({ id }) => id === LOCAL_CONNECTION_ID)
       : findStrictestProfile(savedProfiles, settings.bootstrapServers)
+    const workers = listWorkers(settings)
+    const workerOwners = savedProfiles.filter((each) =>
+      listWorkers(each).some((url) => workers.includes(url)),
+    )
     const label = (saved?.id ?? servers[0] ?? '').replaceAll('#', '').slice(0, MAX_LABEL_CHARACTERS)
     const hash = createHash('sha256')
       .update(JSON.stringify([settings, isScratch, ksqlUrl]))
@@ -52,7 +57,10 @@ export class TemporaryConnections {
       kind: saved?.kind ?? 'remote',
       color: 0,
       environment: saved?.environment ?? 'development',
-      guard: saved?.guard ?? 'open',
+      guard:
+        GuardMode.options.findLast((guard) =>
+          [saved, ...workerOwners].some((each) => each?.guard === guard),
+        ) ?? 'open',
       savedSecrets: [],
     }
     const haveSecretsChanged = JSON.stringify(this.get(id)?.secrets) !== JSON.stringify(secrets)
@@ -62,4 +70,8 @@ export class TemporaryConnections {
     if (this.#connections.size > MAX_CONNECTIONS) this.#connections.delete(oldestId)
     return { profile, haveSecretsChanged }
   }
+}
+
+function listWorkers({ security }: Pick<ConnectionProfile, 'security'>): string[] {
+  return splitConnectUrls(security.connectUrls).flatMap((url) => listServers(url.replace(/\/+$/, '')))
 }
