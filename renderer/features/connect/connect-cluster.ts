@@ -1,6 +1,7 @@
 /** The Connect cluster that a page shows, and the links between its pages. */
 import { z } from 'zod'
 import { splitConnectUrls } from '#contract/connections'
+import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { useSearchState } from '../../navigation/navigation.tsx'
@@ -36,4 +37,13 @@ export function linkToConnect(
   if (typeof page === 'string') return linkTo(connectRoutes[page], { connectionId }, search)
   const { connector, ...tab } = page
   return linkTo(pageRoutes.connector, { connectionId, connector }, { ...search, ...tab })
+}
+
+/** A `refetchInterval` for a query that is asked once. The built-in runtime gets its URL only after the brokers have started. */
+export function untilWorkerExists({
+  state: { error },
+}: {
+  readonly state: { readonly error: Error | null }
+}): number | false {
+  return error instanceof AppError && error.detail['hasNoWorker'] === true && POLL_INTERVAL_MS
 }

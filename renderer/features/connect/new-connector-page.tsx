@@ -7,7 +7,7 @@ import { Badge } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { TextArea } from '../../ui/text-field.tsx'
-import { useConnectCluster } from './connect-cluster.ts'
+import { untilWorkerExists, useConnectCluster } from './connect-cluster.ts'
 import { ConnectFailure } from './connect-failure.tsx'
 import { capitalize, shortClassName } from './connector-state.tsx'
 import { ConnectorEditor } from './editor/connector-editor.tsx'
@@ -34,7 +34,10 @@ function NewConnector() {
 function Start({ draft }: { readonly draft: Draft }) {
   const client = useClient()
   const cluster = useConnectCluster()
-  const plugins = useQuery(contractQuery(client, 'connect.plugins', cluster))
+  const plugins = useQuery({
+    ...contractQuery(client, 'connect.plugins', cluster),
+    refetchInterval: untilWorkerExists,
+  })
   const [text, setText] = useState('')
   const read = useMutation({
     mutationFn: async () =>

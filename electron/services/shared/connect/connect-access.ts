@@ -56,6 +56,7 @@ export class ConnectAccess {
       throw new AppError(
         'unsupported',
         'The connection has no Kafka Connect URL. Add one in its settings, or pass --connect-url with --bootstrap.',
+        { detail: { hasNoWorker: true } },
       )
     const withoutSlash = (text: string) => text.replace(/\/$/, '')
     const endpoint = endpoints.find(

@@ -8,7 +8,7 @@ import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
-import { useConnectCluster } from '../connect-cluster.ts'
+import { untilWorkerExists, useConnectCluster } from '../connect-cluster.ts'
 import { shortClassName } from '../connector-state.tsx'
 import { listStepFields } from './step-fields.ts'
 import type { Draft } from './use-draft.ts'
@@ -29,7 +29,11 @@ interface PreviewPaneProps {
 
 /** Shows one real record after each step. */
 export function PreviewPane({ query, draft, onAdded }: PreviewPaneProps) {
-  const plugins = useQuery(contractQuery(useClient(), 'connect.plugins', useConnectCluster())).data ?? []
+  const plugins =
+    useQuery({
+      ...contractQuery(useClient(), 'connect.plugins', useConnectCluster()),
+      refetchInterval: untilWorkerExists,
+    }).data ?? []
   const [chosenIndex, setIndex] = useState(0)
   const { records = [], note = null, suggestion = null } = query.data ?? {}
   const index = Math.min(chosenIndex, records.length - 1)

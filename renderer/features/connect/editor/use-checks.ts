@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react'
 import { listChangedSettings, listSecrets } from '#contract/logic/connector-secrets'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
-import { useConnectCluster } from '../connect-cluster.ts'
+import { untilWorkerExists, useConnectCluster } from '../connect-cluster.ts'
 import type { Draft } from './use-draft.ts'
 
 const CHECK_DELAY_MS = 400
@@ -34,7 +34,13 @@ export function useChecks(draft: Draft) {
     },
   })
   const input = { ...cluster, config: checkedConfig }
-  const options = { placeholderData: keepPreviousData, retry: false, refetchOnWindowFocus: false, gcTime: 0 }
+  const options = {
+    placeholderData: keepPreviousData,
+    retry: false,
+    refetchOnWindowFocus: false,
+    gcTime: 0,
+    refetchInterval: untilWorkerExists,
+  }
   const validation = useQuery({ ...contractQuery(client, 'connect.validate', input), ...options })
   const preview = useQuery({ ...contractQuery(client, 'connect.preview', input), ...options })
   return {
