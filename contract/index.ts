@@ -35,6 +35,7 @@ import { topics } from './topics.ts'
 import { transactions } from './transactions.ts'
 import { users } from './users.ts'
 import { workspace } from './workspace.ts'
+import { health } from './health.ts'
 
 /** The definitions of all services. */
 export const contract = {
@@ -52,6 +53,7 @@ export const contract = {
   recovery,
   history,
   flow,
+health,
   metrics,
   transactions,
   schemas,

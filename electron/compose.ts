@@ -81,6 +81,8 @@ import { SecretStore } from './store/secret-store.ts'
 import { SettingsStore } from './store/settings-store.ts'
 import { StagedChangesStore } from './store/staged-changes-store.ts'
 import { WorkspaceStore } from './store/workspace-store.ts'
+import { createHealthService } from './services/health/health-service.ts'
+import type { FlowDependencies } from './services/flow/flow-service.ts'
 
 /** The default port of the local cluster's first broker. If it is in use, higher ports are tried. */
 const LOCAL_CLUSTER_PORT = 9_092
@@ -297,6 +299,7 @@ function createConnections(
 function createMonitors(
   { platform, logger, clock, resources, sampleIntervalMs, isCommand }: AppContext,
   { database, clusters, connections }: CoreComponents,
+services: () => AppServices,
 ) {
   // A command takes no samples, so the timers of its samplers never fire.
   const samplingClock: Clock = isCommand ? { ...clock, every: () => () => {}, after: () => () => {} } : clock
@@ -322,6 +325,7 @@ function createMonitors(
     logger: logger.child('metrics'),
     intervalMs: sampleIntervalMs,
     connections,
+readProblems: async (connectionId, signal) => (await services().health.services({ connectionId }, { signal })).items,
     localNodes: (id) => clusters.find(id)?.host.metricsNodes ?? [],
   })
   resources.defer(() => collector.dispose())
@@ -352,7 +356,7 @@ function createServices(
     logger: logger.child('schemas'),
   })
   resources.defer(() => schemaThread.dispose())
-  const { watches, collector, historyStore, sampler } = createMonitors(context, core)
+  const { watches, collector, historyStore, sampler } = createMonitors(context, core, () => services)
   const messages = createMessagesService(connections, { records: reader.records, clock })
   const sql = new SqlService({
     dataDirectory: platform.dataDirectory,
@@ -444,7 +448,7 @@ function createServices(
       services: { changes, producing },
     }),
     history: createHistoryService(historySources),
-    flow: createFlow(context, core, { historySources, ksqlUse, services: () => services }),
+    ...createOverviews(context, core, { collector, historySources, ksqlUse, services: () => services }),
     metrics: createMetricsService(collector, activity.service),
     transactions: createTransactionsService(connections, clock),
     acls: createAclsService(connections),
@@ -477,15 +481,16 @@ function createServices(
   return { services, copies }
 }
 
-function createFlow(
-  { clock, resources }: AppContext,
-  { connections, clusters, workspace }: CoreComponents,
-  parts: { historySources: HistoryDependencies; ksqlUse: KsqlUse; services: () => AppServices },
-): AppServices['flow'] {
+/** Creates the services that join what the others report. */
+function createOverviews(
+  { clock, resources, isCommand }: AppContext,
+  { connections, clusters, workspace, balancer }: CoreComponents,
+  parts: { collector: Collector; historySources: HistoryDependencies; ksqlUse: KsqlUse; services: () => AppServices },
+): Pick<AppServices, 'flow' | 'health'> {
   const { historySources, ksqlUse, services } = parts
   const lifetime = new AbortController()
   resources.defer(() => lifetime.abort())
-  return createFlowService({
+  const sources: FlowDependencies = {
     access: connections,
     clock,
     signal: lifetime.signal,
@@ -501,7 +506,17 @@ function createFlow(
       isLocalId(id)
         ? clusters.get(id).host.services.isThreadRunning('ksql')
         : ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
-  })
+}
+const health = createHealthService({
+...sources,
+services,
+hasSamples: isCommand !== true,
+maskingFor: (id) => connections.maskingFor(id),
+readBalanceRun: (id, signal) => balancer.readRun(id, signal),
+listSamples: (id) => parts.collector.getOrCreateSampler(id).currentSamples,
+listLocalClusters: () => clusters.list().map(({ id, host, settings }) => ({ ...host.status(), connectionId: id, settings: settings.read() })),
+})
+return { flow: createFlowService(sources), health }
 }
 
 function createMirror(

@@ -22,6 +22,7 @@ import { schemas } from './commands/schemas.ts'
 import { sql } from './commands/sql.ts'
 import { topics } from './commands/topics.ts'
 import { completion } from './completion.ts'
+import { health } from './commands/health.ts'
 
 /** `electron/loupe.ts` starts these commands, which read their own flags. They get here only after a misplaced flag. */
 function launchedCommand(name: string, summary: string): Command {
@@ -57,6 +58,7 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   promote,
   localCopy,
   balancer,
+health,
   restProxy,
   connections,
   activity,

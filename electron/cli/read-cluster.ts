@@ -267,3 +267,12 @@ async function inBatches<Item, Result>(
     results.push(...(await read(items.slice(start, start + size))))
   return results
 }
+
+export async function checkHealth({ client, connectionId, options }: ClusterContext) {
+const { items, gaps, notes } = await client.health.check({ connectionId }, options)
+const problems = [
+...items.map(({ tone, title, reason }) => ({ level: tone === 'bad' ? 'broken' : 'notice', problem: title, reason })),
+...gaps.map((reason) => ({ level: 'unknown', problem: 'A check has failed', reason })),
+]
+return { problems, notes }
+}

@@ -34,6 +34,7 @@ export const pageRoutes = {
   schemas: { name: 'schemas', path: '/c/$connectionId/schemas' },
   schema: { name: 'schema', path: '/c/$connectionId/schemas/$subject' },
   connector: { name: 'connector', path: '/c/$connectionId/connect/$connector' },
+  mirror: { name: 'mirror', path: '/c/$connectionId/mirrors/$connector' },
   acls: { name: 'acls', path: '/c/$connectionId/acls' },
   brokers: { name: 'brokers', path: '/c/$connectionId/brokers' },
   metrics: { name: 'metrics', path: '/c/$connectionId/metrics' },

@@ -15,6 +15,7 @@ import {
 } from '../read-cluster.ts'
 import { explainLag } from './explain-lag.ts'
 import { clusterTool, listAllowedConnections, SETTINGS_HINT, type Tool, tool } from './tool.ts'
+import { checkHealth } from '../read-cluster.ts'
 
 const NameFilter = z.string().default('').describe('Only names that contain this text')
 const contains = (name: string, text: string) => name.toLowerCase().includes(text.toLowerCase())
@@ -51,10 +52,17 @@ export const READ_TOOLS: readonly Tool[] = [
       hint: `Other connections are hidden. ${SETTINGS_HINT} start_cluster needs no permission.`,
     }),
   }),
+clusterTool({
+name: 'check_health',
+description: 'Lists what is broken or needs attention: brokers, partitions, connectors, mirrors, streaming queries and moves. Start here when something is wrong.',
+effect: 'read',
+input: {},
+run: (_, target) => checkHealth(target),
+}),
   clusterTool({
     name: 'describe_cluster',
     description:
-      'Shows the health of a cluster: its brokers, the controller, and the numbers of offline and under-replicated partitions. Start here when something is wrong.',
+      'Shows the health of a cluster: its brokers, the controller, and the numbers of offline and under-replicated partitions.',
     effect: 'read',
     input: {},
     run: (_, { client, connectionId, options }) => client.brokers.summary({ connectionId }, options),

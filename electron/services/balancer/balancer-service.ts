@@ -2,7 +2,7 @@
 import type { Clock } from '#broker/base/clock'
 import type { Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
-import { BalanceRequest, type BalanceRun, type Reassignment } from '#contract/balancer'
+import { BalanceRequest, type Reassignment } from '#contract/balancer'
 import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { bytesToCopy, estimateMs } from '#contract/logic/reassignment'
@@ -24,6 +24,7 @@ import {
   StoredRun,
 } from './stored-run.ts'
 import { WaveRunner } from './wave-runner.ts'
+import type { BalanceRun } from '#contract/balancer'
 
 type Service = AppServices['balancer']
 
@@ -71,11 +72,9 @@ export class BalancerService implements Service {
       options,
     )
 
-  readonly status: Service['status'] = async ({ connectionId }, { signal }) => {
-    const { folder } = await this.#findCluster(connectionId, signal)
-    const ongoing = await withAppErrors('Listing the reassignments', () =>
-      this.#parts.access.client(connectionId).admin.listReassignments({ signal }),
-    )
+/** Returns the last run on a cluster, or null. */
+async readRun(connectionId: ConnectionId, signal: AbortSignal): Promise<BalanceRun | null> {
+const { folder } = await this.#findCluster(connectionId, signal)
     const own = this.#runs.get(folder)
     const value = (own?.stored ?? new StoredRun(folder, this.#parts.logger)).value
     let run = value && describeRun(value, own?.runner?.fractions)
@@ -84,6 +83,14 @@ export class BalancerService implements Service {
       release?.()
       if (release !== null) run = { ...run, state: 'interrupted' }
     }
+return run
+}
+
+  readonly status: Service['status'] = async ({ connectionId }, { signal }) => {
+    const ongoing = await withAppErrors('Listing the reassignments', () =>
+      this.#parts.access.client(connectionId).admin.listReassignments({ signal }),
+    )
+const run = await this.readRun(connectionId, signal)
     const ownNames = new Set(run?.wave.map(nameOf))
     const others = ongoing
       .filter((item) => !ownNames.has(nameOf(item)))

@@ -4,6 +4,8 @@ import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 import { groupBy } from '#contract/logic/group-by'
 import type { GroupTraffic, Traffic } from '../shared/cluster/traffic.ts'
 import type { FlowConnector, FlowProducer } from './read-sources.ts'
+import { findQueryProblem, type QueryHealth } from '#contract/logic/health/workload-problems'
+import { findOwnerByName } from '../shared/owners/owners.ts'
 
 export interface FlowFacts {
   readonly topics: readonly FlowTopic[]
@@ -11,10 +13,7 @@ export interface FlowFacts {
   readonly connectors: readonly FlowConnector[]
   readonly catalog: {
     readonly sources: readonly Pick<KsqlSource, 'name' | 'topic'>[]
-    readonly queries: readonly Pick<
-      KsqlQuery,
-      'id' | 'sources' | 'sink' | 'state' | 'problem' | 'errorCount' | 'recordsPerSec'
-    >[]
+readonly queries: readonly (QueryHealth & Pick<KsqlQuery, 'id' | 'sources' | 'sink' | 'recordsPerSec'>)[]
   }
   readonly producers: readonly FlowProducer[]
 }
@@ -26,8 +25,6 @@ interface FlowTopic {
   readonly underReplicatedCount: number
 }
 
-const INTERNAL_TOPIC =
-  /^_|(^|[._-])connect([._-].*)?[._-](configs?|offsets|status(es)?)$|ksql_processing_log$/
 /** Kafka Streams puts the application id, which is also its group id, before these names. */
 const STREAMS_TOPIC = /-(changelog|repartition|subscription-(registration|response)(-\d+)?-topic)$/i
 /** The group of a persistent query of Loupe or of ksqlDB. */
@@ -61,7 +58,7 @@ class Graph {
         name: topic.name,
         detail: count(topic.partitionCount, 'partition'),
         recordsPerSec: traffic.topics.get(topic.name)?.recordsPerSec ?? null,
-        ...(INTERNAL_TOPIC.test(topic.name) && { isInternal: true }),
+        ...((topic.name.startsWith('_') || findOwnerByName(topic.name) !== null) && { isInternal: true }),
         ...withProblem(findTopicProblem(topic)),
       })
   }
@@ -137,16 +134,14 @@ class Graph {
 }
 
 function addConnector(graph: Graph, connector: FlowConnector): void {
-  const { name, isSink, connectUrl, state, cause, topics, deadLetterTopic, groupId } = connector
-  const type = isSink ? 'Sink' : 'Source'
+  const { name, isSink, connectUrl, state, problem, topics, deadLetterTopic, groupId } = connector
+  const type = connector.role ?? (isSink ? 'Sink' : 'Source')
   const node = graph.add({
     kind: isSink ? 'sink' : 'source',
     name,
     detail: state === 'RUNNING' ? type : `${type}, ${state.toLowerCase()}`,
     ...(connectUrl !== undefined && { connectUrl }),
-    ...withProblem(
-      state === 'FAILED' ? { tone: 'bad', label: 'Failed', text: cause ?? 'A task has failed.' } : null,
-    ),
+...withProblem(problem && { ...problem }),
   })
   for (const topic of topics) {
     if (isSink) graph.read(node, { topic })
@@ -251,17 +246,6 @@ function findTopicProblem({ offlineCount, underReplicatedCount }: FlowTopic): Fl
     return { tone: 'bad', label: 'Offline', text: `No leader for ${count(offlineCount, 'partition')}.` }
   const text = `Replicas are out of sync in ${count(underReplicatedCount, 'partition')}.`
   return underReplicatedCount > 0 ? { tone: 'notice', label: 'Under-replicated', text } : null
-}
-
-function findQueryProblem({
-  state,
-  problem,
-  errorCount,
-}: FlowFacts['catalog']['queries'][number]): FlowProblem | null {
-  if (state === 'failed') return { tone: 'bad', label: 'Failed', text: problem ?? 'The query has failed.' }
-  if (problem !== null) return { tone: 'notice', label: 'Not running', text: problem }
-  const text = `The query has skipped ${count(errorCount, 'record')} because of errors.`
-  return errorCount > 0 ? { tone: 'notice', label: 'Skips records', text } : null
 }
 
 function withProblem(problem: FlowProblem | null): { problem?: FlowProblem } {

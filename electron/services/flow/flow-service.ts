@@ -10,7 +10,7 @@ import type { Traffic } from '../shared/cluster/traffic.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { buildMap, type FlowFacts } from './build-map.ts'
 import { type FlowConnector, type FlowProducer, readConnectors, readProducers } from './read-sources.ts'
-import { SlowSources } from './slow-sources.ts'
+import { SlowSources } from '../shared/runtime/slow-sources.ts'
 import { trace } from './trace.ts'
 
 const STATE_MAX_AGE_MS = 4_000
@@ -22,7 +22,7 @@ export interface FlowDependencies {
   readonly clock: Clock
   /** Aborts when the app stops. */
   readonly signal: AbortSignal
-  readonly services: () => Pick<AppServices, 'connect' | 'ksql' | 'messages' | 'transactions'>
+  readonly services: () => Pick<AppServices, 'connect' | 'mirror' | 'ksql' | 'messages' | 'transactions'>
   readonly readTraffic: (connectionId: ConnectionId, signal: AbortSignal) => Promise<Traffic>
   readonly readFormats: (connectionId: ConnectionId, topic: string) => Promise<PayloadFormats>
   /** The Connect clusters that can be asked without starting one. Undefined stands for the built-in runtime. */
@@ -41,7 +41,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
     const client = access.client(connectionId)
     const { bootstrapServers, masking } = access.address(connectionId)
     const key = `${connectionId} ${bootstrapServers.join()}`
-    const { connect, ksql, transactions } = services()
+    const { connect, mirror, ksql, transactions } = services()
     const [metadata, traffic, producers, queries, connectors] = await Promise.all([
       client.metadata({ fresh: true, signal: callSignal }),
       readTraffic(connectionId, callSignal),
@@ -59,7 +59,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
           .listConnectUrls(connectionId)
           .map((connectUrl) =>
             connectorSources.get({ key: `${key} ${connectUrl}`, what: 'Connectors' }, (signal) =>
-              readConnectors({ access, connect }, { connectionId, connectUrl }, signal),
+              readConnectors({ access, connect, mirror }, { connectionId, connectUrl }, signal),
             ),
           ),
       ),

@@ -7,6 +7,11 @@ import type { ConnectionId } from '#contract/values'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { connectorPath } from '../shared/connect/connect-client.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
+import type { Reading } from '../shared/runtime/slow-sources.ts'
+import { listWorkloads } from '../shared/connect/list-workloads.ts'
+import type { FlowProblem } from '#contract/flow'
+import type { Mirror } from '#contract/mirror'
+import type { ConnectorConfig } from '#contract/connect'
 
 /** Connect reports the topics of one connector per request. Beyond this many sources, the map uses their configs. */
 const MAX_ASKED_SOURCES = 200
@@ -19,7 +24,9 @@ export interface FlowConnector {
   readonly connectUrl: string | undefined
   readonly isSink: boolean
   readonly state: string
-  readonly cause: string | null
+readonly problem: FlowProblem | null
+/** For example `Mirror to standby`. */
+readonly role?: string
   readonly topics: readonly string[]
   readonly deadLetterTopic: string | null
   readonly groupId: string | null
@@ -30,18 +37,12 @@ export interface FlowProducer {
   readonly topics: readonly string[]
 }
 
-/** A result, and a sentence about what it lacks. */
-export interface Reading<Value> {
-  readonly value: Value
-  readonly gap: string | null
-}
-
 export async function readConnectors(
-  { access, connect }: { readonly access: ClusterAndConnectAccess; readonly connect: AppServices['connect'] },
+  { access, ...services }: { readonly access: ClusterAndConnectAccess } & Pick<AppServices, 'connect' | 'mirror'>,
   cluster: { readonly connectionId: ConnectionId; readonly connectUrl: string | undefined },
   signal: AbortSignal,
 ): Promise<Reading<FlowConnector[]>> {
-  const { connectors } = await connect.list(cluster, { signal })
+  const connectors = await listWorkloads(services, cluster, signal)
   const rest = access.connect(cluster.connectionId).open(cluster.connectUrl, signal)
   const sourceNames = connectors.filter(({ type }) => type !== 'sink').map(({ name }) => name)
   const replies = await inParallel(sourceNames.slice(0, MAX_ASKED_SOURCES), MAX_PARALLEL_REQUESTS, (name) =>
@@ -55,21 +56,31 @@ export async function readConnectors(
       unknownCount === 0
         ? null
         : `Connect did not report the topics of ${unknownCount} of ${sourceNames.length} sources.`,
-    value: connectors.map(({ name, type, state, failure, config, groupId }) => {
+    value: connectors.map(({ name, type, state, problem, mirror, config, groupId }) => {
       const isSink = type === 'sink'
       const configuredTopics = isSink ? config['topics'] : (config['topic'] ?? config['kafka.topic'])
+const topics = activeTopics.get(name)?.topics ?? configuredTopics?.match(/[^\s,]+/g) ?? []
       return {
         name,
         connectUrl: cluster.connectUrl,
         isSink,
         state,
-        cause: failure?.cause ?? null,
-        topics: activeTopics.get(name)?.topics ?? configuredTopics?.match(/[^\s,]+/g) ?? [],
+problem,
+topics,
         deadLetterTopic: config['errors.deadletterqueue.topic.name'] ?? null,
         groupId,
+...(mirror && placeMirror(mirror, { ...cluster, config, topics })),
       }
     }),
   }
+}
+
+/** The topics that a mirror writes are on its target, which need not be the cluster of the map. */
+function placeMirror({ source, target }: Mirror, { connectionId, config, topics }: { readonly connectionId: ConnectionId; readonly config: ConnectorConfig; readonly topics: readonly string[] }): Partial<FlowConnector> {
+if (target.connectionId === connectionId && source.connectionId !== connectionId) return { role: `Mirror from ${source.alias}` }
+const prefix = config['replication.policy.class']?.includes('Identity') ? '' : `${source.alias}${config['replication.policy.separator'] ?? '.'}`
+const readTopics = topics.filter((topic) => topic.startsWith(prefix)).map((topic) => topic.slice(prefix.length))
+return { role: `Mirror to ${target.alias}`, isSink: true, topics: source.connectionId === connectionId ? readTopics : [] }
 }
 
 /** Kafka names a producer only by its transactional id. */

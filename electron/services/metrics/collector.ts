@@ -12,6 +12,7 @@ import { ClusterSampler } from './cluster-sampler.ts'
 import type { Endpoint } from './endpoint-reader.ts'
 import type { MetricStore } from './metric-store.ts'
 import { MetricsSettings } from './metrics-settings.ts'
+import type { AttentionItem } from '#contract/health'
 
 /**
  * Every hour, a cleanup downsamples and deletes old samples. The first cleanup runs sooner, because the app is often
@@ -37,6 +38,7 @@ export interface CollectorOptions {
     address(id: ConnectionId): Pick<ClusterAddress, 'access'>
     profileOf(id: ConnectionId): { readonly name: string }
   }
+readonly readProblems?: (id: ConnectionId, signal: AbortSignal) => Promise<readonly AttentionItem[]>
   readonly localNodes: (id: ConnectionId) => readonly {
     readonly nodeId: number
     readonly isBroker: boolean
@@ -90,6 +92,7 @@ export class Collector {
         clock: this.options.clock,
         client: () => this.options.connections.client(id),
         endpoints: () => this.endpointsOf(id),
+readProblems: async () => (await this.options.readProblems?.(id, this.#abortController.signal)) ?? [],
         watchedMetricIds: () => {
           const { pins, rules } = this.settings.get(id)
           return [...pins.map(({ chart }) => chart), ...rules.map(({ metric }) => metric)]

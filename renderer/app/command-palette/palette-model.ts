@@ -30,6 +30,7 @@ const MAX_ROWS = 60
 /** Maximum number of commands that are listed below the matching pages and resources. */
 const MAX_COMMANDS = 5
 const MAX_RECENT_ROWS = 8
+const MIN_KEYWORD_LENGTH = 3
 
 /** Added to the match score of recently opened pages and resources, so that they rank higher. */
 const RECENT_BONUS = 30
@@ -53,12 +54,17 @@ export function findTargetRows(query: string, sources: TargetSources): readonly 
     return [...recentResources, ...pages].slice(0, MAX_ROWS).map((item) => toTargetRow(item, []))
   }
   const recencyBonus = (item: PaletteTarget) => (recentIds.has(item.id) ? RECENT_BONUS : 0)
-  return fuzzyRank([...pages, ...resources], { query: text, limit: MAX_ROWS, textOf: (item) => item.label })
+  const rows = fuzzyRank([...pages, ...resources], { query: text, limit: MAX_ROWS, textOf: (item) => item.label })
     .toSorted(
       (left, right) =>
         right.match.score + recencyBonus(right.item) - left.match.score - recencyBonus(left.item),
     )
     .map(({ item, match }) => toTargetRow(item, match.positions))
+const hasKeyword = ({ keywords = '' }: PaletteTarget) => text.length >= MIN_KEYWORD_LENGTH && ` ${keywords}`.includes(` ${text.toLowerCase()}`)
+const keywordRows = pages.filter((page) => hasKeyword(page) && !rows.some(({ item }) => item === page)).map((page) => toTargetRow(page, []))
+// A keyword says more than letters that are scattered over a name.
+const position = rows.findLastIndex(({ label }) => label.toLowerCase().includes(text.toLowerCase())) + 1
+return rows.toSpliced(position, 0, ...keywordRows)
 }
 
 /** Returns the commands that match the query. A query that starts with `>` searches only commands. */

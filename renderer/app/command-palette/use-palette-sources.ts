@@ -40,6 +40,7 @@ export function usePaletteSources(): PaletteSources {
         id: `page:${item.label}`,
         label: item.label,
         kind: 'Page',
+keywords: item.keywords,
         target: item.target(connectionId),
       })),
       ...connectionTargets,

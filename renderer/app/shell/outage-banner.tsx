@@ -7,7 +7,7 @@ import { useConnection } from '../../domain/connection/connection-context.tsx'
 import type { Outage } from '../../domain/connection/use-outage.ts'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { formatAgo } from '../../lib/format-duration.ts'
+import { formatAgo } from '#contract/logic/format-duration'
 import { nowMs } from '../../lib/now.ts'
 import { Button } from '../../ui/button.tsx'
 

@@ -8,6 +8,7 @@ import { tabStore } from '../../navigation/tab-store.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { Tooltip } from '../../ui/tooltip.tsx'
 import { findPageByPath, type NavEntry, navEntries } from '../features.ts'
+import { ProblemCount } from './problem-count.tsx'
 
 const SECTIONS: readonly { readonly id?: NavEntry['section']; readonly caption?: string }[] = [
   {},
@@ -92,11 +93,10 @@ function NavList({
             <span className="side-label truncate" aria-hidden="true">
               {item.label}
             </span>
-            {item.Badge !== undefined && (
-              <span className="side-badge" aria-hidden="true">
-                <item.Badge />
-              </span>
-            )}
+<span className="side-badge" aria-hidden="true">
+<ProblemCount pageNames={item.pageNames} />
+{item.Badge !== undefined && <item.Badge />}
+</span>
           </PageLink>
         )
         return <li key={item.label}>{isCollapsed ? <Tooltip label={item.label}>{link}</Tooltip> : link}</li>

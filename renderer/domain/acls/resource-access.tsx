@@ -9,7 +9,7 @@ import {
   toKafkaCliName,
 } from '#contract/acls'
 import { useClient } from '../../bridge/client-context.tsx'
-import { formatInteger } from '../../lib/format-number.ts'
+import { formatInteger } from '#contract/logic/format-number'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Badge } from '../../ui/badge.tsx'

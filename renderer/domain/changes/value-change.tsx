@@ -1,4 +1,4 @@
-import { formatInteger } from '../../lib/format-number.ts'
+import { formatInteger } from '#contract/logic/format-number'
 import { readableConfigValue } from '../config-table/config-text.ts'
 
 export interface ValueChangeProps {

@@ -1,5 +1,5 @@
 import type { ClusterEventDetail } from '#contract/cluster-map'
-import { formatDuration } from '../../lib/format-duration.ts'
+import { formatDuration } from '#contract/logic/format-duration'
 import type { StateTone } from '../../ui/badge.tsx'
 
 export type EventCategory = 'leaders' | 'replicas' | 'brokers'

@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import type { ClusterSummary } from '#contract/brokers'
-import type { LocalNode } from '#contract/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection, useConnectionId } from '../connection/connection-context.tsx'
 import { useLocalCluster } from '../local-cluster/local-cluster-context.tsx'
-import { downControllersIfQuorumLost, isServing, nodesByRole } from '../local-cluster/node-name.ts'
+import { isServing, nodesByRole } from '../local-cluster/node-name.ts'
 import { useLocalNodes } from '../local-cluster/use-local-nodes.ts'
 import { brokerQueries, DETAIL_REFRESH_INTERVAL_MS } from '../requests/queries.ts'
+import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
+import { markDownBrokers } from '#contract/logic/health/down-nodes'
 
 /** Refresh interval while a broker is down and the controller has not fenced it yet. */
 const FAST_REFRESH_INTERVAL_MS = 300
@@ -51,34 +51,4 @@ export function useBrokerCount(): { readonly upCount: number; readonly count: nu
     return { upCount: brokers.filter(isServing).length, count: brokers.length }
   }
   return { upCount: state?.upBrokerCount ?? 0, count: state?.brokerCount ?? 0 }
-}
-
-export interface SummaryWithDownBrokers {
-  readonly summary: ClusterSummary
-  /** Brokers that are down but not fenced yet. */
-  readonly unfencedDownBrokerIds: readonly number[]
-}
-
-export function markDownBrokers(
-  summary: ClusterSummary,
-  nodes: readonly LocalNode[],
-): SummaryWithDownBrokers {
-  const downBrokerIds = new Set(
-    nodes.filter(({ role, state }) => role !== 'controller' && state !== 'running').map(({ id }) => id),
-  )
-  const unfencedDownBrokerIds = summary.brokers
-    .filter(({ id, isFenced }) => downBrokerIds.has(id) && !isFenced)
-    .map(({ id }) => id)
-  if (unfencedDownBrokerIds.length === 0) return { summary, unfencedDownBrokerIds }
-  return {
-    summary: {
-      ...summary,
-      brokers: summary.brokers.map((broker) =>
-        downBrokerIds.has(broker.id)
-          ? { ...broker, isFenced: true, outOfSyncCount: broker.partitionCount }
-          : broker,
-      ),
-    },
-    unfencedDownBrokerIds,
-  }
 }

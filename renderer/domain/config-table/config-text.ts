@@ -1,6 +1,6 @@
 /** Formats and parses config values, and assigns each config to a category for the config table. */
-import { formatBytes, parseBytes } from '../../lib/format-bytes.ts'
-import { formatDuration, parseDuration } from '../../lib/format-duration.ts'
+import { formatBytes, parseBytes } from '#contract/logic/format-bytes'
+import { formatDuration, parseDuration } from '#contract/logic/format-duration'
 
 /**
  * Java's `Long.MAX_VALUE`. Configs such as `flush.ms` use it for "never". It is a string because a JavaScript number

@@ -1,5 +1,5 @@
 import type { LagAge } from '#contract/history'
-import { formatDuration } from '../../lib/format-duration.ts'
+import { formatDuration } from '#contract/logic/format-duration'
 
 /** Formats a duration rounded to whole seconds, with a minimum of one second. */
 export function formatRoundedSeconds(seconds: number): string {

@@ -1,4 +1,4 @@
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 
 /**
  * Returns a warning that the groups coordinated by the unreachable brokers may be missing. Returns null if every

@@ -7,9 +7,8 @@ import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useClusterSummary } from '../cluster/use-cluster-summary.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import { useLocalNodes } from '../local-cluster/use-local-nodes.ts'
-import type { HealthFacts } from './attention.ts'
+import type { HealthFacts } from '#contract/logic/health/attention'
 
-/** Both queries read only what the back end has already sampled. */
 const REFRESH_INTERVAL_MS = 5_000
 const FAST_REFRESH_INTERVAL_MS = 2_000
 
@@ -19,8 +18,9 @@ export function useClusterHealth() {
   const nodes = useLocalNodes()
   const groupStats = useGroupStats()
   const alerts = useAlerts()
+const services = useServiceHealth()
   const facts: HealthFacts | undefined =
-    summary === undefined || groupStats.isPending || alerts.isPending
+    summary === undefined || groupStats.isPending || alerts.isPending || services.isPending
       ? undefined
       : {
           summary,
@@ -28,9 +28,20 @@ export function useClusterHealth() {
           lostControllers,
           groups: groupStats.data ?? [],
           rules: alerts.data?.rules ?? [],
+services: { items: services.data?.items ?? [], gaps: services.isError || services.data?.isLoading ? ['Connectors and queries are not checked yet.'] : (services.data?.gaps ?? []) },
           isLagUnknown: groupStats.isError,
         }
   return { summaryQuery, summary, facts }
+}
+
+/** The connectors, mirrors and queries of the current connection, and the problems outside its brokers and groups. */
+export function useServiceHealth(isEnabled = true) {
+return useQuery({
+...contractQuery(useClient(), 'health.services', { connectionId: useConnectionId() }),
+enabled: isEnabled,
+refetchInterval: REFRESH_INTERVAL_MS,
+retry: false,
+})
 }
 
 /** The current statistics of all groups, largest lag first. */

@@ -3,7 +3,7 @@
  * `-word` excludes the rows that contain `word`. Quotes group a phrase: `"two words"`. Each list also defines its own
  * keywords, and operators such as `size:>10MB`.
  */
-import { parseBytes } from '../../lib/format-bytes.ts'
+import { parseBytes } from '#contract/logic/format-bytes'
 
 /**
  * The result of parsing one filter token (a word, keyword or operator): a row predicate or an error message. An

@@ -1,7 +1,7 @@
 import { Search, X } from 'lucide-react'
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { cx } from '../../lib/cx.ts'
-import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { type FilterPreset, tokenizeFilter } from './filter-text.ts'
 import '../../ui/filter-field.css'

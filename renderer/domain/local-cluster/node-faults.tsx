@@ -11,7 +11,8 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { NumberField } from '../../ui/text-field.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
 import { useLocalClusterId } from './local-cluster-context.tsx'
-import { nodeName, nodesByRole, votersOf } from './node-name.ts'
+import { nodeName, nodesByRole } from './node-name.ts'
+import { votersOf } from '#contract/logic/health/down-nodes'
 
 interface FaultDialogState {
   readonly fault: 'remove' | 'cut' | 'slow'

@@ -22,16 +22,3 @@ export function nodesByRole(nodes: readonly LocalNode[]): NodesByRole {
   }
 }
 
-/** Returns the voters of the metadata quorum, including brokers that are also controllers. */
-export function votersOf<Node extends Pick<LocalNode, 'role'>>(nodes: readonly Node[]): readonly Node[] {
-  return nodes.filter(({ role }) => role !== 'broker')
-}
-
-/** If the quorum has lost its majority, returns the controllers that are down. Otherwise returns an empty list. */
-export function downControllersIfQuorumLost<Node extends Pick<LocalNode, 'role' | 'state'>>(
-  nodes: readonly Node[],
-): readonly Node[] {
-  const voters = votersOf(nodes)
-  const downVoters = voters.filter(({ state }) => state !== 'running')
-  return downVoters.length * 2 >= voters.length ? downVoters : []
-}

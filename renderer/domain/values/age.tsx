@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { formatAgo } from '../../lib/format-duration.ts'
+import { formatAgo } from '#contract/logic/format-duration'
 import { nowMs } from '../../lib/now.ts'
 
 const UPDATE_INTERVAL_MS = 1_000

@@ -1,8 +1,8 @@
 /** Components for formatted values. Each shows a short text, with the exact value in a tooltip. */
 
-import { formatBytes, formatRate } from '../../lib/format-bytes.ts'
-import { formatAgo, formatDuration } from '../../lib/format-duration.ts'
-import { formatCompact, formatInteger, plural } from '../../lib/format-number.ts'
+import { formatBytes, formatRate } from '#contract/logic/format-bytes'
+import { formatAgo, formatDuration } from '#contract/logic/format-duration'
+import { formatCompact, formatInteger, plural } from '#contract/logic/format-number'
 import { formatDate, formatDateTime, formatIso, formatTimeOfDay } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { guessTimeUnit, type ProbableTime, type RecordTime } from '../../lib/record-time.ts'

@@ -7,7 +7,7 @@ import { MissingPermissionNotice, NoAuthorizerNotice } from '../../domain/acls/a
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
-import { formatInteger } from '../../lib/format-number.ts'
+import { formatInteger } from '#contract/logic/format-number'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Page, Stat } from '../../ui/page.tsx'

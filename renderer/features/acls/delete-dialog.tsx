@@ -1,6 +1,6 @@
 import type { Acl } from '#contract/acls'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { AclPreview } from './acl-preview.tsx'
 
 export interface DeleteDialogProps {

@@ -6,7 +6,7 @@ import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { copyText } from '../../lib/clipboard.ts'
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
 import { KeyHint } from '../../ui/key-hint.tsx'
 

@@ -12,7 +12,7 @@ import { useLocalCluster, useLocalClusterId } from '../../domain/local-cluster/l
 import { useNodeActions } from '../../domain/local-cluster/node-action-dialog.tsx'
 import { useRollingRestart } from '../../domain/local-cluster/rolling-restart.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
 import { StopCheckDialog } from './balancer/stop-check-dialog.tsx'

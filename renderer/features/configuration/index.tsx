@@ -30,6 +30,7 @@ export const configurationFeature: Feature = {
   pages: [{ route, component: ConfigurationPage, title: () => 'Configuration', icon: <FileCode /> }],
   navItem: {
     label: 'Configuration',
+keywords: 'yaml gitops strimzi',
     icon: <FileCode />,
     order: 65,
     section: 'cluster',

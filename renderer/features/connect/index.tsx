@@ -11,7 +11,7 @@ import { NewConnectorPage } from './new-connector-page.tsx'
 import './connect.css'
 import './mirror/mirror.css'
 
-/** Kafka Connect. It has no badge and no palette targets, because any request would start the built-in runtime. */
+/** Kafka Connect. Its count and its palette targets come from the health service, which does not start the built-in runtime. */
 export const connectFeature: Feature = {
   pages: [
     { route: connectRoutes.list, component: ConnectorsPage, title: () => 'Connect', icon: <Plug /> },
@@ -44,6 +44,7 @@ export const connectFeature: Feature = {
   ],
   navItem: {
     label: 'Connect',
+keywords: 'connectors cdc debezium mirrors',
     icon: <Plug />,
     order: 51,
     section: 'processing',
@@ -53,7 +54,7 @@ export const connectFeature: Feature = {
     {
       id: 'connector.create',
       title: 'Create connector',
-      keywords: 'debezium source sink jdbc',
+      keywords: 'cdc change capture debezium source sink jdbc',
       run: () => openPage(linkTo(connectRoutes.create, { connectionId })),
     },
     {

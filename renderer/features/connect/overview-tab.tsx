@@ -124,7 +124,7 @@ function TaskTable({ tasks }: Pick<Connector, 'tasks'>) {
           <tr key={id}>
             <td>{id}</td>
             <td>
-              <ConnectorState state={state} />
+              <ConnectorState state={state} tasks={tasks.filter((task) => task.id === id && state === 'RUNNING')} />
             </td>
             <td className="mono">{worker}</td>
             <td>

@@ -1,5 +1,5 @@
 import type { PastedSettings } from '#contract/logic/client-config/read-settings'
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 
 /**
  * Lists the settings that Loupe recognized in the pasted text. Secrets are listed by name only, never with their

@@ -4,7 +4,6 @@ import type { CopyPlan, SampleRecord } from '#contract/copy'
 import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
 import { Timestamp } from '../../domain/values/values.tsx'
 
-const MAX_FIELD_COLUMNS = 5
 const MAX_FIELDS = 200
 const MAX_PAIRS = 7
 
@@ -27,7 +26,7 @@ export function PreviewTable({
   const changedNames = names.filter(isChanged)
   const fieldNames = [...new Set([...changedNames, ...names])].slice(
     0,
-    Math.max(MAX_FIELD_COLUMNS, changedNames.length),
+    MAX_FIELDS,
   )
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard must be able to scroll the table.
@@ -53,6 +52,7 @@ export function PreviewTable({
           ))}
         </tbody>
       </table>
+{names.length > MAX_FIELDS && <p className="muted">Only the first {MAX_FIELDS} fields are shown. All are copied.</p>}
     </div>
   )
 }
@@ -106,7 +106,7 @@ function Cell({
 function toCells({ timestampMs, key, value, headers }: SampleRecord) {
   const root = findJsonRoot(value ?? '')
   const children =
-    value !== null && root.type === 'object' ? listJsonChildren(value, root, MAX_FIELDS).children : []
+    value !== null && root.type === 'object' ? listJsonChildren(value, root, MAX_FIELDS + 1).children : []
   const fields = new Map<string, string | null>(
     value === null || children.length === 0
       ? [['', value]]

@@ -1,7 +1,7 @@
 /** The lists that both the preview and a started copy show. */
 import type { ReactNode } from 'react'
 import type { CopySource, SchemaMapping, SkippedRecord } from '#contract/copy'
-import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'

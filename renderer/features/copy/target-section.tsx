@@ -1,7 +1,7 @@
 import type { CopySpeed, TopicTarget } from '#contract/copy'
 import { MAX_SKIPPED_RECORDS } from '#contract/copy'
 import { ExportFields } from '../../domain/copy/export-fields.tsx'
-import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { Badge } from '../../ui/badge.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'

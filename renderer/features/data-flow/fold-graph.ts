@@ -1,7 +1,7 @@
 /** Makes a large flow small enough to read: folds nodes by the start of their names, and leaves out what still does not fit. */
 import type { FlowEdge } from '#contract/flow'
 import { groupBy } from '#contract/logic/group-by'
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { edgeKey, type FlowGraph, type GraphNode, keepNodes, sumKnown } from './flow-graph.ts'
 import { NODE_KINDS } from './node-kinds.ts'
 

@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import { ageText } from '../../domain/groups/lag-age-text.ts'
-import { formatRateNumber } from '../../lib/format-bytes.ts'
-import { formatCompact } from '../../lib/format-number.ts'
+import { formatRateNumber } from '#contract/logic/format-bytes'
+import { formatCompact } from '#contract/logic/format-number'
 import type { PlacedEdge, PlacedGraph } from './map-geometry.ts'
 import type { TraceMarks } from './trace-steps.ts'
 

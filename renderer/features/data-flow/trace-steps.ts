@@ -1,6 +1,6 @@
 /** Turns the results of a trace into the rows of its table and the marks on the map. */
 import { type FlowNodeKind, type TracedRecord, type TracedTopic, toNodeId } from '#contract/flow'
-import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { createWalker, edgeKey, type FlowGraph } from './flow-graph.ts'
 
 type TraceState = 'passed' | 'pending'

@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { type Cause, shortenCause } from './use-dead-letters.ts'
 
 const MAX_LISTED_CAUSES = 200

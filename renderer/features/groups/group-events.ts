@@ -5,8 +5,8 @@
 import type { ActivityEntry } from '#contract/activity'
 import type { MemberSpan } from '#contract/history'
 import { clientsText } from '../../domain/groups/member-segments.ts'
-import { formatDuration } from '../../lib/format-duration.ts'
-import { plural } from '../../lib/format-number.ts'
+import { formatDuration } from '#contract/logic/format-duration'
+import { plural } from '#contract/logic/format-number'
 
 export interface GroupEvent {
   readonly key: string

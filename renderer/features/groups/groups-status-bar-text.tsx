@@ -2,7 +2,7 @@ import type { GroupListing } from '#contract/groups'
 import { groupCountText } from '../../domain/groups/missing-groups-text.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Age } from '../../domain/values/age.tsx'
-import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { StatusBarText } from '../../ui/slots.tsx'
 
 export interface GroupsStatusBarTextProps {

@@ -1,7 +1,7 @@
 /** Describes how the lag of a group changes. */
 import type { GroupDetail, GroupPartition } from '#contract/groups'
 import type { GroupStats, LagAge } from '#contract/history'
-import { capitalize, forecastText } from '../../domain/health/forecast-text.ts'
+import { capitalize, forecastText } from '#contract/logic/health/forecast-text'
 
 /**
  * Returns the number of partitions that have a committed offset but an unknown lag. The lag is unknown if the partition

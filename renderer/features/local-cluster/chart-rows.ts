@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { isInternalTopic, type Lane, type LaneSpan } from './failure.ts'
 
 /**

@@ -3,8 +3,8 @@
  * that failure.
  */
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
-import { formatDuration } from '../../lib/format-duration.ts'
-import { plural } from '../../lib/format-number.ts'
+import { formatDuration } from '#contract/logic/format-duration'
+import { plural } from '#contract/logic/format-number'
 
 /** After the failed node has recovered, events still count as part of the failure for this long. */
 const AFTER_RECOVERY_MS = 60_000

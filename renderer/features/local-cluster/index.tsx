@@ -31,6 +31,7 @@ export const localClusterFeature: Feature = {
   ],
   navItem: {
     label: 'Local cluster',
+keywords: 'snapshots backup restore tiered storage',
     icon: <Boxes />,
     order: 80,
     target: () => routes.localCluster(),

@@ -1,12 +1,8 @@
 import type { LocalClusterStatus, LocalNode, NodeState } from '#contract/local-cluster'
-import {
-  downControllersIfQuorumLost,
-  isServing,
-  nodeName,
-  nodesByRole,
-} from '../../domain/local-cluster/node-name.ts'
-import { plural } from '../../lib/format-number.ts'
+import { isServing, nodeName, nodesByRole } from '../../domain/local-cluster/node-name.ts'
+import { plural } from '#contract/logic/format-number'
 import type { StateTone } from '../../ui/badge.tsx'
+import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
 
 interface StatusBadge {
   readonly tone: StateTone

@@ -7,7 +7,7 @@ import {
 } from '#contract/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 

@@ -12,7 +12,7 @@ import {
 } from '../../domain/copy/export-fields.tsx'
 import { isFinished, useCopies } from '../../domain/copy/use-copies.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { formatInteger } from '../../lib/format-number.ts'
+import { formatInteger } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Progress } from '../../ui/progress.tsx'

@@ -1,5 +1,5 @@
 import { type Condition, conditionText } from '#contract/logic/filter/condition'
-import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { failedPartitions, getSkippedPartitions } from './scan/scan-model.ts'

@@ -4,7 +4,7 @@ import type { RecordPreview } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
-import { formatInteger } from '../../lib/format-number.ts'
+import { formatInteger } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
 
 export interface RecreatedTopicNoteProps {

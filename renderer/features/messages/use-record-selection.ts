@@ -2,7 +2,7 @@
 import { useCallback, useState } from 'react'
 import type { RecordPreview } from '#contract/messages'
 import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import type { MenuEntry } from '../../ui/menu.tsx'
 import { recordRowKey } from './columns.tsx'
 

@@ -1,5 +1,5 @@
 import { ChevronDown, Ellipsis, Pause, Play, X } from 'lucide-react'
-import { formatDuration } from '../../lib/format-duration.ts'
+import { formatDuration } from '#contract/logic/format-duration'
 import { saveFile } from '../../lib/save-file.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'

@@ -3,8 +3,8 @@ import { z } from 'zod'
 import { Condition, conditionText } from '#contract/logic/filter/condition'
 import { PartitionOffset, type ResetStrategy } from '#contract/offsets'
 import { PartitionIndex } from '#contract/values'
-import { formatDuration } from '../../lib/format-duration.ts'
-import { formatInteger } from '../../lib/format-number.ts'
+import { formatDuration } from '#contract/logic/format-duration'
+import { formatInteger } from '#contract/logic/format-number'
 import {
   formatDate,
   formatDateTime,

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { formatInteger } from '../../lib/format-number.ts'
+import { formatInteger } from '#contract/logic/format-number'
 
 export interface OffsetInputProps {
   readonly label: string

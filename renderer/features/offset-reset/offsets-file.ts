@@ -15,7 +15,7 @@ import {
 } from '#contract/logic/text-table'
 import { MAX_RESET_PARTITIONS, PartitionOffset } from '#contract/offsets'
 import { TopicName } from '#contract/values'
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 
 type PartitionOffset = z.infer<typeof PartitionOffset>
 

@@ -1,7 +1,7 @@
 import { TriangleAlert } from 'lucide-react'
 import { cx } from '../../lib/cx.ts'
-import { formatDuration } from '../../lib/format-duration.ts'
-import { formatInteger } from '../../lib/format-number.ts'
+import { formatDuration } from '#contract/logic/format-duration'
+import { formatInteger } from '#contract/logic/format-number'
 import type { Totals } from './plan-rows.ts'
 
 export interface PlanSummaryProps {

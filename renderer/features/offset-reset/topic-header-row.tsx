@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
-import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { RowCheckbox } from '../../ui/data-table/row-checkbox.tsx'
 import type { TopicRow } from './plan-rows.ts'
 

@@ -1,24 +1,23 @@
 import { useState } from 'react'
-import { isLocalId } from '#contract/values'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import type { AttentionItem } from '../../domain/health/attention.ts'
-import type { Since } from '../../domain/health/lag-history.ts'
+import type { Since } from '#contract/logic/health/lag-history'
 import { formatDate, formatIso, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
-import { linkTo, pageRoutes, routes, type Target } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
+import type { AttentionItem } from '#contract/health'
+import { getDestinationLink } from '../../domain/health/destination-link.ts'
 
 const MAX_COLLAPSED_ITEMS = 5
 
 /** The problems of the cluster, with links to the pages that show the details. */
-export function AttentionList({ items }: { readonly items: readonly AttentionItem[] }) {
+export function AttentionList({ items, gaps = [] }: { readonly items: readonly AttentionItem[]; readonly gaps?: readonly string[] | undefined }) {
   const connectionId = useConnectionId()
   const { timeZone } = useSettings().settings
   const [isExpanded, setIsExpanded] = useState(false)
-  if (items.length === 0) return null
+  if (items.length + gaps.length === 0) return null
   const visibleItems = isExpanded ? items : items.slice(0, MAX_COLLAPSED_ITEMS)
   return (
     <section aria-labelledby="attention">
@@ -48,6 +47,7 @@ export function AttentionList({ items }: { readonly items: readonly AttentionIte
           {items.length - visibleItems.length} more
         </Button>
       )}
+{gaps.length > 0 && <p className="secondary">{gaps.join(' ')}</p>}
     </section>
   )
 }
@@ -64,27 +64,3 @@ function SinceText({ since, timeZone }: { readonly since: Since; readonly timeZo
   )
 }
 
-function getDestinationLink(
-  destination: AttentionItem['destination'],
-  connectionId: string,
-): { readonly label: string; readonly target: Target } {
-  switch (destination.page) {
-    case 'group':
-      return { label: 'Open group', target: routes.group(connectionId, destination.groupId) }
-    case 'broker':
-      return { label: 'Open broker', target: routes.brokers(connectionId, { broker: destination.brokerId }) }
-    case 'alerts':
-      return { label: 'Show alerts', target: routes.metrics(connectionId, { view: 'alerts' }) }
-    case 'brokers':
-      return { label: 'Open brokers', target: routes.brokers(connectionId) }
-    case 'partitions':
-      return {
-        label: 'Show partitions',
-        target: linkTo(pageRoutes.brokers, { connectionId }, { view: 'map' }),
-      }
-    case 'localCluster':
-      return isLocalId(connectionId)
-        ? { label: 'Show events', target: routes.localCluster() }
-        : { label: 'Open brokers', target: routes.brokers(connectionId) }
-  }
-}

@@ -8,14 +8,14 @@ import { useStream } from '../../bridge/use-stream.ts'
 import { useClusterMap } from '../../domain/cluster/use-cluster-map.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { UnsavedSamplesBanner } from '../../domain/groups/unsaved-samples.tsx'
-import { findAttentionItems } from '../../domain/health/attention.ts'
+import { findAttentionItems } from '#contract/logic/health/attention'
 import { HealthVerdict } from '../../domain/health/health-verdict.tsx'
 import { useClusterHealth, useGroupStats } from '../../domain/health/use-cluster-health.ts'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries, topicQueries } from '../../domain/requests/queries.ts'
 import { useTopicStats } from '../../domain/topics/use-topic-stats.ts'
 import { Age } from '../../domain/values/age.tsx'
-import { formatInteger } from '../../lib/format-number.ts'
+import { formatInteger } from '#contract/logic/format-number'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { AttentionList } from './attention-list.tsx'
@@ -79,7 +79,7 @@ export function OverviewPage() {
             />
           ) : (
             <>
-              <AttentionList items={items} />
+              <AttentionList items={items} gaps={facts?.services?.gaps} />
               <div className="overview-columns">
                 <BrokerTable brokers={summary?.brokers} />
                 <GroupTable

@@ -25,6 +25,7 @@ export const schemasFeature: Feature = {
   ],
   navItem: {
     label: 'Schemas',
+keywords: 'registry subjects avro protobuf',
     icon: <Braces />,
     order: 50,
     section: 'cluster',

@@ -1,6 +1,6 @@
 /** Labels for schema types, compatibility levels and field changes. */
 import type { CompatibilityLevel, FieldChange, SchemaType } from '#contract/schemas'
-import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 
 export const TYPE_LABELS: Readonly<Record<SchemaType, string>> = {
   AVRO: 'Avro',

@@ -6,7 +6,7 @@ import { connectionQueries, useConnections } from '../../domain/connection/conne
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import { OpenFileButton } from '../../domain/files/open-file-button.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'

@@ -24,6 +24,7 @@ export const sqlFeature: Feature = {
   })),
   navItem: {
     label: 'SQL',
+keywords: 'duckdb select',
     icon: <Terminal />,
     order: 53,
     section: 'processing',
@@ -40,7 +41,7 @@ export const sqlFeature: Feature = {
   usePaletteTargets,
 }
 
-/** Streaming SQL. It has no badge and no palette targets, because any request would start its server. */
+/** Streaming SQL. Its count and its palette targets come from the health service, which does not start its server. */
 export const streamsFeature: Feature = {
   pages: [
     { route: streamsRoute, component: StreamsPage, title: () => 'Streams', icon: <Workflow /> },
@@ -61,6 +62,7 @@ export const streamsFeature: Feature = {
   ],
   navItem: {
     label: 'Streams',
+keywords: 'ksqldb flink persistent queries',
     icon: <Workflow />,
     order: 52,
     section: 'processing',
@@ -70,7 +72,7 @@ export const streamsFeature: Feature = {
     {
       id: 'ksql.new',
       title: 'New streaming query',
-      keywords: 'ksql sql',
+      keywords: 'ksqldb flink',
       run: () => openPage(newQueryLink(connectionId, { engine: 'streaming' })),
     },
     {

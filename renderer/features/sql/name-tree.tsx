@@ -3,7 +3,7 @@ import { ChevronDown, ChevronRight } from 'lucide-react'
 import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
 import { useTopicStats } from '../../domain/topics/use-topic-stats.ts'
 import { cx } from '../../lib/cx.ts'
-import { formatCompact } from '../../lib/format-number.ts'
+import { formatCompact } from '#contract/logic/format-number'
 import { ContextMenu, type MenuAction } from '../../ui/menu.tsx'
 import { useScrollMemory } from '../../ui/scroll-memory.ts'
 

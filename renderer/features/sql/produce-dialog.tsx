@@ -7,7 +7,7 @@ import { IgnoreRules, refusedRulesOf } from '../../domain/records/ignore-rules.t
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { Checkbox, TextField } from '../../ui/text-field.tsx'

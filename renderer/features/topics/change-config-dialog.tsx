@@ -7,7 +7,7 @@ import { conversionHint, toRawConfigValue } from '../../domain/config-table/conf
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
-import { plural } from '../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'

@@ -25,6 +25,7 @@ export const topicsFeature: Feature = {
   ],
   navItem: {
     label: 'Topics',
+keywords: 'partitions records messages',
     icon: <Rows3 />,
     order: 20,
     section: 'cluster',

@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react'
 import type { PartitionDetail } from '#contract/topics'
 import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
-import { formatBytes } from '../../lib/format-bytes.ts'
+import { formatBytes } from '#contract/logic/format-bytes'
 
 /** The heat map shows at most this many partitions. The table view has no limit. */
 const MAX_COLUMNS = 300

@@ -31,8 +31,8 @@ import { RemoteSize, TierProblem } from './tiers.tsx'
 import { TopicFailure } from './topic-failure.tsx'
 import { calculateTopicTotals, describeTopicHealth, type Total } from './topic-totals.ts'
 import { TopicDialogs, useTopicActions } from './use-topic-actions.tsx'
+import { DEAD_LETTER_TOPIC_PATTERN } from '#contract/logic/health/workload-problems'
 
-const DEAD_LETTER_TOPIC_PATTERN = /dead[._-]?letter|(^|[._-])dl[qt]($|[._-])/i
 
 const SearchParams = z.object({
   tab: z

@@ -1,5 +1,5 @@
 /** Calculates round tick values for the time axis and the value axis of a chart. */
-import { formatCompact } from '../../lib/format-number.ts'
+import { formatCompact } from '#contract/logic/format-number'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import type { Series, TimeRange } from './time-series.ts'
 

@@ -13,7 +13,7 @@ import {
   RoleResourceType,
 } from '#contract/roles'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
-import { plural } from '../../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'
 import { Checkbox, TextField } from '../../../ui/text-field.tsx'

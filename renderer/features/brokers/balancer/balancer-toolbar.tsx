@@ -7,7 +7,7 @@ import { useClusterSummary } from '../../../domain/cluster/use-cluster-summary.t
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { OpenFileButton } from '../../../domain/files/open-file-button.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
-import { plural } from '../../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { Button } from '../../../ui/button.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'

@@ -1,7 +1,7 @@
 import type { BrokerLoad } from '#contract/balancer'
 import { BrokerChip, brokerColor } from '../../../domain/cluster/broker-chip.tsx'
-import { formatBytes } from '../../../lib/format-bytes.ts'
-import { formatInteger } from '../../../lib/format-number.ts'
+import { formatBytes } from '#contract/logic/format-bytes'
+import { formatInteger } from '#contract/logic/format-number'
 import { RatioBar } from '../../../ui/progress.tsx'
 
 const MEASURES = [

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { GroupPosition, Mirror, MirrorStatus } from '#contract/mirror'
 import { MissingValue, OffsetText, Timestamp } from '../../../domain/values/values.tsx'
-import { plural } from '../../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Fold, Rows, SideLink, Table, useSideName } from './mirror-parts.tsx'

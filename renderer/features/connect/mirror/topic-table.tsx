@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { Mirror, MirrorStatus, PartitionLag } from '#contract/mirror'
 import { Count, MissingValue, OffsetText, Rate } from '../../../domain/values/values.tsx'
-import { formatDuration } from '../../../lib/format-duration.ts'
+import { formatDuration } from '#contract/logic/format-duration'
 import { routes } from '../../../navigation/routes.ts'
 import { linkToRecords } from './mirror-links.ts'
 import { Fold, Rows, SideLink, Table, useSideName } from './mirror-parts.tsx'

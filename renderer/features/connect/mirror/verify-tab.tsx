@@ -1,7 +1,7 @@
 import type { Difference, Mirror, Verification } from '#contract/mirror'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Count } from '../../../domain/values/values.tsx'
-import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { saveFile } from '../../../lib/save-file.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'

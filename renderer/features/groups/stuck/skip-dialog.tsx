@@ -6,7 +6,7 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { formatLocation, type RecordLocation } from '../../../domain/records/use-record.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { plural } from '../../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { Checkbox, TextField } from '../../../ui/text-field.tsx'
 

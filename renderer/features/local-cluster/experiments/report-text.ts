@@ -1,5 +1,5 @@
 import type { Fault, Load, RunResult } from '#contract/experiments'
-import { plural } from '../../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 
 export const FAULT_LABELS: Readonly<Record<Fault, string>> = {
   killLeader: 'Kill the leader (lose its rack)',

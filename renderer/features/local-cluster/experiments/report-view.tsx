@@ -1,5 +1,5 @@
 import { type ExperimentReport, type RunResult, TIMELINE_STEP_MS } from '#contract/experiments'
-import { formatInteger } from '../../../lib/format-number.ts'
+import { formatInteger } from '#contract/logic/format-number'
 import { StateDot } from '../../../ui/badge.tsx'
 import { describeLoad, formatOutages, formatSeconds, judge, settingName } from './report-text.ts'
 import { RunTimeline } from './run-timeline.tsx'

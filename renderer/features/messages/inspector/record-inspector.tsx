@@ -8,7 +8,7 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { copyText } from '../../../lib/clipboard.ts'
-import { formatBytes } from '../../../lib/format-bytes.ts'
+import { formatBytes } from '#contract/logic/format-bytes'
 import { timestampAsText } from '../../../lib/record-time.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'

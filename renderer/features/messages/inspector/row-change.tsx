@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { Payload } from '#contract/messages'
-import { plural } from '../../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { StateDot } from '../../../ui/badge.tsx'
 import { readChangeEvent } from './read-change-event.ts'
 

@@ -2,9 +2,9 @@ import { useMemo, useState } from 'react'
 import type { RunStatus } from '#contract/producing'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { createStore } from '../../../lib/create-store.ts'
-import { formatRate } from '../../../lib/format-bytes.ts'
-import { formatDuration } from '../../../lib/format-duration.ts'
-import { formatInteger } from '../../../lib/format-number.ts'
+import { formatRate } from '#contract/logic/format-bytes'
+import { formatDuration } from '#contract/logic/format-duration'
+import { formatInteger } from '#contract/logic/format-number'
 import { TimeSeriesChart } from '../../../ui/charts/time-series-chart.tsx'
 
 const CHART_HEIGHT = 92

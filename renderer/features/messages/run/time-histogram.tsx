@@ -4,7 +4,7 @@
  */
 import { type KeyboardEvent, memo, type PointerEvent, useMemo, useRef, useState } from 'react'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
-import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { formatDateTime, type TimeZone } from '../../../lib/format-time.ts'
 import { timeTicks } from '../../../ui/charts/axis.ts'
 import {

@@ -6,7 +6,7 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { useMasking } from '../../../domain/records/use-masking.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { cx } from '../../../lib/cx.ts'
-import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { StateDot } from '../../../ui/badge.tsx'
 import type { SubjectUsage } from '../queries.ts'
 import { GroupImpact } from './group-impact.tsx'

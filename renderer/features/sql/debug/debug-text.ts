@@ -1,7 +1,7 @@
 /** The sentences of the query page and the dry run. */
 import type { Drop, DropType, Field, JoinMiss, OpenWindows, Stage } from '#contract/stream-debug'
-import { formatDuration } from '../../../lib/format-duration.ts'
-import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { formatDuration } from '#contract/logic/format-duration'
+import { formatInteger, plural } from '#contract/logic/format-number'
 
 /** Writes a time in the user's zone. */
 export type TimeText = (timeMs: number) => string

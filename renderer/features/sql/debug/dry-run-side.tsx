@@ -1,5 +1,5 @@
 import type { RecordView, Stage, StateSubject } from '#contract/stream-debug'
-import { formatInteger } from '../../../lib/format-number.ts'
+import { formatInteger } from '#contract/logic/format-number'
 import { asText } from '../../../lib/local-store.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
 import { DataTable } from '../../../ui/data-table/data-table.tsx'

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef } from 'react'
 import type { DryRunItem } from '#contract/stream-debug'
 import { Timestamp } from '../../../domain/values/values.tsx'
-import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import type { Column } from '../../../ui/data-table/columns.ts'
 import { DataTable, type DataTableHandle } from '../../../ui/data-table/data-table.tsx'
 import { DROP_LABELS, isUnexpected, textOfKey } from './debug-text.ts'

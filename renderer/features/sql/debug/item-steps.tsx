@@ -1,7 +1,7 @@
 import { ArrowRight, Check, Circle } from 'lucide-react'
 import type { Stage, StageTrace } from '#contract/stream-debug'
-import { formatDuration } from '../../../lib/format-duration.ts'
-import { formatInteger } from '../../../lib/format-number.ts'
+import { formatDuration } from '#contract/logic/format-duration'
+import { formatInteger } from '#contract/logic/format-number'
 import { describeDrop, type TimeText, textOfKey } from './debug-text.ts'
 import { FieldList, MissText, useTimeText } from './record-parts.tsx'
 

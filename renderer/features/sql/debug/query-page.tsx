@@ -8,8 +8,8 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { TopicLink } from '../../../domain/topics/topic-link.tsx'
 import { Count, LagBadge, OffsetText, Timestamp } from '../../../domain/values/values.tsx'
-import { formatDuration } from '../../../lib/format-duration.ts'
-import { plural } from '../../../lib/format-number.ts'
+import { formatDuration } from '#contract/logic/format-duration'
+import { plural } from '#contract/logic/format-number'
 import { asText } from '../../../lib/local-store.ts'
 import { useCurrentPage, useOpenPage } from '../../../navigation/navigation.tsx'
 import { usePageState } from '../../../navigation/page-state.ts'
@@ -31,6 +31,7 @@ import { PERIODS, QueryOverview } from './query-overview.tsx'
 import '../sql.css'
 import type { MenuAction } from '../../../ui/menu.tsx'
 import { QueryNotices, ReprocessButton } from '../streaming/query-notices.tsx'
+import { findQueryProblem } from '#contract/logic/health/workload-problems'
 
 const POLL_INTERVAL_MS = 2_000
 
@@ -125,7 +126,7 @@ export function QueryPage() {
       }
       summary={
         <StateDot
-          tone={QUERY_STATES[query.state].tone}
+          tone={(findQueryProblem(query) ?? QUERY_STATES[query.state]).tone}
           label={labels[query.state] ?? QUERY_STATES[query.state].label}
         />
       }

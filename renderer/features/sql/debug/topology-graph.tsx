@@ -1,7 +1,7 @@
 import { ArrowRightFromLine, Filter, Merge, Rows3, Shuffle, Sigma, Split } from 'lucide-react'
 import type { Stage } from '#contract/stream-debug'
-import { formatBytes, formatRateNumber } from '../../../lib/format-bytes.ts'
-import { formatInteger } from '../../../lib/format-number.ts'
+import { formatBytes, formatRateNumber } from '#contract/logic/format-bytes'
+import { formatInteger } from '#contract/logic/format-number'
 import { StateDot } from '../../../ui/badge.tsx'
 import { DROP_LABELS, isUnexpected, listDrops } from './debug-text.ts'
 

@@ -1,7 +1,7 @@
 import { memo, useMemo, useState } from 'react'
 import type { KsqlRecordError } from '#contract/ksql'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { asText } from '../../../lib/local-store.ts'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import { usePageState } from '../../../navigation/page-state.ts'

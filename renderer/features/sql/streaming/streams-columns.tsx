@@ -7,6 +7,7 @@ import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot, type StateDotProps } from '../../../ui/badge.tsx'
 import type { Column } from '../../../ui/data-table/columns.ts'
+import { findQueryProblem } from '#contract/logic/health/workload-problems'
 
 export const QUERY_STATES: Readonly<Record<KsqlQuery['state'], StateDotProps>> = {
   starting: { tone: 'busy', label: 'Starting' },
@@ -63,7 +64,7 @@ export const QUERY_COLUMNS: readonly Column<KsqlQuery>[] = [
     id: 'state',
     header: 'State',
     width: 120,
-    cell: ({ state }) => <StateDot {...QUERY_STATES[state]} />,
+    cell: (query) => <StateDot {...((query.state === 'running' && findQueryProblem(query)) || QUERY_STATES[query.state])} />,
     sortBy: ({ state }) => state,
   },
   { ...numberColumn('Rate', 'recordsPerSec', Rate), hint: 'Records written per second' },

@@ -9,7 +9,7 @@ import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { type ChangeRequest, useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection, useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { plural } from '../../../lib/format-number.ts'
+import { plural } from '#contract/logic/format-number'
 import { LiveResult, type ResultView } from './live-result.ts'
 import { ENGINE_LABELS } from './remote-engines.ts'
 

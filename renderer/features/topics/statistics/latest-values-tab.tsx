@@ -7,7 +7,7 @@ import {
 import type { SqlRow } from '#contract/sql'
 import type { TopicDetail } from '#contract/topics'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import type { Column } from '../../../ui/data-table/columns.ts'

@@ -16,7 +16,7 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
 import { LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { Age } from '../../../domain/values/age.tsx'
-import { formatInteger } from '../../../lib/format-number.ts'
+import { formatInteger } from '#contract/logic/format-number'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { CopyButton } from '../../../ui/copy-button.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'

@@ -1,6 +1,5 @@
 /** Finds when a group's lag began, and whether the group had lost members. */
 import type { GroupHistoryPoint, MemberSpan } from '#contract/history'
-import type { TimeRange } from '../../ui/charts/time-series.ts'
 
 /** Lag below this fraction of the highest lag counts as no lag. */
 const NO_LAG_FRACTION = 0.05
@@ -10,6 +9,11 @@ const NO_LAG_FRACTION = 0.05
  * a rebalance or a late sample.
  */
 const MIN_ABSENCE_MS = 30_000
+
+interface TimeRange {
+readonly fromMs: number
+readonly toMs: number
+}
 
 /** The time at which a problem (for example, lag) began. */
 export interface Since {

@@ -1,7 +1,6 @@
 import type { MetricUnit } from '#contract/metric-catalog'
-import { formatBytes } from '../../lib/format-bytes.ts'
-import { formatCompact } from '../../lib/format-number.ts'
-import { roundUpAxisMax } from '../../ui/charts/axis.ts'
+import { formatBytes } from './format-bytes.ts'
+import { formatCompact } from './format-number.ts'
 
 /** Formats a value and returns the number and the unit separately. The unit is empty for a plain count. */
 export function formatValueParts(value: number, unit: MetricUnit): readonly [string, string] {
@@ -20,10 +19,4 @@ export function formatValue(value: number, unit: MetricUnit): string {
   const [number, unitLabel] = formatValueParts(value, unit)
   const suffix = unitLabel.replace('records', '')
   return suffix === '' || suffix === '/s' ? number + suffix : `${number}\u00a0${suffix}`
-}
-
-/** Returns the upper bound of the value axis: the next round number at or above `maximum`, in the displayed unit. */
-export function computeAxisMax(maximum: number, unit: MetricUnit): number {
-  const factor = unit.startsWith('bytes') && maximum >= 1 ? 1_024 ** Math.floor(Math.log2(maximum) / 10) : 1
-  return roundUpAxisMax(maximum / factor) * factor
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Broker, ClusterSummary } from '#contract/brokers'
 import type { ClusterMap } from '#contract/cluster-map'
 import type { GroupStats } from '#contract/history'
-import { fakeLocalNode } from '../../testing/fake-local-node.ts'
+import { fakeLocalNode } from '../../../renderer/testing/fake-local-node.ts'
 import { type ClusterFacts, describePartitionHealth, findAttentionItems, joinNames } from './attention.ts'
 
 const broker = (id: number, overrides: Partial<Broker> = {}): Broker => ({

@@ -1,7 +1,7 @@
 /** Words for the lag forecast of the back end. They are empty if the trend is unclear. */
 import type { LagForecast } from '#contract/history'
-import { formatRate } from '../../lib/format-bytes.ts'
-import { formatDuration } from '../../lib/format-duration.ts'
+import { formatRate } from '../format-bytes.ts'
+import { formatDuration } from '../format-duration.ts'
 
 /** Why a table shows no catch-up time. */
 export const NO_ESTIMATE_REASONS: Readonly<Record<LagForecast['trend'], string>> = {
@@ -47,6 +47,7 @@ export function formatRoughDuration(seconds: number): string {
   return formatDuration(Math.max(1, Math.round(seconds / unitSeconds)) * unitSeconds * 1_000)
 }
 
+/** Turns a phrase into the start of a sentence. */
 export function capitalize(text: string): string {
   return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
 }

@@ -1,17 +1,22 @@
 /**
- * Keeps the last answer of each source of the map, so that a slow or dead one cannot hold up the others. A source is
+ * Keeps the last answer of each source of a page, so that a slow or dead one cannot hold up the others. A source is
  * read only when a page asks for it.
  */
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
-import { asSentence } from '../shared/runtime/sentence.ts'
-import type { Reading } from './read-sources.ts'
+import { asSentence } from './sentence.ts'
 
 /** How long a call waits for a source. The read continues, and a later call gets its answer. */
 const MAX_WAIT_MS = 600
 const READ_TIMEOUT_MS = 30_000
 /** An answer is dropped if no page has asked for it this long. */
 const MAX_UNUSED_MS = 60_000
+
+/** A result, and a sentence about what it lacks. */
+export interface Reading<Value> {
+  readonly value: Value
+  readonly gap: string | null
+}
 
 interface Entry<Value> {
   value: Value | null
