@@ -10,12 +10,12 @@ export const NAVIGATION_LABELS = [
   'Consumer groups',
   'Brokers',
   'ACLs',
-  'Configuration',
+  'Config as code',
   'Schemas',
   'Connect',
   'Streams',
   'SQL',
-  'Local cluster',
+  'Local clusters',
   'Settings',
 ] as const
 
@@ -24,7 +24,7 @@ export async function waitForLocalCluster(page: Page): Promise<void> {
   const startTimeout = { timeout: scaleTimeout(30_000) }
   await expect(page).toHaveURL(/#\/./, startTimeout) // the start page redirects
   if (page.url().endsWith('#/welcome')) await page.getByRole('button', { name: 'Open local cluster' }).click()
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   // Look only at broker rows: the controller shows its address earlier, but clients cannot connect to it.
   const brokerRows = page.getByRole('row', { name: /^Broker \d/ })
   await expect(brokerRows.getByText('127.0.0.1:').first()).toBeVisible(startTimeout)

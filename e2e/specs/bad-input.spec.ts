@@ -42,7 +42,7 @@ test('shows the bytes of a value that is not valid UTF-8', async ({ loupe: { pag
 test('shows the first record that arrives in an empty topic, and includes later records in searches and in the record count', async ({
   loupe: { page },
 }) => {
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await withKafkaClient(await readBrokerAddress(page), async (client) => {
     await createTopic(client, { name: 'e2e.empty', values: [] })
     await goToRoute(page, '#/c/local/topics/e2e.empty')
@@ -66,7 +66,7 @@ test('shows the first record that arrives in an empty topic, and includes later 
 test('marks the record count of a transactional topic as inexact, and reads timestamps in nanoseconds', async ({
   loupe: { page },
 }) => {
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await withKafkaClient(await readBrokerAddress(page), async (client) => {
     const topic = 'e2e.transactional'
     const configs = new Map([['message.timestamp.after.max.ms', '9223372036854775807']])
@@ -96,7 +96,7 @@ test('marks the record count of a transactional topic as inexact, and reads time
 test('warns that listed records are from a deleted topic after a topic with the same name is created', async ({
   loupe: { page },
 }) => {
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await withKafkaClient(await readBrokerAddress(page), async (client) => {
     const topic = 'e2e.recreated'
     const recreateTopic = async (value: string, partitionCount: number) => {
@@ -135,7 +135,7 @@ test('opens a record with 500,000 headers, and does not copy only some of them',
   loupe: { page, dataDirectory },
 }) => {
   const topic = 'e2e.headers'
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await withKafkaClient(await readBrokerAddress(page), async (client) => {
     await createTopic(client, {
       name: topic,
@@ -167,7 +167,7 @@ test('opens a record with 500,000 headers, and does not copy only some of them',
 
 test('opens a value of 8 MiB', async ({ loupe: { page } }) => {
   const value = Buffer.from(`{"first":1,"padding":"${'x'.repeat(8 * MIB)}","last":"end of the value"}`)
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await withKafkaClient(await readBrokerAddress(page), (client) =>
     createTopic(client, {
       name: 'e2e.large',
@@ -209,7 +209,7 @@ test('aborts a JavaScript condition with an infinite loop, and keeps the loaded 
 test('the live tail reports a partition whose broker is down, and resumes when the broker is back', async ({
   loupe: { page },
 }) => {
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await withKafkaClient(await readBrokerAddress(page), (client) =>
     createTopic(client, {
       name: 'e2e.single',
@@ -221,7 +221,7 @@ test('the live tail reports a partition whose broker is down, and resumes when t
   await goToRoute(page, '#/c/local/topics/e2e.single')
   await page.getByRole('button', { name: 'Live', exact: true }).click()
   await expect(page.getByText('up to date')).toBeVisible()
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await selectAction(page, 'Broker 2', 'Kill (simulate a crash)…')
   await page.getByRole('button', { name: 'Kill', exact: true }).click()
   await expect(nodeRow(page, 'Broker 2').getByText('Killed')).toBeVisible()
@@ -230,7 +230,7 @@ test('the live tail reports a partition whose broker is down, and resumes when t
   await expect(errorAlert).toBeVisible({ timeout: scaleTimeout(30_000) })
   await expect(page.getByText('1 partition not readable')).toBeVisible()
   await expect(recordGrid(page, 'e2e.single')).toContainText('three')
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await page.getByRole('button', { name: 'Start broker 2' }).first().click()
   await expect(nodeRow(page, 'Broker 2').getByText('Running')).toBeVisible({ timeout: scaleTimeout(30_000) })
   await goToRoute(page, '#/c/local/topics/e2e.single')
@@ -242,7 +242,7 @@ test('reports that the topic was deleted, and keeps the loaded records visible',
 }) => {
   await goToRoute(page, '#/c/local/topics/e2e.bytes')
   await expect(recordGrid(page, 'e2e.bytes')).toContainText('text')
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await withKafkaClient(
     await readBrokerAddress(page),
     async (client) => void (await client.admin.deleteTopics(['e2e.bytes'])),

@@ -25,7 +25,7 @@ test('adds a broker and shows it as an observer of the quorum', async ({ loupe: 
   const observers = page.getByRole('row').filter({ hasText: 'observer' })
   await expect(observers).toHaveCount(4, { timeout: scaleTimeout(30_000) })
   await expect(page.getByRole('row', { name: 'leader Leader' })).toContainText('101')
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
 })
 
 test('isolates one broker and slows down the disk of another, then removes both faults', async ({

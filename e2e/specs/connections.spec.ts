@@ -56,7 +56,7 @@ test('runs an action on a resource that the user selects in the command palette'
 })
 
 test('restarts a broker from the command palette', async ({ loupe: { page } }) => {
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('restart broker 2')
   await page.keyboard.press('Enter')

@@ -39,7 +39,7 @@ test('finds a node, follows its edges with the keyboard, focuses on it and opens
 })
 
 test('traces a key through topics to their readers, and opens a record', async ({ loupe: { page } }) => {
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await withKafkaClient(await readBrokerAddress(page), async (client) => {
     await createTopic(client, { name: 'refunds', values: [Buffer.from('{"orderId":"o-traced"}')] })
     await client.admin.alterGroupOffsets('refund-mailer', [{ topic: 'refunds', partition: 0, offset: 0 }])

@@ -32,7 +32,7 @@ test('reports that a topic already exists while the user types its name', async 
   )
   await goTo(page, 'Topics')
   await expect(page.getByRole('link', { name: 'orders', exact: true })).toBeVisible()
-  await page.getByRole('button', { name: 'Create topic' }).click()
+  await page.getByRole('button', { name: 'New topic' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel('Name', { exact: true }).fill('orders')
   await expect(dialog.getByText('already exists')).toBeInViewport({ ratio: 1 })

@@ -50,7 +50,7 @@ test('creates a cluster, returns it to a snapshot, breaks it and deletes it', as
   await expect(page.getByRole('row', { name: /seeded/ })).toBeVisible()
   await expect(page.getByRole('row', { name: /later/ })).toHaveCount(0)
 
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await click(page, 'Broker 1 actions')
   await page.getByRole('menuitem', { name: /^Kill/ }).click()
   await click(page, 'Kill')

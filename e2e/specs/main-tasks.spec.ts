@@ -36,7 +36,7 @@ test('shows the topics and records of the demo data', async ({ loupe }) => {
 test('creates a topic', async ({ loupe }) => {
   const { page } = loupe
   await goTo(page, 'Topics')
-  await page.getByRole('button', { name: 'Create topic' }).click()
+  await page.getByRole('button', { name: 'New topic' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel('Name', { exact: false }).first().fill(TOPIC)
   await dialog.getByRole('button', { name: /^Create/ }).click()
@@ -47,7 +47,7 @@ test('creates a topic', async ({ loupe }) => {
 test('lists the allowed characters if a topic name is invalid', async ({ loupe }) => {
   const { page } = loupe
   await goTo(page, 'Topics')
-  await page.getByRole('button', { name: 'Create topic' }).click()
+  await page.getByRole('button', { name: 'New topic' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel('Name', { exact: false }).first().fill('not a name')
   await dialog.getByRole('button', { name: /^Create/ }).click()
@@ -142,7 +142,7 @@ test('opens the "Reset offsets" page from a point in the lag history, using the 
 
 test('shows under-replicated partitions while a broker is stopped', async ({ loupe }) => {
   const { page } = loupe
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   const row = nodeRow(page, 'Broker 2')
   await row.getByRole('button', { name: 'Stop broker 2' }).click()
   await expect(row).toContainText('Stopped')
@@ -150,7 +150,7 @@ test('shows under-replicated partitions while a broker is stopped', async ({ lou
   const problem = page.getByRole('listitem').filter({ hasText: 'Broker 2 is down' })
   await expect(problem).toContainText('under-replicated', { timeout: scaleTimeout(15_000) })
   await expect(page.getByText(/^All \d+ partitions have a leader$/)).toBeVisible()
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await row.getByRole('button', { name: 'Start broker 2' }).click()
   await expect(row).toContainText('Running', { timeout: scaleTimeout(20_000) })
 })

@@ -203,7 +203,7 @@ test('shows matches during a search, stops within 200 ms of a click on "Stop", a
   loupe,
 }) => {
   const { page } = loupe
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   const values = Array.from({ length: 40_000 }, (_, index) => Buffer.from(`{"id":${index}}`))
   await withKafkaClient(await readBrokerAddress(page), (client) =>
     createTopic(client, { name: 'e2e.search', values }),
@@ -236,7 +236,7 @@ test('shows matches during a search, stops within 200 ms of a click on "Stop", a
 
 test('displays and filters 64-bit integers without rounding', async ({ loupe }) => {
   const { page } = loupe
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   const numbers = ['9007199254740992', '9007199254740993', '-9223372036854775808']
   await withKafkaClient(await readBrokerAddress(page), (client) =>
     createTopic(client, { name: 'e2e.numbers', values: numbers.map((id) => Buffer.from(`{"id":${id}}`)) }),

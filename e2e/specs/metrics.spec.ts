@@ -106,7 +106,7 @@ test('shows charts for a remote cluster that has no metrics endpoint, and then a
     .first()
     .innerText()
   await page.keyboard.press('Escape')
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await addConnection(page, {
     name: 'Remote',
     bootstrap: await readBrokerAddress(page),

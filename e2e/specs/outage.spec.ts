@@ -22,7 +22,7 @@ test('shows an outage banner and a diagnosis of each broker when all brokers are
   await expect(page.getByRole('grid', { name: 'Topics' }).getByTitle('Healthy').first()).toBeVisible()
   await goToRoute(page, '#/c/local/topics/orders')
   await expect(page.getByRole('grid', { name: 'Records of orders' })).toContainText('orderId')
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   for (const id of BROKER_IDS) {
     await selectAction(page, `Broker ${id}`, 'Freeze…')
     await page.getByRole('textbox', { name: 'Seconds' }).fill('600')
@@ -64,7 +64,7 @@ test('filters the loaded records while the cluster does not respond', async ({ l
 })
 
 test('hides the banner when the brokers respond again', async ({ loupe: { page } }) => {
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   for (const id of BROKER_IDS)
     await nodeRow(page, `Broker ${id}`)
       .getByRole('button', { name: `Unfreeze broker ${id}` })

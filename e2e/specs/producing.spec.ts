@@ -123,7 +123,7 @@ interface StoredRecord {
 /** Reads the records at the given offsets from the only partition of `COPY_TOPIC`. */
 async function readStoredRecords(page: Page, offsets: readonly number[]): Promise<readonly StoredRecord[]> {
   const records: StoredRecord[] = []
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await withKafkaClient(await readBrokerAddress(page), async (client) => {
     for (const offset of offsets) {
       const address = { topic: COPY_TOPIC, partition: 0, offset, topicId: null }
@@ -148,7 +148,7 @@ test('“Edit as new” sends the same bytes', async ({ loupe }) => {
       { key: 'null', value: null },
     ],
   }
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await withKafkaClient(await readBrokerAddress(page), async (client) => {
     await createTopic(client, { name: COPY_TOPIC, values: [] })
     const producer = client.producer()
@@ -208,7 +208,7 @@ test('reports a value that does not match the schema before it asks to confirm a
   await page.keyboard.insertText('["{{key}}"]')
   await panel.getByRole('textbox', { name: 'Total' }).fill('100000')
   await panel.getByRole('button', { name: /^Start/ }).click()
-  await expect(panel.locator('.produce-notice--bad')).toContainText('expects record shop.Payment')
+  await expect(panel.locator('.notice--bad')).toContainText('expects record shop.Payment')
   await expect(page.getByRole('dialog')).toBeHidden()
 })
 

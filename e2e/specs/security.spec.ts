@@ -42,7 +42,7 @@ test('secures the local cluster without losing records, and masks sensitive valu
       values: [Buffer.from('{"plan":"gold","iban":"DE0212","note":"to a@example.org"}')],
     }),
   )
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await page.getByRole('switch', { name: 'Secure this cluster' }).click()
   await button(page, 'Restart cluster').click()
   await expect(page.getByRole('dialog')).toContainText('kcat.conf', {
@@ -72,7 +72,7 @@ test('secures the local cluster without losing records, and masks sensitive valu
 
 test('connects kcat with the copied commands', async ({ loupe: { page } }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-  await goTo(page, 'Local cluster')
+  await goTo(page, 'Local clusters')
   await button(page, 'Connect').click()
   await page.evaluate(() => navigator.clipboard.writeText(''))
   await button(page, 'Copy command that sets the password').click()
@@ -134,7 +134,7 @@ test('shows which quota applies to a client', async ({ loupe: { page } }) => {
     ['', 'Consume'],
     ['billing', 'Produce'],
   ] as const) {
-    await button(page, 'Add quota').click()
+    await button(page, 'New quota').click()
     await dialogField(page, 'User').fill(user)
     await dialogField(page, quotaFieldLabel).fill('50 MiB')
     await submitDialog(page, 'Save quota')
@@ -151,7 +151,7 @@ const USER_PASSWORD = 'password-of-billing'
 
 test('adds a user as a staged change, and applies the change', async ({ loupe: { page } }) => {
   await goToRoute(page, '/c/local/acls?view=users')
-  await button(page, 'Add user').click()
+  await button(page, 'New user').click()
   await dialogField(page, 'Name').fill('billing')
   await dialogField(page, 'Password').fill(USER_PASSWORD)
   await submitDialog(page, 'Stage for later')

@@ -50,7 +50,7 @@ test('names a mistake while the user types, and keeps the draft', async ({ loupe
   await saveScreenshotVariants(page, 'streaming-mistake')
   await page.reload()
   await expect(editor(page)).toContainText('totalCent')
-  await expect(page.getByRole('radio', { name: 'Streaming' })).toBeChecked()
+  await expect(page.getByRole('tab', { name: 'Streaming', selected: true })).toBeVisible()
 })
 
 test('runs the join example in a new tab, which keeps the engine', async ({ loupe: { page } }) => {

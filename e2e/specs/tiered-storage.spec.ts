@@ -20,7 +20,7 @@ test('creates a tiered topic, shows its tiers, and names a damaged object', asyn
   await waitForLocalCluster(page)
   const address = await readBrokerAddress(page)
   await goTo(page, 'Topics')
-  await page.getByRole('button', { name: 'Create topic' }).first().click()
+  await page.getByRole('button', { name: 'New topic' }).first().click()
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('textbox', { name: 'Name' }).fill('clicks')
   await dialog.getByRole('combobox', { name: 'Tiered storage' }).click()

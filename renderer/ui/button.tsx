@@ -1,3 +1,4 @@
+import { Plus } from 'lucide-react'
 import type { ComponentPropsWithRef, ReactNode } from 'react'
 import { cx } from '../lib/cx.ts'
 import { Tooltip } from './tooltip.tsx'
@@ -34,6 +35,16 @@ export function Button(props: ButtonProps) {
     </button>
   )
   return disabledReason ? <Tooltip label={disabledReason}>{button}</Tooltip> : button
+}
+
+/** The main button of a list. "New topic" opens a form, and the form's "Create topic" makes the change. */
+export function NewButton({ noun, ...rest }: Omit<ButtonProps, 'variant' | 'icon' | 'children'> & { readonly noun: string }) {
+return <Button icon={<Plus size={14} aria-hidden="true" />} {...rest}>New {noun}</Button>
+}
+
+/** An action inside a text. It looks like a link. */
+export function LinkButton({ className, ...rest }: ComponentPropsWithRef<'button'>) {
+return <button type="button" className={cx('link-button', className)} {...rest} />
 }
 
 export interface IconButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'disabled' | 'children'> {

@@ -8,6 +8,7 @@ import { plural } from '#contract/logic/format-number'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 const STEPS = [
   ['resolve', 'Name'],
@@ -39,7 +40,7 @@ export function DiagnosisDialog({ onClose }: { readonly onClose: () => void }) {
         </>
       }
     >
-      <table className="diagnosis">
+      <PlainTable className="diagnosis">
         <thead>
           <tr>
             <th scope="col">Broker</th>
@@ -54,7 +55,7 @@ export function DiagnosisDialog({ onClose }: { readonly onClose: () => void }) {
         {latest.map((diagnosis) => (
           <BrokerRows key={diagnosis.address} diagnosis={diagnosis} />
         ))}
-      </table>
+      </PlainTable>
     </Dialog>
   )
 }

@@ -1,5 +1,6 @@
 import { useBackendConnection } from '../../bridge/client-context.tsx'
 import { Button } from '../../ui/button.tsx'
+import { Notice } from '../../ui/notice.tsx'
 
 /** After this many failed attempts to reconnect, the back end has probably restarted with a new access token. */
 const RESTART_HINT_ATTEMPTS = 4
@@ -10,16 +11,16 @@ export function DisconnectedBanner() {
   if (state !== 'lost') return null
   if (authError !== null) {
     return (
-      <div className="strip strip--bad" role="alert">
+      <Notice tone="bad" role="alert">
         <span className="fill">
           <strong>Disconnected.</strong> Loupe was restarted, so the access token of this page is no longer
           valid. This page shows old data. Open the address that Loupe printed in its terminal.
         </span>
-      </div>
+      </Notice>
     )
   }
   return (
-    <div className="strip" role="alert">
+    <Notice role="alert">
       <span className="fill">
         <strong>Disconnected.</strong> Loupe is not responding. This page shows old data;{' '}
         {failedAttempts > 1 ? `reconnecting, attempt ${failedAttempts}.` : 'reconnecting.'}
@@ -29,6 +30,6 @@ export function DisconnectedBanner() {
       <Button isSmall onClick={retry}>
         Retry now
       </Button>
-    </div>
+    </Notice>
   )
 }

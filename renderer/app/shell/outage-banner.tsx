@@ -10,6 +10,7 @@ import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { formatAgo } from '#contract/logic/format-duration'
 import { nowMs } from '../../lib/now.ts'
 import { Button } from '../../ui/button.tsx'
+import { Notice } from '../../ui/notice.tsx'
 
 /** How often the banner updates the outage duration. */
 const TICK_MS = 1_000
@@ -24,7 +25,7 @@ export interface OutageBannerProps {
 export function OutageBanner({ outage, onDiagnose }: OutageBannerProps) {
   const { name } = useConnection()
   return (
-    <div className="strip outage" role="alert">
+    <Notice role="alert">
       <Unplug size={15} aria-hidden="true" />
       <strong className="nowrap">
         <OutageText name={name} outage={outage} />
@@ -43,7 +44,7 @@ export function OutageBanner({ outage, onDiagnose }: OutageBannerProps) {
           <RetryButton />
         </>
       )}
-    </div>
+    </Notice>
   )
 }
 

@@ -4,6 +4,7 @@ import { aclQueries } from '../../domain/acls/acl-queries.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
 import { pageRoutes } from '../../navigation/routes.ts'
+import { Notice } from '../../ui/notice.tsx'
 
 const SIZES_NOTICE = 'Showing sizes requires the Describe permission on the cluster.'
 const NOTICES: Readonly<Record<string, string>> = {
@@ -32,5 +33,5 @@ export function RestrictedBanner() {
     refetchInterval: false,
     staleTime: PERMISSION_CACHE_MS,
   })
-  return notice !== undefined && data?.state === 'denied' && <p className="notice-strip">{notice}</p>
+  return notice !== undefined && data?.state === 'denied' && <Notice>{notice}</Notice>
 }

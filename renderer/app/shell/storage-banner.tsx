@@ -5,6 +5,7 @@ import { useLatest } from '../../bridge/use-stream.ts'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
+import { Notice } from '../../ui/notice.tsx'
 
 const DISMISSED_KEY = 'dismissed-set-aside-files'
 
@@ -39,11 +40,11 @@ export function StorageBanner() {
   return (
     <>
       {databaseProblem !== null && (
-        <div className="strip" role="alert">
+        <Notice role="alert">
           <span>
             <strong>Activity, history and metrics are not being saved.</strong> {databaseProblem}
           </span>
-        </div>
+        </Notice>
       )}
       {setAsideFiles
         .filter(({ path }) => !dismissedPaths.includes(path))
@@ -57,7 +58,7 @@ export function StorageBanner() {
 
 function SetAsideStrip({ file, onDismiss }: { readonly file: SetAsideFile; readonly onDismiss: () => void }) {
   return (
-    <div className="strip" role="alert">
+    <Notice role="alert">
       <span className="fill">
         <strong>Loupe started without {FILE_CONTENTS[file.name] ?? 'a draft or a saved view'}.</strong> It
         could not read {file.name}, and kept the file as <span className="mono">{file.path}</span>.{' '}
@@ -67,6 +68,6 @@ function SetAsideStrip({ file, onDismiss }: { readonly file: SetAsideFile; reado
       <Button isSmall onClick={onDismiss}>
         Dismiss
       </Button>
-    </div>
+    </Notice>
   )
 }

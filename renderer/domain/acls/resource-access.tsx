@@ -21,6 +21,7 @@ import { useConnectionId } from '../connection/connection-context.tsx'
 import { LoadFailure } from '../requests/describe-error.tsx'
 import { aclQueries } from './acl-queries.ts'
 import { MissingPermissionNotice, NoAuthorizerNotice } from './acl-states.tsx'
+import { Notice } from '../../ui/notice.tsx'
 
 /** The Access tab: each principal's permissions on a topic or group, and the ACLs that allow or deny them. */
 export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP'; readonly name: string }) {
@@ -49,9 +50,9 @@ export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP
   return (
     <>
       {principals.length > MAX_MATRIX_CELLS && (
-        <p className="notice-strip">
+        <Notice>
           Only the first {formatInteger(MAX_MATRIX_CELLS)} principals are checked.
-        </p>
+        </Notice>
       )}
       <DataTable
         label="Access"
@@ -69,7 +70,7 @@ export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP
           <EmptyState
             title={`No ACL applies to ${name}`}
             action={
-              <Button onClick={() => openPage(routes.acls(connectionId, { dialog: 'add' }))}>Add ACLs</Button>
+              <Button onClick={() => openPage(routes.acls(connectionId, { dialog: 'add' }))}>New ACLs</Button>
             }
           >
             By default, only super users can access a resource that has no ACLs.

@@ -4,6 +4,7 @@ import { plural } from '#contract/logic/format-number'
 import { StateDot } from '../../ui/badge.tsx'
 import { Timestamp } from '../values/values.tsx'
 import './cluster-events.css'
+import { Notice } from '../../ui/notice.tsx'
 
 /**
  * Shows the latest period in which partitions had no leader. If the cluster metadata could not be refreshed, also shows
@@ -15,7 +16,7 @@ export function UnavailabilityBanner({ map }: { readonly map: ClusterMap }) {
   return (
     <>
       {error !== null && (
-        <div className="event-strip" role="status">
+        <Notice tone="neutral" role="status">
           <StateDot tone="notice" label="Out of date" />
           <span className="truncate" title={error}>
             The cluster did not respond; retrying.{' '}
@@ -26,10 +27,10 @@ export function UnavailabilityBanner({ map }: { readonly map: ClusterMap }) {
             )}
             {error}
           </span>
-        </div>
+        </Notice>
       )}
       {unavailability !== null && (
-        <div className="event-strip" role="status">
+        <Notice tone="neutral" role="status">
           {unavailability.openCount > 0 ? (
             <>
               <StateDot tone="bad" label="Unavailable" />
@@ -48,7 +49,7 @@ export function UnavailabilityBanner({ map }: { readonly map: ClusterMap }) {
               </span>
             </>
           )}
-        </div>
+        </Notice>
       )}
     </>
   )

@@ -9,6 +9,7 @@ import { LoadFailure } from '../requests/describe-error.tsx'
 import { ConfigRow } from './config-row.tsx'
 import { compareCategories, configCategory } from './config-text.ts'
 import './config-table.css'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 export interface ConfigTableProps {
   /** Names the resource that the configs belong to, for example `topic shop.orders`. */
@@ -90,7 +91,7 @@ export function ConfigTable(props: ConfigTableProps) {
             </EmptyState>
           )}
           {visibleConfigs.length > 0 && (
-            <table className="config-table">
+            <PlainTable className="config-table">
               <thead>
                 <tr>
                   <th scope="col">Name</th>
@@ -120,7 +121,7 @@ export function ConfigTable(props: ConfigTableProps) {
                   ))}
                 </tbody>
               ))}
-            </table>
+            </PlainTable>
           )}
         </div>
       </div>

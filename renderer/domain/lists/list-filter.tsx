@@ -1,11 +1,11 @@
-import { Search, X } from 'lucide-react'
-import { type KeyboardEvent, useRef, useState } from 'react'
-import { cx } from '../../lib/cx.ts'
+import { X } from 'lucide-react'
+import { type ChangeEvent, type KeyboardEvent, useRef, useState } from 'react'
 import { formatInteger, plural } from '#contract/logic/format-number'
-import { Button, IconButton } from '../../ui/button.tsx'
+import { Button } from '../../ui/button.tsx'
 import { type FilterPreset, tokenizeFilter } from './filter-text.ts'
-import '../../ui/filter-field.css'
+
 import './list-filter.css'
+import { FilterBox } from '../../ui/filter-box.tsx'
 
 export interface ListFilterProps {
   /** The accessible name, for example `Filter topics`. */
@@ -53,55 +53,15 @@ export function ListFilter(props: ListFilterProps) {
       onFocusRows()
     }
   }
-  return (
-    <div
-      className={cx('filter-field', problem !== null && 'filter-field--problem')}
-      data-filter-box=""
-      title={problem ?? undefined}
-    >
-      <Search size={14} aria-hidden="true" />
-      <div className="filter-conditions">
-        {chips.map((token, index) => (
-          <Chip
-            // The React key includes the index, because a token can occur twice.
-            key={`${index} ${token}`}
-            token={token}
-            onEdit={() => removeChip(index, token)}
-            onRemove={() => removeChip(index, draft)}
-          />
-        ))}
-        <input
-          ref={inputRef}
-          className="filter-input"
-          aria-label={label}
-          autoComplete="off"
-          spellCheck={false}
-          placeholder={chips.length === 0 ? placeholder : 'Add a word or filter'}
-          value={draft}
-          onChange={({ currentTarget: { value: text } }) => {
-            const isComplete = /\S\s$/.test(text) && (text.match(/"/g) ?? []).length % 2 === 0
-            updateFilter(
-              isComplete ? [...chips, ...tokenizeFilter(text)] : chips,
-              isComplete ? '' : text.trimStart(),
-            )
-          }}
-          onBlur={commitDraft}
-          onKeyDown={onKeyDown}
-        />
-      </div>
-      {value !== '' && (
-        <IconButton
-          isSmall
-          label="Clear filter"
-          icon={<X size={13} />}
-          onClick={() => {
-            updateFilter([], '')
-            inputRef.current?.focus()
-          }}
-        />
-      )}
-    </div>
-  )
+  const onType = ({ currentTarget: { value: text } }: ChangeEvent<HTMLInputElement>) => {
+const isComplete = /\S\s$/.test(text) && (text.match(/"/g) ?? []).length % 2 === 0
+updateFilter(isComplete ? [...chips, ...tokenizeFilter(text)] : chips, isComplete ? '' : text.trimStart())
+}
+return <FilterBox label={label} placeholder={chips.length === 0 ? placeholder : 'Add a word or filter'} problem={problem} value={value} onChange={(text) => updateFilter([], text)} conditions={{
+input: { ref: inputRef, value: draft, onChange: onType, onBlur: commitDraft, onKeyDown },
+// The React key includes the index, because a token can occur twice.
+chips: chips.map((token, index) => <Chip key={`${index} ${token}`} token={token} onEdit={() => removeChip(index, token)} onRemove={() => removeChip(index, draft)} />),
+}} />
 }
 
 interface ChipProps {

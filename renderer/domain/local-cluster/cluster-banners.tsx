@@ -14,6 +14,7 @@ import { Progress } from '../../ui/progress.tsx'
 import { useLocalClusterId } from './local-cluster-context.tsx'
 import { RollingRestartBanner } from './rolling-restart.tsx'
 import '../cluster/cluster-events.css'
+import { Notice } from '../../ui/notice.tsx'
 
 /** How long the result of an operation stays visible. */
 const RESULT_VISIBLE_MS = 60_000
@@ -49,16 +50,16 @@ function BrokerRemovalBanner({ removal }: { readonly removal: BrokerRemoval | nu
     if (endedAtMs !== null && nowMs() - endedAtMs > RESULT_VISIBLE_MS) return null
     const durationMs = (endedAtMs ?? startedAtMs) - startedAtMs
     return (
-      <div className="event-strip" role="status">
+      <Notice tone="neutral" role="status">
         <StateDot tone={state === 'done' ? 'good' : 'notice'} label={RESULT_LABELS[state]} />
         <span className="truncate">
           Broker {nodeId}: {progressText} moved in {formatDuration(durationMs)}. {removal.error}
         </span>
-      </div>
+      </Notice>
     )
   }
   return (
-    <div className="event-strip" role="status">
+    <Notice tone="neutral" role="status">
       <StateDot tone="busy" label={`Removing broker ${nodeId}`} />
       <span>{state === 'moving' ? `${progressText} in sync on other brokers` : 'stopping the broker'}</span>
       <Progress ratio={replicaCount === 0 ? 0 : movedCount / replicaCount} label="Replicas moved" />
@@ -68,7 +69,7 @@ function BrokerRemovalBanner({ removal }: { readonly removal: BrokerRemoval | nu
           Keep broker {nodeId}
         </Button>
       )}
-    </div>
+    </Notice>
   )
 }
 
@@ -81,7 +82,7 @@ function NetworkPartitionBanner({ nodeGroups }: { readonly nodeGroups: readonly 
   })
   if (nodeGroups.length === 0) return null
   return (
-    <div className="event-strip" role="status">
+    <Notice tone="neutral" role="status">
       <StateDot tone="notice" label="Network partition" />
       <span className="truncate">
         No traffic between {nodeGroups.map((group) => group.join(', ')).join(' and ')}.
@@ -90,6 +91,6 @@ function NetworkPartitionBanner({ nodeGroups }: { readonly nodeGroups: readonly 
       <Button isSmall isBusy={reconnect.isPending} onClick={() => reconnect.mutate()}>
         Reconnect
       </Button>
-    </div>
+    </Notice>
   )
 }

@@ -13,6 +13,7 @@ import { errorMessage } from '../requests/describe-error.tsx'
 import { useLocalCluster, useLocalClusterId } from './local-cluster-context.tsx'
 import { useNodeFaults } from './node-faults.tsx'
 import { nodeName } from './node-name.ts'
+import { Notice } from '../../ui/notice.tsx'
 
 type ActionWithConfirmation = 'kill' | 'restart' | 'stop' | 'freeze'
 
@@ -172,10 +173,10 @@ function OnlyReplicaWarning({ nodeId }: { readonly nodeId: number }) {
   )
   if (names.length === 0) return null
   return (
-    <p className="strip" role="status">
+    <Notice role="status">
       {plural(names.length, 'partition has', 'partitions have')} no other in-sync replica and will be offline
       until this broker is back: {names.slice(0, MAX_NAMED_PARTITIONS).join(', ')}
       {names.length > MAX_NAMED_PARTITIONS && ', …'}
-    </p>
+    </Notice>
   )
 }

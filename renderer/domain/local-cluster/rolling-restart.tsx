@@ -14,6 +14,7 @@ import { Progress } from '../../ui/progress.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
 import { useLocalClusterId } from './local-cluster-context.tsx'
 import '../cluster/cluster-events.css'
+import { Notice } from '../../ui/notice.tsx'
 
 /** How long the banner shows the result after the restart has ended. */
 const RESULT_VISIBLE_MS = 60_000
@@ -81,16 +82,16 @@ export function RollingRestartBanner({ rollingRestart }: { readonly rollingResta
   if (state !== 'running') {
     const durationMs = (endedAtMs ?? startedAtMs) - startedAtMs
     return (
-      <div className="event-strip" role="status">
+      <Notice tone="neutral" role="status">
         <StateDot tone={state === 'done' ? 'good' : 'notice'} label={RESULT_LABELS[state]} />
         <span className="truncate">
           {progressText} restarted in {formatDuration(durationMs)}. {rollingRestart.error}
         </span>
-      </div>
+      </Notice>
     )
   }
   return (
-    <div className="event-strip" role="status">
+    <Notice tone="neutral" role="status">
       <StateDot tone="busy" label="Rolling restart" />
       <span>
         {rollingRestart.step === 'restarting' ? `restarting broker ${nodeId}` : waitingText(rollingRestart)},{' '}
@@ -101,7 +102,7 @@ export function RollingRestartBanner({ rollingRestart }: { readonly rollingResta
       <Button isSmall isBusy={cancel.isPending} onClick={() => cancel.mutate()}>
         Cancel
       </Button>
-    </div>
+    </Notice>
   )
 }
 

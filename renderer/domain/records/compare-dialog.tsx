@@ -8,6 +8,7 @@ import { Timestamp } from '../values/values.tsx'
 import { findRecordDifferences } from './record-differences.ts'
 import { formatLocation, type RecordLocation, useRecord } from './use-record.ts'
 import './compare-dialog.css'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 const MAX_ROWS = 500
 const MAX_CELL_CHARACTERS = 1_000
@@ -44,7 +45,7 @@ function Comparison({ before, after }: { readonly before: RecordDetail; readonly
   )
   return (
     <>
-      <table className="comparison">
+      <PlainTable className="comparison">
         <thead>
           <tr>
             <th scope="col">{plural(differences.length, 'difference')}</th>
@@ -69,7 +70,7 @@ function Comparison({ before, after }: { readonly before: RecordDetail; readonly
             </tr>
           ))}
         </tbody>
-      </table>
+      </PlainTable>
       {differences.length === 0 && !isPartial && <p>The keys, values and headers are equal.</p>}
       {differences.length > MAX_ROWS && <p role="note">Only the first {MAX_ROWS} differences are shown.</p>}
       {isPartial && <p role="note">A record is very large, so only its beginning was compared.</p>}

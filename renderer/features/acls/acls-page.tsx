@@ -9,7 +9,6 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { formatInteger } from '#contract/logic/format-number'
 import { useSearchState } from '../../navigation/navigation.tsx'
-import { Button } from '../../ui/button.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { AclList } from './acl-list.tsx'
@@ -19,6 +18,7 @@ import { RoleList } from './roles/role-list.tsx'
 import { TransferMenu } from './transfer/transfer-menu.tsx'
 import { UserList } from './user-list.tsx'
 import './acls.css'
+import { NewButton } from '../../ui/button.tsx'
 
 const SearchParams = z.object({
   view: z.enum(['matrix', 'acls', 'roles', 'users', 'quotas']).catch('matrix'),
@@ -26,12 +26,12 @@ const SearchParams = z.object({
 })
 
 const TABS_ID = 'acls'
-const ADD_LABELS = {
-  matrix: 'Add ACLs',
-  acls: 'Add ACLs',
-  roles: 'Add role',
-  users: 'Add user',
-  quotas: 'Add quota',
+const NOUNS = {
+  matrix: 'ACLs',
+  acls: 'ACLs',
+  roles: 'role',
+  users: 'user',
+  quotas: 'quota',
 } as const
 
 /** The ACLs, SCRAM users and quotas of the cluster. */
@@ -95,13 +95,10 @@ export function AclsPage() {
       actions={
         canAdd && (
           <>
-            <Button
-              variant="primary"
+            <NewButton noun={NOUNS[view]}
               disabledReason={readOnlyReason}
               onClick={() => setSearch({ dialog: 'add' })}
-            >
-              {ADD_LABELS[view]}
-            </Button>
+            />
             {showsAcls && aclListing !== undefined && <TransferMenu acls={aclListing.acls} />}
           </>
         )

@@ -23,7 +23,7 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
   return [
     {
       id: 'acl.add',
-      title: 'Add ACLs',
+      title: 'New ACLs',
       keywords: 'permission access principal user allow deny',
       disabledReason: readOnlyReason,
       run: () => openPage(routes.acls(connectionId, { dialog: 'add' })),

@@ -66,7 +66,7 @@ export function ActivityPage() {
         <FilterBox
           label="Search the activity log"
           placeholder="Search names, values, commands and errors"
-          width="100%"
+          
           value={search}
           onChange={setSearch}
         />

@@ -32,6 +32,7 @@ import { ReplicaMapView } from './replica-map-view.tsx'
 import { TransactionsView } from './transactions-view.tsx'
 import { useBrokerActions } from './use-broker-actions.tsx'
 import './brokers.css'
+import { Notice } from '../../ui/notice.tsx'
 
 const SearchParams = z.object({
   broker: z.number().int().optional().catch(undefined),
@@ -75,7 +76,7 @@ export function BrokersPage() {
         )
       }
       actions={actions.menu}
-      toolbar={
+      views={
         <Tabs<View>
           id="brokers"
           label="View"
@@ -100,12 +101,12 @@ export function BrokersPage() {
         {search.view === 'quorum' && <QuorumView />}
         {search.view === 'events' && <EventFeed connectionId={connectionId} />}
         {search.view === 'brokers' && isSelectedBrokerMissing && (
-          <div className="strip" role="status">
+          <Notice role="status">
             <span className="fill">There is no broker {search.broker} in this cluster.</span>
             <Button isSmall onClick={closeConfigs}>
               Dismiss
             </Button>
-          </div>
+          </Notice>
         )}
         {search.view === 'brokers' && (
           <SplitPane

@@ -104,17 +104,10 @@ export const brokerColumns = (nodes: readonly LocalNode[]): readonly Column<Brok
   },
   {
     id: 'free',
-    header: 'Disk free',
-    width: 128,
-    isNumeric: true,
-    sortBy: ({ diskUsableBytes }) => diskUsableBytes,
-    cell: ({ diskUsableBytes, diskTotalBytes }) => (
-      <span className="row">
-        <Bytes value={diskUsableBytes} />
-        {diskUsableBytes !== null && diskTotalBytes !== null && diskTotalBytes > 0 && (
-          <span className="muted">{formatPercent(diskUsableBytes / diskTotalBytes)}</span>
-        )}
-      </span>
-    ),
-  },
+    header: 'Disk used',
+    width: 150,
+isNumeric: true,
+sortBy: ({ diskUsableBytes, diskTotalBytes }) => diskUsableBytes === null || !diskTotalBytes ? null : 1 - diskUsableBytes / diskTotalBytes,
+cell: ({ diskUsableBytes, diskTotalBytes }) => diskUsableBytes === null || !diskTotalBytes ? <Bytes value={null} /> : <span className="row">{formatPercent(1 - diskUsableBytes / diskTotalBytes)}<span className="muted"><Bytes value={diskUsableBytes} /> free</span></span>,
+},
 ]

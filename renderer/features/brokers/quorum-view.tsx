@@ -10,10 +10,15 @@ import { Count, MissingValue } from '../../domain/values/values.tsx'
 import { formatInteger, plural } from '#contract/logic/format-number'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { ErrorState } from '../../ui/empty-state.tsx'
-import { PageScroll, Stat } from '../../ui/page.tsx'
+import { PageScroll } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { quorumProblem } from './quorum-problem.ts'
+import { Notice } from '../../ui/notice.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
+import { Figure } from '../../ui/figure.tsx'
+import { Figures } from '../../ui/figure.tsx'
+import { Section } from '../../ui/section.tsx'
 
 /**
  * The UI shows `Behind` if, at its last fetch, a replica had been lagging for longer than this.
@@ -39,46 +44,30 @@ export function QuorumView() {
   return (
     <>
       {problem !== null && (
-        <div className="strip strip--bad" role="alert">
+        <Notice tone="bad" role="alert">
           <span className="fill">
             {problem} The values were read <Age atMs={query.dataUpdatedAt} prefix="" />.
           </span>
-        </div>
+        </Notice>
       )}
       <PageScroll>
         <div className="quorum">
-          <div className="quorum-figures">
-            <Stat label="Leader">
+          <Figures>
+            <Figure label="leader">
               {data === undefined ? <Skeleton width={40} /> : leaderText(data, problem !== null)}
-            </Stat>
-            <Stat label="Epoch">
+            </Figure>
+            <Figure label="epoch">
               {data === undefined ? <Skeleton width={40} /> : formatInteger(data.leaderEpoch)}
-            </Stat>
-            <Stat label="High watermark">
+            </Figure>
+            <Figure label="high watermark">
               {data === undefined ? <Skeleton width={60} /> : formatInteger(data.highWatermark)}
-            </Stat>
-            <Stat label={data === undefined ? 'voters' : votersLabel(votersOf(data).length)}>
+            </Figure>
+            <Figure label={data === undefined ? 'voters' : votersLabel(votersOf(data).length)}>
               {data === undefined ? <Skeleton width={40} /> : votersOf(data).length}
-            </Stat>
-          </div>
-          <h2>Replicas of the metadata log</h2>
-          <table className="quorum-table" aria-label="Replicas of the metadata log">
-            <thead>
-              <tr>
-                <th scope="col">Node</th>
-                <th scope="col">Role</th>
-                <th scope="col">State</th>
-                <th scope="col" data-numeric>
-                  Log end
-                </th>
-                <th scope="col" data-numeric>
-                  Lag
-                </th>
-                <th scope="col">Last fetch</th>
-                <th scope="col">Last caught up</th>
-              </tr>
-            </thead>
-            <tbody>
+            </Figure>
+          </Figures>
+          <Section title="Replicas of the metadata log">
+          <PlainTable label="Replicas of the metadata log" headers={['Node', 'Role', 'State', '#Log end', '#Lag', 'Last fetch', 'Last caught up']}>
               {(data?.replicas ?? []).map((replica) => (
                 <ReplicaRow
                   key={`${replica.role}-${replica.nodeId}`}
@@ -86,27 +75,13 @@ export function QuorumView() {
                   isOutdated={problem !== null}
                 />
               ))}
-            </tbody>
-          </table>
-          <h2>Features</h2>
-          <table className="quorum-table quorum-table--features" aria-label="Features">
-            <thead>
-              <tr>
-                <th scope="col">Feature</th>
-                <th scope="col" data-numeric>
-                  Level
-                </th>
-                <th scope="col" data-numeric>
-                  Supported
-                </th>
-              </tr>
-            </thead>
-            <tbody>
+            </PlainTable></Section>
+          <Section title="Features">
+          <PlainTable className="quorum-table--features" label="Features" headers={['Feature', '#Level', '#Supported']}>
               {(data?.features ?? []).map((feature) => (
                 <FeatureRow key={feature.name} feature={feature} />
               ))}
-            </tbody>
-          </table>
+            </PlainTable></Section>
         </div>
       </PageScroll>
       {data !== undefined && (

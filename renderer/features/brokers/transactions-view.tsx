@@ -18,6 +18,7 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { producerColumns, transactionColumns } from './transaction-columns.tsx'
+import { Notice } from '../../ui/notice.tsx'
 
 const REFETCH_INTERVAL_MS = 2_000
 
@@ -79,9 +80,9 @@ export function TransactionsView() {
       </div>
       {abort.errorBanner}
       {data !== undefined && data.unreachable.length > 0 && (
-        <div className="notice-strip" role="status">
+        <Notice role="status">
           {`No response from broker ${data.unreachable.join(', ')}. The transactions coordinated there are missing, and hanging transactions cannot be detected.`}
-        </div>
+        </Notice>
       )}
       {view === 'transactions' && (
         <HangingTransactionsBanner count={hangingCount} onShow={() => setView('producers')} />
@@ -139,7 +140,7 @@ function HangingTransactionsBanner({
 }) {
   if (count === 0) return null
   return (
-    <div className="notice-strip" role="status">
+    <Notice role="status">
       <span>
         {plural(count, 'transaction is', 'transactions are')} hanging: no coordinator will end{' '}
         {count === 1 ? 'it' : 'them'}.
@@ -147,7 +148,7 @@ function HangingTransactionsBanner({
       <Button isSmall onClick={onShow}>
         Show producers
       </Button>
-    </div>
+    </Notice>
   )
 }
 
@@ -192,12 +193,12 @@ function useAbortTransaction() {
       onSelect: () => void confirmAndAbort(producer),
     }),
     errorBanner: abort.isError && (
-      <div className="strip strip--bad" role="alert">
+      <Notice tone="bad" role="alert">
         <span className="fill">{errorMessage(abort.error)}</span>
         <Button isSmall onClick={abort.reset}>
           Dismiss
         </Button>
-      </div>
+      </Notice>
     ),
   }
 }

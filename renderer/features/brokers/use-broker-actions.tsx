@@ -16,6 +16,7 @@ import { plural } from '#contract/logic/format-number'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
 import { StopCheckDialog } from './balancer/stop-check-dialog.tsx'
+import { Notice } from '../../ui/notice.tsx'
 
 /** Returns the menu of cluster actions. Also provides the menu entries for each broker. */
 export function useBrokerActions(): {
@@ -65,14 +66,14 @@ export function useBrokerActions(): {
     bannersAndDialogs: (
       <>
         {(elect.isSuccess || elect.isError) && (
-          <div className={elect.isError ? 'strip strip--bad' : 'strip'} role="status">
+          <Notice tone={elect.isError ? 'bad' : 'neutral'} role="status">
             <span className="fill">
               {elect.isError ? errorMessage(elect.error) : electionResultText(elect.data)}
             </span>
             <Button isSmall onClick={elect.reset}>
               Dismiss
             </Button>
-          </div>
+          </Notice>
         )}
         {isLocal && <ClusterBanners status={localCluster} />}
         {nodeActions.dialog}

@@ -11,6 +11,7 @@ import { addFiles } from './files/files-draft.ts'
 import { FilesView } from './files/files-view.tsx'
 import { OpenDialog } from './files/open-dialog.tsx'
 import './configuration.css'
+import { NewButton } from '../../ui/button.tsx'
 
 const SearchParams = z.object({
   view: z.enum(['files', 'compare']).catch('files'),
@@ -28,7 +29,7 @@ export function ConfigurationPage() {
   const close = () => setSearch({ dialog: undefined })
   return (
     <Page
-      title="Configuration"
+      title="Config as code"
       views={
         <Tabs
           id={TABS_ID}
@@ -47,7 +48,7 @@ export function ConfigurationPage() {
         ) : (
           <>
             <Button onClick={() => setSearch({ dialog: 'open' })}>Open file or folder</Button>
-            <Button onClick={() => addFiles([{ name: 'new.yaml', text: NEW_FILE }])}>New file</Button>
+            <NewButton noun="file" onClick={() => addFiles([{ name: 'new.yaml', text: NEW_FILE }])} />
             <Button onClick={() => setSearch({ dialog: 'export' })}>Export cluster</Button>
           </>
         )

@@ -27,9 +27,9 @@ const COMMANDS = [
 
 /** The configuration of a cluster, compared with YAML files or with another cluster. */
 export const configurationFeature: Feature = {
-  pages: [{ route, component: ConfigurationPage, title: () => 'Configuration', icon: <FileCode /> }],
+  pages: [{ route, component: ConfigurationPage, title: () => 'Config as code', icon: <FileCode /> }],
   navItem: {
-    label: 'Configuration',
+    label: 'Config as code',
 keywords: 'yaml gitops strimzi',
     icon: <FileCode />,
     order: 65,

@@ -4,6 +4,7 @@ import { openConnectionDialog } from '../../domain/connection/connection-dialog-
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { Notice } from '../../ui/notice.tsx'
 
 interface FailedQuery {
   readonly error: unknown
@@ -29,11 +30,11 @@ export function ConnectFailure({ what, query }: { readonly what: string; readonl
 export function LastKnownState({ query }: { readonly query: FailedQuery }) {
   if (query.error === null) return null
   return (
-    <div className="notice-strip" role="status">
+    <Notice role="status">
       <span className="fill">This is the last known state. {errorMessage(query.error)}</span>
       <Button isSmall onClick={() => void query.refetch()}>
         Retry
       </Button>
-    </div>
+    </Notice>
   )
 }

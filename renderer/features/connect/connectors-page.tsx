@@ -25,6 +25,7 @@ import { ConnectorState, capitalize, shortClassName } from './connector-state.ts
 import { linkToMirror } from './mirror/mirror-links.ts'
 import { MirrorStrip } from './mirror/mirror-strip.tsx'
 import { useConnectorActions } from './use-connector-actions.tsx'
+import { NewButton } from '../../ui/button.tsx'
 
 const detailsOf = ({ failure, config }: Connector) =>
   failure?.cause ??
@@ -138,14 +139,12 @@ export function ConnectorsPage() {
       actions={
         worker !== undefined && (
           <>
-            <Button onClick={() => openPage(linkToMirror(cluster))}>New mirror</Button>
-            <Button
-              variant="primary"
+            <NewButton noun="mirror" onClick={() => openPage(linkToMirror(cluster))} />
+            <NewButton noun="connector"
+              
               disabledReason={readOnlyReason}
               onClick={() => openPage(linkToConnect(cluster, 'create'))}
-            >
-              New connector
-            </Button>
+             />
           </>
         )
       }

@@ -45,8 +45,7 @@ export function FailureBand({
             {subject} failed: {failure.cause}
           </h2>
           {record !== null && (
-            <PageLink
-              className="connector-link"
+            <PageLink className="nowrap"
               to={routes.topic(connectionId, record.topic, {
                 since: `offset ${record.offset}`,
                 parts: String(record.partition),

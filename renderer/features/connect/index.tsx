@@ -53,13 +53,13 @@ keywords: 'connectors cdc debezium mirrors',
   useCommands: ({ connectionId, openPage }) => [
     {
       id: 'connector.create',
-      title: 'Create connector',
+      title: 'New connector',
       keywords: 'cdc change capture debezium source sink jdbc',
       run: () => openPage(linkTo(connectRoutes.create, { connectionId })),
     },
     {
       id: 'mirror.create',
-      title: 'Create mirror',
+      title: 'New mirror',
       keywords: 'mirrormaker mm2 replicate fail-over',
       run: () => openPage(linkTo(mirrorRoutes.create, { connectionId })),
     },

@@ -1,4 +1,3 @@
-import type { ReactNode } from 'react'
 import type { Connector } from '#contract/connect'
 import { GroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { Count, Rate, Timestamp } from '../../domain/values/values.tsx'
@@ -9,6 +8,10 @@ import { useConnectCluster } from './connect-cluster.ts'
 import { ConnectorState } from './connector-state.tsx'
 import { TraceButton } from './failure-band.tsx'
 import { ServerFindings } from './server-findings.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
+import { Figure } from '../../ui/figure.tsx'
+import { Figures } from '../../ui/figure.tsx'
+import { Section } from '../../ui/section.tsx'
 
 const MAX_HISTORY_ROWS = 100
 
@@ -33,7 +36,7 @@ export function OverviewTab({
     .slice(0, MAX_HISTORY_ROWS)
   return (
     <PageScroll>
-      <div className="connector-figures">
+      <Figures>
         <Figure label="written">
           <Rate value={connector.recordsPerSec} />
         </Figure>
@@ -57,18 +60,16 @@ export function OverviewTab({
             <Count value={sum('skippedCount')} />
           </Figure>
         )}
-      </div>
+      </Figures>
       <ServerFindings config={config} />
-      <section className="connector-section">
-        <h2>Tasks</h2>
+      <Section title="Tasks">
         {tasks.length === 0 ? (
           <p className="muted">The connector has no tasks.</p>
         ) : (
           <TaskTable tasks={tasks} />
         )}
-      </section>
-      <section className="connector-section">
-        <h2>Topics</h2>
+      </Section>
+      <Section title="Topics">
         {topics.length === 0 && <p className="muted">The worker reports no topic for this connector.</p>}
         <div className="connector-fixes">
           {topics.map((topic) => (
@@ -81,15 +82,14 @@ export function OverviewTab({
           </p>
         )}
         {deadLetterTopic && (
-          <PageLink className="connector-link" to={routes.deadLetters(connectionId, deadLetterTopic)}>
+          <PageLink className="nowrap" to={routes.deadLetters(connectionId, deadLetterTopic)}>
             Show the dead letters in {deadLetterTopic}
           </PageLink>
         )}
-      </section>
+      </Section>
       {history.length > 0 && (
-        <section className="connector-section">
-          <h2>History</h2>
-          <table className="connector-table" aria-label="History">
+        <Section title="History">
+          <PlainTable label="History">
             <tbody>
               {history.map(({ key, id, timeMs, text }) => (
                 <tr key={key}>
@@ -97,12 +97,12 @@ export function OverviewTab({
                     <Timestamp ms={timeMs} form="short" />
                   </td>
                   <td>Task {id}</td>
-                  <td className="connector-table-text">{text}</td>
+                  <td data-wraps>{text}</td>
                 </tr>
               ))}
             </tbody>
-          </table>
-        </section>
+          </PlainTable>
+        </Section>
       )}
     </PageScroll>
   )
@@ -111,7 +111,7 @@ export function OverviewTab({
 function TaskTable({ tasks }: Pick<Connector, 'tasks'>) {
   const failedFirst = tasks.toSorted((a, b) => Number(b.failure !== null) - Number(a.failure !== null))
   return (
-    <table className="connector-table" aria-label="Tasks">
+    <PlainTable label="Tasks">
       <thead>
         <tr>
           {['Task', 'State', 'Worker', 'Restarts', 'Cause'].map((header) => (
@@ -130,20 +130,13 @@ function TaskTable({ tasks }: Pick<Connector, 'tasks'>) {
             <td>
               <Count value={restartCount} />
             </td>
-            <td className="connector-table-text">
+            <td data-wraps>
               {failure?.cause} {failure !== null && tasks.length > 1 && <TraceButton failure={failure} />}
             </td>
           </tr>
         ))}
       </tbody>
-    </table>
+    </PlainTable>
   )
 }
 
-function Figure({ label, children }: { readonly label: string; readonly children: ReactNode }) {
-  return (
-    <div>
-      <strong>{children}</strong> <span className="secondary">{label}</span>
-    </div>
-  )
-}

@@ -1,6 +1,5 @@
 /** The pieces that the sections of the form share. */
 import { useQuery } from '@tanstack/react-query'
-import { type ReactNode, useId } from 'react'
 import type { CopyPlan } from '#contract/copy'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -15,31 +14,6 @@ export interface SectionProps {
   /** Undefined until the first preview, and after the start. */
   readonly plan: CopyPlan | undefined
   readonly onChange: (change: Partial<CopyDraft>) => void
-}
-
-interface SectionLayout {
-  readonly title: string
-  /** Follows the title. */
-  readonly remark?: ReactNode
-  /** A control at the right of the title. */
-  readonly aside?: ReactNode
-  readonly help?: ReactNode
-  readonly children?: ReactNode
-}
-
-export function Section({ title, remark, aside, help, children }: SectionLayout) {
-  const titleId = useId()
-  return (
-    <section className="copy-section" aria-labelledby={titleId}>
-      <header>
-        <h2 id={titleId}>{title}</h2>
-        <span className="fill muted truncate">{remark}</span>
-        {aside}
-      </header>
-      {children}
-      {help && <p className="copy-help">{help}</p>}
-    </section>
-  )
 }
 
 interface TopicChoice {

@@ -10,9 +10,11 @@ import { formatInteger, plural } from '#contract/logic/format-number'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
-import { Section } from './form-parts.tsx'
 import { PreviewTable } from './preview-table.tsx'
-import { Figure, Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
+import { Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
+import { Figure } from '../../ui/figure.tsx'
+import { Figures } from '../../ui/figure.tsx'
+import { Section } from '../../ui/section.tsx'
 
 const VIEWS = [
   { value: 'both', label: 'Before and after' },
@@ -37,19 +39,13 @@ export function PlanPane({ plan, spec, isOutdated, startProblem }: PlanPaneProps
   return (
     <div className={cx(isOutdated && 'copy-outdated')} aria-busy={isOutdated}>
       <div className="copy-summary">
-        <div className="copy-figures">
-          <Figure value={`${about}${formatInteger(plan.recordCount)}`}>
-            {plan.recordCount === 1 ? 'record' : 'records'}
-          </Figure>
-          <Figure value={`${about}${formatBytes(plan.sizeBytes)}`}>to write</Figure>
+        <Figures>
+          <Figure label={`${plan.recordCount === 1 ? 'record' : 'records'}`}>{`${about}${formatInteger(plan.recordCount)}`}</Figure>
+          <Figure label="to write">{`${about}${formatBytes(plan.sizeBytes)}`}</Figure>
           {durationMs !== null && (
-            <Figure value={`≈ ${formatDuration(Math.max(1, Math.round(durationMs / 1_000)) * 1_000)}`}>
-              {spec.speed.type === 'rate'
-                ? `at ${formatInteger(spec.speed.recordsPerSecond)} rec/s`
-                : 'as recorded'}
-            </Figure>
+            <Figure label={`${spec.speed.type === 'rate' ? `at $${formatInteger(spec.speed.recordsPerSecond)} rec/s` : 'as recorded'}`}>{`≈ ${formatDuration(Math.max(1, Math.round(durationMs / 1_000)) * 1_000)}`}</Figure>
           )}
-        </div>
+        </Figures>
         <p className="secondary">{describeEffects(plan)}</p>
         {layout !== null && (
           <p className="secondary">

@@ -3,6 +3,7 @@ import { Fragment } from 'react'
 import type { CopyPlan, SampleRecord } from '#contract/copy'
 import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
 import { Timestamp } from '../../domain/values/values.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 const MAX_FIELDS = 200
 const MAX_PAIRS = 7
@@ -31,7 +32,7 @@ export function PreviewTable({
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard must be able to scroll the table.
     <div className="copy-scroll" tabIndex={0}>
-      <table className="copy-table copy-preview" aria-label="Preview">
+      <PlainTable className="copy-table copy-preview" label="Preview">
         <thead>
           <tr>
             {showsBefore && <td className="copy-side" />}
@@ -51,7 +52,7 @@ export function PreviewTable({
             </Fragment>
           ))}
         </tbody>
-      </table>
+      </PlainTable>
 {names.length > MAX_FIELDS && <p className="muted">Only the first {MAX_FIELDS} fields are shown. All are copied.</p>}
     </div>
   )

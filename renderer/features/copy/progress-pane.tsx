@@ -13,8 +13,10 @@ import { Button } from '../../ui/button.tsx'
 import { TimeSeriesChart } from '../../ui/charts/time-series-chart.tsx'
 import { Progress, RatioBar } from '../../ui/progress.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
-import { Section } from './form-parts.tsx'
-import { Figure, Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
+import { Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
+import { Figure } from '../../ui/figure.tsx'
+import { Figures } from '../../ui/figure.tsx'
+import { Section } from '../../ui/section.tsx'
 
 const MAX_SHOWN_PARTITIONS = 24
 const MAX_SAMPLES = 600
@@ -52,11 +54,11 @@ export function ProgressPane({
   return (
     <>
       <div className="copy-summary">
-        <div className="copy-figures">
-          <Figure value={`${Math.floor(100 * progress.fraction)} %`}>read</Figure>
-          <Figure value={formatInteger(written)}>{written === 1 ? 'record' : 'records'} written</Figure>
-          {leftMs !== null && <Figure value={formatDuration(Math.ceil(leftMs / 1_000) * 1_000)}>left</Figure>}
-        </div>
+        <Figures>
+          <Figure label="read">{`${Math.floor(100 * progress.fraction)} %`}</Figure>
+          <Figure label={`${written === 1 ? 'record' : 'records'} written`}>{formatInteger(written)}</Figure>
+          {leftMs !== null && <Figure label="left">{formatDuration(Math.ceil(leftMs / 1_000) * 1_000)}</Figure>}
+        </Figures>
         <Progress ratio={progress.fraction} label="Read" />
         <p className="secondary" role="status">
           {formatInteger(read)} read: {formatInteger(written)} written, {formatInteger(filtered)} filtered

@@ -5,17 +5,10 @@ import { formatInteger, plural } from '#contract/logic/format-number'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
-import { Section } from './form-parts.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
+import { Section } from '../../ui/section.tsx'
 
 const MAX_SHOWN_SKIPPED = 100
-
-export function Figure({ value, children }: { readonly value: string; readonly children: ReactNode }) {
-  return (
-    <span className="copy-figure">
-      <b>{value}</b> {children}
-    </span>
-  )
-}
 
 export function Notices({
   problem,
@@ -57,7 +50,7 @@ export function SkippedSection({ title, records, count, source, aside }: Skipped
       remark={`${plural(count, 'record')}${shownRecords.length < count ? `, the first ${shownRecords.length} below` : ''}`}
       aside={aside}
     >
-      <table className="copy-table copy-skipped" aria-label={title}>
+      <PlainTable className="copy-table copy-skipped" label={title}>
         <thead>
           <tr>
             {source.type === 'topic' && <th className="copy-count">Partition</th>}
@@ -87,7 +80,7 @@ export function SkippedSection({ title, records, count, source, aside }: Skipped
             </tr>
           ))}
         </tbody>
-      </table>
+      </PlainTable>
     </Section>
   )
 }
@@ -96,7 +89,7 @@ export function SchemasSection({ schemas }: { readonly schemas: readonly SchemaM
   if (schemas.length === 0) return null
   return (
     <Section title="Schema ids" remark="Rewritten in each record">
-      <table className="copy-table" aria-label="Schema ids">
+      <PlainTable className="copy-table" label="Schema ids">
         <thead>
           <tr>
             <th>Source subject</th>
@@ -127,7 +120,7 @@ export function SchemasSection({ schemas }: { readonly schemas: readonly SchemaM
             </tr>
           ))}
         </tbody>
-      </table>
+      </PlainTable>
     </Section>
   )
 }

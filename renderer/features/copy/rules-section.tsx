@@ -10,7 +10,8 @@ import { Button, IconButton } from '../../ui/button.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextArea, TextField } from '../../ui/text-field.tsx'
-import { Section, type SectionProps } from './form-parts.tsx'
+import type { SectionProps } from './form-parts.tsx'
+import { Section } from '../../ui/section.tsx'
 
 const ACTIONS = [
   { value: 'mask', label: 'Mask, keeping the type' },

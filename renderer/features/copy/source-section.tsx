@@ -10,9 +10,10 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { Section, type SectionProps, TopicFields } from './form-parts.tsx'
+import { type SectionProps, TopicFields } from './form-parts.tsx'
 import { TableFields, TypeFields } from './table-fields.tsx'
 import type { FileUpload } from './use-file-upload.ts'
+import { Section } from '../../ui/section.tsx'
 
 /** The label of each part, and what it is without a column. */
 const PARTS: readonly (readonly [keyof ColumnMapping, string, string])[] = [

@@ -6,7 +6,9 @@ import { Badge } from '../../ui/badge.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { Checkbox, NumberField, TextField } from '../../ui/text-field.tsx'
-import { Section, type SectionProps, TopicFields } from './form-parts.tsx'
+import { type SectionProps, TopicFields } from './form-parts.tsx'
+import { Fold } from '../../ui/fold.tsx'
+import { Section } from '../../ui/section.tsx'
 
 const DEFAULT_RATE = 1_000
 
@@ -70,8 +72,7 @@ function TopicTargetFields({ draft, plan, onChange }: SectionProps) {
           onChange={(timestamps) => change({ timestamps })}
         />
       </div>
-      <details className="copy-more" {...(typeof plan?.problem === 'string' ? { open: true } : {})}>
-        <summary>Schemas, partitions and transactions</summary>
+      <Fold title="Schemas, partitions and transactions" mustBeOpen={typeof plan?.problem === 'string'}>
         <div className="copy-pair">
           <SelectField
             label="Schemas"
@@ -103,7 +104,7 @@ function TopicTargetFields({ draft, plan, onChange }: SectionProps) {
             onChange={(usesTransactions) => change({ usesTransactions })}
           />
         </div>
-      </details>
+      </Fold>
     </>
   )
 }

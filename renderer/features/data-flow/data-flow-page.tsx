@@ -25,6 +25,7 @@ import { NodeDetails } from './node-details.tsx'
 import { findNodePage } from './node-kinds.ts'
 import { TracePanel } from './trace-panel.tsx'
 import { type FlowView, useFlowView } from './use-flow-view.ts'
+import { Notice } from '../../ui/notice.tsx'
 
 const VIEWS = [
   { value: 'map', label: 'Map' },
@@ -160,9 +161,9 @@ function Notices({ view: { query, params, drawn } }: { readonly view: FlowView }
   ].filter(Boolean)
   return (
     texts.length > 0 && (
-      <div className="notice-strip" role="status">
+      <Notice role="status">
         {texts.join(' ')}
-      </div>
+      </Notice>
     )
   )
 }

@@ -4,6 +4,7 @@ import { formatRateNumber } from '#contract/logic/format-bytes'
 import { formatCompact } from '#contract/logic/format-number'
 import type { PlacedEdge, PlacedGraph } from './map-geometry.ts'
 import type { TraceMarks } from './trace-steps.ts'
+import { GraphArrow } from '../../ui/graph.tsx'
 
 /** From these rates on, an edge is drawn wider. */
 const MEDIUM_RATE = 100
@@ -27,8 +28,7 @@ export const MapEdges = memo(function MapEdges({
           data-trace={marks.edges.get(key)}
           data-idle={(edge.recordsPerSec === 0 && placed.height <= MAX_DOTTED_HEIGHT) || undefined}
         >
-          <path className="flow-line" d={path} strokeWidth={widthOf(edge.recordsPerSec ?? 0)} />
-          <path className="flow-arrow" d={`M${end.x} ${end.y}l-7 -3.5v7z`} />
+          <GraphArrow path={path} end={end} width={widthOf(edge.recordsPerSec ?? 0)} />
         </g>
       ))}
       {placed.edges.map(
@@ -69,6 +69,6 @@ function labelOf(placed: PlacedEdge, maxLength: number): string {
     .filter(Boolean)
     .join(' · ')
   const lagAge = isGrowing(placed) ? placed.target.group?.lagAge : null
-  const longText = lagAge ? `${text}, ${ageText(lagAge)} behind` : text
+  const longText = lagAge ? `${text}, ${ageText(lagAge)} delay` : text
   return longText.length <= maxLength ? longText : text
 }

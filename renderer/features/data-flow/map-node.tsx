@@ -3,6 +3,7 @@ import { StateDot } from '../../ui/badge.tsx'
 import type { PlacedNode } from './map-geometry.ts'
 import { NODE_KINDS } from './node-kinds.ts'
 import type { NodeMark } from './trace-steps.ts'
+import { GraphNode } from '../../ui/graph.tsx'
 
 interface MapNodeProps {
   readonly placed: PlacedNode
@@ -28,13 +29,12 @@ export const MapNode = memo(function MapNode({
   const status = mark?.note ?? node.problem?.label ?? node.detail
   const tone = mark?.note === undefined ? node.problem?.tone : 'notice'
   return (
-    <button
-      type="button"
+    <GraphNode
       className="flow-node"
       style={{ left, top, width, height }}
       tabIndex={isTabStop ? 0 : -1}
       title={node.name}
-      aria-pressed={isSelected}
+      isSelected={isSelected}
       data-node={node.id}
       data-kind={node.kind}
       data-fold={node.fold && ''}
@@ -57,6 +57,6 @@ export const MapNode = memo(function MapNode({
           {mark.step}
         </span>
       )}
-    </button>
+    </GraphNode>
   )
 })

@@ -13,9 +13,11 @@ import { routes } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { TimeSeriesChart } from '../../ui/charts/time-series-chart.tsx'
-import { Properties, Stat } from '../../ui/page.tsx'
+import { Properties } from '../../ui/page.tsx'
 import { createWalker, type FlowGraph, type GraphNode, sumKnown } from './flow-graph.ts'
 import { findNodePage, NODE_KINDS } from './node-kinds.ts'
+import { Figure } from '../../ui/figure.tsx'
+import { Figures } from '../../ui/figure.tsx'
 
 const MAX_LISTED_NEIGHBOURS = 8
 const CHART = { partition: null, spanMs: 30 * 60_000, pointCount: 90 }
@@ -99,13 +101,13 @@ export function NodeDetails({
         )}
       </header>
       <div className="flow-details-body" tabIndex={0} role="group" aria-label="Facts">
-        <p className="flow-figures">
-          {group?.lagAge && group.lagAge.seconds > 0 && <Stat label="behind">{ageText(group.lagAge)}</Stat>}
-          {lag !== null && <Stat label="lag">{formatInteger(lag)}</Stat>}
+        <Figures>
+          {group?.lagAge && group.lagAge.seconds > 0 && <Figure label="delay">{ageText(group.lagAge)}</Figure>}
+          {lag !== null && <Figure label="lag">{formatInteger(lag)}</Figure>}
           {rate !== null && (
-            <Stat label={kind === 'topic' ? 'rec/s written' : 'rec/s read'}>{formatRateNumber(rate)}</Stat>
+            <Figure label={kind === 'topic' ? 'rec/s written' : 'rec/s read'}>{formatRateNumber(rate)}</Figure>
           )}
-        </p>
+        </Figures>
         {problem && (
           <p>
             <StateDot tone={problem.tone} label={`${problem.label}.`} /> {problem.text}

@@ -21,6 +21,7 @@ import { LetterInspector } from './letter-inspector.tsx'
 import { SendBackDialog, type SendBackRequest } from './send-back-dialog.tsx'
 import { type DeadLettersState, letterKey, useDeadLetters } from './use-dead-letters.ts'
 import './dead-letters.css'
+import { Notice } from '../../ui/notice.tsx'
 
 const NO_KEYS: ReadonlySet<string> = new Set()
 
@@ -160,28 +161,28 @@ function Notices({
   return (
     <>
       {[...refreshErrors, ...notes].map((note) => (
-        <p key={note} className="notice-strip" role="alert">
+        <Notice key={note} role="alert">
           {note}
-        </p>
+        </Notice>
       ))}
       {letters.length > 0 &&
         letters.every(({ originalTopic, cause }) => originalTopic === null && cause === null) && (
-          <p className="notice-strip" role="status">
+          <Notice role="status">
             No record has the headers of Kafka Connect, Kafka Streams or Spring.
             <Button isSmall onClick={onNameHeaders}>
               Name the headers…
             </Button>
-          </p>
+          </Notice>
         )}
       {query.hasNextPage && (
-        <p className="notice-strip" role="status">
+        <Notice role="status">
           Only the newest {plural(letters.length, 'record')} are loaded.
           {canLoadMore && (
             <Button isSmall isBusy={query.isFetchingNextPage} onClick={() => void query.fetchNextPage()}>
               Load older
             </Button>
           )}
-        </p>
+        </Notice>
       )}
     </>
   )

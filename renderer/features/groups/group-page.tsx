@@ -44,6 +44,7 @@ import { StuckTab } from './stuck/stuck-tab.tsx'
 import { useGroupActions } from './use-group-actions.tsx'
 import './groups.css'
 import { partitionKey } from '#broker/base/partition-key'
+import { Notice } from '../../ui/notice.tsx'
 
 const SearchParams = z.object({ tab: z.enum(['lag', 'stuck', 'access']).catch('lag') })
 const TABS = [
@@ -251,12 +252,12 @@ function OutdatedNotice({ detailStream }: { readonly detailStream: StreamView<Gr
   const isStale = useIsOutdated(readAtMs, STALE_AFTER_MS)
   if (readAtMs === null || (detailStream.error === null && !isStale)) return null
   return (
-    <p className="notice-strip" role="status">
+    <Notice role="status">
       <span>
         Out of date: {detailStream.error?.message ?? 'a broker is slow or down.'}{' '}
         <Age atMs={readAtMs} prefix="Last read " />; retrying.
       </span>
-    </p>
+    </Notice>
   )
 }
 

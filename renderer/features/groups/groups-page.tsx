@@ -27,6 +27,7 @@ import { NewGroupDialog } from './new-group-dialog.tsx'
 import { useGroupActions } from './use-group-actions.tsx'
 import { useGroupSummaries } from './use-group-summaries.ts'
 import './groups.css'
+import { NewButton } from '../../ui/button.tsx'
 
 const NO_IDS: readonly string[] = []
 
@@ -85,7 +86,7 @@ export function GroupsPage() {
       summary={
         groups !== undefined && <GroupsSummary groups={groups} isPartial={unreachableBrokerIds.length > 0} />
       }
-      actions={<Button onClick={() => setIsCreating(true)}>Create group</Button>}
+      actions={<NewButton noun="group" onClick={() => setIsCreating(true)} />}
     >
       <div className="list-head">
         <div className="list-row">

@@ -6,6 +6,7 @@ import { formatInteger, plural } from '#contract/logic/format-number'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { countPartitionsWithUnknownLag, trendText } from './lag-trend.ts'
 import { WhatIfButton } from './what-if-button.tsx'
+import { Figure } from '../../ui/figure.tsx'
 
 export interface LagSummaryProps {
   readonly detail: GroupDetail | undefined
@@ -33,21 +34,14 @@ export function LagSummary({ detail, stats, age, points }: LagSummaryProps) {
   return (
     <section className="answer" aria-label="Lag">
       {displayedAge !== null && (
-        <p
-          className="answer-figure"
-          title="Age of the oldest unread record in all partitions, estimated from the sampled offsets"
+        <Figure label="delay" title="Age of the oldest unread record in all partitions, estimated from the sampled offsets"
         >
-          <b>{ageText(displayedAge)}</b> delay
-        </p>
+          {ageText(displayedAge)}</Figure>
       )}
-      <p className="answer-figure">
-        <b>
+      <Figure label={`${lagRecords === 1 ? 'record' : 'records'}${kind === 'share' ? ' unprocessed' : ''}`}>
           {unknownCount > 0 && '≥ '}
           {lagRecords === null ? '–' : formatInteger(lagRecords)}
-        </b>{' '}
-        {lagRecords === 1 ? 'record' : 'records'}
-        {kind === 'share' && ' unprocessed'}
-      </p>
+        </Figure>
       <div className="answer-facts">
         <p>
           {unknownCount > 0 ? (

@@ -18,6 +18,7 @@ import {
 } from './group-text.ts'
 import { MemberName } from './member-name.tsx'
 import { ownersOf, totalLag } from './partition-rows.ts'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 export type GroupSelection =
   | { readonly kind: 'member'; readonly memberId: string }
@@ -292,7 +293,7 @@ function LagList({
 }) {
   const connectionId = useConnectionId()
   return (
-    <table className="lag-list">
+    <PlainTable className="lag-list">
       <tbody>
         {partitions.map((partition) => (
           <tr key={`${partition.topic}/${partition.partition}`}>
@@ -314,7 +315,7 @@ function LagList({
           </tr>
         ))}
       </tbody>
-    </table>
+    </PlainTable>
   )
 }
 

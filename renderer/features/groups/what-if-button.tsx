@@ -8,6 +8,7 @@ import { plural } from '#contract/logic/format-number'
 import { PopoverButton } from '../../ui/popover-button.tsx'
 import { NumberField } from '../../ui/text-field.tsx'
 import { type CatchUpInput, secondsToCatchUp } from './what-if.ts'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 export interface WhatIfButtonProps {
   readonly detail: GroupDetail
@@ -54,7 +55,7 @@ function CatchUpEstimates({ detail, lagRecords, stats, points }: WhatIfButtonPro
   ]
   return (
     <div className="what-if">
-      <table>
+      <PlainTable>
         <thead>
           <tr>
             <th scope="col">Time to catch up</th>
@@ -83,7 +84,7 @@ function CatchUpEstimates({ detail, lagRecords, stats, points }: WhatIfButtonPro
             </tr>
           ))}
         </tbody>
-      </table>
+      </PlainTable>
       <p className="muted">
         Assumes a write rate of {formatRate(writtenPerSecond)}, and that {plural(memberCount, 'member')} can
         read {formatRate(readPerSecond)}, the highest rate in the selected time range. All members are assumed

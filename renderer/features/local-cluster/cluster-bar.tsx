@@ -1,4 +1,4 @@
-import { FlaskConical, Plus } from 'lucide-react'
+import { FlaskConical } from 'lucide-react'
 import { z } from 'zod'
 import { MAX_LOCAL_CLUSTERS } from '#contract/local-cluster'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
@@ -11,6 +11,7 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { ClusterDialog } from './cluster-dialog.tsx'
 import { experimentsRoute } from './experiments/route.ts'
 import { clusterStatusBadge } from './node-status.ts'
+import { NewButton } from '../../ui/button.tsx'
 
 const SearchParams = z.object({ dialog: z.literal('create').optional().catch(undefined) })
 
@@ -42,15 +43,13 @@ export function ClusterBar() {
           }))}
         />
       )}
-      <Button
+      <NewButton noun="cluster"
         isSmall
-        variant="quiet"
-        icon={<Plus size={14} />}
+        
+        
         disabledReason={isFull ? `Loupe runs at most ${MAX_LOCAL_CLUSTERS} local clusters.` : null}
         onClick={() => setParams({ dialog: 'create' })}
-      >
-        New cluster
-      </Button>
+       />
       <span className="fill" />
       <Button
         isSmall

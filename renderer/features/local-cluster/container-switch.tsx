@@ -7,6 +7,7 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { Switch, TextField } from '../../ui/text-field.tsx'
 import { LOOPBACK_HOST } from './compose-snippet.ts'
 import { useClusterActions } from './queries.ts'
+import { Notice } from '../../ui/notice.tsx'
 
 /** The address of Docker's default bridge on Linux. */
 const DOCKER_BRIDGE_HOST = '172.17.0.1'
@@ -86,10 +87,10 @@ function ContainerDialog({
             />
           )}
           {isValid && bindHost !== LOOPBACK_HOST && (
-            <p className="strip" role="status">
+            <Notice role="status">
               Everyone who reaches {bindHost === '0.0.0.0' ? 'this machine' : bindHost}{' '}
               {isSecured ? 'can try to log in.' : 'can read, change and delete all data without a password.'}
-            </p>
+            </Notice>
           )}
         </>
       )}

@@ -19,7 +19,7 @@ export const localClusterFeature: Feature = {
     {
       route: pageRoutes.localCluster,
       component: LocalClusterPage,
-      title: () => 'Local cluster',
+      title: () => 'Local clusters',
       icon: <Boxes />,
     },
     {
@@ -30,7 +30,7 @@ export const localClusterFeature: Feature = {
     },
   ],
   navItem: {
-    label: 'Local cluster',
+    label: 'Local clusters',
 keywords: 'snapshots backup restore tiered storage',
     icon: <Boxes />,
     order: 80,

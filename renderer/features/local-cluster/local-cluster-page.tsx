@@ -45,6 +45,7 @@ import { SnapshotList } from './snapshot-list.tsx'
 import { useLatestFailure } from './use-latest-failure.ts'
 import './local-cluster.css'
 import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
+import { Notice } from '../../ui/notice.tsx'
 
 type BottomTab = 'events' | 'log' | 'all' | 'snapshots'
 type DialogName =
@@ -119,17 +120,17 @@ function ClusterPage() {
       }
     >
       {failedAction !== undefined && (
-        <div className="strip strip--bad" role="alert">
+        <Notice tone="bad" role="alert">
           <span className="fill">{errorMessage(failedAction.error)}</span>
           <Button isSmall onClick={failedAction.reset}>
             Dismiss
           </Button>
-        </div>
+        </Notice>
       )}
       {typeof status?.error === 'string' && status.error !== failedAction?.error?.message && (
-        <div className="strip strip--bad" role="alert">
+        <Notice tone="bad" role="alert">
           {status.error}
-        </div>
+        </Notice>
       )}
       {status !== undefined && <SnapshotJobStrip status={status} />}
       <ClusterBanners status={status} />

@@ -12,6 +12,7 @@ import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
 import { nodeStatusBadge } from './node-status.ts'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 export interface NodeTableProps {
   readonly nodes: readonly LocalNode[]
@@ -27,7 +28,7 @@ type LeaderCounts = ReadonlyMap<number, number>
 /** The brokers and controllers of the local cluster, with buttons to start and stop them. */
 export function NodeTable({ nodes, leaders, busyNodeId, onAction, menuEntriesOf }: NodeTableProps) {
   return (
-    <table className="nodes" aria-label="Nodes">
+    <PlainTable className="nodes" label="Nodes">
       <thead>
         <tr>
           <th scope="col">Node</th>
@@ -57,7 +58,7 @@ export function NodeTable({ nodes, leaders, busyNodeId, onAction, menuEntriesOf 
           />
         ))}
       </tbody>
-    </table>
+    </PlainTable>
   )
 }
 

@@ -7,6 +7,7 @@ import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Progress } from '../../ui/progress.tsx'
+import { Notice } from '../../ui/notice.tsx'
 
 /** Returns the latest job that copies a snapshot or the remote tier of the cluster, until the user dismisses it. */
 export function useSnapshotJob(status: LocalClusterStatus): Job | undefined {
@@ -31,8 +32,7 @@ export function SnapshotJobStrip({ status }: { readonly status: LocalClusterStat
   const hasFailed = job.state === 'failed'
   const { done = 0, total = null } = job.progress ?? {}
   return (
-    <div
-      className={hasFailed ? 'strip strip--bad' : 'strip snapshot-strip'}
+    <Notice tone={hasFailed ? 'bad' : job.state === 'done' ? 'good' : 'neutral'}
       role={hasFailed ? 'alert' : 'status'}
     >
       <strong className="truncate">{job.title}</strong>
@@ -42,6 +42,6 @@ export function SnapshotJobStrip({ status }: { readonly status: LocalClusterStat
       <Button isSmall isBusy={end.isPending} onClick={() => end.mutate(job.id)}>
         {isRunning ? 'Stop' : 'Dismiss'}
       </Button>
-    </div>
+    </Notice>
   )
 }

@@ -12,6 +12,7 @@ import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { DeleteSnapshotDialog, RestoreSnapshotDialog } from './snapshot-dialogs.tsx'
 import { useSnapshotJob } from './snapshot-job-strip.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 /** The snapshots of a cluster, newest first. */
 export function SnapshotList({
@@ -49,7 +50,7 @@ export function SnapshotList({
     )
   return (
     <div className="snapshots">
-      <table className="nodes" aria-label="Snapshots">
+      <PlainTable className="nodes" label="Snapshots">
         <thead>
           <tr>
             <th scope="col">Name</th>
@@ -101,7 +102,7 @@ export function SnapshotList({
             </tr>
           ))}
         </tbody>
-      </table>
+      </PlainTable>
       {dialog?.kind === 'restore' && (
         <RestoreSnapshotDialog status={status} snapshot={dialog.snapshot} onClose={close} />
       )}

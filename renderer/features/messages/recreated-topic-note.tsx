@@ -6,6 +6,7 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
 import { formatInteger } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
+import { Notice } from '../../ui/notice.tsx'
 
 export interface RecreatedTopicNoteProps {
   readonly topic: string
@@ -18,7 +19,7 @@ export function RecreatedTopicNote({ topic, rows, onRefresh }: RecreatedTopicNot
   const deletedCount = useDeletedTopicRowCount(topic, rows)
   if (deletedCount === 0) return null
   return (
-    <div className="scan-note scan-note--bad" role="alert">
+    <Notice tone="bad" role="alert">
       <span className="fill">
         This topic was deleted and created again. {deletedRowsText(deletedCount, rows.length)} from the
         deleted topic.
@@ -26,7 +27,7 @@ export function RecreatedTopicNote({ topic, rows, onRefresh }: RecreatedTopicNot
       <Button isSmall onClick={onRefresh}>
         Read the new topic
       </Button>
-    </div>
+    </Notice>
   )
 }
 

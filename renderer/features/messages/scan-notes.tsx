@@ -5,12 +5,12 @@
 import { useState } from 'react'
 import { errorMessage, useIsOutageError } from '../../domain/requests/describe-error.tsx'
 import { formatPartitions } from '../../domain/topics/partition-picker-text.ts'
-import { cx } from '../../lib/cx.ts'
 import { formatInteger, plural } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
 import { failedPartitions, getSkippedPartitions, type ScanModel } from './scan/scan-model.ts'
 import { failedPartitionsText, skippedBatchesText } from './scan/scan-text.ts'
 import type { Scan } from './scan/use-scan.ts'
+import { Notice } from '../../ui/notice.tsx'
 
 export interface ScanNotesProps {
   readonly scan: Scan
@@ -29,17 +29,17 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
         hasRows &&
         error !== null &&
         error.code !== 'invalid-input' && (
-          <div className="scan-note scan-note--bad" role="alert">
+          <Notice tone="bad" role="alert">
             <span className="fill">Reading stopped. {errorMessage(error)}</span>
             <Button isSmall onClick={onRetry}>
               Try again
             </Button>
-          </div>
+          </Notice>
         )}
       {state === 'running' && model.waitingFor !== undefined && (
-        <div className="scan-note" role="status">
+        <Notice tone="neutral" role="status">
           {model.waitingFor}
-        </div>
+        </Notice>
       )}
       <UndecodedNote scan={scan} onRetry={onRetry} />
       <SkippedBatchesNote model={model} />
@@ -58,7 +58,7 @@ function UndecodedNote({ scan: { model, state, input }, onRetry }: Pick<ScanNote
   const { count, reason } = model.undecoded
   const isFiltered = input !== null && (input.filters.length > 0 || input.predicate !== '')
   return (
-    <div className={cx('scan-note', isFiltered && 'scan-note--bad')} role={isFiltered ? 'alert' : 'status'}>
+    <Notice tone={isFiltered ? 'bad' : 'neutral'} role={isFiltered ? 'alert' : 'status'}>
       <span className="fill">
         {formatInteger(count)} of {plural(model.scannedRecords, 'record')} could not be decoded
         {isFiltered && ', so matches may be missing'}. {reason}
@@ -68,7 +68,7 @@ function UndecodedNote({ scan: { model, state, input }, onRetry }: Pick<ScanNote
           Try again
         </Button>
       )}
-    </div>
+    </Notice>
   )
 }
 
@@ -77,9 +77,9 @@ function SkippedBatchesNote({ model }: { readonly model: ScanModel }) {
   const skippedBatchList = getSkippedPartitions(model)
   if (skippedBatchList.length === 0) return null
   return (
-    <div className="scan-note scan-note--bad" role="alert">
+    <Notice tone="bad" role="alert">
       <span className="fill">{skippedBatchesText(skippedBatchList)}</span>
-    </div>
+    </Notice>
   )
 }
 
@@ -100,7 +100,7 @@ function FailedPartitionsNote({
   const summaryText = failedPartitionsText(partitionsWithErrors, partitionCount)
   const hasDetails = partitionsByError.size > 1 || summaryText.includes(' more.')
   return (
-    <div className="scan-note scan-note--bad" role="alert">
+    <Notice tone="bad" role="alert">
       <div className="fill">
         {summaryText}
         {isOpen &&
@@ -122,6 +122,6 @@ function FailedPartitionsNote({
           Try again
         </Button>
       )}
-    </div>
+    </Notice>
   )
 }

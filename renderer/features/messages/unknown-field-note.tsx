@@ -12,6 +12,7 @@ import { plural } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
 import { SEARCH_READ_LIMIT } from './scan/scan-request.ts'
 import type { Scan } from './scan/use-scan.ts'
+import { Notice } from '../../ui/notice.tsx'
 
 /** Number of records in which similar field names are sought. */
 const SAMPLE_RECORD_COUNT = 200
@@ -75,7 +76,7 @@ function UnknownFieldNote(props: {
   const { checkedCount, isWholeRange, isInKeys, nearestPath } = data
   const subject = isWholeRange ? 'No record' : `None of the newest ${plural(checkedCount, 'record')}`
   return (
-    <div className="scan-note" role="status">
+    <Notice tone="neutral" role="status">
       <span className="fill">
         {subject} has the field <span className="mono">{pathText(path)}</span>.
         {isInKeys && ` The keys have it: use key.${pathText(path)}.`}
@@ -92,7 +93,7 @@ function UnknownFieldNote(props: {
           Use {pathText(nearestPath)}
         </Button>
       )}
-    </div>
+    </Notice>
   )
 }
 

@@ -11,6 +11,8 @@ import { MenuButton } from '../../ui/menu.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { type ChartContext, formatTimeOrDateTime } from './chart-context.ts'
 import { WebhookDialog } from './webhook-dialog.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
+import { NewButton } from '../../ui/button.tsx'
 
 const STATE_DOTS: Readonly<Record<RuleState, StateDotProps>> = {
   ok: { tone: 'good', label: 'OK' },
@@ -47,14 +49,12 @@ export function AlertsView({
         <Button onClick={() => setIsEditingWebhook(true)}>
           {webhook === null ? 'Add webhook' : `Webhook: ${webhook.host}`}
         </Button>
-        <Button variant="primary" onClick={() => chartContext.editRule({})}>
-          Add rule
-        </Button>
+        <NewButton noun="rule"  onClick={() => chartContext.editRule({})} />
       </div>
       {webhook?.problem && (
         <StateDot tone="bad" label={`The last notification was not delivered. ${webhook.problem}`} />
       )}
-      <table className="metric-table">
+      <PlainTable className="metric-table">
         <caption>Rules</caption>
         <thead>
           <tr>
@@ -72,8 +72,8 @@ export function AlertsView({
             <RuleRow key={rule.id} rule={rule} chartContext={chartContext} />
           ))}
         </tbody>
-      </table>
-      <table className="metric-table">
+      </PlainTable>
+      <PlainTable className="metric-table">
         <caption>History</caption>
         <thead>
           <tr>
@@ -100,7 +100,7 @@ export function AlertsView({
             </tr>
           )}
         </tbody>
-      </table>
+      </PlainTable>
       {isEditingWebhook && <WebhookDialog host={webhook?.host} onClose={() => setIsEditingWebhook(false)} />}
     </PageScroll>
   )

@@ -16,6 +16,7 @@ import { resolvePinnedChart } from './dashboards.ts'
 import { LoadingLines } from './loading-lines.tsx'
 import { MBeanTree } from './mbean-tree.tsx'
 import { useMetricsQuery } from './queries.ts'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 const BrowserState = z.object({
   node: z.string(),
@@ -146,7 +147,7 @@ function MBeanAttributes({
         {error !== null ? (
           <p className="secondary">{errorMessage(error)}</p>
         ) : (
-          <table className="metric-table" aria-label="Attributes">
+          <PlainTable className="metric-table" label="Attributes">
             <thead>
               <tr>
                 <th>Attribute</th>
@@ -185,7 +186,7 @@ function MBeanAttributes({
                 )
               })}
             </tbody>
-          </table>
+          </PlainTable>
         )}
       </PageScroll>
       {pinnedCharts.length > 0 && (

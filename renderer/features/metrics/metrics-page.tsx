@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react'
+import { useState } from 'react'
 import { z } from 'zod'
 import type { AlertRule } from '#contract/metrics'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
@@ -24,6 +24,7 @@ import { RuleDialog } from './rule-dialog.tsx'
 import { useTimeRange } from './use-time-range.ts'
 import '../../ui/charts/charts.css'
 import './metrics.css'
+import { Notice } from '../../ui/notice.tsx'
 
 const VIEWS = [
   ...DASHBOARDS.map(({ id, label }) => ({ value: id, label })),
@@ -75,9 +76,8 @@ export function MetricsPage() {
   return (
     <Page
       title="Metrics"
-      summary={<HealthSummary chartContext={chartContext} />}
-      actions={<PageActions time={time} chartContext={chartContext} />}
-      toolbar={
+      toolbar={<><div className="page-summary"><HealthSummary chartContext={chartContext} /></div><PageActions time={time} chartContext={chartContext} /></>}
+views={
         <div className="metric-tabs">
           <Tabs
             id={TABS_ID}
@@ -90,19 +90,13 @@ export function MetricsPage() {
       }
     >
       {action.isError && (
-        <Notice text={errorMessage(action.error)}>
-          <Button isSmall onClick={action.reset}>
-            Dismiss
-          </Button>
-        </Notice>
+        <Notice role="status" onDismiss={action.reset}><span className="fill">{errorMessage(action.error)}</span></Notice>
       )}
       {status?.storageProblem && (
-        <Notice text={`Samples are not saved, but alerts still work. ${status.storageProblem}`} />
+        <Notice role="status">Samples are not saved, but alerts still work. {status.storageProblem}</Notice>
       )}
       {failedEndpoints.length > 0 && (
-        <Notice
-          text={`No metrics from ${failedEndpoints.map(({ node }) => nodeLabel(node)).join(', ')}. ${failedEndpoints[0]?.problem}`}
-        >
+        <Notice role="status"><span className="fill">{`No metrics from ${failedEndpoints.map(({ node }) => nodeLabel(node)).join(', ')}. ${failedEndpoints[0]?.problem}`}</span>
           <Button isSmall onClick={chartContext.editEndpoints}>
             Show endpoints
           </Button>
@@ -140,11 +134,3 @@ export function MetricsPage() {
   )
 }
 
-function Notice({ text, children }: { readonly text: string; readonly children?: ReactNode }) {
-  return (
-    <div className="metric-notice" role="status">
-      <span className="fill">{text}</span>
-      {children}
-    </div>
-  )
-}

@@ -166,7 +166,7 @@ export function describeReset(draft: ResetDraft, timeZone: TimeZone): string {
     case 'group':
       return `Offsets of ${sourceGroupId}`
     case 'snapshot':
-      return file === null ? 'Snapshot' : `File ${file.name}`
+      return file === null ? 'Saved offsets' : `File ${file.name}`
     case 'match':
       return `First record with ${formatMatchConditions(draft)}`
   }
@@ -215,7 +215,7 @@ export function missingValueText({ strategy }: Pick<ResetDraft, 'strategy'>): st
     case 'group':
       return 'Select the group to copy the offsets from'
     case 'snapshot':
-      return 'Select a snapshot, or open a file with offsets'
+      return 'Select saved offsets, or open a file with offsets'
     case 'match':
       return 'Enter search text or a condition. In each partition, the group starts at the first record that matches'
     default:

@@ -1,5 +1,5 @@
 import { useMutation } from '@tanstack/react-query'
-import { Check, TriangleAlert, Users } from 'lucide-react'
+import { TriangleAlert, Users } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { DEMO_CLIENT_ID } from '#contract/logic/demo-client-id'
 import { isLocalId } from '#contract/values'
@@ -8,12 +8,12 @@ import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { cx } from '../../lib/cx.ts'
 import { plural } from '#contract/logic/format-number'
 import { formatTimeOfDay } from '../../lib/format-time.ts'
 import { Button } from '../../ui/button.tsx'
 import type { ResetPlan } from './use-plan.ts'
 import type { Reset } from './use-reset.ts'
+import { Notice } from '../../ui/notice.tsx'
 
 export interface LiveBannerProps {
   readonly members: ResetPlan['members']
@@ -118,11 +118,9 @@ interface BannerProps {
 }
 
 function Banner({ tone, title, aside, action, children }: BannerProps) {
-  const Icon = tone === 'good' ? Check : tone === 'notice' ? Users : TriangleAlert
+  const Icon =  tone === 'notice' ? Users : TriangleAlert
   return (
-    <p className={cx('reset-strip', `reset-strip--${tone}`)} role="status">
-      <Icon size={14} aria-hidden="true" />
-      <b>{title}</b>
+    <Notice tone={tone} role="status">{tone !== 'good' && <Icon size={14} aria-hidden="true" />}<b>{title}</b>
       <span className="truncate" title={typeof children === 'string' ? children : undefined}>
         {children}
       </span>
@@ -131,9 +129,7 @@ function Banner({ tone, title, aside, action, children }: BannerProps) {
       {aside !== undefined && (
         <span className="truncate reset-strip-aside" title={aside}>
           {aside}
-        </span>
-      )}
-    </p>
+        </span>)}</Notice>
   )
 }
 

@@ -3,6 +3,7 @@ import { cx } from '../../lib/cx.ts'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger } from '#contract/logic/format-number'
 import type { Totals } from './plan-rows.ts'
+import { Figure } from '../../ui/figure.tsx'
 
 export interface PlanSummaryProps {
   readonly totals: Totals
@@ -45,8 +46,6 @@ function SummaryValue(props: {
 }) {
   const { count, label, warnIfNonZero = false } = props
   return (
-    <p className={cx('reset-figure', warnIfNonZero && count > 0 && 'reset-figure--notice')}>
-      <b>{count === 0 ? 'None' : formatInteger(count)}</b> {label}
-    </p>
+    <Figure label={label} tone={warnIfNonZero && count > 0 ? 'notice' : undefined}>{count === 0 ? 'None' : formatInteger(count)}</Figure>
   )
 }

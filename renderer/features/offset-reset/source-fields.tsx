@@ -72,12 +72,12 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
   }
   const problemText =
     problem ?? (saveSnapshotMutation.isError ? errorMessage(saveSnapshotMutation.error) : null)
-  const placeholder = draft.file?.name ?? (options.length === 0 ? 'No snapshots' : 'Select a snapshot')
+  const placeholder = draft.file?.name ?? (options.length === 0 ? 'No saved offsets' : 'Select saved offsets')
   return (
     <>
       <div className="reset-snapshot">
         <SelectField
-          ariaLabel="Snapshot"
+          ariaLabel="Saved offsets"
           value={draft.file === null ? (draft.snapshotId ?? '') : ''}
           options={[{ value: '', label: placeholder }, ...options]}
           onChange={(id) => {
@@ -93,7 +93,7 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
         Open file
       </Button>
       <IconButton
-        label="Save the current offsets as a snapshot"
+        label="Save the current offsets"
         icon={<Save size={14} />}
         onClick={() => saveSnapshotMutation.mutate()}
       />

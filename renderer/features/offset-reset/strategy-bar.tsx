@@ -18,7 +18,7 @@ const STRATEGIES: readonly SegmentedOption<StrategyName>[] = [
   { value: 'shift', label: 'Shift' },
   { value: 'offset', label: 'Offset' },
   { value: 'group', label: 'Another group' },
-  { value: 'snapshot', label: 'Snapshot' },
+  { value: 'snapshot', label: 'Saved' },
   { value: 'match', label: 'Filter match' },
 ]
 

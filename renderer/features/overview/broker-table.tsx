@@ -9,6 +9,7 @@ import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { RatioBar } from '../../ui/progress.tsx'
 import { SkeletonRows } from './skeleton-rows.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 /** Maximum number of rows. The Brokers page lists all brokers. */
 const MAX_ROWS = 12
@@ -21,24 +22,13 @@ export function BrokerTable({ brokers }: { readonly brokers: readonly Broker[] |
   const connectionId = useConnectionId()
   return (
     <section>
-      <table className="overview-table" aria-label="Brokers">
-        <thead>
-          <tr>
-            <th scope="col">Brokers</th>
-            <th scope="col">Leaders</th>
-            <th scope="col">Out of sync</th>
-            <th scope="col">Size</th>
-            <th scope="col">Disk used</th>
-          </tr>
-        </thead>
-        <tbody>
+      <PlainTable className="overview-table" label="Brokers" headers={['Brokers', 'Leaders', 'Out of sync', 'Size', 'Disk used']}>
           {brokers === undefined ? (
             <SkeletonRows count={3} columnCount={5} />
           ) : (
             brokers.slice(0, MAX_ROWS).map((broker) => <BrokerRow key={broker.id} broker={broker} />)
           )}
-        </tbody>
-      </table>
+        </PlainTable>
       {brokers !== undefined && brokers.length > MAX_ROWS && (
         <PageLink className="overview-more" to={routes.brokers(connectionId)}>
           All {brokers.length} brokers

@@ -12,6 +12,7 @@ import { formatInteger } from '#contract/logic/format-number'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { SkeletonRows } from './skeleton-rows.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 export interface GroupTableProps {
   /**
@@ -38,24 +39,13 @@ export function GroupTable({ stats, error, groups, unreachableBrokerIds, maxRows
   const isLoading = rows.length === 0 && error === null && groups?.length !== 0
   return (
     <section>
-      <table className="overview-table" aria-label="Consumer groups by lag">
-        <thead>
-          <tr>
-            <th scope="col">Consumer groups</th>
-            <th scope="col">Members</th>
-            <th scope="col">Lag</th>
-            <th scope="col">Delay</th>
-            <th scope="col">Catches up in</th>
-          </tr>
-        </thead>
-        <tbody>
+      <PlainTable className="overview-table" label="Consumer groups by lag" headers={['Consumer groups', 'Members', 'Lag', 'Delay', 'Catches up in']}>
           {isLoading ? (
             <SkeletonRows count={3} columnCount={5} />
           ) : (
             rows.slice(0, maxRows).map((group) => <GroupRow key={group.groupId} group={group} />)
           )}
-        </tbody>
-      </table>
+        </PlainTable>
       {rows.length > maxRows && (
         <PageLink className="overview-more" to={routes.groups(connectionId)}>
           All {formatInteger(rows.length)} groups

@@ -12,6 +12,7 @@ import { StateDot, type StateTone } from '../../ui/badge.tsx'
 import { SkeletonRows } from './skeleton-rows.tsx'
 import { Sparkline } from './sparkline.tsx'
 import { useTopicHistory } from './use-history.ts'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 /** Maximum number of rows. The Topics page lists all topics. */
 const MAX_ROWS = 12
@@ -36,18 +37,7 @@ export function TopicTable({ topics, statsByName }: TopicTableProps) {
   const history = useTopicHistory(names)
   return (
     <section>
-      <table className="overview-table overview-topics" aria-label="Topics by rate">
-        <thead>
-          <tr>
-            <th scope="col">Topics</th>
-            <th scope="col">Trend</th>
-            <th scope="col">Produced</th>
-            <th scope="col">Partitions</th>
-            <th scope="col">Records</th>
-            <th scope="col">Size per copy</th>
-          </tr>
-        </thead>
-        <tbody>
+      <PlainTable className="overview-table overview-topics" label="Topics by rate" headers={['Topics', 'Trend', 'Produced', 'Partitions', 'Records', 'Size per copy']}>
           {topics === undefined ? (
             <SkeletonRows count={5} columnCount={6} />
           ) : (
@@ -75,12 +65,11 @@ export function TopicTable({ topics, statsByName }: TopicTableProps) {
               </tr>
             ))
           )}
-        </tbody>
-      </table>
+        </PlainTable>
       {topics?.length === 0 && (
         <p className="overview-none">
           No topics yet.{' '}
-          <PageLink to={routes.topics(connectionId, { dialog: 'create' })}>Create topic</PageLink>
+          <PageLink to={routes.topics(connectionId, { dialog: 'create' })}>New topic</PageLink>
         </p>
       )}
       {topics !== undefined && topics.length > MAX_ROWS && (

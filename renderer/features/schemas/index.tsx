@@ -40,7 +40,7 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
   return [
     {
       id: 'schema.create',
-      title: 'Create schema',
+      title: 'New schema',
       keywords: 'subject avro json protobuf registry',
       disabledReason: readOnlyReason,
       run: () => openPage(routes.schemas(connectionId, { dialog: 'create' })),

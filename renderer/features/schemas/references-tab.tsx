@@ -5,6 +5,7 @@ import { SubjectLink } from '../../domain/topics/topic-link.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import type { SubjectUsage } from './queries.ts'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 /** Lists the schemas that the subject's latest version references, and the schemas that reference this subject. */
 export function ReferencesTab({ usage }: { readonly usage: UseQueryResult<SubjectUsage> }) {
@@ -72,9 +73,9 @@ export function UsageList({ title, emptyText, children }: UsageListProps) {
       {children.length === 0 ? (
         <p className="secondary">{emptyText}</p>
       ) : (
-        <table>
+        <PlainTable>
           <tbody>{children}</tbody>
-        </table>
+        </PlainTable>
       )}
     </section>
   )

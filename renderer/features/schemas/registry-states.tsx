@@ -8,6 +8,7 @@ import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { Notice } from '../../ui/notice.tsx'
 
 /** Returns true if the connection has no schema registry. */
 export function isNoRegistryError(error: unknown): boolean {
@@ -62,7 +63,7 @@ export interface OutOfDateProps {
 /** Warns that the data is outdated because the registry does not respond. */
 export function OutOfDate({ error, updatedAtMs, onRetry }: OutOfDateProps) {
   return (
-    <div className="notice-strip" role="alert">
+    <Notice role="alert">
       <StateDot tone="notice" label="Out of date" />
       <span className="truncate fill" title={errorMessage(error)}>
         {errorMessage(error)}
@@ -73,6 +74,6 @@ export function OutOfDate({ error, updatedAtMs, onRetry }: OutOfDateProps) {
       <Button isSmall onClick={onRetry}>
         Retry
       </Button>
-    </div>
+    </Notice>
   )
 }

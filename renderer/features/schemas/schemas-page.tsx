@@ -28,6 +28,7 @@ import { type SubjectRow, subjectRowKey } from './subject-row.ts'
 import { useSubjectActions } from './use-subject-actions.tsx'
 import { useSubjectRows } from './use-subject-rows.ts'
 import './schemas.css'
+import { NewButton } from '../../ui/button.tsx'
 
 const NO_NAMES: readonly string[] = []
 const NO_SELECTION: ReadonlySet<string> = new Set()
@@ -83,13 +84,11 @@ export function SchemasPage() {
       actions={
         !isRegistryUnavailable && (
           <>
-            <Button
-              variant="primary"
+            <NewButton noun="schema"
+              
               disabledReason={readOnlyReason}
               onClick={() => setSearch({ dialog: 'create' })}
-            >
-              New schema
-            </Button>
+             />
             <MenuButton
               position="bottom-end"
               label="Schemas menu"

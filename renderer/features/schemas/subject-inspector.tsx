@@ -18,6 +18,9 @@ import { changeLabel, levelLabel, TYPE_LABELS } from './schema-text.ts'
 import type { SubjectRow } from './subject-row.ts'
 import type { SubjectActions } from './use-subject-actions.tsx'
 import { VersionChanges } from './version-changes.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
+import { Section } from '../../ui/section.tsx'
+import { LinkButton } from '../../ui/button.tsx'
 
 export interface SubjectInspectorProps {
   readonly row: SubjectRow | undefined
@@ -77,9 +80,9 @@ function DetailProperties(props: { readonly details: SubjectDetails; readonly ac
                 <span className="muted">, the default</span>
               )}
             </span>
-            <button type="button" className="text-link" onClick={() => actions.openLevelDialog([details])}>
+            <LinkButton onClick={() => actions.openLevelDialog([details])}>
               Change
-            </button>
+            </LinkButton>
           </span>,
         ],
         [
@@ -100,7 +103,7 @@ function VersionsSection({ subject }: { readonly subject: string }) {
   const hiddenCount = versionsQuery.data.length - MAX_LISTED_VERSIONS
   return (
     <>
-      <Section title="Versions">
+      <TableSection title="Versions">
         {versionsQuery.data.slice(0, MAX_LISTED_VERSIONS).map(({ version, id }, index) => (
           <tr key={version}>
             <th scope="row" className="nowrap">
@@ -116,7 +119,7 @@ function VersionsSection({ subject }: { readonly subject: string }) {
             </td>
           </tr>
         ))}
-      </Section>
+      </TableSection>
       {hiddenCount > 0 && <p className="muted">{plural(hiddenCount, 'older version')}</p>}
       {latest !== undefined && <FieldsSection subject={subject} latest={latest} previous={previous} />}
     </>
@@ -137,7 +140,7 @@ function FieldsSection({ subject, latest, previous }: FieldsSectionProps) {
   if (comparisonQuery.data === undefined) return null
   const rows = buildFieldRows(comparisonQuery.data.fields, from === null ? [] : comparisonQuery.data.changes)
   return (
-    <Section
+    <TableSection
       title={`Fields of version ${latest.version}`}
       note={from === null ? undefined : `Since version ${from}`}
     >
@@ -159,7 +162,7 @@ function FieldsSection({ subject, latest, previous }: FieldsSectionProps) {
           </td>
         </tr>
       )}
-    </Section>
+    </TableSection>
   )
 }
 
@@ -169,7 +172,7 @@ function UsageSection({ subject }: { readonly subject: string }) {
   const { topics, groups } = usageQuery.data
   if (topics.length + groups.length === 0) return null
   return (
-    <Section title="Used by" note={groups.length > 0 ? 'Unread records' : undefined}>
+    <TableSection title="Used by" note={groups.length > 0 ? 'Unread records' : undefined}>
       {topics.slice(0, MAX_LISTED_USAGES).map((name) => (
         <tr key={`topic ${name}`}>
           <th scope="row">
@@ -188,7 +191,7 @@ function UsageSection({ subject }: { readonly subject: string }) {
           <td className="number-column">{formatInteger(lagRecords)}</td>
         </tr>
       ))}
-    </Section>
+    </TableSection>
   )
 }
 
@@ -199,16 +202,11 @@ interface SectionProps {
   readonly children: ReactNode
 }
 
-function Section({ title, note, children }: SectionProps) {
+function TableSection({ title, note, children }: SectionProps) {
   return (
-    <section className="subject-section">
-      <header>
-        <h3>{title}</h3>
-        {note !== undefined && <span className="muted">{note}</span>}
-      </header>
-      <table>
+    <Section title={title} aside={<span className="muted">{note}</span>}>
+      <PlainTable className="subject-table">
         <tbody>{children}</tbody>
-      </table>
-    </section>
+      </PlainTable></Section>
   )
 }

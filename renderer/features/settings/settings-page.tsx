@@ -22,6 +22,7 @@ import { DuplicateButton, ImportExportButtons } from './connection-buttons.tsx'
 import { MaskingControls } from './masking-controls.tsx'
 import { SETTING_LABELS } from './settings-list.ts'
 import './settings.css'
+import { Section } from '../../ui/section.tsx'
 
 export function SettingsPage() {
   const { settings, update } = useSettings()
@@ -171,15 +172,6 @@ function AssistantsSection() {
         />
       </Setting>
     </Section>
-  )
-}
-
-function Section({ title, children }: { readonly title: string; readonly children: ReactNode }) {
-  return (
-    <section className="settings-section">
-      <h2>{title}</h2>
-      <div>{children}</div>
-    </section>
   )
 }
 

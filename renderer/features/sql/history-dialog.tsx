@@ -107,7 +107,7 @@ export function HistoryDialog({ onClose }: { readonly onClose: () => void }) {
     >
       <div className="sql-history">
         <div className="row">
-          <FilterBox label="Filter runs" value={filter} onChange={setFilter} />
+          <FilterBox width={320} label="Filter runs" value={filter} onChange={setFilter} />
           <Checkbox label="Only pinned results" isChecked={isPinnedOnly} onChange={setIsPinnedOnly} />
         </div>
         <DataTable

@@ -1,6 +1,6 @@
 import { useHotkeys } from '@mantine/hooks'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { Ellipsis, History, Play, Plus, Save } from 'lucide-react'
+import { Ellipsis, History, Play, Save } from 'lucide-react'
 import { useState } from 'react'
 import { SavedQueryName } from '#contract/sql'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -18,6 +18,7 @@ import { HistoryDialog } from './history-dialog.tsx'
 import { sqlQueries } from './queries.ts'
 import { changeQueryState, type Engine, newQueryLink, queryLink, readQueryState } from './query-tabs.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
+import { NewButton } from '../../ui/button.tsx'
 
 export interface QueryActionsProps {
   readonly path: string
@@ -94,13 +95,11 @@ export function QueryActions({
   }
   return (
     <>
-      <Button
-        variant="quiet"
-        icon={<Plus size={14} />}
+      <NewButton noun="query"
+        
+        
         onClick={() => openPage(newQueryLink(connectionId, { engine }))}
-      >
-        New query
-      </Button>
+       />
       <Button variant="quiet" icon={<Save size={14} />} disabledReason={emptyReason} onClick={save}>
         Save
       </Button>

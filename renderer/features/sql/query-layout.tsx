@@ -1,17 +1,18 @@
 import { useMediaQuery } from '@mantine/hooks'
 import type { ReactNode } from 'react'
 import { Page } from '../../ui/page.tsx'
-import { Segmented } from '../../ui/segmented.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
 import { QueryActions } from './query-actions.tsx'
 import { changeQueryState, type Engine, queryTabTitle } from './query-tabs.ts'
 import './sql.css'
+import { Tabs } from '../../ui/tabs.tsx'
+import { TabPanel } from '../../ui/tabs.tsx'
 
 /** The current statement is validated when the user has stopped typing for this long. */
 export const VALIDATION_DELAY_MS = 600
 
 const ENGINES = [
-  { value: 'snapshot', label: 'Snapshot' },
+  { value: 'snapshot', label: 'Batch' },
   { value: 'streaming', label: 'Streaming' },
 ] as const
 
@@ -41,21 +42,16 @@ export function QueryLayout(props: QueryLayoutProps) {
   return (
     <Page
       title={queryTabTitle(name)}
-      summary={
-        <>
-          <Segmented
+      views={<Tabs id="engine"
             label="Engine"
             value={props.engine}
             options={ENGINES}
-            onChange={(engine) => changeQueryState(path, { engine })}
-          />
-          {savedText !== undefined && (
+            onChange={(engine) => changeQueryState(path, { engine })} />}
+summary={savedText !== undefined && (
             <span className="secondary">
               {name}.sql{text === savedText ? '' : ', edited'}
             </span>
           )}
-        </>
-      }
       actions={
         <QueryActions
           path={path}
@@ -68,7 +64,7 @@ export function QueryLayout(props: QueryLayoutProps) {
         />
       }
     >
-      <div className="sql-page sql-column">
+      <TabPanel id="engine" value={props.engine}><div className="sql-page sql-column">
         <SplitPane
           label="Resize tables"
           storageKey="sql-side"
@@ -91,6 +87,6 @@ export function QueryLayout(props: QueryLayoutProps) {
           }
         />
       </div>
-    </Page>
+    </TabPanel></Page>
   )
 }

@@ -62,7 +62,7 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
   return [
     {
       id: 'topic.create',
-      title: 'Create topic',
+      title: 'New topic',
       disabledReason: readOnlyReason,
       run: () => openPage(routes.topics(connectionId, { dialog: 'create' })),
     },

@@ -2,6 +2,7 @@ import type { CSSProperties } from 'react'
 import type { PartitionDetail } from '#contract/topics'
 import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
 import { formatBytes } from '#contract/logic/format-bytes'
+import { PlainTable } from '../../ui/plain-table.tsx'
 
 /** The heat map shows at most this many partitions. The table view has no limit. */
 const MAX_COLUMNS = 300
@@ -33,7 +34,7 @@ export function PartitionHeatMap({ partitions }: { readonly partitions: readonly
   const maxSizeBytes = Math.max(1, ...visiblePartitions.map(({ sizeBytes }) => sizeBytes ?? 0))
   return (
     <div className="heat" tabIndex={0} role="group" aria-label="Partitions by broker">
-      <table>
+      <PlainTable>
         <thead>
           <tr>
             <th scope="col">
@@ -67,7 +68,7 @@ export function PartitionHeatMap({ partitions }: { readonly partitions: readonly
             </tr>
           ))}
         </tbody>
-      </table>
+      </PlainTable>
       <p className="heat-legend">
         <span>L leader</span>
         <span>filled: in sync (larger is darker)</span>

@@ -10,6 +10,7 @@ import { plural } from '#contract/logic/format-number'
 import { Stat } from '../../ui/page.tsx'
 import { countTiers } from './tier-counts.ts'
 import './tiers.css'
+import { Notice } from '../../ui/notice.tsx'
 
 const REFRESH_INTERVAL_MS = 3_000
 
@@ -47,9 +48,9 @@ export function TierProblem({ topic }: { readonly topic: string }) {
   const problem = useRemoteTier(topic)?.problem ?? null
   return (
     problem !== null && (
-      <p className="topic-notice" role="alert">
+      <Notice role="alert">
         {problem}
-      </p>
+      </Notice>
     )
   )
 }

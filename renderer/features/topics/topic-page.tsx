@@ -32,6 +32,7 @@ import { TopicFailure } from './topic-failure.tsx'
 import { calculateTopicTotals, describeTopicHealth, type Total } from './topic-totals.ts'
 import { TopicDialogs, useTopicActions } from './use-topic-actions.tsx'
 import { DEAD_LETTER_TOPIC_PATTERN } from '#contract/logic/health/workload-problems'
+import { Notice } from '../../ui/notice.tsx'
 
 
 const SearchParams = z.object({
@@ -123,9 +124,9 @@ function TopicPageContent({ name }: { readonly name: string }) {
       }
     >
       {isDeleted && detail !== undefined && (
-        <p className="topic-notice" role="alert">
+        <Notice role="alert">
           Topic {name} was deleted. This page shows the data from before the deletion.
-        </p>
+        </Notice>
       )}
       {detail?.tiering !== undefined && !isDeleted && <TierProblem topic={name} />}
       <TabPanel id="topic" value={tab}>

@@ -1,5 +1,4 @@
 import { useQuery } from '@tanstack/react-query'
-import { Plus } from 'lucide-react'
 import { useCallback, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
 import type { TopicSummary } from '#contract/topics'
@@ -33,6 +32,7 @@ import { TopicsToolbar } from './topics-toolbar.tsx'
 import { useTopicActions } from './use-topic-actions.tsx'
 import { useTopicRows } from './use-topic-rows.ts'
 import './topics.css'
+import { NewButton } from '../../ui/button.tsx'
 
 const SearchParams = z.object({
   dialog: z.enum(['create']).optional().catch(undefined),
@@ -88,13 +88,11 @@ export function TopicsPage() {
         )
       }
       actions={
-        <Button
-          icon={<Plus size={14} />}
+        <NewButton noun="topic"
+          
           disabledReason={readOnlyReason}
           onClick={() => setSearch({ dialog: 'create' })}
-        >
-          Create topic
-        </Button>
+         />
       }
     >
       <TopicsToolbar

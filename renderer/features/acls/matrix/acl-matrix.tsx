@@ -27,6 +27,7 @@ import { FindingList } from './finding-list.tsx'
 import { findAclProblems } from './findings.ts'
 import { MatrixGrid, type MatrixGridProps } from './matrix-grid.tsx'
 import './matrix.css'
+import { Notice } from '../../../ui/notice.tsx'
 
 const MAX_COLUMNS = 30
 const MAX_ROWS = MAX_MATRIX_CELLS / MAX_COLUMNS
@@ -109,11 +110,11 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
         </div>
       </div>
       {(names.length > MAX_COLUMNS || principals.length > MAX_ROWS) && (
-        <p className="notice-strip">
+        <Notice>
           The matrix shows {Math.min(MAX_ROWS, principals.length)} of {plural(principals.length, 'principal')}{' '}
           and {Math.min(MAX_COLUMNS, names.length)} of {plural(names.length, noun)}. Use the filter to see the
           others.
-        </p>
+        </Notice>
       )}
       {matrixQuery.data === undefined ? (
         matrixQuery.isError ? (

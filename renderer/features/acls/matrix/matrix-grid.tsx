@@ -10,6 +10,7 @@ import {
 } from '#contract/acls'
 import { grantReason } from '../../../domain/acls/resource-access.tsx'
 import type { PermissionCheckForm } from '../permission-check.ts'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 /**
  * The operations that a cell shows as a letter. If all allowed or denied operations of a cell are outside this list,
@@ -54,7 +55,7 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onC
   return (
     <>
       <div className="acl-matrix" tabIndex={0} role="group" aria-label="Matrix">
-        <table>
+        <PlainTable>
           <thead>
             <tr>
               <th scope="col">Principal</th>
@@ -115,7 +116,7 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onC
                 </tr>
               ))}
           </tbody>
-        </table>
+        </PlainTable>
       </div>
       <p className="acl-legend">
         {letterOperations.map((operation) => (

@@ -10,6 +10,7 @@ import { moveKey, PLACE_COLUMNS } from './move-columns.tsx'
 import { PlanView } from './plan-view.tsx'
 import { RunView } from './run-view.tsx'
 import './balancer.css'
+import { Notice } from '../../../ui/notice.tsx'
 
 const RUNNING_POLL_MS = 1_000
 const IDLE_POLL_MS = 5_000
@@ -28,9 +29,9 @@ export function BalancerView() {
   return (
     <div className="balancer-plan">
       {error && (
-        <p className="notice-strip" role="alert">
+        <Notice role="alert">
           {errorMessage(error)}
-        </p>
+        </Notice>
       )}
       {data.run === null ? <PlanView /> : <RunView run={data.run} onChanged={refetch} />}
       {data.others.length > 0 && (

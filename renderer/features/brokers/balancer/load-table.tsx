@@ -3,6 +3,7 @@ import { BrokerChip, brokerColor } from '../../../domain/cluster/broker-chip.tsx
 import { formatBytes } from '#contract/logic/format-bytes'
 import { formatInteger } from '#contract/logic/format-number'
 import { RatioBar } from '../../../ui/progress.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 const MEASURES = [
   { field: 'sizeBytes', title: 'Size of the replicas', format: formatBytes },
@@ -22,7 +23,7 @@ export function LoadTable({ brokers }: { readonly brokers: readonly BrokerLoad[]
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
     <section className="balancer-load" aria-label="Load before and after" tabIndex={0}>
-      <table>
+      <PlainTable isFullBleed>
         <thead>
           <tr>
             <th scope="col">Broker, rack</th>
@@ -55,7 +56,7 @@ export function LoadTable({ brokers }: { readonly brokers: readonly BrokerLoad[]
             </tr>
           ))}
         </tbody>
-      </table>
+      </PlainTable>
     </section>
   )
 }

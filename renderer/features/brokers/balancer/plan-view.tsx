@@ -29,6 +29,8 @@ import { BalancerToolbar } from './balancer-toolbar.tsx'
 import { LoadTable } from './load-table.tsx'
 import { MOVE_COLUMNS, moveKey } from './move-columns.tsx'
 import { PaceFields } from './pace-fields.tsx'
+import { Figure } from '../../../ui/figure.tsx'
+import { Figures } from '../../../ui/figure.tsx'
 
 /** Plans again after every change of the draft. The old plan is dimmed meanwhile. */
 export function PlanView() {
@@ -136,20 +138,15 @@ function Summary(
     <div className="balancer-summary">
       <div className="fill">
         {moves.length > 0 ? (
-          <p role="status">
-            <b>{formatInteger(replicaCount)}</b> {replicaCount === 1 ? 'replica' : 'replicas'} to copy{' '}
-            <b>{size}</b> of data <b>≈ {time}</b> at {formatBytes(pace.bytesPerSecond)}/s per broker
-          </p>
+          <Figures role="status"><Figure label={`${replicaCount === 1 ? 'replica' : 'replicas'} to copy`}>{formatInteger(replicaCount)}</Figure><Figure label="of data">{size}</Figure><Figure label={`at ${formatBytes(pace.bytesPerSecond)}/s per broker`}>≈ {time}</Figure></Figures>
         ) : (
-          <p role="status">
-            <b>
+          <Figures role="status"><Figure label="">
               {problems.length > 0
                 ? 'No plan is possible'
                 : isEven
                   ? 'The cluster is even'
                   : 'Nothing can or needs to move'}
-            </b>
-          </p>
+            </Figure></Figures>
         )}
         {problem !== '' && (
           <p className="broker-bad" role="alert">

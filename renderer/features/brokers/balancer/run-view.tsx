@@ -17,6 +17,8 @@ import { Progress } from '../../../ui/progress.tsx'
 import { LoadTable } from './load-table.tsx'
 import { MOVE_COLUMNS, moveKey } from './move-columns.tsx'
 import { PaceFields } from './pace-fields.tsx'
+import { Figure } from '../../../ui/figure.tsx'
+import { Figures } from '../../../ui/figure.tsx'
 
 type Action = Parameters<AppClient['balancer']['control']>[0]['action']
 
@@ -103,15 +105,10 @@ export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly
     <div className="balancer-plan">
       <div className="balancer-summary">
         <div className="fill stack">
-          <p>
-            <b role="status">{isStopping && run.stopsFor === 'rollBack' ? 'Stopping to roll back' : label}</b>{' '}
-            {run.title}
-            <b>{formatInteger(finishedCount - skippedCount)}</b> of {plural(moveCount, 'partition')}
-            <b>{formatBytes(copiedBytes)}</b> of {formatBytes(totalBytes)}
-            {!hasEnded &&
-              run.stopsFor === null &&
-              `, about ${formatDuration(Math.ceil(run.remainingMs / 1_000) * 1_000)} left`}
-          </p>
+          <Figures><Figure label={`(${run.title})`}><span role="status">{isStopping && run.stopsFor === 'rollBack' ? 'Stopping to roll back' : label}</span></Figure>
+<Figure label={`of ${plural(moveCount, 'partition')}`}>{formatInteger(finishedCount - skippedCount)}</Figure>
+<Figure label={`of ${formatBytes(totalBytes)}`}>{formatBytes(copiedBytes)}</Figure>
+{!hasEnded && run.stopsFor === null && <Figure label="left">≈ {formatDuration(Math.ceil(run.remainingMs / 1_000) * 1_000)}</Figure>}</Figures>
           <Progress
             label="Copied"
             ratio={totalBytes === 0 ? finishedCount / moveCount : copiedBytes / totalBytes}

@@ -20,6 +20,7 @@ import { Checkbox } from '../../../ui/text-field.tsx'
 import { route } from '../route.ts'
 import { StageChangesButton } from '../stage-changes-button.tsx'
 import { DifferenceTable, differenceKey } from './difference-table.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 
 /** The target is the current connection, so the window has its colour, its write protection and its staged changes. */
 export function CompareView({ sourceId }: { readonly sourceId: string | undefined }) {
@@ -109,9 +110,9 @@ function Comparison({ source }: { readonly source: ConnectionProfile }) {
   return (
     <>
       {[...gaps, ...notes].map((text) => (
-        <p key={text} className="notice-strip">
+        <Notice key={text}>
           {text}
-        </p>
+        </Notice>
       ))}
       <div className="configuration-bar">
         <Segmented

@@ -13,6 +13,7 @@ import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { draftStore, editFile, mayContainSecret, type OpenFile } from './files-draft.ts'
 import { findLine } from './find-line.ts'
 import { suggestYaml } from './suggest-yaml.ts'
+import { Notice } from '../../../ui/notice.tsx'
 
 const CHECK_DEBOUNCE_MS = 500
 const MAX_MARKS = 50
@@ -93,14 +94,14 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
         </Button>
       </div>
       {save.isError && (
-        <p className="notice-strip" role="alert">
+        <Notice role="alert">
           {errorMessage(save.error)}
-        </p>
+        </Notice>
       )}
       {!isSaved && mayContainSecret(file.text) && (
-        <p className="notice-strip">
+        <Notice>
           This text may contain a password, so Loupe keeps no draft of it. Save it before you quit.
-        </p>
+        </Notice>
       )}
       <CodeEditor
         key={file.id}

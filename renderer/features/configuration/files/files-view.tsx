@@ -13,6 +13,7 @@ import { draftStore, mergeFiles, updateDraft } from './files-draft.ts'
 import { findLine } from './find-line.ts'
 import { PlanPane } from './plan-pane.tsx'
 import { usePlan } from './use-plan.ts'
+import { Notice } from '../../../ui/notice.tsx'
 
 export function FilesView() {
   const { path, unsaved, activeId } = useStore(draftStore())
@@ -42,14 +43,14 @@ export function FilesView() {
   return (
     <>
       {disk.isError && (
-        <p className="notice-strip" role="alert">
+        <Notice role="alert">
           {errorMessage(disk.error)}
           <Button isSmall onClick={closePath}>
             Close it
           </Button>
-        </p>
+        </Notice>
       )}
-      {saved?.note && <p className="notice-strip">{saved.note}</p>}
+      {saved?.note && <Notice>{saved.note}</Notice>}
       {active === undefined ? (
         <EmptyState title={disk.isLoading ? 'Reading the files…' : 'No files are open'}>
           Describe topics, schemas, users and connectors in YAML, and make this cluster match them. Open the

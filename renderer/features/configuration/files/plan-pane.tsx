@@ -12,6 +12,7 @@ import { TextField } from '../../../ui/text-field.tsx'
 import { SCOPES_EXAMPLE } from '../scopes.ts'
 import { StageChangesButton } from '../stage-changes-button.tsx'
 import type { Planning } from './use-plan.ts'
+import { Notice } from '../../../ui/notice.tsx'
 
 const MAX_MESSAGES = 200
 
@@ -35,7 +36,7 @@ export function PlanPane({
         />
       </div>
       {plan !== undefined && isOutdated && (
-        <p className="notice-strip">This plan is older than your edits.</p>
+        <Notice>This plan is older than your edits.</Notice>
       )}
       <div
         className="configuration-plan-lines"

@@ -19,6 +19,7 @@ import { PreviewPane } from './preview-pane.tsx'
 import { SettingsForm } from './settings-form.tsx'
 import { useChecks } from './use-checks.ts'
 import type { Draft } from './use-draft.ts'
+import { Notice } from '../../../ui/notice.tsx'
 
 /** The form, the JSON text and the preview of one config. `current` is null for a new connector. */
 export function ConnectorEditor({
@@ -99,7 +100,7 @@ export function ConnectorEditor({
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- It receives the events of its fields. */}
       <div className="page-body" onKeyDown={onKeyDown} onBlur={checks.storeSecrets}>
         <div className="page-toolbar">
-          <FilterBox
+          <FilterBox width={320}
             label="Find a setting"
             placeholder={`Find one of ${plural(settings.length, 'setting')}`}
             value={filterText}
@@ -126,9 +127,9 @@ export function ConnectorEditor({
           </Button>
         </div>
         {problem && (
-          <div className="notice-strip" role="status">
+          <Notice role="status">
             {problem}
-          </div>
+          </Notice>
         )}
         <SplitPane
           label="Resize preview"

@@ -12,6 +12,7 @@ import { untilWorkerExists, useConnectCluster } from '../connect-cluster.ts'
 import { shortClassName } from '../connector-state.tsx'
 import { listStepFields } from './step-fields.ts'
 import type { Draft } from './use-draft.ts'
+import { Notice } from '../../../ui/notice.tsx'
 
 const MARKS = { added: '+', changed: '~', removed: '−' } as const
 const OUTCOMES = {
@@ -94,7 +95,7 @@ export function PreviewPane({ query, draft, onAdded }: PreviewPaneProps) {
         />
       </div>
       {suggestion !== null && (
-        <div className="notice-strip">
+        <Notice>
           <span>{suggestion.label}</span>
           <Button
             isSmall
@@ -103,7 +104,7 @@ export function PreviewPane({ query, draft, onAdded }: PreviewPaneProps) {
           >
             Use matching converters
           </Button>
-        </div>
+        </Notice>
       )}
       {steps.length === 0 && !query.isPending && (
         <p className="connector-preview-note secondary">

@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import { isSecretSetting } from '#broker/base/config-secrets'
 import type { ConnectorSetting } from '#contract/connect'
 import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
@@ -8,6 +7,7 @@ import { Button } from '../../../ui/button.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
 import type { Draft } from './use-draft.ts'
+import { Fold } from '../../../ui/fold.tsx'
 
 /** Settings that a plugin passes on, and that a worker therefore does not list. */
 const PASSED_ON =
@@ -44,7 +44,7 @@ export function SettingsForm({ draft, settings, filterText, isNew, onFocus }: Se
   return [...groups]
     .sort(([a], [b]) => Number(b === MAIN_GROUP) - Number(a === MAIN_GROUP))
     .map(([group, members]) => (
-      <Group
+      <Fold
         key={group}
         title={group}
         summary={members.flatMap(({ name }) => (name in config ? name : [])).join(', ')}
@@ -54,7 +54,7 @@ export function SettingsForm({ draft, settings, filterText, isNew, onFocus }: Se
           wanted !== '' ||
           members.some(({ errors, warnings }) => errors.length + warnings.length > 0)
         }
-      >
+      ><div className="connector-fields">
         {members.map((setting) => (
           <div
             key={setting.name}
@@ -69,27 +69,8 @@ export function SettingsForm({ draft, settings, filterText, isNew, onFocus }: Se
             />
           </div>
         ))}
-      </Group>
+      </div></Fold>
     ))
-}
-
-/** A group that an error has opened stays open when the error is fixed. */
-function Group(props: {
-  readonly title: string
-  readonly summary: string
-  readonly mustBeOpen: boolean
-  readonly children: React.ReactNode
-}) {
-  const [isOpen, setIsOpen] = useState(false)
-  if (props.mustBeOpen && !isOpen) setIsOpen(true)
-  return (
-    <details open={isOpen} onToggle={(event) => setIsOpen(event.currentTarget.open)}>
-      <summary className="truncate">
-        {props.title} {!isOpen && <span className="muted">{props.summary}</span>}
-      </summary>
-      {isOpen && <div className="connector-fields">{props.children}</div>}
-    </details>
-  )
 }
 
 function SettingField(props: {

@@ -9,8 +9,12 @@ import { Button, IconButton } from '../../../ui/button.tsx'
 import { Progress } from '../../../ui/progress.tsx'
 import { FindingList } from '../server-findings.tsx'
 import { linkToRecords } from './mirror-links.ts'
-import { Omissions, Rows, SideLink, Table, useSideName } from './mirror-parts.tsx'
+import { Omissions, Rows, SideLink, useSideName } from './mirror-parts.tsx'
 import { type Drills, sumDrill } from './use-drills.ts'
+import { PlainTable } from '../../../ui/plain-table.tsx'
+import { Fold } from '../../../ui/fold.tsx'
+import { Figure } from '../../../ui/figure.tsx'
+import { Figures } from '../../../ui/figure.tsx'
 
 export function DrillPane({ mirror, drills }: { readonly mirror: Mirror; readonly drills: Drills }) {
   const { state, report, error } = drills.view
@@ -71,25 +75,20 @@ interface ReportProps {
 function Totals({ mirror, report }: ReportProps) {
   const { lostCount, repeatedCount, skippedCount } = sumDrill(report)
   const figures = [
-    ['lost', lostCount, 'connector-warning'],
+    ['lost', lostCount, 'notice'],
     ['read twice', repeatedCount, undefined],
-    ['skipped', skippedCount, 'connector-error'],
+    ['skipped', skippedCount, 'bad'],
   ] as const
   return (
     <div className="mirror-block">
       <h3>
         If {useSideName(mirror.source)} had failed at <Timestamp ms={report.startMs} form="short" />
       </h3>
-      <div className="connector-figures">
-        {figures.map(([label, count, className]) => (
-          <div key={label}>
-            <strong className={count > 0 ? className : undefined}>
-              <Count value={count} />
-            </strong>{' '}
-            <span className="secondary">{label}</span>
-          </div>
+      <Figures>
+        {figures.map(([label, count, tone]) => (
+          <Figure key={label} label={label} tone={count > 0 ? tone : undefined}><Count value={count} /></Figure>
         ))}
-      </div>
+      </Figures>
       <p className="secondary">
         Lost records had not reached the target yet.{' '}
         {report.hasStoppedSource
@@ -103,12 +102,12 @@ function Totals({ mirror, report }: ReportProps) {
 function Counts({ mirror: { source }, report }: ReportProps) {
   return (
     <>
-      <Table label="Lost records" headers={['Topic', '#Lost']}>
+      <PlainTable isFullBleed label="Lost records" headers={['Topic', '#Lost']}>
         <Rows items={report.topics.toSorted((a, b) => b.lostCount - a.lostCount)} noun="topic">
           {({ topic, lostCount, firstLost }) => (
             <tr key={topic}>
-              <td className="mono mirror-text">{topic}</td>
-              <td className="mirror-number">
+              <td className="mono" data-wraps>{topic}</td>
+              <td data-numeric>
                 {firstLost === null ? (
                   0
                 ) : (
@@ -120,9 +119,9 @@ function Counts({ mirror: { source }, report }: ReportProps) {
             </tr>
           )}
         </Rows>
-      </Table>
+      </PlainTable>
       {report.groups.length > 0 && (
-        <Table
+        <PlainTable isFullBleed
           label="Groups after a fail-over"
           headers={['Group', '#Lost unread', '#Read twice', '#Skipped']}
         >
@@ -134,7 +133,7 @@ function Counts({ mirror: { source }, report }: ReportProps) {
           >
             {({ groupId, ...counts }) => (
               <tr key={groupId}>
-                <td className="mirror-text">
+                <td data-wraps>
                   <SideLink side={source} isName to={(id) => routes.group(id, groupId)}>
                     {groupId}
                   </SideLink>
@@ -142,7 +141,7 @@ function Counts({ mirror: { source }, report }: ReportProps) {
                 {(['lostCount', 'repeatedCount', 'skippedCount'] as const).map((field) => (
                   <td
                     key={field}
-                    className="mirror-number"
+                    data-numeric
                     data-bad={field === 'skippedCount' && counts[field] > 0}
                   >
                     <Count value={counts[field]} />
@@ -151,7 +150,7 @@ function Counts({ mirror: { source }, report }: ReportProps) {
               </tr>
             )}
           </Rows>
-        </Table>
+        </PlainTable>
       )}
     </>
   )
@@ -160,8 +159,7 @@ function Counts({ mirror: { source }, report }: ReportProps) {
 function FailOverSteps({ mirror }: Pick<ReportProps, 'mirror'>) {
   const [source, target] = [useSideName(mirror.source), useSideName(mirror.target)]
   return (
-    <details className="mirror-block">
-      <summary>Show the fail-over steps</summary>
+    <div className="mirror-block"><Fold title="Show the fail-over steps">
       <ol className="mirror-steps">
         <li>Stop the producers and consumers of {source}.</li>
         <li>If {source} still answers, wait until the lag is 0 and each translation is exact.</li>
@@ -172,6 +170,6 @@ function FailOverSteps({ mirror }: Pick<ReportProps, 'mirror'>) {
         <li>Start the consumers on {target}, with the topic names there.</li>
         <li>Start the producers on {target}.</li>
       </ol>
-    </details>
+    </Fold></div>
   )
 }

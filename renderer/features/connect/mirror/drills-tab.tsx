@@ -1,8 +1,8 @@
 import { Count, Timestamp } from '../../../domain/values/values.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
-import { Table } from './mirror-parts.tsx'
 import { type Drills, sumDrill } from './use-drills.ts'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 export function DrillsTab({ drills }: { readonly drills: Drills }) {
   if (drills.reports.length === 0)
@@ -12,7 +12,7 @@ export function DrillsTab({ drills }: { readonly drills: Drills }) {
       </EmptyState>
     )
   return (
-    <Table label="Drills" headers={['Time', 'Kind', '#Lost', '#Read twice', '#Skipped', '#Report']}>
+    <PlainTable isFullBleed label="Drills" headers={['Time', 'Kind', '#Lost', '#Read twice', '#Skipped', '#Report']}>
       {drills.reports.map((report) => (
         <tr key={report.startMs}>
           <td>
@@ -23,11 +23,11 @@ export function DrillsTab({ drills }: { readonly drills: Drills }) {
             {report.omissions.length > 0 && ', incomplete'}
           </td>
           {Object.entries(sumDrill(report)).map(([name, count]) => (
-            <td key={name} className="mirror-number">
+            <td key={name} data-numeric>
               <Count value={count} />
             </td>
           ))}
-          <td className="mirror-number">
+          <td data-numeric>
             <Button
               isSmall
               variant="quiet"
@@ -39,6 +39,6 @@ export function DrillsTab({ drills }: { readonly drills: Drills }) {
           </td>
         </tr>
       ))}
-    </Table>
+    </PlainTable>
   )
 }

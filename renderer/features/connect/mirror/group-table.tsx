@@ -4,7 +4,8 @@ import { MissingValue, OffsetText, Timestamp } from '../../../domain/values/valu
 import { plural } from '#contract/logic/format-number'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
-import { Fold, Rows, SideLink, Table, useSideName } from './mirror-parts.tsx'
+import { PartitionsToggle, Rows, SideLink, useSideName } from './mirror-parts.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 type Group = MirrorStatus['groups'][number]
 
@@ -32,11 +33,11 @@ export function GroupTable({ mirror, status }: { readonly mirror: Mirror; readon
         </span>
       </div>
       {status.groups.length > 0 && (
-        <Table label="Group offsets" headers={HEADERS}>
+        <PlainTable isFullBleed label="Group offsets" headers={HEADERS}>
           <Rows items={status.groups} noun="group">
             {(group) => <GroupRows key={group.groupId} mirror={mirror} {...group} />}
           </Rows>
-        </Table>
+        </PlainTable>
       )}
     </section>
   )
@@ -64,7 +65,7 @@ function GroupRows({
     <>
       <tr>
         <td colSpan={4}>
-          <Fold name={groupId} isOpen={isOpen} onChange={setIsOpen} />
+          <PartitionsToggle name={groupId} isOpen={isOpen} onChange={setIsOpen} />
           <SideLink side={mirror.source} isName to={(id) => routes.group(id, groupId)}>
             {groupId}
           </SideLink>
@@ -72,7 +73,7 @@ function GroupRows({
         <td>
           <StateDot tone={translation === 'exact' && !isBlocked ? 'good' : 'notice'} label={label} />
         </td>
-        <td className="mirror-number">
+        <td data-numeric>
           {checkpointMs === null ? (
             <MissingValue reason="no checkpoint" />
           ) : (
@@ -88,7 +89,7 @@ function GroupRows({
                 {position.topic} {position.partition}
               </td>
               {(['committedOffset', 'translatedOffset', 'remoteCommittedOffset'] as const).map((field) => (
-                <td key={field} className="mirror-number">
+                <td key={field} data-numeric>
                   <OffsetText value={position[field]} />
                 </td>
               ))}

@@ -16,6 +16,8 @@ import { FindingList } from '../server-findings.tsx'
 import { GroupTable } from './group-table.tsx'
 import { MirrorFlow, useSideName } from './mirror-parts.tsx'
 import { Behind, sumLag, TopicTable } from './topic-table.tsx'
+import { Figure } from '../../../ui/figure.tsx'
+import { Figures } from '../../../ui/figure.tsx'
 
 /** An hour of polls. */
 const MAX_POINTS = 1_800
@@ -70,20 +72,9 @@ export function MirrorOverview({
       <div className="mirror-summary">
         <div className="mirror-block">
           <MirrorFlow {...mirror} />
-          <div className="connector-figures">
-            <div>
-              <strong>
-                <Behind ms={behindMs} />
-              </strong>{' '}
-              <span className="secondary">behind at most</span>
-            </div>
-            <div>
-              <strong>
-                <Count value={lagRecords} />
-              </strong>{' '}
-              <span className="secondary">{lagRecords === 1 ? 'record' : 'records'}</span>
-            </div>
-          </div>
+          <Figures>
+            <Figure label="delay at most"><Behind ms={behindMs} /></Figure><Figure label={lagRecords === 1 ? 'record' : 'records'}><Count value={lagRecords} /></Figure>
+          </Figures>
           <p className="secondary">
             {rate !== null && `Copies ${formatRate(rate)}. `}
             {heartbeatAgeMs === null
@@ -94,12 +85,12 @@ export function MirrorOverview({
           </p>
         </div>
         <div className="mirror-block">
-          <span className="muted">Slowest partition, seconds behind</span>
+          <span className="muted">Delay of the slowest partition</span>
           <TimeSeriesChart
-            label="Slowest partition, seconds behind"
+            label="Delay of the slowest partition"
             data={{
               timesMs: points.map(({ atMs }) => atMs),
-              series: [{ name: 'Behind', values: points.map(({ seconds }) => seconds) }],
+              series: [{ name: 'Delay', values: points.map(({ seconds }) => seconds) }],
             }}
             unit="s"
             timeZone={timeZone}

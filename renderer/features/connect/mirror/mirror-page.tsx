@@ -21,10 +21,11 @@ import { DrillPane } from './drill-pane.tsx'
 import { DrillsTab } from './drills-tab.tsx'
 import { MirrorActions } from './mirror-actions.tsx'
 import { MirrorOverview } from './mirror-overview.tsx'
-import { MirrorState, Table } from './mirror-parts.tsx'
+import { MirrorState } from './mirror-parts.tsx'
 import { useDrills } from './use-drills.ts'
 import { useRun } from './use-run.ts'
 import { VerifyTab } from './verify-tab.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 const Tab = z.enum(['overview', 'verify', 'drills', 'connectors'])
 const SearchParams = z.object({ tab: Tab.optional().catch(undefined) })
@@ -135,21 +136,21 @@ function MirrorView({ mirror, address, storageKey, query, onChoose }: MirrorView
             {tab === 'verify' && <VerifyTab mirror={mirror} run={verification} />}
             {tab === 'drills' && <DrillsTab drills={drills} />}
             {tab === 'connectors' && (
-              <Table label="Connectors" headers={['Connector', 'State', 'Failure']}>
+              <PlainTable isFullBleed label="Connectors" headers={['Connector', 'State', 'Failure']}>
                 {mirror.connectors.map(({ name, state, failure }) => (
                   <tr key={name}>
                     <td>
-                      <PageLink className="mirror-link mono" to={linkToConnect(cluster, { connector: name })}>
+                      <PageLink className="mono" to={linkToConnect(cluster, { connector: name })}>
                         {name}
                       </PageLink>
                     </td>
                     <td>
                       <ConnectorState state={state} />
                     </td>
-                    <td className="mirror-text">{failure}</td>
+                    <td data-wraps>{failure}</td>
                   </tr>
                 ))}
-              </Table>
+              </PlainTable>
             )}
           </TabPanel>
         </div>

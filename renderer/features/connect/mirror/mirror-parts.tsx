@@ -59,13 +59,13 @@ export function SideLink(props: {
   const { side, to, isName = false, children } = props
   if (side.connectionId === null) return <span className={isName ? 'mono' : undefined}>{children}</span>
   return (
-    <PageLink className={isName ? 'object-link mono' : 'mirror-link'} to={to(side.connectionId)}>
+    <PageLink className={isName ? 'object-link mono' : undefined} to={to(side.connectionId)}>
       {children}
     </PageLink>
   )
 }
 
-export function Fold(props: {
+export function PartitionsToggle(props: {
   readonly name: string
   readonly isOpen: boolean
   readonly onChange: (isOpen: boolean) => void
@@ -105,28 +105,6 @@ export function Rows<Item>(props: {
         </tr>
       )}
     </>
-  )
-}
-
-/** A header that starts with `#` belongs to a column of numbers. */
-export function Table(props: {
-  readonly label: string
-  readonly headers: readonly string[]
-  readonly children: ReactNode
-}) {
-  return (
-    <table className="mirror-table" aria-label={props.label}>
-      <thead>
-        <tr>
-          {props.headers.map((header) => (
-            <th key={header} className={header.startsWith('#') ? 'mirror-number' : undefined}>
-              {header.replace(/^#/, '')}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>{props.children}</tbody>
-    </table>
   )
 }
 

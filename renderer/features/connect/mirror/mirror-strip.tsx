@@ -4,7 +4,8 @@ import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import { POLL_INTERVAL_MS, useConnectCluster } from '../connect-cluster.ts'
 import { linkToMirror } from './mirror-links.ts'
-import { MirrorFlow, MirrorState, Table } from './mirror-parts.tsx'
+import { MirrorFlow, MirrorState } from './mirror-parts.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 /** The mirrors above the list of connectors, which reports a worker that does not answer. */
 export function MirrorStrip() {
@@ -16,11 +17,11 @@ export function MirrorStrip() {
   if (mirrors.length === 0) return null
   return (
     <div className="mirror-strip">
-      <Table label="Mirrors" headers={['Mirror', 'State', 'Clusters', 'Topics']}>
+      <PlainTable isFullBleed label="Mirrors" headers={['Mirror', 'State', 'Clusters', 'Topics']}>
         {mirrors.map((mirror) => (
           <tr key={mirror.connector}>
             <td>
-              <PageLink className="mirror-link mono" to={linkToMirror(cluster, mirror.connector)}>
+              <PageLink className="mono" to={linkToMirror(cluster, mirror.connector)}>
                 {mirror.name}
               </PageLink>
             </td>
@@ -30,10 +31,10 @@ export function MirrorStrip() {
             <td>
               <MirrorFlow {...mirror} />
             </td>
-            <td className="mono mirror-text">{mirror.topics}</td>
+            <td className="mono" data-wraps>{mirror.topics}</td>
           </tr>
         ))}
-      </Table>
+      </PlainTable>
     </div>
   )
 }

@@ -19,9 +19,11 @@ import { useConnectCluster } from '../connect-cluster.ts'
 import { FindingList } from '../server-findings.tsx'
 import { MirrorForm } from './mirror-form.tsx'
 import { linkToMirror } from './mirror-links.ts'
-import { Rows, Table } from './mirror-parts.tsx'
+import { Rows } from './mirror-parts.tsx'
 import { useMirrorDraft } from './use-mirror-draft.ts'
 import { useMirrorGuard } from './use-mirror-guard.ts'
+import { PlainTable } from '../../../ui/plain-table.tsx'
+import { Fold } from '../../../ui/fold.tsx'
 
 const CHECK_DELAY_MS = 400
 
@@ -169,23 +171,22 @@ function PlanDetails({ topics, configs }: MirrorPlan) {
   return (
     <>
       {topics.length > 0 && (
-        <Table label="Topics to copy" headers={['On the source', 'On the target', '#Partitions']}>
+        <PlainTable isFullBleed label="Topics to copy" headers={['On the source', 'On the target', '#Partitions']}>
           <Rows items={topics} noun="topic">
             {({ topic, remoteTopic, partitionCount }) => (
               <tr key={topic}>
                 <td className="mono">{topic}</td>
                 <td className="mono">{remoteTopic}</td>
-                <td className="mirror-number">{partitionCount}</td>
+                <td data-numeric>{partitionCount}</td>
               </tr>
             )}
           </Rows>
-        </Table>
+        </PlainTable>
       )}
-      <details className="mirror-block">
-        <summary>The configs of the three connectors</summary>
+      <div className="mirror-block"><Fold title="The configs of the three connectors">
         <CopyButton text={text} what="the configs" isSmall />
         <pre className="connector-trace mono">{text}</pre>
-      </details>
+      </Fold></div>
     </>
   )
 }

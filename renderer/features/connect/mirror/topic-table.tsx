@@ -4,7 +4,8 @@ import { Count, MissingValue, OffsetText, Rate } from '../../../domain/values/va
 import { formatDuration } from '#contract/logic/format-duration'
 import { routes } from '../../../navigation/routes.ts'
 import { linkToRecords } from './mirror-links.ts'
-import { Fold, Rows, SideLink, Table, useSideName } from './mirror-parts.tsx'
+import { PartitionsToggle, Rows, SideLink, useSideName } from './mirror-parts.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 /** A topic with more partitions shows those with the highest lag. */
 const MAX_BARS = 48
@@ -44,7 +45,7 @@ export function TopicTable(props: {
     'Lag per partition',
     '#Rate',
     '#Lag',
-    '#Behind',
+    '#Delay',
   ]
   // The order changes only when a topic becomes slow, so that rows do not jump with each poll.
   const isSlow = ({ partitions }: Topic) => Number((sumLag(partitions).behindMs ?? 0) > SLOW_MS)
@@ -57,13 +58,13 @@ export function TopicTable(props: {
         </span>
       </div>
       {topics.length > 0 && (
-        <Table label="Topics" headers={headers}>
+        <PlainTable isFullBleed label="Topics" headers={headers}>
           <Rows items={topics.toSorted((a, b) => isSlow(b) - isSlow(a))} noun="topic">
             {(topic) => (
               <TopicRows key={topic.topic} mirror={mirror} rate={rates.get(topic.topic) ?? null} {...topic} />
             )}
           </Rows>
-        </Table>
+        </PlainTable>
       )}
     </section>
   )
@@ -87,7 +88,7 @@ function TopicRows({
     <>
       <tr>
         <td>
-          <Fold name={topic} isOpen={isOpen} onChange={setIsOpen} />
+          <PartitionsToggle name={topic} isOpen={isOpen} onChange={setIsOpen} />
           <SideLink side={mirror.source} isName to={(id) => routes.topic(id, topic)}>
             {topic}
           </SideLink>
@@ -109,13 +110,13 @@ function TopicRows({
             ))}
           </span>
         </td>
-        <td className="mirror-number">
+        <td data-numeric>
           <Rate value={rate} />
         </td>
-        <td className="mirror-number">
+        <td data-numeric>
           <Count value={lagRecords} />
         </td>
-        <td className="mirror-number">
+        <td data-numeric>
           <Behind ms={behindMs} />
         </td>
       </tr>
@@ -130,7 +131,7 @@ function TopicRows({
               <td colSpan={2}>
                 copied up to <OffsetText value={position} /> of <OffsetText value={endOffset} />
               </td>
-              <td className="mirror-number">
+              <td data-numeric>
                 {lag.lagRecords ? (
                   <SideLink
                     side={mirror.source}
@@ -142,7 +143,7 @@ function TopicRows({
                   <Count value={lag.lagRecords} />
                 )}
               </td>
-              <td className="mirror-number">
+              <td data-numeric>
                 <Behind ms={lag.behindMs} />
               </td>
             </tr>

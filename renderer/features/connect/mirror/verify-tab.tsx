@@ -8,8 +8,9 @@ import { Button } from '../../../ui/button.tsx'
 import { Progress } from '../../../ui/progress.tsx'
 import { FindingList } from '../server-findings.tsx'
 import { linkToRecords } from './mirror-links.ts'
-import { Omissions, Rows, SideLink, Table } from './mirror-parts.tsx'
+import { Omissions, Rows, SideLink } from './mirror-parts.tsx'
 import type { Run } from './use-run.ts'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 const COLUMNS = [
   ['equal', 'Equal'],
@@ -67,20 +68,20 @@ export function VerifyTab({
       </div>
       <Omissions omissions={report?.omissions ?? []} />
       {report !== null && report.topics.length > 0 && (
-        <Table label="Compared topics" headers={['Topic', ...COLUMNS.map(([, header]) => `#${header}`)]}>
+        <PlainTable isFullBleed label="Compared topics" headers={['Topic', ...COLUMNS.map(([, header]) => `#${header}`)]}>
           <Rows items={report.topics} noun="topic">
             {(counts) => (
               <tr key={counts.topic}>
                 <td className="mono">{counts.topic}</td>
                 {COLUMNS.map(([field]) => (
-                  <td key={field} className="mirror-number" data-bad={field in PROBLEMS && counts[field] > 0}>
+                  <td key={field} data-numeric data-bad={field in PROBLEMS && counts[field] > 0}>
                     <Count value={counts[field]} />
                   </td>
                 ))}
               </tr>
             )}
           </Rows>
-        </Table>
+        </PlainTable>
       )}
       {report !== null && report.differences.length > 0 && (
         <Differences mirror={mirror} differences={report.differences} />
@@ -119,7 +120,7 @@ function Differences({
       <div className="mirror-heading">
         <h2>Differences</h2>
       </div>
-      <Table label="Differences" headers={['Topic', '#Partition', 'Offsets', '#Records', 'Problem']}>
+      <PlainTable isFullBleed label="Differences" headers={['Topic', '#Partition', 'Offsets', '#Records', 'Problem']}>
         <Rows items={differences} noun="difference">
           {({ kind, partition, firstOffset: offset, lastOffset, count, ...names }) => {
             const isOnTarget = kind === 'duplicate' || kind === 'extra'
@@ -127,7 +128,7 @@ function Differences({
             return (
               <tr key={`${kind}/${topic}/${partition}/${offset}`}>
                 <td className="mono">{topic}</td>
-                <td className="mirror-number">{partition}</td>
+                <td data-numeric>{partition}</td>
                 <td>
                   <SideLink
                     side={isOnTarget ? mirror.target : mirror.source}
@@ -138,7 +139,7 @@ function Differences({
                     {isOnTarget ? 'target' : 'source'}
                   </SideLink>
                 </td>
-                <td className="mirror-number">
+                <td data-numeric>
                   <Count value={count} />
                 </td>
                 <td>{PROBLEMS[kind]}</td>
@@ -146,7 +147,7 @@ function Differences({
             )
           }}
         </Rows>
-      </Table>
+      </PlainTable>
     </section>
   )
 }

@@ -18,6 +18,7 @@ import { STUCK_AFTER_MS, trackStandstills } from './standstills.ts'
 import { StuckPartition } from './stuck-partition.tsx'
 import './stuck.css'
 import { partitionKey } from '#broker/base/partition-key'
+import { Notice } from '../../../ui/notice.tsx'
 
 /** Each shown partition reads records, so they are shown in steps. */
 const PARTITIONS_PER_STEP = 12
@@ -51,10 +52,10 @@ export function StuckTab({ detail }: { readonly detail: GroupDetail }) {
         <SkippedNotice key={skipped.result.snapshotId} skipped={skipped} groupId={detail.groupId} />
       )}
       {unknownCount > 0 && (
-        <p className="notice-strip" role="status">
+        <Notice role="status">
           {plural(unknownCount, 'partition')} cannot be checked, because the committed offset or the end
           offset is unknown.
-        </p>
+        </Notice>
       )}
       {stuck.length === 0 ? (
         <EmptyState title={isWatching ? 'Watching the commits…' : 'No partition is stuck'}>
@@ -120,7 +121,7 @@ function SkippedNotice({ skipped, groupId }: { readonly skipped: SkippedRecord; 
   })
   const isUndone = Boolean(undo.data)
   return (
-    <p className="notice-strip" role="status">
+    <Notice role="status">
       <span>
         {isUndone ? 'The group is back at' : 'Skipped'} <span className="mono">{formatLocation(target)}</span>
         .{' '}
@@ -137,6 +138,6 @@ function SkippedNotice({ skipped, groupId }: { readonly skipped: SkippedRecord; 
           Undo
         </Button>
       )}
-    </p>
+    </Notice>
   )
 }

@@ -20,6 +20,7 @@ import { DEFAULT_EXPERIMENT } from './questions.ts'
 import { FAULT_LABELS } from './report-text.ts'
 import { ReportView } from './report-view.tsx'
 import './experiments.css'
+import { Notice } from '../../../ui/notice.tsx'
 
 const parseDraft = (stored: unknown) => Draft.safeParse(stored).data ?? null
 
@@ -51,20 +52,20 @@ export function ExperimentsPage() {
       }
     >
       {(run.isError || job?.state === 'failed') && (
-        <div className="strip strip--bad" role="alert">
+        <Notice tone="bad" role="alert">
           {run.isError ? errorMessage(run.error) : job?.result}
-        </div>
+        </Notice>
       )}
       {job?.state === 'stopped' && (
-        <div className="strip" role="status">
+        <Notice role="status">
           The experiment was stopped, so it has no report.
-        </div>
+        </Notice>
       )}
       {job?.state === 'running' && (
-        <div className="strip experiment-progress" role="status">
+        <Notice tone="neutral" role="status">
           <Progress ratio={(job.progress?.done ?? 0) / 100} label="Progress of the experiment" />
           {job.progress?.text}
-        </div>
+        </Notice>
       )}
       <PageScroll>
         <div className="experiments">

@@ -3,6 +3,8 @@ import { formatInteger } from '#contract/logic/format-number'
 import { StateDot } from '../../../ui/badge.tsx'
 import { describeLoad, formatOutages, formatSeconds, judge, settingName } from './report-text.ts'
 import { RunTimeline } from './run-timeline.tsx'
+import { Figure } from '../../../ui/figure.tsx'
+import { Figures } from '../../../ui/figure.tsx'
 
 /** The runs of an experiment, side by side. */
 export function ReportView({ report: { experiment, runs } }: { readonly report: ExperimentReport }) {
@@ -21,14 +23,7 @@ export function ReportView({ report: { experiment, runs } }: { readonly report: 
             </h2>
             <p className="secondary">{describeLoad(run.load)}</p>
           </header>
-          <dl>
-            {listFigures(run).map(([name, value]) => (
-              <div key={name}>
-                <dt>{name}</dt>
-                <dd>{value}</dd>
-              </div>
-            ))}
-          </dl>
+          <Figures>{listFigures(run).map(([name, value]) => <Figure key={name} label={name}>{value}</Figure>)}</Figures>
           <RunTimeline run={run} spanMs={spanMs} recordsPerSec={experiment.recordsPerSec} />
           <ol aria-label="Events">
             {run.events.map(({ atMs, text }) => (
@@ -49,11 +44,11 @@ export function ReportView({ report: { experiment, runs } }: { readonly report: 
 
 function listFigures(run: RunResult): readonly (readonly [string, string])[] {
   return [
-    ['Lost', formatInteger(run.lostCount)],
-    ['Repeated', formatInteger(run.repeatedCount)],
-    ['Acknowledged', `${formatInteger(run.acknowledgedCount)} of ${formatInteger(run.sentCount)}`],
-    ['Writes unavailable', formatOutages(run.writeOutages)],
-    ['Reads unavailable', formatOutages(run.readOutages)],
-    ['Latency before the fault', run.latencyMs === null ? 'unknown' : `${run.latencyMs || '< 1'} ms`],
+    ['lost', formatInteger(run.lostCount)],
+    ['repeated', formatInteger(run.repeatedCount)],
+    ['acknowledged', `${formatInteger(run.acknowledgedCount)} of ${formatInteger(run.sentCount)}`],
+    ['writes unavailable', formatOutages(run.writeOutages)],
+    ['reads unavailable', formatOutages(run.readOutages)],
+    ['latency before the fault', run.latencyMs === null ? 'unknown' : `${run.latencyMs || '< 1'} ms`],
   ]
 }

@@ -11,6 +11,7 @@ import { useComparison } from '../use-comparison.tsx'
 import { useKeyHistory } from './use-key-history.ts'
 import { compareRecordValues, type RecordValueChange } from './value-change.ts'
 import './key-history.css'
+import { LinkButton } from '../../../ui/button.tsx'
 
 /** Number of records that are listed until the user asks for the older ones. */
 const INITIAL_ROW_COUNT = 10
@@ -42,14 +43,12 @@ export function KeyHistory({ record }: { readonly record: RecordDetail }) {
               : recordCountText}
         </span>
         {olderRow !== undefined && (
-          <button
-            type="button"
-            className="record-link"
+          <LinkButton
             title="Compare with the previous record of this key"
             onClick={() => comparison.open(olderRow, record)}
           >
             Compare
-          </button>
+          </LinkButton>
         )}
       </h3>
       {error !== null && <p role="alert">{errorMessage(error)}</p>}
@@ -71,9 +70,9 @@ export function KeyHistory({ record }: { readonly record: RecordDetail }) {
         ))}
       </ol>
       {visibleRows.length < rows.length && (
-        <button type="button" className="record-link" onClick={() => setShowsAll(true)}>
+        <LinkButton onClick={() => setShowsAll(true)}>
           {rows.length - visibleRows.length} older
-        </button>
+        </LinkButton>
       )}
       {comparison.dialog}
     </section>

@@ -8,6 +8,7 @@ import { KeyHistory } from '../history/key-history.tsx'
 import { formatLabel } from '../payload-formats.ts'
 import { decodeBase64, hexRow } from './hex.ts'
 import { PayloadView } from './payload-view.tsx'
+import { LinkButton } from '../../../ui/button.tsx'
 
 export interface RecordPropertiesProps {
   readonly record: RecordDetail
@@ -33,9 +34,9 @@ export function RecordProperties({
       <dl>
         <PayloadRow label="Key" payload={key} partLabel="key" fileName={`${fileName}-key`}>
           {key.text !== null && key.text !== '' && !showsHistory && (
-            <button type="button" className="record-link" onClick={() => history.show(key.text)}>
+            <LinkButton onClick={() => history.show(key.text)}>
               Records with this key
-            </button>
+            </LinkButton>
           )}
         </PayloadRow>
         <PropertyRow label={record.timestampType === 'createTime' ? 'Created' : 'Appended'}>
@@ -84,9 +85,9 @@ function HeaderRows({ record, fileName }: RecordPropertiesProps) {
       {headers.length > INITIAL_HEADER_COUNT && (
         <PropertyRow label="Headers">
           {formatInteger(headers.length + omittedHeaderCount)} in total,{' '}
-          <button type="button" className="record-link" onClick={() => setShowsAll(!showsAll)}>
+          <LinkButton onClick={() => setShowsAll(!showsAll)}>
             {showsAll ? 'show fewer' : `show ${formatInteger(hiddenCount)} more`}
-          </button>
+          </LinkButton>
           {omittedHeaderCount > 0 && (
             <p className="record-why">
               Only the first {formatInteger(headers.length)} are loaded. Export the record to see all headers.
@@ -123,9 +124,9 @@ function DecodingRow({ payload }: { readonly payload: Payload }) {
   return (
     <PropertyRow label="Decoded as">
       {decodingName(payload) ?? decoding.name},{' '}
-      <button type="button" className="record-link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      <LinkButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         why
-      </button>
+      </LinkButton>
       {isOpen && <p className="record-why">{decodingExplanation(payload) ?? decoding.reason}</p>}
     </PropertyRow>
   )

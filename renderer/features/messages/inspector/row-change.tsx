@@ -3,6 +3,8 @@ import type { Payload } from '#contract/messages'
 import { plural } from '#contract/logic/format-number'
 import { StateDot } from '../../../ui/badge.tsx'
 import { readChangeEvent } from './read-change-event.ts'
+import { PlainTable } from '../../../ui/plain-table.tsx'
+import { Fold } from '../../../ui/fold.tsx'
 
 const MAX_CELL_CHARACTERS = 500
 
@@ -18,11 +20,10 @@ export function RowChange({ payload: { kind, text, isPartial } }: { readonly pay
   const unavailableNames = columns.flatMap(({ name, isUnavailable }) => (isUnavailable ? name : []))
   const cell = (value: string | null) => value?.slice(0, MAX_CELL_CHARACTERS)
   return (
-    <details className="row-change" open>
-      <summary>
+    <div className="row-change"><Fold startsOpen title={<>
         {operation} in <span className="mono">{table}</span>
         {hasBefore && hasAfter && <span className="muted"> {plural(changedCount, 'column')} changed</span>}
-      </summary>
+      </>}>
       {operation === 'Update' && !hasBefore && (
         <p className="record-notice">
           The event has no old row. PostgreSQL sends it for tables with REPLICA IDENTITY FULL.
@@ -36,7 +37,7 @@ export function RowChange({ payload: { kind, text, isPartial } }: { readonly pay
         </p>
       )}
       {columns.length > 0 && (
-        <table className="mono" aria-label="Row change">
+        <PlainTable className="mono" label="Row change">
           <thead>
             <tr>
               <th>Column</th>
@@ -59,11 +60,11 @@ export function RowChange({ payload: { kind, text, isPartial } }: { readonly pay
               </tr>
             ))}
           </tbody>
-        </table>
+        </PlainTable>
       )}
       {omittedColumnCount > 0 && (
         <p className="record-notice">{plural(omittedColumnCount, 'more column')} in the value below.</p>
       )}
-    </details>
+    </Fold></div>
   )
 }

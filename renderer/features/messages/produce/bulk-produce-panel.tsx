@@ -31,6 +31,7 @@ import { useEncodedSizes } from './schema-text.ts'
 import { getTemplateSuggestions } from './template-suggestions.ts'
 import { type RunControl, useBulkRun } from './use-bulk-run.ts'
 import { ValueEditor } from './value-editor.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 
 /**
  * The Produce panel in bulk mode. A run produces many records from one template. The panel shows a summary before the
@@ -89,9 +90,9 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
         <IconButton label="Close" icon={<X size={14} />} onClick={onClose} />
       </header>
       {control.problem !== null && (
-        <div className="produce-notice produce-notice--bad" role="alert">
+        <Notice tone="bad" role="alert">
           {control.problem}
-        </div>
+        </Notice>
       )}
       <div className="produce-body">
         <div className="produce-main">

@@ -6,6 +6,7 @@ import type { PayloadInput, RunKeys } from '#contract/producing'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 const RECORD_COUNT = 3
 
@@ -49,7 +50,7 @@ export function NextRecords({
     records.map(({ keyInput }) => keyInput),
   )
   return (
-    <table className="next-records">
+    <PlainTable isFullBleed className="next-records">
       <thead>
         <tr>
           <th scope="col">Next three</th>
@@ -76,7 +77,7 @@ export function NextRecords({
           </tr>
         ))}
       </tbody>
-    </table>
+    </PlainTable>
   )
 }
 

@@ -32,6 +32,7 @@ import { getTemplateSuggestions } from './template-suggestions.ts'
 import { type Sender, useSend } from './use-send.ts'
 import { ValueEditor } from './value-editor.tsx'
 import './produce.css'
+import { Notice } from '../../../ui/notice.tsx'
 
 /** The Produce panel. Sends one record, or many from a template. */
 export function ProducePanel(props: ProducePanelProps) {
@@ -280,27 +281,27 @@ function Notices({
   return (
     <>
       {readOnlyReason !== null && (
-        <p className="produce-notice" role="note">
+        <Notice role="note">
           {readOnlyReason}
-        </p>
+        </Notice>
       )}
       {sender.problem !== null && (
-        <div className="produce-notice produce-notice--bad" role="alert">
+        <Notice tone="bad" role="alert">
           <span>{sender.problem}</span>
           {isBlockedByJson && (
             <Button isSmall onClick={() => submit(true)}>
               Send as text
             </Button>
           )}
-        </div>
+        </Notice>
       )}
       {!draft.fillsTemplates && (
-        <p className="produce-notice" role="note">
+        <Notice role="note">
           <span>The copied record contains {'{{…}}'}. It is sent literally, not as a template.</span>
           <Button isSmall onClick={() => setDraft({ ...draft, fillsTemplates: true })}>
             Fill in template values
           </Button>
-        </p>
+        </Notice>
       )}
     </>
   )

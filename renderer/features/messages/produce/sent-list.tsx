@@ -1,6 +1,7 @@
 import { Timestamp } from '../../../domain/values/values.tsx'
 import { Button } from '../../../ui/button.tsx'
 import type { SentEntry } from './sent-store.ts'
+import { LinkButton } from '../../../ui/button.tsx'
 
 export interface SentListProps {
   readonly topic: string
@@ -51,14 +52,12 @@ function SentRow(props: SentListProps & { readonly entry: SentEntry }) {
       </span>
       {stored !== null ? (
         <>
-          <button
-            type="button"
-            className="link mono nowrap"
+          <LinkButton className="mono nowrap"
             title={`Show ${topic}-${stored.partition} @ ${stored.offset}`}
             onClick={() => onShow(entry)}
           >
             {stored.partition} @ {stored.offset}
-          </button>
+          </LinkButton>
           <span className="mono truncate" title={entry.keyText}>
             {entry.keyText} {entry.isTombstone && <span className="payload-word">null</span>}
           </span>

@@ -4,6 +4,7 @@ import { cx } from '../../../lib/cx.ts'
 import { formatInteger } from '#contract/logic/format-number'
 import { unreadRecordColumns } from './unread-record-columns.ts'
 import './evolve.css'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 export interface GroupImpactProps {
   /** The header of the first column. */
@@ -15,7 +16,7 @@ export interface GroupImpactProps {
 export function GroupImpact({ firstColumnHeader, groups }: GroupImpactProps) {
   const columns = unreadRecordColumns(groups)
   return (
-    <table className="result-table">
+    <PlainTable isFullBleed className="result-table">
       <thead>
         <tr>
           <th>{firstColumnHeader}</th>
@@ -43,6 +44,6 @@ export function GroupImpact({ firstColumnHeader, groups }: GroupImpactProps) {
           </tr>
         ))}
       </tbody>
-    </table>
+    </PlainTable>
   )
 }

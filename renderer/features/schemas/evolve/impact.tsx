@@ -11,6 +11,7 @@ import { StateDot } from '../../../ui/badge.tsx'
 import type { SubjectUsage } from '../queries.ts'
 import { GroupImpact } from './group-impact.tsx'
 import type { DraftState } from './use-draft-state.ts'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 /** Number of recent records that Loupe decodes to test the edited schema. */
 const SAMPLE_RECORD_COUNT = 500
@@ -56,7 +57,7 @@ function RecordImpact({ subject, draftState }: Omit<ImpactProps, 'usage'>) {
   if (!hasSavedDraft || !isValid) return null
   const isOutdated = !draftState.isCheckCurrent || (state === 'open' && latest === undefined)
   return (
-    <table className={cx('result-table', isOutdated && 'result-table--old')}>
+    <PlainTable isFullBleed className={cx('result-table', isOutdated && 'result-table--old')}>
       <thead>
         <tr>
           <th className="level-column">Impact on fields</th>
@@ -68,7 +69,7 @@ function RecordImpact({ subject, draftState }: Omit<ImpactProps, 'usage'>) {
         {error !== null && <FullWidthRow>{errorMessage(error)}</FullWidthRow>}
         {latest !== undefined && <ImpactRows impact={latest} isDone={state === 'ended'} />}
       </tbody>
-    </table>
+    </PlainTable>
   )
 }
 

@@ -6,6 +6,7 @@ import { findProblemRange } from './draft-problems.ts'
 import type { DraftState } from './use-draft-state.ts'
 import type { VerdictProps } from './verdict.tsx'
 import { incompatibleVersionsText, violationSummary } from './verdict-text.ts'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 /**
  * Shows whether the edited schema satisfies each compatibility level. Clicking a violation moves the editor's cursor to
@@ -16,7 +17,7 @@ export function LevelTable({ draftState, moveCursorTo }: VerdictProps) {
   if (latestVersion === undefined || !draftState.hasSavedDraft || check?.result.type !== 'valid') return null
   const { levels } = check.result
   return (
-    <table className={cx('result-table', !draftState.isCheckCurrent && 'result-table--old')}>
+    <PlainTable isFullBleed className={cx('result-table', !draftState.isCheckCurrent && 'result-table--old')}>
       <thead>
         <tr>
           <th className="level-column">Level</th>
@@ -40,7 +41,7 @@ export function LevelTable({ draftState, moveCursorTo }: VerdictProps) {
           )
         })}
       </tbody>
-    </table>
+    </PlainTable>
   )
 }
 

@@ -30,6 +30,7 @@ import { type Move, moveCursor } from './stepping.ts'
 import { type OpenDryRun, useDryRun } from './use-dry-run.ts'
 import { WindowTimeline } from './window-timeline.tsx'
 import '../sql.css'
+import { Notice } from '../../../ui/notice.tsx'
 
 /** A smaller run follows each edit so fast that a progress bar would only flicker. */
 const SLOW_RECORD_COUNT = 10_000
@@ -257,7 +258,7 @@ function Notices({
   const problem = status.type === 'problem' ? status.message : error && errorMessage(error)
   if (status.type === 'progress' && (run === null || status.totalCount > SLOW_RECORD_COUNT))
     return (
-      <div className="notice-strip" role="status">
+      <Notice role="status">
         {status.step} {formatInteger(status.doneCount)} of {formatInteger(status.totalCount)} records
         <span className="sql-progress">
           <Progress label={status.step} ratio={status.doneCount / Math.max(1, status.totalCount)} />
@@ -265,23 +266,23 @@ function Notices({
         <Button isSmall onClick={cancel}>
           Cancel
         </Button>
-      </div>
+      </Notice>
     )
   if (problem)
     return (
-      <div className="notice-strip" role="alert">
+      <Notice role="alert">
         <span className="fill">{problem}</span>
         <Button isSmall onClick={retry}>
           Run again
         </Button>
-      </div>
+      </Notice>
     )
   const notes = [...(run?.notes ?? []), ...(explanation === null ? [] : [`No output. ${explanation}`])]
   return (
     notes.length > 0 && (
-      <p className="notice-strip" role="status">
+      <Notice role="status">
         {notes.join(' ')}
-      </p>
+      </Notice>
     )
   )
 }

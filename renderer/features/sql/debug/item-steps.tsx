@@ -4,6 +4,7 @@ import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger } from '#contract/logic/format-number'
 import { describeDrop, type TimeText, textOfKey } from './debug-text.ts'
 import { FieldList, MissText, useTimeText } from './record-parts.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 const TITLES: Partial<Record<Stage['kind'], string>> = { source: 'Read', sink: 'Write' }
 
@@ -83,7 +84,7 @@ function StageDetails({ stage, trace }: { readonly stage: Stage; readonly trace:
       ))}
       {[...changes.entries()].map(([id, { before, after }]) =>
         stage.kind === 'join' || stage.kind === 'sink' ? null : (
-          <table key={id} className="debug-change">
+          <PlainTable key={id} className="debug-change">
             <thead>
               <tr>
                 <th>State of {labelOf(after)}</th>
@@ -102,7 +103,7 @@ function StageDetails({ stage, trace }: { readonly stage: Stage; readonly trace:
                 </tr>
               ))}
             </tbody>
-          </table>
+          </PlainTable>
         ),
       )}
       {omittedCount > 0 && <p className="secondary">And {formatInteger(omittedCount)} more.</p>}

@@ -3,10 +3,12 @@ import { GroupLink, TopicLink } from '../../../domain/topics/topic-link.tsx'
 import { Count, Rate } from '../../../domain/values/values.tsx'
 import { formatBytes } from '#contract/logic/format-bytes'
 import { formatInteger, plural } from '#contract/logic/format-number'
-import { Properties, Stat } from '../../../ui/page.tsx'
+import { Properties } from '../../../ui/page.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { describeWait, isUnexpected, listDrops } from './debug-text.ts'
 import { useTimeText } from './record-parts.tsx'
+import { Figure } from '../../../ui/figure.tsx'
+import { Figures } from '../../../ui/figure.tsx'
 
 /** The key figures of a running query, and what its windows wait for. */
 export function QueryFacts({
@@ -45,17 +47,15 @@ export function QueryFacts({
   )
   return (
     <section className="debug-facts" aria-label="Figures" tabIndex={0}>
-      <div className="debug-figures">
-        <Stat label="records behind">
+      <Figures>
+        <Figure label="records behind">
           <Count value={query.lagRecords} />
-        </Stat>
-        <Stat label="written">
+        </Figure>
+        <Figure label="written">
           <Rate value={stages.at(-1)?.recordsPerSec ?? null} />
-        </Stat>
-        <span data-tone={lostCount > 0 ? 'notice' : undefined}>
-          <Stat label={`late or faulty ${periodLabel}`}>{formatInteger(lostCount)}</Stat>
-        </span>
-      </div>
+        </Figure>
+        <Figure label={`late or faulty ${periodLabel}`} tone={lostCount > 0 ? 'notice' : undefined}>{formatInteger(lostCount)}</Figure>
+      </Figures>
       <Properties
         items={[
           [

@@ -18,6 +18,7 @@ import { QueryFacts } from './query-facts.tsx'
 import { useTimeText } from './record-parts.tsx'
 import { StatePanel } from './state-panel.tsx'
 import { TopologyGraph } from './topology-graph.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 
 /** The result starts at the beginning of a topic up to this size, and otherwise shows only new records. */
 const MAX_REREAD_RECORDS = 50_000
@@ -68,9 +69,9 @@ export function QueryOverview({ report, period, onPeriodChange }: QueryOverviewP
         <TopologyGraph stages={stages} selectedId={stageId} onSelect={select} />
       </section>
       {explanation !== null && query.state === 'running' && (
-        <p className="notice-strip" role="status">
+        <Notice role="status">
           No output {period.text}. {explanation}
-        </p>
+        </Notice>
       )}
       <div className="debug-panels">
         <DropsPanel

@@ -32,6 +32,7 @@ import '../sql.css'
 import type { MenuAction } from '../../../ui/menu.tsx'
 import { QueryNotices, ReprocessButton } from '../streaming/query-notices.tsx'
 import { findQueryProblem } from '#contract/logic/health/workload-problems'
+import { Notice } from '../../../ui/notice.tsx'
 
 const POLL_INTERVAL_MS = 2_000
 
@@ -156,9 +157,9 @@ export function QueryPage() {
     >
       <QueryNotices query={query} actions={actions} />
       {notice && (
-        <p className="notice-strip" role="alert">
+        <Notice role="alert">
           {notice}
-        </p>
+        </Notice>
       )}
       <TabPanel id="query" value={view}>
         {view === 'overview' && data.stages.length > 0 && (

@@ -14,6 +14,7 @@ import { Properties } from '../../../ui/page.tsx'
 import { textOfKey } from './debug-text.ts'
 import { FieldList, useTimeText } from './record-parts.tsx'
 import type { OpenDryRun } from './use-dry-run.ts'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 
 interface ReviewDialogProps {
   readonly run: OpenDryRun
@@ -109,7 +110,7 @@ export function ReviewDialog({ run, effect, onGoTo, onClose }: ReviewDialogProps
             ]}
           />
           {comparison.differences.length > 0 && (
-            <table className="debug-change debug-differences" aria-label="Results that differ">
+            <PlainTable className="debug-change debug-differences" label="Results that differ">
               <thead>
                 <tr>
                   {['Key', 'Running version', 'New version', 'Record'].map((header) => (
@@ -137,7 +138,7 @@ export function ReviewDialog({ run, effect, onGoTo, onClose }: ReviewDialogProps
                   )
                 })}
               </tbody>
-            </table>
+            </PlainTable>
           )}
         </>
       )}

@@ -4,6 +4,8 @@ import { formatBytes, formatRateNumber } from '#contract/logic/format-bytes'
 import { formatInteger } from '#contract/logic/format-number'
 import { StateDot } from '../../../ui/badge.tsx'
 import { DROP_LABELS, isUnexpected, listDrops } from './debug-text.ts'
+import { GraphNode } from '../../../ui/graph.tsx'
+import { GraphArrow } from '../../../ui/graph.tsx'
 
 const BOX = { width: 140, height: 64 }
 const PITCH = { x: 182, y: 86 }
@@ -42,7 +44,7 @@ export function TopologyGraph({ stages, selectedId, onSelect }: TopologyGraphPro
               const rate = stages.find((stage) => stage.id === input)?.recordsPerSec
               return (
                 <g key={`${input} ${id}`}>
-                  <path d={`M${x} ${y}C${x + 26} ${y} ${endX - 26} ${endY} ${endX} ${endY}m-5 -4l5 4l-5 4`} />
+                  <GraphArrow end={{ x: endX, y: endY }} path={`M${x} ${y}C${x + 26} ${y} ${endX - 26} ${endY} ${endX} ${endY}`} />
                   {rate !== undefined && (
                     <text x={x + 4} y={y > endY ? y + 16 : y - 8}>
                       {formatRateNumber(rate)}/s
@@ -89,9 +91,7 @@ function StageBox({
   const time = nsPerRecord === null ? '' : `${(nsPerRecord / 1_000).toFixed(nsPerRecord < 10_000 ? 1 : 0)} µs`
   return (
     <>
-      <button
-        type="button"
-        aria-pressed={isSelected}
+      <GraphNode isSelected={isSelected}
         style={{ height: BOX.height }}
         title={[
           `${title}: ${detail}`,
@@ -115,7 +115,7 @@ function StageBox({
           <strong className="figure sql-grow">{formatInteger(outCount)}</strong>
           <span className="secondary nowrap">{facts.at(lagRecords ? 0 : -1)}</span>
         </span>
-      </button>
+      </GraphNode>
       <p className="secondary truncate" title={dropText}>
         {drops.some(({ type }) => isUnexpected(type)) ? (
           <StateDot tone="notice" label={dropText} />

@@ -15,6 +15,7 @@ import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { ENGINE_LABELS } from './remote-engines.ts'
 import './engines.css'
+import { Notice } from '../../../ui/notice.tsx'
 
 const POLL_INTERVAL_MS = 3_000
 
@@ -124,9 +125,9 @@ export function EngineJobs({ server }: { readonly server: RemoteEngine }) {
   return (
     <section className="engine-jobs sql-column" aria-label={what}>
       {notice && (
-        <p className="notice-strip streaming-errors" role="alert">
+        <Notice role="alert">
           {errorMessage(notice)}
-        </p>
+        </Notice>
       )}
       <DataTable
         label={what}
@@ -153,9 +154,9 @@ export function EngineJobs({ server }: { readonly server: RemoteEngine }) {
         }
       />
       {failed !== undefined && (
-        <p className="notice-strip streaming-errors" role="status">
+        <Notice role="status">
           The job {failed.id} has failed. {failed.problem}
-        </p>
+        </Notice>
       )}
     </section>
   )

@@ -2,6 +2,7 @@ import type { KsqlQuery } from '#contract/ksql'
 import { Button } from '../../../ui/button.tsx'
 import type { MenuAction } from '../../../ui/menu.tsx'
 import { REPROCESS_LABEL } from './use-catalog-actions.ts'
+import { Notice } from '../../../ui/notice.tsx'
 
 const MAX_LISTED_PARTITIONS = 3
 
@@ -21,16 +22,16 @@ export function QueryNotices({
   return (
     <>
       {text !== '' && (
-        <p className="notice-strip streaming-errors" role="alert">
+        <Notice role="alert">
           <span className="fill">{text}</span>
           {needsReprocessing && <ReprocessButton actions={actions} />}
-        </p>
+        </Notice>
       )}
       {awaited.length > 0 && (
-        <p className="notice-strip">
+        <Notice>
           The query waits for older records from {awaited.join(', ')}
           {awaitedPartitions.length > awaited.length ? ' and others' : ''}.
-        </p>
+        </Notice>
       )}
     </>
   )

@@ -14,6 +14,7 @@ import { ResultChart } from '../result-chart.tsx'
 import { ResultGrid } from '../result-grid.tsx'
 import { MAX_LIVE_ROWS, type ResultView } from './live-result.ts'
 import type { StreamingRun } from './use-streaming-run.ts'
+import { Notice } from '../../../ui/notice.tsx'
 
 const VIEWS = ['Table', 'Changes', 'Chart'].map((label) => ({ value: label, label }))
 
@@ -31,9 +32,9 @@ export const StreamingResults = memo(function StreamingResults({ run }: { readon
         <Rows run={run} latest={result} />
       )}
       {progress?.warning !== undefined && (
-        <p className="notice-strip" role="status">
+        <Notice role="status">
           {progress.warning}
-        </p>
+        </Notice>
       )}
       {progress !== null && <RecordErrors {...progress} />}
     </section>
@@ -112,7 +113,7 @@ export function RecordErrors({
   if (lastError === null) return null
   const { topic, partition, offset, message } = lastError
   return (
-    <p className="notice-strip streaming-errors">
+    <Notice>
       <span className="fill">
         {plural(errorCount, 'error')} in records. The last one: {message}
       </span>
@@ -123,6 +124,6 @@ export function RecordErrors({
           Show the record
         </PageLink>
       )}
-    </p>
+    </Notice>
   )
 }

@@ -28,6 +28,8 @@ import { QUERY_COLUMNS, SOURCE_COLUMNS } from './streams-columns.tsx'
 import { useCatalogActions } from './use-catalog-actions.ts'
 import '../sql.css'
 import { QueryNotices } from './query-notices.tsx'
+import { Notice } from '../../../ui/notice.tsx'
+import { NewButton } from '../../../ui/button.tsx'
 
 const POLL_INTERVAL_MS = 2_000
 
@@ -120,9 +122,7 @@ export function StreamsPage() {
         failedCount > 0 && <StateDot tone="bad" label={`${plural(failedCount, 'query', 'queries')} failed`} />
       }
       actions={
-        <Button variant="primary" onClick={openEditor}>
-          New query
-        </Button>
+        <NewButton noun="query"  onClick={openEditor} />
       }
       toolbar={
         server === undefined && (
@@ -131,9 +131,9 @@ export function StreamsPage() {
       }
     >
       {notice && (
-        <p className="notice-strip" role="alert">
+        <Notice role="alert">
           {errorMessage(notice)}
-        </p>
+        </Notice>
       )}
       <TabPanel id="streams" value={tab}>
         {server !== undefined ? (

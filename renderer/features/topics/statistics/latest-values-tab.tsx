@@ -16,6 +16,7 @@ import { EmptyState } from '../../../ui/empty-state.tsx'
 import { StatusBarText } from '../../../ui/slots.tsx'
 import { Checkbox, TextField } from '../../../ui/text-field.tsx'
 import { TopicQuery, type TopicQueryResult } from './topic-query.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 
 const MAX_FIELD_COLUMNS = 50
 const MAX_CELL_CHARACTERS = 300
@@ -56,9 +57,9 @@ function LatestValues({ topic, result }: { readonly topic: string; readonly resu
   return (
     <>
       {result.rows.length > MAX_LATEST_KEYS && (
-        <p className="notice-strip" role="note">
+        <Notice role="note">
           Only the first {formatInteger(MAX_LATEST_KEYS)} keys are shown. Filter by key to see others.
-        </p>
+        </Notice>
       )}
       <DataTable
         label={`Latest values of ${topic}`}

@@ -4,9 +4,13 @@ import type { TopicDetail } from '#contract/topics'
 import { Bytes, Count } from '../../../domain/values/values.tsx'
 import { formatInteger, formatPercent } from '#contract/logic/format-number'
 import { EmptyState } from '../../../ui/empty-state.tsx'
-import { PageScroll, Stat } from '../../../ui/page.tsx'
+import { PageScroll } from '../../../ui/page.tsx'
 import { RatioBar } from '../../../ui/progress.tsx'
 import { TopicQuery, type TopicQueryResult } from './topic-query.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
+import { Figure } from '../../../ui/figure.tsx'
+import { Figures } from '../../../ui/figure.tsx'
+import { Section } from '../../../ui/section.tsx'
 
 const MAX_LISTED_PARTITIONS = 24
 
@@ -48,28 +52,28 @@ function Statistics({
   const fields = Object.entries(types).filter(([name]) => !RECORD_COLUMN_PATTERN.test(name))
   return (
     <PageScroll>
-      <div className="statistics-totals">
-        <Stat label={recordCount === 1 ? 'record' : 'records'}>
+      <Figures>
+        <Figure label={recordCount === 1 ? 'record' : 'records'}>
           <Count value={recordCount} />
-        </Stat>
-        <Stat label={totals.keyCount === 1 ? 'distinct key' : 'distinct keys'}>
+        </Figure>
+        <Figure label={totals.keyCount === 1 ? 'distinct key' : 'distinct keys'}>
           <Count value={totals.keyCount} />
-        </Stat>
-        <Stat label="without a key">
+        </Figure>
+        <Figure label="without a key">
           <Count value={totals.nullKeyCount} />
-        </Stat>
-        <Stat label={tombstoneCount === 1 ? 'tombstone' : 'tombstones'}>
+        </Figure>
+        <Figure label={tombstoneCount === 1 ? 'tombstone' : 'tombstones'}>
           <Count value={tombstoneCount} />
-        </Stat>
-      </div>
+        </Figure>
+      </Figures>
       <div className="statistics">
-        <Section
+        <TableSection
           title="Sizes"
           note="Before compression"
           headers={['', 'Min', 'Median', 'Average', 'p99', 'Max']}
           rows={[sizeRow('Key', totals.keySizes), sizeRow('Value', totals.valueSizes)]}
         />
-        <Section
+        <TableSection
           title="Schemas of the values"
           headers={['Schema id', 'Records', 'Size', 'Share']}
           rows={countRows(
@@ -80,7 +84,7 @@ function Statistics({
             valueCount,
           )}
         />
-        <Section
+        <TableSection
           title="Hot keys"
           headers={['Key', 'Records', 'Size', 'Share']}
           note="Keys with several records"
@@ -89,7 +93,7 @@ function Statistics({
             recordCount,
           )}
         />
-        <Section
+        <TableSection
           title="Largest partitions"
           note={
             result.scope === 'all'
@@ -103,7 +107,7 @@ function Statistics({
               : []
           }
         />
-        <Section
+        <TableSection
           title="Fields"
           note="Tombstones are not counted"
           headers={['Field', 'Type', 'Null or missing']}
@@ -140,40 +144,22 @@ interface SectionProps {
   readonly rows: readonly (readonly ReactNode[])[]
 }
 
-function Section({ title, note, headers, rows }: SectionProps) {
+function TableSection({ title, note, headers, rows }: SectionProps) {
   return (
-    <section aria-label={title}>
-      <h2>
-        {title} <span className="muted">{note}</span>
-      </h2>
+    <Section title={title} remark={note}>
       {rows.length === 0 ? (
         <p className="muted">None</p>
       ) : (
-        <table>
-          <thead>
-            <tr>
-              {headers.map((header) =>
-                header === '' ? (
-                  <td key={header} />
-                ) : (
-                  <th key={header} scope="col">
-                    {header}
-                  </th>
-                ),
-              )}
-            </tr>
-          </thead>
-          <tbody className="mono">
+        <PlainTable headers={headers}>
             {rows.map((cells, rowIndex) => (
-              <tr key={rowIndex}>
+              <tr key={rowIndex} className="mono">
                 {cells.map((cell, index) => (
                   <td key={index}>{cell}</td>
                 ))}
               </tr>
             ))}
-          </tbody>
-        </table>
+          </PlainTable>
       )}
-    </section>
+    </Section>
   )
 }

@@ -24,6 +24,7 @@ import { Progress } from '../../../ui/progress.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { calculateTopicTotals } from '../topic-totals.ts'
 import './statistics.css'
+import { Notice } from '../../../ui/notice.tsx'
 
 /** A topic with at most this many records and bytes is read without asking. */
 const MAX_UNASKED_RECORDS = 200_000
@@ -126,9 +127,9 @@ export function TopicQuery({ detail, text, what, controls, children }: TopicQuer
       ) : (
         <>
           {query.data.notes.length > 0 && (
-            <p className="notice-strip" role="note">
+            <Notice role="note">
               {query.data.notes.join(' ')}
-            </p>
+            </Notice>
           )}
           {children(query.data)}
         </>
