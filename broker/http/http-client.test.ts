@@ -88,3 +88,12 @@ it('rejects if the response is incomplete, the port is closed, or the caller abo
     'aborted',
   )
 })
+
+it('keeps no idle connection after a stream of lines', async () => {
+  const client = createClient(
+    await startServer(({ headers }, response) => response.end(`${headers.connection}\n`)),
+  )
+  const lines = []
+  for await (const line of (await client.openLines(GET_REQUEST)).lines) lines.push(line)
+  expect(lines).toEqual(['close'])
+})

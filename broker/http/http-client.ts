@@ -131,7 +131,9 @@ export class HttpClient {
   async openLines(
     request: OutgoingRequest,
   ): Promise<{ readonly status: number; readonly lines: AsyncIterable<string> }> {
-    const response = await this.#sendOnce(this.#urlOf(request), request)
+    // Callers use one client for each stream. Their idle connections would fill the server's limit.
+    const headers = { ...request.headers, connection: 'close' }
+    const response = await this.#sendOnce(this.#urlOf(request), { ...request, headers })
     return {
       status: response.statusCode ?? 0,
       lines: readLines(response, request.maxResponseBytes ?? MAX_RESPONSE_BYTES),
