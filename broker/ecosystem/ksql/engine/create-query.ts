@@ -11,6 +11,7 @@ import {
   type Part,
   type SourceFormat,
 } from '../plan/data-source.ts'
+import { joinDelayMsOf } from '../plan/join-delay.ts'
 import type { PlanContext } from '../plan/plan-context.ts'
 import {
   formatColumns,
@@ -30,6 +31,7 @@ import type { QueryDefinition } from './command.ts'
 import { completeFormats, defaultFormatOf, readFormat } from './source-formats.ts'
 import { resolveTopic } from './source-topic.ts'
 import type { StatementContext, StatementEffect } from './statement-effect.ts'
+import { keepRowVersions } from './table-history.ts'
 import { SINK_PROPERTIES, WithClause } from './with-clause.ts'
 
 /** The effect of a statement that starts a query. `preview` is absent if IF NOT EXISTS skips the statement. */
@@ -51,7 +53,7 @@ export function planStoredQuery({ sql }: QueryDefinition, context: PlanContext):
     'a stored query has a SELECT',
   )
   const sink = context.getSource(statement.kind === 'insertSelect' ? statement.target : statement.name)
-  return planSink(planBody(statement.query, context), sink, {
+  return planSink(planBody(statement.query, withGraceOf(sink, context)), sink, {
     usesTimestampColumn: statement.kind === 'createAsSelect',
   })
 }
@@ -70,7 +72,7 @@ export async function createAsSelect(
   const skipped = skipExisting(statement, existing)
   if (skipped !== null) return skipped
   const clause = new WithClause(statement.properties, SINK_PROPERTIES)
-  const body = planBody(statement.query, context)
+  const body = planBody(statement.query, withGraceOf(existing, context))
   const resultKind = body.flow.records.kind
   if (resultKind !== kind)
     throw new KsqlError(
@@ -92,6 +94,9 @@ export async function createAsSelect(
     timestamp: clause.timestamp(),
     isReadOnly: false,
     isDerived: true,
+    ...((existing === undefined || existing.joinDelayMs !== undefined) && {
+      joinDelayMs: joinDelayMsOf(body.analyzed),
+    }),
     sql,
   }
   const fromTopic = await environment.describeTopic(from.topic)
@@ -121,10 +126,11 @@ export async function createAsSelect(
     sink: name,
     sources: sourceNamesOf(body),
     // The state of a replaced query stays in its partitions.
-    properties:
-      previous === undefined
-        ? properties
-        : { ...properties, [REPARTITION_SETTING]: previous.properties[REPARTITION_SETTING] },
+    properties: {
+      ...properties,
+      ...keepRowVersions(body, properties),
+      ...(previous && { [REPARTITION_SETTING]: previous.properties[REPARTITION_SETTING] }),
+    },
   }
   return {
     message: `Created query with ID ${id}`,
@@ -189,6 +195,10 @@ function planBody(query: Query, context: PlanContext): QueryBody {
       query.span,
     )
   return planQueryBody(query, context, { isPersistent: true })
+}
+
+function withGraceOf(sink: DataSource | undefined, context: PlanContext): PlanContext {
+  return { ...context, keepsGracePeriod: sink !== undefined && sink.joinDelayMs === undefined }
 }
 
 function sourceNamesOf({ analyzed }: QueryBody): string[] {

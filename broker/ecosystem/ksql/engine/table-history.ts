@@ -1,11 +1,26 @@
 /** A join needs every version of a row, but a query with the cache writes only the last one of each commit. */
 import type { Topology } from '../../streams/index.ts'
+import type { QueryBody } from '../plan/plan-query.ts'
 import type { CatalogReader, PersistentQuery } from './catalog.ts'
 
 const CACHE_SETTINGS = ['cache.max.bytes.buffering', 'statestore.cache.max.bytes'] as const
 
 /** The setting with which a table gets every update. */
 export const WITHOUT_CACHE = { [CACHE_SETTINGS[0]]: 0 }
+
+/**
+ * Turns the cache off for a table of the latest or first rows, unless the user has set it. Such a table is made for
+ * lookups, and writes at most as much as it reads. Running totals keep the cache.
+ */
+export function keepRowVersions({ analyzed, flow }: QueryBody, properties: PersistentQuery['properties']) {
+  const isLookupTable =
+    flow.records.kind === 'TABLE' &&
+    flow.window === null &&
+    analyzed.aggregates.every(({ name }) => name.endsWith('_BY_OFFSET'))
+  return isLookupTable && CACHE_SETTINGS.every((setting) => properties[setting] === undefined)
+    ? WITHOUT_CACHE
+    : {}
+}
 
 /** Returns the queries that leave out versions of the rows which this topology looks up. Each follows those that feed it. */
 export function findCachedWriters(

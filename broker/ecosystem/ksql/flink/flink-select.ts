@@ -135,7 +135,7 @@ function createExpressions(
 }
 
 function writeJoin(
-  { clause, right, leftKey, rightKey, isLeftKeyed, isRightKeyed }: JoinStep,
+  { clause, right, leftKey, rightKey }: JoinStep,
   parts: {
     analyzed: AnalyzedQuery
     expressions: FlinkExpressions
@@ -171,10 +171,7 @@ function writeJoin(
       key && value ? `${value} = ${quote(right.alias)}.${quote(key.name)}` : equality,
     )
   }
-  if (!isLeftKeyed || !isRightKeyed)
-    report.differences.add(
-      'Loupe repartitions for this join. While a persistent query reads old records, or a topic has several partitions, some records can get further ahead than the grace period, and pairs are lost. Flink waits for all of them.',
-    )
+
   if (type !== 'INNER' && within.graceMs === null)
     report.differences.add(
       'Without GRACE PERIOD, Loupe writes a row without a partner at once, and again when a partner comes. Flink writes it only if none has come in time.',

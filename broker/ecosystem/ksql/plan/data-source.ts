@@ -50,6 +50,8 @@ export interface DataSource {
   readonly isReadOnly: boolean
   /** Created with AS SELECT. */
   readonly isDerived: boolean
+  /** The result of `joinDelayMsOf` for its query. Earlier releases stored none. */
+  readonly joinDelayMs?: number
   /** The statement that created it. */
   readonly sql: string
 }

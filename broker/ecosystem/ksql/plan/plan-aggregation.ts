@@ -17,6 +17,7 @@ import type { AnalyzedQuery } from './analyze-query.ts'
 import { checkKeyType } from './check-key-type.ts'
 import { type KeyWindow, WINDOW_COLUMNS } from './data-source.ts'
 import type { Flow, TableView } from './flow.ts'
+import { joinDelayMsOf } from './join-delay.ts'
 import { ORIGIN_COLUMNS } from './outline.ts'
 import { columnReference, compileEvaluator, evaluateAll, isLiteral, scopeOf } from './plan-context.ts'
 import { DEFAULT_WINDOW_AGE_MS } from './plan-joins.ts'
@@ -35,7 +36,8 @@ export function planAggregation(
   analyzed: AnalyzedQuery & { groupBy: readonly Expression[] },
   { context, shapes }: Planning,
 ): Flow {
-  const { query, groupBy, aggregates: calls } = analyzed
+  const { groupBy, aggregates: calls } = analyzed
+  const query = context.keepsGracePeriod ? analyzed.query : allowForJoinDelay(analyzed)
   const span = query.groupBy?.span ?? query.span
   const scope = scopeOf(flow.layout, context)
   const keys = groupBy.map((expression) => ({ expression, ...compileEvaluator(expression, scope) }))
@@ -218,6 +220,21 @@ function aggregateWindows(
       : grouped.windowedBy({ type: 'time', sizeMs, advanceMs, graceMs }).aggregate(aggregator, options)
   // The key of a group never has a window of its own, so the result's key is a windowed row.
   return table as KTable<Key, Row>
+}
+
+/**
+ * Keeps a window open for the records that an outer join holds back. A quiet partition holds them for longer than the
+ * join's window, so a window that need not close for its result stays open as long as by default.
+ */
+function allowForJoinDelay(analyzed: AnalyzedQuery): AnalyzedQuery['query'] {
+  const { query } = analyzed
+  const { window } = query
+  const delayMs = joinDelayMsOf(analyzed)
+  if (window === null || delayMs === 0) return query
+  const isFinal = query.emit === 'FINAL'
+  const graceMs = Math.max(graceOf(window, isFinal) + delayMs, graceOf({ ...window, graceMs: null }, isFinal))
+  const retentionMs = window.retentionMs && window.retentionMs + delayMs
+  return { ...query, window: { ...window, graceMs, retentionMs } }
 }
 
 function graceOf({ graceMs, retentionMs, sizeMs }: WindowClause, isFinal: boolean): number {

@@ -16,6 +16,8 @@ export type Properties = Readonly<Record<string, unknown>>
 
 /** The catalog and the settings at the time of planning. */
 export interface PlanContext {
+  /** For a query of an earlier release. A longer grace period would open windows again whose state it has deleted. */
+  readonly keepsGracePeriod?: boolean
   /** @throws KsqlError */
   readonly getSource: (name: Name) => DataSource
   readonly findCustomType: (name: string) => SqlType | undefined

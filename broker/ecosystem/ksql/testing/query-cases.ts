@@ -57,24 +57,28 @@ export function generateCase(dice: Dice): QueryCase {
       }),
     }
   if (shape === 'tables') return { loads, ...joinTables(dice) }
-  const type =
-    shape === 'join'
-      ? dice.pick(['INNER', 'LEFT', 'FULL OUTER'])
-      : shape === 'lookup'
-        ? dice.pick(['INNER', 'LEFT'])
-        : 'INNER'
+  const type = shape === 'join' ? dice.pick(['INNER', 'LEFT', 'FULL OUTER']) : dice.pick(['INNER', 'LEFT'])
   const join = usesTable ? lookUp(dice, type) : joinStreams(dice, type, graceMs)
   const pairs = {
     statements: [`CREATE STREAM result AS SELECT ${join.key}, a.v AS v, o.v AS w FROM ${join.from}`],
     batch: `SELECT a.v, o.v FROM ${join.batchFrom}`,
   }
+  if (shape === 'lookup' && dice.chance(0.5)) {
+    const statements = [
+      'CREATE TABLE middle AS SELECT * FROM t',
+      ...pairs.statements.map((sql) => sql.replace('JOIN t', 'JOIN middle')),
+    ]
+    return { loads, statements, batch: pairs.batch }
+  }
   if (shape === 'join' || shape === 'lookup') return { loads, ...pairs }
-  const batchFrom = `(SELECT o.g, a.v, greatest(a.ts, o.ts) AS ts FROM ${join.batchFrom})`
+  // A record without a partner has no o.g.
+  const key = type === 'INNER' ? 'o.g' : 'a.g'
+  const batchFrom = `(SELECT ${key}, a.v, greatest(a.ts, o.ts) AS ts FROM ${join.batchFrom})`
   if (shape === 'two steps')
-    return { loads, ...windowOver(dice, { graceMs, from: join.from, batchFrom, key: 'o.g' }) }
+    return { loads, ...windowOver(dice, { graceMs, from: join.from, batchFrom, key }) }
   const isJoinFirst = dice.chance(0.4)
   const first = isJoinFirst
-    ? `SELECT ${join.key}, o.g + '' AS g, a.v AS v FROM ${join.from}`
+    ? `SELECT ${join.key}, ${key} + '' AS g, a.v AS v FROM ${join.from}`
     : `SELECT id, g, v FROM a PARTITION BY ${dice.pick(['g', 'v'])}`
   const second =
     isJoinFirst || dice.chance(0.5)

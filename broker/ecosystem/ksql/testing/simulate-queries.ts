@@ -44,7 +44,7 @@ export async function simulateQueries(
     for (const node of cluster.nodes) node.inspect = () => {}
     const client = cluster.connect(world.director)
     const names = new Set(
-      topologies.flatMap((topology) => [
+      topologies.flatMap(({ topology }) => [
         ...topology.describe().sourceTopics,
         ...topology.describe().sinkTopics,
       ]),
@@ -80,11 +80,16 @@ export async function simulateQueries(
   return rows ?? []
 }
 
+interface CompiledQuery {
+  readonly topology: Topology
+  readonly mayCache: boolean
+}
+
 async function compile(
   { statements }: QueryCase,
   partitionCount: number,
   properties: Properties,
-): Promise<Topology[]> {
+): Promise<CompiledQuery[]> {
   const engine = new KsqlEngine(new MemoryCluster())
   const sources = TOPICS.map(
     (
@@ -94,7 +99,11 @@ async function compile(
   )
   for (const { statement, text } of [...sources, ...statements].map((sql) => parseStatement(sql)))
     if (isCatalogStatement(statement)) await engine.execute({ statement, text }, properties)
-  return [...engine.catalog.queries.values()].flatMap(({ plan }) => plan?.topology ?? [])
+  return [...engine.catalog.queries.values()].flatMap((query) =>
+    query.plan === null
+      ? []
+      : { topology: query.plan.topology, mayCache: query.properties['cache.max.bytes.buffering'] !== 0 },
+  )
 }
 
 /** Small batches let the size of a fetch matter. With `scatterCount`, the partitions of the streams have nothing to do with their keys. */
@@ -119,7 +128,7 @@ async function write(
 }
 
 /** A chain runs in one process, as on a server. A transient run, like a push query, does not survive a restart. */
-function createMachines(cluster: SimulatedCluster, topologies: readonly Topology[]) {
+function createMachines(cluster: SimulatedCluster, topologies: readonly CompiledQuery[]) {
   const { world } = cluster
   const { dice, director, network } = world
   const isTransient = topologies.length === 1 && dice.chance(0.15)
@@ -147,9 +156,11 @@ function createMachines(cluster: SimulatedCluster, topologies: readonly Topology
       const partitionFetchMaxBytes = dice.pick([700, 700, 3_000, 1_000_000])
       client.consumer = (consumerOptions) => openConsumer({ ...consumerOptions, partitionFetchMaxBytes })
       runners = topologies.map(
-        (topology, index) =>
+        ({ topology, mayCache }, index) =>
           new StreamsRunner(topology, {
             ...options,
+            // Nothing reads the last query, so a user may turn its cache on.
+            isCacheEnabled: options.isCacheEnabled && (mayCache || index === topologies.length - 1),
             client,
             applicationId: `query-${index}`,
             instanceId: host,
