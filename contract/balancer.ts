@@ -116,6 +116,8 @@ export const BalanceRun = z.object({
   remainingMs: z.number(),
   /** The moves of the current wave. */
   wave: z.array(Move.extend({ fraction: z.number() })),
+  /** The first moves of a run that rests, unless it has skipped some. */
+  finishedMoves: z.array(Move),
   skippedCount: z.int(),
   /** The reasons for the first 100 skipped moves. */
   skipped: z.array(z.string()),

@@ -1,6 +1,7 @@
 /** The data flow of a cluster: who writes and reads each topic, and where a key has been. */
 import { z } from 'zod'
 import { query, stream } from './define.ts'
+import { Workload } from './health.ts'
 import { LagAge, LagForecast } from './history.ts'
 import { ConnectionId, GroupId, Offset, PartitionIndex, RecordTimestamp, TimestampMs } from './values.ts'
 
@@ -40,6 +41,8 @@ export const FlowNode = z.object({
   id: z.string(),
   kind: FlowNodeKind,
   name: z.string(),
+  /** The page of a query or mirror, whose name is not its id. */
+  workload: Workload.optional(),
   /** A few words, such as `6 partitions` or `Paused`. */
   detail: z.string(),
   /** True for the topics that Kafka, Connect and Kafka Streams keep for themselves, their producers, and groups without topics. */

@@ -1,6 +1,7 @@
 /** The API to list, describe and delete consumer groups and share groups. */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
+import { OwnerLabel } from './topics.ts'
 import { BrokerId, Confirmation, ConnectionId, GroupId, Int64, Offset, PartitionIndex } from './values.ts'
 
 /** Maximum number of groups in one request for summaries. */
@@ -12,6 +13,7 @@ export const GroupListing = z.object({
   /** Kafka's state name, for example Stable or Empty; `Unknown` when the broker is too old to report it. */
   state: z.string(),
   protocolType: z.string(),
+  owner: OwnerLabel.optional(),
   /** `classic`, `consumer` (KIP-848), `share` or `streams`. */
   kind: z.enum(['classic', 'consumer', 'share', 'streams', 'unknown']),
 })

@@ -14,6 +14,7 @@ import type { Client, Implements } from './define.ts'
 import { experiments } from './experiments.ts'
 import { flow } from './flow.ts'
 import { groups } from './groups.ts'
+import { health } from './health.ts'
 import { history } from './history.ts'
 import { jobs } from './jobs.ts'
 import { ksql } from './ksql.ts'
@@ -35,7 +36,6 @@ import { topics } from './topics.ts'
 import { transactions } from './transactions.ts'
 import { users } from './users.ts'
 import { workspace } from './workspace.ts'
-import { health } from './health.ts'
 
 /** The definitions of all services. */
 export const contract = {
@@ -53,7 +53,7 @@ export const contract = {
   recovery,
   history,
   flow,
-health,
+  health,
   metrics,
   transactions,
   schemas,

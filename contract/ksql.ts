@@ -1,6 +1,7 @@
 /** Streaming SQL: the server of the local cluster, one that the app runs for a connection from its first use, ksqlDB or Flink. */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
+import { OpenWindows, Stage } from './query-stages.ts'
 import { SqlColumn, SqlFunction, SqlRow } from './sql.ts'
 import { Confirmation, ConnectionId } from './values.ts'
 
@@ -92,6 +93,9 @@ export const KsqlEvent = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('progress'),
     readCount: z.number(),
+    /** Until the first row, to explain where the records stop. */
+    stages: z.array(Stage).optional(),
+    openWindows: OpenWindows.nullable().optional(),
     /** Why the result may be incomplete. */
     warning: z.string().optional(),
     errorCount: z.number(),
@@ -210,3 +214,8 @@ export const ksql = {
     errors: [...ERRORS, 'read-only', 'confirmation-required'],
   }),
 } as const
+
+/** A query is called after the stream or table that it creates. An INSERT INTO has only its id. */
+export function queryNameOf({ id, sink }: Pick<KsqlQuery, 'id' | 'sink'>): string {
+  return /^C[ST]AS_/.test(id) ? (sink ?? id) : id
+}

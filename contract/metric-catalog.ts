@@ -96,8 +96,8 @@ export const METRICS = {
   leader_skew: max('Leader skew', '%'),
   broker_size: sum('Size of the logs', 'bytes', fromAdminApi('kafka_log_log_size')),
   disk_used: max('Disk used', '%'),
-/** One series for each problem of `health.services`. Sampled only for an alert rule. */
-service_problems: max('Problems of services (1: notice, 2: broken)', 'count'),
+  /** One series for each problem of `health.services`. Sampled only for an alert rule. */
+  service_problems: max('Problems of services (1: notice, 2: broken)', 'count'),
   topic_size: sum('Topic size', 'bytes', fromAdminApi('kafka_log_log_size', { itemKey: 'topic' })),
   topic_records_in: sum(
     'Records produced',

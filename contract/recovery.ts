@@ -29,6 +29,8 @@ export type DeadLetterHeaders = z.infer<typeof DeadLetterHeaders>
 /** A record of a dead letter topic. A field is null if no header provides it. */
 export const DeadLetter = RecordPreview.extend({
   originalTopic: z.string().nullable(),
+  /** The sink connector that has given up on the record. */
+  connector: z.string().optional(),
   /** Usually the class of the exception. */
   cause: z.string().nullable(),
   message: z.string().nullable(),

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 import { KsqlProblem, KsqlQuery } from './ksql.ts'
+import { Bounds, DropType, OpenWindows, Stage } from './query-stages.ts'
 import { ConnectionId } from './values.ts'
 
 /** The most records that a dry run steps through. */
@@ -16,8 +17,6 @@ const Fields = z.array(Field)
 export const Origin = z.object({ topic: z.string(), partition: z.number(), offset: z.number() })
 export type Origin = z.infer<typeof Origin>
 
-const Bounds = z.object({ startMs: z.number(), endMs: z.number() })
-
 /** A record between two stages. `value` is null for a deletion. `origins` are the source records that it was made from. */
 export const RecordView = z.object({
   key: Fields,
@@ -27,20 +26,6 @@ export const RecordView = z.object({
   origins: z.array(Origin),
 })
 export type RecordView = z.infer<typeof RecordView>
-
-/** Why a stage passed nothing on for a record. */
-export const DropType = z.enum([
-  'late',
-  'undecodable',
-  'no-match',
-  'filtered',
-  'null-key',
-  'null-value',
-  'invalid-timestamp',
-  'failed',
-  'unencodable',
-])
-export type DropType = z.infer<typeof DropType>
 
 /** A dropped record. */
 export const Drop = z.object({
@@ -70,44 +55,9 @@ export const JoinMiss = z.object({
 })
 export type JoinMiss = z.infer<typeof JoinMiss>
 
-/** One box of a query's graph. It comes after its inputs. `span` is its part of the SQL text. */
-export const Stage = z.object({
-  id: z.string(),
-  kind: z.enum(['source', 'repartition', 'join', 'filter', 'map', 'aggregate', 'sink']),
-  title: z.string(),
-  /** The topic of a source or a sink, or else a part of the SQL. */
-  detail: z.string(),
-  span: z.object({ start: z.number(), end: z.number() }),
-  inputs: z.array(z.string()),
-  inCount: z.number(),
-  outCount: z.number(),
-  dropCounts: z.partialRecord(DropType, z.number()),
-  nsPerRecord: z.number().nullable(),
-  stateBytes: z.number().nullable(),
-  /** Only for a running query. */
-  recordsPerSec: z.number().optional(),
-  lagRecords: z.number().optional(),
-})
-export type Stage = z.infer<typeof Stage>
-
 /** A store with rows of the query. */
 export const StateStore = z.object({ name: z.string(), label: z.string(), stageId: z.string() })
 export type StateStore = z.infer<typeof StateStore>
-
-/** The open windows that close first, each with the slowest task that has it. */
-export const OpenWindows = z.object({
-  oldest: z.array(
-    Bounds.extend({
-      closesAtMs: z.number(),
-      streamTimeMs: z.number(),
-      partition: z.number(),
-      keyCount: z.number(),
-    }),
-  ),
-  count: z.number(),
-  isComplete: z.boolean(),
-})
-export type OpenWindows = z.infer<typeof OpenWindows>
 
 /** A row of a store, with the stream time of its task. */
 export const StateRow = z.object({

@@ -16,11 +16,17 @@ import {
 /** Maximum number of topics in one request for statistics. */
 export const MAX_STATS_TOPICS = 200
 
+/** The service that a topic or group belongs to. `isInternal` is true for its state, and false for its output. */
+export const OwnerLabel = z.object({ label: z.string(), isInternal: z.boolean() })
+export type OwnerLabel = z.infer<typeof OwnerLabel>
+
 /** An entry in the list of topics. */
 export const TopicSummary = z.object({
   name: z.string(),
   topicId: z.string().nullable(),
+  /** Kafka's own flag. Lists use `isPlumbing`. */
   isInternal: z.boolean(),
+  owner: OwnerLabel.optional(),
   partitionCount: z.number().int(),
   /** The highest number of replicas of any partition. */
   replicationFactor: z.number().int(),
@@ -32,6 +38,11 @@ export const TopicSummary = z.object({
   underReplicatedCount: z.number().int(),
 })
 export type TopicSummary = z.infer<typeof TopicSummary>
+
+/** True for the state of Kafka or of a service, which lists fold away. */
+export function isPlumbing({ isInternal, owner }: Pick<TopicSummary, 'isInternal' | 'owner'>): boolean {
+  return isInternal || owner?.isInternal === true
+}
 
 /** Record count, size and rate of a topic. */
 export const TopicStats = z.object({

@@ -29,9 +29,11 @@ import { ConnectionUses } from './services/connections/connection-uses.ts'
 import { Connections } from './services/connections/connections-service.ts'
 import { CopyService } from './services/copy/copy-service.ts'
 import { createExperimentsService } from './services/experiments/experiments-service.ts'
+import type { FlowDependencies } from './services/flow/flow-service.ts'
 import { createFlowService } from './services/flow/flow-service.ts'
 import { KsqlUse } from './services/flow/ksql-use.ts'
 import { createGroupsService } from './services/groups/groups-service.ts'
+import { createHealthService } from './services/health/health-service.ts'
 import { createHistoryService, type HistoryDependencies } from './services/history/history-service.ts'
 import { HistoryStore } from './services/history/history-store.ts'
 import { createTrafficReader } from './services/history/read-traffic.ts'
@@ -64,6 +66,7 @@ import { createSchemasService } from './services/schemas/schemas-service.ts'
 import { createSettingsService } from './services/settings/settings-service.ts'
 import { protectServices } from './services/shared/cluster/write-protection.ts'
 import { createKsqlRequests } from './services/shared/ksql-requests.ts'
+import { OwnerDirectory } from './services/shared/owners/owner-directory.ts'
 import { readTopicFormats } from './services/shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from './services/shared/runtime/app-workers.ts'
 import { ServiceThread } from './services/shared/runtime/service-thread.ts'
@@ -81,8 +84,6 @@ import { SecretStore } from './store/secret-store.ts'
 import { SettingsStore } from './store/settings-store.ts'
 import { StagedChangesStore } from './store/staged-changes-store.ts'
 import { WorkspaceStore } from './store/workspace-store.ts'
-import { createHealthService } from './services/health/health-service.ts'
-import type { FlowDependencies } from './services/flow/flow-service.ts'
 
 /** The default port of the local cluster's first broker. If it is in use, higher ports are tried. */
 const LOCAL_CLUSTER_PORT = 9_092
@@ -299,7 +300,7 @@ function createConnections(
 function createMonitors(
   { platform, logger, clock, resources, sampleIntervalMs, isCommand }: AppContext,
   { database, clusters, connections }: CoreComponents,
-services: () => AppServices,
+  services: () => AppServices,
 ) {
   // A command takes no samples, so the timers of its samplers never fire.
   const samplingClock: Clock = isCommand ? { ...clock, every: () => () => {}, after: () => () => {} } : clock
@@ -325,7 +326,8 @@ services: () => AppServices,
     logger: logger.child('metrics'),
     intervalMs: sampleIntervalMs,
     connections,
-readProblems: async (connectionId, signal) => (await services().health.services({ connectionId }, { signal })).items,
+    readProblems: async (connectionId, signal) =>
+      (await services().health.services({ connectionId }, { signal })).items,
     localNodes: (id) => clusters.find(id)?.host.metricsNodes ?? [],
   })
   resources.defer(() => collector.dispose())
@@ -385,7 +387,7 @@ function createServices(
   resources.defer(() => ksqlServers.dispose())
   const remoteEngines = createRemoteEngines(connections)
   resources.defer(() => remoteEngines.flink.dispose())
-  const topics = createTopicsService(connections, clock)
+
   const producing = new ProducingService(connections, {
     clock,
     startJob: (spec) => jobs.start(spec),
@@ -403,9 +405,16 @@ function createServices(
     latestSnapshot: (id) => sampler.latestSnapshot(id),
   }
   const ksqlUse = new KsqlUse(connections)
+  const { flow, health, owners } = createOverviews(context, core, {
+    collector,
+    historySources,
+    ksqlUse,
+    services: () => services,
+  })
   const changes = createChangesService(connections, {
     plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
     runners: { balancer: core.balancer, ksql: createKsqlRequests(ksqlServers), offsets },
+    readOwners: (id, signal) => owners.read(id, signal),
     clock,
   })
   const uses = new ConnectionUses({
@@ -433,11 +442,11 @@ function createServices(
     experiments: createExperimentsService({ dataDirectory: platform.dataDirectory, jobs, clock, logger }),
     brokers: createBrokersService(connections, watches),
     balancer: core.balancer,
-    topics,
+    topics: owners.withTopicOwners(createTopicsService(connections, clock)),
     messages,
     producing,
     copy: copies.service,
-    groups: createGroupsService(connections, clock),
+    groups: owners.withGroupOwners(createGroupsService(connections, clock)),
     offsets,
     recovery: createRecoveryService({
       access: connections,
@@ -448,7 +457,8 @@ function createServices(
       services: { changes, producing },
     }),
     history: createHistoryService(historySources),
-    ...createOverviews(context, core, { collector, historySources, ksqlUse, services: () => services }),
+    flow,
+    health,
     metrics: createMetricsService(collector, activity.service),
     transactions: createTransactionsService(connections, clock),
     acls: createAclsService(connections),
@@ -485,8 +495,13 @@ function createServices(
 function createOverviews(
   { clock, resources, isCommand }: AppContext,
   { connections, clusters, workspace, balancer }: CoreComponents,
-  parts: { collector: Collector; historySources: HistoryDependencies; ksqlUse: KsqlUse; services: () => AppServices },
-): Pick<AppServices, 'flow' | 'health'> {
+  parts: {
+    collector: Collector
+    historySources: HistoryDependencies
+    ksqlUse: KsqlUse
+    services: () => AppServices
+  },
+): Pick<AppServices, 'flow' | 'health'> & { owners: OwnerDirectory } {
   const { historySources, ksqlUse, services } = parts
   const lifetime = new AbortController()
   resources.defer(() => lifetime.abort())
@@ -506,17 +521,20 @@ function createOverviews(
       isLocalId(id)
         ? clusters.get(id).host.services.isThreadRunning('ksql')
         : ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
-}
-const health = createHealthService({
-...sources,
-services,
-hasSamples: isCommand !== true,
-maskingFor: (id) => connections.maskingFor(id),
-readBalanceRun: (id, signal) => balancer.readRun(id, signal),
-listSamples: (id) => parts.collector.getOrCreateSampler(id).currentSamples,
-listLocalClusters: () => clusters.list().map(({ id, host, settings }) => ({ ...host.status(), connectionId: id, settings: settings.read() })),
-})
-return { flow: createFlowService(sources), health }
+  }
+  const health = createHealthService({
+    ...sources,
+    services,
+    hasSamples: isCommand !== true,
+    maskingFor: (id) => connections.maskingFor(id),
+    readBalanceRun: (id, signal) => balancer.readRun(id, signal),
+    listSamples: (id) => parts.collector.getOrCreateSampler(id).currentSamples,
+    listLocalClusters: () =>
+      clusters
+        .list()
+        .map(({ id, host, settings }) => ({ ...host.status(), connectionId: id, settings: settings.read() })),
+  })
+  return { flow: createFlowService(sources), health, owners: new OwnerDirectory(sources) }
 }
 
 function createMirror(

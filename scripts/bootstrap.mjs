@@ -32,7 +32,7 @@ const COMMANDS = {
   package: { script: 'scripts/package.ts', needsBuild: true },
 }
 
-const SOURCE_FOLDERS = ['contract', 'broker', 'electron', 'renderer', 'resources']
+const SOURCE_FOLDERS = ['contract', 'broker', 'electron', 'renderer', 'resources', 'docs']
 const SOURCE_FILES = ['package.json', 'vite.main.config.ts', 'vite.renderer.config.ts', 'scripts/entries.ts']
 const MIN_SYSTEM_NODE_MAJOR = 20
 const MIN_RUNTIME_NODE_MAJOR = 24

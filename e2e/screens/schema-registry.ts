@@ -7,7 +7,7 @@ import { goTo } from './shell.ts'
 /** Reads the schema registry's URL from the "Local cluster" page. */
 export async function readRegistryUrl(page: Page): Promise<string> {
   await goTo(page, 'Local clusters')
-  await page.getByRole('button', { name: 'Connect', exact: true }).click()
+  await page.getByRole('button', { name: 'Client settings', exact: true }).click()
   const dialog = page.getByRole('dialog')
   const url = dialog.locator('p', { hasText: 'Schema registry' }).getByText(/^http:\/\/127\.0\.0\.1:\d+$/)
   await expect(url).toBeVisible()

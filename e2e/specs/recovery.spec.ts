@@ -46,8 +46,7 @@ test('skips a broken record, undoes the skip, and sends the repaired copy back',
   await page.getByRole('button', { name: 'Edit and send back…' }).click()
   await dialog.getByRole('textbox', { name: 'Value' }).fill('{"id":3}')
   await dialog.getByRole('button', { name: 'Send back' }).click()
-  await expect(dialog).toContainText('Sent 1 of 1 record.')
-  await dialog.getByRole('button', { name: 'Done' }).click()
+  await expect(page.getByText('Sent back 1 record.')).toBeVisible()
   await expect(page.getByRole('gridcell', { name: 'sent back' })).toBeVisible()
   await expectAccessible(page)
 

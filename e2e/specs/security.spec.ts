@@ -73,7 +73,7 @@ test('secures the local cluster without losing records, and masks sensitive valu
 test('connects kcat with the copied commands', async ({ loupe: { page } }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await goTo(page, 'Local clusters')
-  await button(page, 'Connect').click()
+  await button(page, 'Client settings').click()
   await page.evaluate(() => navigator.clipboard.writeText(''))
   await button(page, 'Copy command that sets the password').click()
   const readClipboard = () => page.evaluate(() => navigator.clipboard.readText())

@@ -52,7 +52,7 @@ test('shows the topology of a query, and why a record was dropped', async ({ lou
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(page.getByText('Created query with ID')).toBeVisible()
   await goTo(page, 'Streams')
-  await page.getByRole('link', { name: /CTAS_REVENUE/ }).click()
+  await page.getByRole('link', { name: /^REVENUE/ }).click()
   await click(page, /^Join/)
   await expect(page.getByText('The other side has no such key.')).toBeVisible()
   await click(page, /^Window/)

@@ -36,12 +36,12 @@ test('shows a wait, a warning and a failure, and processes queries again', async
     await client.admin.createPartitions('clicks', 3)
   })
   await goTo(page, 'Streams')
-  await expect(page.getByRole('row', { name: /CTAS_TOTALS/ })).toContainText('Failed')
+  await expect(page.getByRole('row', { name: /^TOTALS/ })).toContainText('Failed')
   await saveScreenshotVariants(page, 'streams-notices')
-  await page.getByRole('link', { name: 'CSAS_PATIENT' }).click()
+  await page.getByRole('link', { name: 'PATIENT' }).click()
   await expect(page.getByText('The query waits for older records')).toBeVisible()
   await saveScreenshotVariants(page, 'query-waits')
-  for (const name of ['CSAS_PAID', 'CTAS_TOTALS']) {
+  for (const name of ['PAID', 'TOTALS']) {
     await goTo(page, 'Streams')
     await page.getByRole('link', { name }).click()
     const notice = page.getByRole('alert').filter({ hasText: 'REPROCESS' })

@@ -76,7 +76,7 @@ test('creates a stream from a topic, and counts the records that do not decode',
 
 test('pauses, resumes and terminates a query', async ({ loupe: { page } }) => {
   await goTo(page, 'Streams')
-  const row = page.getByRole('row', { name: /CTAS_REVENUE/ })
+  const row = page.getByRole('row', { name: /^REVENUE/ })
   await row.click()
   await click(page, 'Pause')
   await expect(row).toContainText('Paused')

@@ -12,6 +12,7 @@ import { connectors } from './commands/connectors.ts'
 import { consume } from './commands/consume.ts'
 import { copy, exportRecords, importRecords } from './commands/copy.ts'
 import { groups } from './commands/groups.ts'
+import { health } from './commands/health.ts'
 import { ksql } from './commands/ksql.ts'
 import { mcp } from './commands/mcp.ts'
 import { mirror } from './commands/mirror.ts'
@@ -22,7 +23,6 @@ import { schemas } from './commands/schemas.ts'
 import { sql } from './commands/sql.ts'
 import { topics } from './commands/topics.ts'
 import { completion } from './completion.ts'
-import { health } from './commands/health.ts'
 
 /** `electron/loupe.ts` starts these commands, which read their own flags. They get here only after a misplaced flag. */
 function launchedCommand(name: string, summary: string): Command {
@@ -58,7 +58,7 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   promote,
   localCopy,
   balancer,
-health,
+  health,
   restProxy,
   connections,
   activity,

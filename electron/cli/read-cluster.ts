@@ -22,12 +22,14 @@ const MAX_DETAILS_SUBJECTS = 200
 export async function listTopics({ client, connectionId, options }: ClusterContext, withInternal: boolean) {
   return (await client.topics.list({ connectionId }, options))
     .filter(({ isInternal }) => withInternal || !isInternal)
-    .map(({ name, partitionCount, replicationFactor, underReplicatedCount, leaderlessCount }) => ({
+    .map(({ name, partitionCount, replicationFactor, underReplicatedCount, leaderlessCount, owner }) => ({
       name,
       partitions: partitionCount,
       replicationFactor,
       underReplicated: underReplicatedCount,
       offline: leaderlessCount,
+      owner: owner?.label ?? null,
+      isServiceState: owner?.isInternal === true,
     }))
 }
 
@@ -92,6 +94,7 @@ export async function listGroups({ client, connectionId, options }: ClusterConte
       members: memberCount,
       lag: lagRecords,
       topics,
+      owner: groups[index]?.owner?.label ?? null,
     })),
     warnings: [
       ...unreachable.map(
@@ -269,10 +272,14 @@ async function inBatches<Item, Result>(
 }
 
 export async function checkHealth({ client, connectionId, options }: ClusterContext) {
-const { items, gaps, notes } = await client.health.check({ connectionId }, options)
-const problems = [
-...items.map(({ tone, title, reason }) => ({ level: tone === 'bad' ? 'broken' : 'notice', problem: title, reason })),
-...gaps.map((reason) => ({ level: 'unknown', problem: 'A check has failed', reason })),
-]
-return { problems, notes }
+  const { items, gaps, notes } = await client.health.check({ connectionId }, options)
+  const problems = [
+    ...items.map(({ tone, title, reason }) => ({
+      level: tone === 'bad' ? 'broken' : 'notice',
+      problem: title,
+      reason,
+    })),
+    ...gaps.map((reason) => ({ level: 'unknown', problem: 'A check has failed', reason })),
+  ]
+  return { problems, notes }
 }

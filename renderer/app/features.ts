@@ -10,6 +10,7 @@ import { dataFlowFeature } from '../features/data-flow/index.tsx'
 import { deadLettersFeature } from '../features/dead-letters/index.tsx'
 import { groupsFeature } from '../features/groups/index.tsx'
 import { localClusterFeature } from '../features/local-cluster/index.tsx'
+import { manualFeature } from '../features/manual/index.tsx'
 import { messagesFeature } from '../features/messages/index.ts'
 import { metricsFeature } from '../features/metrics/index.tsx'
 import { offsetResetFeature } from '../features/offset-reset/index.ts'
@@ -42,6 +43,7 @@ export const features: readonly Feature[] = [
   activityFeature,
   settingsFeature,
   welcomeFeature,
+  manualFeature,
 ]
 
 export interface NavEntry extends NavItem {

@@ -19,8 +19,8 @@ export interface FeaturePage {
 export interface NavItem {
   readonly label: string
   readonly icon: ReactNode
-/** Other words under which users look for the page in the palette. */
-readonly keywords: string
+  /** Other words under which users look for the page in the palette. */
+  readonly keywords: string
   readonly order: number
   readonly target: (connectionId: string) => Target
   /** Renders a count or a status indicator next to the label. */
@@ -68,7 +68,7 @@ export interface PaletteTarget {
   readonly id: string
   readonly label: string
   readonly kind: string
-readonly keywords?: string
+  readonly keywords?: string
   /** The name of the connection. Undefined for the current connection. */
   readonly connectionName?: string
   readonly target: Target

@@ -4,7 +4,7 @@ import { type ComponentPropsWithRef, type MouseEvent, useCallback, useMemo } fro
 import type { z } from 'zod'
 import { useCellTabIndex } from '../ui/data-table/in-grid.ts'
 import type { PageParams, PageSearch, Target } from './routes.ts'
-import { findOpenTabHref, openBackgroundTab } from './tab-store.ts'
+import { closeOpenTab, findOpenTabHref, openBackgroundTab, tabStore } from './tab-store.ts'
 
 export interface CurrentPage {
   /** The route pattern, such as `/c/$connectionId/topics`, or `/` if no page matches. */
@@ -54,18 +54,23 @@ export function useHref(): string {
   return useRouterState({ select: (state) => state.location.href })
 }
 
-export type OpenPage = (target: Target, options?: { readonly replaces?: boolean }) => void
+/** `closesTab` is for a form that has done its work. */
+export type OpenPage = (
+  target: Target,
+  options?: { readonly replaces?: boolean; readonly closesTab?: boolean },
+) => void
 
 export function useOpenPage(): OpenPage {
   const navigate = useNavigate()
   return useCallback(
     (target, options = {}) => {
+      const { activePath } = tabStore.get()
       void navigate({
         to: target.route.path,
         params: { ...target.params },
         search: { ...target.search },
         replace: options.replaces === true,
-      })
+      }).then(() => options.closesTab && activePath !== null && closeOpenTab(activePath))
     },
     [navigate],
   )

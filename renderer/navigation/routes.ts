@@ -89,8 +89,11 @@ export const routes = {
     search: { readonly tab?: SchemaTab; readonly version?: number } = {},
   ): Target => linkTo(pageRoutes.schema, { connectionId, subject }, search),
   /** `url` selects one of the Connect clusters of a remote connection. */
-  connector: (connectionId: string, connector: string, search: { readonly url?: string } = {}): Target =>
-    linkTo(pageRoutes.connector, { connectionId, connector }, search),
+  connector: (
+    connectionId: string,
+    connector: string,
+    search: { readonly url?: string; readonly tab?: 'offsets' } = {},
+  ): Target => linkTo(pageRoutes.connector, { connectionId, connector }, search),
   acls: (
     connectionId: string,
     search: {

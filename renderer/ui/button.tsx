@@ -38,13 +38,20 @@ export function Button(props: ButtonProps) {
 }
 
 /** The main button of a list. "New topic" opens a form, and the form's "Create topic" makes the change. */
-export function NewButton({ noun, ...rest }: Omit<ButtonProps, 'variant' | 'icon' | 'children'> & { readonly noun: string }) {
-return <Button icon={<Plus size={14} aria-hidden="true" />} {...rest}>New {noun}</Button>
+export function NewButton({
+  noun,
+  ...rest
+}: Omit<ButtonProps, 'variant' | 'icon' | 'children'> & { readonly noun: string }) {
+  return (
+    <Button icon={<Plus size={14} aria-hidden="true" />} {...rest}>
+      New {noun}
+    </Button>
+  )
 }
 
 /** An action inside a text. It looks like a link. */
 export function LinkButton({ className, ...rest }: ComponentPropsWithRef<'button'>) {
-return <button type="button" className={cx('link-button', className)} {...rest} />
+  return <button type="button" className={cx('link-button', className)} {...rest} />
 }
 
 export interface IconButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'disabled' | 'children'> {

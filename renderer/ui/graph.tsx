@@ -3,18 +3,27 @@ import type { ComponentProps } from 'react'
 import { cx } from '../lib/cx.ts'
 import './graph.css'
 
-export function GraphNode({ isSelected, className, ...rest }: ComponentProps<'button'> & { readonly isSelected: boolean }) {
-return <button type="button" className={cx('graph-node', className)} aria-pressed={isSelected} {...rest} />
+export function GraphNode({
+  isSelected,
+  className,
+  ...rest
+}: ComponentProps<'button'> & { readonly isSelected: boolean }) {
+  return <button type="button" className={cx('graph-node', className)} aria-pressed={isSelected} {...rest} />
 }
 
 export interface GraphArrowProps {
-readonly path: string
-/** The tip, which points to the right. */
-readonly end: { readonly x: number; readonly y: number }
-readonly width?: number
+  readonly path: string
+  /** The tip, which points to the right. */
+  readonly end: { readonly x: number; readonly y: number }
+  readonly width?: number
 }
 
 /** Takes the text colour of the SVG element around it. */
 export function GraphArrow({ path, end, width = 1.25 }: GraphArrowProps) {
-return <><path className="graph-line" d={path} fill="none" stroke="currentColor" strokeWidth={width} /><path d={`M${end.x} ${end.y}l-7 -3.5v7z`} fill="currentColor" /></>
+  return (
+    <>
+      <path className="graph-line" d={path} fill="none" stroke="currentColor" strokeWidth={width} />
+      <path d={`M${end.x} ${end.y}l-7 -3.5v7z`} fill="currentColor" />
+    </>
+  )
 }

@@ -4,22 +4,26 @@ import { Button } from './button.tsx'
 import './notice.css'
 
 export interface NoticeProps {
-/** `good` reports a success, and `neutral` work in progress. Default: a warning. */
-readonly tone?: 'neutral' | 'good' | 'notice' | 'bad'
-/** Set it if screen readers must announce the notice when it appears. */
-readonly role?: 'status' | 'alert' | 'note'
-readonly onDismiss?: (() => void) | undefined
-/** The text, and small buttons for the next step. */
-readonly children: ReactNode
+  /** `good` reports a success, and `neutral` work in progress. Default: a warning. */
+  readonly tone?: 'neutral' | 'good' | 'notice' | 'bad'
+  /** Set it if screen readers must announce the notice when it appears. */
+  readonly role?: 'status' | 'alert' | 'note'
+  readonly onDismiss?: (() => void) | undefined
+  /** The text, and small buttons for the next step. */
+  readonly children: ReactNode
 }
 
 /** A band across a page, pane or dialog. */
 export function Notice({ tone = 'notice', role, onDismiss, children }: NoticeProps) {
-return (
-<div className={`notice notice--${tone}`} role={role}>
-{tone === 'good' && <Check size={14} aria-hidden="true" />}
-{children}
-{onDismiss && <Button isSmall onClick={onDismiss}>Dismiss</Button>}
-</div>
-)
+  return (
+    <div className={`notice notice--${tone}`} role={role}>
+      {tone === 'good' && <Check size={14} aria-hidden="true" />}
+      {children}
+      {onDismiss && (
+        <Button isSmall onClick={onDismiss}>
+          Dismiss
+        </Button>
+      )}
+    </div>
+  )
 }

@@ -26,4 +26,3 @@ export function Section({ title, remark, aside, help, children }: SectionProps) 
     </section>
   )
 }
-

@@ -5,13 +5,13 @@ import type { GroupStats } from '#contract/history'
 import type { LocalNode } from '#contract/local-cluster'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
 import type { AlertListing } from '#contract/metrics'
+import type { AttentionItem } from '../../health.ts'
 import { formatBytes, formatRate } from '../format-bytes.ts'
 import { formatDuration } from '../format-duration.ts'
 import { formatInteger, formatPercent, plural } from '../format-number.ts'
 import { formatValue } from '../metric-value.ts'
 import { capitalize, forecastText } from './forecast-text.ts'
 import type { Absence, Since } from './lag-history.ts'
-import type { AttentionItem } from '../../health.ts'
 
 /** A group is reported as lagging if its oldest unread record is older than this. */
 const MIN_LAG_AGE_SECONDS = 60
@@ -39,8 +39,8 @@ export interface HealthFacts {
   /** True if the lag of the groups could not be loaded. */
   readonly isLagUnknown?: boolean
   readonly rules: AlertListing['rules']
-/** The answer of `health.services`. */
-readonly services?: { readonly items: readonly AttentionItem[]; readonly gaps: readonly string[] }
+  /** The answer of `health.services`. */
+  readonly services?: { readonly items: readonly AttentionItem[]; readonly gaps: readonly string[] }
 }
 
 /** The optional facts only add detail to the problems. */
@@ -57,20 +57,20 @@ export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[
   const leaderless = leaderlessItems(facts)
   const underReplicated = [...brokerItems(facts), ...outOfSyncItems(facts)]
   const disks = diskItems(facts.summary.brokers)
-const services = [...(facts.services?.items ?? [])]
+  const services = [...(facts.services?.items ?? [])]
   // A rule is not listed again if its problem already has an item.
   const itemsByMetric = new Map([
     ['offline_partitions', leaderless],
     ['under_replicated_partitions', underReplicated],
     ['disk_used', disks],
-['service_problems', services],
+    ['service_problems', services],
   ])
   const otherRules = facts.rules.filter(({ metric }) => (itemsByMetric.get(metric)?.length ?? 0) === 0)
   const items = [
     ...controllerItems(facts),
     ...leaderless,
     ...underReplicated,
-...services,
+    ...services,
     ...ruleItems(otherRules),
     ...groupItems(facts),
     ...disks,

@@ -11,8 +11,8 @@ const NO_LAG_FRACTION = 0.05
 const MIN_ABSENCE_MS = 30_000
 
 interface TimeRange {
-readonly fromMs: number
-readonly toMs: number
+  readonly fromMs: number
+  readonly toMs: number
 }
 
 /** The time at which a problem (for example, lag) began. */

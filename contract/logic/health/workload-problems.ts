@@ -8,30 +8,59 @@ import { formatInteger, plural } from '../format-number.ts'
 export const DEAD_LETTER_TOPIC_PATTERN = /dead[._-]?letter|(^|[._-])dl[qt]($|[._-])/i
 
 /** Counts are those since the tasks started. A Java worker reports none. */
-export function findConnectorProblem({ state, failure, tasks }: Pick<Connector, 'state'> & { readonly failure?: Connector['failure']; readonly tasks: readonly Pick<ConnectorTask, 'writtenCount' | 'skippedCount'>[] }): FlowProblem | null {
-if (state === 'FAILED') return { tone: 'bad', label: 'Failed', text: failure?.cause ?? 'A task has failed.' }
-if (state === 'RESTARTING' && failure) return { tone: 'bad', label: 'Restarting', text: failure.cause }
-if (state === 'UNASSIGNED') return { tone: 'notice', label: 'Unassigned', text: 'No worker runs the connector, or one of its tasks.' }
-const sum = (field: 'writtenCount' | 'skippedCount') => tasks.reduce((total, task) => total + (task[field] ?? 0), 0)
-if (state !== 'RUNNING' || sum('skippedCount') === 0) return null
-const text = `It has skipped ${plural(sum('skippedCount'), 'record')} and written ${formatInteger(sum('writtenCount'))}.`
-return sum('writtenCount') === 0 ? { tone: 'bad', label: 'Skips every record', text } : { tone: 'notice', label: 'Skips records', text }
+export function findConnectorProblem({
+  state,
+  failure,
+  tasks,
+}: Pick<Connector, 'state'> & {
+  readonly failure?: Connector['failure']
+  readonly tasks: readonly Pick<ConnectorTask, 'writtenCount' | 'skippedCount'>[]
+}): FlowProblem | null {
+  if (state === 'FAILED')
+    return { tone: 'bad', label: 'Failed', text: failure?.cause ?? 'A task has failed.' }
+  if (state === 'RESTARTING' && failure) return { tone: 'bad', label: 'Restarting', text: failure.cause }
+  if (state === 'UNASSIGNED')
+    return { tone: 'notice', label: 'Unassigned', text: 'No worker runs the connector, or one of its tasks.' }
+  const sum = (field: 'writtenCount' | 'skippedCount') =>
+    tasks.reduce((total, task) => total + (task[field] ?? 0), 0)
+  if (state !== 'RUNNING' || sum('skippedCount') === 0) return null
+  const text = `It has skipped ${plural(sum('skippedCount'), 'record')} and written ${formatInteger(sum('writtenCount'))}.`
+  return sum('writtenCount') === 0
+    ? { tone: 'bad', label: 'Skips every record', text }
+    : { tone: 'notice', label: 'Skips records', text }
 }
 
 /** Returns the most serious problem among the connectors of a mirror. */
 export function findWorstProblem(connectors: readonly Connector[]): FlowProblem | null {
-const problems = connectors.flatMap((connector) => findConnectorProblem(connector) ?? [])
-return problems.find(({ tone }) => tone === 'bad') ?? problems[0] ?? null
+  const problems = connectors.flatMap((connector) => findConnectorProblem(connector) ?? [])
+  return problems.find(({ tone }) => tone === 'bad') ?? problems[0] ?? null
 }
 
 /** What decides the health of a query. */
-export type QueryHealth = Pick<KsqlQuery, 'state' | 'problem' | 'errorCount'> & { readonly [Field in 'lateCount' | 'skippedCount' | 'warnings']?: KsqlQuery[Field] | undefined }
+export type QueryHealth = Pick<KsqlQuery, 'state' | 'problem' | 'errorCount'> & {
+  readonly [Field in 'lateCount' | 'skippedCount' | 'warnings']?: KsqlQuery[Field] | undefined
+}
 
 /** Counts are those since the query started. */
-export function findQueryProblem({ state, problem, errorCount, lateCount = 0, skippedCount = 0, warnings = [] }: QueryHealth): FlowProblem | null {
-if (state === 'failed') return { tone: 'bad', label: 'Failed', text: problem ?? 'The query has failed.' }
-if (problem !== null) return { tone: 'notice', label: state === 'stopped' ? 'Not running' : 'Waiting', text: problem }
-if (warnings.length > 0) return { tone: 'notice', label: 'May be wrong', text: warnings.join(' ') }
-if (lateCount + skippedCount > 0) return { tone: 'notice', label: 'Skips records', text: `It has skipped ${plural(skippedCount, 'faulty record')} and ${plural(lateCount, 'late one')}.` }
-return errorCount > 0 ? { tone: 'notice', label: 'Has errors', text: `It has had ${plural(errorCount, 'error')} in records.` } : null
+export function findQueryProblem({
+  state,
+  problem,
+  errorCount,
+  lateCount = 0,
+  skippedCount = 0,
+  warnings = [],
+}: QueryHealth): FlowProblem | null {
+  if (state === 'failed') return { tone: 'bad', label: 'Failed', text: problem ?? 'The query has failed.' }
+  if (problem !== null)
+    return { tone: 'notice', label: state === 'stopped' ? 'Not running' : 'Waiting', text: problem }
+  if (warnings.length > 0) return { tone: 'notice', label: 'May be wrong', text: warnings.join(' ') }
+  if (lateCount + skippedCount > 0)
+    return {
+      tone: 'notice',
+      label: 'Skips records',
+      text: `It has skipped ${plural(skippedCount, 'faulty record')} and ${plural(lateCount, 'late one')}.`,
+    }
+  return errorCount > 0
+    ? { tone: 'notice', label: 'Has errors', text: `It has had ${plural(errorCount, 'error')} in records.` }
+    : null
 }

@@ -18,7 +18,7 @@ const list = readCommand({
   flags: {},
   run: async (call) => {
     const { groups: rows, warnings } = await listGroups(call)
-    await printRows(call, ['group', 'type', 'state', 'members', 'lag', 'topics'], rows)
+    await printRows(call, ['group', 'type', 'state', 'members', 'lag', 'topics', 'owner'], rows)
     return reportWarnings(call, warnings)
   },
 })

@@ -1,4 +1,6 @@
 /** `loupe topics` */
+
+import { plural } from '#contract/logic/format-number'
 import { TopicName } from '#contract/values'
 import { UsageError } from '../../options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
@@ -15,12 +17,22 @@ const list = readCommand({
   summary: 'list the topics',
   examples: ['topics list', 'topics list --bootstrap localhost:9092 --format json'],
   flags: { internal: switchFlag('include internal topics') },
-  run: async (call) =>
-    printRows(
+  run: async (call) => {
+    const { internal, format } = call.flags
+    const topics = await listTopics(call, internal)
+    // Scripts have always got the state of services, so only a table for a person folds it away.
+    const isFolded = !internal && format === 'table' && process.stdout.isTTY
+    const rows = topics.filter(({ isServiceState }) => !isFolded || !isServiceState)
+    await printRows(
       call,
-      ['name', 'partitions', 'replicationFactor', 'underReplicated', 'offline'],
-      await listTopics(call, call.flags.internal),
-    ),
+      ['name', 'partitions', 'replicationFactor', 'underReplicated', 'offline', 'owner'],
+      rows,
+    )
+    if (rows.length < topics.length)
+      call.terminal.note(
+        `${plural(topics.length - rows.length, 'topic')} of services not shown. Add --internal.`,
+      )
+  },
 })
 
 const describe = readCommand({

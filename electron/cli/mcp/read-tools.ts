@@ -4,6 +4,7 @@ import { AccessCheckRequest } from '#contract/acls'
 import { SchemaReference, SchemaType } from '#contract/schemas'
 import {
   checkAccess,
+  checkHealth,
   checkSchema,
   describeTopic,
   getSchema,
@@ -15,7 +16,6 @@ import {
 } from '../read-cluster.ts'
 import { explainLag } from './explain-lag.ts'
 import { clusterTool, listAllowedConnections, SETTINGS_HINT, type Tool, tool } from './tool.ts'
-import { checkHealth } from '../read-cluster.ts'
 
 const NameFilter = z.string().default('').describe('Only names that contain this text')
 const contains = (name: string, text: string) => name.toLowerCase().includes(text.toLowerCase())
@@ -52,13 +52,14 @@ export const READ_TOOLS: readonly Tool[] = [
       hint: `Other connections are hidden. ${SETTINGS_HINT} start_cluster needs no permission.`,
     }),
   }),
-clusterTool({
-name: 'check_health',
-description: 'Lists what is broken or needs attention: brokers, partitions, connectors, mirrors, streaming queries and moves. Start here when something is wrong.',
-effect: 'read',
-input: {},
-run: (_, target) => checkHealth(target),
-}),
+  clusterTool({
+    name: 'check_health',
+    description:
+      'Lists what is broken or needs attention: brokers, partitions, connectors, mirrors, streaming queries and moves. Start here when something is wrong.',
+    effect: 'read',
+    input: {},
+    run: (_, target) => checkHealth(target),
+  }),
   clusterTool({
     name: 'describe_cluster',
     description:

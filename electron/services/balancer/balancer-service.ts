@@ -2,6 +2,7 @@
 import type { Clock } from '#broker/base/clock'
 import type { Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
+import type { BalanceRun } from '#contract/balancer'
 import { BalanceRequest, type Reassignment } from '#contract/balancer'
 import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
@@ -24,7 +25,6 @@ import {
   StoredRun,
 } from './stored-run.ts'
 import { WaveRunner } from './wave-runner.ts'
-import type { BalanceRun } from '#contract/balancer'
 
 type Service = AppServices['balancer']
 
@@ -72,9 +72,9 @@ export class BalancerService implements Service {
       options,
     )
 
-/** Returns the last run on a cluster, or null. */
-async readRun(connectionId: ConnectionId, signal: AbortSignal): Promise<BalanceRun | null> {
-const { folder } = await this.#findCluster(connectionId, signal)
+  /** Returns the last run on a cluster, or null. */
+  async readRun(connectionId: ConnectionId, signal: AbortSignal): Promise<BalanceRun | null> {
+    const { folder } = await this.#findCluster(connectionId, signal)
     const own = this.#runs.get(folder)
     const value = (own?.stored ?? new StoredRun(folder, this.#parts.logger)).value
     let run = value && describeRun(value, own?.runner?.fractions)
@@ -83,14 +83,14 @@ const { folder } = await this.#findCluster(connectionId, signal)
       release?.()
       if (release !== null) run = { ...run, state: 'interrupted' }
     }
-return run
-}
+    return run
+  }
 
   readonly status: Service['status'] = async ({ connectionId }, { signal }) => {
     const ongoing = await withAppErrors('Listing the reassignments', () =>
       this.#parts.access.client(connectionId).admin.listReassignments({ signal }),
     )
-const run = await this.readRun(connectionId, signal)
+    const run = await this.readRun(connectionId, signal)
     const ownNames = new Set(run?.wave.map(nameOf))
     const others = ongoing
       .filter((item) => !ownNames.has(nameOf(item)))
@@ -277,6 +277,8 @@ function unknownRun(): never {
   throw new AppError('not-found', 'The run was removed.')
 }
 
+const MAX_LISTED_MOVES = 1_000
+
 function describeRun(
   { plan, progress }: { readonly plan: StoredPlan; readonly progress: Progress },
   fractions?: ReadonlyMap<string, number>,
@@ -301,6 +303,9 @@ function describeRun(
     pace,
     brokers,
     wave,
+    // The run does not keep which of its moves it has skipped.
+    finishedMoves:
+      isActive(state) || skippedCount > 0 ? [] : moves.slice(0, Math.min(waveStart, MAX_LISTED_MOVES)),
     skipped,
     skippedCount,
     moveCount: moves.length,

@@ -102,6 +102,7 @@ type ApplyInput = Parameters<ChangesService['apply']>[0]
 
 export interface ChangesOptions {
   readonly plans: StagedChangesStore
+  readonly readOwners?: ChangeContext['readOwners']
   readonly clock: Clock
   /** Only the changes `groupOffsets`, `reassign` and `streamingSql` need them. */
   readonly runners?: Partial<ChangeRunners>
@@ -109,7 +110,7 @@ export interface ChangesOptions {
 
 export function createChangesService(
   access: ClusterAndConnectAccess,
-  { plans, clock, runners }: ChangesOptions,
+  { plans, clock, runners, readOwners }: ChangesOptions,
 ): ChangesService {
   const passwords = new StagedPasswords()
   const createContext = (
@@ -123,6 +124,7 @@ export function createChangesService(
       assert(runner !== undefined, 'the service has the runner', { name })
       return runner
     },
+    readOwners,
     client: access.client(connectionId),
     address: access.address(connectionId),
     connect: access.connect(connectionId),

@@ -7,7 +7,7 @@ import { toTopicOverrides } from '../shared/cluster/config-entries.ts'
 import { normalizeAll } from '../shared/cluster/config-values.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
 import { toErrorMessage } from './result-or-error-message.ts'
-import { describeTopicUse } from './topic-use.ts'
+import { describeOwners, describeTopicUse } from './topic-use.ts'
 
 export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTopic' }>> = {
   targetOf: ({ topic }) => `deleteTopic/${topic}`,
@@ -18,6 +18,7 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
     const existingTopics = [...topics.values()].filter(({ error }) => error === null)
     const recordCounts = await countRecords(client, existingTopics, signal)
     const uses = context.isPreview ? await describeTopicUse(existingTopics, context) : null
+    const owners = context.isPreview ? await describeOwners(names, context) : null
     const configs = await client.admin.describeConfigs(
       changes
         .filter(({ leftAs }) => leftAs !== undefined)
@@ -39,7 +40,13 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
         property: 'records',
         before: recordCount === undefined ? null : String(recordCount),
         after: null,
-        consequence: `${uses?.get(topic) ?? ''} Deletes the topic, its records and its configuration.`.trim(),
+        consequence: [
+          owners?.get(topic),
+          uses?.get(topic),
+          'Deletes the topic, its records and its configuration.',
+        ]
+          .filter(Boolean)
+          .join(' '),
         destroysData: !onlyIfEmpty,
         state: {
           object: `topic/${topic}`,

@@ -3,6 +3,7 @@ import type { TopicMetadata } from '#broker'
 import type { ChangeContext } from '../shared/cluster/change-handler.ts'
 import { readGroupsWithOffsets } from '../shared/cluster/group-offsets.ts'
 import { STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
+import { findTopicOwner, formatOwner } from '../shared/owners/owners.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
 
 const MAX_GROUPS = 1_000
@@ -57,6 +58,26 @@ export async function describeTopicUse(
       ]
       if (signs.length > 0) return [[name, `In use: ${signs.join('; ')}.`]]
       return isComplete ? [] : [[name, 'It may be in use, because not all groups can be read.']]
+    }),
+  )
+}
+
+/** Returns a sentence for each topic that belongs to a service, or whose owner cannot be read. */
+export async function describeOwners(
+  names: readonly string[],
+  { readOwners, connectionId, signal }: ChangeContext,
+): Promise<Map<string, string>> {
+  const facts = await readOwners?.(
+    connectionId,
+    AbortSignal.any([signal, AbortSignal.timeout(STATS_TIMEOUT_MS)]),
+  ).catch(() => null)
+  return new Map(
+    names.flatMap((name): [string, string][] => {
+      const owner = facts && findTopicOwner(name, facts)
+      if (owner) return [[name, `It ${owner.isGuess ? 'may belong' : 'belongs'} to ${formatOwner(owner)}.`]]
+      return facts === null || facts?.gaps.length
+        ? [[name, 'It may belong to a service that does not answer.']]
+        : []
     }),
   )
 }

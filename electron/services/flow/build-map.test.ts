@@ -52,7 +52,7 @@ it('recognises a Kafka Streams application without state by its threads', () => 
 })
 
 it('marks a topic that a connector names, but that the cluster does not list', () => {
-  const sink = { name: 'archive', connectUrl: undefined, isSink: true, state: 'RUNNING', cause: null }
+  const sink = { name: 'archive', connectUrl: undefined, isSink: true, state: 'RUNNING', problem: null }
   const connectors = [{ ...sink, topics: ['secret'], deadLetterTopic: 'unused', groupId: null }]
   expect(build([], [], { connectors }).nodes).toMatchObject([
     { id: 'sink:archive' },

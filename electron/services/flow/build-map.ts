@@ -1,11 +1,12 @@
 /** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
 import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/flow'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import { queryNameOf } from '#contract/ksql'
 import { groupBy } from '#contract/logic/group-by'
-import type { GroupTraffic, Traffic } from '../shared/cluster/traffic.ts'
-import type { FlowConnector, FlowProducer } from './read-sources.ts'
 import { findQueryProblem, type QueryHealth } from '#contract/logic/health/workload-problems'
-import { findOwnerByName } from '../shared/owners/owners.ts'
+import type { GroupTraffic, Traffic } from '../shared/cluster/traffic.ts'
+import { findOwnerByName, listPrefixes, STREAMS_TOPIC } from '../shared/owners/owners.ts'
+import type { FlowConnector, FlowProducer } from './read-sources.ts'
 
 export interface FlowFacts {
   readonly topics: readonly FlowTopic[]
@@ -13,20 +14,19 @@ export interface FlowFacts {
   readonly connectors: readonly FlowConnector[]
   readonly catalog: {
     readonly sources: readonly Pick<KsqlSource, 'name' | 'topic'>[]
-readonly queries: readonly (QueryHealth & Pick<KsqlQuery, 'id' | 'sources' | 'sink' | 'recordsPerSec'>)[]
+    readonly queries: readonly (QueryHealth & Pick<KsqlQuery, 'id' | 'sources' | 'sink' | 'recordsPerSec'>)[]
   }
   readonly producers: readonly FlowProducer[]
 }
 
 interface FlowTopic {
+  readonly isInternal?: boolean
   readonly name: string
   readonly partitionCount: number
   readonly offlineCount: number
   readonly underReplicatedCount: number
 }
 
-/** Kafka Streams puts the application id, which is also its group id, before these names. */
-const STREAMS_TOPIC = /-(changelog|repartition|subscription-(registration|response)(-\d+)?-topic)$/i
 /** The group of a persistent query of Loupe or of ksqlDB. */
 const QUERY_GROUP = /^_loupe-ksql-\w+-(.+)$|^_confluent-ksql-.*?query_(.+)$/
 /** Instances of one producer differ in a number or a UUID at the end of their transactional ids. */
@@ -58,7 +58,7 @@ class Graph {
         name: topic.name,
         detail: count(topic.partitionCount, 'partition'),
         recordsPerSec: traffic.topics.get(topic.name)?.recordsPerSec ?? null,
-        ...((topic.name.startsWith('_') || findOwnerByName(topic.name) !== null) && { isInternal: true }),
+        ...((topic.isInternal || findOwnerByName(topic.name) !== null) && { isInternal: true }),
         ...withProblem(findTopicProblem(topic)),
       })
   }
@@ -141,8 +141,12 @@ function addConnector(graph: Graph, connector: FlowConnector): void {
     name,
     detail: state === 'RUNNING' ? type : `${type}, ${state.toLowerCase()}`,
     ...(connectUrl !== undefined && { connectUrl }),
-...withProblem(problem && { ...problem }),
+    ...withProblem(problem && { ...problem }),
   })
+  if (connector.mirrorName !== undefined) {
+    node.name = connector.mirrorName
+    node.workload = { page: 'mirror', id: name, name: node.name, connectUrl }
+  }
   for (const topic of topics) {
     if (isSink) graph.read(node, { topic })
     else graph.write(node, topic)
@@ -163,6 +167,8 @@ function addQueries(graph: Graph, { sources, queries }: FlowFacts['catalog']): v
       detail: query.state === 'running' ? 'Query' : `Query, ${query.state}`,
       ...withProblem(findQueryProblem(query)),
     })
+    node.name = queryNameOf(query)
+    node.workload = { page: 'query', id: query.id, name: node.name }
     for (const topic of query.sources.flatMap((source) => topicBySource.get(source) ?? []))
       graph.read(node, { topic })
     const sinkTopic = topicBySource.get(query.sink ?? '')
@@ -234,11 +240,6 @@ function addProducer(
 function queryIdOf(groupId: string): string | undefined {
   const match = QUERY_GROUP.exec(groupId)
   return match?.[1] ?? match?.[2]
-}
-
-/** The parts of a name before each dash, longest first. */
-function listPrefixes(name: string): string[] {
-  return Array.from(name.matchAll(/-/g), ({ index }) => name.slice(0, index)).reverse()
 }
 
 function findTopicProblem({ offlineCount, underReplicatedCount }: FlowTopic): FlowProblem | null {

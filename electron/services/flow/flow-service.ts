@@ -4,13 +4,14 @@ import { Masker } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
 import type { FlowMap } from '#contract/flow'
 import type { PayloadFormats } from '#contract/messages'
+import { isPlumbing } from '#contract/topics'
 import type { ConnectionId } from '#contract/values'
 import { toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
+import { SlowSources } from '../shared/runtime/slow-sources.ts'
 import { buildMap, type FlowFacts } from './build-map.ts'
 import { type FlowConnector, type FlowProducer, readConnectors, readProducers } from './read-sources.ts'
-import { SlowSources } from '../shared/runtime/slow-sources.ts'
 import { trace } from './trace.ts'
 
 const STATE_MAX_AGE_MS = 4_000
@@ -22,7 +23,10 @@ export interface FlowDependencies {
   readonly clock: Clock
   /** Aborts when the app stops. */
   readonly signal: AbortSignal
-  readonly services: () => Pick<AppServices, 'connect' | 'mirror' | 'ksql' | 'messages' | 'transactions'>
+  readonly services: () => Pick<
+    AppServices,
+    'connect' | 'mirror' | 'ksql' | 'messages' | 'topics' | 'transactions'
+  >
   readonly readTraffic: (connectionId: ConnectionId, signal: AbortSignal) => Promise<Traffic>
   readonly readFormats: (connectionId: ConnectionId, topic: string) => Promise<PayloadFormats>
   /** The Connect clusters that can be asked without starting one. Undefined stands for the built-in runtime. */
@@ -42,8 +46,8 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
     const { bootstrapServers, masking } = access.address(connectionId)
     const key = `${connectionId} ${bootstrapServers.join()}`
     const { connect, mirror, ksql, transactions } = services()
-    const [metadata, traffic, producers, queries, connectors] = await Promise.all([
-      client.metadata({ fresh: true, signal: callSignal }),
+    const [topics, traffic, producers, queries, connectors] = await Promise.all([
+      services().topics.list({ connectionId }, { signal: callSignal }),
       readTraffic(connectionId, callSignal),
       producerSources.get({ key, what: 'Producers' }, (signal) =>
         readProducers({ client, transactions }, connectionId, signal),
@@ -65,13 +69,10 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
       ),
     ])
     const { nodes, edges } = buildMap({
-      topics: Array.from(metadata.topics.values(), ({ name, partitions }) => ({
-        name,
-        partitionCount: partitions.length,
-        offlineCount: partitions.filter(({ leaderId }) => leaderId < 0).length,
-        underReplicatedCount: partitions.filter(
-          ({ replicas, inSyncReplicas }) => inSyncReplicas.length < replicas.length,
-        ).length,
+      topics: topics.map((topic) => ({
+        ...topic,
+        offlineCount: topic.leaderlessCount,
+        isInternal: isPlumbing(topic),
       })),
       traffic,
       connectors: connectors.flatMap(({ value }) => value ?? []),

@@ -2,16 +2,15 @@
 import { z } from 'zod'
 import type { KafkaClient } from '#broker'
 import type { AppServices } from '#contract'
+import type { ConnectorConfig } from '#contract/connect'
+import type { FlowProblem } from '#contract/flow'
 import { groupBy } from '#contract/logic/group-by'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { connectorPath } from '../shared/connect/connect-client.ts'
+import { listWorkloads } from '../shared/connect/list-workloads.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import type { Reading } from '../shared/runtime/slow-sources.ts'
-import { listWorkloads } from '../shared/connect/list-workloads.ts'
-import type { FlowProblem } from '#contract/flow'
-import type { Mirror } from '#contract/mirror'
-import type { ConnectorConfig } from '#contract/connect'
 
 /** Connect reports the topics of one connector per request. Beyond this many sources, the map uses their configs. */
 const MAX_ASKED_SOURCES = 200
@@ -24,9 +23,10 @@ export interface FlowConnector {
   readonly connectUrl: string | undefined
   readonly isSink: boolean
   readonly state: string
-readonly problem: FlowProblem | null
-/** For example `Mirror to standby`. */
-readonly role?: string
+  readonly problem: FlowProblem | null
+  /** For example `Mirror to standby`. */
+  readonly role?: string
+  readonly mirrorName?: string | undefined
   readonly topics: readonly string[]
   readonly deadLetterTopic: string | null
   readonly groupId: string | null
@@ -38,7 +38,10 @@ export interface FlowProducer {
 }
 
 export async function readConnectors(
-  { access, ...services }: { readonly access: ClusterAndConnectAccess } & Pick<AppServices, 'connect' | 'mirror'>,
+  {
+    access,
+    ...services
+  }: { readonly access: ClusterAndConnectAccess } & Pick<AppServices, 'connect' | 'mirror'>,
   cluster: { readonly connectionId: ConnectionId; readonly connectUrl: string | undefined },
   signal: AbortSignal,
 ): Promise<Reading<FlowConnector[]>> {
@@ -59,28 +62,52 @@ export async function readConnectors(
     value: connectors.map(({ name, type, state, problem, mirror, config, groupId }) => {
       const isSink = type === 'sink'
       const configuredTopics = isSink ? config['topics'] : (config['topic'] ?? config['kafka.topic'])
-const topics = activeTopics.get(name)?.topics ?? configuredTopics?.match(/[^\s,]+/g) ?? []
+      const topics = activeTopics.get(name)?.topics ?? configuredTopics?.match(/[^\s,]+/g) ?? []
       return {
         name,
         connectUrl: cluster.connectUrl,
         isSink,
         state,
-problem,
-topics,
+        problem,
+        topics,
         deadLetterTopic: config['errors.deadletterqueue.topic.name'] ?? null,
         groupId,
-...(mirror && placeMirror(mirror, { ...cluster, config, topics })),
+        mirrorName: mirror?.name,
+        ...(mirror && placeMirror(mirror, { ...cluster, config, topics })),
       }
     }),
   }
 }
 
 /** The topics that a mirror writes are on its target, which need not be the cluster of the map. */
-function placeMirror({ source, target }: Mirror, { connectionId, config, topics }: { readonly connectionId: ConnectionId; readonly config: ConnectorConfig; readonly topics: readonly string[] }): Partial<FlowConnector> {
-if (target.connectionId === connectionId && source.connectionId !== connectionId) return { role: `Mirror from ${source.alias}` }
-const prefix = config['replication.policy.class']?.includes('Identity') ? '' : `${source.alias}${config['replication.policy.separator'] ?? '.'}`
-const readTopics = topics.filter((topic) => topic.startsWith(prefix)).map((topic) => topic.slice(prefix.length))
-return { role: `Mirror to ${target.alias}`, isSink: true, topics: source.connectionId === connectionId ? readTopics : [] }
+function placeMirror(
+  {
+    source,
+    target,
+  }: Record<'source' | 'target', { readonly alias: string; readonly connectionId: string | null }>,
+  {
+    connectionId,
+    config,
+    topics,
+  }: {
+    readonly connectionId: ConnectionId
+    readonly config: ConnectorConfig
+    readonly topics: readonly string[]
+  },
+): Partial<FlowConnector> {
+  if (target.connectionId === connectionId && source.connectionId !== connectionId)
+    return { role: `Mirror from ${source.alias}` }
+  const prefix = config['replication.policy.class']?.includes('Identity')
+    ? ''
+    : `${source.alias}${config['replication.policy.separator'] ?? '.'}`
+  const readTopics = topics
+    .filter((topic) => topic.startsWith(prefix))
+    .map((topic) => topic.slice(prefix.length))
+  return {
+    role: `Mirror to ${target.alias}`,
+    isSink: true,
+    topics: source.connectionId === connectionId ? readTopics : [],
+  }
 }
 
 /** Kafka names a producer only by its transactional id. */

@@ -1,124 +1,196 @@
 /** What each feature contributes to the health of a cluster. A new feature adds a check to `HEALTH_CHECKS`. */
+
+import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { BalanceRun } from '#contract/balancer'
 import type { FlowProblem } from '#contract/flow'
 import type { AttentionItem, Workload } from '#contract/health'
+import { queryNameOf } from '#contract/ksql'
 import type { LocalClusterStatus } from '#contract/local-cluster'
 import { formatRate } from '#contract/logic/format-bytes'
 import { DEAD_LETTER_TOPIC_PATTERN, findQueryProblem } from '#contract/logic/health/workload-problems'
-import { type ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
-import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import { type ConnectionId, isLocalId } from '#contract/values'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import { listWorkloads } from '../shared/connect/list-workloads.ts'
-import { findOwnerByName } from '../shared/owners/owners.ts'
-import { describeError } from '#broker/base/logger'
+import { findRunningServices, type ServiceSources } from '../shared/owners/running-services.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 
-export interface HealthSources {
-readonly access: ClusterAccess
-readonly services: () => AppServices
-/** False in a command that runs without the app. */
-readonly hasSamples: boolean
-/** The Connect clusters that can be asked without starting one. Undefined stands for the built-in runtime. */
-readonly listConnectUrls: (id: ConnectionId) => readonly (string | undefined)[]
-readonly isKsqlRunning: (id: ConnectionId) => boolean
-readonly readTraffic: (id: ConnectionId, signal: AbortSignal) => Promise<Traffic>
-readonly readBalanceRun: (id: ConnectionId, signal: AbortSignal) => Promise<BalanceRun | null>
-readonly listSamples: (id: ConnectionId) => readonly { readonly metric: string; readonly item: string; readonly value: number }[]
-readonly listLocalClusters: () => readonly Pick<LocalClusterStatus, 'connectionId' | 'settings' | 'state' | 'readyMs' | 'error' | 'nodes'>[]
+export interface HealthSources extends ServiceSources {
+  readonly services: () => AppServices
+  /** False in a command that runs without the app. */
+  readonly hasSamples: boolean
+
+  readonly readTraffic: (id: ConnectionId, signal: AbortSignal) => Promise<Traffic>
+  readonly readBalanceRun: (id: ConnectionId, signal: AbortSignal) => Promise<BalanceRun | null>
+  readonly listSamples: (
+    id: ConnectionId,
+  ) => readonly { readonly metric: string; readonly item: string; readonly value: number }[]
+  readonly listLocalClusters: () => readonly Pick<
+    LocalClusterStatus,
+    'connectionId' | 'settings' | 'state' | 'readyMs' | 'error' | 'nodes'
+  >[]
 }
 
 export interface CheckResult {
-readonly items: readonly Omit<AttentionItem, 'since'>[]
-readonly workloads?: readonly Workload[]
-readonly gaps?: readonly string[]
+  readonly items: readonly Omit<AttentionItem, 'since'>[]
+  readonly workloads?: readonly Workload[]
+  readonly gaps?: readonly string[]
 }
 
 type CheckCall = HealthSources & { readonly connectionId: ConnectionId; readonly signal: AbortSignal }
 
 /** Each name starts a sentence about a failure of its check. A check must not start a service. */
-export const HEALTH_CHECKS: Readonly<Record<string, (call: CheckCall) => CheckResult | Promise<CheckResult>>> = {
-Connectors: checkConnectors,
-Queries: checkQueries,
-'Dead letters': checkDeadLetters,
-Moves: checkMoves,
-'Tiered topics': checkTiers,
-'Local clusters': checkLocalClusters,
+export const HEALTH_CHECKS: Readonly<
+  Record<string, (call: CheckCall) => CheckResult | Promise<CheckResult>>
+> = {
+  Connectors: checkConnectors,
+  Queries: checkQueries,
+  'Dead letters': checkDeadLetters,
+  Moves: checkMoves,
+  'Tiered topics': checkTiers,
+  'Local clusters': checkLocalClusters,
 }
 
 const NOUNS = { connector: 'Connector', mirror: 'Mirror', query: 'Query' }
 
 async function checkConnectors(call: CheckCall): Promise<CheckResult> {
-const { connectionId, signal } = call
-const urls = (await isUnused(call, 'connect')) ? [] : call.listConnectUrls(connectionId)
-const gaps: string[] = []
-const lists = urls.map(async (connectUrl) => {
-const connectors = await listWorkloads(call.services(), { connectionId, connectUrl }, signal).catch((error: unknown) => {
-gaps.push(describeGap('Connectors', error))
-return []
-})
-return connectors.map(({ name, mirror, problem }) => ({ page: mirror ? 'mirror' : 'connector', id: name, name: mirror?.name ?? name, connectUrl, problem }) as const)
-})
-return { ...toResult((await Promise.all(lists)).flat()), gaps }
+  const { connectionId, signal } = call
+  const { connectUrls: urls } = await findRunningServices(call, connectionId, signal)
+  const gaps: string[] = []
+  const lists = urls.map(async (connectUrl) => {
+    const connectors = await listWorkloads(call.services(), { connectionId, connectUrl }, signal).catch(
+      (error: unknown) => {
+        gaps.push(describeGap('Connectors', error))
+        return []
+      },
+    )
+    return connectors.map(
+      ({ name, mirror, problem }) =>
+        ({
+          page: mirror ? 'mirror' : 'connector',
+          id: name,
+          name: mirror?.name ?? name,
+          connectUrl,
+          problem,
+        }) as const,
+    )
+  })
+  return { ...toResult((await Promise.all(lists)).flat()), gaps }
 }
 
 async function checkQueries(call: CheckCall): Promise<CheckResult> {
-const { connectionId, signal } = call
-if (!call.isKsqlRunning(connectionId) || (await isUnused(call, 'sql'))) return { items: [] }
-const { queries } = await call.services().ksql.catalog({ connectionId }, { signal })
-return toResult(queries.map((query) => ({ page: 'query', id: query.id, name: /^C[ST]AS_/.test(query.id) ? (query.sink ?? query.id) : query.id, problem: findQueryProblem(query) })))
+  const { connectionId, signal } = call
+  if (!(await findRunningServices(call, connectionId, signal)).hasKsql) return { items: [] }
+  const { queries } = await call.services().ksql.catalog({ connectionId }, { signal })
+  return toResult(
+    queries.map((query) => ({
+      page: 'query',
+      id: query.id,
+      name: queryNameOf(query),
+      problem: findQueryProblem(query),
+    })),
+  )
 }
 
 async function checkDeadLetters(call: CheckCall): Promise<CheckResult> {
-const names = call.hasSamples ? (await listTopics(call)).filter((name) => DEAD_LETTER_TOPIC_PATTERN.test(name)) : []
-if (names.length === 0) return { items: [] }
-const { topics } = await call.readTraffic(call.connectionId, call.signal)
-return { items: names.flatMap((topic) => {
-const rate = topics.get(topic)?.recordsPerSec ?? 0
-return rate === 0 ? [] : { id: `dead-letters-${topic}`, tone: 'notice', title: `${topic} gets dead letters`, reason: `${formatRate(rate)} in the last minute`, destination: { page: 'deadLetters', topic } }
-}) }
+  const names = call.hasSamples
+    ? (await listTopics(call)).filter((name) => DEAD_LETTER_TOPIC_PATTERN.test(name))
+    : []
+  if (names.length === 0) return { items: [] }
+  const { topics } = await call.readTraffic(call.connectionId, call.signal)
+  return {
+    items: names.flatMap((topic) => {
+      const rate = topics.get(topic)?.recordsPerSec ?? 0
+      return rate === 0
+        ? []
+        : {
+            id: `dead-letters-${topic}`,
+            tone: 'notice',
+            title: `${topic} gets dead letters`,
+            reason: `${formatRate(rate)} in the last minute`,
+            destination: { page: 'deadLetters', topic },
+          }
+    }),
+  }
 }
 
 async function checkMoves({ readBalanceRun, connectionId, signal }: CheckCall): Promise<CheckResult> {
-const run = await readBalanceRun(connectionId, signal)
-if (run === null || run.state === 'done' || run.state === 'cancelled') return { items: [] }
-const reason = run.state === 'interrupted' ? 'It was interrupted, and its throttle is still set.' : run.message
-return { items: reason === null ? [] : [{ id: 'move', tone: 'notice', title: 'A move of replicas has stalled', reason, destination: { page: 'balancer' } }] }
+  const run = await readBalanceRun(connectionId, signal)
+  if (run === null || run.state === 'done' || run.state === 'cancelled') return { items: [] }
+  const reason =
+    run.state === 'interrupted' ? 'It was interrupted, and its throttle is still set.' : run.message
+  return {
+    items:
+      reason === null
+        ? []
+        : [
+            {
+              id: 'move',
+              tone: 'notice',
+              title: 'A move of replicas has stalled',
+              reason,
+              destination: { page: 'balancer' },
+            },
+          ],
+  }
 }
 
 function checkTiers({ listSamples, connectionId }: CheckCall): CheckResult {
-const failing = listSamples(connectionId).filter(({ metric, value }) => metric === 'remote_failing_replicas' && value > 0)
-return { items: [...new Set(failing.map(({ item }) => item))].map((topic) => ({ id: `tier-${topic}`, tone: 'bad', title: `The remote tier of ${topic} fails`, reason: 'Its segments are not copied, and stay on the disks of the brokers', destination: { page: 'topic', topic } })) }
+  const failing = listSamples(connectionId).filter(
+    ({ metric, value }) => metric === 'remote_failing_replicas' && value > 0,
+  )
+  return {
+    items: [...new Set(failing.map(({ item }) => item))].map((topic) => ({
+      id: `tier-${topic}`,
+      tone: 'bad',
+      title: `The remote tier of ${topic} fails`,
+      reason: 'Its segments are not copied, and stay on the disks of the brokers',
+      destination: { page: 'topic', topic },
+    })),
+  }
 }
 
 /** Another cluster counts only if it has run since the app started, so that one can be put aside. */
 function checkLocalClusters({ listLocalClusters, connectionId }: CheckCall): CheckResult {
-const clusters = isLocalId(connectionId) ? listLocalClusters() : []
-return { items: clusters.flatMap(({ connectionId: id, state, readyMs, settings, error }) => {
-const isDown = state === 'failed' || (state === 'stopped' && (id === connectionId || readyMs !== null))
-return isDown ? { id: `cluster-${id}`, tone: id === connectionId ? 'bad' : 'notice', title: `${settings.name} ${state === 'failed' ? 'has failed' : 'is stopped'}`, reason: error ?? 'Its clients and mirrors cannot connect', destination: { page: 'localCluster' } } : []
-}) }
+  const clusters = isLocalId(connectionId) ? listLocalClusters() : []
+  return {
+    items: clusters.flatMap(({ connectionId: id, state, readyMs, settings, error }) => {
+      const isDown = state === 'failed' || (state === 'stopped' && (id === connectionId || readyMs !== null))
+      return isDown
+        ? {
+            id: `cluster-${id}`,
+            tone: id === connectionId ? 'bad' : 'notice',
+            title: `${settings.name} ${state === 'failed' ? 'has failed' : 'is stopped'}`,
+            reason: error ?? 'Its clients and mirrors cannot connect',
+            destination: { page: 'localCluster' },
+          }
+        : []
+    }),
+  }
 }
 
 export function describeGap(what: string, error: unknown): string {
-return `${what} were not checked: ${asSentence(describeError(error))}`
+  return `${what} were not checked: ${asSentence(describeError(error))}`
 }
 
 function toResult(entries: readonly (Workload & { readonly problem: FlowProblem | null })[]): CheckResult {
-return {
-workloads: entries.map(({ problem: _, ...workload }) => workload),
-items: entries.flatMap(({ problem, ...destination }) => {
-const { page, id, name, connectUrl } = destination
-return problem === null ? [] : { id: `${page}-${id}${connectUrl === undefined ? '' : ` ${connectUrl}`}`, tone: problem.tone, title: `${NOUNS[page]} ${name}: ${problem.label.toLowerCase()}`, reason: problem.text, destination }
-}),
-}
-}
-
-/** A request would start a service of `loupe cluster`. One that has no topic has never had work. */
-async function isUnused(call: CheckCall, kind: 'connect' | 'sql'): Promise<boolean> {
-return call.connectionId.startsWith(`${LOCAL_CONNECTION_ID}#`) && (await listTopics(call)).every((name) => findOwnerByName(name)?.kind !== kind)
+  return {
+    workloads: entries.map(({ page, id, name, connectUrl }) => ({ page, id, name, connectUrl })),
+    items: entries.flatMap(({ problem, ...destination }) => {
+      const { page, id, name, connectUrl } = destination
+      return problem === null
+        ? []
+        : {
+            id: `${page}-${id}${connectUrl === undefined ? '' : ` ${connectUrl}`}`,
+            tone: problem.tone,
+            title: `${NOUNS[page]} ${name}: ${problem.label.toLowerCase()}`,
+            reason: problem.text,
+            destination,
+          }
+    }),
+  }
 }
 
 async function listTopics({ access, connectionId, signal }: CheckCall): Promise<string[]> {
-return [...(await access.client(connectionId).metadata({ signal })).topics.keys()]
+  return [...(await access.client(connectionId).metadata({ signal })).topics.keys()]
 }

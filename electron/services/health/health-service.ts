@@ -10,66 +10,93 @@ import { SlowSources } from '../shared/runtime/slow-sources.ts'
 import { type CheckResult, describeGap, HEALTH_CHECKS, type HealthSources } from './health-checks.ts'
 
 const MAX_AGE_MS = 4_000
-const NO_SAMPLES_NOTE = 'Lag, alerts, dead letters and remote tiers were not checked, because only the running app samples them, for its own connections.'
+const NO_SAMPLES_NOTE =
+  'Lag, alerts, dead letters and remote tiers were not checked, because only the running app samples them, for its own connections.'
 
 interface HealthDependencies extends HealthSources {
-readonly clock: Clock
-/** Aborts when the app stops. */
-readonly signal: AbortSignal
-readonly maskingFor: (id: ConnectionId) => ClusterAddress['masking']
+  readonly clock: Clock
+  /** Aborts when the app stops. */
+  readonly signal: AbortSignal
+  readonly maskingFor: (id: ConnectionId) => ClusterAddress['masking']
 }
 
 export function createHealthService(dependencies: HealthDependencies): AppServices['health'] {
-const recentResults = new SlowSources<CheckResult>({ ...dependencies, maxAgeMs: MAX_AGE_MS })
-const checks = Object.entries(HEALTH_CHECKS).map(([what, check]) => ({
-what,
-run: async (connectionId: ConnectionId, signal: AbortSignal): Promise<CheckResult> => {
-try {
-return await check({ ...dependencies, connectionId, signal })
-} catch (error) {
-return { items: [], gaps: [describeGap(what, error)] }
-}
-},
-}))
-const join = (connectionId: ConnectionId, results: readonly CheckResult[]) => {
-// The cause of a failure can quote a record.
-const masking = dependencies.maskingFor(connectionId)
-const masker = masking === undefined ? null : new Masker(masking)
-return {
-items: results.flatMap(({ items }) => items).map((item) => ({ ...item, since: null, reason: masker?.mask(item.reason) ?? item.reason })),
-gaps: results.flatMap(({ gaps = [] }) => gaps),
-}
-}
-return {
-services: async ({ connectionId }) => {
-const view = JSON.stringify([connectionId, dependencies.maskingFor(connectionId)])
-const readings = await Promise.all(checks.map(({ what, run }) => recentResults.get({ key: `${what} ${view}`, what }, async (signal) => ({ value: await run(connectionId, signal), gap: null }))))
-const results = readings.flatMap(({ value }) => value ?? [])
-return { ...join(connectionId, results), workloads: results.flatMap(({ workloads = [] }) => workloads), isLoading: readings.some(({ isLoading }) => isLoading) }
-},
-check: async ({ connectionId }, { signal }) => {
-const [results, { facts, gaps }] = await Promise.all([Promise.all(checks.map(({ run }) => run(connectionId, signal))), readClusterFacts(dependencies, connectionId, signal)])
-const services = join(connectionId, results)
-return {
-items: facts === null ? services.items : [...findAttentionItems({ ...facts, services })],
-gaps: [...gaps, ...services.gaps],
-notes: dependencies.listSamples(connectionId).length === 0 ? [NO_SAMPLES_NOTE] : [],
-}
-},
-}
+  const recentResults = new SlowSources<CheckResult>({ ...dependencies, maxAgeMs: MAX_AGE_MS })
+  const checks = Object.entries(HEALTH_CHECKS).map(([what, check]) => ({
+    what,
+    run: async (connectionId: ConnectionId, signal: AbortSignal): Promise<CheckResult> => {
+      try {
+        return await check({ ...dependencies, connectionId, signal })
+      } catch (error) {
+        return { items: [], gaps: [describeGap(what, error)] }
+      }
+    },
+  }))
+  const join = (connectionId: ConnectionId, results: readonly CheckResult[]) => {
+    // The cause of a failure can quote a record.
+    const masking = dependencies.maskingFor(connectionId)
+    const masker = masking === undefined ? null : new Masker(masking)
+    return {
+      items: results
+        .flatMap(({ items }) => items)
+        .map((item) => ({ ...item, since: null, reason: masker?.mask(item.reason) ?? item.reason })),
+      gaps: results.flatMap(({ gaps = [] }) => gaps),
+    }
+  }
+  return {
+    services: async ({ connectionId }) => {
+      const view = JSON.stringify([connectionId, dependencies.maskingFor(connectionId)])
+      const readings = await Promise.all(
+        checks.map(({ what, run }) =>
+          recentResults.get({ key: `${what} ${view}`, what }, async (signal) => ({
+            value: await run(connectionId, signal),
+            gap: null,
+          })),
+        ),
+      )
+      const results = readings.flatMap(({ value }) => value ?? [])
+      return {
+        ...join(connectionId, results),
+        workloads: results.flatMap(({ workloads = [] }) => workloads),
+        isLoading: readings.some(({ isLoading }) => isLoading),
+      }
+    },
+    check: async ({ connectionId }, { signal }) => {
+      const [results, { facts, gaps }] = await Promise.all([
+        Promise.all(checks.map(({ run }) => run(connectionId, signal))),
+        readClusterFacts(dependencies, connectionId, signal),
+      ])
+      const services = join(connectionId, results)
+      return {
+        items: facts === null ? services.items : [...findAttentionItems({ ...facts, services })],
+        gaps: [...gaps, ...services.gaps],
+        notes: dependencies.listSamples(connectionId).length === 0 ? [NO_SAMPLES_NOTE] : [],
+      }
+    },
+  }
 }
 
-async function readClusterFacts({ services, hasSamples, listLocalClusters }: HealthSources, connectionId: ConnectionId, signal: AbortSignal) {
-const { brokers, history, metrics } = services()
-const gaps: string[] = []
-const noteGap = (what: string) => (error: unknown) => void gaps.push(describeGap(what, error))
-const [summary, groups = [], alerts] = await Promise.all([
-brokers.summary({ connectionId }, { signal }).catch(noteGap('Brokers')),
-hasSamples ? history.groups({ connectionId }, { signal }).catch(noteGap('Groups')) : undefined,
-hasSamples ? metrics.listAlerts({ connectionId }, { signal }).catch(noteGap('Alerts')) : undefined,
-])
-if (summary === undefined) return { facts: null, gaps }
-const nodes = listLocalClusters().find((cluster) => cluster.connectionId === connectionId)?.nodes ?? []
-const facts = { summary: markDownBrokers(summary, nodes).summary, nodes, lostControllers: downControllersIfQuorumLost(nodes), groups, rules: alerts?.rules ?? [] }
-return { facts, gaps }
+async function readClusterFacts(
+  { services, hasSamples, listLocalClusters }: HealthSources,
+  connectionId: ConnectionId,
+  signal: AbortSignal,
+) {
+  const { brokers, history, metrics } = services()
+  const gaps: string[] = []
+  const noteGap = (what: string) => (error: unknown) => void gaps.push(describeGap(what, error))
+  const [summary, groups = [], alerts] = await Promise.all([
+    brokers.summary({ connectionId }, { signal }).catch(noteGap('Brokers')),
+    hasSamples ? history.groups({ connectionId }, { signal }).catch(noteGap('Groups')) : undefined,
+    hasSamples ? metrics.listAlerts({ connectionId }, { signal }).catch(noteGap('Alerts')) : undefined,
+  ])
+  if (summary === undefined) return { facts: null, gaps }
+  const nodes = listLocalClusters().find((cluster) => cluster.connectionId === connectionId)?.nodes ?? []
+  const facts = {
+    summary: markDownBrokers(summary, nodes).summary,
+    nodes,
+    lostControllers: downControllersIfQuorumLost(nodes),
+    groups,
+    rules: alerts?.rules ?? [],
+  }
+  return { facts, gaps }
 }

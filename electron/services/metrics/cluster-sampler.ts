@@ -5,6 +5,7 @@
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
+import type { AttentionItem } from '#contract/health'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
 import {
   type HistorySample,
@@ -20,7 +21,6 @@ import type { Endpoint } from './endpoint-reader.ts'
 import type { TimedSample } from './metric-store.ts'
 import { largestSamples, type Sample, seriesKey } from './sample.ts'
 import { computeSamples, createEndpointReader, mbeanSourcesFor, type Scrape, toScrape } from './scrape.ts'
-import type { AttentionItem } from '#contract/health'
 
 const ADMIN_TIMEOUT_MS = 4_000
 
@@ -55,7 +55,7 @@ export interface ClusterSources {
   readonly endpoints: () => Promise<readonly Endpoint[]>
   /** Returns the ids of the pinned dashboard charts and the ids of the metrics that have alert rules. */
   readonly watchedMetricIds: () => readonly string[]
-readonly readProblems?: () => Promise<readonly AttentionItem[]>
+  readonly readProblems?: () => Promise<readonly AttentionItem[]>
   readonly signal: AbortSignal
 }
 
@@ -117,9 +117,13 @@ export class ClusterSampler {
     const [adminSamples, endpointSamples, problemSamples] = await Promise.all([
       this.#readAdmin(events),
       this.#readEndpoints(),
-this.#readProblems(),
+      this.#readProblems(),
     ])
-    const newSamples = new Map([...adminSamples, ['endpoints', endpointSamples], ['problems', problemSamples]])
+    const newSamples = new Map([
+      ...adminSamples,
+      ['endpoints', endpointSamples],
+      ['problems', problemSamples],
+    ])
     if (this.#pendingLagSample !== null) {
       newSamples.set(
         'history',
@@ -207,15 +211,17 @@ this.#readProblems(),
     return newSamples
   }
 
-/** A problem that has ended gets one sample of 0, because an alert keeps firing for a series that vanishes. */
-async #readProblems(): Promise<Sample[]> {
-const metric = 'service_problems'
-if (!this.#sources.watchedMetricIds().includes(metric)) return []
-const values = new Map([['', 0]])
-for (const { item, value } of this.#latestBySource.get('problems')?.samples ?? []) if (value > 0) values.set(item, 0)
-for (const { title, tone } of (await this.#sources.readProblems?.()) ?? []) values.set(title, tone === 'bad' ? 2 : 1)
-return [...values].map(([item, value]) => ({ metric, node: '', item, value }))
-}
+  /** A problem that has ended gets one sample of 0, because an alert keeps firing for a series that vanishes. */
+  async #readProblems(): Promise<Sample[]> {
+    const metric = 'service_problems'
+    if (!this.#sources.watchedMetricIds().includes(metric)) return []
+    const values = new Map([['', 0]])
+    for (const { item, value } of this.#latestBySource.get('problems')?.samples ?? [])
+      if (value > 0) values.set(item, 0)
+    for (const { title, tone } of (await this.#sources.readProblems?.()) ?? [])
+      values.set(title, tone === 'bad' ? 2 : 1)
+    return [...values].map(([item, value]) => ({ metric, node: '', item, value }))
+  }
 
   async #readEndpoints(): Promise<Sample[]> {
     const { clock, signal, endpoints, watchedMetricIds } = this.#sources

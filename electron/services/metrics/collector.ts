@@ -3,6 +3,7 @@ import { setMaxListeners } from 'node:events'
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
+import type { AttentionItem } from '#contract/health'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import type { Platform } from '../../platform/platform.ts'
@@ -12,7 +13,6 @@ import { ClusterSampler } from './cluster-sampler.ts'
 import type { Endpoint } from './endpoint-reader.ts'
 import type { MetricStore } from './metric-store.ts'
 import { MetricsSettings } from './metrics-settings.ts'
-import type { AttentionItem } from '#contract/health'
 
 /**
  * Every hour, a cleanup downsamples and deletes old samples. The first cleanup runs sooner, because the app is often
@@ -38,7 +38,7 @@ export interface CollectorOptions {
     address(id: ConnectionId): Pick<ClusterAddress, 'access'>
     profileOf(id: ConnectionId): { readonly name: string }
   }
-readonly readProblems?: (id: ConnectionId, signal: AbortSignal) => Promise<readonly AttentionItem[]>
+  readonly readProblems?: (id: ConnectionId, signal: AbortSignal) => Promise<readonly AttentionItem[]>
   readonly localNodes: (id: ConnectionId) => readonly {
     readonly nodeId: number
     readonly isBroker: boolean
@@ -92,7 +92,7 @@ export class Collector {
         clock: this.options.clock,
         client: () => this.options.connections.client(id),
         endpoints: () => this.endpointsOf(id),
-readProblems: async () => (await this.options.readProblems?.(id, this.#abortController.signal)) ?? [],
+        readProblems: async () => (await this.options.readProblems?.(id, this.#abortController.signal)) ?? [],
         watchedMetricIds: () => {
           const { pins, rules } = this.settings.get(id)
           return [...pins.map(({ chart }) => chart), ...rules.map(({ metric }) => metric)]

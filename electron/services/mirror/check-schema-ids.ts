@@ -10,6 +10,7 @@ import { fetchRanges, readBounds, type SideTopics } from './read-sides.ts'
 const SAMPLE_RECORDS = 20
 const MAX_SAMPLED_PARTITIONS = 200
 const MAX_IDS = 100
+const MAX_NAMED_IDS = 5
 /** Confluent's wire format: a zero, then the id. */
 const PREFIX_BYTES = 5
 
@@ -22,18 +23,21 @@ export async function checkSchemaIds(view: MirrorView, topics: SideTopics): Prom
   if (!from || from.url === to?.url) return []
   try {
     const registries = { source: openRegistry(from), target: to ? openRegistry(to) : null }
-    const findings: ServerFinding[] = []
+    const usesByProblem = new Map<string, string[]>()
     for (const [id, topic] of [...(await sampleIds(view, topics))].sort(([a], [b]) => a - b)) {
       const difference = await compareSchemaId(id, registries)
       if (difference === null) continue
       const problem = difference === 'missing' ? 'lacks the schema id' : 'has another schema with the id'
-      findings.push({
-        level: 'warning',
-        text: `${to ? `The registry of ${target.name} ${problem}` : `${target.name} has no registry for the schema id`} ${id}, which ${topic} uses.`,
-        fix: 'Ids are copied as they are. Readers need a registry with the ids of the source.',
-      })
+      const subject = to
+        ? `The registry of ${target.name} ${problem}`
+        : `${target.name} has no registry for the schema id`
+      usesByProblem.set(subject, [...(usesByProblem.get(subject) ?? []), `${id}, which ${topic} uses`])
     }
-    return findings
+    return [...usesByProblem].map(([subject, uses]) => ({
+      level: 'warning',
+      text: `${subject} ${uses.slice(0, MAX_NAMED_IDS).join('; ')}${uses.length > MAX_NAMED_IDS ? `; and ${uses.length - MAX_NAMED_IDS} more` : ''}.`,
+      fix: 'Ids are copied as they are. Readers need a registry with the ids of the source.',
+    }))
   } catch (error) {
     return [{ level: 'warning', text: `The schema ids cannot be compared: ${describeError(error)}` }]
   }

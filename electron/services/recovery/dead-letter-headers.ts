@@ -78,6 +78,7 @@ export function describeDeadLetter(
       .map((name) => (name ? headers[method](({ key }) => key === name)?.value : null))
       .find(Boolean) ?? null
   return {
+    connector: read('findLast', ['__connect.errors.connector.name']) ?? undefined,
     originalTopic: read('find', [names?.topic, convention?.topic]),
     cause: read('findLast', [names?.cause, ...(convention?.causes ?? [])]),
     message: read('findLast', [names?.message, ...(convention?.messages ?? [])]),

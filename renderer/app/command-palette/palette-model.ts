@@ -54,17 +54,25 @@ export function findTargetRows(query: string, sources: TargetSources): readonly 
     return [...recentResources, ...pages].slice(0, MAX_ROWS).map((item) => toTargetRow(item, []))
   }
   const recencyBonus = (item: PaletteTarget) => (recentIds.has(item.id) ? RECENT_BONUS : 0)
-  const rows = fuzzyRank([...pages, ...resources], { query: text, limit: MAX_ROWS, textOf: (item) => item.label })
+  const rows = fuzzyRank([...pages, ...resources], {
+    query: text,
+    limit: MAX_ROWS,
+    textOf: (item) => item.label,
+  })
     .toSorted(
       (left, right) =>
         right.match.score + recencyBonus(right.item) - left.match.score - recencyBonus(left.item),
     )
     .map(({ item, match }) => toTargetRow(item, match.positions))
-const hasKeyword = ({ keywords = '' }: PaletteTarget) => text.length >= MIN_KEYWORD_LENGTH && ` ${keywords}`.includes(` ${text.toLowerCase()}`)
-const keywordRows = pages.filter((page) => hasKeyword(page) && !rows.some(({ item }) => item === page)).map((page) => toTargetRow(page, []))
-// A keyword says more than letters that are scattered over a name.
-const position = rows.findLastIndex(({ label }) => label.toLowerCase().includes(text.toLowerCase())) + 1
-return rows.toSpliced(position, 0, ...keywordRows)
+  const keywordRows = pages
+    .filter(
+      (page) =>
+        text.length >= MIN_KEYWORD_LENGTH && hasWords(page, text) && !rows.some(({ item }) => item === page),
+    )
+    .map((page) => toTargetRow(page, []))
+  // A keyword says more than letters that are scattered over a name.
+  const position = rows.findLastIndex(({ label }) => label.toLowerCase().includes(text.toLowerCase())) + 1
+  return rows.toSpliced(position, 0, ...keywordRows)
 }
 
 /** Returns the commands that match the query. A query that starts with `>` searches only commands. */
@@ -76,7 +84,8 @@ export function findCommandRows(query: string, commands: readonly Command[]): re
     .flatMap((command) => {
       const match = fuzzyMatch(text, command.title)
       const matchesKeyword =
-        match === null && command.keywords?.toLowerCase().includes(text.toLowerCase()) === true
+        match === null &&
+        hasWords({ ...command, label: command.title.replace(/^New /, 'New create add ') }, text)
       if (match === null && !matchesKeyword) return []
       return [{ command, score: match?.score ?? 0, positions: match?.positions ?? [] }]
     })
@@ -93,6 +102,24 @@ export function findCommandRows(query: string, commands: readonly Command[]): re
       ...(command.disabledReason === undefined ? {} : { disabledReason: command.disabledReason }),
       item: command,
     }))
+}
+
+/** Guides come after everything that does the job, and letters scattered over their long titles do not count. */
+export function findGuideRows(query: string, guides: readonly PaletteTarget[]): readonly PaletteRow[] {
+  if (query.trim().length < MIN_KEYWORD_LENGTH) return []
+  return guides.filter((guide) => hasWords(guide, query)).map((guide) => toTargetRow(guide, []))
+}
+
+/** True if each word of the query starts a word of the label or the keywords. */
+function hasWords(
+  { label, keywords = '' }: Pick<PaletteTarget, 'label' | 'keywords'>,
+  query: string,
+): boolean {
+  const text = ` ${label} ${keywords}`.toLowerCase()
+  return query
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => text.includes(` ${word}`))
 }
 
 function tieBreakRank({ isForOneResource }: Command): number {

@@ -10,6 +10,7 @@ const NO_TARGETS: readonly PaletteTarget[] = []
 export interface PaletteSources {
   readonly pages: readonly PaletteTarget[]
   readonly resources: readonly PaletteTarget[]
+  readonly guides: readonly PaletteTarget[]
   readonly commands: readonly Command[]
 }
 
@@ -21,7 +22,10 @@ export function usePaletteSources(): PaletteSources {
   // The list of features is constant, so the hooks always run in the same order.
   const commands = features.flatMap((feature) => feature.useCommands?.({ connectionId, openPage }) ?? [])
   const targetsPerFeature = features.map((feature) => feature.usePaletteTargets?.(connectionId) ?? NO_TARGETS)
-  const resources = useMemo(() => targetsPerFeature.flat(), targetsPerFeature)
+  const { resources = NO_TARGETS, guides = NO_TARGETS } = useMemo(
+    () => Object.groupBy(targetsPerFeature.flat(), ({ kind }) => (kind === 'Guide' ? 'guides' : 'resources')),
+    targetsPerFeature,
+  )
   const connectionTargets = useMemo(
     () =>
       profiles
@@ -40,12 +44,12 @@ export function usePaletteSources(): PaletteSources {
         id: `page:${item.label}`,
         label: item.label,
         kind: 'Page',
-keywords: item.keywords,
+        keywords: item.keywords,
         target: item.target(connectionId),
       })),
       ...connectionTargets,
     ],
     [connectionId, connectionTargets],
   )
-  return { pages, resources, commands }
+  return { pages, resources, guides, commands }
 }

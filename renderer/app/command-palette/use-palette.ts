@@ -3,7 +3,7 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
 import type { Command, ResourceChoice } from '../../navigation/feature.ts'
 import { useSwitchToPage } from '../../navigation/navigation.tsx'
-import { findCommandRows, findTargetRows, type PaletteRow } from './palette-model.ts'
+import { findCommandRows, findGuideRows, findTargetRows, type PaletteRow } from './palette-model.ts'
 import { usePaletteSources } from './use-palette-sources.ts'
 import { type ShellActions, useShellCommands } from './use-shell-commands.ts'
 
@@ -28,7 +28,7 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
   const [query, setQuery] = useState('')
   const [activeIndex, setActiveIndex] = useState(0)
   const [command, setCommand] = useState<PendingCommand | null>(null)
-  const { pages, resources, commands } = usePaletteSources()
+  const { pages, resources, guides, commands } = usePaletteSources()
   const shellCommands = useShellCommands(shellActions)
   const switchToPage = useSwitchToPage()
   const kind = command?.choice.kind
@@ -50,7 +50,13 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
   // Memoized, so that moving the selection does not repeat the search, which can take longer than a frame.
   const targets = useMemo(() => findTargetRows(query, candidates), [query, candidates])
   const rows =
-    command === null ? [...targets, ...findCommandRows(query, [...commands, ...shellCommands])] : targets
+    command === null
+      ? [
+          ...targets,
+          ...findCommandRows(query, [...commands, ...shellCommands]),
+          ...findGuideRows(query, guides),
+        ]
+      : targets
 
   const updateQuery = (text: string) => {
     setQuery(text)

@@ -6,10 +6,23 @@ import { Badge } from '../../ui/badge.tsx'
 
 /** Counts the problems of services whose details are on one of these pages. It opens no connection. */
 export function ProblemCount({ pageNames }: { readonly pageNames: readonly string[] }) {
-const { id, state } = useConnection()
-const isConnected = state?.state === 'connected'
-const { data } = useServiceHealth(isConnected)
-const items = (data?.items ?? []).filter(({ destination }) => pageNames.includes(destination.page === 'deadLetters' ? pageRoutes.topic.name : getDestinationLink(destination, id).target.route.name))
-if (!isConnected || items.length === 0) return null
-return <Badge tone={items.some(({ tone }) => tone === 'bad') ? 'bad' : 'notice'} title={items.map(({ title }) => title).join('\n')}>{items.length}</Badge>
+  const { id, state } = useConnection()
+  const isConnected = state?.state === 'connected'
+  const { data } = useServiceHealth(isConnected)
+  const items = (data?.items ?? []).filter(({ destination }) =>
+    pageNames.includes(
+      destination.page === 'deadLetters'
+        ? pageRoutes.topic.name
+        : getDestinationLink(destination, id).target.route.name,
+    ),
+  )
+  if (!isConnected || items.length === 0) return null
+  return (
+    <Badge
+      tone={items.some(({ tone }) => tone === 'bad') ? 'bad' : 'notice'}
+      title={items.map(({ title }) => title).join('\n')}
+    >
+      {items.length}
+    </Badge>
+  )
 }

@@ -93,10 +93,10 @@ function NavList({
             <span className="side-label truncate" aria-hidden="true">
               {item.label}
             </span>
-<span className="side-badge" aria-hidden="true">
-<ProblemCount pageNames={item.pageNames} />
-{item.Badge !== undefined && <item.Badge />}
-</span>
+            <span className="side-badge" aria-hidden="true">
+              <ProblemCount pageNames={item.pageNames} />
+              {item.Badge !== undefined && <item.Badge />}
+            </span>
           </PageLink>
         )
         return <li key={item.label}>{isCollapsed ? <Tooltip label={item.label}>{link}</Tooltip> : link}</li>

@@ -69,8 +69,14 @@ export function TabStrip() {
   )
 }
 
+/** Tabs of one page with the same title get numbers. */
 function titleOf(tab: OpenTab): string {
-  return findPageByName(tab.page)?.title(tab.params) ?? tab.path
+  const read = ({ page, params, path }: OpenTab) => findPageByName(page)?.title(params) ?? path
+  const index = tabStore
+    .get()
+    .tabs.filter((each) => each.page === tab.page && read(each) === read(tab))
+    .indexOf(tab)
+  return index > 0 ? `${read(tab)} ${index + 1}` : read(tab)
 }
 
 /** Reports whether some tabs are out of view. */

@@ -8,8 +8,8 @@ import {
   type OperationDecision,
   toKafkaCliName,
 } from '#contract/acls'
-import { useClient } from '../../bridge/client-context.tsx'
 import { formatInteger } from '#contract/logic/format-number'
+import { useClient } from '../../bridge/client-context.tsx'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Badge } from '../../ui/badge.tsx'
@@ -17,11 +17,11 @@ import { Button } from '../../ui/button.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import { LoadFailure } from '../requests/describe-error.tsx'
 import { aclQueries } from './acl-queries.ts'
 import { MissingPermissionNotice, NoAuthorizerNotice } from './acl-states.tsx'
-import { Notice } from '../../ui/notice.tsx'
 
 /** The Access tab: each principal's permissions on a topic or group, and the ACLs that allow or deny them. */
 export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP'; readonly name: string }) {
@@ -50,9 +50,7 @@ export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP
   return (
     <>
       {principals.length > MAX_MATRIX_CELLS && (
-        <Notice>
-          Only the first {formatInteger(MAX_MATRIX_CELLS)} principals are checked.
-        </Notice>
+        <Notice>Only the first {formatInteger(MAX_MATRIX_CELLS)} principals are checked.</Notice>
       )}
       <DataTable
         label="Access"

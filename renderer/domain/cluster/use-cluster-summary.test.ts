@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Broker, ClusterSummary } from '#contract/brokers'
-import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 import { markDownBrokers } from '#contract/logic/health/down-nodes'
+import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 
 const broker = (id: number, isFenced = false): Broker => ({
   id,

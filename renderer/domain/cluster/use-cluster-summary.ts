@@ -1,13 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
+import { downControllersIfQuorumLost, markDownBrokers } from '#contract/logic/health/down-nodes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection, useConnectionId } from '../connection/connection-context.tsx'
 import { useLocalCluster } from '../local-cluster/local-cluster-context.tsx'
 import { isServing, nodesByRole } from '../local-cluster/node-name.ts'
 import { useLocalNodes } from '../local-cluster/use-local-nodes.ts'
 import { brokerQueries, DETAIL_REFRESH_INTERVAL_MS } from '../requests/queries.ts'
-import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
-import { markDownBrokers } from '#contract/logic/health/down-nodes'
 
 /** Refresh interval while a broker is down and the controller has not fenced it yet. */
 const FAST_REFRESH_INTERVAL_MS = 300

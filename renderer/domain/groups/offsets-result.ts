@@ -1,6 +1,6 @@
 import { AppError } from '#contract/errors'
-import type { OffsetsResult } from '#contract/offsets'
 import { plural } from '#contract/logic/format-number'
+import type { OffsetsResult } from '#contract/offsets'
 
 /** @throws AppError if the offset change failed for any partition. The message includes the first error. */
 export function assertAllChanged({ partitions }: Pick<OffsetsResult, 'partitions'>): void {

@@ -1,6 +1,6 @@
 import type { LagForecast } from '#contract/history'
-import { MissingValue } from '../values/values.tsx'
 import { formatRoughDuration, NO_ESTIMATE_REASONS } from '#contract/logic/health/forecast-text'
+import { MissingValue } from '../values/values.tsx'
 
 /** A table cell with the time until a group has caught up. `forecast` is undefined before the first sample. */
 export function CatchUpTime({ forecast }: { readonly forecast: LagForecast | undefined }) {

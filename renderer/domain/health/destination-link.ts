@@ -11,19 +11,28 @@ export function getDestinationLink(
       return { label: 'Open group', target: routes.group(connectionId, destination.groupId) }
     case 'broker':
       return { label: 'Open broker', target: routes.brokers(connectionId, { broker: destination.brokerId }) }
-case 'connector':
-case 'mirror': {
-const { page, id: connector, connectUrl: url } = destination
-return { label: `Open ${page}`, target: linkTo(pageRoutes[page], { connectionId, connector }, url === undefined ? {} : { url }) }
-}
-case 'query':
-return { label: 'Open query', target: routes.streamQuery(connectionId, destination.id) }
-case 'topic':
-return { label: 'Open topic', target: routes.topic(connectionId, destination.topic, { tab: 'partitions' }) }
-case 'deadLetters':
-return { label: 'Show causes', target: routes.deadLetters(connectionId, destination.topic) }
-case 'balancer':
-return { label: 'Open balancer', target: linkTo(pageRoutes.brokers, { connectionId }, { view: 'balancer' }) }
+    case 'connector':
+    case 'mirror': {
+      const { page, id: connector, connectUrl: url } = destination
+      return {
+        label: `Open ${page}`,
+        target: linkTo(pageRoutes[page], { connectionId, connector }, url === undefined ? {} : { url }),
+      }
+    }
+    case 'query':
+      return { label: 'Open query', target: routes.streamQuery(connectionId, destination.id) }
+    case 'topic':
+      return {
+        label: 'Open topic',
+        target: routes.topic(connectionId, destination.topic, { tab: 'partitions' }),
+      }
+    case 'deadLetters':
+      return { label: 'Show causes', target: routes.deadLetters(connectionId, destination.topic) }
+    case 'balancer':
+      return {
+        label: 'Open balancer',
+        target: linkTo(pageRoutes.brokers, { connectionId }, { view: 'balancer' }),
+      }
     case 'alerts':
       return { label: 'Show alerts', target: routes.metrics(connectionId, { view: 'alerts' }) }
     case 'brokers':

@@ -1,7 +1,11 @@
 import { plural } from '#contract/logic/format-number'
+import {
+  describePartitionHealth,
+  findAttentionItems,
+  type HealthFacts,
+} from '#contract/logic/health/attention'
 import { StateDot } from '../../ui/badge.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { describePartitionHealth, findAttentionItems, type HealthFacts } from '#contract/logic/health/attention'
 import './health.css'
 
 export interface HealthVerdictProps {
@@ -19,8 +23,9 @@ export function HealthVerdict({ facts, isFailed, namesProblems = false }: Health
   const items = findAttentionItems(facts)
   const [mostSeriousItem] = items
   const partitionsText = `${describePartitionHealth(facts.summary)}${facts.isLagUnknown ? '. Lag was not checked' : ''}`
-const gapsText = facts.services?.gaps.join(' ') ?? ''
-if (mostSeriousItem === undefined && gapsText !== '') return <StateDot tone="unknown" label={`${partitionsText}. Some checks are missing`} />
+  const gapsText = facts.services?.gaps.join(' ') ?? ''
+  if (mostSeriousItem === undefined && gapsText !== '')
+    return <StateDot tone="unknown" label={`${partitionsText}. Some checks are missing`} />
   if (mostSeriousItem === undefined)
     return <StateDot tone={facts.isLagUnknown ? 'unknown' : 'good'} label={partitionsText} />
   const text = namesProblems ? items.map(({ title }) => title).join('. ') : partitionsText

@@ -1,13 +1,13 @@
 /** Loads the facts from which every page derives the health of the cluster. */
 
 import { useQuery } from '@tanstack/react-query'
+import type { HealthFacts } from '#contract/logic/health/attention'
 import type { AlertListing } from '#contract/metrics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useClusterSummary } from '../cluster/use-cluster-summary.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import { useLocalNodes } from '../local-cluster/use-local-nodes.ts'
-import type { HealthFacts } from '#contract/logic/health/attention'
 
 const REFRESH_INTERVAL_MS = 5_000
 const FAST_REFRESH_INTERVAL_MS = 2_000
@@ -18,7 +18,7 @@ export function useClusterHealth() {
   const nodes = useLocalNodes()
   const groupStats = useGroupStats()
   const alerts = useAlerts()
-const services = useServiceHealth()
+  const services = useServiceHealth()
   const facts: HealthFacts | undefined =
     summary === undefined || groupStats.isPending || alerts.isPending || services.isPending
       ? undefined
@@ -28,7 +28,13 @@ const services = useServiceHealth()
           lostControllers,
           groups: groupStats.data ?? [],
           rules: alerts.data?.rules ?? [],
-services: { items: services.data?.items ?? [], gaps: services.isError || services.data?.isLoading ? ['Connectors and queries are not checked yet.'] : (services.data?.gaps ?? []) },
+          services: {
+            items: services.data?.items ?? [],
+            gaps:
+              services.isError || services.data?.isLoading
+                ? ['Connectors and queries are not checked yet.']
+                : (services.data?.gaps ?? []),
+          },
           isLagUnknown: groupStats.isError,
         }
   return { summaryQuery, summary, facts }
@@ -36,12 +42,12 @@ services: { items: services.data?.items ?? [], gaps: services.isError || service
 
 /** The connectors, mirrors and queries of the current connection, and the problems outside its brokers and groups. */
 export function useServiceHealth(isEnabled = true) {
-return useQuery({
-...contractQuery(useClient(), 'health.services', { connectionId: useConnectionId() }),
-enabled: isEnabled,
-refetchInterval: REFRESH_INTERVAL_MS,
-retry: false,
-})
+  return useQuery({
+    ...contractQuery(useClient(), 'health.services', { connectionId: useConnectionId() }),
+    enabled: isEnabled,
+    refetchInterval: REFRESH_INTERVAL_MS,
+    retry: false,
+  })
 }
 
 /** The current statistics of all groups, largest lag first. */

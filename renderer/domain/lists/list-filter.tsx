@@ -54,14 +54,30 @@ export function ListFilter(props: ListFilterProps) {
     }
   }
   const onType = ({ currentTarget: { value: text } }: ChangeEvent<HTMLInputElement>) => {
-const isComplete = /\S\s$/.test(text) && (text.match(/"/g) ?? []).length % 2 === 0
-updateFilter(isComplete ? [...chips, ...tokenizeFilter(text)] : chips, isComplete ? '' : text.trimStart())
-}
-return <FilterBox label={label} placeholder={chips.length === 0 ? placeholder : 'Add a word or filter'} problem={problem} value={value} onChange={(text) => updateFilter([], text)} conditions={{
-input: { ref: inputRef, value: draft, onChange: onType, onBlur: commitDraft, onKeyDown },
-// The React key includes the index, because a token can occur twice.
-chips: chips.map((token, index) => <Chip key={`${index} ${token}`} token={token} onEdit={() => removeChip(index, token)} onRemove={() => removeChip(index, draft)} />),
-}} />
+    const isComplete = /\S\s$/.test(text) && (text.match(/"/g) ?? []).length % 2 === 0
+    updateFilter(isComplete ? [...chips, ...tokenizeFilter(text)] : chips, isComplete ? '' : text.trimStart())
+  }
+  return (
+    <FilterBox
+      label={label}
+      placeholder={chips.length === 0 ? placeholder : 'Add a word or filter'}
+      problem={problem}
+      value={value}
+      onChange={(text) => updateFilter([], text)}
+      conditions={{
+        input: { ref: inputRef, value: draft, onChange: onType, onBlur: commitDraft, onKeyDown },
+        // The React key includes the index, because a token can occur twice.
+        chips: chips.map((token, index) => (
+          <Chip
+            key={`${index} ${token}`}
+            token={token}
+            onEdit={() => removeChip(index, token)}
+            onRemove={() => removeChip(index, draft)}
+          />
+        )),
+      }}
+    />
+  )
 }
 
 interface ChipProps {

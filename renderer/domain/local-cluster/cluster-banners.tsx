@@ -4,9 +4,9 @@
  */
 import { useMutation } from '@tanstack/react-query'
 import type { BrokerRemoval, LocalClusterStatus } from '#contract/local-cluster'
-import { useClient } from '../../bridge/client-context.tsx'
 import { formatDuration } from '#contract/logic/format-duration'
 import { plural } from '#contract/logic/format-number'
+import { useClient } from '../../bridge/client-context.tsx'
 import { nowMs } from '../../lib/now.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'

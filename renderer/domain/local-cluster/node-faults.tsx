@@ -4,6 +4,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { type LocalClusterStatus, type LocalNode, MAX_DISK_LATENCY_MS } from '#contract/local-cluster'
+import { votersOf } from '#contract/logic/health/down-nodes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'
@@ -12,7 +13,6 @@ import { NumberField } from '../../ui/text-field.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
 import { useLocalClusterId } from './local-cluster-context.tsx'
 import { nodeName, nodesByRole } from './node-name.ts'
-import { votersOf } from '#contract/logic/health/down-nodes'
 
 interface FaultDialogState {
   readonly fault: 'remove' | 'cut' | 'slow'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { LocalNode } from '#contract/local-cluster'
-import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
+import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 
 describe('downControllersIfQuorumLost', () => {
   const controller = (state: LocalNode['state'], id = 101) => fakeLocalNode(id, { role: 'controller', state })

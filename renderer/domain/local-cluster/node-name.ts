@@ -21,4 +21,3 @@ export function nodesByRole(nodes: readonly LocalNode[]): NodesByRole {
     controllers: nodes.filter(({ role }) => role === 'controller'),
   }
 }
-

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { comparisonText, targetText } from '#contract/logic/filter/condition'
-import { cx } from '../../lib/cx.ts'
 import { formatPercent } from '#contract/logic/format-number'
+import { cx } from '../../lib/cx.ts'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { RatioBar } from '../../ui/progress.tsx'
 import type { Suggestion } from './suggestions.ts'

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import type { RecordDetail } from '#contract/messages'
 import { plural } from '#contract/logic/format-number'
+import type { RecordDetail } from '#contract/messages'
 import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { TopicStats } from '#contract/topics'
 import { formatInteger } from '#contract/logic/format-number'
+import type { TopicStats } from '#contract/topics'
 import { MissingValue } from '../values/values.tsx'
 import { recordCountPrefix } from './record-count-prefix.ts'
 

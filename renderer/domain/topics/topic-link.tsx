@@ -21,16 +21,22 @@ export function TopicLink({ name, tab }: { readonly name: string; readonly tab?:
 }
 
 /** A group id with a link to the group. */
-export function GroupLink({ groupId }: { readonly groupId: string }) {
+export function GroupLink({
+  groupId,
+  ownerLabel,
+}: {
+  readonly groupId: string
+  readonly ownerLabel?: string | undefined
+}) {
   const connectionId = useConnectionId()
   return (
     <PageLink
       className="object-link mono truncate"
       title={groupId}
-      {...(groupId === '' ? {} : { 'aria-label': groupId })}
+      {...(groupId === '' ? {} : { 'aria-label': ownerLabel ?? groupId })}
       to={routes.group(connectionId, groupId)}
     >
-      {groupId === '' ? '(empty id)' : <MiddleTruncatedText text={groupId} />}
+      {groupId === '' ? '(empty id)' : <MiddleTruncatedText text={ownerLabel ?? groupId} />}
     </PageLink>
   )
 }

@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query'
 import { z } from 'zod'
 import { type ListedAcls, listPrincipals } from '#contract/acls'
+import { formatInteger } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { aclQueries } from '../../domain/acls/acl-queries.ts'
 import { MissingPermissionNotice, NoAuthorizerNotice } from '../../domain/acls/acl-states.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
-import { formatInteger } from '#contract/logic/format-number'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
@@ -95,7 +95,8 @@ export function AclsPage() {
       actions={
         canAdd && (
           <>
-            <NewButton noun={NOUNS[view]}
+            <NewButton
+              noun={NOUNS[view]}
               disabledReason={readOnlyReason}
               onClick={() => setSearch({ dialog: 'add' })}
             />

@@ -1,6 +1,6 @@
 import type { Acl } from '#contract/acls'
-import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { plural } from '#contract/logic/format-number'
+import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { AclPreview } from './acl-preview.tsx'
 
 export interface DeleteDialogProps {

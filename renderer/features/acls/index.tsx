@@ -9,7 +9,7 @@ export const aclsFeature: Feature = {
   pages: [{ route: pageRoutes.acls, component: AclsPage, title: () => 'ACLs', icon: <ShieldCheck /> }],
   navItem: {
     label: 'ACLs',
-keywords: 'permissions users roles quotas security',
+    keywords: 'permissions users roles quotas security',
     icon: <ShieldCheck />,
     order: 60,
     section: 'cluster',

@@ -1,12 +1,12 @@
 import { useMutation } from '@tanstack/react-query'
 import type { Acl } from '#contract/acls'
 import { MAX_CHANGES } from '#contract/changes'
+import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { copyText } from '../../lib/clipboard.ts'
-import { plural } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
 import { KeyHint } from '../../ui/key-hint.tsx'
 

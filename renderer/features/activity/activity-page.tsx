@@ -1,12 +1,12 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useCallback, useRef, useState } from 'react'
 import { ActivityFilter } from '#contract/activity'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { asText } from '../../lib/local-store.ts'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -66,7 +66,6 @@ export function ActivityPage() {
         <FilterBox
           label="Search the activity log"
           placeholder="Search names, values, commands and errors"
-          
           value={search}
           onChange={setSearch}
         />

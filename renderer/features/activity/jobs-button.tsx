@@ -1,7 +1,7 @@
 import { History } from 'lucide-react'
 import type { Job } from '#contract/jobs'
-import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { plural } from '#contract/logic/format-number'
+import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { IconButton } from '../../ui/button.tsx'

@@ -32,6 +32,7 @@ import { ReplicaMapView } from './replica-map-view.tsx'
 import { TransactionsView } from './transactions-view.tsx'
 import { useBrokerActions } from './use-broker-actions.tsx'
 import './brokers.css'
+import { IdleBrokersNotice } from '../../domain/cluster/idle-brokers-notice.tsx'
 import { Notice } from '../../ui/notice.tsx'
 
 const SearchParams = z.object({
@@ -94,6 +95,7 @@ export function BrokersPage() {
       }
     >
       {actions.bannersAndDialogs}
+      {search.view === 'brokers' && <IdleBrokersNotice connectionId={connectionId} />}
       <TabPanel id="brokers" value={search.view}>
         {search.view === 'map' && <ReplicaMapView map={clusterMap} />}
         {search.view === 'balancer' && <BalancerView />}

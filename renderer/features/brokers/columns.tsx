@@ -1,8 +1,8 @@
 import type { Broker } from '#contract/brokers'
 import type { LocalNode } from '#contract/local-cluster'
+import { formatPercent } from '#contract/logic/format-number'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { Bytes, Count } from '../../domain/values/values.tsx'
-import { formatPercent } from '#contract/logic/format-number'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { brokerStatus } from './broker-state.ts'
@@ -106,8 +106,19 @@ export const brokerColumns = (nodes: readonly LocalNode[]): readonly Column<Brok
     id: 'free',
     header: 'Disk used',
     width: 150,
-isNumeric: true,
-sortBy: ({ diskUsableBytes, diskTotalBytes }) => diskUsableBytes === null || !diskTotalBytes ? null : 1 - diskUsableBytes / diskTotalBytes,
-cell: ({ diskUsableBytes, diskTotalBytes }) => diskUsableBytes === null || !diskTotalBytes ? <Bytes value={null} /> : <span className="row">{formatPercent(1 - diskUsableBytes / diskTotalBytes)}<span className="muted"><Bytes value={diskUsableBytes} /> free</span></span>,
-},
+    isNumeric: true,
+    sortBy: ({ diskUsableBytes, diskTotalBytes }) =>
+      diskUsableBytes === null || !diskTotalBytes ? null : 1 - diskUsableBytes / diskTotalBytes,
+    cell: ({ diskUsableBytes, diskTotalBytes }) =>
+      diskUsableBytes === null || !diskTotalBytes ? (
+        <Bytes value={null} />
+      ) : (
+        <span className="row">
+          {formatPercent(1 - diskUsableBytes / diskTotalBytes)}
+          <span className="muted">
+            <Bytes value={diskUsableBytes} /> free
+          </span>
+        </span>
+      ),
+  },
 ]

@@ -6,22 +6,28 @@ import {
 } from '../../domain/lists/use-palette-targets.ts'
 import { brokerQueries } from '../../domain/requests/queries.ts'
 import type { Feature, PaletteTarget } from '../../navigation/feature.ts'
-import { pageRoutes, routes } from '../../navigation/routes.ts'
+import { linkTo, pageRoutes, routes } from '../../navigation/routes.ts'
 import { BrokersPage } from './brokers-page.tsx'
-import { linkTo } from '../../navigation/routes.ts'
 
 /** The page that shows the brokers of the current cluster and their configuration. */
 export const brokersFeature: Feature = {
   pages: [{ route: pageRoutes.brokers, component: BrokersPage, title: () => 'Brokers', icon: <Server /> }],
   navItem: {
     label: 'Brokers',
-keywords: 'nodes replicas transactions quorum kraft',
+    keywords: 'nodes replicas transactions quorum kraft',
     icon: <Server />,
     order: 40,
     section: 'cluster',
     target: (connectionId) => routes.brokers(connectionId),
   },
-useCommands: ({ connectionId, openPage }) => [{ id: 'brokers.balance', title: 'Balance the brokers', keywords: 'rebalance balancer reassign drain replication factor', run: () => openPage(linkTo(pageRoutes.brokers, { connectionId }, { view: 'balancer' })) }],
+  useCommands: ({ connectionId, openPage }) => [
+    {
+      id: 'brokers.balance',
+      title: 'Balance the brokers',
+      keywords: 'rebalance balancer reassign drain replication factor',
+      run: () => openPage(linkTo(pageRoutes.brokers, { connectionId }, { view: 'balancer' })),
+    },
+  ],
   usePaletteTargets,
 }
 

@@ -1,7 +1,7 @@
 /** Explains why the state of the metadata quorum is not available. */
 import type { LocalNode } from '#contract/local-cluster'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 
 /**
  * Returns an error message, or null while the quorum is available. For the local cluster, the process states in `nodes`

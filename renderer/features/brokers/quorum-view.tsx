@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import type { FeatureLevel, Quorum, QuorumReplica } from '#contract/quorum'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -7,18 +8,16 @@ import { useLocalNodes } from '../../domain/local-cluster/use-local-nodes.ts'
 import { brokerQueries } from '../../domain/requests/queries.ts'
 import { Age } from '../../domain/values/age.tsx'
 import { Count, MissingValue } from '../../domain/values/values.tsx'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { ErrorState } from '../../ui/empty-state.tsx'
+import { Figure, Figures } from '../../ui/figure.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { PageScroll } from '../../ui/page.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
+import { Section } from '../../ui/section.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { quorumProblem } from './quorum-problem.ts'
-import { Notice } from '../../ui/notice.tsx'
-import { PlainTable } from '../../ui/plain-table.tsx'
-import { Figure } from '../../ui/figure.tsx'
-import { Figures } from '../../ui/figure.tsx'
-import { Section } from '../../ui/section.tsx'
 
 /**
  * The UI shows `Behind` if, at its last fetch, a replica had been lagging for longer than this.
@@ -67,7 +66,10 @@ export function QuorumView() {
             </Figure>
           </Figures>
           <Section title="Replicas of the metadata log">
-          <PlainTable label="Replicas of the metadata log" headers={['Node', 'Role', 'State', '#Log end', '#Lag', 'Last fetch', 'Last caught up']}>
+            <PlainTable
+              label="Replicas of the metadata log"
+              headers={['Node', 'Role', 'State', '#Log end', '#Lag', 'Last fetch', 'Last caught up']}
+            >
               {(data?.replicas ?? []).map((replica) => (
                 <ReplicaRow
                   key={`${replica.role}-${replica.nodeId}`}
@@ -75,13 +77,19 @@ export function QuorumView() {
                   isOutdated={problem !== null}
                 />
               ))}
-            </PlainTable></Section>
+            </PlainTable>
+          </Section>
           <Section title="Features">
-          <PlainTable className="quorum-table--features" label="Features" headers={['Feature', '#Level', '#Supported']}>
+            <PlainTable
+              className="quorum-table--features"
+              label="Features"
+              headers={['Feature', '#Level', '#Supported']}
+            >
               {(data?.features ?? []).map((feature) => (
                 <FeatureRow key={feature.name} feature={feature} />
               ))}
-            </PlainTable></Section>
+            </PlainTable>
+          </Section>
         </div>
       </PageScroll>
       {data !== undefined && (

@@ -2,6 +2,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { Ellipsis } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { ElectionResult } from '#contract/cluster-map'
+import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
@@ -12,11 +13,10 @@ import { useLocalCluster, useLocalClusterId } from '../../domain/local-cluster/l
 import { useNodeActions } from '../../domain/local-cluster/node-action-dialog.tsx'
 import { useRollingRestart } from '../../domain/local-cluster/rolling-restart.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
-import { StopCheckDialog } from './balancer/stop-check-dialog.tsx'
 import { Notice } from '../../ui/notice.tsx'
+import { StopCheckDialog } from './balancer/stop-check-dialog.tsx'
 
 /** Returns the menu of cluster actions. Also provides the menu entries for each broker. */
 export function useBrokerActions(): {

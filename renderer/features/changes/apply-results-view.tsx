@@ -1,7 +1,7 @@
 import { useState } from 'react'
+import { plural } from '#contract/logic/format-number'
 import { useUndo } from '../../domain/changes/use-undo.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ChangeLine } from './change-line.tsx'

@@ -30,7 +30,7 @@ export const configurationFeature: Feature = {
   pages: [{ route, component: ConfigurationPage, title: () => 'Config as code', icon: <FileCode /> }],
   navItem: {
     label: 'Config as code',
-keywords: 'yaml gitops strimzi',
+    keywords: 'yaml gitops strimzi',
     icon: <FileCode />,
     order: 65,
     section: 'cluster',

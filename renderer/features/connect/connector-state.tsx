@@ -1,7 +1,7 @@
 import type { Connector } from '#contract/connect'
 import { plural } from '#contract/logic/format-number'
-import { StateDot, type StateTone } from '../../ui/badge.tsx'
 import { findConnectorProblem } from '#contract/logic/health/workload-problems'
+import { StateDot, type StateTone } from '../../ui/badge.tsx'
 
 const TONES: Readonly<Record<string, StateTone>> = { RUNNING: 'good', FAILED: 'bad', RESTARTING: 'notice' }
 
@@ -18,8 +18,8 @@ export function ConnectorState({
   state,
   tasks = [],
 }: Pick<Connector, 'state'> & Partial<Pick<Connector, 'tasks'>>) {
-const problem = state === 'RUNNING' ? findConnectorProblem({ state, tasks }) : null
-if (problem !== null) return <StateDot {...problem} />
+  const problem = state === 'RUNNING' ? findConnectorProblem({ state, tasks }) : null
+  if (problem !== null) return <StateDot {...problem} />
   const failedCount = tasks.filter((task) => task.state === 'FAILED').length
   const label =
     failedCount > 0 ? `${failedCount} of ${plural(tasks.length, 'task')} failed` : capitalize(state)

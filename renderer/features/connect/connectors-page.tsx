@@ -2,16 +2,16 @@ import { useQuery } from '@tanstack/react-query'
 import { useMemo, useRef } from 'react'
 import type { Connector } from '#contract/connect'
 import { splitConnectUrls } from '#contract/connections'
+import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { Count, LagBadge, MissingValue, Rate } from '../../domain/values/values.tsx'
-import { plural } from '#contract/logic/format-number'
 import { PageLink, useOpenPage } from '../../navigation/navigation.tsx'
 import { useFilterText } from '../../navigation/use-filter-text.ts'
 import { StateDot } from '../../ui/badge.tsx'
-import { Button } from '../../ui/button.tsx'
+import { Button, NewButton } from '../../ui/button.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
@@ -25,7 +25,6 @@ import { ConnectorState, capitalize, shortClassName } from './connector-state.ts
 import { linkToMirror } from './mirror/mirror-links.ts'
 import { MirrorStrip } from './mirror/mirror-strip.tsx'
 import { useConnectorActions } from './use-connector-actions.tsx'
-import { NewButton } from '../../ui/button.tsx'
 
 const detailsOf = ({ failure, config }: Connector) =>
   failure?.cause ??
@@ -140,11 +139,11 @@ export function ConnectorsPage() {
         worker !== undefined && (
           <>
             <NewButton noun="mirror" onClick={() => openPage(linkToMirror(cluster))} />
-            <NewButton noun="connector"
-              
+            <NewButton
+              noun="connector"
               disabledReason={readOnlyReason}
               onClick={() => openPage(linkToConnect(cluster, 'create'))}
-             />
+            />
           </>
         )
       }

@@ -45,7 +45,8 @@ export function FailureBand({
             {subject} failed: {failure.cause}
           </h2>
           {record !== null && (
-            <PageLink className="nowrap"
+            <PageLink
+              className="nowrap"
               to={routes.topic(connectionId, record.topic, {
                 since: `offset ${record.offset}`,
                 parts: String(record.partition),

@@ -44,7 +44,7 @@ export const connectFeature: Feature = {
   ],
   navItem: {
     label: 'Connect',
-keywords: 'connectors cdc debezium mirrors',
+    keywords: 'connectors cdc debezium mirrors',
     icon: <Plug />,
     order: 51,
     section: 'processing',

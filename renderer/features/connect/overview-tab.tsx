@@ -3,15 +3,14 @@ import { GroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { Count, Rate, Timestamp } from '../../domain/values/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
+import { Figure, Figures } from '../../ui/figure.tsx'
 import { PageScroll } from '../../ui/page.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
+import { Section } from '../../ui/section.tsx'
 import { useConnectCluster } from './connect-cluster.ts'
 import { ConnectorState } from './connector-state.tsx'
 import { TraceButton } from './failure-band.tsx'
 import { ServerFindings } from './server-findings.tsx'
-import { PlainTable } from '../../ui/plain-table.tsx'
-import { Figure } from '../../ui/figure.tsx'
-import { Figures } from '../../ui/figure.tsx'
-import { Section } from '../../ui/section.tsx'
 
 const MAX_HISTORY_ROWS = 100
 
@@ -124,7 +123,10 @@ function TaskTable({ tasks }: Pick<Connector, 'tasks'>) {
           <tr key={id}>
             <td>{id}</td>
             <td>
-              <ConnectorState state={state} tasks={tasks.filter((task) => task.id === id && state === 'RUNNING')} />
+              <ConnectorState
+                state={state}
+                tasks={tasks.filter((task) => task.id === id && state === 'RUNNING')}
+              />
             </td>
             <td className="mono">{worker}</td>
             <td>
@@ -139,4 +141,3 @@ function TaskTable({ tasks }: Pick<Connector, 'tasks'>) {
     </PlainTable>
   )
 }
-

@@ -3,6 +3,7 @@ import { keepPreviousData, skipToken, useMutation, useQuery } from '@tanstack/re
 import { Play } from 'lucide-react'
 import { useEffect, useMemo } from 'react'
 import type { Copy, CopySpec } from '#contract/copy'
+import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
@@ -13,7 +14,6 @@ import { FileDrop } from '../../domain/copy/file-drop.tsx'
 import { useCopies } from '../../domain/copy/use-copies.ts'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { nowMs } from '../../lib/now.ts'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -58,8 +58,8 @@ interface DraftCopyProps {
 }
 
 function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
-  const { spec, planQuery, isOutdated } = usePlan(draft)
-  const plan = typeof spec === 'string' || planQuery.isError ? undefined : planQuery.data
+  const { spec, previewSpec, planQuery, isOutdated } = usePlan(draft)
+  const plan = typeof previewSpec === 'string' || planQuery.isError ? undefined : planQuery.data
   const { start, readOnlyReason } = useStart(draft, (copyId) => onChange({ copyId }))
   const upload = useFileUpload((path) => onChange({ sourceType: 'file', file: { type: 'file', path } }))
   useEffect(() => {
@@ -99,7 +99,7 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
       }
     >
       <FileDrop label="Drop the file to use it as the source" onDrop={upload.open} />
-      {upload.status !== null || typeof spec === 'string' ? (
+      {upload.status !== null || typeof previewSpec === 'string' ? (
         <EmptyState title="No preview yet">{upload.status ?? (typeof spec === 'string' && spec)}</EmptyState>
       ) : planQuery.isError ? (
         <ErrorState
@@ -112,7 +112,8 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
       ) : (
         <PlanPane
           plan={plan}
-          spec={spec}
+          spec={previewSpec}
+          missingText={typeof spec === 'string' ? spec : null}
           isOutdated={isOutdated}
           startProblem={start.isError ? errorMessage(start.error) : null}
         />
@@ -125,7 +126,15 @@ function usePlan(draft: CopyDraft) {
   const client = useClient()
   const { timeZone } = useSettings().settings
   const spec = useMemo(() => toSpec(draft, { timeZone, nowMs: nowMs() }), [draft, timeZone])
-  const [plannedSpec] = useDebouncedValue(spec, PLAN_DELAY_MS)
+  // The rules come before the target in the form, and need the fields. A preview of an export writes nothing either.
+  const previewSpec = useMemo(
+    () =>
+      typeof spec === 'string'
+        ? toSpec({ ...draft, targetType: 'file' }, { timeZone, nowMs: nowMs() })
+        : spec,
+    [spec, draft, timeZone],
+  )
+  const [plannedSpec] = useDebouncedValue(previewSpec, PLAN_DELAY_MS)
   const planQuery = useQuery({
     queryKey: ['copy', 'plan', useMaskingKey(), plannedSpec],
     queryFn:
@@ -135,7 +144,12 @@ function usePlan(draft: CopyDraft) {
     gcTime: 0,
     refetchOnWindowFocus: false,
   })
-  return { spec, planQuery, isOutdated: spec !== plannedSpec || planQuery.isPlaceholderData }
+  return {
+    spec,
+    previewSpec,
+    planQuery,
+    isOutdated: previewSpec !== plannedSpec || planQuery.isPlaceholderData,
+  }
 }
 
 function useStart(draft: CopyDraft, onStarted: (copyId: string) => void) {

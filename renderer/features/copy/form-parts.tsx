@@ -1,6 +1,7 @@
 /** The pieces that the sections of the form share. */
 import { useQuery } from '@tanstack/react-query'
 import type { CopyPlan } from '#contract/copy'
+import { isPlumbing } from '#contract/topics'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
@@ -45,7 +46,7 @@ export function TopicFields({
         label="Topic"
         value={topic}
         placeholder={placeholder}
-        suggestions={topics.flatMap(({ name, isInternal }) => (isInternal ? [] : name))}
+        suggestions={topics.flatMap((each) => (isPlumbing(each) ? [] : each.name))}
         onChange={(name) => onChange({ connectionId, topic: name })}
       />
     </div>

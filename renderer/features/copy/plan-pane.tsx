@@ -3,18 +3,17 @@ import { Check } from 'lucide-react'
 import { useState } from 'react'
 import type { CopyPlan, CopySpec } from '#contract/copy'
 import { describeLayout } from '#contract/logic/file-layout'
-import { cx } from '../../lib/cx.ts'
 import { formatBytes } from '#contract/logic/format-bytes'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { cx } from '../../lib/cx.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { Figure, Figures } from '../../ui/figure.tsx'
+import { Section } from '../../ui/section.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { PreviewTable } from './preview-table.tsx'
 import { Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
-import { Figure } from '../../ui/figure.tsx'
-import { Figures } from '../../ui/figure.tsx'
-import { Section } from '../../ui/section.tsx'
 
 const VIEWS = [
   { value: 'both', label: 'Before and after' },
@@ -25,11 +24,13 @@ interface PlanPaneProps {
   readonly plan: CopyPlan
   readonly spec: CopySpec
   readonly isOutdated: boolean
+  /** What the form still lacks, if the preview stands on a stand-in for the target. */
+  readonly missingText: string | null
   /** Why the start has failed, or null. */
   readonly startProblem: string | null
 }
 
-export function PlanPane({ plan, spec, isOutdated, startProblem }: PlanPaneProps) {
+export function PlanPane({ plan, spec, isOutdated, startProblem, missingText }: PlanPaneProps) {
   const [view, setView] = useState<'both' | 'after'>('both')
   const { sample, durationMs } = plan
   const about = plan.isExact ? '' : '≈ '
@@ -40,19 +41,27 @@ export function PlanPane({ plan, spec, isOutdated, startProblem }: PlanPaneProps
     <div className={cx(isOutdated && 'copy-outdated')} aria-busy={isOutdated}>
       <div className="copy-summary">
         <Figures>
-          <Figure label={`${plan.recordCount === 1 ? 'record' : 'records'}`}>{`${about}${formatInteger(plan.recordCount)}`}</Figure>
+          <Figure
+            label={plan.recordCount === 1 ? 'record' : 'records'}
+          >{`${about}${formatInteger(plan.recordCount)}`}</Figure>
           <Figure label="to write">{`${about}${formatBytes(plan.sizeBytes)}`}</Figure>
           {durationMs !== null && (
-            <Figure label={`${spec.speed.type === 'rate' ? `at $${formatInteger(spec.speed.recordsPerSecond)} rec/s` : 'as recorded'}`}>{`≈ ${formatDuration(Math.max(1, Math.round(durationMs / 1_000)) * 1_000)}`}</Figure>
+            <Figure
+              label={
+                spec.speed.type === 'rate'
+                  ? `at ${formatInteger(spec.speed.recordsPerSecond)} rec/s`
+                  : 'as recorded'
+              }
+            >{`≈ ${formatDuration(Math.max(1, Math.round(durationMs / 1_000)) * 1_000)}`}</Figure>
           )}
         </Figures>
-        <p className="secondary">{describeEffects(plan)}</p>
+        <p className="secondary">{missingText ?? describeEffects(plan)}</p>
         {layout !== null && (
           <p className="secondary">
             {[layout.format, layout.header, layout.parts].filter(Boolean).join('. ')}.
           </p>
         )}
-        <Notices problem={startProblem ?? plan.problem} warnings={plan.warnings} />
+        {missingText === null && <Notices problem={startProblem ?? plan.problem} warnings={plan.warnings} />}
       </div>
       <Section
         title="Preview"

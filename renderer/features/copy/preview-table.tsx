@@ -2,6 +2,7 @@
 import { Fragment } from 'react'
 import type { CopyPlan, SampleRecord } from '#contract/copy'
 import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
+import { KeyText } from '../../domain/records/payload-text.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 
@@ -25,10 +26,7 @@ export function PreviewTable({
     pairs.some(({ before, after }) => before.fields.get(name) !== after.fields.get(name))
   // Changed fields come first, so that each rule can be checked.
   const changedNames = names.filter(isChanged)
-  const fieldNames = [...new Set([...changedNames, ...names])].slice(
-    0,
-    MAX_FIELDS,
-  )
+  const fieldNames = [...new Set([...changedNames, ...names])].slice(0, MAX_FIELDS)
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard must be able to scroll the table.
     <div className="copy-scroll" tabIndex={0}>
@@ -53,7 +51,9 @@ export function PreviewTable({
           ))}
         </tbody>
       </PlainTable>
-{names.length > MAX_FIELDS && <p className="muted">Only the first {MAX_FIELDS} fields are shown. All are copied.</p>}
+      {names.length > MAX_FIELDS && (
+        <p className="muted">Only the first {MAX_FIELDS} fields are shown. All are copied.</p>
+      )}
     </div>
   )
 }
@@ -79,7 +79,7 @@ function Row({
       <td className="copy-count" title={cells.headers}>
         {cells.headers === other.headers ? cells.headerCount : <mark>{cells.headerCount}</mark>}
       </td>
-      <Cell text={cells.key} isChanged={cells.key !== other.key} />
+      <Cell text={cells.key} isKey isChanged={cells.key !== other.key} />
       {fieldNames.map((name) => (
         <Cell
           key={name}
@@ -95,11 +95,18 @@ function Row({
 function Cell({
   text,
   isChanged,
+  isKey,
 }: {
+  readonly isKey?: boolean
   readonly text: string | null | undefined
   readonly isChanged: boolean
 }) {
-  const content = text ?? <span className="muted">{text === null ? 'null' : isChanged ? 'removed' : ''}</span>
+  const content =
+    isKey && text ? (
+      <KeyText text={text} />
+    ) : (
+      (text ?? <span className="muted">{text === null ? 'null' : isChanged ? 'removed' : ''}</span>)
+    )
   return <td title={text ?? undefined}>{isChanged ? <mark>{content}</mark> : content}</td>
 }
 

@@ -3,20 +3,19 @@ import { Download } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import type { Copy, CopyProgress, CopySpec, SkippedRecord } from '#contract/copy'
 import { formatCsvText } from '#contract/logic/csv-text'
-import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger } from '#contract/logic/format-number'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { formatDateTime } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { saveFile } from '../../lib/save-file.ts'
 import { Button } from '../../ui/button.tsx'
 import { TimeSeriesChart } from '../../ui/charts/time-series-chart.tsx'
+import { Figure, Figures } from '../../ui/figure.tsx'
 import { Progress, RatioBar } from '../../ui/progress.tsx'
+import { Section } from '../../ui/section.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
-import { Figure } from '../../ui/figure.tsx'
-import { Figures } from '../../ui/figure.tsx'
-import { Section } from '../../ui/section.tsx'
 
 const MAX_SHOWN_PARTITIONS = 24
 const MAX_SAMPLES = 600
@@ -57,7 +56,9 @@ export function ProgressPane({
         <Figures>
           <Figure label="read">{`${Math.floor(100 * progress.fraction)} %`}</Figure>
           <Figure label={`${written === 1 ? 'record' : 'records'} written`}>{formatInteger(written)}</Figure>
-          {leftMs !== null && <Figure label="left">{formatDuration(Math.ceil(leftMs / 1_000) * 1_000)}</Figure>}
+          {leftMs !== null && (
+            <Figure label="left">{formatDuration(Math.ceil(leftMs / 1_000) * 1_000)}</Figure>
+          )}
         </Figures>
         <Progress ratio={progress.fraction} label="Read" />
         <p className="secondary" role="status">

@@ -2,16 +2,16 @@
 import { X } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { pathText } from '#contract/logic/filter/condition'
+import { formatPercent, plural } from '#contract/logic/format-number'
 import type { RuleDraft } from '../../domain/copy/copy-draft.ts'
 import { sampleFields } from '../../domain/record-filter/field-samples.ts'
 import { FilterField } from '../../domain/record-filter/filter-field.tsx'
-import { formatPercent, plural } from '#contract/logic/format-number'
 import { Button, IconButton } from '../../ui/button.tsx'
+import { Section } from '../../ui/section.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextArea, TextField } from '../../ui/text-field.tsx'
 import type { SectionProps } from './form-parts.tsx'
-import { Section } from '../../ui/section.tsx'
 
 const ACTIONS = [
   { value: 'mask', label: 'Mask, keeping the type' },

@@ -1,14 +1,14 @@
 import type { CopySpeed, TopicTarget } from '#contract/copy'
 import { MAX_SKIPPED_RECORDS } from '#contract/copy'
-import { ExportFields } from '../../domain/copy/export-fields.tsx'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { ExportFields } from '../../domain/copy/export-fields.tsx'
 import { Badge } from '../../ui/badge.tsx'
+import { Fold } from '../../ui/fold.tsx'
+import { Section } from '../../ui/section.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { Checkbox, NumberField, TextField } from '../../ui/text-field.tsx'
 import { type SectionProps, TopicFields } from './form-parts.tsx'
-import { Fold } from '../../ui/fold.tsx'
-import { Section } from '../../ui/section.tsx'
 
 const DEFAULT_RATE = 1_000
 
@@ -51,27 +51,30 @@ function TopicTargetFields({ draft, plan, onChange }: SectionProps) {
   return (
     <>
       <TopicFields value={target} placeholder="Existing or new" onChange={change} />
-      <div className="copy-pair">
-        <SelectField
-          label="Partition"
-          value={target.partitioning}
-          options={[
-            { value: 'auto', label: automaticLabel },
-            { value: 'same', label: 'Always the same' },
-            { value: 'key', label: 'Always by key' },
-          ]}
-          onChange={(partitioning) => change({ partitioning })}
-        />
-        <SelectField
-          label="Timestamp"
-          value={target.timestamps}
-          options={[
-            { value: 'keep', label: 'Keep the original' },
-            { value: 'now', label: 'The current time' },
-          ]}
-          onChange={(timestamps) => change({ timestamps })}
-        />
-      </div>
+      {/* The columns of a table decide these, in the source. */}
+      {(!plan?.file?.types?.length || target.partitioning !== 'auto' || target.timestamps !== 'keep') && (
+        <div className="copy-pair">
+          <SelectField
+            label="Partition"
+            value={target.partitioning}
+            options={[
+              { value: 'auto', label: automaticLabel },
+              { value: 'same', label: 'Always the same' },
+              { value: 'key', label: 'Always by key' },
+            ]}
+            onChange={(partitioning) => change({ partitioning })}
+          />
+          <SelectField
+            label="Timestamp"
+            value={target.timestamps}
+            options={[
+              { value: 'keep', label: 'Keep the original' },
+              { value: 'now', label: 'The current time' },
+            ]}
+            onChange={(timestamps) => change({ timestamps })}
+          />
+        </div>
+      )}
       <Fold title="Schemas, partitions and transactions" mustBeOpen={typeof plan?.problem === 'string'}>
         <div className="copy-pair">
           <SelectField

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
 import { fieldsOf } from '#broker/base/objects'
 import { UPLOAD_CHUNK_BYTES } from '#contract/copy'
+import { formatPercent } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { formatPercent } from '#contract/logic/format-number'
 
 export interface FileUpload {
   /** The progress or the error, or null. */

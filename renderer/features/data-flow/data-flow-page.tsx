@@ -1,16 +1,17 @@
 import { useMutation } from '@tanstack/react-query'
 import { useMemo, useRef } from 'react'
+import { plural } from '#contract/logic/format-number'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Button } from '../../ui/button.tsx'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { Page } from '../../ui/page.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Skeleton, useDelayedFlag } from '../../ui/skeleton.tsx'
@@ -25,7 +26,6 @@ import { NodeDetails } from './node-details.tsx'
 import { findNodePage } from './node-kinds.ts'
 import { TracePanel } from './trace-panel.tsx'
 import { type FlowView, useFlowView } from './use-flow-view.ts'
-import { Notice } from '../../ui/notice.tsx'
 
 const VIEWS = [
   { value: 'map', label: 'Map' },
@@ -159,13 +159,7 @@ function Notices({ view: { query, params, drawn } }: { readonly view: FlowView }
     omitted.length > 0 &&
       `The map leaves out ${omitted.join(' and ')}. Find a node to see what surrounds it, or use the table.`,
   ].filter(Boolean)
-  return (
-    texts.length > 0 && (
-      <Notice role="status">
-        {texts.join(' ')}
-      </Notice>
-    )
-  )
+  return texts.length > 0 && <Notice role="status">{texts.join(' ')}</Notice>
 }
 
 function NoNodes({ view, hasNodes }: { readonly view: FlowView; readonly hasNodes: boolean }) {

@@ -11,7 +11,7 @@ export const dataFlowFeature: Feature = {
   pages: [{ route, component: DataFlowPage, title: () => 'Data flow', icon: <Waypoints /> }],
   navItem: {
     label: 'Data flow',
-keywords: 'trace lineage map topology',
+    keywords: 'trace lineage map topology',
     icon: <Waypoints />,
     order: 15,
     target: (connectionId) => linkTo(route, { connectionId }),

@@ -1,10 +1,10 @@
 import { memo } from 'react'
-import { ageText } from '../../domain/groups/lag-age-text.ts'
 import { formatRateNumber } from '#contract/logic/format-bytes'
 import { formatCompact } from '#contract/logic/format-number'
+import { ageText } from '../../domain/groups/lag-age-text.ts'
+import { GraphArrow } from '../../ui/graph.tsx'
 import type { PlacedEdge, PlacedGraph } from './map-geometry.ts'
 import type { TraceMarks } from './trace-steps.ts'
-import { GraphArrow } from '../../ui/graph.tsx'
 
 /** From these rates on, an edge is drawn wider. */
 const MEDIUM_RATE = 100
@@ -62,7 +62,10 @@ function isGrowing({ edge, target }: PlacedEdge): boolean {
 function labelOf(placed: PlacedEdge, maxLength: number): string {
   const { recordsPerSec, lagRecords } = placed.edge
   const text = [
-    placed.isBackward && 'cycle',
+    placed.isBackward &&
+      ([placed.edge.from, placed.edge.to].some((id) => id.endsWith('-repartition'))
+        ? 'repartition'
+        : 'cycle'),
     recordsPerSec !== null && `${formatRateNumber(recordsPerSec)}/s`,
     lagRecords !== null && `lag ${formatCompact(lagRecords)}`,
   ]

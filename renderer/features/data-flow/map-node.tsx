@@ -1,9 +1,9 @@
 import { memo } from 'react'
 import { StateDot } from '../../ui/badge.tsx'
+import { GraphNode } from '../../ui/graph.tsx'
 import type { PlacedNode } from './map-geometry.ts'
 import { NODE_KINDS } from './node-kinds.ts'
 import type { NodeMark } from './trace-steps.ts'
-import { GraphNode } from '../../ui/graph.tsx'
 
 interface MapNodeProps {
   readonly placed: PlacedNode

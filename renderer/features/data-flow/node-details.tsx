@@ -1,23 +1,22 @@
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useMemo } from 'react'
+import { formatRateNumber } from '#contract/logic/format-bytes'
+import { formatInteger } from '#contract/logic/format-number'
+import { capitalize } from '#contract/logic/health/forecast-text'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { ageText } from '../../domain/groups/lag-age-text.ts'
-import { capitalize } from '#contract/logic/health/forecast-text'
 import { historyQueries } from '../../domain/requests/queries.ts'
-import { formatRateNumber } from '#contract/logic/format-bytes'
-import { formatInteger } from '#contract/logic/format-number'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { TimeSeriesChart } from '../../ui/charts/time-series-chart.tsx'
+import { Figure, Figures } from '../../ui/figure.tsx'
 import { Properties } from '../../ui/page.tsx'
-import { createWalker, type FlowGraph, type GraphNode, sumKnown } from './flow-graph.ts'
+import { createWalker, type FlowGraph, type GraphNode, keepNodes, sumKnown } from './flow-graph.ts'
 import { findNodePage, NODE_KINDS } from './node-kinds.ts'
-import { Figure } from '../../ui/figure.tsx'
-import { Figures } from '../../ui/figure.tsx'
 
 const MAX_LISTED_NEIGHBOURS = 8
 const CHART = { partition: null, spanMs: 30 * 60_000, pointCount: 90 }
@@ -62,7 +61,11 @@ export function NodeDetails({
       incoming: inEdges,
       writers: inEdges.flatMap(({ from }) => nodeById.get(from) ?? []),
       readers: readerIds.flatMap((to) => nodeById.get(to) ?? []),
-      isInCycle: createWalker(graph, 'downstream')(readerIds).has(id),
+      // A repartition topic leads back to its query, but no record passes twice.
+      isInCycle: createWalker(
+        keepNodes(graph, ({ isInternal }) => !isInternal),
+        'downstream',
+      )(readerIds).has(id),
     }
   }, [graph, id])
   const rate =
@@ -102,10 +105,14 @@ export function NodeDetails({
       </header>
       <div className="flow-details-body" tabIndex={0} role="group" aria-label="Facts">
         <Figures>
-          {group?.lagAge && group.lagAge.seconds > 0 && <Figure label="delay">{ageText(group.lagAge)}</Figure>}
+          {group?.lagAge && group.lagAge.seconds > 0 && (
+            <Figure label="delay">{ageText(group.lagAge)}</Figure>
+          )}
           {lag !== null && <Figure label="lag">{formatInteger(lag)}</Figure>}
           {rate !== null && (
-            <Figure label={kind === 'topic' ? 'rec/s written' : 'rec/s read'}>{formatRateNumber(rate)}</Figure>
+            <Figure label={kind === 'topic' ? 'rec/s written' : 'rec/s read'}>
+              {formatRateNumber(rate)}
+            </Figure>
           )}
         </Figures>
         {problem && (

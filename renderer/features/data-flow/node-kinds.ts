@@ -1,6 +1,7 @@
 /** The words, the icon and the page of each kind of node. */
 import { Boxes, CircleHelp, LogIn, type LucideIcon, Plug, Rows3, Users, Workflow } from 'lucide-react'
 import type { FlowNode, FlowNodeKind } from '#contract/flow'
+import { getDestinationLink } from '../../domain/health/destination-link.ts'
 import { routes, type Target } from '../../navigation/routes.ts'
 
 export const NODE_KINDS: Readonly<
@@ -24,7 +25,8 @@ export function findNodePage(
   const { kind, name, connectUrl } = node
   if (kind === 'topic')
     return node.isMissing ? null : { noun: 'topic', target: routes.topic(connectionId, name) }
-  if (kind === 'query') return { noun: 'query', target: routes.streamQuery(connectionId, name) }
+  if (node.workload)
+    return { noun: node.workload.page, target: getDestinationLink(node.workload, connectionId).target }
   if (kind === 'group' || kind === 'application')
     return { noun: 'group', target: routes.group(connectionId, name) }
   if (kind !== 'source' && kind !== 'sink') return null

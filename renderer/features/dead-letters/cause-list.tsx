@@ -27,9 +27,13 @@ export function CauseList({ causes, value, onChange }: CauseListProps) {
             title={cause ?? undefined}
             onClick={() => onChange(id)}
           >
-            <b className="truncate">{shortenCause(cause)}</b>
+            <b>{shortenCause(cause)}</b>
             <span>{formatInteger(letters.length)}</span>
-            {message !== null && <small className="truncate">{message}</small>}
+            {message !== null && (
+              <small className="cause-message" title={message}>
+                {message}
+              </small>
+            )}
             <small className="truncate">
               from{' '}
               {originalTopic === null ? 'an unknown topic' : <span className="mono">{originalTopic}</span>}

@@ -1,5 +1,5 @@
 import type { DeadLetter } from '#contract/recovery'
-import { PayloadText } from '../../domain/records/payload-text.tsx'
+import { KeyText, PayloadText } from '../../domain/records/payload-text.tsx'
 import { OffsetText, Timestamp } from '../../domain/values/values.tsx'
 import { Badge } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
@@ -29,35 +29,34 @@ export const LETTER_COLUMNS: readonly Column<DeadLetter>[] = [
     cell: (row) => <Timestamp ms={row.timestampMs} />,
     sortBy: (row) => Number(row.timestampMs),
   },
-  {
-    id: 'sent',
-    header: 'State',
-    width: 92,
-    cell: ({ sent }) =>
-      sent === null ? (
-        <span className="muted">waiting</span>
-      ) : (
-        <Badge tone="good" title={`To ${sent.topic}, ${new Date(sent.atMs).toLocaleString()}`}>
-          sent back
-        </Badge>
-      ),
-    sortBy: ({ sent }) => sent?.atMs ?? 0,
-  },
+
   {
     id: 'key',
     header: 'Key',
-    width: 100,
-    cell: ({ key }) => <PayloadText {...key} isInline />,
+    width: 120,
+    cell: ({ key }) =>
+      (key.kind === 'text' || key.kind === 'json') && !key.isTruncated ? (
+        <KeyText text={key.text} />
+      ) : (
+        <PayloadText {...key} isInline />
+      ),
     sortBy: ({ key }) => key.text,
   },
   {
     id: 'message',
     header: 'Error',
-    width: 160,
+    width: 260,
     isFlexible: true,
-    cell: ({ message }) => (
-      <span className="truncate" title={message ?? undefined}>
-        {message}
+    cell: ({ message, sent }) => (
+      <span className="row">
+        {sent !== null && (
+          <Badge tone="good" title={`To ${sent.topic}, ${new Date(sent.atMs).toLocaleString()}`}>
+            sent back
+          </Badge>
+        )}
+        <span className="truncate" title={message ?? undefined}>
+          {message}
+        </span>
       </span>
     ),
     sortBy: ({ message }) => message,

@@ -1,11 +1,11 @@
 import { RefreshCw, Undo2 } from 'lucide-react'
 import { useState } from 'react'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import type { DeadLetter } from '#contract/recovery'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { PageLink, useCurrentPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
@@ -37,6 +37,7 @@ function DeadLetters({ topic }: { readonly topic: string }) {
   const { query, letters, causes, formats, headerNames } = state
   const { readOnlyReason } = useGuardedAction()
   const inspector = useInspector()
+  const [sentCount, setSentCount] = useState(0)
   const [causeId, setCauseId] = useState<string | null>(null)
   const [selected, setSelected] = useState(NO_KEYS)
   const [active, setActive] = useState<DeadLetter | null>(null)
@@ -83,6 +84,11 @@ function DeadLetters({ topic }: { readonly topic: string }) {
         </>
       }
     >
+      {sentCount > 0 && (
+        <Notice tone="good" role="status" onDismiss={() => setSentCount(0)}>
+          <span className="fill">Sent back {plural(sentCount, 'record')}.</span>
+        </Notice>
+      )}
       <Notices state={state} onNameHeaders={() => setNamingHeaders(true)} />
       {query.isError && query.data === undefined ? (
         <LoadFailure what="The dead letters" error={query.error} onRetry={() => void query.refetch()} />
@@ -130,7 +136,8 @@ function DeadLetters({ topic }: { readonly topic: string }) {
           {...request}
           topic={topic}
           headerNames={headerNames}
-          onSent={() => {
+          onSent={(count) => {
+            setSentCount(count)
             setSelected(NO_KEYS)
             void query.refetch()
           }}

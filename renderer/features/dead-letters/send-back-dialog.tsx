@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { groupBy } from '#contract/logic/group-by'
 import type { PayloadInput } from '#contract/producing'
 import { type DeadLetter, type DeadLetterHeaders, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
@@ -6,7 +7,8 @@ import { TopicName } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { PageLink } from '../../navigation/navigation.tsx'
+import { routes } from '../../navigation/routes.ts'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
@@ -26,13 +28,13 @@ export interface SendBackRequest {
 interface SendBackDialogProps extends SendBackRequest {
   readonly topic: string
   readonly headerNames: DeadLetterHeaders | null
-  readonly onSent: () => void
+  readonly onSent: (sentCount: number) => void
   readonly onClose: () => void
 }
 
 export function SendBackDialog(props: SendBackDialogProps) {
   const { topic, letters, edit, onClose } = props
-  const { guard } = useConnection()
+  const { guard, id: connectionId } = useConnection()
   const [otherTopic, setOtherTopic] = useState('')
   const [text, setText] = useState(edit?.text ?? '')
   const [keepsTimestamps, setKeepsTimestamps] = useState(true)
@@ -95,6 +97,15 @@ export function SendBackDialog(props: SendBackDialogProps) {
         Every group that reads the target gets the records again. The dead letter headers are removed. The
         records also stay in {topic}.
       </p>
+      {[...new Set(letters.flatMap(({ connector }) => connector ?? []))].map((connector) => (
+        <p key={connector}>
+          To repeat them only for the sink, stop <span className="mono">{connector}</span> and{' '}
+          <PageLink to={routes.connector(connectionId, connector, { tab: 'offsets' })}>
+            rewind its offsets
+          </PageLink>
+          . It then also repeats the records after them.
+        </p>
+      ))}
       {againCount > 0 && (
         <p role="note">
           <b>{plural(againCount, 'record was', 'records were')} sent back before.</b>
@@ -133,7 +144,7 @@ interface Choices {
 }
 
 /** Sends the records oldest first, in calls of limited size. Stopping takes effect between two calls. */
-function useSendBack({ topic, letters, headerNames, onSent }: SendBackDialogProps) {
+function useSendBack({ topic, letters, headerNames, onSent, onClose }: SendBackDialogProps) {
   const client = useClient()
   const connectionId = useConnectionId()
   const [run, setRun] = useState<Run | null>(null)
@@ -177,7 +188,8 @@ function useSendBack({ topic, letters, headerNames, onSent }: SendBackDialogProp
       problems.unshift(errorMessage(error))
     }
     setRun({ isRunning: false, sentCount, problems })
-    if (sentCount > 0) onSent()
+    if (sentCount > 0) onSent(sentCount)
+    if (sentCount === letters.length && problems.length === 0) onClose()
   }
   return { run, start, stop: () => void (isStopped.current = true) }
 }

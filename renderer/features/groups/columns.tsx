@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
 import type { GroupStats } from '#contract/history'
+import { formatRate } from '#contract/logic/format-bytes'
+import { formatInteger } from '#contract/logic/format-number'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 import { LagAge } from '../../domain/groups/lag-age.tsx'
 import { CatchUpTime } from '../../domain/health/catch-up-time.tsx'
 import { GroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { Count, LagBadge, MissingValue } from '../../domain/values/values.tsx'
-import { formatRate } from '#contract/logic/format-bytes'
-import { formatInteger } from '#contract/logic/format-number'
 import { StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
@@ -24,7 +24,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     isFlexible: true,
     isAlwaysVisible: true,
     sortBy: ({ group }) => group.groupId,
-    cell: ({ group }) => <GroupLink groupId={group.groupId} />,
+    cell: ({ group }) => <GroupLink groupId={group.groupId} ownerLabel={group.owner?.label} />,
   },
   {
     id: 'lag',

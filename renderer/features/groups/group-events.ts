@@ -4,9 +4,9 @@
  */
 import type { ActivityEntry } from '#contract/activity'
 import type { MemberSpan } from '#contract/history'
-import { clientsText } from '../../domain/groups/member-segments.ts'
 import { formatDuration } from '#contract/logic/format-duration'
 import { plural } from '#contract/logic/format-number'
+import { clientsText } from '../../domain/groups/member-segments.ts'
 
 export interface GroupEvent {
   readonly key: string

@@ -1,7 +1,7 @@
 /** UI text for consumer groups and share groups. */
 import type { GroupDetail, GroupListing, GroupMember } from '#contract/groups'
-import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 import { plural } from '#contract/logic/format-number'
+import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 
 const KIND_LABELS: Readonly<Record<GroupListing['kind'], string>> = {
   classic: 'Classic',

@@ -1,8 +1,8 @@
 import type { GroupListing } from '#contract/groups'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { groupCountText } from '../../domain/groups/missing-groups-text.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Age } from '../../domain/values/age.tsx'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { StatusBarText } from '../../ui/slots.tsx'
 
 export interface GroupsStatusBarTextProps {

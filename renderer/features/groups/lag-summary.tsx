@@ -1,12 +1,12 @@
 import type { GroupDetail } from '#contract/groups'
 import type { GroupHistoryPoint, GroupStats, LagAge } from '#contract/history'
-import { ageText } from '../../domain/groups/lag-age-text.ts'
 import { formatRate } from '#contract/logic/format-bytes'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { ageText } from '../../domain/groups/lag-age-text.ts'
+import { Figure } from '../../ui/figure.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { countPartitionsWithUnknownLag, trendText } from './lag-trend.ts'
 import { WhatIfButton } from './what-if-button.tsx'
-import { Figure } from '../../ui/figure.tsx'
 
 export interface LagSummaryProps {
   readonly detail: GroupDetail | undefined
@@ -34,14 +34,17 @@ export function LagSummary({ detail, stats, age, points }: LagSummaryProps) {
   return (
     <section className="answer" aria-label="Lag">
       {displayedAge !== null && (
-        <Figure label="delay" title="Age of the oldest unread record in all partitions, estimated from the sampled offsets"
+        <Figure
+          label="delay"
+          title="Age of the oldest unread record in all partitions, estimated from the sampled offsets"
         >
-          {ageText(displayedAge)}</Figure>
+          {ageText(displayedAge)}
+        </Figure>
       )}
       <Figure label={`${lagRecords === 1 ? 'record' : 'records'}${kind === 'share' ? ' unprocessed' : ''}`}>
-          {unknownCount > 0 && '≥ '}
-          {lagRecords === null ? '–' : formatInteger(lagRecords)}
-        </Figure>
+        {unknownCount > 0 && '≥ '}
+        {lagRecords === null ? '–' : formatInteger(lagRecords)}
+      </Figure>
       <div className="answer-facts">
         <p>
           {unknownCount > 0 ? (

@@ -7,6 +7,7 @@ import { PageLink } from '../../navigation/navigation.tsx'
 import { routes, type Target } from '../../navigation/routes.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Properties } from '../../ui/page.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
 import { Inspector } from '../../ui/slots.tsx'
 import {
   assignMemberNames,
@@ -18,7 +19,6 @@ import {
 } from './group-text.ts'
 import { MemberName } from './member-name.tsx'
 import { ownersOf, totalLag } from './partition-rows.ts'
-import { PlainTable } from '../../ui/plain-table.tsx'
 
 export type GroupSelection =
   | { readonly kind: 'member'; readonly memberId: string }

@@ -1,14 +1,14 @@
 import { useState } from 'react'
 import type { GroupDetail } from '#contract/groups'
 import type { GroupHistoryPoint, GroupStats } from '#contract/history'
-import { highestReadRate } from '../../domain/groups/highest-read-rate.ts'
-import { formatRoundedSeconds } from '../../domain/groups/lag-age-text.ts'
 import { formatRate } from '#contract/logic/format-bytes'
 import { plural } from '#contract/logic/format-number'
+import { highestReadRate } from '../../domain/groups/highest-read-rate.ts'
+import { formatRoundedSeconds } from '../../domain/groups/lag-age-text.ts'
+import { PlainTable } from '../../ui/plain-table.tsx'
 import { PopoverButton } from '../../ui/popover-button.tsx'
 import { NumberField } from '../../ui/text-field.tsx'
 import { type CatchUpInput, secondsToCatchUp } from './what-if.ts'
-import { PlainTable } from '../../ui/plain-table.tsx'
 
 export interface WhatIfButtonProps {
   readonly detail: GroupDetail

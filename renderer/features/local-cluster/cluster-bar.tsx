@@ -6,12 +6,11 @@ import { useLocalClusterId, useLocalClusters } from '../../domain/local-cluster/
 import { useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { linkTo } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
-import { Button } from '../../ui/button.tsx'
+import { Button, NewButton } from '../../ui/button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { ClusterDialog } from './cluster-dialog.tsx'
 import { experimentsRoute } from './experiments/route.ts'
 import { clusterStatusBadge } from './node-status.ts'
-import { NewButton } from '../../ui/button.tsx'
 
 const SearchParams = z.object({ dialog: z.literal('create').optional().catch(undefined) })
 
@@ -43,13 +42,12 @@ export function ClusterBar() {
           }))}
         />
       )}
-      <NewButton noun="cluster"
+      <NewButton
+        noun="cluster"
         isSmall
-        
-        
         disabledReason={isFull ? `Loupe runs at most ${MAX_LOCAL_CLUSTERS} local clusters.` : null}
         onClick={() => setParams({ dialog: 'create' })}
-       />
+      />
       <span className="fill" />
       <Button
         isSmall

@@ -3,11 +3,11 @@ import { Settings } from '#contract/settings'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Switch, TextField } from '../../ui/text-field.tsx'
 import { LOOPBACK_HOST } from './compose-snippet.ts'
 import { useClusterActions } from './queries.ts'
-import { Notice } from '../../ui/notice.tsx'
 
 /** The address of Docker's default bridge on Linux. */
 const DOCKER_BRIDGE_HOST = '172.17.0.1'

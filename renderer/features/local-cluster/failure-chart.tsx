@@ -1,9 +1,9 @@
 import type { CSSProperties } from 'react'
 import type { Traffic } from '#contract/local-cluster'
-import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
-import { cx } from '../../lib/cx.ts'
 import { formatDuration } from '#contract/logic/format-duration'
 import { plural } from '#contract/logic/format-number'
+import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
+import { cx } from '../../lib/cx.ts'
 import { buildChartRows, type ChartRow, SEVERAL_LEADERS } from './chart-rows.ts'
 import type { Failure, LaneSpan } from './failure.ts'
 import { RecordRateChart } from './record-rate-chart.tsx'
@@ -152,7 +152,6 @@ function LaneRow({ row, axisFractionOf, laneHeight, isTallest }: LaneRowProps) {
         <svg width="100%" height={row.lanes.length * laneHeight}>
           {row.lanes.map((spans, index) => (
             // The order of the lanes is fixed.
-            // biome-ignore lint/suspicious/noArrayIndexKey: a lane has no other key
             <LaneShape
               key={index}
               spans={spans}

@@ -77,7 +77,7 @@ function effectText(effects: readonly BrokerFailureEffect[], unreplicatedCount: 
     (left, right) =>
       right.leaderlessCount - left.leaderlessCount || right.underMinIsrCount - left.underMinIsrCount,
   )
-  if (worstEffect === undefined) return 'No broker is running'
+  if (worstEffect === undefined) return 'No broker serves clients yet'
   const { brokerId, leaderlessCount, underMinIsrCount, minInSyncReplicas } = worstEffect
   const isEveryBrokerCritical =
     effects.length > 1 && effects.every((effect) => effect.leaderlessCount + effect.underMinIsrCount > 0)

@@ -31,7 +31,7 @@ export const localClusterFeature: Feature = {
   ],
   navItem: {
     label: 'Local clusters',
-keywords: 'snapshots backup restore tiered storage',
+    keywords: 'snapshots backup restore tiered storage',
     icon: <Boxes />,
     order: 80,
     target: () => routes.localCluster(),

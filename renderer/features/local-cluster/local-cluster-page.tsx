@@ -1,7 +1,9 @@
-import { Ellipsis, Play, Plug } from 'lucide-react'
+import { Code, Ellipsis, Play } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { ClusterEvent } from '#contract/cluster-map'
 import { type LocalClusterStatus, MAX_LOCAL_BROKERS } from '#contract/local-cluster'
+import { formatBytes, formatRate } from '#contract/logic/format-bytes'
+import { plural } from '#contract/logic/format-number'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { PREFERRED_ELECTION_CONFIRMATION } from '../../domain/cluster/elect-preferred.tsx'
@@ -12,8 +14,6 @@ import { useNodeActions } from '../../domain/local-cluster/node-action-dialog.ts
 import { nodesByRole } from '../../domain/local-cluster/node-name.ts'
 import { useRollingRestart } from '../../domain/local-cluster/rolling-restart.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { formatBytes, formatRate } from '#contract/logic/format-bytes'
-import { plural } from '#contract/logic/format-number'
 import { formatDateTime } from '../../lib/format-time.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
@@ -45,6 +45,7 @@ import { SnapshotList } from './snapshot-list.tsx'
 import { useLatestFailure } from './use-latest-failure.ts'
 import './local-cluster.css'
 import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
+import { IdleBrokersNotice } from '../../domain/cluster/idle-brokers-notice.tsx'
 import { Notice } from '../../ui/notice.tsx'
 
 type BottomTab = 'events' | 'log' | 'all' | 'snapshots'
@@ -134,6 +135,7 @@ function ClusterPage() {
       )}
       {status !== undefined && <SnapshotJobStrip status={status} />}
       <ClusterBanners status={status} />
+      {status?.state === 'running' && <IdleBrokersNotice connectionId={connectionId} />}
       {status !== undefined && <RackStrip status={status} onEdit={() => setDialog('racks')} />}
       {status !== undefined && nodes.length === 0 ? (
         <EmptyState title="The local cluster is stopped">
@@ -251,11 +253,11 @@ function ClusterButtons(props: ClusterButtonsProps) {
       <SecuritySwitch onSecured={() => onOpen('connect')} />
       <DemoSwitch status={status} actions={actions} />
       <Button
-        icon={<Plug size={14} />}
+        icon={<Code size={14} />}
         onClick={() => onOpen('connect')}
         disabledReason={hasNoAddress(status) ? 'The cluster is stopped and has no address.' : null}
       >
-        Connect
+        Client settings
       </Button>
       {startAction !== null && (
         <Button

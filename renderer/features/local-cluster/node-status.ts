@@ -1,8 +1,8 @@
 import type { LocalClusterStatus, LocalNode, NodeState } from '#contract/local-cluster'
-import { isServing, nodeName, nodesByRole } from '../../domain/local-cluster/node-name.ts'
 import { plural } from '#contract/logic/format-number'
-import type { StateTone } from '../../ui/badge.tsx'
 import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
+import { isServing, nodeName, nodesByRole } from '../../domain/local-cluster/node-name.ts'
+import type { StateTone } from '../../ui/badge.tsx'
 
 interface StatusBadge {
   readonly tone: StateTone

@@ -1,18 +1,18 @@
 import { Ellipsis } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { LocalNode, NodeAction } from '#contract/local-cluster'
+import { formatDuration } from '#contract/logic/format-duration'
+import { formatInteger, formatPercent } from '#contract/logic/format-number'
 import { NodeChip } from '../../domain/local-cluster/node-chip.tsx'
 import { nodeName } from '../../domain/local-cluster/node-name.ts'
 import { Age } from '../../domain/values/age.tsx'
 import { Bytes, Count, MissingValue, Rate } from '../../domain/values/values.tsx'
 import { copyText } from '../../lib/clipboard.ts'
-import { formatDuration } from '#contract/logic/format-duration'
-import { formatInteger, formatPercent } from '#contract/logic/format-number'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
-import { nodeStatusBadge } from './node-status.ts'
 import { PlainTable } from '../../ui/plain-table.tsx'
+import { nodeStatusBadge } from './node-status.ts'
 
 export interface NodeTableProps {
   readonly nodes: readonly LocalNode[]

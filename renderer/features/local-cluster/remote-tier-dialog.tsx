@@ -84,7 +84,8 @@ export function RemoteTierDialog({ status, onClose }: RemoteTierDialogProps) {
         />
       </div>
       <p className="secondary">
-        Tiered topics move their older segments here.{' '}
+        Tiered topics move their older segments here. To tier a topic, choose Tiered storage when you create
+        it, or set its config remote.storage.enable to true.{' '}
         {draft.type === 'default'
           ? 'Snapshots contain them.'
           : 'Snapshots do not contain them, and they stay when you delete the cluster.'}

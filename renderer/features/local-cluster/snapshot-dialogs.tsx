@@ -5,9 +5,9 @@ import {
   type LocalClusterStatus,
   MAX_LOCAL_NAME_CHARACTERS,
 } from '#contract/local-cluster'
+import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 

@@ -6,8 +6,8 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { Button } from '../../ui/button.tsx'
-import { Progress } from '../../ui/progress.tsx'
 import { Notice } from '../../ui/notice.tsx'
+import { Progress } from '../../ui/progress.tsx'
 
 /** Returns the latest job that copies a snapshot or the remote tier of the cluster, until the user dismisses it. */
 export function useSnapshotJob(status: LocalClusterStatus): Job | undefined {
@@ -32,7 +32,8 @@ export function SnapshotJobStrip({ status }: { readonly status: LocalClusterStat
   const hasFailed = job.state === 'failed'
   const { done = 0, total = null } = job.progress ?? {}
   return (
-    <Notice tone={hasFailed ? 'bad' : job.state === 'done' ? 'good' : 'neutral'}
+    <Notice
+      tone={hasFailed ? 'bad' : job.state === 'done' ? 'good' : 'neutral'}
       role={hasFailed ? 'alert' : 'status'}
     >
       <strong className="truncate">{job.title}</strong>

@@ -1,18 +1,18 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { ClusterSnapshot, LocalClusterStatus } from '#contract/local-cluster'
+import { formatBytes } from '#contract/logic/format-bytes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
-import { formatBytes } from '#contract/logic/format-bytes'
 import { formatDateTime } from '../../lib/format-time.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
 import { DeleteSnapshotDialog, RestoreSnapshotDialog } from './snapshot-dialogs.tsx'
 import { useSnapshotJob } from './snapshot-job-strip.tsx'
-import { PlainTable } from '../../ui/plain-table.tsx'
 
 /** The snapshots of a cluster, newest first. */
 export function SnapshotList({

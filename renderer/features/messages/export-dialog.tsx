@@ -1,6 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { type Copy, MAX_SKIPPED_RECORDS } from '#contract/copy'
+import { formatInteger } from '#contract/logic/format-number'
 import type { ScanInput } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
 import {
@@ -12,7 +13,6 @@ import {
 } from '../../domain/copy/export-fields.tsx'
 import { isFinished, useCopies } from '../../domain/copy/use-copies.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { formatInteger } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Progress } from '../../ui/progress.tsx'

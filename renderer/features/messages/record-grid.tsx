@@ -4,11 +4,11 @@
  */
 import { ArrowUp } from 'lucide-react'
 import { type KeyboardEvent, type Ref, useCallback, useEffect, useMemo, useRef } from 'react'
+import { plural } from '#contract/logic/format-number'
 import type { RecordPreview } from '#contract/messages'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { cx } from '../../lib/cx.ts'
-import { plural } from '#contract/logic/format-number'
 import { zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'

@@ -3,14 +3,14 @@
  * would look complete.
  */
 import { useState } from 'react'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { errorMessage, useIsOutageError } from '../../domain/requests/describe-error.tsx'
 import { formatPartitions } from '../../domain/topics/partition-picker-text.ts'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { failedPartitions, getSkippedPartitions, type ScanModel } from './scan/scan-model.ts'
 import { failedPartitionsText, skippedBatchesText } from './scan/scan-text.ts'
 import type { Scan } from './scan/use-scan.ts'
-import { Notice } from '../../ui/notice.tsx'
 
 export interface ScanNotesProps {
   readonly scan: Scan

@@ -1,8 +1,9 @@
 /** Labels for the two search options: the newest records only, or the whole range with its estimated cost. */
-import type { SearchTexts } from '../../domain/record-filter/suggestion-list.tsx'
+
 import { formatBytes } from '#contract/logic/format-bytes'
 import { formatDuration } from '#contract/logic/format-duration'
 import { plural } from '#contract/logic/format-number'
+import type { SearchTexts } from '../../domain/record-filter/suggestion-list.tsx'
 
 /** The estimated cost of searching the whole range. Unknown values are null. */
 export interface SearchCost {

@@ -4,15 +4,15 @@ import { useQuery } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import { compileFieldPredicate } from '#contract/logic/field-path'
 import { alternativesOf, type Condition, pathText } from '#contract/logic/filter/condition'
+import { plural } from '#contract/logic/format-number'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { findNearestField, sampleFields } from '../../domain/record-filter/field-samples.ts'
-import { plural } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { SEARCH_READ_LIMIT } from './scan/scan-request.ts'
 import type { Scan } from './scan/use-scan.ts'
-import { Notice } from '../../ui/notice.tsx'
 
 /** Number of records in which similar field names are sought. */
 const SAMPLE_RECORD_COUNT = 200

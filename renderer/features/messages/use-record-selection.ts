@@ -1,8 +1,8 @@
 /** The records that the user has selected to copy. The table shows its check boxes only while there are some. */
 import { useCallback, useState } from 'react'
+import { plural } from '#contract/logic/format-number'
 import type { RecordPreview } from '#contract/messages'
 import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
-import { plural } from '#contract/logic/format-number'
 import type { MenuEntry } from '../../ui/menu.tsx'
 import { recordRowKey } from './columns.tsx'
 

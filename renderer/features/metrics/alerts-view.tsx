@@ -1,18 +1,17 @@
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
+import { formatDuration } from '#contract/logic/format-duration'
+import { formatValue } from '#contract/logic/metric-value'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
 import type { Alert, AlertListing, AlertRule, RuleState } from '#contract/metrics'
-import { formatValue } from '#contract/logic/metric-value'
-import { formatDuration } from '#contract/logic/format-duration'
 import { nowMs } from '../../lib/now.ts'
 import { Badge, StateDot, type StateDotProps } from '../../ui/badge.tsx'
-import { Button, IconButton } from '../../ui/button.tsx'
+import { Button, IconButton, NewButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { PageScroll } from '../../ui/page.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
 import { type ChartContext, formatTimeOrDateTime } from './chart-context.ts'
 import { WebhookDialog } from './webhook-dialog.tsx'
-import { PlainTable } from '../../ui/plain-table.tsx'
-import { NewButton } from '../../ui/button.tsx'
 
 const STATE_DOTS: Readonly<Record<RuleState, StateDotProps>> = {
   ok: { tone: 'good', label: 'OK' },
@@ -49,7 +48,7 @@ export function AlertsView({
         <Button onClick={() => setIsEditingWebhook(true)}>
           {webhook === null ? 'Add webhook' : `Webhook: ${webhook.host}`}
         </Button>
-        <NewButton noun="rule"  onClick={() => chartContext.editRule({})} />
+        <NewButton noun="rule" onClick={() => chartContext.editRule({})} />
       </div>
       {webhook?.problem && (
         <StateDot tone="bad" label={`The last notification was not delivered. ${webhook.problem}`} />

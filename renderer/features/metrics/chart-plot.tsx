@@ -1,12 +1,12 @@
 import { type PointerEvent, useDeferredValue, useMemo, useRef, useState } from 'react'
-import type { AlertRule } from '#contract/metrics'
 import { formatValue } from '#contract/logic/metric-value'
+import type { AlertRule } from '#contract/metrics'
+import { computeAxisMax } from '../../domain/values/metric-axis.ts'
 import { findMaxValue } from '../../ui/charts/axis.ts'
 import { TimeSeriesPlot } from '../../ui/charts/time-series-plot.tsx'
 import type { ChartContext } from './chart-context.ts'
 import type { Chart } from './dashboards.ts'
 import type { ChartData } from './use-chart-data.ts'
-import { computeAxisMax } from '../../domain/values/metric-axis.ts'
 
 interface ChartPlotProps {
   readonly chart: Chart

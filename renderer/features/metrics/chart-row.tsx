@@ -1,6 +1,6 @@
 import { type CSSProperties, useRef, useSyncExternalStore } from 'react'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { formatValue, formatValueParts } from '#contract/logic/metric-value'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'

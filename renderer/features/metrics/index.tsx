@@ -11,7 +11,7 @@ export const metricsFeature: Feature = {
   pages: [{ route: pageRoutes.metrics, component: LazyPage, title: () => 'Metrics', icon: <ChartLine /> }],
   navItem: {
     label: 'Metrics',
-keywords: 'alerts charts dashboards jmx',
+    keywords: 'alerts charts dashboards jmx',
     icon: <ChartLine />,
     order: 58,
     target: (connectionId) => routes.metrics(connectionId),

@@ -1,10 +1,10 @@
 import { useState } from 'react'
 import { z } from 'zod'
+import { plural } from '#contract/logic/format-number'
 import type { AlertRule } from '#contract/metrics'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useAlerts } from '../../domain/health/use-cluster-health.ts'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Page } from '../../ui/page.tsx'
@@ -76,8 +76,15 @@ export function MetricsPage() {
   return (
     <Page
       title="Metrics"
-      toolbar={<><div className="page-summary"><HealthSummary chartContext={chartContext} /></div><PageActions time={time} chartContext={chartContext} /></>}
-views={
+      toolbar={
+        <>
+          <div className="page-summary">
+            <HealthSummary chartContext={chartContext} />
+          </div>
+          <PageActions time={time} chartContext={chartContext} />
+        </>
+      }
+      views={
         <div className="metric-tabs">
           <Tabs
             id={TABS_ID}
@@ -90,13 +97,16 @@ views={
       }
     >
       {action.isError && (
-        <Notice role="status" onDismiss={action.reset}><span className="fill">{errorMessage(action.error)}</span></Notice>
+        <Notice role="status" onDismiss={action.reset}>
+          <span className="fill">{errorMessage(action.error)}</span>
+        </Notice>
       )}
       {status?.storageProblem && (
         <Notice role="status">Samples are not saved, but alerts still work. {status.storageProblem}</Notice>
       )}
       {failedEndpoints.length > 0 && (
-        <Notice role="status"><span className="fill">{`No metrics from ${failedEndpoints.map(({ node }) => nodeLabel(node)).join(', ')}. ${failedEndpoints[0]?.problem}`}</span>
+        <Notice role="status">
+          <span className="fill">{`No metrics from ${failedEndpoints.map(({ node }) => nodeLabel(node)).join(', ')}. ${failedEndpoints[0]?.problem}`}</span>
           <Button isSmall onClick={chartContext.editEndpoints}>
             Show endpoints
           </Button>
@@ -133,4 +143,3 @@ views={
     </Page>
   )
 }
-

@@ -1,10 +1,10 @@
 /** The settings that the user has entered for an offset reset (the draft). They are saved in the tab's state. */
 import { z } from 'zod'
 import { Condition, conditionText } from '#contract/logic/filter/condition'
-import { PartitionOffset, type ResetStrategy } from '#contract/offsets'
-import { PartitionIndex } from '#contract/values'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger } from '#contract/logic/format-number'
+import { PartitionOffset, type ResetStrategy } from '#contract/offsets'
+import { PartitionIndex } from '#contract/values'
 import {
   formatDate,
   formatDateTime,

@@ -2,18 +2,18 @@ import { useMutation } from '@tanstack/react-query'
 import { TriangleAlert, Users } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { DEMO_CLIENT_ID } from '#contract/logic/demo-client-id'
+import { plural } from '#contract/logic/format-number'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { formatTimeOfDay } from '../../lib/format-time.ts'
 import { Button } from '../../ui/button.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import type { ResetPlan } from './use-plan.ts'
 import type { Reset } from './use-reset.ts'
-import { Notice } from '../../ui/notice.tsx'
 
 export interface LiveBannerProps {
   readonly members: ResetPlan['members']
@@ -118,9 +118,11 @@ interface BannerProps {
 }
 
 function Banner({ tone, title, aside, action, children }: BannerProps) {
-  const Icon =  tone === 'notice' ? Users : TriangleAlert
+  const Icon = tone === 'notice' ? Users : TriangleAlert
   return (
-    <Notice tone={tone} role="status">{tone !== 'good' && <Icon size={14} aria-hidden="true" />}<b>{title}</b>
+    <Notice tone={tone} role="status">
+      {tone !== 'good' && <Icon size={14} aria-hidden="true" />}
+      <b>{title}</b>
       <span className="truncate" title={typeof children === 'string' ? children : undefined}>
         {children}
       </span>
@@ -129,7 +131,9 @@ function Banner({ tone, title, aside, action, children }: BannerProps) {
       {aside !== undefined && (
         <span className="truncate reset-strip-aside" title={aside}>
           {aside}
-        </span>)}</Notice>
+        </span>
+      )}
+    </Notice>
   )
 }
 

@@ -1,6 +1,6 @@
+import { formatDuration } from '#contract/logic/format-duration'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { cx } from '../../lib/cx.ts'
-import { formatDuration } from '#contract/logic/format-duration'
 import { formatDate, formatTimeOfDay } from '../../lib/format-time.ts'
 import { type TimeAxis, timeToPx } from './time-axis.ts'
 

@@ -1,9 +1,9 @@
+import { formatInteger } from '#contract/logic/format-number'
 import type { RecordPreview } from '#contract/messages'
 import { PayloadText } from '../../domain/records/payload-text.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { cx } from '../../lib/cx.ts'
-import { formatInteger } from '#contract/logic/format-number'
 import { partitionKey } from './draft.ts'
 import { type Position, useNearbyRecords } from './use-records.ts'
 

@@ -1,6 +1,7 @@
 /** Reads offsets from a file: a table with topic, partition and offset, or JSON with the same fields. */
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
+import { plural } from '#contract/logic/format-number'
 import { parseJsonFile, unwrapText } from '#contract/logic/text-file'
 import {
   cellText,
@@ -15,7 +16,6 @@ import {
 } from '#contract/logic/text-table'
 import { MAX_RESET_PARTITIONS, PartitionOffset } from '#contract/offsets'
 import { TopicName } from '#contract/values'
-import { plural } from '#contract/logic/format-number'
 
 type PartitionOffset = z.infer<typeof PartitionOffset>
 

@@ -1,5 +1,5 @@
-import type { OffsetsResult } from '#contract/offsets'
 import { plural } from '#contract/logic/format-number'
+import type { OffsetsResult } from '#contract/offsets'
 import { partitionKey } from './draft.ts'
 import { joinNames } from './plan-text.ts'
 

@@ -1,9 +1,9 @@
 import { TriangleAlert } from 'lucide-react'
-import { cx } from '../../lib/cx.ts'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger } from '#contract/logic/format-number'
-import type { Totals } from './plan-rows.ts'
+import { cx } from '../../lib/cx.ts'
 import { Figure } from '../../ui/figure.tsx'
+import type { Totals } from './plan-rows.ts'
 
 export interface PlanSummaryProps {
   readonly totals: Totals
@@ -46,6 +46,8 @@ function SummaryValue(props: {
 }) {
   const { count, label, warnIfNonZero = false } = props
   return (
-    <Figure label={label} tone={warnIfNonZero && count > 0 ? 'notice' : undefined}>{count === 0 ? 'None' : formatInteger(count)}</Figure>
+    <Figure label={label} tone={warnIfNonZero && count > 0 ? 'notice' : undefined}>
+      {count === 0 ? 'None' : formatInteger(count)}
+    </Figure>
   )
 }

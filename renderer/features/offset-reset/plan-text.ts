@@ -1,6 +1,7 @@
 /** Builds the sentences that describe a planned offset reset. */
-import type { PlannedOffset } from '#contract/offsets'
+
 import { formatInteger, plural } from '#contract/logic/format-number'
+import type { PlannedOffset } from '#contract/offsets'
 import { type PartitionId, partitionKey } from './draft.ts'
 
 /** Maximum number of names in a sentence. The remaining names are shown as a count. */

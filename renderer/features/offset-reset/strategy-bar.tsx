@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
+import { formatDuration, parseDuration } from '#contract/logic/format-duration'
 import { parseTime } from '#contract/logic/parse-time'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
-import { formatDuration, parseDuration } from '#contract/logic/format-duration'
 import { formatDateTime, zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { Segmented, type SegmentedOption } from '../../ui/segmented.tsx'

@@ -1,19 +1,25 @@
 import { useState } from 'react'
+import type { AttentionItem } from '#contract/health'
+import type { Since } from '#contract/logic/health/lag-history'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import type { Since } from '#contract/logic/health/lag-history'
+import { getDestinationLink } from '../../domain/health/destination-link.ts'
 import { formatDate, formatIso, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
-import type { AttentionItem } from '#contract/health'
-import { getDestinationLink } from '../../domain/health/destination-link.ts'
 
 const MAX_COLLAPSED_ITEMS = 5
 
 /** The problems of the cluster, with links to the pages that show the details. */
-export function AttentionList({ items, gaps = [] }: { readonly items: readonly AttentionItem[]; readonly gaps?: readonly string[] | undefined }) {
+export function AttentionList({
+  items,
+  gaps = [],
+}: {
+  readonly items: readonly AttentionItem[]
+  readonly gaps?: readonly string[] | undefined
+}) {
   const connectionId = useConnectionId()
   const { timeZone } = useSettings().settings
   const [isExpanded, setIsExpanded] = useState(false)
@@ -47,7 +53,7 @@ export function AttentionList({ items, gaps = [] }: { readonly items: readonly A
           {items.length - visibleItems.length} more
         </Button>
       )}
-{gaps.length > 0 && <p className="secondary">{gaps.join(' ')}</p>}
+      {gaps.length > 0 && <p className="secondary">{gaps.join(' ')}</p>}
     </section>
   )
 }
@@ -63,4 +69,3 @@ function SinceText({ since, timeZone }: { readonly since: Since; readonly timeZo
     </time>
   )
 }
-

@@ -1,15 +1,15 @@
 import type { Broker } from '#contract/brokers'
+import { formatBytes } from '#contract/logic/format-bytes'
+import { formatPercent } from '#contract/logic/format-number'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { Bytes, Count, MissingValue } from '../../domain/values/values.tsx'
-import { formatBytes } from '#contract/logic/format-bytes'
-import { formatPercent } from '#contract/logic/format-number'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
 import { RatioBar } from '../../ui/progress.tsx'
 import { SkeletonRows } from './skeleton-rows.tsx'
-import { PlainTable } from '../../ui/plain-table.tsx'
 
 /** Maximum number of rows. The Brokers page lists all brokers. */
 const MAX_ROWS = 12
@@ -22,13 +22,17 @@ export function BrokerTable({ brokers }: { readonly brokers: readonly Broker[] |
   const connectionId = useConnectionId()
   return (
     <section>
-      <PlainTable className="overview-table" label="Brokers" headers={['Brokers', 'Leaders', 'Out of sync', 'Size', 'Disk used']}>
-          {brokers === undefined ? (
-            <SkeletonRows count={3} columnCount={5} />
-          ) : (
-            brokers.slice(0, MAX_ROWS).map((broker) => <BrokerRow key={broker.id} broker={broker} />)
-          )}
-        </PlainTable>
+      <PlainTable
+        className="overview-table"
+        label="Brokers"
+        headers={['Brokers', 'Leaders', 'Out of sync', 'Size', 'Disk used']}
+      >
+        {brokers === undefined ? (
+          <SkeletonRows count={3} columnCount={5} />
+        ) : (
+          brokers.slice(0, MAX_ROWS).map((broker) => <BrokerRow key={broker.id} broker={broker} />)
+        )}
+      </PlainTable>
       {brokers !== undefined && brokers.length > MAX_ROWS && (
         <PageLink className="overview-more" to={routes.brokers(connectionId)}>
           All {brokers.length} brokers

@@ -1,18 +1,18 @@
 import type { GroupListing } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
+import { formatInteger } from '#contract/logic/format-number'
+import { isLagging } from '#contract/logic/health/attention'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { LagAge } from '../../domain/groups/lag-age.tsx'
 import { missingGroupsText } from '../../domain/groups/missing-groups-text.ts'
-import { isLagging } from '#contract/logic/health/attention'
 import { CatchUpTime } from '../../domain/health/catch-up-time.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { GroupLink } from '../../domain/topics/topic-link.tsx'
 import { Count } from '../../domain/values/values.tsx'
-import { formatInteger } from '#contract/logic/format-number'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
-import { SkeletonRows } from './skeleton-rows.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
+import { SkeletonRows } from './skeleton-rows.tsx'
 
 export interface GroupTableProps {
   /**
@@ -39,13 +39,17 @@ export function GroupTable({ stats, error, groups, unreachableBrokerIds, maxRows
   const isLoading = rows.length === 0 && error === null && groups?.length !== 0
   return (
     <section>
-      <PlainTable className="overview-table" label="Consumer groups by lag" headers={['Consumer groups', 'Members', 'Lag', 'Delay', 'Catches up in']}>
-          {isLoading ? (
-            <SkeletonRows count={3} columnCount={5} />
-          ) : (
-            rows.slice(0, maxRows).map((group) => <GroupRow key={group.groupId} group={group} />)
-          )}
-        </PlainTable>
+      <PlainTable
+        className="overview-table"
+        label="Consumer groups by lag"
+        headers={['Consumer groups', 'Members', 'Lag', 'Delay', 'Catches up in']}
+      >
+        {isLoading ? (
+          <SkeletonRows count={3} columnCount={5} />
+        ) : (
+          rows.slice(0, maxRows).map((group) => <GroupRow key={group.groupId} group={group} />)
+        )}
+      </PlainTable>
       {rows.length > maxRows && (
         <PageLink className="overview-more" to={routes.groups(connectionId)}>
           All {formatInteger(rows.length)} groups

@@ -2,20 +2,20 @@ import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import type { ClusterSummary } from '#contract/brokers'
 import { type ClusterMap, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
+import { formatInteger } from '#contract/logic/format-number'
+import { findAttentionItems } from '#contract/logic/health/attention'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { useClusterMap } from '../../domain/cluster/use-cluster-map.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { UnsavedSamplesBanner } from '../../domain/groups/unsaved-samples.tsx'
-import { findAttentionItems } from '#contract/logic/health/attention'
 import { HealthVerdict } from '../../domain/health/health-verdict.tsx'
 import { useClusterHealth, useGroupStats } from '../../domain/health/use-cluster-health.ts'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries, topicQueries } from '../../domain/requests/queries.ts'
 import { useTopicStats } from '../../domain/topics/use-topic-stats.ts'
 import { Age } from '../../domain/values/age.tsx'
-import { formatInteger } from '#contract/logic/format-number'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { AttentionList } from './attention-list.tsx'
@@ -26,6 +26,7 @@ import { findOutOfSyncStartMs } from './out-of-sync-since.ts'
 import { TopicTable } from './topic-table.tsx'
 import { useLagHistories } from './use-history.ts'
 import './overview.css'
+import { isPlumbing } from '#contract/topics'
 
 /** Maximum number of topics whose statistics are loaded. */
 const MAX_RANKED_TOPICS = 2_000
@@ -48,7 +49,7 @@ export function OverviewPage() {
   const lagHistories = useLagHistories(groupStats.data ?? [])
   const replicaProblems = useReplicaProblems(summary)
   const nonInternalTopics = useMemo(
-    () => topicsQuery.data?.filter(({ isInternal }) => !isInternal),
+    () => topicsQuery.data?.filter((topic) => !isPlumbing(topic)),
     [topicsQuery.data],
   )
   const names = useMemo(() => (nonInternalTopics ?? []).map(({ name }) => name), [nonInternalTopics])

@@ -1,18 +1,18 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { plural } from '#contract/logic/format-number'
 import type { TopicStats, TopicSummary } from '#contract/topics'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import type { LoadedStatsByName } from '../../domain/lists/use-batched-stats.ts'
 import { RecordCount } from '../../domain/topics/record-count.tsx'
 import { TopicLink } from '../../domain/topics/topic-link.tsx'
 import { Bytes, Count, Rate } from '../../domain/values/values.tsx'
-import { plural } from '#contract/logic/format-number'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
 import { SkeletonRows } from './skeleton-rows.tsx'
 import { Sparkline } from './sparkline.tsx'
 import { useTopicHistory } from './use-history.ts'
-import { PlainTable } from '../../ui/plain-table.tsx'
 
 /** Maximum number of rows. The Topics page lists all topics. */
 const MAX_ROWS = 12
@@ -37,39 +37,42 @@ export function TopicTable({ topics, statsByName }: TopicTableProps) {
   const history = useTopicHistory(names)
   return (
     <section>
-      <PlainTable className="overview-table overview-topics" label="Topics by rate" headers={['Topics', 'Trend', 'Produced', 'Partitions', 'Records', 'Size per copy']}>
-          {topics === undefined ? (
-            <SkeletonRows count={5} columnCount={6} />
-          ) : (
-            rows.map(({ topic, stats }) => (
-              <tr key={topic.name}>
-                <td>
-                  <span className="row">
-                    <StateDot {...stateDotProps(topic)} isLabelHidden />
-                    <TopicLink name={topic.name} />
-                  </span>
-                </td>
-                <td>
-                  <Sparkline values={history.get(topic.name) ?? []} />
-                </td>
-                <td>
-                  <Rate value={stats?.recordsPerSec ?? null} />
-                </td>
-                <td>
-                  <Count value={topic.partitionCount} />
-                </td>
-                <td>{stats === undefined ? <Count value={null} /> : <RecordCount stats={stats} />}</td>
-                <td>
-                  <Bytes value={stats?.sizeBytes ?? null} />
-                </td>
-              </tr>
-            ))
-          )}
-        </PlainTable>
+      <PlainTable
+        className="overview-table overview-topics"
+        label="Topics by rate"
+        headers={['Topics', 'Trend', 'Produced', 'Partitions', 'Records', 'Size per copy']}
+      >
+        {topics === undefined ? (
+          <SkeletonRows count={5} columnCount={6} />
+        ) : (
+          rows.map(({ topic, stats }) => (
+            <tr key={topic.name}>
+              <td>
+                <span className="row">
+                  <StateDot {...stateDotProps(topic)} isLabelHidden />
+                  <TopicLink name={topic.name} />
+                </span>
+              </td>
+              <td>
+                <Sparkline values={history.get(topic.name) ?? []} />
+              </td>
+              <td>
+                <Rate value={stats?.recordsPerSec ?? null} />
+              </td>
+              <td>
+                <Count value={topic.partitionCount} />
+              </td>
+              <td>{stats === undefined ? <Count value={null} /> : <RecordCount stats={stats} />}</td>
+              <td>
+                <Bytes value={stats?.sizeBytes ?? null} />
+              </td>
+            </tr>
+          ))
+        )}
+      </PlainTable>
       {topics?.length === 0 && (
         <p className="overview-none">
-          No topics yet.{' '}
-          <PageLink to={routes.topics(connectionId, { dialog: 'create' })}>New topic</PageLink>
+          No topics yet. <PageLink to={routes.topics(connectionId, { dialog: 'create' })}>New topic</PageLink>
         </p>
       )}
       {topics !== undefined && topics.length > MAX_ROWS && (

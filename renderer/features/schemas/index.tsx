@@ -25,7 +25,7 @@ export const schemasFeature: Feature = {
   ],
   navItem: {
     label: 'Schemas',
-keywords: 'registry subjects avro protobuf',
+    keywords: 'registry subjects avro protobuf',
     icon: <Braces />,
     order: 50,
     section: 'cluster',

@@ -1,6 +1,7 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { SchemaType } from '#contract/schemas'
+import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -100,7 +101,7 @@ export function NewSchemaDialog({ subjects, onClose }: NewSchemaDialogProps) {
         options={[
           { value: NO_TOPIC, label: 'None, start with an example' },
           ...(topicsQuery.data ?? [])
-            .filter(({ isInternal }) => !isInternal)
+            .filter((topic) => !isPlumbing(topic))
             .map(({ name }) => ({ value: name, label: name })),
         ]}
       />

@@ -3,9 +3,9 @@ import type { ReactNode } from 'react'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { SubjectLink } from '../../domain/topics/topic-link.tsx'
 import { PageScroll } from '../../ui/page.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import type { SubjectUsage } from './queries.ts'
-import { PlainTable } from '../../ui/plain-table.tsx'
 
 /** Lists the schemas that the subject's latest version references, and the schemas that reference this subject. */
 export function ReferencesTab({ usage }: { readonly usage: UseQueryResult<SubjectUsage> }) {

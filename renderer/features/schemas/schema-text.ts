@@ -1,6 +1,7 @@
 /** Labels for schema types, compatibility levels and field changes. */
-import type { CompatibilityLevel, FieldChange, SchemaType } from '#contract/schemas'
+
 import { formatInteger, plural } from '#contract/logic/format-number'
+import type { CompatibilityLevel, FieldChange, SchemaType } from '#contract/schemas'
 
 export const TYPE_LABELS: Readonly<Record<SchemaType, string>> = {
   AVRO: 'Avro',

@@ -84,11 +84,11 @@ export function SchemasPage() {
       actions={
         !isRegistryUnavailable && (
           <>
-            <NewButton noun="schema"
-              
+            <NewButton
+              noun="schema"
               disabledReason={readOnlyReason}
               onClick={() => setSearch({ dialog: 'create' })}
-             />
+            />
             <MenuButton
               position="bottom-end"
               label="Schemas menu"

@@ -1,7 +1,7 @@
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { type CompatibilityLevel, SchemaType } from '#contract/schemas'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { copyText } from '../../lib/clipboard.ts'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { Button } from '../../ui/button.tsx'
 import { ColumnsButton } from '../../ui/data-table/column-menu.tsx'
 import type { TablePreferences } from '../../ui/data-table/use-table-preferences.ts'

@@ -1,15 +1,18 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import type { SchemaVersion, SubjectDetails } from '#contract/schemas'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { GroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
+import { LinkButton } from '../../ui/button.tsx'
 import { Properties } from '../../ui/page.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
+import { Section } from '../../ui/section.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { Inspector } from '../../ui/slots.tsx'
 import { buildFieldRows } from './field-rows.ts'
@@ -18,9 +21,6 @@ import { changeLabel, levelLabel, TYPE_LABELS } from './schema-text.ts'
 import type { SubjectRow } from './subject-row.ts'
 import type { SubjectActions } from './use-subject-actions.tsx'
 import { VersionChanges } from './version-changes.tsx'
-import { PlainTable } from '../../ui/plain-table.tsx'
-import { Section } from '../../ui/section.tsx'
-import { LinkButton } from '../../ui/button.tsx'
 
 export interface SubjectInspectorProps {
   readonly row: SubjectRow | undefined
@@ -80,9 +80,7 @@ function DetailProperties(props: { readonly details: SubjectDetails; readonly ac
                 <span className="muted">, the default</span>
               )}
             </span>
-            <LinkButton onClick={() => actions.openLevelDialog([details])}>
-              Change
-            </LinkButton>
+            <LinkButton onClick={() => actions.openLevelDialog([details])}>Change</LinkButton>
           </span>,
         ],
         [
@@ -207,6 +205,7 @@ function TableSection({ title, note, children }: SectionProps) {
     <Section title={title} aside={<span className="muted">{note}</span>}>
       <PlainTable className="subject-table">
         <tbody>{children}</tbody>
-      </PlainTable></Section>
+      </PlainTable>
+    </Section>
   )
 }

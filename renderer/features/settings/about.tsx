@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query'
+import { formatBytes } from '#contract/logic/format-bytes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { formatBytes } from '#contract/logic/format-bytes'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Properties } from '../../ui/page.tsx'
 

@@ -11,7 +11,7 @@ export const settingsFeature: Feature = {
   ],
   navItem: {
     label: 'Settings',
-keywords: 'preferences masking assistants mcp',
+    keywords: 'preferences masking assistants mcp',
     icon: <Settings2 />,
     order: 90,
     target: () => routes.settings(),

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
+import { isPlumbing } from '#contract/topics'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -68,7 +69,7 @@ export function ExampleList({
 }
 
 function useTopicNames(): string[] {
-  return (useQuery(topicQueries.list(useClient(), useConnectionId())).data ?? [])
-    .map(({ name }) => name)
-    .filter((name) => !name.startsWith('_'))
+  return (useQuery(topicQueries.list(useClient(), useConnectionId())).data ?? []).flatMap((topic) =>
+    isPlumbing(topic) ? [] : topic.name,
+  )
 }

@@ -24,7 +24,7 @@ export const sqlFeature: Feature = {
   })),
   navItem: {
     label: 'SQL',
-keywords: 'duckdb select',
+    keywords: 'duckdb select',
     icon: <Terminal />,
     order: 53,
     section: 'processing',
@@ -62,7 +62,7 @@ export const streamsFeature: Feature = {
   ],
   navItem: {
     label: 'Streams',
-keywords: 'ksqldb flink persistent queries',
+    keywords: 'ksqldb flink persistent queries',
     icon: <Workflow />,
     order: 52,
     section: 'processing',

@@ -1,9 +1,9 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
+import { formatCompact } from '#contract/logic/format-number'
 import { useTopicStats } from '../../domain/topics/use-topic-stats.ts'
 import { cx } from '../../lib/cx.ts'
-import { formatCompact } from '#contract/logic/format-number'
 import { ContextMenu, type MenuAction } from '../../ui/menu.tsx'
 import { useScrollMemory } from '../../ui/scroll-memory.ts'
 

@@ -1,13 +1,14 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { plural } from '#contract/logic/format-number'
 import type { SqlProduceOptions, SqlProducePlan } from '#contract/sql'
+import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { IgnoreRules, refusedRulesOf } from '../../domain/records/ignore-rules.tsx'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
-import { plural } from '#contract/logic/format-number'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { Checkbox, TextField } from '../../ui/text-field.tsx'
@@ -27,7 +28,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
   const { guard } = useConnection()
   const [typedName, setTypedName] = useState('')
   const topics = (useQuery(topicQueries.list(client, connectionId)).data ?? [])
-    .filter(({ isInternal }) => !isInternal)
+    .filter((topic) => !isPlumbing(topic))
     .map(({ name }) => name)
   const [topic, setTopic] = useState('')
   const [options, setOptions] = useState<SqlProduceOptions>()

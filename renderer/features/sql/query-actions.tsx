@@ -8,7 +8,7 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { closeOpenTab } from '../../navigation/tab-store.ts'
-import { Button, IconButton } from '../../ui/button.tsx'
+import { Button, IconButton, NewButton } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { KeyHint } from '../../ui/key-hint.tsx'
@@ -18,7 +18,6 @@ import { HistoryDialog } from './history-dialog.tsx'
 import { sqlQueries } from './queries.ts'
 import { changeQueryState, type Engine, newQueryLink, queryLink, readQueryState } from './query-tabs.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
-import { NewButton } from '../../ui/button.tsx'
 
 export interface QueryActionsProps {
   readonly path: string
@@ -95,11 +94,7 @@ export function QueryActions({
   }
   return (
     <>
-      <NewButton noun="query"
-        
-        
-        onClick={() => openPage(newQueryLink(connectionId, { engine }))}
-       />
+      <NewButton noun="query" onClick={() => openPage(newQueryLink(connectionId, { engine }))} />
       <Button variant="quiet" icon={<Save size={14} />} disabledReason={emptyReason} onClick={save}>
         Save
       </Button>

@@ -5,8 +5,7 @@ import { SplitPane } from '../../ui/split-pane.tsx'
 import { QueryActions } from './query-actions.tsx'
 import { changeQueryState, type Engine, queryTabTitle } from './query-tabs.ts'
 import './sql.css'
-import { Tabs } from '../../ui/tabs.tsx'
-import { TabPanel } from '../../ui/tabs.tsx'
+import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 
 /** The current statement is validated when the user has stopped typing for this long. */
 export const VALIDATION_DELAY_MS = 600
@@ -42,16 +41,22 @@ export function QueryLayout(props: QueryLayoutProps) {
   return (
     <Page
       title={queryTabTitle(name)}
-      views={<Tabs id="engine"
-            label="Engine"
-            value={props.engine}
-            options={ENGINES}
-            onChange={(engine) => changeQueryState(path, { engine })} />}
-summary={savedText !== undefined && (
-            <span className="secondary">
-              {name}.sql{text === savedText ? '' : ', edited'}
-            </span>
-          )}
+      views={
+        <Tabs
+          id="engine"
+          label="Engine"
+          value={props.engine}
+          options={ENGINES}
+          onChange={(engine) => changeQueryState(path, { engine })}
+        />
+      }
+      summary={
+        savedText !== undefined && (
+          <span className="secondary">
+            {name}.sql{text === savedText ? '' : ', edited'}
+          </span>
+        )
+      }
       actions={
         <QueryActions
           path={path}
@@ -64,29 +69,31 @@ summary={savedText !== undefined && (
         />
       }
     >
-      <TabPanel id="engine" value={props.engine}><div className="sql-page sql-column">
-        <SplitPane
-          label="Resize tables"
-          storageKey="sql-side"
-          sidePosition="left"
-          initialSize={220}
-          minSize={160}
-          maxSize={480}
-          side={isNarrow ? null : props.side}
-          main={
-            <SplitPane
-              label="Resize results"
-              storageKey="sql-results"
-              sidePosition="bottom"
-              initialSize={Math.round(window.innerHeight * 0.48)}
-              minSize={120}
-              maxSize={window.innerHeight - 280}
-              main={<div className="sql-column">{props.children}</div>}
-              side={props.results}
-            />
-          }
-        />
-      </div>
-    </TabPanel></Page>
+      <TabPanel id="engine" value={props.engine}>
+        <div className="sql-page sql-column">
+          <SplitPane
+            label="Resize tables"
+            storageKey="sql-side"
+            sidePosition="left"
+            initialSize={220}
+            minSize={160}
+            maxSize={480}
+            side={isNarrow ? null : props.side}
+            main={
+              <SplitPane
+                label="Resize results"
+                storageKey="sql-results"
+                sidePosition="bottom"
+                initialSize={Math.round(window.innerHeight * 0.48)}
+                minSize={120}
+                maxSize={window.innerHeight - 280}
+                main={<div className="sql-column">{props.children}</div>}
+                side={props.results}
+              />
+            }
+          />
+        </div>
+      </TabPanel>
+    </Page>
   )
 }

@@ -1,8 +1,10 @@
 import { useMemo, useState } from 'react'
 import { classifySqlType, formatRowAsJson } from '#contract/logic/sql-text'
 import type { SqlColumn, SqlRow } from '#contract/sql'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { JsonTree } from '../../domain/records/json-tree.tsx'
 import { copyText } from '../../lib/clipboard.ts'
+import { formatDateTime } from '../../lib/format-time.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable, type DataTableProps } from '../../ui/data-table/data-table.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -13,6 +15,10 @@ const CELL_PADDING = 28
 const MAX_COLUMN_WIDTH = 360
 const MEASURED_ROW_COUNT = 200
 const MAX_CELL_CHARACTERS = 300
+const TIME_CHARACTERS = 23
+
+/** These are milliseconds in SQL, and a copy keeps them so. */
+const isWindowBound = (name: string, type: string) => type === 'BIGINT' && /^WINDOW_?(START|END)$/.test(name)
 
 export function ResultGrid({
   columns,
@@ -23,6 +29,7 @@ export function ResultGrid({
   readonly rows: readonly SqlRow[]
 }) {
   const [openRowIndex, setOpenRowIndex] = useState<number | null>(null)
+  const { timeZone } = useSettings().settings
   const rowIndexes = useMemo(() => [...rows.keys()], [rows])
   const gridColumns = useMemo(
     () =>
@@ -39,7 +46,7 @@ export function ResultGrid({
               CELL_PADDING +
                 CHARACTER_WIDTH *
                   Math.max(
-                    name.length,
+                    isWindowBound(name, type) ? TIME_CHARACTERS : name.length,
                     ...rows
                       .slice(0, MEASURED_ROW_COUNT)
                       .concat(rows.slice(-MEASURED_ROW_COUNT))
@@ -49,6 +56,12 @@ export function ResultGrid({
           ),
           cell: (index) => {
             const value = rows[index]?.[columnIndex] ?? null
+            if (value !== null && isWindowBound(name, type) && /^\d{1,15}$/.test(value))
+              return (
+                <span className="mono" title={value}>
+                  {formatDateTime(Number(value), timeZone)}
+                </span>
+              )
             return value === null ? (
               <i className="muted">NULL</i>
             ) : (
@@ -57,7 +70,7 @@ export function ResultGrid({
           },
         }),
       ),
-    [columns, rows],
+    [columns, rows, timeZone],
   )
   const getRowJson = (index: number) => formatRowAsJson(columns, rows[index] ?? [])
   return (

@@ -1,8 +1,9 @@
 /** Builds the text of the scan banner, which shows how much data a SQL statement will read. */
-import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/sql'
+
 import { formatBytes } from '#contract/logic/format-bytes'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/sql'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 
 /**

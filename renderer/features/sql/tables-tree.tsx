@@ -1,6 +1,7 @@
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { quoteStringLiteral } from '#contract/logic/sql-text'
 import type { SqlColumn } from '#contract/sql'
+import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -103,7 +104,7 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
     return [
       row,
       ...topics
-        .filter(({ isInternal }) => !isInternal)
+        .filter((topic) => !isPlumbing(topic))
         .flatMap((topic) => {
           const columnsQuery =
             columnQueries[

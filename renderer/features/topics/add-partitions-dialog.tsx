@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { plural } from '#contract/logic/format-number'
+import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { NumberField } from '../../ui/text-field.tsx'
 
 export interface AddPartitionsDialogProps {

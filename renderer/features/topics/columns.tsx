@@ -1,8 +1,8 @@
+import { formatRateNumber } from '#contract/logic/format-bytes'
+import { plural } from '#contract/logic/format-number'
 import { AtLeast, RecordCount } from '../../domain/topics/record-count.tsx'
 import { GroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { Bytes, Count, Duration, LagBadge, MissingValue, Timestamp } from '../../domain/values/values.tsx'
-import { formatRateNumber } from '#contract/logic/format-bytes'
-import { plural } from '#contract/logic/format-number'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Sparkline } from '../../ui/charts/sparkline.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
@@ -24,7 +24,15 @@ export const topicColumns: readonly Column<TopicRow>[] = [
       <span className="row fill">
         <TopicHealth topic={topic} isLabelHidden />
         <TopicLink name={topic.name} />
-        {topic.isInternal && <Badge>internal</Badge>}
+        {topic.isInternal ? (
+          <Badge>internal</Badge>
+        ) : (
+          topic.owner && (
+            <span className="muted truncate" title={`Belongs to: ${topic.owner.label}`}>
+              {topic.owner.label}
+            </span>
+          )
+        )}
         <StagedBadge topic={topic.name} />
       </span>
     ),

@@ -1,7 +1,7 @@
+import { plural } from '#contract/logic/format-number'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'

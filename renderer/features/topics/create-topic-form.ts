@@ -1,6 +1,6 @@
+import { plural } from '#contract/logic/format-number'
 import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell-command'
 import { toRawConfigValue } from '../../domain/config-table/config-text.ts'
-import { plural } from '#contract/logic/format-number'
 import { checkTopicName } from './topic-name.ts'
 
 /** The form values of the “Create topic” dialog, and their validation. */

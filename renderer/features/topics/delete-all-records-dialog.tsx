@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { plural } from '#contract/logic/format-number'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { useDeleteAllRecords } from './queries.ts'
 

@@ -1,13 +1,16 @@
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { plural } from '#contract/logic/format-number'
 import { StageButton } from '../../domain/changes/stage-button.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { StateDot } from '../../ui/badge.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { type DeleteOutcome, deleteConfirmationText, useDeleteTopics } from './queries.ts'
 import './topics.css'
+import { useClient } from '../../bridge/client-context.tsx'
+import { topicQueries } from '../../domain/requests/queries.ts'
 
 export interface DeleteTopicsDialogProps {
   readonly names: readonly string[]
@@ -87,6 +90,8 @@ function TopicList({
   readonly names: readonly string[]
   readonly outcomes: ReadonlyMap<string, DeleteOutcome>
 }) {
+  const topics = useQuery(topicQueries.list(useClient(), useConnection().id)).data
+  const owners = new Map(topics?.map(({ name, owner }) => [name, owner?.label]))
   return (
     <ul className="plan" aria-label="Topics to delete" tabIndex={0}>
       {names.map((name) => {
@@ -94,6 +99,9 @@ function TopicList({
         return (
           <li key={name}>
             <span className="mono fill plan-name">{name}</span>
+            {outcome === undefined && owners.get(name) && (
+              <StateDot tone="notice" label={`Belongs to ${owners.get(name)}`} />
+            )}
             {outcome !== undefined && (
               <StateDot tone={outcome.error === null ? 'good' : 'bad'} label={outcome.error ?? 'Deleted'} />
             )}

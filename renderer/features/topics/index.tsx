@@ -1,5 +1,6 @@
 import { Rows3 } from 'lucide-react'
 import type { TopicSummary } from '#contract/topics'
+import { isPlumbing } from '#contract/topics'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import {
   type PaletteTargetSource,
@@ -25,7 +26,7 @@ export const topicsFeature: Feature = {
   ],
   navItem: {
     label: 'Topics',
-keywords: 'partitions records messages',
+    keywords: 'partitions records messages',
     icon: <Rows3 />,
     order: 20,
     section: 'cluster',
@@ -81,7 +82,7 @@ const TOPIC_TARGETS: PaletteTargetSource<readonly TopicSummary[]> = {
   queryOptionsFor: topicQueries.list,
   toTargets: (topics, connectionId) =>
     topics
-      .toSorted((left, right) => Number(left.isInternal) - Number(right.isInternal))
+      .toSorted((left, right) => Number(isPlumbing(left)) - Number(isPlumbing(right)))
       .map(({ name }) => ({
         id: `topic:${name}`,
         label: name,

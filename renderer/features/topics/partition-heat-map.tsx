@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react'
+import { formatBytes } from '#contract/logic/format-bytes'
 import type { PartitionDetail } from '#contract/topics'
 import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
-import { formatBytes } from '#contract/logic/format-bytes'
 import { PlainTable } from '../../ui/plain-table.tsx'
 
 /** The heat map shows at most this many partitions. The table view has no limit. */

@@ -1,6 +1,6 @@
+import { formatInteger } from '#contract/logic/format-number'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { Count } from '../../domain/values/values.tsx'
-import { formatInteger } from '#contract/logic/format-number'
 import { Badge } from '../../ui/badge.tsx'
 
 /** Shows a badge if the topic has staged changes. */

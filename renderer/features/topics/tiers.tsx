@@ -1,12 +1,12 @@
 /** The parts of the topic page that only a topic with tiered storage shows. */
 import { useQuery } from '@tanstack/react-query'
+import { plural } from '#contract/logic/format-number'
 import type { PartitionDetail, TopicDetail } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { AtLeast } from '../../domain/topics/record-count.tsx'
 import { Bytes, Count, MissingValue } from '../../domain/values/values.tsx'
-import { plural } from '#contract/logic/format-number'
 import { Stat } from '../../ui/page.tsx'
 import { countTiers } from './tier-counts.ts'
 import './tiers.css'
@@ -46,13 +46,7 @@ export function RemoteSize({ topic }: { readonly topic: string }) {
 
 export function TierProblem({ topic }: { readonly topic: string }) {
   const problem = useRemoteTier(topic)?.problem ?? null
-  return (
-    problem !== null && (
-      <Notice role="alert">
-        {problem}
-      </Notice>
-    )
-  )
+  return problem !== null && <Notice role="alert">{problem}</Notice>
 }
 
 /** The offsets of a partition from left to right. */

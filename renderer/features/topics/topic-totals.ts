@@ -1,5 +1,5 @@
-import type { TopicDetail } from '#contract/topics'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import type { TopicDetail } from '#contract/topics'
 import type { StateTone } from '../../ui/badge.tsx'
 
 /** A sum over all partitions. `isPartial` is true if some values are unknown. The sum is then a lower bound. */

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useCallback, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import type { TopicSummary } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
@@ -8,7 +9,6 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { ConditionCounts } from '../../domain/lists/list-filter.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { asStringList, asText } from '../../lib/local-store.ts'
 import { useSearchState, useSwitchToPage } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -32,6 +32,8 @@ import { TopicsToolbar } from './topics-toolbar.tsx'
 import { useTopicActions } from './use-topic-actions.tsx'
 import { useTopicRows } from './use-topic-rows.ts'
 import './topics.css'
+import { isPlumbing } from '#contract/topics'
+import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
 import { NewButton } from '../../ui/button.tsx'
 
 const SearchParams = z.object({
@@ -56,11 +58,12 @@ export function TopicsPage() {
   const switchToPage = useSwitchToPage()
   const { readOnlyReason } = useGuardedAction()
   const actions = useTopicActions()
+  const openCopy = useOpenCopy()
 
   const filter = useMemo(() => parseTopicFilter(filterText), [filterText])
   const { includesInternal } = filter
   const topics = useMemo(
-    () => (topicsQuery.data ?? []).filter(({ isInternal }) => includesInternal || !isInternal),
+    () => (topicsQuery.data ?? []).filter((topic) => includesInternal || !isPlumbing(topic)),
     [topicsQuery.data, includesInternal],
   )
   const needsAllRows = filter.needsStats || STATS_COLUMN_IDS.has(preferences.sort?.columnId ?? '')
@@ -88,11 +91,22 @@ export function TopicsPage() {
         )
       }
       actions={
-        <NewButton noun="topic"
-          
-          disabledReason={readOnlyReason}
-          onClick={() => setSearch({ dialog: 'create' })}
-         />
+        <>
+          <Button variant="quiet" onClick={() => openCopy({ sourceType: 'file' })}>
+            Import
+          </Button>
+          <Button
+            variant="quiet"
+            onClick={() => openCopy(activeTopicName === null ? {} : { topic: activeTopicName })}
+          >
+            Copy records
+          </Button>
+          <NewButton
+            noun="topic"
+            disabledReason={readOnlyReason}
+            onClick={() => setSearch({ dialog: 'create' })}
+          />
+        </>
       }
     >
       <TopicsToolbar

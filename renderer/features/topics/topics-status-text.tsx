@@ -1,6 +1,6 @@
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Age } from '../../domain/values/age.tsx'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { StatusBarText } from '../../ui/slots.tsx'
 
 export interface TopicsStatusTextProps {

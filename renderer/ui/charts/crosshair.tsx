@@ -1,6 +1,6 @@
 import type { CSSProperties, PointerEvent } from 'react'
-import { type Store, useStore } from '../../lib/create-store.ts'
 import { formatInteger } from '#contract/logic/format-number'
+import { type Store, useStore } from '../../lib/create-store.ts'
 import { formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { PLOT_TOP, TIME_AXIS_HEIGHT, VALUE_AXIS_WIDTH } from './axis.ts'
 import { nearestIndex, type TimeRange, type TimeSeries } from './time-series.ts'

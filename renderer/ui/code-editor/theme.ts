@@ -36,6 +36,7 @@ export function defineLoupeTheme(editor: typeof monaco.editor): void {
       'editor.foreground': resolveColor('--text'),
       'editor.placeholder.foreground': resolveColor('--text-muted'),
       'editorLineNumber.foreground': resolveColor('--text-muted'),
+      'editorLineNumber.dimmedForeground': resolveColor('--text-muted'),
       'editorLineNumber.activeForeground': resolveColor('--text-secondary'),
       'editor.lineHighlightBackground': resolveColor('--surface-hover'),
       'editor.lineHighlightBorder': '#00000000',

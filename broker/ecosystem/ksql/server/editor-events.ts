@@ -33,6 +33,7 @@ export async function* rowEvents(source: RowSource, clock: Clock): AsyncGenerato
   const progress = () => ({
     type: 'progress',
     readCount: source.readCount(),
+    ...source.describeSilence?.(),
     errorCount: errors.errorCount,
     lastError: errors.lastError,
     warning: source.warnings().join(' ') || undefined,

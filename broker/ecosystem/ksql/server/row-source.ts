@@ -21,6 +21,8 @@ export interface RowSource {
   readonly batches: AsyncIterable<readonly ResultRow[]>
   readonly errors: ErrorTally
   readonly readCount: () => number
+  /** The stages and open windows of a query that has no row yet. */
+  readonly describeSilence?: () => object
   /** Why the result may be incomplete. */
   readonly warnings: () => readonly string[]
 }

@@ -3,6 +3,8 @@ import { ChangeNotifier } from '../../../base/change-notifier.ts'
 import { type Deferred, deferred } from '../../../base/deferred.ts'
 import { HttpError } from '../../../http/http-error.ts'
 import { StreamsRunner } from '../../streams/index.ts'
+import { QueryMap } from '../debug/query-map.ts'
+import { findOpenWindows } from '../debug/state-rows.ts'
 import type { TopologyPlan } from '../engine/index.ts'
 import type { Query } from '../language/ast.ts'
 import type { KsqlServer } from './ksql-server.ts'
@@ -76,6 +78,7 @@ export async function runTopology(
   })
   if (!awaitsLog) await runner.start()
   else if (stopsAtEnd) await runner.stop()
+  let hasRows = false
   async function* batches() {
     try {
       for (let remainingCount = plan.limit ?? Infinity; remainingCount > 0; ) {
@@ -84,6 +87,7 @@ export async function runTopology(
         if (waiting.isEmpty && hasEnded) break
         const rows = waiting.take()
         remainingCount -= rows.length
+        hasRows ||= rows.length > 0
         yield rows
       }
       if (runner.error !== null) throw runner.error
@@ -101,6 +105,15 @@ export async function runTopology(
     batches: batches(),
     errors,
     readCount,
+    describeSilence: () => {
+      if (hasRows || readCount() === 0) return {}
+      const map = new QueryMap(plan, { text, sinkName: 'Result' })
+      const { storePartitions } = runner
+      return {
+        stages: map.describeStages(runner.metrics().steps, storePartitions),
+        openWindows: findOpenWindows({ map, storePartitions, advancedToMs: -1 }),
+      }
+    },
     warnings: () =>
       [runner.waitingFor ?? [], describeLosses(toNotices(runner.metrics()), 'The query')].flat(),
   }

@@ -8,6 +8,7 @@ import type { OffsetsResult } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import type { ConnectAccess } from '../connect/connect-access.ts'
 import type { createKsqlRequests } from '../ksql-requests.ts'
+import type { OwnerFacts } from '../owners/owners.ts'
 import type { ClusterAddress, NewActivityEntry } from './cluster-access.ts'
 
 /** The parts of other services that carry out changes. They neither check the write protection nor log. */
@@ -42,6 +43,9 @@ export interface ChangeContext {
   readonly client: KafkaClient
   readonly address: ClusterAddress
   readonly connect: ConnectAccess
+  readonly readOwners?:
+    | ((id: ConnectionId, signal: AbortSignal) => Promise<OwnerFacts & { readonly gaps: readonly string[] }>)
+    | undefined
   /** All changes that are previewed or applied together, in the order in which they are applied. */
   readonly changes: readonly ClusterChange[]
   /** False while the changes are applied. Nobody reads the consequences then, so they need no estimates. */

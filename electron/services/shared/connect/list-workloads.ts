@@ -3,15 +3,22 @@ import { findWorstProblem } from '#contract/logic/health/workload-problems'
 import type { ConnectionId } from '#contract/values'
 
 /** Lists the connectors of a worker with their problems. The source connector of a mirror stands for all three. */
-export async function listWorkloads(services: Pick<AppServices, 'connect' | 'mirror'>, worker: { readonly connectionId: ConnectionId; readonly connectUrl: string | undefined }, signal: AbortSignal) {
-const { connectors } = await services.connect.list(worker, { signal })
-const hasMirrors = connectors.some(({ config }) => config['connector.class']?.includes('MirrorSource'))
-const mirrors = hasMirrors ? await services.mirror.list(worker, { signal }) : []
-const mirrorByName = new Map(mirrors.flatMap((mirror) => mirror.connectors.map(({ name }) => [name, mirror])))
-return connectors.flatMap((connector) => {
-const mirror = mirrorByName.get(connector.name)
-if (mirror !== undefined && mirror.connector !== connector.name) return []
-const others = mirror === undefined ? [] : connectors.filter(({ name }) => mirrorByName.get(name) === mirror)
-return { ...connector, mirror, problem: findWorstProblem([connector, ...others]) }
-})
+export async function listWorkloads(
+  services: Pick<AppServices, 'connect' | 'mirror'>,
+  worker: { readonly connectionId: ConnectionId; readonly connectUrl: string | undefined },
+  signal: AbortSignal,
+) {
+  const { connectors } = await services.connect.list(worker, { signal })
+  const hasMirrors = connectors.some(({ config }) => config['connector.class']?.includes('MirrorSource'))
+  const mirrors = hasMirrors ? await services.mirror.list(worker, { signal }) : []
+  const mirrorByName = new Map(
+    mirrors.flatMap((mirror) => mirror.connectors.map(({ name }) => [name, mirror])),
+  )
+  return connectors.flatMap((connector) => {
+    const mirror = mirrorByName.get(connector.name)
+    if (mirror !== undefined && mirror.connector !== connector.name) return []
+    const others =
+      mirror === undefined ? [] : connectors.filter(({ name }) => mirrorByName.get(name) === mirror)
+    return { ...connector, mirror, problem: findWorstProblem([connector, ...others]) }
+  })
 }

@@ -23,6 +23,8 @@ export interface Owner {
   readonly name: string | null
   /** True for the state of a service, and false for the records that it writes for others. */
   readonly isInternal: boolean
+  /** True if only an ordinary word in the name speaks for this owner. */
+  readonly isGuess?: boolean
 }
 
 export interface OwnerFacts {
@@ -55,7 +57,9 @@ const DEFAULT_TOPICS: readonly (readonly [RegExp, Owner['kind'], string?])[] = [
   [/^__/, 'kafka'],
 ]
 
-const STREAMS_TOPIC = /.-.+-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$/i
+/** Kafka Streams puts the application id, which is also its group id, before these names. */
+export const STREAMS_TOPIC =
+  /.-.+-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$/i
 const STATE_SETTING = /(storage|history(\.internal)?\.kafka|signal\.kafka|control)\.topic$/
 const OUTPUT_SETTING = /(^|\.)topic(\.name)?$/
 
@@ -75,11 +79,7 @@ export function findTopicOwner(topic: string, facts: OwnerFacts): Owner | null {
     Object.entries(config).some(([key, value]) => value === topic && setting.test(key))
   const workerName =
     facts.workers.find(({ config }) => isNamedIn(config, STATE_SETTING))?.name ??
-    facts.groups.find(
-      ({ groupId, protocolType }) =>
-        protocolType === 'connect' &&
-        /^_?(.*)[._-](configs?|offsets?|status(es)?)$/.exec(topic)?.[1] === groupId,
-    )?.groupId
+    findWorkerGroup(topic, facts)
   if (workerName !== undefined) return { kind: 'connect', name: workerName, isInternal: true }
   if (defaultOwner !== null) return defaultOwner
   for (const { name, config, writtenTopics } of facts.connectors) {
@@ -93,16 +93,22 @@ export function findTopicOwner(topic: string, facts: OwnerFacts): Owner | null {
     )
       return { kind: isMirror ? 'mirror' : 'connector', name, isInternal }
   }
-  if (/(^|\.)heartbeats$/.test(topic)) return { kind: 'mirror', name: null, isInternal: true }
-  return STREAMS_TOPIC.test(topic)
-    ? { kind: 'streams', name: findApplicationId(topic, facts), isInternal: true }
-    : null
+  if (/(^|\.)heartbeats$/.test(topic))
+    return {
+      kind: 'mirror',
+      name: null,
+      isInternal: true,
+      isGuess: !facts.connectors.some(({ config }) => config['connector.class']?.includes('Mirror')),
+    }
+  if (!STREAMS_TOPIC.test(topic)) return null
+  const name = findApplicationId(topic, facts)
+  return { kind: 'streams', name, isInternal: true, isGuess: name === null }
 }
 
 /** `topics` are all topics of the cluster, which show whether a group is a Streams application. */
 export function findGroupOwner(groupId: string, facts: OwnerFacts, topics: readonly string[]): Owner | null {
   const toOwner = (kind: Owner['kind'], name: string | null) => ({ kind, name, isInternal: true })
-  const protocolType = facts.groups.find((each) => each.groupId === groupId)?.protocolType
+  const protocolType = protocolsOf(facts).get(groupId)
   if (protocolType === 'connect') return toOwner('connect', groupId)
   if (protocolType === 'sr') return toOwner('registry', null)
   const connector = facts.connectors.find(
@@ -149,12 +155,27 @@ function hasOutputPrefix(topic: string, config: ConnectorConfig): boolean {
 }
 
 /** The group of an application that has been stopped for long has expired. */
-function findApplicationId(topic: string, { groups }: OwnerFacts): string | null {
-  return (
-    groups
-      .map(({ groupId }) => groupId)
-      .filter((id) => topic.startsWith(`${id}-`))
-      .sort()
-      .at(-1) ?? null
-  )
+function findApplicationId(topic: string, facts: OwnerFacts): string | null {
+  return listPrefixes(topic).find((id) => protocolsOf(facts).has(id)) ?? null
+}
+
+function findWorkerGroup(topic: string, facts: OwnerFacts): string | undefined {
+  const groupId = /^_?(.*)[._-](configs?|offsets?|status(es)?)$/.exec(topic)?.[1]
+  return groupId !== undefined && protocolsOf(facts).get(groupId) === 'connect' ? groupId : undefined
+}
+
+/** A list asks about each of thousands of names. */
+const protocolMaps = new WeakMap<OwnerFacts, ReadonlyMap<string, string>>()
+
+function protocolsOf(facts: OwnerFacts): ReadonlyMap<string, string> {
+  const protocols =
+    protocolMaps.get(facts) ??
+    new Map(facts.groups.map(({ groupId, protocolType }) => [groupId, protocolType]))
+  protocolMaps.set(facts, protocols)
+  return protocols
+}
+
+/** The parts of a name before each dash, longest first. */
+export function listPrefixes(name: string): string[] {
+  return Array.from(name.matchAll(/-/g), ({ index }) => name.slice(0, index)).reverse()
 }

@@ -11,12 +11,12 @@ import {
   MAX_MATRIX_CELLS,
   resourceNoun,
 } from '#contract/acls'
+import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { aclQueries } from '../../../domain/acls/acl-queries.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { groupQueries, topicQueries } from '../../../domain/requests/queries.ts'
-import { plural } from '#contract/logic/format-number'
 import { useSearchState } from '../../../navigation/navigation.tsx'
 import { useFilterText } from '../../../navigation/use-filter-text.ts'
 import { EmptyState } from '../../../ui/empty-state.tsx'

@@ -1,7 +1,7 @@
 import type { Acl } from '#contract/acls'
 import { MAX_CHANGES } from '#contract/changes'
-import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { plural } from '#contract/logic/format-number'
+import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import type { Finding } from './findings.ts'

@@ -9,8 +9,8 @@ import {
   toKafkaCliName,
 } from '#contract/acls'
 import { grantReason } from '../../../domain/acls/resource-access.tsx'
-import type { PermissionCheckForm } from '../permission-check.ts'
 import { PlainTable } from '../../../ui/plain-table.tsx'
+import type { PermissionCheckForm } from '../permission-check.ts'
 
 /**
  * The operations that a cell shows as a letter. If all allowed or denied operations of a cell are outside this list,

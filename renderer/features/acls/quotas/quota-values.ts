@@ -1,6 +1,7 @@
 /** Formats and parses quota values, and finds the quota that applies to a client. */
-import { type EntityQuotas, entityKey, type QuotaEntity, type QuotaName } from '#contract/quotas'
+
 import { formatBytes, parseBytes } from '#contract/logic/format-bytes'
+import { type EntityQuotas, entityKey, type QuotaEntity, type QuotaName } from '#contract/quotas'
 
 export const QUOTA_TEXTS: Readonly<Record<QuotaName, { readonly label: string; readonly help: string }>> = {
   producer_byte_rate: { label: 'Produce', help: 'Bytes per second, such as 5 MiB' },

@@ -2,6 +2,7 @@ import { X } from 'lucide-react'
 import { useState } from 'react'
 import { OPERATIONS_BY_RESOURCE_TYPE, toKafkaCliName, toPrincipal } from '#contract/acls'
 import { ClusterChange } from '#contract/changes'
+import { plural } from '#contract/logic/format-number'
 import {
   findRoleProblem,
   formatRole,
@@ -13,7 +14,6 @@ import {
   RoleResourceType,
 } from '#contract/roles'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
-import { plural } from '#contract/logic/format-number'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'
 import { Checkbox, TextField } from '../../../ui/text-field.tsx'

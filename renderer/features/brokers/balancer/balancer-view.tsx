@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
+import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { moveKey, PLACE_COLUMNS } from './move-columns.tsx'
@@ -28,11 +28,7 @@ export function BalancerView() {
     return error && <LoadFailure what="The reassignments" error={error} onRetry={() => void refetch()} />
   return (
     <div className="balancer-plan">
-      {error && (
-        <Notice role="alert">
-          {errorMessage(error)}
-        </Notice>
-      )}
+      {error && <Notice role="alert">{errorMessage(error)}</Notice>}
       {data.run === null ? <PlanView /> : <RunView run={data.run} onChanged={refetch} />}
       {data.others.length > 0 && (
         <section className="balancer-others">

@@ -1,9 +1,9 @@
 import type { BrokerLoad } from '#contract/balancer'
-import { BrokerChip, brokerColor } from '../../../domain/cluster/broker-chip.tsx'
 import { formatBytes } from '#contract/logic/format-bytes'
 import { formatInteger } from '#contract/logic/format-number'
-import { RatioBar } from '../../../ui/progress.tsx'
+import { BrokerChip, brokerColor } from '../../../domain/cluster/broker-chip.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
+import { RatioBar } from '../../../ui/progress.tsx'
 
 const MEASURES = [
   { field: 'sizeBytes', title: 'Size of the replicas', format: formatBytes },
@@ -21,7 +21,7 @@ export function LoadTable({ brokers }: { readonly brokers: readonly BrokerLoad[]
     ),
   }))
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+    // The keyboard must be able to scroll it.
     <section className="balancer-load" aria-label="Load before and after" tabIndex={0}>
       <PlainTable isFullBleed>
         <thead>

@@ -1,6 +1,9 @@
 import { keepPreviousData, skipToken, useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import type { BalancePlan, BalanceRequest } from '#contract/balancer'
+import { formatBytes } from '#contract/logic/format-bytes'
+import { formatDuration } from '#contract/logic/format-duration'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import {
   addedBy,
   bytesToCopy,
@@ -14,14 +17,12 @@ import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../../domain/requests/describe-error.tsx'
-import { formatBytes } from '#contract/logic/format-bytes'
-import { formatDuration } from '#contract/logic/format-duration'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { saveFile } from '../../../lib/save-file.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
+import { Figure, Figures } from '../../../ui/figure.tsx'
 import { MenuButton } from '../../../ui/menu.tsx'
 import { Checkbox, NumberField } from '../../../ui/text-field.tsx'
 import { type DraftProps, toRequest, useBalancerDraft } from './balancer-draft.ts'
@@ -29,8 +30,6 @@ import { BalancerToolbar } from './balancer-toolbar.tsx'
 import { LoadTable } from './load-table.tsx'
 import { MOVE_COLUMNS, moveKey } from './move-columns.tsx'
 import { PaceFields } from './pace-fields.tsx'
-import { Figure } from '../../../ui/figure.tsx'
-import { Figures } from '../../../ui/figure.tsx'
 
 /** Plans again after every change of the draft. The old plan is dimmed meanwhile. */
 export function PlanView() {
@@ -138,15 +137,23 @@ function Summary(
     <div className="balancer-summary">
       <div className="fill">
         {moves.length > 0 ? (
-          <Figures role="status"><Figure label={`${replicaCount === 1 ? 'replica' : 'replicas'} to copy`}>{formatInteger(replicaCount)}</Figure><Figure label="of data">{size}</Figure><Figure label={`at ${formatBytes(pace.bytesPerSecond)}/s per broker`}>≈ {time}</Figure></Figures>
+          <Figures role="status">
+            <Figure label={`${replicaCount === 1 ? 'replica' : 'replicas'} to copy`}>
+              {formatInteger(replicaCount)}
+            </Figure>
+            <Figure label="of data">{size}</Figure>
+            <Figure label={`at ${formatBytes(pace.bytesPerSecond)}/s per broker`}>≈ {time}</Figure>
+          </Figures>
         ) : (
-          <Figures role="status"><Figure label="">
+          <Figures role="status">
+            <Figure label="">
               {problems.length > 0
                 ? 'No plan is possible'
                 : isEven
                   ? 'The cluster is even'
                   : 'Nothing can or needs to move'}
-            </Figure></Figures>
+            </Figure>
+          </Figures>
         )}
         {problem !== '' && (
           <p className="broker-bad" role="alert">

@@ -17,6 +17,7 @@ const RUN: BalanceRun = {
   copiedBytes: 2 ** 26,
   remainingMs: 64_000,
   wave: [],
+  finishedMoves: [],
   skippedCount: 0,
   skipped: [],
 }

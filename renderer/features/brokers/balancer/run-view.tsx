@@ -2,23 +2,23 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { AppClient } from '#contract'
 import { type BalanceRun, FORCE_CANCEL_EFFECT } from '#contract/balancer'
+import { formatBytes } from '#contract/logic/format-bytes'
+import { formatDuration } from '#contract/logic/format-duration'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { formatBytes } from '#contract/logic/format-bytes'
-import { formatDuration } from '#contract/logic/format-duration'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { Button } from '../../../ui/button.tsx'
 import type { Column } from '../../../ui/data-table/columns.ts'
 import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
+import { Figure, Figures } from '../../../ui/figure.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { Progress } from '../../../ui/progress.tsx'
 import { LoadTable } from './load-table.tsx'
 import { MOVE_COLUMNS, moveKey } from './move-columns.tsx'
 import { PaceFields } from './pace-fields.tsx'
-import { Figure } from '../../../ui/figure.tsx'
-import { Figures } from '../../../ui/figure.tsx'
 
 type Action = Parameters<AppClient['balancer']['control']>[0]['action']
 
@@ -105,10 +105,20 @@ export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly
     <div className="balancer-plan">
       <div className="balancer-summary">
         <div className="fill stack">
-          <Figures><Figure label={`(${run.title})`}><span role="status">{isStopping && run.stopsFor === 'rollBack' ? 'Stopping to roll back' : label}</span></Figure>
-<Figure label={`of ${plural(moveCount, 'partition')}`}>{formatInteger(finishedCount - skippedCount)}</Figure>
-<Figure label={`of ${formatBytes(totalBytes)}`}>{formatBytes(copiedBytes)}</Figure>
-{!hasEnded && run.stopsFor === null && <Figure label="left">≈ {formatDuration(Math.ceil(run.remainingMs / 1_000) * 1_000)}</Figure>}</Figures>
+          <Figures>
+            <Figure label={`(${run.title})`}>
+              <span role="status">
+                {isStopping && run.stopsFor === 'rollBack' ? 'Stopping to roll back' : label}
+              </span>
+            </Figure>
+            <Figure label={`of ${plural(moveCount, 'partition')}`}>
+              {formatInteger(finishedCount - skippedCount)}
+            </Figure>
+            <Figure label={`of ${formatBytes(totalBytes)}`}>{formatBytes(copiedBytes)}</Figure>
+            {!hasEnded && run.stopsFor === null && (
+              <Figure label="left">≈ {formatDuration(Math.ceil(run.remainingMs / 1_000) * 1_000)}</Figure>
+            )}
+          </Figures>
           <Progress
             label="Copied"
             ratio={totalBytes === 0 ? finishedCount / moveCount : copiedBytes / totalBytes}
@@ -133,14 +143,19 @@ export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly
         {(!isStopping || message !== null) && actions.map(button)}
       </div>
       <LoadTable brokers={run.brokers} />
+      {hasEnded && run.finishedMoves.length > 0 && run.finishedMoves.length < finishedCount && (
+        <Notice tone="neutral">
+          Only the first {formatInteger(run.finishedMoves.length)} moves are listed.
+        </Notice>
+      )}
       <div className="balancer-body">
         <DataTable
-          label="Moves of the current wave"
+          label={hasEnded ? 'Finished moves' : 'Moves of the current wave'}
           storageKey="balancer-wave"
-          rows={run.wave}
+          rows={hasEnded ? run.finishedMoves.map((move) => ({ ...move, fraction: 1 })) : run.wave}
           rowKey={moveKey}
           columns={COLUMNS}
-          empty={<EmptyState title="No wave is running" />}
+          empty={<EmptyState title={hasEnded ? 'Nothing moves any more' : 'No wave is running'} />}
         />
         {!hasEnded && (
           <aside className="balancer-side stack" aria-label="Throttle">

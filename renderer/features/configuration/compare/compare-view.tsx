@@ -3,24 +3,24 @@ import { ArrowLeftRight } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { type ClusterDifference } from '#contract/config-files'
 import type { ConnectionProfile } from '#contract/connections'
+import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnection, useConnections } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { linkTo } from '../../../navigation/routes.ts'
 import { useFilterText } from '../../../navigation/use-filter-text.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { EmptyState, ErrorState } from '../../../ui/empty-state.tsx'
 import { FilterBox } from '../../../ui/filter-box.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { Checkbox } from '../../../ui/text-field.tsx'
 import { route } from '../route.ts'
 import { StageChangesButton } from '../stage-changes-button.tsx'
 import { DifferenceTable, differenceKey } from './difference-table.tsx'
-import { Notice } from '../../../ui/notice.tsx'
 
 /** The target is the current connection, so the window has its colour, its write protection and its staged changes. */
 export function CompareView({ sourceId }: { readonly sourceId: string | undefined }) {
@@ -38,11 +38,16 @@ export function CompareView({ sourceId }: { readonly sourceId: string | undefine
           ariaLabel="Source"
           width={220}
           value={source?.id ?? ''}
-          options={[
-            { value: '', label: 'Choose a connection' },
-            ...options.filter(({ value }) => value !== currentId),
-          ]}
-          onChange={(from) => show({ from, to: currentId })}
+          options={[{ value: '', label: 'Choose a connection' }, ...options]}
+          onChange={(from) =>
+            show({
+              from,
+              to:
+                from === currentId
+                  ? ((source ?? profiles.find(({ id }) => id !== from))?.id ?? from)
+                  : currentId,
+            })
+          }
         />
         to
         <SelectField
@@ -65,7 +70,8 @@ export function CompareView({ sourceId }: { readonly sourceId: string | undefine
       {source === undefined ? (
         <EmptyState title={profiles.length < 2 ? 'Add a second connection to compare' : 'Choose a source'}>
           Loupe lists how topics, configs, schemas, ACLs, quotas and connectors differ. You select
-          differences, and stage them on the target.
+          differences, and stage them on the target. The window shows the target, so that its colour and its
+          write protection apply.
         </EmptyState>
       ) : (
         <Comparison key={source.id} source={source} />
@@ -110,9 +116,7 @@ function Comparison({ source }: { readonly source: ConnectionProfile }) {
   return (
     <>
       {[...gaps, ...notes].map((text) => (
-        <Notice key={text}>
-          {text}
-        </Notice>
+        <Notice key={text}>{text}</Notice>
       ))}
       <div className="configuration-bar">
         <Segmented

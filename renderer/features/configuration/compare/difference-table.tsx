@@ -41,54 +41,57 @@ export function DifferenceTable({
     }),
     column('Kind', ({ kind }) => KIND_LABELS[kind], { width: 84 }),
     column('Name', ({ name }) => name, { width: 170, minWidth: 120, isFlexible: true, isData: true }),
-    column('Property', ({ property }) => property, { width: 170, minWidth: 120, isFlexible: true }),
+    column('Property', ({ property }) => property, { width: 130 }),
     ...(['source', 'target'] as const).map((id) =>
       column(names[id], (row) => row[id] ?? '–', {
         id,
-        width: 170,
-        minWidth: 100,
+        width: 220,
+        minWidth: 130,
         isFlexible: true,
         isData: true,
       }),
     ),
-    column('Note', ({ note }) => note ?? '', { width: 150, minWidth: 80, isFlexible: true }),
+    column('Note', ({ note }) => note ?? '', { width: 200, minWidth: 120, isFlexible: true }),
   ]
   return (
-    <SplitPane
-      label="Resize difference"
-      storageKey="configuration.difference"
-      sidePosition="bottom"
-      initialSize={240}
-      minSize={120}
-      maxSize={700}
-      main={
-        <DataTable
-          {...props}
-          label="Differences"
-          storageKey="differences"
-          rowKey={differenceKey}
-          columns={columns}
-          onActiveChange={setActiveRow}
-        />
-      }
-      side={
-        activeRow !== null && props.rows.includes(activeRow) ? (
-          <div className="configuration-editor">
-            <p className="configuration-bar">
-              <span className="mono">{activeRow.name}</span>
-              <span className="secondary">{activeRow.note ?? `What changes in ${names.target}`}</span>
-            </p>
-            <CodeEditor
-              language="plaintext"
-              label="Difference"
-              wrapsLines
-              value={toLines(activeRow.source)}
-              diffBaseText={toLines(activeRow.target)}
-            />
-          </div>
-        ) : null
-      }
-    />
+    <>
+      <p className="configuration-bar muted">Select a row to see its whole values and its note.</p>
+      <SplitPane
+        label="Resize difference"
+        storageKey="configuration.difference"
+        sidePosition="bottom"
+        initialSize={240}
+        minSize={120}
+        maxSize={700}
+        main={
+          <DataTable
+            {...props}
+            label="Differences"
+            storageKey="differences"
+            rowKey={differenceKey}
+            columns={columns}
+            onActiveChange={setActiveRow}
+          />
+        }
+        side={
+          activeRow !== null && props.rows.includes(activeRow) ? (
+            <div className="configuration-editor">
+              <p className="configuration-bar">
+                <span className="mono">{activeRow.name}</span>
+                <span className="secondary">{activeRow.note ?? `What changes in ${names.target}`}</span>
+              </p>
+              <CodeEditor
+                language="plaintext"
+                label="Difference"
+                wrapsLines
+                value={toLines(activeRow.source)}
+                diffBaseText={toLines(activeRow.target)}
+              />
+            </div>
+          ) : null
+        }
+      />
+    </>
   )
 }
 

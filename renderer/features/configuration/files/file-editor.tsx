@@ -10,10 +10,10 @@ import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorHandle } from '../../../ui/code-editor/code-editor-props.ts'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { draftStore, editFile, mayContainSecret, type OpenFile } from './files-draft.ts'
 import { findLine } from './find-line.ts'
 import { suggestYaml } from './suggest-yaml.ts'
-import { Notice } from '../../../ui/notice.tsx'
 
 const CHECK_DEBOUNCE_MS = 500
 const MAX_MARKS = 50
@@ -93,11 +93,7 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
           {savedText === undefined ? 'Save a copy' : 'Save'}
         </Button>
       </div>
-      {save.isError && (
-        <Notice role="alert">
-          {errorMessage(save.error)}
-        </Notice>
-      )}
+      {save.isError && <Notice role="alert">{errorMessage(save.error)}</Notice>}
       {!isSaved && mayContainSecret(file.text) && (
         <Notice>
           This text may contain a password, so Loupe keeps no draft of it. Save it before you quit.

@@ -1,19 +1,20 @@
+import { useCallbackRef } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { X } from 'lucide-react'
-import { useMemo, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { useStore } from '../../../lib/create-store.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { SplitPane } from '../../../ui/split-pane.tsx'
 import { FileEditor, type Jump } from './file-editor.tsx'
 import { draftStore, mergeFiles, updateDraft } from './files-draft.ts'
 import { findLine } from './find-line.ts'
 import { PlanPane } from './plan-pane.tsx'
 import { usePlan } from './use-plan.ts'
-import { Notice } from '../../../ui/notice.tsx'
 
 export function FilesView() {
   const { path, unsaved, activeId } = useStore(draftStore())
@@ -28,6 +29,10 @@ export function FilesView() {
   // A plan of only some of the files could prune what the others define.
   const reload = async () => (path === null ? [] : ((await disk.refetch({ throwOnError: true })).data ?? []))
   const planning = usePlan(files, async () => mergeFiles(await reload(), draftStore().get().unsaved))
+  const planOpenedFiles = useCallbackRef(planning.start)
+  useEffect(() => {
+    if (path !== null && disk.isSuccess) planOpenedFiles()
+  }, [path, disk.isSuccess, planOpenedFiles])
   const [jump, setJump] = useState<Jump | null>(null)
   const active = files.find(({ id }) => id === activeId) ?? files[0]
   const saved = disk.data?.find((file) => file.path === active?.id)
@@ -70,7 +75,7 @@ export function FilesView() {
                 {path !== null && (
                   <div className="configuration-bar">
                     <span className="truncate fill secondary" title={path}>
-                      {path.split(/[\\/]/).findLast(Boolean)}
+                      {disk.data?.[0]?.path === path ? 'File' : path.split(/[\\/]/).findLast(Boolean)}
                     </span>
                     <IconButton isSmall label={`Close ${path}`} icon={<X size={13} />} onClick={closePath} />
                   </div>

@@ -1,18 +1,18 @@
 import { MAX_CHANGES } from '#contract/changes'
 import type { ConfigPlan } from '#contract/config-files'
+import { plural } from '#contract/logic/format-number'
 import { ValueChange } from '../../../domain/changes/value-change.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { Badge, StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { EmptyState, ErrorState } from '../../../ui/empty-state.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
 import { SCOPES_EXAMPLE } from '../scopes.ts'
 import { StageChangesButton } from '../stage-changes-button.tsx'
 import type { Planning } from './use-plan.ts'
-import { Notice } from '../../../ui/notice.tsx'
 
 const MAX_MESSAGES = 200
 
@@ -35,9 +35,7 @@ export function PlanPane({
           disabledReason={findObstacle(planning)}
         />
       </div>
-      {plan !== undefined && isOutdated && (
-        <Notice>This plan is older than your edits.</Notice>
-      )}
+      {plan !== undefined && isOutdated && <Notice>This plan is older than your edits.</Notice>}
       <div
         className="configuration-plan-lines"
         aria-live="polite"

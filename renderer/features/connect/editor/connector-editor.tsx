@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import type { Connector } from '#contract/connect'
+import { plural } from '#contract/logic/format-number'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { saveFile } from '../../../lib/save-file.ts'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
@@ -10,6 +10,7 @@ import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import { FilterBox } from '../../../ui/filter-box.tsx'
 import { MenuButton } from '../../../ui/menu.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { SplitPane } from '../../../ui/split-pane.tsx'
 import { linkToConnect, useConnectCluster } from '../connect-cluster.ts'
 import { SaveDialog } from '../save-dialog.tsx'
@@ -19,7 +20,6 @@ import { PreviewPane } from './preview-pane.tsx'
 import { SettingsForm } from './settings-form.tsx'
 import { useChecks } from './use-checks.ts'
 import type { Draft } from './use-draft.ts'
-import { Notice } from '../../../ui/notice.tsx'
 
 /** The form, the JSON text and the preview of one config. `current` is null for a new connector. */
 export function ConnectorEditor({
@@ -100,7 +100,8 @@ export function ConnectorEditor({
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- It receives the events of its fields. */}
       <div className="page-body" onKeyDown={onKeyDown} onBlur={checks.storeSecrets}>
         <div className="page-toolbar">
-          <FilterBox width={320}
+          <FilterBox
+            width={320}
             label="Find a setting"
             placeholder={`Find one of ${plural(settings.length, 'setting')}`}
             value={filterText}
@@ -126,11 +127,7 @@ export function ConnectorEditor({
             {current === null ? 'Create connector' : 'Review changes'}
           </Button>
         </div>
-        {problem && (
-          <Notice role="status">
-            {problem}
-          </Notice>
-        )}
+        {problem && <Notice role="status">{problem}</Notice>}
         <SplitPane
           label="Resize preview"
           storageKey="connector-preview"
@@ -161,6 +158,7 @@ export function ConnectorEditor({
             draft.discard()
             openPage(linkToConnect(cluster, result === 'applied' ? { connector: name } : 'list'), {
               replaces: result === 'applied',
+              closesTab: current === null,
             })
           }}
         />

@@ -7,12 +7,12 @@ import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { untilWorkerExists, useConnectCluster } from '../connect-cluster.ts'
 import { shortClassName } from '../connector-state.tsx'
 import { listStepFields } from './step-fields.ts'
 import type { Draft } from './use-draft.ts'
-import { Notice } from '../../../ui/notice.tsx'
 
 const MARKS = { added: '+', changed: '~', removed: '−' } as const
 const OUTCOMES = {

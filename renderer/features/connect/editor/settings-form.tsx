@@ -4,10 +4,10 @@ import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
 import { groupBy } from '#contract/logic/group-by'
 import { findNearestName } from '#contract/logic/nearest-name'
 import { Button } from '../../../ui/button.tsx'
+import { Fold } from '../../../ui/fold.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
 import type { Draft } from './use-draft.ts'
-import { Fold } from '../../../ui/fold.tsx'
 
 /** Settings that a plugin passes on, and that a worker therefore does not list. */
 const PASSED_ON =
@@ -54,22 +54,24 @@ export function SettingsForm({ draft, settings, filterText, isNew, onFocus }: Se
           wanted !== '' ||
           members.some(({ errors, warnings }) => errors.length + warnings.length > 0)
         }
-      ><div className="connector-fields">
-        {members.map((setting) => (
-          <div
-            key={setting.name}
-            data-setting={setting.name}
-            title={setting.doc}
-            onFocusCapture={() => onFocus(setting.name)}
-          >
-            <SettingField
-              setting={setting}
-              value={config[setting.name] ?? ''}
-              onChange={(value) => draft.setSettings({ [setting.name]: value })}
-            />
-          </div>
-        ))}
-      </div></Fold>
+      >
+        <div className="connector-fields">
+          {members.map((setting) => (
+            <div
+              key={setting.name}
+              data-setting={setting.name}
+              title={setting.doc}
+              onFocusCapture={() => onFocus(setting.name)}
+            >
+              <SettingField
+                setting={setting}
+                value={config[setting.name] ?? ''}
+                onChange={(value) => draft.setSettings({ [setting.name]: value })}
+              />
+            </div>
+          ))}
+        </div>
+      </Fold>
     ))
 }
 

@@ -6,15 +6,14 @@ import { saveFile } from '../../../lib/save-file.ts'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
+import { Figure, Figures } from '../../../ui/figure.tsx'
+import { Fold } from '../../../ui/fold.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 import { Progress } from '../../../ui/progress.tsx'
 import { FindingList } from '../server-findings.tsx'
 import { linkToRecords } from './mirror-links.ts'
 import { Omissions, Rows, SideLink, useSideName } from './mirror-parts.tsx'
 import { type Drills, sumDrill } from './use-drills.ts'
-import { PlainTable } from '../../../ui/plain-table.tsx'
-import { Fold } from '../../../ui/fold.tsx'
-import { Figure } from '../../../ui/figure.tsx'
-import { Figures } from '../../../ui/figure.tsx'
 
 export function DrillPane({ mirror, drills }: { readonly mirror: Mirror; readonly drills: Drills }) {
   const { state, report, error } = drills.view
@@ -86,7 +85,9 @@ function Totals({ mirror, report }: ReportProps) {
       </h3>
       <Figures>
         {figures.map(([label, count, tone]) => (
-          <Figure key={label} label={label} tone={count > 0 ? tone : undefined}><Count value={count} /></Figure>
+          <Figure key={label} label={label} tone={count > 0 ? tone : undefined}>
+            <Count value={count} />
+          </Figure>
         ))}
       </Figures>
       <p className="secondary">
@@ -106,7 +107,9 @@ function Counts({ mirror: { source }, report }: ReportProps) {
         <Rows items={report.topics.toSorted((a, b) => b.lostCount - a.lostCount)} noun="topic">
           {({ topic, lostCount, firstLost }) => (
             <tr key={topic}>
-              <td className="mono" data-wraps>{topic}</td>
+              <td className="mono" data-wraps>
+                {topic}
+              </td>
               <td data-numeric>
                 {firstLost === null ? (
                   0
@@ -121,7 +124,8 @@ function Counts({ mirror: { source }, report }: ReportProps) {
         </Rows>
       </PlainTable>
       {report.groups.length > 0 && (
-        <PlainTable isFullBleed
+        <PlainTable
+          isFullBleed
           label="Groups after a fail-over"
           headers={['Group', '#Lost unread', '#Read twice', '#Skipped']}
         >
@@ -139,11 +143,7 @@ function Counts({ mirror: { source }, report }: ReportProps) {
                   </SideLink>
                 </td>
                 {(['lostCount', 'repeatedCount', 'skippedCount'] as const).map((field) => (
-                  <td
-                    key={field}
-                    data-numeric
-                    data-bad={field === 'skippedCount' && counts[field] > 0}
-                  >
+                  <td key={field} data-numeric data-bad={field === 'skippedCount' && counts[field] > 0}>
                     <Count value={counts[field]} />
                   </td>
                 ))}
@@ -159,17 +159,19 @@ function Counts({ mirror: { source }, report }: ReportProps) {
 function FailOverSteps({ mirror }: Pick<ReportProps, 'mirror'>) {
   const [source, target] = [useSideName(mirror.source), useSideName(mirror.target)]
   return (
-    <div className="mirror-block"><Fold title="Show the fail-over steps">
-      <ol className="mirror-steps">
-        <li>Stop the producers and consumers of {source}.</li>
-        <li>If {source} still answers, wait until the lag is 0 and each translation is exact.</li>
-        {!mirror.syncsGroupOffsets && (
-          <li>Commit the translated offsets of each group on {target}, with Reset offsets on its page.</li>
-        )}
-        <li>Pause the mirror, so that it writes no late records or offsets.</li>
-        <li>Start the consumers on {target}, with the topic names there.</li>
-        <li>Start the producers on {target}.</li>
-      </ol>
-    </Fold></div>
+    <div className="mirror-block">
+      <Fold title="Show the fail-over steps">
+        <ol className="mirror-steps">
+          <li>Stop the producers and consumers of {source}.</li>
+          <li>If {source} still answers, wait until the lag is 0 and each translation is exact.</li>
+          {!mirror.syncsGroupOffsets && (
+            <li>Commit the translated offsets of each group on {target}, with Reset offsets on its page.</li>
+          )}
+          <li>Pause the mirror, so that it writes no late records or offsets.</li>
+          <li>Start the consumers on {target}, with the topic names there.</li>
+          <li>Start the producers on {target}.</li>
+        </ol>
+      </Fold>
+    </div>
   )
 }

@@ -1,8 +1,8 @@
 import { Count, Timestamp } from '../../../domain/values/values.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
-import { type Drills, sumDrill } from './use-drills.ts'
 import { PlainTable } from '../../../ui/plain-table.tsx'
+import { type Drills, sumDrill } from './use-drills.ts'
 
 export function DrillsTab({ drills }: { readonly drills: Drills }) {
   if (drills.reports.length === 0)
@@ -12,7 +12,11 @@ export function DrillsTab({ drills }: { readonly drills: Drills }) {
       </EmptyState>
     )
   return (
-    <PlainTable isFullBleed label="Drills" headers={['Time', 'Kind', '#Lost', '#Read twice', '#Skipped', '#Report']}>
+    <PlainTable
+      isFullBleed
+      label="Drills"
+      headers={['Time', 'Kind', '#Lost', '#Read twice', '#Skipped', '#Report']}
+    >
       {drills.reports.map((report) => (
         <tr key={report.startMs}>
           <td>

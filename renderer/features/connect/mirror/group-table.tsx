@@ -1,11 +1,11 @@
 import { useState } from 'react'
+import { plural } from '#contract/logic/format-number'
 import type { GroupPosition, Mirror, MirrorStatus } from '#contract/mirror'
 import { MissingValue, OffsetText, Timestamp } from '../../../domain/values/values.tsx'
-import { plural } from '#contract/logic/format-number'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
-import { PartitionsToggle, Rows, SideLink, useSideName } from './mirror-parts.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
+import { PartitionsToggle, Rows, SideLink, useSideName } from './mirror-parts.tsx'
 
 type Group = MirrorStatus['groups'][number]
 

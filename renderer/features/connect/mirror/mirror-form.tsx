@@ -1,14 +1,16 @@
 import { MirrorSpec } from '#contract/mirror'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
+import { LinkButton } from '../../../ui/button.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { Checkbox, TextArea, TextField } from '../../../ui/text-field.tsx'
 
 interface MirrorFormProps {
   readonly spec: MirrorSpec
+  readonly onSwap: () => void
   readonly onChange: (changes: Partial<MirrorSpec>) => void
 }
 
-export function MirrorForm({ spec, onChange }: MirrorFormProps) {
+export function MirrorForm({ spec, onChange, onSwap }: MirrorFormProps) {
   const options = useConnections().profiles.map(({ id, name }) => ({ value: id, label: name }))
   const text = (field: 'name' | 'sourceAlias' | 'targetAlias' | 'topics' | 'groups') => ({
     isData: true,
@@ -38,6 +40,7 @@ export function MirrorForm({ spec, onChange }: MirrorFormProps) {
         <TextField label="Alias of the source" {...text('sourceAlias')} />
         <TextField label="Alias of the target" {...text('targetAlias')} />
       </div>
+      <LinkButton onClick={onSwap}>Swap the clusters</LinkButton>
       <TextField label="Name" {...text('name')} />
       <TextField
         label="Topics"

@@ -1,11 +1,10 @@
 import type { ConnectionId } from '#contract/values'
-import { linkTo, type PageRoute, routes, type Target } from '../../../navigation/routes.ts'
+import { linkTo, type PageRoute, pageRoutes, routes, type Target } from '../../../navigation/routes.ts'
 import type { ConnectCluster } from '../connect-cluster.ts'
-import { pageRoutes } from '../../../navigation/routes.ts'
 
 export const mirrorRoutes = {
   create: { name: 'newMirror', path: '/c/$connectionId/new-mirror' },
-mirror: pageRoutes.mirror,
+  mirror: pageRoutes.mirror,
 } as const satisfies Record<string, PageRoute>
 
 /** Without a connector, links to the page that creates a mirror. */

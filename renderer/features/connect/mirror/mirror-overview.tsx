@@ -1,23 +1,24 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { ServerFinding } from '#contract/connect'
+import { formatRate } from '#contract/logic/format-bytes'
+import { formatDuration } from '#contract/logic/format-duration'
 import type { Mirror, MirrorAddress, MirrorStatus } from '#contract/mirror'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
+import { useLocalClusters } from '../../../domain/local-cluster/local-cluster-context.tsx'
 import { Count } from '../../../domain/values/values.tsx'
-import { formatRate } from '#contract/logic/format-bytes'
-import { formatDuration } from '#contract/logic/format-duration'
 import { TimeSeriesChart } from '../../../ui/charts/time-series-chart.tsx'
+import { Figure, Figures } from '../../../ui/figure.tsx'
 import { Skeleton } from '../../../ui/skeleton.tsx'
 import { POLL_INTERVAL_MS } from '../connect-cluster.ts'
 import { ConnectFailure, LastKnownState } from '../connect-failure.tsx'
 import { FindingList } from '../server-findings.tsx'
 import { GroupTable } from './group-table.tsx'
 import { MirrorFlow, useSideName } from './mirror-parts.tsx'
+import { StoppedSide } from './stopped-side.tsx'
 import { Behind, sumLag, TopicTable } from './topic-table.tsx'
-import { Figure } from '../../../ui/figure.tsx'
-import { Figures } from '../../../ui/figure.tsx'
 
 /** An hour of polls. */
 const MAX_POINTS = 1_800
@@ -29,7 +30,10 @@ const MAX_HEARTBEAT_AGE_MS = 30_000
 export function MirrorOverview({
   mirror,
   address,
+  findingsBeside,
 }: {
+  /** Those of the open drill, which need not stand twice. */
+  readonly findingsBeside: readonly ServerFinding[]
   readonly mirror: Mirror
   readonly address: MirrorAddress
 }) {
@@ -39,8 +43,14 @@ export function MirrorOverview({
   })
   const { timeZone } = useSettings().settings
   const targetName = useSideName(mirror.target)
+  const stoppedSide = useLocalClusters()?.find(
+    ({ connectionId, state }) =>
+      state === 'stopped' &&
+      [mirror.source, mirror.target].some((side) => side.connectionId === connectionId),
+  )
   const status = query.data
   const { points, rates } = useHistory(status)
+  if (stoppedSide !== undefined) return <StoppedSide {...stoppedSide} />
   if (status === undefined)
     return (
       <div className="mirror-block">
@@ -51,10 +61,10 @@ export function MirrorOverview({
   const heartbeatAgeMs =
     status.heartbeatMs === null ? null : Math.max(0, status.readAtMs - status.heartbeatMs)
   const findings: ServerFinding[] = [
-    ...mirror.connectors.flatMap(({ name, failure }) =>
-      failure === null ? [] : ({ level: 'error', text: `${name}: ${failure}` } as const),
+    ...[...new Set(mirror.connectors.flatMap(({ failure }) => failure ?? []))].map(
+      (text) => ({ level: 'error', text }) as const,
     ),
-    ...status.findings,
+    ...status.findings.filter(({ text }) => !findingsBeside.some((other) => other.text === text)),
   ]
   if (
     heartbeatAgeMs !== null &&
@@ -73,7 +83,12 @@ export function MirrorOverview({
         <div className="mirror-block">
           <MirrorFlow {...mirror} />
           <Figures>
-            <Figure label="delay at most"><Behind ms={behindMs} /></Figure><Figure label={lagRecords === 1 ? 'record' : 'records'}><Count value={lagRecords} /></Figure>
+            <Figure label="delay at most">
+              <Behind ms={behindMs} />
+            </Figure>
+            <Figure label={lagRecords === 1 ? 'record' : 'records'}>
+              <Count value={lagRecords} />
+            </Figure>
           </Figures>
           <p className="secondary">
             {rate !== null && `Copies ${formatRate(rate)}. `}

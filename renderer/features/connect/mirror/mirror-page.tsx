@@ -11,6 +11,7 @@ import { PageLink, useCurrentPage, useSearchState } from '../../../navigation/na
 import { Badge } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { Page, PageScroll } from '../../../ui/page.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { Skeleton } from '../../../ui/skeleton.tsx'
 import { TabPanel, Tabs } from '../../../ui/tabs.tsx'
@@ -25,7 +26,6 @@ import { MirrorState } from './mirror-parts.tsx'
 import { useDrills } from './use-drills.ts'
 import { useRun } from './use-run.ts'
 import { VerifyTab } from './verify-tab.tsx'
-import { PlainTable } from '../../../ui/plain-table.tsx'
 
 const Tab = z.enum(['overview', 'verify', 'drills', 'connectors'])
 const SearchParams = z.object({ tab: Tab.optional().catch(undefined) })
@@ -132,7 +132,13 @@ function MirrorView({ mirror, address, storageKey, query, onChoose }: MirrorView
             {(tab === 'connectors' ||
               mirror.source.connectionId === null ||
               mirror.target.connectionId === null) && <SideChoice mirror={mirror} onChoose={onChoose} />}
-            {tab === 'overview' && <MirrorOverview mirror={mirror} address={address} />}
+            {tab === 'overview' && (
+              <MirrorOverview
+                findingsBeside={(drills.isOpen && drills.view.report?.findings) || []}
+                mirror={mirror}
+                address={address}
+              />
+            )}
             {tab === 'verify' && <VerifyTab mirror={mirror} run={verification} />}
             {tab === 'drills' && <DrillsTab drills={drills} />}
             {tab === 'connectors' && (

@@ -1,11 +1,11 @@
 /** The small parts that the pages of a mirror share. */
 import { ArrowRight, ChevronDown, ChevronRight } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
+import { plural } from '#contract/logic/format-number'
 import type { Mirror, MirrorSide } from '#contract/mirror'
 import type { ConnectionId } from '#contract/values'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
 import { connectionColor } from '../../../domain/connection/environment.ts'
-import { plural } from '#contract/logic/format-number'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import type { Target } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'

@@ -2,10 +2,10 @@ import { useQuery } from '@tanstack/react-query'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { PageLink } from '../../../navigation/navigation.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 import { POLL_INTERVAL_MS, useConnectCluster } from '../connect-cluster.ts'
 import { linkToMirror } from './mirror-links.ts'
 import { MirrorFlow, MirrorState } from './mirror-parts.tsx'
-import { PlainTable } from '../../../ui/plain-table.tsx'
 
 /** The mirrors above the list of connectors, which reports a worker that does not answer. */
 export function MirrorStrip() {
@@ -31,7 +31,9 @@ export function MirrorStrip() {
             <td>
               <MirrorFlow {...mirror} />
             </td>
-            <td className="mono" data-wraps>{mirror.topics}</td>
+            <td className="mono" data-wraps>
+              {mirror.topics}
+            </td>
           </tr>
         ))}
       </PlainTable>

@@ -1,18 +1,20 @@
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
+import { plural } from '#contract/logic/format-number'
 import { type MirrorPlan, MirrorSpec } from '#contract/mirror'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
 import { openConnectionDialog } from '../../../domain/connection/connection-dialog-store.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { Button } from '../../../ui/button.tsx'
 import { CopyButton } from '../../../ui/copy-button.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
+import { Fold } from '../../../ui/fold.tsx'
 import { Page } from '../../../ui/page.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 import { Skeleton } from '../../../ui/skeleton.tsx'
 import { Checkbox } from '../../../ui/text-field.tsx'
 import { useConnectCluster } from '../connect-cluster.ts'
@@ -22,8 +24,6 @@ import { linkToMirror } from './mirror-links.ts'
 import { Rows } from './mirror-parts.tsx'
 import { useMirrorDraft } from './use-mirror-draft.ts'
 import { useMirrorGuard } from './use-mirror-guard.ts'
-import { PlainTable } from '../../../ui/plain-table.tsx'
-import { Fold } from '../../../ui/fold.tsx'
 
 const CHECK_DELAY_MS = 400
 
@@ -55,7 +55,7 @@ function NewMirror() {
   const client = useClient()
   const cluster = useConnectCluster()
   const openPage = useOpenPage()
-  const { spec, update, discard } = useMirrorDraft()
+  const { spec, update, swap, discard } = useMirrorDraft()
   const specText = JSON.stringify(spec)
   const [checkedText, setCheckedText] = useState(specText)
   useEffect(() => {
@@ -92,7 +92,7 @@ function NewMirror() {
         ...answer,
       })
       discard()
-      openPage(linkToMirror(cluster, connector), { replaces: true })
+      openPage(linkToMirror(cluster, connector), { replaces: true, closesTab: true })
     },
   })
   const isChecking = specText !== checkedText || plan.isFetching
@@ -122,6 +122,7 @@ function NewMirror() {
     >
       <div className="mirror-layout">
         <MirrorForm
+          onSwap={swap}
           spec={spec}
           onChange={(changes) => {
             create.reset()
@@ -171,7 +172,11 @@ function PlanDetails({ topics, configs }: MirrorPlan) {
   return (
     <>
       {topics.length > 0 && (
-        <PlainTable isFullBleed label="Topics to copy" headers={['On the source', 'On the target', '#Partitions']}>
+        <PlainTable
+          isFullBleed
+          label="Topics to copy"
+          headers={['On the source', 'On the target', '#Partitions']}
+        >
           <Rows items={topics} noun="topic">
             {({ topic, remoteTopic, partitionCount }) => (
               <tr key={topic}>
@@ -183,10 +188,12 @@ function PlanDetails({ topics, configs }: MirrorPlan) {
           </Rows>
         </PlainTable>
       )}
-      <div className="mirror-block"><Fold title="The configs of the three connectors">
-        <CopyButton text={text} what="the configs" isSmall />
-        <pre className="connector-trace mono">{text}</pre>
-      </Fold></div>
+      <div className="mirror-block">
+        <Fold title="The configs of the three connectors">
+          <CopyButton text={text} what="the configs" isSmall />
+          <pre className="connector-trace mono">{text}</pre>
+        </Fold>
+      </div>
     </>
   )
 }

@@ -1,11 +1,11 @@
 import { useState } from 'react'
+import { formatDuration } from '#contract/logic/format-duration'
 import type { Mirror, MirrorStatus, PartitionLag } from '#contract/mirror'
 import { Count, MissingValue, OffsetText, Rate } from '../../../domain/values/values.tsx'
-import { formatDuration } from '#contract/logic/format-duration'
 import { routes } from '../../../navigation/routes.ts'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 import { linkToRecords } from './mirror-links.ts'
 import { PartitionsToggle, Rows, SideLink, useSideName } from './mirror-parts.tsx'
-import { PlainTable } from '../../../ui/plain-table.tsx'
 
 /** A topic with more partitions shows those with the highest lag. */
 const MAX_BARS = 48

@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { z } from 'zod'
 import { CONNECTOR_MASK, listSecrets } from '#contract/logic/connector-secrets'
 import { MirrorSpec } from '#contract/mirror'
+import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 import { useConnectCluster } from '../connect-cluster.ts'
@@ -25,7 +26,12 @@ export function useMirrorDraft() {
     () => readStored(key, (value) => Edits.safeParse(value).data ?? null) ?? {},
   )
   const find = (id: string | undefined) => profiles.find((profile) => profile.id === id)
-  const target = find(edits.targetId) ?? find(connectionId)
+  // A worker usually runs beside the target. But the first local cluster has the data, and a further one starts empty.
+  const addedCluster =
+    connectionId === LOCAL_CONNECTION_ID
+      ? profiles.find(({ id }) => id !== connectionId && id !== edits.sourceId && isLocalId(id))
+      : undefined
+  const target = find(edits.targetId) ?? addedCluster ?? find(connectionId)
   const source = find(edits.sourceId) ?? profiles.find(({ id }) => id !== target?.id)
   const sourceAlias = edits.sourceAlias ?? toAlias(source?.name, 'source')
   const targetAlias = edits.targetAlias ?? toAlias(target?.name, 'target')
@@ -43,13 +49,21 @@ export function useMirrorDraft() {
     readsSourceOnly: edits.readsSourceOnly ?? source?.guard === 'readOnly',
     settings: edits.settings ?? '',
   }
+  const update = (changes: Edits) => {
+    const next = { ...edits, ...changes }
+    setEdits(next)
+    writeStored(key, { ...next, settings: withoutSecrets(next.settings ?? '') })
+  }
   return {
     spec,
-    update: (changes: Edits) => {
-      const next = { ...edits, ...changes }
-      setEdits(next)
-      writeStored(key, { ...next, settings: withoutSecrets(next.settings ?? '') })
-    },
+    update,
+    swap: () =>
+      update({
+        sourceId: spec.targetId,
+        targetId: spec.sourceId,
+        sourceAlias: edits.targetAlias,
+        targetAlias: edits.sourceAlias,
+      }),
     discard: () => writeStored(key, undefined),
   }
 }

@@ -1,16 +1,16 @@
+import { formatInteger, plural } from '#contract/logic/format-number'
 import type { Difference, Mirror, Verification } from '#contract/mirror'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Count } from '../../../domain/values/values.tsx'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { saveFile } from '../../../lib/save-file.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 import { Progress } from '../../../ui/progress.tsx'
 import { FindingList } from '../server-findings.tsx'
 import { linkToRecords } from './mirror-links.ts'
 import { Omissions, Rows, SideLink } from './mirror-parts.tsx'
 import type { Run } from './use-run.ts'
-import { PlainTable } from '../../../ui/plain-table.tsx'
 
 const COLUMNS = [
   ['equal', 'Equal'],
@@ -68,7 +68,11 @@ export function VerifyTab({
       </div>
       <Omissions omissions={report?.omissions ?? []} />
       {report !== null && report.topics.length > 0 && (
-        <PlainTable isFullBleed label="Compared topics" headers={['Topic', ...COLUMNS.map(([, header]) => `#${header}`)]}>
+        <PlainTable
+          isFullBleed
+          label="Compared topics"
+          headers={['Topic', ...COLUMNS.map(([, header]) => `#${header}`)]}
+        >
           <Rows items={report.topics} noun="topic">
             {(counts) => (
               <tr key={counts.topic}>
@@ -120,7 +124,11 @@ function Differences({
       <div className="mirror-heading">
         <h2>Differences</h2>
       </div>
-      <PlainTable isFullBleed label="Differences" headers={['Topic', '#Partition', 'Offsets', '#Records', 'Problem']}>
+      <PlainTable
+        isFullBleed
+        label="Differences"
+        headers={['Topic', '#Partition', 'Offsets', '#Records', 'Problem']}
+      >
         <Rows items={differences} noun="difference">
           {({ kind, partition, firstOffset: offset, lastOffset, count, ...names }) => {
             const isOnTarget = kind === 'duplicate' || kind === 'extra'

@@ -1,7 +1,7 @@
 import { type CSSProperties, type KeyboardEvent, type MouseEvent, type PointerEvent, useState } from 'react'
 import type { GroupHistoryPoint } from '#contract/history'
-import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { formatInteger } from '#contract/logic/format-number'
+import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { formatTimeOfDay } from '../../../lib/format-time.ts'
 import { nearestIndex, type TimeRange } from '../../../ui/charts/time-series.ts'
 import type { PointInTimeMenu } from './use-point-in-time-menu.tsx'

@@ -1,12 +1,12 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { GroupDetail } from '#contract/groups'
+import { plural } from '#contract/logic/format-number'
 import type { OffsetsResult } from '#contract/offsets'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { formatLocation, type RecordLocation } from '../../../domain/records/use-record.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { Checkbox, TextField } from '../../../ui/text-field.tsx'
 

@@ -57,9 +57,7 @@ export function ExperimentsPage() {
         </Notice>
       )}
       {job?.state === 'stopped' && (
-        <Notice role="status">
-          The experiment was stopped, so it has no report.
-        </Notice>
+        <Notice role="status">The experiment was stopped, so it has no report.</Notice>
       )}
       {job?.state === 'running' && (
         <Notice tone="neutral" role="status">

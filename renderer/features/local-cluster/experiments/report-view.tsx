@@ -1,10 +1,9 @@
 import { type ExperimentReport, type RunResult, TIMELINE_STEP_MS } from '#contract/experiments'
 import { formatInteger } from '#contract/logic/format-number'
 import { StateDot } from '../../../ui/badge.tsx'
+import { Figure, Figures } from '../../../ui/figure.tsx'
 import { describeLoad, formatOutages, formatSeconds, judge, settingName } from './report-text.ts'
 import { RunTimeline } from './run-timeline.tsx'
-import { Figure } from '../../../ui/figure.tsx'
-import { Figures } from '../../../ui/figure.tsx'
 
 /** The runs of an experiment, side by side. */
 export function ReportView({ report: { experiment, runs } }: { readonly report: ExperimentReport }) {
@@ -23,7 +22,13 @@ export function ReportView({ report: { experiment, runs } }: { readonly report: 
             </h2>
             <p className="secondary">{describeLoad(run.load)}</p>
           </header>
-          <Figures>{listFigures(run).map(([name, value]) => <Figure key={name} label={name}>{value}</Figure>)}</Figures>
+          <Figures>
+            {listFigures(run).map(([name, value]) => (
+              <Figure key={name} label={name}>
+                {value}
+              </Figure>
+            ))}
+          </Figures>
           <RunTimeline run={run} spanMs={spanMs} recordsPerSec={experiment.recordsPerSec} />
           <ol aria-label="Events">
             {run.events.map(({ atMs, text }) => (

@@ -1,11 +1,11 @@
 /** Lists the newest records that have the same key as the selected record, and shows what changed in each one. */
 import { useEffect, useRef, useState } from 'react'
 import { pathText } from '#contract/logic/filter/condition'
+import { plural } from '#contract/logic/format-number'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
 import type { FieldChange } from '../../../domain/records/json-differences.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Timestamp } from '../../../domain/values/values.tsx'
-import { plural } from '#contract/logic/format-number'
 import { useFilterActions } from '../filter-actions.ts'
 import { useComparison } from '../use-comparison.tsx'
 import { useKeyHistory } from './use-key-history.ts'
@@ -70,9 +70,7 @@ export function KeyHistory({ record }: { readonly record: RecordDetail }) {
         ))}
       </ol>
       {visibleRows.length < rows.length && (
-        <LinkButton onClick={() => setShowsAll(true)}>
-          {rows.length - visibleRows.length} older
-        </LinkButton>
+        <LinkButton onClick={() => setShowsAll(true)}>{rows.length - visibleRows.length} older</LinkButton>
       )}
       {comparison.dialog}
     </section>

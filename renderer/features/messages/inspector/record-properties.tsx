@@ -1,14 +1,14 @@
 import { type ReactNode, useState } from 'react'
+import { formatInteger } from '#contract/logic/format-number'
 import type { DecodedFormat, Payload, RecordDetail } from '#contract/messages'
 import { PayloadText } from '../../../domain/records/payload-text.tsx'
 import { Bytes, Timestamp } from '../../../domain/values/values.tsx'
-import { formatInteger } from '#contract/logic/format-number'
+import { LinkButton } from '../../../ui/button.tsx'
 import { useFilterActions } from '../filter-actions.ts'
 import { KeyHistory } from '../history/key-history.tsx'
 import { formatLabel } from '../payload-formats.ts'
 import { decodeBase64, hexRow } from './hex.ts'
 import { PayloadView } from './payload-view.tsx'
-import { LinkButton } from '../../../ui/button.tsx'
 
 export interface RecordPropertiesProps {
   readonly record: RecordDetail
@@ -34,9 +34,7 @@ export function RecordProperties({
       <dl>
         <PayloadRow label="Key" payload={key} partLabel="key" fileName={`${fileName}-key`}>
           {key.text !== null && key.text !== '' && !showsHistory && (
-            <LinkButton onClick={() => history.show(key.text)}>
-              Records with this key
-            </LinkButton>
+            <LinkButton onClick={() => history.show(key.text)}>Records with this key</LinkButton>
           )}
         </PayloadRow>
         <PropertyRow label={record.timestampType === 'createTime' ? 'Created' : 'Appended'}>

@@ -1,14 +1,15 @@
 import { Pause, Play, Square, X } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
-import type { RunStatus } from '#contract/producing'
-import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
-import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { formatBytes } from '#contract/logic/format-bytes'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger } from '#contract/logic/format-number'
+import type { RunStatus } from '#contract/producing'
+import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { nowMs } from '../../../lib/now.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { KeyHint } from '../../../ui/key-hint.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { Progress } from '../../../ui/progress.tsx'
 import { BulkSettingsForm } from './bulk-settings-form.tsx'
 import {
@@ -31,7 +32,6 @@ import { useEncodedSizes } from './schema-text.ts'
 import { getTemplateSuggestions } from './template-suggestions.ts'
 import { type RunControl, useBulkRun } from './use-bulk-run.ts'
 import { ValueEditor } from './value-editor.tsx'
-import { Notice } from '../../../ui/notice.tsx'
 
 /**
  * The Produce panel in bulk mode. A run produces many records from one template. The panel shows a summary before the

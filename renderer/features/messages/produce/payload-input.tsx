@@ -1,7 +1,7 @@
 import { Upload } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { MAX_VALUE_BYTES } from '#contract/values'
 import { formatBytes } from '#contract/logic/format-bytes'
+import { MAX_VALUE_BYTES } from '#contract/values'
 import { Button } from '../../../ui/button.tsx'
 import type { Suggestions } from '../../../ui/code-editor/code-editor-props.ts'
 import type { FileContent, PayloadDraft } from './draft.ts'

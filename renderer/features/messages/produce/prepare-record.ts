@@ -3,11 +3,11 @@
  * key, value and headers.
  */
 
+import { formatBytes } from '#contract/logic/format-bytes'
 import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/logic/template'
 import type { PayloadInput, ProduceInput } from '#contract/producing'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { bytesToBase64, parseHex, utf8Size } from '../../../lib/bytes.ts'
-import { formatBytes } from '#contract/logic/format-bytes'
 import { type PayloadDraft, type ProduceDraft, toEncodingInput } from './draft.ts'
 import { findJsonProblem } from './json-problem.ts'
 import { isJsonFormat } from './payload-format.ts'

@@ -1,11 +1,11 @@
 import { X } from 'lucide-react'
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react'
 import { AppError } from '#contract/errors'
+import { formatDuration } from '#contract/logic/format-duration'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { formatDuration } from '#contract/logic/format-duration'
 import { nowMs } from '../../../lib/now.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { CopyButton } from '../../../ui/copy-button.tsx'
@@ -280,11 +280,7 @@ function Notices({
   const { draft, setDraft, sender, isBlockedByJson, submit } = form
   return (
     <>
-      {readOnlyReason !== null && (
-        <Notice role="note">
-          {readOnlyReason}
-        </Notice>
-      )}
+      {readOnlyReason !== null && <Notice role="note">{readOnlyReason}</Notice>}
       {sender.problem !== null && (
         <Notice tone="bad" role="alert">
           <span>{sender.problem}</span>

@@ -1,7 +1,7 @@
+import { formatBytes } from '#contract/logic/format-bytes'
 import type { PayloadInput } from '#contract/producing'
 import { PayloadText } from '../../../domain/records/payload-text.tsx'
 import { Bytes } from '../../../domain/values/values.tsx'
-import { formatBytes } from '#contract/logic/format-bytes'
 import { looksLikeJson } from './json-problem.ts'
 import type { PrepareResult } from './prepare-record.ts'
 

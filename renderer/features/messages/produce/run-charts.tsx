@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'react'
-import type { RunStatus } from '#contract/producing'
-import { useSettings } from '../../../domain/app-state/settings-context.tsx'
-import { createStore } from '../../../lib/create-store.ts'
 import { formatRate } from '#contract/logic/format-bytes'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger } from '#contract/logic/format-number'
+import type { RunStatus } from '#contract/producing'
+import { useSettings } from '../../../domain/app-state/settings-context.tsx'
+import { createStore } from '../../../lib/create-store.ts'
 import { TimeSeriesChart } from '../../../ui/charts/time-series-chart.tsx'
 
 const CHART_HEIGHT = 92

@@ -1,7 +1,6 @@
 import { Timestamp } from '../../../domain/values/values.tsx'
-import { Button } from '../../../ui/button.tsx'
+import { Button, LinkButton } from '../../../ui/button.tsx'
 import type { SentEntry } from './sent-store.ts'
-import { LinkButton } from '../../../ui/button.tsx'
 
 export interface SentListProps {
   readonly topic: string
@@ -52,7 +51,8 @@ function SentRow(props: SentListProps & { readonly entry: SentEntry }) {
       </span>
       {stored !== null ? (
         <>
-          <LinkButton className="mono nowrap"
+          <LinkButton
+            className="mono nowrap"
             title={`Show ${topic}-${stored.partition} @ ${stored.offset}`}
             onClick={() => onShow(entry)}
           >

@@ -1,7 +1,7 @@
+import { formatInteger } from '#contract/logic/format-number'
 import type { LaggingGroup } from '#contract/schemas'
 import { GroupLink } from '../../../domain/topics/topic-link.tsx'
 import { cx } from '../../../lib/cx.ts'
-import { formatInteger } from '#contract/logic/format-number'
 import { unreadRecordColumns } from './unread-record-columns.ts'
 import './evolve.css'
 import { PlainTable } from '../../../ui/plain-table.tsx'

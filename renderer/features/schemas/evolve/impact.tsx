@@ -1,4 +1,5 @@
 import { type ReactNode, useCallback } from 'react'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import type { DraftImpact } from '#contract/schemas'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useStream } from '../../../bridge/use-stream.ts'
@@ -6,12 +7,11 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { useMasking } from '../../../domain/records/use-masking.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { cx } from '../../../lib/cx.ts'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { StateDot } from '../../../ui/badge.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 import type { SubjectUsage } from '../queries.ts'
 import { GroupImpact } from './group-impact.tsx'
 import type { DraftState } from './use-draft-state.ts'
-import { PlainTable } from '../../../ui/plain-table.tsx'
 
 /** Number of recent records that Loupe decodes to test the edited schema. */
 const SAMPLE_RECORD_COUNT = 500

@@ -1,12 +1,12 @@
 import type { CompatibilityLevelCheck } from '#contract/schemas'
 import { cx } from '../../../lib/cx.ts'
 import { Badge, StateDot } from '../../../ui/badge.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 import { LEVEL_LABELS, LEVELS_IN_DISPLAY_ORDER } from '../schema-text.ts'
 import { findProblemRange } from './draft-problems.ts'
 import type { DraftState } from './use-draft-state.ts'
 import type { VerdictProps } from './verdict.tsx'
 import { incompatibleVersionsText, violationSummary } from './verdict-text.ts'
-import { PlainTable } from '../../../ui/plain-table.tsx'
 
 /**
  * Shows whether the edited schema satisfies each compatibility level. Clicking a violation moves the editor's cursor to

@@ -1,7 +1,9 @@
 /** The sentences of the query page and the dry run. */
-import type { Drop, DropType, Field, JoinMiss, OpenWindows, Stage } from '#contract/stream-debug'
+
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import type { DropType, OpenWindows, Stage } from '#contract/query-stages'
+import type { Drop, Field, JoinMiss } from '#contract/stream-debug'
 
 /** Writes a time in the user's zone. */
 export type TimeText = (timeMs: number) => string

@@ -1,13 +1,12 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { FlaskConical, Terminal } from 'lucide-react'
 import { useLayoutEffect, useState } from 'react'
-import type { Stage } from '#contract/stream-debug'
+import { formatInteger } from '#contract/logic/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { formatInteger } from '#contract/logic/format-number'
 import { useCurrentPage, useOpenPage } from '../../../navigation/navigation.tsx'
 import { Badge } from '../../../ui/badge.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
@@ -30,6 +29,7 @@ import { type Move, moveCursor } from './stepping.ts'
 import { type OpenDryRun, useDryRun } from './use-dry-run.ts'
 import { WindowTimeline } from './window-timeline.tsx'
 import '../sql.css'
+import type { Stage } from '#contract/query-stages'
 import { Notice } from '../../../ui/notice.tsx'
 
 /** A smaller run follows each edit so fast that a progress bar would only flicker. */
@@ -278,13 +278,7 @@ function Notices({
       </Notice>
     )
   const notes = [...(run?.notes ?? []), ...(explanation === null ? [] : [`No output. ${explanation}`])]
-  return (
-    notes.length > 0 && (
-      <Notice role="status">
-        {notes.join(' ')}
-      </Notice>
-    )
-  )
+  return notes.length > 0 && <Notice role="status">{notes.join(' ')}</Notice>
 }
 
 function NoInput({

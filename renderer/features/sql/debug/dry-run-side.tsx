@@ -1,5 +1,6 @@
-import type { RecordView, Stage, StateSubject } from '#contract/stream-debug'
 import { formatInteger } from '#contract/logic/format-number'
+import type { Stage } from '#contract/query-stages'
+import type { RecordView, StateSubject } from '#contract/stream-debug'
 import { asText } from '../../../lib/local-store.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
 import { DataTable } from '../../../ui/data-table/data-table.tsx'

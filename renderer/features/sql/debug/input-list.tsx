@@ -1,7 +1,8 @@
 import { useEffect, useMemo, useRef } from 'react'
-import type { DryRunItem } from '#contract/stream-debug'
-import { Timestamp } from '../../../domain/values/values.tsx'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import type { DryRunItem } from '#contract/stream-debug'
+import { KeyText } from '../../../domain/records/payload-text.tsx'
+import { Timestamp } from '../../../domain/values/values.tsx'
 import type { Column } from '../../../ui/data-table/columns.ts'
 import { DataTable, type DataTableHandle } from '../../../ui/data-table/data-table.tsx'
 import { DROP_LABELS, isUnexpected, textOfKey } from './debug-text.ts'
@@ -82,7 +83,7 @@ function createColumns(items: readonly DryRunItem[]): Column<number>[] {
         <Timestamp ms={timestampMs} form="timeOfDay" />
       </span>
     )),
-    { ...column('Key', 52, ({ key }) => text(textOfKey(key))), isFlexible: true },
+    { ...column('Key', 88, ({ key }) => <KeyText text={textOfKey(key)} />), isFlexible: true },
     column('Outcome', 90, ({ outcome, origin }) => (
       <span className={outcome === 'written' ? 'truncate' : 'secondary truncate'}>
         {origin === null && outcome === 'stored' ? 'Time moved' : OUTCOMES[outcome]}

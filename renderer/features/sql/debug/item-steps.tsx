@@ -1,10 +1,11 @@
 import { ArrowRight, Check, Circle } from 'lucide-react'
-import type { Stage, StageTrace } from '#contract/stream-debug'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger } from '#contract/logic/format-number'
+import type { Stage } from '#contract/query-stages'
+import type { StageTrace } from '#contract/stream-debug'
+import { PlainTable } from '../../../ui/plain-table.tsx'
 import { describeDrop, type TimeText, textOfKey } from './debug-text.ts'
 import { FieldList, MissText, useTimeText } from './record-parts.tsx'
-import { PlainTable } from '../../../ui/plain-table.tsx'
 
 const TITLES: Partial<Record<Stage['kind'], string>> = { source: 'Read', sink: 'Write' }
 

@@ -1,14 +1,13 @@
+import { formatBytes } from '#contract/logic/format-bytes'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import type { QueryReport } from '#contract/stream-debug'
 import { GroupLink, TopicLink } from '../../../domain/topics/topic-link.tsx'
 import { Count, Rate } from '../../../domain/values/values.tsx'
-import { formatBytes } from '#contract/logic/format-bytes'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { Figure, Figures } from '../../../ui/figure.tsx'
 import { Properties } from '../../../ui/page.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { describeWait, isUnexpected, listDrops } from './debug-text.ts'
 import { useTimeText } from './record-parts.tsx'
-import { Figure } from '../../../ui/figure.tsx'
-import { Figures } from '../../../ui/figure.tsx'
 
 /** The key figures of a running query, and what its windows wait for. */
 export function QueryFacts({
@@ -54,7 +53,9 @@ export function QueryFacts({
         <Figure label="written">
           <Rate value={stages.at(-1)?.recordsPerSec ?? null} />
         </Figure>
-        <Figure label={`late or faulty ${periodLabel}`} tone={lostCount > 0 ? 'notice' : undefined}>{formatInteger(lostCount)}</Figure>
+        <Figure label={`late or faulty ${periodLabel}`} tone={lostCount > 0 ? 'notice' : undefined}>
+          {formatInteger(lostCount)}
+        </Figure>
       </Figures>
       <Properties
         items={[

@@ -2,14 +2,18 @@ import { useCallbackRef } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
-import type { DropType, QueryReport, Stage } from '#contract/stream-debug'
+import type { DropType, Stage } from '#contract/query-stages'
+import type { QueryReport } from '#contract/stream-debug'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { useMaskingKey } from '../../../domain/records/use-masking.ts'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
+import type { MenuAction } from '../../../ui/menu.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
+import { ReprocessButton } from '../streaming/query-notices.tsx'
 import { StreamingResults } from '../streaming/streaming-results.tsx'
 import { useStreamingRun } from '../streaming/use-streaming-run.ts'
 import { explainNoOutput, listDrops } from './debug-text.ts'
@@ -18,7 +22,6 @@ import { QueryFacts } from './query-facts.tsx'
 import { useTimeText } from './record-parts.tsx'
 import { StatePanel } from './state-panel.tsx'
 import { TopologyGraph } from './topology-graph.tsx'
-import { Notice } from '../../../ui/notice.tsx'
 
 /** The result starts at the beginning of a topic up to this size, and otherwise shows only new records. */
 const MAX_REREAD_RECORDS = 50_000
@@ -31,12 +34,13 @@ export const PERIODS = [
 
 interface QueryOverviewProps {
   readonly report: QueryReport
+  readonly actions: readonly MenuAction[]
   readonly period: (typeof PERIODS)[number]
   readonly onPeriodChange: (value: string) => void
 }
 
 /** Selecting a stage marks its SQL, and opens its drops and its store. A click in the SQL selects the stage. */
-export function QueryOverview({ report, period, onPeriodChange }: QueryOverviewProps) {
+export function QueryOverview({ report, actions, period, onPeriodChange }: QueryOverviewProps) {
   const { query, stages, stores, openWindows } = report
   const [stageId, setStageId] = useState<string | null>(null)
   const [dropType, setDropType] = useState<DropType | null>(null)
@@ -70,7 +74,10 @@ export function QueryOverview({ report, period, onPeriodChange }: QueryOverviewP
       </section>
       {explanation !== null && query.state === 'running' && (
         <Notice role="status">
-          No output {period.text}. {explanation}
+          <span className="fill">
+            No output {period.text}. {explanation}
+          </span>
+          {report.versions.length > 1 && <ReprocessButton actions={actions} />}
         </Notice>
       )}
       <div className="debug-panels">
@@ -115,5 +122,5 @@ function LiveOutput({ sink, topic }: { readonly sink: string; readonly topic: st
   })
   useEffect(() => void (isReady && follow()), [isReady, follow])
   if (run?.problem) return <EmptyState title="The result cannot be read">{run.problem.message}</EmptyState>
-  return run === null ? <div /> : <StreamingResults run={run} />
+  return run === null ? <div /> : <StreamingResults title="Result" run={run} />
 }

@@ -1,6 +1,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { MoreHorizontal, Pencil } from 'lucide-react'
 import { useState } from 'react'
+import { formatDuration } from '#contract/logic/format-duration'
+import { plural } from '#contract/logic/format-number'
 import type { QueryReport } from '#contract/stream-debug'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
@@ -8,8 +10,6 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { TopicLink } from '../../../domain/topics/topic-link.tsx'
 import { Count, LagBadge, OffsetText, Timestamp } from '../../../domain/values/values.tsx'
-import { formatDuration } from '#contract/logic/format-duration'
-import { plural } from '#contract/logic/format-number'
 import { asText } from '../../../lib/local-store.ts'
 import { useCurrentPage, useOpenPage } from '../../../navigation/navigation.tsx'
 import { usePageState } from '../../../navigation/page-state.ts'
@@ -29,10 +29,11 @@ import { asReplacement, useCatalogActions } from '../streaming/use-catalog-actio
 import { newDryRunLink } from './dry-run-tabs.ts'
 import { PERIODS, QueryOverview } from './query-overview.tsx'
 import '../sql.css'
-import type { MenuAction } from '../../../ui/menu.tsx'
-import { QueryNotices, ReprocessButton } from '../streaming/query-notices.tsx'
+import { queryNameOf } from '#contract/ksql'
 import { findQueryProblem } from '#contract/logic/health/workload-problems'
+import type { MenuAction } from '../../../ui/menu.tsx'
 import { Notice } from '../../../ui/notice.tsx'
+import { QueryNotices, ReprocessButton } from '../streaming/query-notices.tsx'
 
 const POLL_INTERVAL_MS = 2_000
 
@@ -109,7 +110,7 @@ export function QueryPage() {
   const notice = (actionError ?? error) && errorMessage(actionError ?? error)
   return (
     <Page
-      title={query.sink ?? queryId}
+      title={queryNameOf(query)}
       isTitleMonospaced
       readAtMs={dataUpdatedAt}
       views={
@@ -156,14 +157,16 @@ export function QueryPage() {
       }
     >
       <QueryNotices query={query} actions={actions} />
-      {notice && (
-        <Notice role="alert">
-          {notice}
-        </Notice>
-      )}
+      {notice && <Notice role="alert">{notice}</Notice>}
       <TabPanel id="query" value={view}>
         {view === 'overview' && data.stages.length > 0 && (
-          <QueryOverview key={queryId} report={data} period={period} onPeriodChange={setPeriod} />
+          <QueryOverview
+            actions={actions}
+            key={queryId}
+            report={data}
+            period={period}
+            onPeriodChange={setPeriod}
+          />
         )}
         {view === 'partitions' && (
           <DataTable

@@ -39,7 +39,8 @@ export function FieldList({ fields }: { readonly fields: readonly Field[] | null
 export function OriginLink({ origin, label }: { readonly origin: Origin; readonly label?: string }) {
   const { topic, partition, offset } = origin
   return (
-    <PageLink className="nowrap"
+    <PageLink
+      className="nowrap"
       to={routes.topic(useConnectionId(), topic, { since: `offset ${offset}`, parts: String(partition) })}
     >
       {label ?? `${topic}, partition ${partition}, offset ${offset}`}

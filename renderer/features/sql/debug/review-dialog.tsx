@@ -1,20 +1,23 @@
 import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
 import { AppError } from '#contract/errors'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import type { DryRunSummary, RecordView } from '#contract/stream-debug'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection, useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../../ui/dialog.tsx'
 import { Properties } from '../../../ui/page.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
+import { Checkbox } from '../../../ui/text-field.tsx'
 import { textOfKey } from './debug-text.ts'
 import { FieldList, useTimeText } from './record-parts.tsx'
 import type { OpenDryRun } from './use-dry-run.ts'
-import { PlainTable } from '../../../ui/plain-table.tsx'
 
 interface ReviewDialogProps {
   readonly run: OpenDryRun
@@ -39,16 +42,22 @@ export function ReviewDialog({ run, effect, onGoTo, onClose }: ReviewDialogProps
   const { name: objectName } = useConnection()
   const { confirm, readOnlyReason } = useGuardedAction()
   const title = `${comparison === null ? 'Start' : 'Replace'} the query of ${run.stages.at(-1)?.title}`
+  const [isReprocessed, setIsReprocessed] = useState(false)
   const { mutate, error, isPending } = useMutation({
     mutationFn: async () => {
       const consent = await confirm({
         title,
         description: 'The statements of the dry run are executed.',
         confirmLabel: 'Apply',
+        isDestructive: isReprocessed,
         objectName,
       })
       if (consent === null) return
-      const script = { connectionId, text, start: 0, end: text.length, startAt: 'earliest' } as const
+      const sql =
+        isReprocessed && comparison
+          ? `${text}\n;REPROCESS ${quoteName(comparison.queryId)} DELETE TOPIC;`
+          : text
+      const script = { connectionId, text: sql, start: 0, end: sql.length, startAt: 'earliest' } as const
       const { problem } = await client.ksql.execute({ ...script, ...consent })
       if (problem !== null) throw new AppError('invalid-input', problem.message)
       const { queries } = await client.ksql.catalog({ connectionId })
@@ -87,11 +96,11 @@ export function ReviewDialog({ run, effect, onGoTo, onClose }: ReviewDialogProps
             ['New topics', list(effect.newTopics)],
             [
               'Starts',
-              effect.isReplacement
+              effect.isReplacement && !isReprocessed
                 ? 'At the offsets of the running version. Results that it has written stay as they are.'
                 : 'At the beginning of its topics',
             ],
-            ...(effect.isReplacement
+            ...(effect.isReplacement && !isReprocessed
               ? [['State that is kept', list(stores.map(({ label }) => label))] as const]
               : []),
           ]}
@@ -99,6 +108,12 @@ export function ReviewDialog({ run, effect, onGoTo, onClose }: ReviewDialogProps
       )}
       {comparison !== null && (
         <>
+          <Checkbox
+            label="Process again from the beginning"
+            help="Deletes the topic of the result, and those of the queries that follow it, and fills them again. There is no undo."
+            isChecked={isReprocessed}
+            onChange={setIsReprocessed}
+          />
           <Properties
             items={[
               ['Added columns', list(comparison.addedColumns)],

@@ -1,11 +1,10 @@
 import { ArrowRightFromLine, Filter, Merge, Rows3, Shuffle, Sigma, Split } from 'lucide-react'
-import type { Stage } from '#contract/stream-debug'
 import { formatBytes, formatRateNumber } from '#contract/logic/format-bytes'
 import { formatInteger } from '#contract/logic/format-number'
+import type { Stage } from '#contract/query-stages'
 import { StateDot } from '../../../ui/badge.tsx'
+import { GraphArrow, GraphNode } from '../../../ui/graph.tsx'
 import { DROP_LABELS, isUnexpected, listDrops } from './debug-text.ts'
-import { GraphNode } from '../../../ui/graph.tsx'
-import { GraphArrow } from '../../../ui/graph.tsx'
 
 const BOX = { width: 140, height: 64 }
 const PITCH = { x: 182, y: 86 }
@@ -44,7 +43,10 @@ export function TopologyGraph({ stages, selectedId, onSelect }: TopologyGraphPro
               const rate = stages.find((stage) => stage.id === input)?.recordsPerSec
               return (
                 <g key={`${input} ${id}`}>
-                  <GraphArrow end={{ x: endX, y: endY }} path={`M${x} ${y}C${x + 26} ${y} ${endX - 26} ${endY} ${endX} ${endY}`} />
+                  <GraphArrow
+                    end={{ x: endX, y: endY }}
+                    path={`M${x} ${y}C${x + 26} ${y} ${endX - 26} ${endY} ${endX} ${endY}`}
+                  />
                   {rate !== undefined && (
                     <text x={x + 4} y={y > endY ? y + 16 : y - 8}>
                       {formatRateNumber(rate)}/s
@@ -91,7 +93,8 @@ function StageBox({
   const time = nsPerRecord === null ? '' : `${(nsPerRecord / 1_000).toFixed(nsPerRecord < 10_000 ? 1 : 0)} µs`
   return (
     <>
-      <GraphNode isSelected={isSelected}
+      <GraphNode
+        isSelected={isSelected}
         style={{ height: BOX.height }}
         title={[
           `${title}: ${detail}`,

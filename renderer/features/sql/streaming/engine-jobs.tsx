@@ -124,11 +124,7 @@ export function EngineJobs({ server }: { readonly server: RemoteEngine }) {
     rows.find(({ problem }) => problem !== null)
   return (
     <section className="engine-jobs sql-column" aria-label={what}>
-      {notice && (
-        <Notice role="alert">
-          {errorMessage(notice)}
-        </Notice>
-      )}
+      {notice && <Notice role="alert">{errorMessage(notice)}</Notice>}
       <DataTable
         label={what}
         storageKey={`jobs-${server}`}

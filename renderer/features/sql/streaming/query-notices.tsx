@@ -1,8 +1,8 @@
 import type { KsqlQuery } from '#contract/ksql'
 import { Button } from '../../../ui/button.tsx'
 import type { MenuAction } from '../../../ui/menu.tsx'
-import { REPROCESS_LABEL } from './use-catalog-actions.ts'
 import { Notice } from '../../../ui/notice.tsx'
+import { REPROCESS_LABEL } from './use-catalog-actions.ts'
 
 const MAX_LISTED_PARTITIONS = 3
 

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { memo } from 'react'
 import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
 import type { KsqlSource } from '#contract/ksql'
+import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
@@ -73,9 +74,7 @@ export const SourcesTree = memo(function SourcesTree({
   const topicRows = topics
     .filter(
       (topic) =>
-        matches(topic) &&
-        !topic.name.startsWith('_') &&
-        !sources.some((source) => source.topic === topic.name),
+        matches(topic) && !isPlumbing(topic) && !sources.some((source) => source.topic === topic.name),
     )
     .map(
       ({ name }): TreeRow => ({

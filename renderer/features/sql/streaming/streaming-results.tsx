@@ -1,7 +1,7 @@
 import { memo, useMemo, useState } from 'react'
 import type { KsqlRecordError } from '#contract/ksql'
-import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { asText } from '../../../lib/local-store.ts'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import { usePageState } from '../../../navigation/page-state.ts'
@@ -9,33 +9,27 @@ import { routes } from '../../../navigation/routes.ts'
 import { Badge, StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
+import { explainNoOutput } from '../debug/debug-text.ts'
+import { useTimeText } from '../debug/record-parts.tsx'
 import { ResultChart } from '../result-chart.tsx'
 import { ResultGrid } from '../result-grid.tsx'
 import { MAX_LIVE_ROWS, type ResultView } from './live-result.ts'
+import { RunMessages } from './run-messages.tsx'
 import type { StreamingRun } from './use-streaming-run.ts'
-import { Notice } from '../../../ui/notice.tsx'
 
 const VIEWS = ['Table', 'Changes', 'Chart'].map((label) => ({ value: label, label }))
 
-export const StreamingResults = memo(function StreamingResults({ run }: { readonly run: StreamingRun }) {
-  const { result, messages, progress } = run
+export const StreamingResults = memo(function StreamingResults({
+  run,
+  title,
+}: Pick<RowsProps, 'run' | 'title'>) {
+  const { result, progress } = run
   return (
     <section className="sql-results sql-column" aria-label="Results">
-      {result === null ? (
-        <ul className="streaming-messages" role="status">
-          {messages.map((text, index) => (
-            <li key={`${index} ${text}`}>{text}</li>
-          ))}
-        </ul>
-      ) : (
-        <Rows run={run} latest={result} />
-      )}
-      {progress?.warning !== undefined && (
-        <Notice role="status">
-          {progress.warning}
-        </Notice>
-      )}
+      {result === null ? <RunMessages {...run} /> : <Rows run={run} latest={result} title={title} />}
+      {progress?.warning !== undefined && <Notice role="status">{progress.warning}</Notice>}
       {progress !== null && <RecordErrors {...progress} />}
     </section>
   )
@@ -44,11 +38,14 @@ export const StreamingResults = memo(function StreamingResults({ run }: { readon
 interface RowsProps {
   readonly run: StreamingRun
   readonly latest: ResultView
+  readonly title?: string | undefined
   /** What to say while a remote engine, which reports no progress, has sent no row. */
   readonly waitingText?: string
 }
 
-export function Rows({ run, latest, waitingText }: RowsProps) {
+export function Rows({ run, latest, waitingText, title }: RowsProps) {
+  const timeText = useTimeText()
+  const { stages = [], openWindows = null } = run.progress ?? {}
   const [selectedView, setView] = usePageState('streamingView', 'Table', asText)
   const [held, setHeld] = useState<ResultView | null>(null)
   const isHeld = held?.columns === latest.columns
@@ -60,7 +57,8 @@ export function Rows({ run, latest, waitingText }: RowsProps) {
   const readCount = run.progress?.readCount ?? 0
   return (
     <>
-      <div className="sql-bar">
+      <div className="sql-bar sql-bar--wraps">
+        {title && <strong>{title}</strong>}
         <Segmented label="View" value={view} options={views} onChange={setView} />
         {isLive && <StateDot tone={isRunning ? 'good' : 'unknown'} label={isRunning ? 'Live' : 'Stopped'} />}
         <span className="secondary truncate">
@@ -86,7 +84,7 @@ export function Rows({ run, latest, waitingText }: RowsProps) {
           {readCount === 0
             ? (waitingText ??
               'The query has read nothing yet. To include the records that exist, start from the beginning.')
-            : 'A filter or a join has passed nothing on, or a window with EMIT FINAL waits for a later record to close it.'}
+            : explainNoOutput(stages, openWindows, timeText)}
         </EmptyState>
       ) : (
         <div className="sql-views" data-view={view}>

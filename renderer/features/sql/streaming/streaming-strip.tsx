@@ -23,6 +23,8 @@ const HINTS = {
 
 interface StreamingStripProps {
   readonly path: string
+  /** The hint goes after the first run. */
+  readonly hasRun: boolean
   /** Undefined for the built-in engine. */
   readonly server: RemoteEngine | undefined
   /** The problem to show instead of the hint. */
@@ -32,7 +34,7 @@ interface StreamingStripProps {
 }
 
 /** The line below the streaming editor. It offers other engines only if the connection names some. */
-export function StreamingStrip({ path, server, message, children }: StreamingStripProps) {
+export function StreamingStrip({ path, server, message, hasRun, children }: StreamingStripProps) {
   const { startAt } = useQueryState()
   const engines = [
     ...new Set(['builtIn', ...remoteEnginesOf(useConnection().profile), server ?? 'builtIn'] as const),
@@ -40,7 +42,7 @@ export function StreamingStrip({ path, server, message, children }: StreamingStr
   return (
     <div className="sql-strip">
       {message === null ? (
-        <span className="secondary sql-grow">{HINTS[server ?? 'builtIn']}</span>
+        <span className="secondary sql-grow">{!hasRun && HINTS[server ?? 'builtIn']}</span>
       ) : (
         <p className="sql-problem" role="alert">
           <CircleAlert size={14} />

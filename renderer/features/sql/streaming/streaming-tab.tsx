@@ -156,7 +156,7 @@ function StreamingEditor({
         suggest={(line, caret) => (server === 'flink' ? null : suggestStreaming(vocabulary, line, caret))}
         describe={(word) => (server === 'flink' ? [] : describeStreamingWord(vocabulary, word))}
       />
-      <StreamingStrip path={path} server={server} message={message}>
+      <StreamingStrip hasRun={run !== null} path={path} server={server} message={message}>
         {server === undefined && (
           <>
             <Button

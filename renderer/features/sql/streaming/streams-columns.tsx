@@ -1,5 +1,7 @@
 /** The columns of the lists on the page Streams. */
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import { queryNameOf } from '#contract/ksql'
+import { findQueryProblem } from '#contract/logic/health/workload-problems'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { TopicLink } from '../../../domain/topics/topic-link.tsx'
 import { Bytes, Count, LagBadge, Rate } from '../../../domain/values/values.tsx'
@@ -7,7 +9,6 @@ import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot, type StateDotProps } from '../../../ui/badge.tsx'
 import type { Column } from '../../../ui/data-table/columns.ts'
-import { findQueryProblem } from '#contract/logic/health/workload-problems'
 
 export const QUERY_STATES: Readonly<Record<KsqlQuery['state'], StateDotProps>> = {
   starting: { tone: 'busy', label: 'Starting' },
@@ -17,10 +18,10 @@ export const QUERY_STATES: Readonly<Record<KsqlQuery['state'], StateDotProps>> =
   failed: { tone: 'bad', label: 'Failed' },
 }
 
-function QueryLink({ id }: { readonly id: string }) {
+function QueryLink({ id, sink }: KsqlQuery) {
   return (
     <PageLink className="object-link mono truncate" title={id} to={routes.streamQuery(useConnectionId(), id)}>
-      {id}
+      {queryNameOf({ id, sink })}
     </PageLink>
   )
 }
@@ -56,15 +57,17 @@ function numberColumn(
 
 export const QUERY_COLUMNS: readonly Column<KsqlQuery>[] = [
   {
-    ...textColumn<KsqlQuery>('Query', 240, ({ id }) => id),
-    cell: ({ id }) => <QueryLink id={id} />,
+    ...textColumn<KsqlQuery>('Query', 240, queryNameOf),
+    cell: (query) => <QueryLink {...query} />,
     isAlwaysVisible: true,
   },
   {
     id: 'state',
     header: 'State',
     width: 120,
-    cell: (query) => <StateDot {...((query.state === 'running' && findQueryProblem(query)) || QUERY_STATES[query.state])} />,
+    cell: (query) => (
+      <StateDot {...((query.state === 'running' && findQueryProblem(query)) || QUERY_STATES[query.state])} />
+    ),
     sortBy: ({ state }) => state,
   },
   { ...numberColumn('Rate', 'recordsPerSec', Rate), hint: 'Records written per second' },

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId, useConnections } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
-import { plural } from '#contract/logic/format-number'
 import { asText } from '../../../lib/local-store.ts'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { usePageState } from '../../../navigation/page-state.ts'
@@ -27,9 +27,9 @@ import { RecordErrors } from './streaming-results.tsx'
 import { QUERY_COLUMNS, SOURCE_COLUMNS } from './streams-columns.tsx'
 import { useCatalogActions } from './use-catalog-actions.ts'
 import '../sql.css'
-import { QueryNotices } from './query-notices.tsx'
-import { Notice } from '../../../ui/notice.tsx'
 import { NewButton } from '../../../ui/button.tsx'
+import { Notice } from '../../../ui/notice.tsx'
+import { QueryNotices } from './query-notices.tsx'
 
 const POLL_INTERVAL_MS = 2_000
 
@@ -121,20 +121,14 @@ export function StreamsPage() {
       summary={
         failedCount > 0 && <StateDot tone="bad" label={`${plural(failedCount, 'query', 'queries')} failed`} />
       }
-      actions={
-        <NewButton noun="query"  onClick={openEditor} />
-      }
+      actions={<NewButton noun="query" onClick={openEditor} />}
       toolbar={
         server === undefined && (
           <FilterBox label={`Filter ${noun}`} value={filterText} onChange={setFilterText} />
         )
       }
     >
-      {notice && (
-        <Notice role="alert">
-          {errorMessage(notice)}
-        </Notice>
-      )}
+      {notice && <Notice role="alert">{errorMessage(notice)}</Notice>}
       <TabPanel id="streams" value={tab}>
         {server !== undefined ? (
           <EngineJobs key={server} server={server} />

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react'
+import { formatInteger, plural } from '#contract/logic/format-number'
 import {
   buildLatestValuesSql,
   MAX_LATEST_KEYS,
@@ -7,16 +8,15 @@ import {
 import type { SqlRow } from '#contract/sql'
 import type { TopicDetail } from '#contract/topics'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import type { Column } from '../../../ui/data-table/columns.ts'
 import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { StatusBarText } from '../../../ui/slots.tsx'
 import { Checkbox, TextField } from '../../../ui/text-field.tsx'
 import { TopicQuery, type TopicQueryResult } from './topic-query.tsx'
-import { Notice } from '../../../ui/notice.tsx'
 
 const MAX_FIELD_COLUMNS = 50
 const MAX_CELL_CHARACTERS = 300

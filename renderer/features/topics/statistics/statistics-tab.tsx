@@ -1,16 +1,15 @@
 import type { ReactNode } from 'react'
+import { formatInteger, formatPercent } from '#contract/logic/format-number'
 import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#contract/logic/topic-statistics'
 import type { TopicDetail } from '#contract/topics'
 import { Bytes, Count } from '../../../domain/values/values.tsx'
-import { formatInteger, formatPercent } from '#contract/logic/format-number'
 import { EmptyState } from '../../../ui/empty-state.tsx'
+import { Figure, Figures } from '../../../ui/figure.tsx'
 import { PageScroll } from '../../../ui/page.tsx'
-import { RatioBar } from '../../../ui/progress.tsx'
-import { TopicQuery, type TopicQueryResult } from './topic-query.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
-import { Figure } from '../../../ui/figure.tsx'
-import { Figures } from '../../../ui/figure.tsx'
+import { RatioBar } from '../../../ui/progress.tsx'
 import { Section } from '../../../ui/section.tsx'
+import { TopicQuery, type TopicQueryResult } from './topic-query.tsx'
 
 const MAX_LISTED_PARTITIONS = 24
 
@@ -151,14 +150,14 @@ function TableSection({ title, note, headers, rows }: SectionProps) {
         <p className="muted">None</p>
       ) : (
         <PlainTable headers={headers}>
-            {rows.map((cells, rowIndex) => (
-              <tr key={rowIndex} className="mono">
-                {cells.map((cell, index) => (
-                  <td key={index}>{cell}</td>
-                ))}
-              </tr>
-            ))}
-          </PlainTable>
+          {rows.map((cells, rowIndex) => (
+            <tr key={rowIndex} className="mono">
+              {cells.map((cell, index) => (
+                <td key={index}>{cell}</td>
+              ))}
+            </tr>
+          ))}
+        </PlainTable>
       )}
     </Section>
   )

@@ -3,6 +3,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { RefreshCw } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { AppError } from '#contract/errors'
+import { formatInteger } from '#contract/logic/format-number'
 import {
   NEWEST_RECORD_COUNT,
   type SqlProgress,
@@ -16,7 +17,6 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
 import { LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { Age } from '../../../domain/values/age.tsx'
-import { formatInteger } from '#contract/logic/format-number'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { CopyButton } from '../../../ui/copy-button.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
@@ -126,11 +126,7 @@ export function TopicQuery({ detail, text, what, controls, children }: TopicQuer
         </EmptyState>
       ) : (
         <>
-          {query.data.notes.length > 0 && (
-            <Notice role="note">
-              {query.data.notes.join(' ')}
-            </Notice>
-          )}
+          {query.data.notes.length > 0 && <Notice role="note">{query.data.notes.join(' ')}</Notice>}
           {children(query.data)}
         </>
       )}

@@ -1,0 +1,7 @@
+import { linkTo, type PageRoute, type Target } from '../../navigation/routes.ts'
+
+export const guideRoute: PageRoute = { name: 'manual', path: '/manual/$guide' }
+
+export function linkToGuide(guide: string, section = ''): Target {
+  return linkTo(guideRoute, { guide }, section === '' ? {} : { section })
+}
