@@ -55,6 +55,8 @@ export const ConnectorTask = z.object({
   skippedCount: z.number().nullable(),
   unflushedCount: z.number().nullable(),
   restartCount: z.number().nullable(),
+  /** What the task could not deliver right, by name. */
+  warnings: z.array(z.string()),
   /** Starts, failures and restarts, oldest first. Empty in a list of connectors. */
   log: z.array(z.object({ timeMs: TimestampMs, text: z.string() })),
 })

@@ -100,6 +100,10 @@ export interface SourceContext extends PluginContext {
   beforeCommit(listener: () => Promise<void>): void
   /** Adds a line to the log of the task. */
   log(text: string): void
+  /** Reports by name what the task cannot deliver right. The user sees it until they restart the task. */
+  warn(text: string): void
+  /** Skips one row that cannot become a record, or fails the task, as `errors.tolerance` says. */
+  reject(error: unknown): void
 }
 
 /** The context of a sink task. */
@@ -107,6 +111,8 @@ export interface SinkContext extends PluginContext {
   readonly taskId: number
   /** Skips one record, or fails the task, as `errors.tolerance` says. Its dead letter is written before its offset. */
   reject(record: SinkRecord, error: unknown): void
+  /** Reports by name what the task cannot deliver right. The user sees it until they restart the task. */
+  warn(text: string): void
 }
 
 /** A running sink. */

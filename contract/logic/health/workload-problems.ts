@@ -14,7 +14,8 @@ export function findConnectorProblem({
   tasks,
 }: Pick<Connector, 'state'> & {
   readonly failure?: Connector['failure']
-  readonly tasks: readonly Pick<ConnectorTask, 'writtenCount' | 'skippedCount'>[]
+  readonly tasks: readonly (Pick<ConnectorTask, 'writtenCount' | 'skippedCount'> &
+    Partial<Pick<ConnectorTask, 'warnings'>>)[]
 }): FlowProblem | null {
   if (state === 'FAILED')
     return { tone: 'bad', label: 'Failed', text: failure?.cause ?? 'A task has failed.' }
@@ -23,8 +24,12 @@ export function findConnectorProblem({
     return { tone: 'notice', label: 'Unassigned', text: 'No worker runs the connector, or one of its tasks.' }
   const sum = (field: 'writtenCount' | 'skippedCount') =>
     tasks.reduce((total, task) => total + (task[field] ?? 0), 0)
-  if (state !== 'RUNNING' || sum('skippedCount') === 0) return null
-  const text = `It has skipped ${plural(sum('skippedCount'), 'record')} and written ${formatInteger(sum('writtenCount'))}.`
+  if (state !== 'RUNNING') return null
+  const warnings = [...new Set(tasks.flatMap((task) => task.warnings ?? []))]
+  if (sum('skippedCount') === 0)
+    return warnings.length === 0 ? null : { tone: 'notice', label: 'Has warnings', text: warnings.join(' ') }
+  const counts = `It has skipped ${plural(sum('skippedCount'), 'record')} and written ${formatInteger(sum('writtenCount'))}.`
+  const text = [counts, ...warnings].join(' ')
   return sum('writtenCount') === 0
     ? { tone: 'bad', label: 'Skips every record', text }
     : { tone: 'notice', label: 'Skips records', text }

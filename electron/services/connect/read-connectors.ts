@@ -21,6 +21,7 @@ const LoupeTasks = z.array(
     unflushedCount: z.number().optional(),
     recordsPerSec: z.number(),
     restartCount: z.number(),
+    warnings: z.array(z.string()).optional(),
     failure: z
       .object({
         record: z.object({ topic: z.string(), partition: z.number(), offset: z.number() }).nullable(),
@@ -97,6 +98,7 @@ function toConnector(
       skippedCount: extra?.skippedCount ?? null,
       unflushedCount: extra?.unflushedCount ?? null,
       restartCount: extra?.restartCount ?? null,
+      warnings: (extra?.warnings ?? []).map(hide),
       log: (extra?.log ?? []).map(({ timeMs, text }) => ({ timeMs, text: hide(text) })),
     }
   })

@@ -100,7 +100,7 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
     },
     get('/loupe/tasks', async () =>
       [...worker.running].flatMap(([connector, { tasks }]) =>
-        [...tasks].map(([id, { counts, recordsPerSec, restartCount, failure, log }]) => ({
+        [...tasks].map(([id, { counts, recordsPerSec, restartCount, failure, log, warnings }]) => ({
           connector,
           id,
           ...counts,
@@ -108,6 +108,7 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
           restartCount,
           failure: failure && { message: failure.message, record: failure.record },
           log,
+          warnings,
         })),
       ),
     ),

@@ -11,6 +11,7 @@ const FIRST_RESTART_DELAY_MS = 500
 /** A task that has run this long was healthy, so its next failure starts with the shortest delay. */
 const HEALTHY_RUN_MS = 120_000
 const MAX_LOG_ENTRIES = 100
+const MAX_WARNINGS = 50
 
 /** One line of the history of a task. */
 export interface TaskLogEntry {
@@ -41,6 +42,8 @@ export class TaskRunner {
   recordsPerSec = 0
   restartCount = 0
   readonly log: TaskLogEntry[] = []
+  /** Distinct, oldest first. They outlast automatic restarts, because what was left out stays missing. */
+  readonly warnings: string[] = []
   readonly #options: TaskRunnerOptions
   readonly #stop = new AbortController()
   readonly #whenStopped = new Promise<null>((resolve) =>
@@ -100,6 +103,7 @@ export class TaskRunner {
   #handleMessage(message: JobMessage): void {
     if (message.type === 'topic') this.#options.onTopic(message.topic)
     if (message.type === 'log') this.#addLogEntry('INFO', message.text)
+    if (message.type === 'warning') this.#addWarning(message.text)
     if (message.type !== 'alive') return
     const nowMs = this.#options.clock.monotonicMs()
     if (this.counts !== null) {
@@ -112,6 +116,13 @@ export class TaskRunner {
       this.#setState('RUNNING', null)
     this.counts = message.counts
     this.#countedAtMs = nowMs
+  }
+
+  #addWarning(text: string): void {
+    if (this.warnings.includes(text)) return
+    this.#addLogEntry('ERROR', text)
+    if (this.warnings.length < MAX_WARNINGS) this.warnings.push(text)
+    else this.warnings[MAX_WARNINGS] = 'The log of the task has more warnings.'
   }
 
   #setState(state: TaskRunner['state'], failure: JobFailure | null): void {

@@ -24,6 +24,7 @@ export interface Step {
     | 'VALUE_CONVERTER'
     | 'HEADER_CONVERTER'
     | 'TRANSFORMATION'
+    | 'TASK_POLL'
     | 'TASK_PUT'
     | 'KAFKA_PRODUCE'
   readonly className: string

@@ -152,6 +152,10 @@ async function readFirstRecords(connector: SourcePlugin, { pipeline, plugin, lim
     taskId: 0,
     isPreview: true,
     storedOffset: () => null,
+    warn: () => {},
+    reject: (error: unknown) => {
+      if (pipeline.settings.text('errors.tolerance') !== 'all') throw error
+    },
     onCommitted: () => {},
     beforeCommit: () => {},
     log: () => {},

@@ -122,7 +122,7 @@ async function runPlugins(
   // The worker cannot call `validate` of a user's connector, because it must not run that code.
   if (connector.version !== undefined) await connector.validate?.(pipeline.settings, plugin)
   const send = (message: JobMessage) =>
-    host.send(message.type === 'log' ? { ...message, text: hide(message.text) } : message)
+    host.send('text' in message ? { ...message, text: hide(message.text) } : message)
   const context = { job, client, pipeline, plugin, counts, send, hideSecrets: hide }
   return connector.type === 'source' ? runSourceTask(connector, context) : runSinkTask(connector, context)
 }

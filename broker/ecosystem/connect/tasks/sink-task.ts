@@ -34,6 +34,7 @@ export async function runSinkTask(connector: SinkPlugin, context: TaskContext): 
   const task = await connector.open(settings, {
     ...plugin,
     taskId: job.taskId,
+    warn: (text) => context.send({ type: 'warning', text }),
     reject: ({ origin }, cause) => loop.skip(origin, new RecordError(step, { cause, origin })),
   })
   try {

@@ -37,6 +37,7 @@ export async function runSourceTask(connector: SourcePlugin, context: TaskContex
       offset,
     ]),
   )
+  const step = { stage: 'TASK_POLL', className: connector.name, label: 'the source' } as const
   const batches = connector.read(context.pipeline.settings, {
     ...plugin,
     signal,
@@ -49,6 +50,8 @@ export async function runSourceTask(connector: SourcePlugin, context: TaskContex
     onCommitted: (listener) => void writer.commitListeners.push(listener),
     beforeCommit: (listener) => void writer.prepareListeners.push(listener),
     log: (text) => context.send({ type: 'log', text }),
+    warn: (text) => context.send({ type: 'warning', text }),
+    reject: (cause) => tolerate(new RecordError(step, { cause, origin: undefined }), context),
   })
   try {
     for await (const batch of batches) {

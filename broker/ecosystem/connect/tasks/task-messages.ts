@@ -77,7 +77,7 @@ export interface JobFailure {
 export type JobMessage =
   | { readonly type: 'alive'; readonly counts: TaskCounts }
   | { readonly type: 'topic'; readonly topic: string }
-  | { readonly type: 'log'; readonly text: string }
+  | { readonly type: 'log' | 'warning'; readonly text: string }
   | { readonly type: 'ended'; readonly failure: JobFailure | null; readonly result?: unknown }
 
 /** The worker's end of a thread or process. */
