@@ -21,9 +21,10 @@ const OBSOLETE_TOPIC = 'e2e.obsolete'
 test('connects to three clusters at the same time', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
   const bootstrap = await readBrokerAddress(page)
-  await withKafkaClient(bootstrap, (client) => createTopic(client, { name: OBSOLETE_TOPIC, values: [] }))
+
   await addConnection(page, { name: 'Shop staging', bootstrap, environment: 'Staging' })
   await addConnection(page, { name: 'Shop production', bootstrap, environment: 'Production' })
+  await withKafkaClient(bootstrap, (client) => createTopic(client, { name: OBSOLETE_TOPIC, values: [] }))
   await page.getByRole('button', { name: 'Connection: Shop production' }).click()
   for (const name of ['Local cluster', 'Shop staging', 'Shop production'])
     await expect(page.getByRole('menuitem', { name: `${name} Connected` })).toBeVisible()
@@ -33,7 +34,11 @@ test('connects to three clusters at the same time', async ({ loupe: { page } }) 
 
 test('opens a topic of another cluster with the command palette', async ({ loupe: { page } }) => {
   await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('payments')
+  // This topic is newer than the cached list of its cluster.
+  const input = page.getByRole('combobox', { name: 'Go to anything' })
+  await input.fill(OBSOLETE_TOPIC)
+  await expect(page.getByRole('option', { name: /e2e.obsolete Topic · Local cluster/ })).toBeVisible()
+  await input.fill('payments')
   await page.getByRole('option', { name: /payments Topic · Local cluster/ }).click()
   await expect(page.getByRole('button', { name: 'Connection: Local cluster' })).toBeVisible()
   await expect(page.getByRole('heading', { name: 'payments' })).toBeVisible()

@@ -6,9 +6,6 @@ import { useClient } from '../../bridge/client-context.tsx'
 import type { PaletteTarget } from '../../navigation/feature.ts'
 import { useConnections } from '../connection/connection-context.tsx'
 
-/** How long the resource lists of other connections are cached. */
-const OTHER_CONNECTIONS_STALE_MS = 60_000
-
 export interface PaletteTargetSource<T> {
   readonly queryOptionsFor: (
     client: AppClient,
@@ -52,7 +49,8 @@ export function useResourcePaletteTargets<T>(source: PaletteTargetSource<T>): re
         readonly queryFn: () => Promise<T>
       }), // safe, because the source returns query options for `T`
       refetchInterval: false as const,
-      staleTime: id === currentId ? 0 : OTHER_CONNECTIONS_STALE_MS,
+      // The cached list shows at once, but can lack what was created since.
+      staleTime: 0,
     })),
     combine,
   })
