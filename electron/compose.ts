@@ -7,9 +7,9 @@ import type { Clock } from '#broker/base/clock'
 import { DisposableStack } from '#broker/base/disposable'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
-import { splitConnectUrls } from '#contract/connections'
 import { type ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { startDemo } from '../resources/demo/demo.ts'
+import { createMonitors, createOverviews, listConnectUrls } from './compose-monitors.ts'
 import { toConnectOptions } from './connect-flags.ts'
 import { toKsqlOptions } from './ksql-flags.ts'
 import { APP_ROOT } from './platform/app-root.ts'
@@ -20,8 +20,6 @@ import { createAclsService } from './services/acls/acls-service.ts'
 import { ActivityLog } from './services/activity/activity.ts'
 import { BalancerService } from './services/balancer/balancer-service.ts'
 import { createBrokersService } from './services/brokers/brokers-service.ts'
-import { ClusterWatches } from './services/brokers/cluster-watches.ts'
-import { EventStore } from './services/brokers/event-store.ts'
 import { createChangesService } from './services/changes/changes-service.ts'
 import { createConfigFilesService } from './services/config-files/config-files-service.ts'
 import { createConnectService } from './services/connect/connect-service.ts'
@@ -29,15 +27,9 @@ import { ConnectionUses } from './services/connections/connection-uses.ts'
 import { Connections } from './services/connections/connections-service.ts'
 import { CopyService } from './services/copy/copy-service.ts'
 import { createExperimentsService } from './services/experiments/experiments-service.ts'
-import type { FlowDependencies } from './services/flow/flow-service.ts'
-import { createFlowService } from './services/flow/flow-service.ts'
 import { KsqlUse } from './services/flow/ksql-use.ts'
 import { createGroupsService } from './services/groups/groups-service.ts'
-import { createHealthService } from './services/health/health-service.ts'
 import { createHistoryService, type HistoryDependencies } from './services/history/history-service.ts'
-import { HistoryStore } from './services/history/history-store.ts'
-import { createTrafficReader } from './services/history/read-traffic.ts'
-import { HistorySampler } from './services/history/sampler.ts'
 import { JobManager } from './services/jobs/jobs.ts'
 import { KsqlServers } from './services/ksql/ksql-servers.ts'
 import { createKsqlService } from './services/ksql/ksql-service.ts'
@@ -50,8 +42,6 @@ import { logActions } from './services/local-cluster/log-actions.ts'
 import { toRemoteTierConfigs } from './services/local-cluster/remote-tier-configs.ts'
 import { createMessagesService } from './services/messages/messages-service.ts'
 import { ReaderThread } from './services/messages/reader-thread.ts'
-import { Collector } from './services/metrics/collector.ts'
-import { MetricStore } from './services/metrics/metric-store.ts'
 import { createMetricsService } from './services/metrics/metrics-service.ts'
 import { createMirrorService } from './services/mirror/mirror-service.ts'
 import { workerContract as mirrorContract } from './services/mirror/worker-contract.ts'
@@ -66,7 +56,6 @@ import { createSchemasService } from './services/schemas/schemas-service.ts'
 import { createSettingsService } from './services/settings/settings-service.ts'
 import { protectServices } from './services/shared/cluster/write-protection.ts'
 import { createKsqlRequests } from './services/shared/ksql-requests.ts'
-import { OwnerDirectory } from './services/shared/owners/owner-directory.ts'
 import { readTopicFormats } from './services/shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from './services/shared/runtime/app-workers.ts'
 import { ServiceThread } from './services/shared/runtime/service-thread.ts'
@@ -296,56 +285,6 @@ function createConnections(
   return connections
 }
 
-/** Creates the background tasks that monitor clusters: broker state, metrics and offset history. */
-function createMonitors(
-  { platform, logger, clock, resources, sampleIntervalMs, isCommand }: AppContext,
-  { database, clusters, connections }: CoreComponents,
-  services: () => AppServices,
-) {
-  // A command takes no samples, so the timers of its samplers never fire.
-  const samplingClock: Clock = isCommand ? { ...clock, every: () => () => {}, after: () => () => {} } : clock
-  const eventStore = new EventStore({ database, logger: logger.child('events') })
-  resources.defer(() => eventStore.close())
-  const watches = new ClusterWatches({
-    access: connections,
-    clock,
-    ...(isCommand ? {} : { eventStore }),
-    localNodes: (id) => {
-      const host = clusters.find(id)?.host
-      return host === undefined
-        ? null
-        : { read: () => host.nodes, onChange: (listener) => host.onChange(listener) }
-    },
-  })
-  resources.defer(() => watches.dispose())
-  clusters.onChange((id) => watches.handleLocalClusterChange(id))
-  const collector = new Collector({
-    store: new MetricStore(database),
-    platform,
-    clock: samplingClock,
-    logger: logger.child('metrics'),
-    intervalMs: sampleIntervalMs,
-    connections,
-    readProblems: async (connectionId, signal) =>
-      (await services().health.services({ connectionId }, { signal })).items,
-    localNodes: (id) => clusters.find(id)?.host.metricsNodes ?? [],
-  })
-  resources.defer(() => collector.dispose())
-  const historyStore = new HistoryStore(database)
-  const sampler = new HistorySampler({
-    store: historyStore,
-    clock: samplingClock,
-    logger: logger.child('history'),
-    intervalMs: sampleIntervalMs,
-    onSample: (connectionId, sample) => collector.getOrCreateSampler(connectionId).queueLagSample(sample),
-    isReady: (connectionId) => clusters.find(connectionId)?.host.demo.isStarting !== true,
-    connectedIds: () => connections.connectedIds(),
-    client: (connectionId) => connections.client(connectionId),
-  })
-  resources.defer(() => sampler.dispose())
-  return { watches, collector, historyStore, sampler }
-}
-
 function createServices(
   context: AppContext,
   core: CoreComponents,
@@ -491,52 +430,6 @@ function createServices(
   return { services, copies }
 }
 
-/** Creates the services that join what the others report. */
-function createOverviews(
-  { clock, resources, isCommand }: AppContext,
-  { connections, clusters, workspace, balancer }: CoreComponents,
-  parts: {
-    collector: Collector
-    historySources: HistoryDependencies
-    ksqlUse: KsqlUse
-    services: () => AppServices
-  },
-): Pick<AppServices, 'flow' | 'health'> & { owners: OwnerDirectory } {
-  const { historySources, ksqlUse, services } = parts
-  const lifetime = new AbortController()
-  resources.defer(() => lifetime.abort())
-  const sources: FlowDependencies = {
-    access: connections,
-    clock,
-    signal: lifetime.signal,
-    services,
-    readTraffic: createTrafficReader({
-      ...historySources,
-      history: () => services().history,
-      client: (id) => connections.client(id),
-    }),
-    readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),
-    listConnectUrls: (id) => listConnectUrls({ connections, clusters }, id),
-    isKsqlRunning: (id) =>
-      isLocalId(id)
-        ? clusters.get(id).host.services.isThreadRunning('ksql')
-        : ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
-  }
-  const health = createHealthService({
-    ...sources,
-    services,
-    hasSamples: isCommand !== true,
-    maskingFor: (id) => connections.maskingFor(id),
-    readBalanceRun: (id, signal) => balancer.readRun(id, signal),
-    listSamples: (id) => parts.collector.getOrCreateSampler(id).currentSamples,
-    listLocalClusters: () =>
-      clusters
-        .list()
-        .map(({ id, host, settings }) => ({ ...host.status(), connectionId: id, settings: settings.read() })),
-  })
-  return { flow: createFlowService(sources), health, owners: new OwnerDirectory(sources) }
-}
-
 function createMirror(
   { clock, logger, resources }: AppContext,
   core: CoreComponents,
@@ -555,15 +448,6 @@ function createMirror(
     services,
     listConnectUrls: (id) => listConnectUrls(core, id),
   })
-}
-
-/** Undefined stands for the built-in runtime, if it runs. */
-function listConnectUrls(
-  { connections, clusters }: Pick<CoreComponents, 'connections' | 'clusters'>,
-  id: ConnectionId,
-) {
-  if (!isLocalId(id)) return splitConnectUrls(connections.profileOf(id).security.connectUrls)
-  return clusters.get(id).host.services.isThreadRunning('connect') ? [undefined] : []
 }
 
 async function openCommandEndpoint(

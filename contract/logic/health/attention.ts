@@ -64,6 +64,7 @@ export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[
     ['under_replicated_partitions', underReplicated],
     ['disk_used', disks],
     ['service_problems', services],
+    ['remote_failing_replicas', services.filter(({ id }) => id.startsWith('tier-'))],
   ])
   const otherRules = facts.rules.filter(({ metric }) => (itemsByMetric.get(metric)?.length ?? 0) === 0)
   const items = [

@@ -2,6 +2,7 @@
 import type { Connector, ConnectorTask } from '../../connect.ts'
 import type { FlowProblem } from '../../flow.ts'
 import type { KsqlQuery } from '../../ksql.ts'
+import type { LocalClusterStatus } from '../../local-cluster.ts'
 import { formatInteger, plural } from '../format-number.ts'
 
 /** The usual names of topics for records that a consumer has given up on. */
@@ -68,4 +69,19 @@ export function findQueryProblem({
   return errorCount > 0
     ? { tone: 'notice', label: 'Has errors', text: `It has had ${plural(errorCount, 'error')} in records.` }
     : null
+}
+
+/** Returns the local source or target of a mirror if it is stopped. Such a cluster still reports its last address. */
+export function findStoppedSide<Cluster extends Pick<LocalClusterStatus, 'state' | 'bootstrapServers'>>(
+  { source, target }: Record<'source' | 'target', { readonly bootstrapServers: string }>,
+  clusters: readonly Cluster[],
+): Cluster | undefined {
+  const addresses = `${source.bootstrapServers},${target.bootstrapServers}`
+    .replaceAll('localhost', '127.0.0.1')
+    .split(',')
+  return clusters.find(
+    ({ state, bootstrapServers }) =>
+      state === 'stopped' &&
+      bootstrapServers.split(',').some((address) => address !== '' && addresses.includes(address)),
+  )
 }

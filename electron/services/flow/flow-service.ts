@@ -11,6 +11,7 @@ import type { Traffic } from '../shared/cluster/traffic.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { SlowSources } from '../shared/runtime/slow-sources.ts'
 import { buildMap, type FlowFacts } from './build-map.ts'
+import { markFindings } from './mark-findings.ts'
 import { type FlowConnector, type FlowProducer, readConnectors, readProducers } from './read-sources.ts'
 import { trace } from './trace.ts'
 
@@ -25,7 +26,7 @@ export interface FlowDependencies {
   readonly signal: AbortSignal
   readonly services: () => Pick<
     AppServices,
-    'connect' | 'mirror' | 'ksql' | 'messages' | 'topics' | 'transactions'
+    'connect' | 'mirror' | 'ksql' | 'messages' | 'topics' | 'health' | 'transactions'
   >
   readonly readTraffic: (connectionId: ConnectionId, signal: AbortSignal) => Promise<Traffic>
   readonly readFormats: (connectionId: ConnectionId, topic: string) => Promise<PayloadFormats>
@@ -82,6 +83,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
     // The cause of a failure can quote a record.
     const masker = masking === undefined ? null : new Masker(masking)
     for (const { problem } of nodes) if (problem && masker) problem.text = masker.mask(problem.text)
+    markFindings(nodes, (await services().health.services({ connectionId }, { signal: callSignal })).items)
     const readings = [...connectors, queries, producers]
     return {
       nodes,

@@ -8,7 +8,11 @@ import type { AttentionItem, Workload } from '#contract/health'
 import { queryNameOf } from '#contract/ksql'
 import type { LocalClusterStatus } from '#contract/local-cluster'
 import { formatRate } from '#contract/logic/format-bytes'
-import { DEAD_LETTER_TOPIC_PATTERN, findQueryProblem } from '#contract/logic/health/workload-problems'
+import {
+  DEAD_LETTER_TOPIC_PATTERN,
+  findQueryProblem,
+  findStoppedSide,
+} from '#contract/logic/health/workload-problems'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import { listWorkloads } from '../shared/connect/list-workloads.ts'
@@ -27,7 +31,7 @@ export interface HealthSources extends ServiceSources {
   ) => readonly { readonly metric: string; readonly item: string; readonly value: number }[]
   readonly listLocalClusters: () => readonly Pick<
     LocalClusterStatus,
-    'connectionId' | 'settings' | 'state' | 'readyMs' | 'error' | 'nodes'
+    'connectionId' | 'settings' | 'state' | 'readyMs' | 'error' | 'nodes' | 'bootstrapServers'
   >[]
 }
 
@@ -64,16 +68,23 @@ async function checkConnectors(call: CheckCall): Promise<CheckResult> {
         return []
       },
     )
-    return connectors.map(
-      ({ name, mirror, problem }) =>
-        ({
-          page: mirror ? 'mirror' : 'connector',
-          id: name,
-          name: mirror?.name ?? name,
-          connectUrl,
-          problem,
-        }) as const,
-    )
+    return connectors.map(({ name, state, mirror, problem }) => {
+      // An idle mirror notices a stopped cluster only after its requests have timed out.
+      const side =
+        mirror &&
+        state !== 'PAUSED' &&
+        state !== 'STOPPED' &&
+        findStoppedSide(mirror, call.listLocalClusters())
+      return {
+        page: mirror ? 'mirror' : 'connector',
+        id: name,
+        name: mirror?.name ?? name,
+        connectUrl,
+        problem: side
+          ? { tone: 'bad', label: 'Copies nothing', text: `${side.settings.name} is stopped.` }
+          : problem,
+      } as const
+    })
   })
   return { ...toResult((await Promise.all(lists)).flat()), gaps }
 }
@@ -93,9 +104,24 @@ async function checkQueries(call: CheckCall): Promise<CheckResult> {
 }
 
 async function checkDeadLetters(call: CheckCall): Promise<CheckResult> {
-  const names = call.hasSamples
-    ? (await listTopics(call)).filter((name) => DEAD_LETTER_TOPIC_PATTERN.test(name))
-    : []
+  if (!call.hasSamples) return { items: [] }
+  const { connectionId, signal } = call
+  const { connectUrls } = await findRunningServices(call, connectionId, signal)
+  // The check of the connectors reports a worker that does not answer.
+  const lists = await Promise.all(
+    connectUrls.map((connectUrl) =>
+      call
+        .services()
+        .connect.list({ connectionId, connectUrl }, { signal })
+        .catch(() => null),
+    ),
+  )
+  const configured = lists
+    .flatMap((list) => list?.connectors ?? [])
+    .map(({ config }) => config['errors.deadletterqueue.topic.name'])
+  const names = (await listTopics(call)).filter(
+    (name) => DEAD_LETTER_TOPIC_PATTERN.test(name) || configured.includes(name),
+  )
   if (names.length === 0) return { items: [] }
   const { topics } = await call.readTraffic(call.connectionId, call.signal)
   return {
@@ -143,8 +169,8 @@ function checkTiers({ listSamples, connectionId }: CheckCall): CheckResult {
     items: [...new Set(failing.map(({ item }) => item))].map((topic) => ({
       id: `tier-${topic}`,
       tone: 'bad',
-      title: `The remote tier of ${topic} fails`,
-      reason: 'Its segments are not copied, and stay on the disks of the brokers',
+      title: `Tiered storage fails for ${topic}`,
+      reason: 'Its segments cannot be copied to the remote tier, or read from it',
       destination: { page: 'topic', topic },
     })),
   }

@@ -27,7 +27,7 @@ export interface TargetSources {
 
 /** Maximum number of rows. */
 const MAX_ROWS = 60
-/** Maximum number of commands that are listed below the matching pages and resources. */
+/** Maximum number of commands below the pages and resources, unless they contain the words of the query. */
 const MAX_COMMANDS = 5
 const MAX_RECENT_ROWS = 8
 const MIN_KEYWORD_LENGTH = 3
@@ -83,16 +83,22 @@ export function findCommandRows(query: string, commands: readonly Command[]): re
   return commands
     .flatMap((command) => {
       const match = fuzzyMatch(text, command.title)
-      const matchesKeyword =
-        match === null &&
-        hasWords({ ...command, label: command.title.replace(/^New /, 'New create add ') }, text)
+      const matchesKeyword = hasWords(
+        { ...command, label: command.title.replace(/^New /, 'New create add ') },
+        text,
+      )
       if (match === null && !matchesKeyword) return []
-      return [{ command, score: match?.score ?? 0, positions: match?.positions ?? [] }]
+      return [{ command, matchesKeyword, score: match?.score ?? 0, positions: match?.positions ?? [] }]
     })
     .sort(
-      (left, right) => right.score - left.score || tieBreakRank(left.command) - tieBreakRank(right.command),
+      (left, right) =>
+        Number(right.matchesKeyword) - Number(left.matchesKeyword) ||
+        right.score - left.score ||
+        tieBreakRank(left.command) - tieBreakRank(right.command),
     )
-    .slice(0, hasCommandPrefix ? MAX_ROWS : MAX_COMMANDS)
+    .filter(
+      ({ matchesKeyword }, index) => index < (hasCommandPrefix || matchesKeyword ? MAX_ROWS : MAX_COMMANDS),
+    )
     .map(({ command, positions }) => ({
       id: command.id,
       label: command.title,

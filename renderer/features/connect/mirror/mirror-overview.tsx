@@ -3,6 +3,7 @@ import { useState } from 'react'
 import type { ServerFinding } from '#contract/connect'
 import { formatRate } from '#contract/logic/format-bytes'
 import { formatDuration } from '#contract/logic/format-duration'
+import { findStoppedSide } from '#contract/logic/health/workload-problems'
 import type { Mirror, MirrorAddress, MirrorStatus } from '#contract/mirror'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
@@ -43,11 +44,7 @@ export function MirrorOverview({
   })
   const { timeZone } = useSettings().settings
   const targetName = useSideName(mirror.target)
-  const stoppedSide = useLocalClusters()?.find(
-    ({ connectionId, state }) =>
-      state === 'stopped' &&
-      [mirror.source, mirror.target].some((side) => side.connectionId === connectionId),
-  )
+  const stoppedSide = findStoppedSide(mirror, useLocalClusters())
   const status = query.data
   const { points, rates } = useHistory(status)
   if (stoppedSide !== undefined) return <StoppedSide {...stoppedSide} />

@@ -1,0 +1,149 @@
+/** The part of the composition root that watches clusters: samples, health, owners and the map. */
+import type { Clock } from '#broker/base/clock'
+import { type DisposableStack } from '#broker/base/disposable'
+import type { Logger } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import { splitConnectUrls } from '#contract/connections'
+import { type ConnectionId, isLocalId } from '#contract/values'
+import type { Platform } from './platform/platform.ts'
+import { type BalancerService } from './services/balancer/balancer-service.ts'
+import { ClusterWatches } from './services/brokers/cluster-watches.ts'
+import { EventStore } from './services/brokers/event-store.ts'
+import { type Connections } from './services/connections/connections-service.ts'
+import type { FlowDependencies } from './services/flow/flow-service.ts'
+import { createFlowService } from './services/flow/flow-service.ts'
+import { type KsqlUse } from './services/flow/ksql-use.ts'
+import { createHealthService } from './services/health/health-service.ts'
+import type { HistoryDependencies } from './services/history/history-service.ts'
+import { HistoryStore } from './services/history/history-store.ts'
+import { createTrafficReader } from './services/history/read-traffic.ts'
+import { HistorySampler } from './services/history/sampler.ts'
+import type { LocalClusters } from './services/local-cluster/local-clusters.ts'
+import { Collector } from './services/metrics/collector.ts'
+import { MetricStore } from './services/metrics/metric-store.ts'
+import { OwnerDirectory } from './services/shared/owners/owner-directory.ts'
+import { readTopicFormats } from './services/shared/payloads/topic-formats.ts'
+import { type Database } from './store/database.ts'
+import { type WorkspaceStore } from './store/workspace-store.ts'
+
+interface MonitorContext {
+  readonly platform: Platform
+  readonly logger: Logger
+  readonly clock: Clock
+  readonly resources: DisposableStack
+  readonly sampleIntervalMs?: number | undefined
+  readonly isCommand?: boolean
+}
+
+interface MonitoredParts {
+  readonly database: Database
+  readonly workspace: WorkspaceStore
+  readonly clusters: LocalClusters
+  readonly connections: Connections
+  readonly balancer: BalancerService
+}
+
+/** Creates the background tasks that monitor clusters: broker state, metrics and offset history. */
+export function createMonitors(
+  { platform, logger, clock, resources, sampleIntervalMs, isCommand }: MonitorContext,
+  { database, clusters, connections }: MonitoredParts,
+  services: () => AppServices,
+) {
+  // A command takes no samples, so the timers of its samplers never fire.
+  const samplingClock: Clock = isCommand ? { ...clock, every: () => () => {}, after: () => () => {} } : clock
+  const eventStore = new EventStore({ database, logger: logger.child('events') })
+  resources.defer(() => eventStore.close())
+  const watches = new ClusterWatches({
+    access: connections,
+    clock,
+    ...(isCommand ? {} : { eventStore }),
+    localNodes: (id) => {
+      const host = clusters.find(id)?.host
+      return host === undefined
+        ? null
+        : { read: () => host.nodes, onChange: (listener) => host.onChange(listener) }
+    },
+  })
+  resources.defer(() => watches.dispose())
+  clusters.onChange((id) => watches.handleLocalClusterChange(id))
+  const collector = new Collector({
+    store: new MetricStore(database),
+    platform,
+    clock: samplingClock,
+    logger: logger.child('metrics'),
+    intervalMs: sampleIntervalMs,
+    connections,
+    readProblems: async (connectionId, signal) =>
+      (await services().health.services({ connectionId }, { signal })).items,
+    localNodes: (id) => clusters.find(id)?.host.metricsNodes ?? [],
+  })
+  resources.defer(() => collector.dispose())
+  const historyStore = new HistoryStore(database)
+  const sampler = new HistorySampler({
+    store: historyStore,
+    clock: samplingClock,
+    logger: logger.child('history'),
+    intervalMs: sampleIntervalMs,
+    onSample: (connectionId, sample) => collector.getOrCreateSampler(connectionId).queueLagSample(sample),
+    isReady: (connectionId) => clusters.find(connectionId)?.host.demo.isStarting !== true,
+    connectedIds: () => connections.connectedIds(),
+    client: (connectionId) => connections.client(connectionId),
+  })
+  resources.defer(() => sampler.dispose())
+  return { watches, collector, historyStore, sampler }
+}
+
+/** Creates the services that join what the others report. */
+export function createOverviews(
+  { clock, resources, isCommand }: MonitorContext,
+  { connections, clusters, workspace, balancer }: MonitoredParts,
+  parts: {
+    collector: Collector
+    historySources: HistoryDependencies
+    ksqlUse: KsqlUse
+    services: () => AppServices
+  },
+): Pick<AppServices, 'flow' | 'health'> & { owners: OwnerDirectory } {
+  const { historySources, ksqlUse, services } = parts
+  const lifetime = new AbortController()
+  resources.defer(() => lifetime.abort())
+  const sources: FlowDependencies = {
+    access: connections,
+    clock,
+    signal: lifetime.signal,
+    services,
+    readTraffic: createTrafficReader({
+      ...historySources,
+      history: () => services().history,
+      client: (id) => connections.client(id),
+    }),
+    readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),
+    listConnectUrls: (id) => listConnectUrls({ connections, clusters }, id),
+    isKsqlRunning: (id) =>
+      isLocalId(id)
+        ? clusters.get(id).host.services.isThreadRunning('ksql')
+        : ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
+  }
+  const health = createHealthService({
+    ...sources,
+    services,
+    hasSamples: isCommand !== true,
+    maskingFor: (id) => connections.maskingFor(id),
+    readBalanceRun: (id, signal) => balancer.readRun(id, signal),
+    listSamples: (id) => parts.collector.getOrCreateSampler(id).currentSamples,
+    listLocalClusters: () =>
+      clusters
+        .list()
+        .map(({ id, host, settings }) => ({ ...host.status(), connectionId: id, settings: settings.read() })),
+  })
+  return { flow: createFlowService(sources), health, owners: new OwnerDirectory(sources) }
+}
+
+/** Undefined stands for the built-in runtime, if it runs. */
+export function listConnectUrls(
+  { connections, clusters }: Pick<MonitoredParts, 'connections' | 'clusters'>,
+  id: ConnectionId,
+) {
+  if (!isLocalId(id)) return splitConnectUrls(connections.profileOf(id).security.connectUrls)
+  return clusters.get(id).host.services.isThreadRunning('connect') ? [undefined] : []
+}
