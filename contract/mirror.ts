@@ -116,7 +116,7 @@ export const MirrorStatus = z.object({
     }),
   ),
   /** Gaps, sides that do not answer, schema ids, and limits that were reached. */
-  findings: z.array(ServerFinding),
+  findings: z.array(ServerFinding.extend({ missingSchemaIds: z.array(z.int()).optional() })),
 })
 export type MirrorStatus = z.infer<typeof MirrorStatus>
 
@@ -240,6 +240,19 @@ export const mirror = {
     input: MirrorAddress.extend({ confirmation: Confirmation }),
     label: ({ connector }) => ({ action: 'resume the mirror', objectName: connector }),
     output: z.object({}),
+    errors: CHANGE_ERRORS,
+  }),
+  copySchemas: mutation({
+    doc: 'Adds schemas of the source to the registry of this connection, with their ids, subjects and references. It refuses an id or a version that is taken.',
+    effect: 'cluster-change',
+    input: z.object({
+      connectionId: ConnectionId,
+      sourceId: ConnectionId,
+      ids: z.array(z.int()).min(1).max(100),
+      confirmation: Confirmation,
+    }),
+    label: (_input, objectName) => ({ action: 'copy the schemas', objectName }),
+    output: z.object({ versionCount: z.int() }),
     errors: CHANGE_ERRORS,
   }),
   status: query({

@@ -19,8 +19,8 @@ let command = { command: '', args: [''] }
 
 function loupe(...words: string[]) {
   const args = command.args.flatMap((arg) => (arg === 'mcp' ? [...words, '--format', 'json'] : arg))
-  const { status, stdout } = spawnSync(command.command, args, { encoding: 'utf8' })
-  return { status, rows: JSON.parse(stdout) }
+  const { status, stdout, stderr } = spawnSync(command.command, args, { encoding: 'utf8' })
+  return { status, stderr, rows: JSON.parse(stdout) }
 }
 
 async function expectProblem(page: Page, text: string) {
@@ -90,7 +90,7 @@ test('finds a query that has stopped, and names the owners of topics and groups'
     `CREATE STREAM clicks (k STRING KEY, n INT) WITH (KAFKA_TOPIC = 'clicks', VALUE_FORMAT = 'JSON', PARTITIONS = 2);
     CREATE TABLE totals AS SELECT k, SUM(n) FROM clicks GROUP BY k;`,
   )
-  await withKafkaClient(address, async (client) => void (await client.admin.createPartitions('clicks', 3)))
+  await withKafkaClient(address, (client) => client.admin.createPartitions('clicks', 3))
   await expectProblem(page, 'Query TOTALS: failed')
   await goTo(page, 'Consumer groups')
   await expect(page.getByRole('link', { name: 'query TOTALS' })).toBeVisible()
@@ -106,8 +106,8 @@ test('finds a query that has stopped, and names the owners of topics and groups'
   await expect(page.getByRole('dialog')).toContainText('Belongs to connector lenient')
   await saveScreenshot(page, 'health-owners')
   await page.keyboard.press('Escape')
-  expect(JSON.stringify(loupe('topics', 'delete', 'TOTALS', '--dry-run').rows)).toContain(
-    'It belongs to the query TOTALS.',
+  expect(loupe('topics', 'delete', 'TOTALS', '--dry-run').stderr).toContain(
+    'TOTALS belongs to the query TOTALS.',
   )
 })
 

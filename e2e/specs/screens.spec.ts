@@ -39,13 +39,13 @@ const SCREENS = [
   ['activity', '#/activity', 'changes made with Loupe'],
   ['settings', '#/settings', 'Theme'],
   ['welcome', '#/welcome', 'Loupe'],
-  ['data-flow', '#/c/local/data-flow', 'BY_STATUS'],
+  ['data-flow', '#/c/local/data-flow', 'BY_CUSTOMER'],
   ['metrics', '#/c/local/metrics', 'Sampled at'],
   ['alerts', '#/c/local/metrics?view=alerts', 'Tiered storage fails'],
   ['statistics', '#/c/local/topics/orders?tab=statistics', 'records'],
   ['dead-letters', '#/c/local/topics/orders.dead-letters/dead-letters', 'sent back'],
   ['balancer', '#/c/local/brokers?view=balancer', 'Throttle'],
-  ['acls', '#/c/local/acls', 'authorizer'],
+  ['acls', '#/c/local/acls', 'Every client may'],
   ['config-as-code', '#/c/local/configuration', 'No files are open'],
   ['compare', '#/c/local/configuration?view=compare', 'Choose a source'],
   ['copy', '#/c/local/copy/new', 'Choose the source topic'],
@@ -54,8 +54,8 @@ const SCREENS = [
   ['new-connector', '#/c/local/new-connector', 'Postgre'],
   ['mirror', '#/c/local/mirrors/local-cluster-to-standby-source', 'Group offsets'],
   ['new-mirror', '#/c/local/new-mirror', 'Checks'],
-  ['streams', '#/c/local/streams', 'BY_STATUS'],
-  ['query', '#/c/local/streams/CTAS_BY_STATUS_1', 'Hold the rows'],
+  ['streams', '#/c/local/streams', 'BY_CUSTOMER'],
+  ['query', '#/c/local/streams/CTAS_BY_CUSTOMER_1', 'Hold the rows'],
   ['new-stream', '#/c/local/streams/new/clicks', 'KAFKA_TOPIC'],
   ['dry-run', '#/c/local/dry-run/1', 'Dry run'],
   ['sql', '#/c/local/sql', 'Run an example'],
@@ -78,8 +78,8 @@ test('waits for demo data', async ({ loupe }) => {
   await registerSchema(await readRegistryUrl(loupe.page), 'shop.Money', { schema })
   await runSql(
     loupe.page,
-    `CREATE STREAM orders (status STRING) WITH (KAFKA_TOPIC = 'orders', VALUE_FORMAT = 'JSON');
-    CREATE TABLE by_status AS SELECT status, COUNT(*) AS n FROM orders WINDOW TUMBLING (SIZE 1 HOUR) GROUP BY status;`,
+    `CREATE STREAM orders (customer STRING) WITH (KAFKA_TOPIC = 'orders', VALUE_FORMAT = 'JSON');
+    CREATE TABLE by_customer AS SELECT customer, COUNT(*) AS n FROM orders WINDOW TUMBLING (SIZE 1 HOUR) GROUP BY customer;`,
   )
   await createConnector(loupe.page, 'orders-file', {
     'connector.class': 'FileStreamSink',

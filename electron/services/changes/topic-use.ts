@@ -74,7 +74,8 @@ export async function describeOwners(
   return new Map(
     names.flatMap((name): [string, string][] => {
       const owner = facts && findTopicOwner(name, facts)
-      if (owner) return [[name, `It ${owner.isGuess ? 'may belong' : 'belongs'} to ${formatOwner(owner)}.`]]
+      if (owner)
+        return [[name, `${name} ${owner.isGuess ? 'may belong' : 'belongs'} to ${formatOwner(owner)}.`]]
       return facts === null || facts?.gaps.length
         ? [[name, 'It may belong to a service that does not answer.']]
         : []

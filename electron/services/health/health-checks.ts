@@ -81,7 +81,7 @@ async function checkConnectors(call: CheckCall): Promise<CheckResult> {
         name: mirror?.name ?? name,
         connectUrl,
         problem: side
-          ? { tone: 'bad', label: 'Copies nothing', text: `${side.settings.name} is stopped.` }
+          ? ({ tone: 'bad', label: 'Copies nothing', text: `${side.settings.name} is stopped.` } as const)
           : problem,
       } as const
     })

@@ -2,7 +2,7 @@
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
 import { compareSchemaId } from '#broker/registry-client/compare-schema-id'
-import type { ServerFinding } from '#contract/connect'
+import type { MirrorStatus } from '#contract/mirror'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { fetchRanges, readBounds, type SideTopics } from './read-sides.ts'
@@ -11,11 +11,15 @@ const SAMPLE_RECORDS = 20
 const MAX_SAMPLED_PARTITIONS = 200
 const MAX_IDS = 100
 const MAX_NAMED_IDS = 5
+const LACKS_ID = 'lacks the schema id'
 /** Confluent's wire format: a zero, then the id. */
 const PREFIX_BYTES = 5
 
 /** Looks at the newest records of each topic. A failure becomes a finding. */
-export async function checkSchemaIds(view: MirrorView, topics: SideTopics): Promise<ServerFinding[]> {
+export async function checkSchemaIds(
+  view: MirrorView,
+  topics: SideTopics,
+): Promise<MirrorStatus['findings']> {
   const { source, target } = view.call
   const [from, to] = [source, target].map(({ address }) =>
     typeof address === 'string' ? null : address.schemaRegistry,
@@ -24,10 +28,12 @@ export async function checkSchemaIds(view: MirrorView, topics: SideTopics): Prom
   try {
     const registries = { source: openRegistry(from), target: to ? openRegistry(to) : null }
     const usesByProblem = new Map<string, string[]>()
+    const missingSchemaIds: number[] = []
     for (const [id, topic] of [...(await sampleIds(view, topics))].sort(([a], [b]) => a - b)) {
       const difference = await compareSchemaId(id, registries)
       if (difference === null) continue
-      const problem = difference === 'missing' ? 'lacks the schema id' : 'has another schema with the id'
+      if (to && difference === 'missing') missingSchemaIds.push(id)
+      const problem = difference === 'missing' ? LACKS_ID : 'has another schema with the id'
       const subject = to
         ? `The registry of ${target.name} ${problem}`
         : `${target.name} has no registry for the schema id`
@@ -37,6 +43,7 @@ export async function checkSchemaIds(view: MirrorView, topics: SideTopics): Prom
       level: 'warning',
       text: `${subject} ${uses.slice(0, MAX_NAMED_IDS).join('; ')}${uses.length > MAX_NAMED_IDS ? `; and ${uses.length - MAX_NAMED_IDS} more` : ''}.`,
       fix: 'Ids are copied as they are. Readers need a registry with the ids of the source.',
+      ...(subject.endsWith(LACKS_ID) && { missingSchemaIds }),
     }))
   } catch (error) {
     return [{ level: 'warning', text: `The schema ids cannot be compared: ${describeError(error)}` }]

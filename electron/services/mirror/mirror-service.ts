@@ -10,6 +10,7 @@ import type { ConnectionProfile } from '#contract/connections'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { maskSecrets } from '#contract/logic/connector-secrets'
+import { plural } from '#contract/logic/format-number'
 import {
   type Drill,
   type MirrorAddress,
@@ -18,9 +19,12 @@ import {
   mirror as methods,
 } from '#contract/mirror'
 import { type ConnectionId, isLocalId } from '#contract/values'
+import { runLoggedChange } from '../shared/cluster/cluster-access.ts'
 import { checkWriteProtection } from '../shared/cluster/write-protection.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
+import { openRegistry } from '../shared/payloads/open-registry.ts'
 import type { ServiceThread } from '../shared/runtime/service-thread.ts'
+import { copySchemas } from './copy-schemas.ts'
 import { withStep } from './drill-steps.ts'
 import { type FoundMirror, findMirrors } from './find-mirrors.ts'
 import { draftMirror, findConflicts, readNames } from './plan-mirror.ts'
@@ -112,6 +116,27 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
       })
       await apply(dependencies, input, changes)
       return {}
+    },
+    copySchemas: async ({ connectionId, sourceId, ids }) => {
+      const open = (id: ConnectionId) => {
+        const endpoint = access.address(id).schemaRegistry
+        if (!endpoint)
+          throw new AppError('invalid-input', `${access.profileOf(id).name} has no schema registry.`)
+        return openRegistry(endpoint)
+      }
+      const log = {
+        action: 'Copy schemas',
+        command: null,
+        outcome: (count: number) => ({ after: plural(count, 'version') }),
+      }
+      const run = () => copySchemas(ids, { source: open(sourceId), target: open(connectionId) })
+      return {
+        versionCount: await runLoggedChange(
+          access,
+          { connectionId, objectName: `ids ${ids.join(', ')}`, log },
+          run,
+        ),
+      }
     },
     status: async (input, context) => {
       const { call, isLoupe, findings: ofConnectors } = await openMirror(dependencies, input, context)

@@ -15,7 +15,8 @@ import type { FoundMirror } from './find-mirrors.ts'
 
 const LOOPBACK = /(^|\/\/|,)(localhost|127\.0\.0\.1|\[::1\])([:/]|$)/
 /** The registry, Connect and streaming SQL of the target would take copies of these topics for their own state. */
-const SERVICE_TOPICS = '_schemas,connect-(configs|offsets|status),_loupe-.*,_confluent.*'
+const SERVICE_TOPICS =
+  '_schemas,connect-(configs|offsets|status),_loupe-.*,_confluent.*,.*ksql_processing_log'
 /** MirrorMaker's default, and the groups of queries, whose offsets are of no use without their state. */
 const SERVICE_GROUPS = 'console-consumer-.*,connect-.*,__.*,_loupe-.*,_confluent.*'
 const DEFAULT_EXCLUDES = String.raw`mm2.*\.internal,.*\.replica,__.*`

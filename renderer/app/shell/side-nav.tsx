@@ -84,16 +84,15 @@ function NavList({
         const link = (
           <PageLink
             className="side-link"
-            aria-label={item.label}
+            aria-label={isCollapsed ? item.label : undefined}
+            aria-describedby={`side-badge-${item.order}`}
             aria-current={isCurrent ? 'page' : undefined}
             to={item.target(connectionId)}
             onClick={(event) => switchToExistingTab(event, item.target(connectionId).route)}
           >
             {item.icon}
-            <span className="side-label truncate" aria-hidden="true">
-              {item.label}
-            </span>
-            <span className="side-badge" aria-hidden="true">
+            <span className="side-label truncate">{item.label}</span>
+            <span className="side-badge" id={`side-badge-${item.order}`} aria-hidden="true">
               <ProblemCount pageNames={item.pageNames} />
               {item.Badge !== undefined && <item.Badge />}
             </span>

@@ -1,8 +1,11 @@
+import { useQuery } from '@tanstack/react-query'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes, type TopicTab } from '../../navigation/routes.ts'
 import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import '../domain.css'
+import { useClient } from '../../bridge/client-context.tsx'
+import { groupQueries } from '../requests/queries.ts'
 
 /** A topic name with a link to the topic. */
 export function TopicLink({ name, tab }: { readonly name: string; readonly tab?: TopicTab }) {
@@ -20,15 +23,17 @@ export function TopicLink({ name, tab }: { readonly name: string; readonly tab?:
   )
 }
 
-/** A group id with a link to the group. */
-export function GroupLink({
-  groupId,
-  ownerLabel,
-}: {
-  readonly groupId: string
-  readonly ownerLabel?: string | undefined
-}) {
+const OWNERS_STALE_MS = 30_000
+
+/** A link to a group. It shows the id, or the owner of a group whose id a service has chosen. */
+export function GroupLink({ groupId }: { readonly groupId: string }) {
   const connectionId = useConnectionId()
+  const { data: ownerLabel } = useQuery({
+    ...groupQueries.list(useClient(), connectionId),
+    refetchInterval: false,
+    staleTime: OWNERS_STALE_MS,
+    select: ({ groups }) => groups.find((group) => group.groupId === groupId)?.owner?.label,
+  })
   return (
     <PageLink
       className="object-link mono truncate"

@@ -24,7 +24,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     isFlexible: true,
     isAlwaysVisible: true,
     sortBy: ({ group }) => group.groupId,
-    cell: ({ group }) => <GroupLink groupId={group.groupId} ownerLabel={group.owner?.label} />,
+    cell: ({ group }) => <GroupLink groupId={group.groupId} />,
   },
   {
     id: 'lag',

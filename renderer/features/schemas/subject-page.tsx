@@ -100,7 +100,7 @@ function SubjectContent({ subject }: { readonly subject: string }) {
           </>
         )
       }
-      toolbar={
+      views={
         !isUnavailable && (
           <Tabs<SchemaTab>
             id="schema"

@@ -242,7 +242,11 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           />
         )}
       </div>
-      {errorOrEmptyState !== undefined && <div className="table-replacement">{errorOrEmptyState}</div>}
+      {errorOrEmptyState !== undefined && (
+        <div className="table-replacement" tabIndex={0}>
+          {errorOrEmptyState}
+        </div>
+      )}
       {props.footer !== undefined && <div className="table-footer">{props.footer}</div>}
       <ContextMenu
         at={menu?.at ?? null}

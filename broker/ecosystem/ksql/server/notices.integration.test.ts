@@ -129,7 +129,7 @@ it('warns of a joined table that lacks versions of its rows, and writes them all
       .join('')
   const tableId =
     await create(`${declare('quotes')} ${declare('trades')} ${insert('quotes', [1, 3, 5])} ${insert('trades', [2, 4, 6])}
-    CREATE TABLE prices AS SELECT k, LATEST_BY_OFFSET(n) AS price FROM quotes GROUP BY k;`)
+    CREATE TABLE prices AS SELECT k, MAX(n) AS price FROM quotes GROUP BY k;`)
   const id = await create(
     'CREATE STREAM priced AS SELECT t.k, n, price FROM trades t JOIN prices p ON t.k = p.k;',
   )

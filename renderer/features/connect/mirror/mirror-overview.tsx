@@ -18,6 +18,7 @@ import { ConnectFailure, LastKnownState } from '../connect-failure.tsx'
 import { FindingList } from '../server-findings.tsx'
 import { GroupTable } from './group-table.tsx'
 import { MirrorFlow, useSideName } from './mirror-parts.tsx'
+import { MissingSchemas } from './missing-schemas.tsx'
 import { StoppedSide } from './stopped-side.tsx'
 import { Behind, sumLag, TopicTable } from './topic-table.tsx'
 
@@ -61,7 +62,10 @@ export function MirrorOverview({
     ...[...new Set(mirror.connectors.flatMap(({ failure }) => failure ?? []))].map(
       (text) => ({ level: 'error', text }) as const,
     ),
-    ...status.findings.filter(({ text }) => !findingsBeside.some((other) => other.text === text)),
+    ...status.findings.filter(
+      ({ text, missingSchemaIds }) =>
+        !missingSchemaIds && !findingsBeside.some((other) => other.text === text),
+    ),
   ]
   if (
     heartbeatAgeMs !== null &&
@@ -116,6 +120,9 @@ export function MirrorOverview({
         <section className="mirror-block" aria-label="Problems">
           <FindingList findings={findings} />
         </section>
+      )}
+      {status.findings.map(
+        ({ text, missingSchemaIds: ids }) => ids && <MissingSchemas key={text} {...{ mirror, ids, text }} />,
       )}
       <TopicTable mirror={mirror} topics={status.topics} rates={rates} />
       <GroupTable mirror={mirror} status={status} />

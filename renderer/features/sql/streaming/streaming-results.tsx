@@ -28,7 +28,16 @@ export const StreamingResults = memo(function StreamingResults({
   const { result, progress } = run
   return (
     <section className="sql-results sql-column" aria-label="Results">
-      {result === null ? <RunMessages {...run} /> : <Rows run={run} latest={result} title={title} />}
+      {result === null ? (
+        <RunMessages {...run} />
+      ) : (
+        <Rows
+          run={run}
+          latest={result}
+          title={title}
+          waitingText={title && 'Rows appear here as the query writes them.'}
+        />
+      )}
       {progress?.warning !== undefined && <Notice role="status">{progress.warning}</Notice>}
       {progress !== null && <RecordErrors {...progress} />}
     </section>
@@ -40,7 +49,7 @@ interface RowsProps {
   readonly latest: ResultView
   readonly title?: string | undefined
   /** What to say while a remote engine, which reports no progress, has sent no row. */
-  readonly waitingText?: string
+  readonly waitingText?: string | undefined
 }
 
 export function Rows({ run, latest, waitingText, title }: RowsProps) {

@@ -1,0 +1,31 @@
+import { expect, it, onTestFinished } from 'vitest'
+import { startCluster } from '#broker'
+import { openRegistry } from '../shared/payloads/open-registry.ts'
+import { copySchemas } from './copy-schemas.ts'
+
+async function startRegistry() {
+  const cluster = await startCluster({ brokers: 1, port: 0, schemaRegistry: true })
+  onTestFinished(() => cluster.stop())
+  return openRegistry({ url: cluster.schemaRegistry ?? '', authorization: null })
+}
+
+const record = (name: string, type: string) =>
+  ({ type: 'AVRO', text: JSON.stringify({ type: 'record', name, fields: [{ name: 'a', type }] }) }) as const
+
+it('copies schemas with their ids and references, and refuses an id that is taken', async () => {
+  const [source, target] = await Promise.all([startRegistry(), startRegistry()])
+  await target.register('own', record('Own', 'int'))
+  const taken = await source.register('other', record('Other', 'int'))
+  await source.register('money', record('Money', 'long'))
+  const { id } = await source.register('orders-value', {
+    ...record('Order', 'Money'),
+    references: [{ name: 'Money', subject: 'money', version: 1 }],
+  })
+  await expect(copySchemas([id, taken.id], { source, target })).rejects.toThrow(
+    'with the id 1. Nothing was copied.',
+  )
+  expect(await copySchemas([id], { source, target })).toBe(2)
+  expect(await target.fetchSchema(id)).toEqual(await source.fetchSchema(id))
+  expect(await copySchemas([id], { source, target })).toBe(0)
+  expect((await target.register('money', record('Money', 'double'))).id).toBeGreaterThan(id)
+})

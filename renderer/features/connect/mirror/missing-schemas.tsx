@@ -1,0 +1,56 @@
+import { useMutation } from '@tanstack/react-query'
+import { plural } from '#contract/logic/format-number'
+import type { Mirror } from '#contract/mirror'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { Button } from '../../../ui/button.tsx'
+import { Notice } from '../../../ui/notice.tsx'
+import { useSideName } from './mirror-parts.tsx'
+
+/** Says which schema ids the target lacks, and copies them. */
+export function MissingSchemas({
+  mirror: { source, target },
+  ids,
+  text,
+}: {
+  readonly mirror: Mirror
+  readonly ids: number[]
+  readonly text: string
+}) {
+  const client = useClient()
+  const objectName = useSideName(target)
+  const { confirm, readOnlyReason } = useGuardedAction(target.connectionId ?? undefined)
+  const copy = useMutation({
+    mutationFn: async () => {
+      const consent = await confirm({
+        title: 'Copy the schemas',
+        description: `The registry of ${objectName} gets ${plural(ids.length, 'schema')} with the ids and subjects of the source, and what they reference. Nothing is overwritten.`,
+        confirmLabel: 'Copy',
+        objectName,
+        alwaysNeedsConfirmation: true,
+      })
+      if (consent === null || source.connectionId === null || target.connectionId === null) return null
+      return client.mirror.copySchemas({
+        connectionId: target.connectionId,
+        sourceId: source.connectionId,
+        ids,
+        ...consent,
+      })
+    },
+  })
+  if (copy.data)
+    return (
+      <Notice tone="good" role="status">
+        Copied {plural(copy.data.versionCount, 'schema version')} to {objectName}.
+      </Notice>
+    )
+  return (
+    <Notice tone={copy.isError ? 'bad' : 'notice'} role="status">
+      <span className="fill">{copy.isError ? errorMessage(copy.error) : text}</span>
+      <Button isSmall isBusy={copy.isPending} disabledReason={readOnlyReason} onClick={() => copy.mutate()}>
+        Copy the schemas…
+      </Button>
+    </Notice>
+  )
+}
