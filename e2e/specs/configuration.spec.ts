@@ -46,9 +46,10 @@ test('opens a folder, checks and completes a file, and applies its plan', async 
   await saveScreenshot(page, 'configuration-open')
   await page.getByLabel('Path').fill(folder)
   await click(page, 'Open')
-  await expect(page.getByText('Did you mean partitions?')).toBeInViewport({ ratio: 0.9 })
+  await expect(page.locator('.code-note-text', { hasText: 'Did you mean partitions?' })).toBeInViewport({
+    ratio: 0.9,
+  })
   await click(page, 'users.yaml')
-  await click(page, 'Plan')
   await click(page, /topics.yaml:6/)
   await saveScreenshot(page, 'configuration-problem')
   await page.keyboard.press('Shift+End')

@@ -120,6 +120,8 @@ test('draws a mirror as one node, and finds it when its target stops', async ({ 
   ).toBeVisible()
   await expect(page.getByText('Missing or hidden')).toBeHidden()
   await expect(page.locator('[data-node][data-tone="bad"]')).toHaveCount(3)
+  await page.getByRole('button', { name: /Mirror to standby/ }).click()
+  await expect(page.getByRole('region', { name: 'Details of the node' })).toContainText(/Reads.*orders/)
   await saveScreenshot(page, 'health-map')
   await goTo(page, 'Local clusters')
   await page.getByRole('radio', { name: /standby/ }).click()

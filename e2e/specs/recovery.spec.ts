@@ -42,7 +42,11 @@ test('skips a broken record, undoes the skip, and sends the repaired copy back',
   await expect(page.getByRole('navigation', { name: 'Causes' })).toContainText(
     'Skipped for the group billing',
   )
-  await page.getByRole('gridcell', { name: 'waiting' }).click()
+  await page
+    .getByRole('grid', { name: /^Dead letters/ })
+    .getByRole('gridcell')
+    .last()
+    .click()
   await page.getByRole('button', { name: 'Edit and send back…' }).click()
   await dialog.getByRole('textbox', { name: 'Value' }).fill('{"id":3}')
   await dialog.getByRole('button', { name: 'Send back' }).click()

@@ -54,6 +54,7 @@ describe('without the app', () => {
     expect(await runJson('topics create orders --partitions 2 --yes')).toMatchObject([{ result: 'done' }])
     expect(await runJson('topics list')).toContainEqual({
       name: 'orders',
+      owner: null,
       partitions: 2,
       replicationFactor: 1,
       underReplicated: 0,

@@ -97,3 +97,8 @@ export function reportWarnings(
   for (const warning of warnings) terminal.note(warning)
   return warnings.length === 0 ? 0 : EXIT_CODES.failed
 }
+
+/** Scripts read CSV by position, so a released list gets no further column there. */
+export function listOwnerField({ flags }: OutputCall): 'owner'[] {
+  return flags.format === 'csv' ? [] : ['owner']
+}

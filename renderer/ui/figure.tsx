@@ -13,9 +13,11 @@ export interface FigureProps {
 /** A large number that answers the page's question. The small numbers of a header are `Stat`s. */
 export function Figure({ label, tone, title, children }: FigureProps) {
   return (
-    <span className="key-figure" title={title}>
-      <b data-tone={tone}>{children}</b> {label}{' '}
-    </span>
+    <>
+      <span className="key-figure" title={title}>
+        <b data-tone={tone}>{children}</b> {label}
+      </span>{' '}
+    </>
   )
 }
 

@@ -7,7 +7,7 @@ import { UsageError } from '../../options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { listFlag, parseAsUsage, textFlag } from '../flags.ts'
-import { countText, printObject, printRows, reportWarnings } from '../output.ts'
+import { countText, listOwnerField, printObject, printRows, reportWarnings } from '../output.ts'
 import { planReset } from '../plan-changes.ts'
 import { describeGroup, listGroups, parseResetTarget } from '../read-cluster.ts'
 
@@ -18,7 +18,11 @@ const list = readCommand({
   flags: {},
   run: async (call) => {
     const { groups: rows, warnings } = await listGroups(call)
-    await printRows(call, ['group', 'type', 'state', 'members', 'lag', 'topics', 'owner'], rows)
+    await printRows(
+      call,
+      ['group', 'type', 'state', 'members', 'lag', 'topics', ...listOwnerField(call)],
+      rows,
+    )
     return reportWarnings(call, warnings)
   },
 })

@@ -6,7 +6,7 @@ import { UsageError } from '../../options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
 import { integerFlag, listFlag, pairsFlag, parseAsUsage, switchFlag } from '../flags.ts'
-import { printObject, printRows, reportWarnings } from '../output.ts'
+import { listOwnerField, printObject, printRows, reportWarnings } from '../output.ts'
 import { planTopicChanges } from '../plan-changes.ts'
 import { describeTopic, listTopics } from '../read-cluster.ts'
 
@@ -25,7 +25,7 @@ const list = readCommand({
     const rows = topics.filter(({ isServiceState }) => !isFolded || !isServiceState)
     await printRows(
       call,
-      ['name', 'partitions', 'replicationFactor', 'underReplicated', 'offline', 'owner'],
+      ['name', 'partitions', 'replicationFactor', 'underReplicated', 'offline', ...listOwnerField(call)],
       rows,
     )
     if (rows.length < topics.length)

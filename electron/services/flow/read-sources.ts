@@ -1,6 +1,8 @@
 /** Reads the connectors and the producers of a cluster, with their topics. */
+
 import { z } from 'zod'
 import type { KafkaClient } from '#broker'
+import { MirrorNames } from '#broker/ecosystem/connect/index'
 import type { AppServices } from '#contract'
 import type { ConnectorConfig } from '#contract/connect'
 import type { FlowProblem } from '#contract/flow'
@@ -53,6 +55,7 @@ export async function readConnectors(
     rest.request(ActiveTopics, { path: connectorPath(name, '/topics') }).catch(() => ({})),
   )
   const activeTopics = new Map(replies.flatMap((reply) => Object.entries<{ topics: string[] }>(reply)))
+  const metadata = await access.client(cluster.connectionId).metadata({ signal })
   const unknownCount = sourceNames.filter((name) => !activeTopics.has(name)).length
   return {
     gap:
@@ -73,7 +76,7 @@ export async function readConnectors(
         deadLetterTopic: config['errors.deadletterqueue.topic.name'] ?? null,
         groupId,
         mirrorName: mirror?.name,
-        ...(mirror && placeMirror(mirror, { ...cluster, config, topics })),
+        ...(mirror && placeMirror(mirror, { ...cluster, config, topics: [...metadata.topics.keys()] })),
       }
     }),
   }
@@ -97,16 +100,19 @@ function placeMirror(
 ): Partial<FlowConnector> {
   if (target.connectionId === connectionId && source.connectionId !== connectionId)
     return { role: `Mirror from ${source.alias}` }
-  const prefix = config['replication.policy.class']?.includes('Identity')
-    ? ''
-    : `${source.alias}${config['replication.policy.separator'] ?? '.'}`
-  const readTopics = topics
-    .filter((topic) => topic.startsWith(prefix))
-    .map((topic) => topic.slice(prefix.length))
   return {
     role: `Mirror to ${target.alias}`,
     isSink: true,
-    topics: source.connectionId === connectionId ? readTopics : [],
+    topics: source.connectionId === connectionId ? selectTopics(config, topics) : [],
+  }
+}
+
+function selectTopics(config: ConnectorConfig, topics: readonly string[]): string[] {
+  try {
+    const names = new MirrorNames(config)
+    return topics.filter((topic) => names.copiesTopic(topic))
+  } catch {
+    return [] // a Java worker can have a policy or a pattern that Loupe does not know; the mirror's page says so
   }
 }
 

@@ -82,7 +82,10 @@ export function findCommandRows(query: string, commands: readonly Command[]): re
   if (text === '' && !hasCommandPrefix) return []
   return commands
     .flatMap((command) => {
-      const match = fuzzyMatch(text, command.title)
+      const match = fuzzyMatch(
+        command.title.startsWith('New ') ? text.replace(/^(create|add) /i, 'new ') : text,
+        command.title,
+      )
       const matchesKeyword = hasWords(
         { ...command, label: command.title.replace(/^New /, 'New create add ') },
         text,

@@ -20,7 +20,11 @@ it('finds each page, action, workload and guide of the features by its name and 
     health: { services: async () => ({ items: [], gaps: [], workloads, isLoading: false }) },
   })
   await expect
-    .poll(() => sources.guides.length > 0 && sources.resources.length, { timeout: 30_000 })
+    .poll(
+      () =>
+        sources.guides.length > 0 && sources.resources.filter(({ label }) => label.startsWith('my-')).length,
+      { timeout: 30_000 },
+    )
     .toBe(workloads.length)
   const { pages, resources, guides, commands } = sources
   const find = (query: string) =>

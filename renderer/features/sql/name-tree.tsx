@@ -91,7 +91,7 @@ export function NameTree({
         role="tree"
         aria-label={label}
         tabIndex={0}
-        aria-activedescendant={`${treeId}-${activeIndex}`}
+        aria-activedescendant={rows.length === 0 ? undefined : `${treeId}-${activeIndex}`}
         onKeyDown={onKeyDown}
         onContextMenu={(event) => {
           event.preventDefault()

@@ -137,6 +137,9 @@ it('warns of a joined table that lacks versions of its rows, and writes them all
   expect(await ksql(`EXPLAIN ${id};`)).toContain(repair)
   await ksql(`${repair};`)
   expect(await select('SELECT n, price FROM priced;')).toBe('[2,1] [4,3] [6,5]')
+  await create('CREATE TABLE latest AS SELECT k, LATEST_BY_OFFSET(n) AS price FROM quotes GROUP BY k;')
+  await create('CREATE STREAM at_once AS SELECT t.k, n, price FROM trades t JOIN latest p ON t.k = p.k;')
+  expect(await select('SELECT n, price FROM at_once;')).toBe('[2,1] [4,3] [6,5]')
   expect(await ksql(`EXPLAIN ${id};`)).not.toContain(repair)
 })
 

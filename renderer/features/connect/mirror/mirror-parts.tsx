@@ -6,6 +6,7 @@ import type { Mirror, MirrorSide } from '#contract/mirror'
 import type { ConnectionId } from '#contract/values'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
 import { connectionColor } from '../../../domain/connection/environment.ts'
+import { useServiceHealth } from '../../../domain/health/use-cluster-health.ts'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import type { Target } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
@@ -41,11 +42,16 @@ function SideChip(side: MirrorSide) {
   )
 }
 
-export function MirrorState({ connectors }: Pick<Mirror, 'connectors'>) {
+export function MirrorState({ connector, connectors }: Pick<Mirror, 'connector' | 'connectors'>) {
+  const problem = useServiceHealth().data?.items.find(
+    ({ destination }) => destination.page === 'mirror' && destination.id === connector,
+  )
   const others = connectors.filter(({ state }) => state !== 'RUNNING')
   const [worst] = [...others.filter(({ state }) => state === 'FAILED'), ...others]
   if (worst === undefined)
-    return <StateDot tone="good" label={`${plural(connectors.length, 'connector')} running`} />
+    return (
+      <StateDot tone={problem?.tone ?? 'good'} label={`${plural(connectors.length, 'connector')} running`} />
+    )
   return <ConnectorState state={worst.state} />
 }
 

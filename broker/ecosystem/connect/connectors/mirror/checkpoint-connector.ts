@@ -28,7 +28,7 @@ export const mirrorCheckpointConnector: SourcePlugin = {
   taskConfigs: (settings) =>
     settings.flag('enabled') && readIntervalMs(settings, 'emit.checkpoints') !== null ? [{}] : [],
   async *read(settings, context) {
-    const mirror = openMirror(settings, context, (text) => context.log(text))
+    const mirror = openMirror(settings, context, context)
     const { names, target } = mirror
     const { clock, signal, isPreview } = context
     const topic = names.checkpointsTopic

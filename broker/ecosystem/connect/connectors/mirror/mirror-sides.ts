@@ -104,13 +104,15 @@ export interface Mirror {
   readonly context: PluginContext
   /** Reports a problem that does not stop the mirror, once. */
   readonly warn: (text: string) => void
+  /** For records that are not copied. The health of the mirror shows it. */
+  readonly reportLoss: (text: string) => void
 }
 
 /** Sends no request. @throws ConfigError. */
 export function openMirror(
   settings: Settings,
   context: PluginContext,
-  log: (text: string) => void = () => {},
+  task?: Readonly<Record<'log' | 'warn', (text: string) => void>>,
 ): Mirror {
   const names = new MirrorNames(settings.config)
   for (const [setting, text] of [
@@ -132,9 +134,10 @@ export function openMirror(
     context,
     source: new MirrorSide('source', settings, context),
     target: new MirrorSide('target', settings, context),
+    reportLoss: (text) => task?.warn(text),
     warn: (text) => {
       if (warnings.size >= MAX_REMEMBERED_WARNINGS) warnings.clear()
-      if (!warnings.has(text)) log(text)
+      if (!warnings.has(text)) task?.log(text)
       warnings.add(text)
     },
   }

@@ -30,7 +30,7 @@ export async function prepareRemoteTopics(
   topics: readonly TopicMetadata[],
   targetMetadata: ClusterMetadata,
 ): Promise<boolean> {
-  const { names, source, target, warn } = mirror
+  const { names, source, target, reportLoss } = mirror
   const countOf = (name: string) => targetMetadata.topics.get(names.toRemoteTopic(name))?.partitions.length
   const incomplete = topics.filter(({ name, partitions }) => (countOf(name) ?? 0) < partitions.length)
   const missingNames = incomplete.flatMap(({ name }) => (countOf(name) === undefined ? name : []))
@@ -50,7 +50,7 @@ export async function prepareRemoteTopics(
       const problem = isMissing
         ? `${remoteName} cannot be created on ${target.label}`
         : `it has ${partitions.length} partitions, ${remoteName} has ${countOf(name)}, and none can be added`
-      warn(`The topic ${name} is not copied, because ${problem}: ${describeError(error)}`)
+      reportLoss(`The topic ${name} is not copied, because ${problem}: ${describeError(error)}`)
     }
   }
   return incomplete.length > 0

@@ -56,7 +56,7 @@ export const mirrorSourceConnector: SourcePlugin = {
       throw new ConnectError('An offset needs the field offset: the last offset that is not copied again.')
   },
   async *read(settings, context) {
-    const mirror = openMirror(settings, context, (text) => context.log(text))
+    const mirror = openMirror(settings, context, context)
     const { guard, topics } = await openGuard(mirror)
     await guard.removeLoops(topics)
     const hasSyncs = settings.flag('emit.offset-syncs.enabled') && !context.isPreview

@@ -83,7 +83,7 @@ export async function findStarts(
 }
 
 function chooseStart(
-  { source, target, warn }: Mirror,
+  { source, target, warn, reportLoss }: Mirror,
   { topic, partition, topicId, remoteTopic, remoteTopicId }: CopiedPartition,
   { stored, start, end }: { stored: OffsetFields | null; start: number; end: number },
 ): Start {
@@ -105,7 +105,7 @@ function chooseStart(
     return beginning
   }
   if (offset < start) {
-    warn(
+    reportLoss(
       `Gap in ${topic}-${partition}: the offsets ${offset} to ${start - 1} were deleted on ${source.label} before they were copied. The mirror continues at ${start}.`,
     )
     return { offset: start, fromOffset: offset, isStored: false }
