@@ -33,6 +33,7 @@ export const FILE_GROUPS = {
       'experiments',
       'flow',
       'generated-plans',
+      'java-worker',
       'large-json-schemas',
       'local-cluster-service',
       'local-clusters',

@@ -1,4 +1,6 @@
 /** The public API of the Kafka client. Other folders import only this file. */
+
+export { resolveAwsCredentials } from '../net/aws-credentials.ts'
 export type * from './admin/admin.ts'
 export { getDynamicConfigs } from './admin/configs-admin.ts'
 export type * from './admin/storage-types.ts'

@@ -9,11 +9,12 @@ export interface S3Bucket {
   readonly region: string
   readonly accessKeyId: string
   readonly secretAccessKey: string
+  readonly sessionToken?: string
 }
 
 /** A request for an object, or for the bucket if `key` is empty. */
 export interface S3Request {
-  readonly method: 'GET' | 'PUT' | 'DELETE'
+  readonly method: 'GET' | 'PUT' | 'POST' | 'DELETE'
   readonly key: string
   readonly query?: Readonly<Record<string, string>>
   readonly body?: Buffer
@@ -44,6 +45,7 @@ export async function signS3Request(
     },
     accessKeyId: bucket.accessKeyId,
     secretAccessKey: bucket.secretAccessKey,
+    ...(bucket.sessionToken && { sessionToken: bucket.sessionToken }),
     service: 's3',
     region: bucket.region,
   }).sign()

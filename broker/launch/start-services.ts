@@ -4,6 +4,7 @@ import type { LocalCluster } from '../cluster/local-cluster.ts'
 import { additionalClientListeners, usesSasl, usesTls } from '../cluster/node-security.ts'
 import { CLUSTER_WORKERS } from '../cluster/worker-entries.ts'
 import { hasRunConnectors } from '../ecosystem/connect/system/marker-file.ts'
+import { prepareWorker } from '../ecosystem/connect/system/prepare-worker.ts'
 import type { ConnectOptions } from '../ecosystem/connect/worker-options.ts'
 import type { KsqlOptions } from '../ecosystem/ksql/server/server-options.ts'
 import type { RestProxyOptions } from '../ecosystem/rest-proxy/proxy-options.ts'
@@ -76,7 +77,11 @@ export async function startServices(
       const markerFile = connectMarkerFileOf(cluster)
       const settings = {
         ...serviceAccessOf(cluster),
-        connect: { ...connect, schemaRegistry, markerFile },
+        connect: {
+          ...(name === 'connect' && (await prepareWorker(connect, printServiceError))),
+          schemaRegistry,
+          markerFile,
+        },
         restProxy: { ...restProxy, schemaRegistry },
         ksql: {
           ...ksql,
@@ -148,16 +153,21 @@ export function startRegistry({
 }
 
 /** Starts Kafka Connect for any cluster, and continues its stored connectors. `port` works as in `startRegistry`. */
-export function startConnect({
+export async function startConnect({
   port,
   ...access
 }: Pick<ServiceAccess, 'bootstrapServers' | 'credentials' | 'connect'> &
   Pick<HostOptions, 'port'>): Promise<HostedService> {
-  return hostService<ServiceAccess>(SERVICES.connect, access, {
-    port,
-    isEager: true,
-    onError: printServiceError,
-  })
+  const connect = await prepareWorker(access.connect, printServiceError)
+  return hostService<ServiceAccess>(
+    SERVICES.connect,
+    { ...access, connect },
+    {
+      port,
+      isEager: true,
+      onError: printServiceError,
+    },
+  )
 }
 
 /** Starts streaming SQL for any cluster, and continues its persistent queries. `port` works as in `startRegistry`. */

@@ -5,6 +5,7 @@ import { extractNewRecordState } from './connectors/debezium/extract-new-record-
 import { outboxRouter } from './connectors/debezium/outbox-router.ts'
 import { fileSink } from './connectors/file/file-sink.ts'
 import { fileSource } from './connectors/file/file-source.ts'
+import { confluentHttpSink } from './connectors/http/confluent-http-sink.ts'
 import { httpSink } from './connectors/http/http-sink.ts'
 import { httpSource } from './connectors/http/http-source.ts'
 import { SEARCH_SINKS } from './connectors/http/search-sink.ts'
@@ -20,7 +21,9 @@ import { jsonConverter } from './converters/json-converter.ts'
 import { REGISTRY_CONVERTERS } from './converters/registry/registry-converters.ts'
 import { SIMPLE_CONVERTERS } from './converters/simple-converters.ts'
 import type { Plugin } from './plugin.ts'
+import { CONFLUENT_TRANSFORMS } from './transforms/confluent-transforms.ts'
 import { FIELD_TRANSFORMS } from './transforms/field-transforms.ts'
+import { logicalTableRouter } from './transforms/logical-table-router.ts'
 import { RECORD_TRANSFORMS } from './transforms/record-transforms.ts'
 import { VALUE_TRANSFORMS } from './transforms/value-transforms.ts'
 
@@ -36,6 +39,7 @@ export const BUILT_IN_PLUGINS: readonly Plugin[] = [
   ...SEARCH_SINKS,
   httpSource,
   httpSink,
+  confluentHttpSink,
   datagenSource,
   mirrorSourceConnector,
   mirrorCheckpointConnector,
@@ -46,6 +50,8 @@ export const BUILT_IN_PLUGINS: readonly Plugin[] = [
   ...FIELD_TRANSFORMS,
   ...VALUE_TRANSFORMS,
   ...RECORD_TRANSFORMS,
+  ...CONFLUENT_TRANSFORMS,
+  logicalTableRouter,
   extractNewRecordState,
   outboxRouter,
 ]

@@ -7,10 +7,22 @@ const inGroup = (group: string, definitions: readonly SettingDefinition[]) =>
 
 const JSON_CONVERTER = 'org.apache.kafka.connect.json.JsonConverter'
 
+/** Chooses between a built-in connector and its original. */
+export const RUNTIME_SETTING: SettingDefinition = {
+  name: 'loupe.runtime',
+  default: 'auto',
+  choices: ['auto', 'java'],
+  doc: 'With java, the original runs on the Java worker, although Loupe has this connector built in.',
+}
+
 const COMMON: readonly SettingDefinition[] = [
   ...inGroup('Common', [
-    { name: 'name', required: true, doc: 'The name of the connector.' },
-    { name: 'connector.class', required: true, doc: 'The plugin.' },
+    { name: 'name', required: true, doc: 'Its offsets are stored under this name.' },
+    {
+      name: 'connector.class',
+      required: true,
+      doc: 'The class of the connector, in full or as its last part.',
+    },
     {
       name: 'tasks.max',
       type: 'INT',
@@ -37,6 +49,7 @@ const COMMON: readonly SettingDefinition[] = [
       default: 'org.apache.kafka.connect.storage.SimpleHeaderConverter',
       doc: 'The format of the headers in Kafka.',
     },
+    RUNTIME_SETTING,
     ...withoutEffect(`tasks.max.enforce config.action.reload connector.plugin.version key.converter.plugin.version
       value.converter.plugin.version header.converter.plugin.version`),
   ]),

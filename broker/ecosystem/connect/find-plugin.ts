@@ -22,16 +22,12 @@ export function findPlugin<Type extends Plugin['type']>(
   const wanted = name.trim()
   const exact = candidates.filter((plugin) => plugin.name === wanted)
   const [match, otherMatch] =
-    exact.length > 0
-      ? exact
-      : candidates.filter((plugin) =>
-          [wanted, `${wanted}Connector`, `${wanted}Converter`].includes(shortName(plugin)),
-        )
+    exact.length > 0 ? exact : candidates.filter((plugin) => isNamed(plugin, wanted))
   if (match === undefined) {
     const names = [...new Set(candidates.map(shortName))].join(', ')
     throw new ConfigError(
       setting,
-      `Loupe has no plugin "${wanted}", and cannot run Java classes. Available: ${names}.`,
+      `Loupe has no plugin "${wanted}". A Java plugin can add it: see "loupe connectors add-plugin". Built in: ${names}.`,
     )
   }
   if (otherMatch !== undefined)
@@ -40,4 +36,17 @@ export function findPlugin<Type extends Plugin['type']>(
       `"${wanted}" can mean ${match.name} or ${otherMatch.name}. Use the full name.`,
     )
   return match
+}
+
+/** True if a config can name the plugin with this text. */
+export function isNamed(
+  { name, needsFullName }: Pick<Plugin, 'name' | 'needsFullName'>,
+  text: string,
+): boolean {
+  const wanted = text.trim()
+  const shortName = name.slice(name.lastIndexOf('.') + 1)
+  return (
+    name === wanted ||
+    (!needsFullName && [wanted, `${wanted}Connector`, `${wanted}Converter`].includes(shortName))
+  )
 }

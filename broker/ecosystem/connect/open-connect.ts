@@ -9,15 +9,19 @@ import { ConnectError } from '../../serde/model/data-error.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { OpenService, ServiceContext } from '../service.ts'
 import { ServiceGuard } from '../service-guard.ts'
+import { JavaWorker } from './java/java-worker.ts'
 import { connectorRoutes } from './rest/connector-routes.ts'
+import { javaRoutes } from './rest/java-routes.ts'
 import { loggerRoutes } from './rest/logger-routes.ts'
 import { offsetRoutes } from './rest/offset-routes.ts'
 import { pluginRoutes } from './rest/plugin-routes.ts'
+import { ConnectorHistory } from './runtime/connector-history.ts'
 import { LogLevels } from './runtime/log-levels.ts'
 import { PluginRegistry } from './runtime/plugin-registry.ts'
 import { ConnectWorker } from './runtime/worker.ts'
 import type { WorkerParts } from './runtime/worker-parts.ts'
 import { WorkerTopics } from './runtime/worker-topics.ts'
+import { type Config } from './settings.ts'
 import { createFolders } from './system/allowed-paths.ts'
 import { AppSecrets } from './system/app-secrets.ts'
 import { hasRunConnectors } from './system/marker-file.ts'
@@ -33,7 +37,10 @@ export async function openConnect(
     launch,
     network,
     openClient,
-  }: Pick<WorkerParts, 'options' | 'launch' | 'network' | 'openClient'>,
+    readClientProperties,
+  }: Pick<WorkerParts, 'options' | 'launch' | 'network' | 'openClient'> & {
+    readonly readClientProperties: () => Config
+  },
 ): Promise<OpenService> {
   const { clock } = runtime
   createFolders(options.ownFolders ?? [])
@@ -52,14 +59,23 @@ export async function openConnect(
       appSecrets,
       topics,
       plugins: new PluginRegistry(options.pluginFolder, { launch, clock }),
+      history: new ConnectorHistory(clock),
       logLevels: new LogLevels(),
       workerId: () => `127.0.0.1:${server.port}`,
     },
+    new JavaWorker({
+      clock,
+      random: runtime.random,
+      network,
+      topics,
+      options: appSecrets.options,
+      readClientProperties,
+    }),
     (message) => logger.error(message),
   )
   const guard = security && new ServiceGuard(security, { readAcls: () => client.admin.describeAcls(), clock })
   const topic = readWorkerNames(options).configTopic
-  const routes = [pluginRoutes, connectorRoutes, offsetRoutes, loggerRoutes]
+  const routes = [pluginRoutes, connectorRoutes, offsetRoutes, loggerRoutes, javaRoutes]
     .flatMap((list) => list(worker))
     .map(
       (route): HttpRoute => ({
@@ -88,6 +104,7 @@ export async function openConnect(
     ),
     additionalHost: containerHost,
     certificates: security?.certificates,
+    token: options.token,
     originPolicy: 'deny-all',
     logger,
     errorBody: ({ status, message }) => ({

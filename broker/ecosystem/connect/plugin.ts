@@ -83,6 +83,8 @@ export interface PluginContext {
   /** The registry of the cluster, for converters that name no other. */
   readonly schemaRegistry: HttpEndpoint | null
   readonly kafka: KafkaClients
+  /** The variables of the credential chain, for a task that writes to S3. */
+  readonly hostEnvironment: Config
   /** Returns the real path. @throws ConfigError for `setting` if the path is outside the allowed folders. */
   allowPath(setting: string, path: string): string
 }
@@ -110,7 +112,14 @@ export interface SourceContext extends PluginContext {
 export interface SinkContext extends PluginContext {
   readonly taskId: number
   /** Skips one record, or fails the task, as `errors.tolerance` says. Its dead letter is written before its offset. */
-  reject(record: SinkRecord, error: unknown): void
+  reject(
+    record: SinkRecord,
+    error: unknown,
+    options?: {
+      /** True if a setting of the sink allows the skip, whatever `errors.tolerance` says. */
+      readonly isTolerated: boolean
+    },
+  ): void
   /** Reports by name what the task cannot deliver right. The user sees it until they restart the task. */
   warn(text: string): void
 }
@@ -132,6 +141,8 @@ export interface PluginDefinition {
   /** The class name that configs use. Its last part, also without the suffix `Connector` or `Converter`, works too. */
   readonly name: string
   readonly config: readonly SettingDefinition[]
+  /** True if the short forms of the name belong to another plugin. */
+  readonly needsFullName?: boolean
   /** Only for plugins of users. */
   readonly version?: string
 }
@@ -181,6 +192,8 @@ export interface SourcePlugin extends ConnectorDefinition {
 /** A connector that reads from Kafka. Delivery is at least once. */
 export interface SinkPlugin extends ConnectorDefinition {
   readonly type: 'sink'
+  /** For the preview: throws if the sink would refuse the record, as far as it knows without its server. */
+  checkRecord?(record: SinkRecord, settings: Settings, context: PluginContext): void
   open(settings: Settings, context: SinkContext): SinkTask | Promise<SinkTask>
 }
 

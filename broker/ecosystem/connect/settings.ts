@@ -13,6 +13,8 @@ export interface SettingDefinition {
   readonly name: string
   /** Default: `STRING`. */
   readonly type?: 'STRING' | 'PASSWORD' | 'CLASS' | 'LIST' | 'BOOLEAN' | 'INT' | 'LONG' | 'DOUBLE'
+  /** The name in a form. */
+  readonly label?: string
   readonly doc: string
   readonly default?: string
   readonly required?: boolean
@@ -144,7 +146,11 @@ export class Settings {
   /** Compiles a pattern of Java's SimpleDateFormat. @throws ConfigError. */
   timePattern(name: string, source = this.text(name)): TimePattern {
     try {
-      return compileTimePattern(source, 'SimpleDateFormat')
+      // A shell removes the quotes of 'T' from a curl command. Java refuses the rest; it can mean nothing else.
+      return compileTimePattern(
+        source.includes("'") ? source : source.replace('dTH', "d'T'H"),
+        'SimpleDateFormat',
+      )
     } catch (cause) {
       throw new ConfigError(name, `The setting ${name} is not valid. ${describeError(cause)}`, { cause })
     }

@@ -5,12 +5,27 @@ import type { Config } from './settings.ts'
 /** The header in which the app sends `ConnectOptions.appToken`. */
 export const APP_TOKEN_HEADER = 'x-loupe-app-token'
 
+/** The Java worker, which runs the connectors that are not built in. */
+export interface JavaOptions {
+  /** Zips, jars, folders or Maven coordinates, which are added before the start. */
+  readonly plugins?: readonly string[] | undefined
+  /** Keeps the plugins and Kafka's jars. Default: `~/.cache/loupe/java`, of which the worker uses only `plugins`. */
+  readonly folder?: string | undefined
+  /** Java 17 or later. Default: JAVA_HOME, or the PATH. */
+  readonly javaHome?: string | undefined
+  /** A folder of Apache Kafka 4, instead of a download. */
+  readonly kafkaHome?: string | undefined
+  /** Default: 1024. */
+  readonly heapMb?: number | undefined
+}
+
 /** What the user of a worker can choose. */
 export interface ConnectOptions {
   /** The folders in which connectors and `${file:…}` may read and write. Default: none. */
   readonly allowedFolders?: readonly string[]
   /** The folder whose `.js` and `.mjs` files are plugins. */
   readonly pluginFolder?: string
+  readonly java?: JavaOptions
   /** Those of the folders above that the worker creates when it is first used. */
   readonly ownFolders?: readonly string[]
   /** The values that `${env:NAME}` may use. */
@@ -28,6 +43,12 @@ export interface ConnectOptions {
 
 /** The options, and what the host adds. */
 export interface WorkerOptions extends ConnectOptions {
+  /** See `readHostEnvironment`. */
+  readonly hostEnvironment?: Config | undefined
+  /** The Java plugins that the worker may use. Default: all in their folder. */
+  readonly javaPluginIds?: readonly string[]
+  /** If set, each request needs this bearer token. */
+  readonly token?: string | undefined
   readonly schemaRegistry?: HttpEndpoint | null
   /**
    * The worker creates this file when it first runs connectors, and then continues them at each start. Until then, it
@@ -44,4 +65,10 @@ export function readWorkerNames({ properties = {} }: ConnectOptions) {
     offsetTopic: properties['offset.storage.topic'] ?? 'connect-offsets',
     statusTopic: properties['status.storage.topic'] ?? 'connect-status',
   }
+}
+
+/** Returns the options without the secrets that a job does not need, because it can run the code of a user. */
+export function toJobOptions(options: WorkerOptions, config: Config): WorkerOptions {
+  const hostEnvironment = config['s3.bucket.name'] === undefined ? undefined : options.hostEnvironment
+  return { ...options, environment: {}, secrets: {}, token: undefined, hostEnvironment }
 }

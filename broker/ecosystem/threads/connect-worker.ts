@@ -4,6 +4,7 @@ import { tcpNetwork } from '../../node/node-network.ts'
 import { openClient } from '../../node/open-client.ts'
 import { openConnect } from '../connect/open-connect.ts'
 import { createLauncher } from './connect-launcher.ts'
+import { toJavaClientProperties } from './java-client-properties.ts'
 import { runService } from './run-service.ts'
 
 await runService('Connect', (context, { bootstrapServers, credentials, connect = {} }) =>
@@ -11,6 +12,7 @@ await runService('Connect', (context, { bootstrapServers, credentials, connect =
     options: connect,
     network: tcpNetwork,
     openClient,
+    readClientProperties: () => toJavaClientProperties({ bootstrapServers, credentials }),
     launch: createLauncher({ bootstrapServers, credentials }),
   }),
 )

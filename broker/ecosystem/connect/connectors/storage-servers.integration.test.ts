@@ -49,6 +49,23 @@ describe(
           SOON,
         )
         .toBe(`${value}\n${value}\n`)
+      const values = Array.from(
+        { length: 14 },
+        (_, index) => `{"city":"big","text":"${index.toString(16).repeat(800_000)}"}`,
+      )
+      for (const each of values) await connect.produce('large', [{ value: each }])
+      await connect.put('s3', {
+        ...config,
+        'aws.secret.access.key': login.secretAccessKey,
+        topics: 'large',
+        'flush.size': '14',
+        's3.compression.type': 'none',
+      })
+      const readLarge = () => s3.fetch(`${url}/lake/topics/large/city%3Dbig/large%2B0%2B0000000000.json`)
+      await expect
+        .poll(async () => (await (await readLarge()).text()) === `${values.join('\n')}\n`, SOON)
+        .toBe(true)
+      expect((await readLarge()).headers.get('etag')).toMatch(/-3"$/) // the number of parts
     })
 
     it('keeps the newest document of each key in OpenSearch, also if records arrive again', {
@@ -106,6 +123,21 @@ describe(
       const { text, body } = await callConnect(url, 'GET /people/_search')
       expect(body.hits.hits).toMatchObject([{ _id: 'a' }])
       expect(text).toContain('{"age":9007199254740993}')
+      const readTasks = async () => (await connect.call('GET /loupe/tasks')).text
+      expect(await readTasks()).not.toContain('were not indexed')
+      await connect.produce('staff', [
+        { key: 'a', value: '{"age":5}' },
+        { key: 'x'.repeat(513), value: '{}' },
+      ])
+      const merging = { ...config, 'topic.index.map': 'staff:people' }
+      await connect.put('behind', { ...merging, topics: 'staff' })
+      await expect.poll(readTasks, SOON).toContain('Records of staff-0 were not indexed')
+      await expect.poll(() => connect.read('people-dead'), SOON).toHaveLength(3)
+      await connect.produce('guests', [{ key: 'g', value: '{}' }])
+      await connect.put('merged', { ...merging, topics: 'staff,guests' })
+      await expect
+        .poll(async () => (await callConnect(url, 'GET /people/_doc/a')).text, SOON)
+        .toContain('{"age":5}')
     })
   },
 )

@@ -4,7 +4,7 @@ import http from 'node:http'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { DuckDBInstance } from '@duckdb/node-api'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import {
   type ConnectFixture,
   openConnectFixture,
@@ -25,6 +25,10 @@ async function serve(
     const [status, body] = answer(request, await text(request))
     response.writeHead(status).end(body)
   })
+  // As a proxy, it answers the tunnelled requests itself.
+  server.on('connect', (_, socket) =>
+    socket.write('HTTP/1.1 200 OK\r\n\r\n', () => server.emit('connection', socket)),
+  )
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => server.close().closeAllConnections())
   return `http://127.0.0.1:${Object(server.address()).port}`
@@ -44,7 +48,12 @@ describe('the connectors for files and HTTP', () => {
     ).getRowsJson()
   }
   beforeAll(async () => {
+    vi.stubEnv('AWS_EC2_METADATA_DISABLED', 'true')
+    vi.stubEnv('AWS_PROFILE', undefined)
+    for (const name of ['ACCESS_KEY_ID', 'SECRET_ACCESS_KEY', 'SESSION_TOKEN'])
+      vi.stubEnv(`AWS_${name}`, `test-${name}`)
     connect = await openConnectFixture()
+    vi.unstubAllEnvs()
   })
   afterAll(() => connect.close())
 
@@ -164,6 +173,61 @@ describe('the connectors for files and HTTP', () => {
     await connect.call('POST /connectors/api/tasks/0/restart')
     items.push('{"id":4}')
     await expect.poll(async () => (await connect.read('api')).map(({ value }) => value), SOON).toEqual(items)
+  })
+
+  it('takes the keys for S3 from the environment, and sends a timed-out upload again, through a proxy', async () => {
+    const tokens: unknown[] = []
+    const url = await serve(({ headers }) =>
+      tokens.push(headers['x-amz-security-token']) === 1
+        ? [400, '<Error><Code>RequestTimeout</Code></Error>']
+        : [200, ''],
+    )
+    await connect.produce('uploads', [{ value: '{}' }])
+    const config = {
+      'connector.class': 'S3Sink',
+      ...PLAIN_JSON,
+      topics: 'uploads',
+      'flush.size': '1',
+      's3.bucket.name': 'b',
+      'store.url': await serve(() => [403, 'Use the proxy.']),
+      's3.proxy.url': url,
+    }
+    await connect.put('s3', config)
+    await expect.poll(() => tokens, SOON).toEqual(['test-SESSION_TOKEN', 'test-SESSION_TOKEN'])
+    expect((await connect.call('PUT /connectors/twin/config', config)).text).toContain(
+      's3 already uses the Json files',
+    )
+  })
+
+  it("runs a config of Confluent's HTTP sink, with batches, deletes, an expired token and reports", async () => {
+    const requests: string[] = []
+    let tokenCount = 0
+    const url = await serve(({ method, url: route, headers }, body) => {
+      if (route === '/token') return [200, `{"access_token":"t${++tokenCount}"}`]
+      if (requests.length > 0 && headers.authorization === 'Bearer t1') return [401, '']
+      return body.includes('bad') ? [422, 'no'] : [200, String(requests.push(`${method} ${route} ${body}`))]
+    })
+    await connect.produce(
+      'calls',
+      ['1', '2', '"bad"', '3', null].map((value) => ({ key: 'a/b', value })),
+    )
+    await connect.put('calls', {
+      'connector.class': 'io.confluent.connect.http.HttpSinkConnector',
+      ...PLAIN_JSON,
+      topics: 'calls',
+      'http.api.url': `${url}/\${topic}/\${key}`,
+      'request.body.format': 'json',
+      'batch.max.size': '2',
+      'behavior.on.error': 'log',
+      'behavior.on.null.values': 'delete',
+      'auth.type': 'OAUTH2',
+      'oauth2.token.url': `${url}/token`,
+      'reporter.error.topic.name': 'refusals',
+    })
+    await expect
+      .poll(() => requests, SOON)
+      .toEqual(['POST /calls/a%2Fb [1,2]', 'POST /calls/a%2Fb [3]', 'DELETE /calls/a%2Fb '])
+    expect(await connect.read('refusals')).toMatchObject([{ value: '"no"' }])
   })
 
   it('waits for an HTTP server that is down, and keeps what it refuses', async () => {

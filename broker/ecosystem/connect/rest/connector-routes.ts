@@ -4,7 +4,6 @@ import { jsonReply } from '../../../http/http-reply.ts'
 import type { HttpRequest } from '../../../http/http-request.ts'
 import type { HttpRoute } from '../../../http/http-routes.ts'
 import { getJsonProperty } from '../../../serde/json-text/json-node.ts'
-import { validateConfig } from '../runtime/validate-config.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'
 import type { Status, TargetState } from '../runtime/worker-topics.ts'
 import type { Config } from '../settings.ts'
@@ -105,7 +104,7 @@ export async function typeOfConnector(worker: ConnectWorker, name: string): Prom
   try {
     return findConnector(plugins, config).type
   } catch {
-    return 'unknown' // its status has the reason
+    return worker.java.catalog.findClass(config['connector.class'])?.type ?? 'unknown' // its status has the reason
   }
 }
 
@@ -181,7 +180,7 @@ async function saveConnector(
 
 /** Returns the config with its name. @throws HttpError 400. */
 async function checkConfig(
-  { parts }: ConnectWorker,
+  worker: ConnectWorker,
   request: HttpRequest,
   { name, config }: { name: string; config: Config },
 ): Promise<Config> {
@@ -191,11 +190,7 @@ async function checkConfig(
       `The config has the name ${config['name']}, but the request is for ${name || 'no name'}.`,
     )
   const namedConfig = { ...config, name }
-  const results = await validateConfig(namedConfig, {
-    ...parts,
-    options: parts.appSecrets.authorize(request, namedConfig),
-    plugins: (await parts.plugins.load()).plugins,
-  })
+  const results = await worker.validate(namedConfig, worker.parts.appSecrets.authorize(request, namedConfig))
   const errors = results.flatMap((result) => result.errors)
   if (errors.length > 0)
     throw new HttpError(
@@ -216,7 +211,8 @@ async function restartConnector(worker: ConnectWorker, name: string, query: URLS
     ? status.tasks.filter(({ state }) => needsRestart(state)).map(({ id }) => id)
     : []
   // A healthy connector has no state apart from its tasks, so without them there is nothing to restart.
-  if (connector?.failure !== null || (includesTasks && !isOnlyFailed)) await worker.restart(name)
+  if (connector === undefined || connector.hasFailed || (includesTasks && !isOnlyFailed))
+    await worker.restart(name)
   else await Promise.all(taskIds.map((id) => connector.restartTask(id)))
   if (!includesTasks && !isOnlyFailed) return emptyReply(204)
   const mark = <Item extends { state: string }>(item: Item, isRestarting: boolean) =>

@@ -79,15 +79,23 @@ export function offsetRoutes(worker: ConnectWorker): HttpRoute[] {
   ]
 }
 
+/** Returns null for a Java connector. */
+async function findBuiltIn(worker: ConnectWorker, name: string) {
+  const config = worker.configOf(name)
+  return worker.java.catalog.isNeededBy(config)
+    ? null
+    : findConnector((await worker.parts.plugins.load()).plugins, config)
+}
+
 async function readOffsets(
   worker: ConnectWorker,
   name: string,
 ): Promise<(readonly [partition: string, offset: string])[]> {
-  const { client, plugins } = worker.parts
+  const { client } = worker.parts
   const type = await typeOfConnector(worker, name)
   if (type !== 'sink') {
     const config = worker.configOf(name)
-    const connector = type === 'source' ? findConnector((await plugins.load()).plugins, config) : null
+    const connector = type === 'source' ? await findBuiltIn(worker, name) : null
     return withSourceStore(worker.parts, { connector, config }, ({ topics }) => topics.readOffsets(name))
   }
   const [group] = await client.admin.listGroupOffsets([sinkGroupId({ ...worker.configOf(name), name })])
@@ -106,9 +114,10 @@ async function writeSourceOffsets(
   changes: readonly OffsetChange[],
 ): Promise<void> {
   const config = worker.configOf(name)
-  const connector = findConnector((await worker.parts.plugins.load()).plugins, config)
+  const connector = await findBuiltIn(worker, name)
+  if (connector === null) await worker.java.saveOffsets()
   for (const { partition, offset } of changes)
-    if (offset !== null && connector.type === 'source') connector.checkOffset?.(partition, offset)
+    if (offset !== null && connector?.type === 'source') connector.checkOffset?.(partition, offset)
   await withSourceStore(worker.parts, { connector, config }, async ({ topics }) => {
     await topics.createOffsetTopic()
     // A stored partition keeps its bytes, whatever the order of the fields in the request.

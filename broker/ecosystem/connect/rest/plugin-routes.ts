@@ -9,7 +9,7 @@ import { getJsonProperty, type JsonNode } from '../../../serde/json-text/json-no
 import { CONNECT_VERSION, findPlugin } from '../find-plugin.ts'
 import type { ConnectorPlugin, PluginContext } from '../plugin.ts'
 import { superviseJob } from '../runtime/supervise-job.ts'
-import { resolveConfig, toRestDefinition, validateConfig } from '../runtime/validate-config.ts'
+import { type CheckedSetting, resolveConfig, toRestDefinition } from '../runtime/validate-config.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'
 import { Settings } from '../settings.ts'
 import { hideSecrets } from '../system/config-providers.ts'
@@ -17,6 +17,7 @@ import { withKafkaClients } from '../tasks/kafka-clients.ts'
 import { findConnector } from '../tasks/pipeline.ts'
 import { createPluginContext } from '../tasks/run-job.ts'
 import type { SampleRecord } from '../tasks/task-messages.ts'
+import { toJobOptions } from '../worker-options.ts'
 import { emptyReply, readBody, readSettingValues, withoutNulls } from './rest-body.ts'
 
 const PREVIEW_RECORDS = 20
@@ -39,6 +40,7 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
       throw error instanceof Error ? new HttpError(404, error.message) : error
     }
   }
+  const { catalog } = worker.java
   let previewCount = 0
   const get = (path: string, read: (request: HttpRequest) => Promise<object>): HttpRoute => ({
     method: 'GET',
@@ -53,34 +55,35 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
     })),
     get('/health', async () => ({ status: 'healthy', message: 'The worker accepts requests.' })),
     get('/connector-plugins', async ({ query }) =>
-      (await plugins.load()).plugins
+      (await listPlugins(worker))
         .filter(({ type }) => type === 'source' || type === 'sink' || query.get('connectorsOnly') === 'false')
         .map(({ name, type, version = CONNECT_VERSION }) => ({ class: name, type, version })),
     ),
     get('/connector-plugins/{plugin}/config', async (request) =>
-      (await findByPath(request)).config.map(toRestDefinition),
+      catalog.isNeededBy({ 'connector.class': request.param('plugin') })
+        ? readJavaDefinitions(worker, request.param('plugin'))
+        : (await findByPath(request)).config.map(toRestDefinition),
     ),
     {
       method: 'PUT',
       path: '/connector-plugins/{plugin}/config/validate',
       handle: async (request) => {
-        const { name } = await findByPath(request)
         const config = {
-          'connector.class': name,
+          'connector.class': request.param('plugin'),
           ...withoutNulls(readSettingValues(await readBody(request))),
         }
-        const pluginSet = await plugins.load()
-        if (findConnector(pluginSet.plugins, config).name !== name)
+        const isJava = catalog.isNeededBy(config)
+        const { name } = isJava ? catalog.requireClass(request.param('plugin')) : await findByPath(request)
+        const connector = isJava
+          ? catalog.requireClass(config['connector.class'])
+          : findConnector((await plugins.load()).plugins, config)
+        if (connector.name !== name)
           throw new HttpError(400, `The connector.class of the config is not ${name}.`)
         return jsonReply(
           toValidationReply(
             name,
             config,
-            await validateConfig(config, {
-              ...worker.parts,
-              options: appSecrets.authorize(request, config),
-              plugins: pluginSet.plugins,
-            }),
+            await worker.validate(config, appSecrets.authorize(request, config)),
           ),
         )
       },
@@ -98,9 +101,13 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
         return jsonReply({})
       },
     },
+    get('/loupe/history/{name}', async (request) => {
+      worker.configOf(request.param('name'))
+      return worker.parts.history?.read(request.param('name')) ?? {}
+    }),
     get('/loupe/tasks', async () =>
       [...worker.running].flatMap(([connector, { tasks }]) =>
-        [...tasks].map(([id, { counts, recordsPerSec, restartCount, failure, log, warnings }]) => ({
+        [...tasks].map(([id, { counts, recordsPerSec, restartCount, failure, log, warnings, isJava }]) => ({
           connector,
           id,
           ...counts,
@@ -109,6 +116,7 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
           failure: failure && { message: failure.message, record: failure.record },
           log,
           warnings,
+          isJava,
         })),
       ),
     ),
@@ -144,10 +152,27 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
   ]
 }
 
+async function listPlugins({ parts, java }: ConnectWorker) {
+  const { plugins } = await parts.plugins.load()
+  const javaClasses = new Map(
+    java.catalog.classes.map(({ name, type }) => [name, { name, type, version: 'java' }]),
+  )
+  for (const { name } of plugins) javaClasses.delete(name)
+  return [...plugins, ...javaClasses.values()]
+}
+
+async function readJavaDefinitions({ java }: ConnectWorker, className: string): Promise<object> {
+  const read = async () => java.catalog.readFindings(className)
+  const known = await read()
+  const { definitions, problem } = known.definitions || known.problem ? known : await java.use(read)
+  if (definitions === undefined) throw new HttpError(400, problem ?? `${className} cannot be loaded.`)
+  return definitions
+}
+
 function toValidationReply(
   name: string,
   config: Readonly<Record<string, string>>,
-  results: Awaited<ReturnType<typeof validateConfig>>,
+  results: readonly CheckedSetting[],
 ) {
   return {
     name,
@@ -173,11 +198,13 @@ function toValidationReply(
 
 /** Takes the config from the request, so that it also works for a connector that is deleted, or on another worker. */
 async function callConnector<Result>(
-  { parts }: ConnectWorker,
+  { parts, java }: ConnectWorker,
   request: HttpRequest,
   call: (connector: ConnectorPlugin, settings: Settings, context: PluginContext) => Result,
-): Promise<Awaited<Result>> {
+): Promise<Awaited<Result> | undefined> {
   const rawConfig = withoutNulls(readSettingValues(getJsonProperty(await readBody(request), 'config')))
+  // The built-in connector can also look at the server of its original.
+  if (java.catalog.isNeededBy({ ...rawConfig, 'loupe.runtime': 'auto' })) return undefined
   const { config, secrets } = resolveConfig(rawConfig, parts.appSecrets.authorize(request, rawConfig))
   const connector = findConnector((await parts.plugins.load()).plugins, config)
   try {
@@ -195,9 +222,11 @@ async function callConnector<Result>(
   }
 }
 
-async function preview({ parts }: ConnectWorker, body: JsonNode, request: HttpRequest) {
+async function preview({ parts, java }: ConnectWorker, body: JsonNode, request: HttpRequest) {
   const { signal } = request
   const config = { name: 'preview', ...withoutNulls(readSettingValues(getJsonProperty(body, 'config'))) }
+  if (java.catalog.isNeededBy(config))
+    throw new HttpError(400, 'Not simulated: only the Java worker can run this connector.')
   const resolved = resolveConfig(config, parts.appSecrets.authorize(request, config))
   const rules = getJsonProperty(body, 'masking')
   const masking =
@@ -207,7 +236,7 @@ async function preview({ parts }: ConnectWorker, body: JsonNode, request: HttpRe
   const list = getJsonProperty(body, 'samples')
   const samples = list?.kind === 'array' ? list.items.slice(0, PREVIEW_RECORDS).map(readSample) : null
   const pluginFiles = (await parts.plugins.load()).filesOf(resolved.config)
-  const options = { ...parts.options, environment: {}, secrets: {} }
+  const options = toJobOptions(parts.options, {})
   const job = superviseJob(
     { type: 'preview', ...resolved, options, pluginFiles, samples, masking, limit: PREVIEW_RECORDS },
     parts,

@@ -8,7 +8,8 @@ import { findConnector } from '../tasks/pipeline.ts'
 import { toFailure } from '../tasks/run-job.ts'
 import { isRetriable } from '../tasks/task-context.ts'
 import type { JobFailure, TaskJob } from '../tasks/task-messages.ts'
-import { readWorkerNames } from '../worker-options.ts'
+import { readWorkerNames, toJobOptions } from '../worker-options.ts'
+import { type ManagedConnector, publishStatus, publishTopic } from './managed-connector.ts'
 import type { PluginSet } from './plugin-registry.ts'
 import { type SourceStore, withSourceStore } from './source-store.ts'
 import { TaskRunner } from './task-runner.ts'
@@ -20,7 +21,7 @@ import type { Status, TargetState } from './worker-topics.ts'
 const MAX_TASKS_PER_CONNECTOR = 8
 
 /** A paused connector runs no task, and so costs nothing. Its tasks continue at their committed offsets. */
-export class RunningConnector {
+export class RunningConnector implements ManagedConnector {
   readonly config: Config
   readonly targetState: TargetState
   /** The settings that each task gets in addition to `config`. */
@@ -33,7 +34,6 @@ export class RunningConnector {
   readonly #version: string = CONNECT_VERSION
   readonly #settings: Settings | null = null
   readonly #isExactlyOnce: boolean = false
-  #publishedTaskCount = 0
 
   constructor(
     parts: WorkerParts,
@@ -68,9 +68,12 @@ export class RunningConnector {
     }
   }
 
+  get hasFailed(): boolean {
+    return this.failure !== null
+  }
+
   start(): void {
     if (this.targetState === 'STARTED') for (const taskId of this.taskConfigs.keys()) this.#startTask(taskId)
-    this.#publishedTaskCount = Math.max(-1, ...this.#parts.topics.readStatuses(this.#name).tasks.keys()) + 1
     void this.publishStatus()
   }
 
@@ -103,24 +106,12 @@ export class RunningConnector {
     }
   }
 
-  /** Writes the status topic for other tools. `replacement` overrides the states; null deletes them. */
-  async publishStatus(replacement?: 'UNASSIGNED' | null): Promise<void> {
-    const { connector, tasks } = this.status()
-    const toJson = (status: Status | undefined) =>
-      replacement === null || status === undefined
-        ? null
-        : JSON.stringify({ ...status, state: replacement ?? status.state, generation: 0 })
-    const taskIds = Array.from({ length: Math.max(tasks.size, this.#publishedTaskCount) }, (_, id) => id)
-    await this.#parts.topics.statuses
-      .write([
-        [`status-connector-${this.#name}`, toJson(connector)],
-        ...taskIds.map((id) => [`status-task-${this.#name}-${id}`, toJson(tasks.get(id))] as const),
-      ])
-      .catch(() => null) // the REST API answers from memory, and the next change writes all statuses again
+  publishStatus(replacement?: 'UNASSIGNED' | null): Promise<void> {
+    return publishStatus(this.#parts, { name: this.#name, ...this.status(), replacement })
   }
 
   #startTask(taskId: number): void {
-    const { launch, clock, topics } = this.#parts
+    const { launch, clock, history } = this.#parts
     const transactionalId = this.#isExactlyOnce ? this.#toTransactionalId(taskId) : null
     const runner = new TaskRunner({
       launch,
@@ -136,13 +127,9 @@ export class RunningConnector {
       maxDelayMs: this.#settings?.number('errors.retry.delay.max.ms') ?? 0,
       isLogged: (level) => this.#parts.logLevels.isEnabled(this.#plugin?.name ?? '', level),
       onStateChange: () => void this.publishStatus(),
-      onTopic: (name) => {
-        const topic = { name, connector: this.#name, task: taskId, discoverTimestamp: clock.nowMs() }
-        // The list of active topics is only informative.
-        topics.statuses
-          .write([[`status-topic-${name}:connector-${this.#name}`, JSON.stringify({ topic })]])
-          .catch(() => null)
-      },
+      onTopic: (name) => publishTopic(this.#parts, { name, connector: this.#name, task: taskId }),
+      onLog: (level, text) => history?.add(this.#name, { level, text, taskId }),
+      onCounts: (added) => history?.count(this.#name, added),
     })
     this.tasks.set(taskId, runner)
   }
@@ -165,7 +152,7 @@ export class RunningConnector {
       transactionalId,
       config: { ...config, ...this.taskConfigs[taskId] },
       secrets,
-      options: { ...options, environment: {}, secrets: {} },
+      options: toJobOptions(options, config),
       pluginFiles: pluginSet.filesOf(config),
       offsets: isSource ? await this.#withStore(readOffsets) : [],
     }

@@ -4,6 +4,8 @@ import type { Job, JobFailure, JobMessage, LaunchJob } from '../tasks/task-messa
 
 /** A job that sends nothing during this many checks, one per second, is blocked. Counting checks ignores a sleeping laptop. */
 const MAX_SILENT_CHECKS = 30
+/** Loading the code of several jobs at once can take long on a busy machine. */
+const MAX_STARTING_CHECKS = 300
 /** The default of Java's `task.shutdown.graceful.timeout.ms`. The thread of the service has 10 s to stop. */
 const STOP_TIMEOUT_MS = 5_000
 
@@ -27,9 +29,10 @@ export function superviseJob(
   onMessage: (message: JobMessage) => void = () => {},
 ): SupervisedJob {
   let silentCheckCount = 0
+  let hasStarted = false
   let ending: Awaited<SupervisedJob['outcome']> | null = null
-  const fail = (message: string) => ({
-    failure: { message, trace: `ConnectException: ${message}`, isRetriable: false, record: null },
+  const fail = (message: string, isRetriable = false) => ({
+    failure: { message, trace: `ConnectException: ${message}`, isRetriable, record: null },
   })
   const end = (outcome: Awaited<SupervisedJob['outcome']>) => {
     ending ??= outcome
@@ -38,6 +41,7 @@ export function superviseJob(
   const channel = launch(job, {
     needsProcess: job.type === 'describe' || job.pluginFiles.length > 0,
     onMessage: (message) => {
+      hasStarted = true
       silentCheckCount = 0
       if (message.type === 'ended') end(message)
       else onMessage(message)
@@ -46,7 +50,9 @@ export function superviseJob(
   const cancelTimers = [
     clock.every(1_000, () => {
       silentCheckCount += 1
-      if (silentCheckCount > MAX_SILENT_CHECKS)
+      if (silentCheckCount > MAX_STARTING_CHECKS)
+        end(fail(`The task did not start in ${MAX_STARTING_CHECKS} s. The machine is too busy.`, true))
+      else if (hasStarted && silentCheckCount > MAX_SILENT_CHECKS)
         end(
           fail(`The task did not respond for ${MAX_SILENT_CHECKS} s. A plugin or a pattern probably loops.`),
         )

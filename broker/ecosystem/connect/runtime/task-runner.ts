@@ -29,6 +29,8 @@ interface TaskRunnerOptions extends JobRunner {
   readonly maxDelayMs: number
   readonly isLogged: (level: 'ERROR' | 'INFO') => boolean
   readonly onStateChange: () => void
+  readonly onLog: (level: 'ERROR' | 'INFO', text: string) => void
+  readonly onCounts: (added: Pick<TaskCounts, 'writtenCount' | 'skippedCount'>) => void
   readonly onTopic: (topic: string) => void
 }
 
@@ -114,6 +116,10 @@ export class TaskRunner {
     // A start that fails at once sends one message, so the state does not flicker while a server is down.
     if (this.state === 'RESTARTING' && (this.counts !== null || message.counts.writtenCount > 0))
       this.#setState('RUNNING', null)
+    this.#options.onCounts({
+      writtenCount: message.counts.writtenCount - (this.counts?.writtenCount ?? 0),
+      skippedCount: message.counts.skippedCount - (this.counts?.skippedCount ?? 0),
+    })
     this.counts = message.counts
     this.#countedAtMs = nowMs
   }
@@ -133,6 +139,7 @@ export class TaskRunner {
 
   #addLogEntry(level: 'ERROR' | 'INFO', text: string): void {
     if (!this.#options.isLogged(level)) return
+    this.#options.onLog(level, text)
     this.log.push({ timeMs: this.#options.clock.nowMs(), text })
     if (this.log.length > MAX_LOG_ENTRIES) this.log.shift()
   }

@@ -70,7 +70,8 @@ export async function validateConfig(
       definitions.push(
         ...list.map((definition) => ({ ...definition, name: prefix + definition.name, group })),
       )
-    if (type !== 'converter') add([{ name: 'type', type: 'CLASS', required: true, doc: 'The plugin.' }])
+    if (type !== 'converter')
+      add([{ name: 'type', type: 'CLASS', required: true, doc: 'The class, in full or as its last part.' }])
     if (type === 'transformation') add(TRANSFORM_SETTINGS)
     if (name !== undefined)
       await attempt(() => add(findPlugin(context.plugins, { types: [type], name, setting }).config))
@@ -212,7 +213,7 @@ export function toRestDefinition(
     documentation: doc,
     group: group ?? null,
     width: 'NONE',
-    display_name: name,
+    display_name: definition.label || name,
     dependents: [],
     order: index + 1,
   }

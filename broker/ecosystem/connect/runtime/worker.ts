@@ -4,10 +4,16 @@
  */
 import { describeError } from '../../../base/logger.ts'
 import { HttpError } from '../../../http/http-error.ts'
+import { validateInJava } from '../java/java-config.ts'
+import { JavaConnector } from '../java/java-connector.ts'
+import { type JavaWorker } from '../java/java-worker.ts'
 import type { Config } from '../settings.ts'
 import { markConnectorsRun } from '../system/marker-file.ts'
-import { readWorkerNames } from '../worker-options.ts'
+import { readWorkerNames, type WorkerOptions } from '../worker-options.ts'
+import { findConflict } from './find-conflict.ts'
+import { type ManagedConnector } from './managed-connector.ts'
 import { RunningConnector } from './running-connector.ts'
+import { type CheckedSetting, validateConfig } from './validate-config.ts'
 import { WorkerGroup } from './worker-group.ts'
 import type { WorkerParts } from './worker-parts.ts'
 import type { TargetState } from './worker-topics.ts'
@@ -19,15 +25,17 @@ const RETRY_DELAY_MS = 2_000
 /** Runs the connectors of one group. */
 export class ConnectWorker {
   readonly parts: WorkerParts
-  readonly running = new Map<string, RunningConnector>()
+  readonly running = new Map<string, ManagedConnector>()
+  readonly java: JavaWorker
   readonly #group: WorkerGroup
   readonly #onError: (message: string) => void
   #lastChange: Promise<unknown> = Promise.resolve()
   #waitingCount = 0
   #isStopping = false
 
-  constructor(parts: WorkerParts, onError: (message: string) => void) {
+  constructor(parts: WorkerParts, java: JavaWorker, onError: (message: string) => void) {
     this.parts = parts
+    this.java = java
     this.#onError = onError
     this.#group = new WorkerGroup(parts.client, readWorkerNames(parts.options).groupId, () =>
       this.#reconcileSoon(),
@@ -61,6 +69,32 @@ export class ConnectWorker {
     return config
   }
 
+  /** Checks a config in the runtime that would run it, and against the connectors that run. @throws ConnectError. */
+  async validate(config: Config, options: WorkerOptions): Promise<CheckedSetting[]> {
+    const results = this.java.catalog.isNeededBy(config)
+      ? await validateInJava(this.java, config, options)
+      : await validateConfig(config, {
+          ...this.parts,
+          options,
+          plugins: (await this.parts.plugins.load()).plugins,
+        })
+    const others = [...this.running.values()].filter(
+      (other) =>
+        other.targetState === 'STARTED' &&
+        !other.hasFailed &&
+        other.status().tasks.get(0)?.state !== 'FAILED',
+    )
+    const conflict = findConflict(
+      config,
+      others.map((other) => other.config),
+    )
+    if (conflict !== null)
+      (results.find(({ definition }) => definition.name === conflict.setting) ?? results[0])?.errors.push(
+        conflict.message,
+      )
+    return results
+  }
+
   /** Runs a change as the active worker, after all earlier changes. @throws HttpError 409 if another worker is active. */
   async change<Result>(run: () => Promise<Result>): Promise<Result> {
     if (this.#waitingCount >= MAX_WAITING_CHANGES)
@@ -78,15 +112,21 @@ export class ConnectWorker {
     name: string,
     update: { readonly config?: Config | null; readonly state?: TargetState | null },
   ): Promise<void> {
-    const { topics } = this.parts
+    const { topics, history } = this.parts
     if (topics.configOf(name) === undefined && topics.connectorNames().length >= MAX_CONNECTORS)
       throw new HttpError(400, `A Loupe worker runs at most ${MAX_CONNECTORS} connectors.`)
     await topics.saveConnector(name, update)
+    history?.add(name, {
+      level: 'INFO',
+      text: update.config ? 'The config was saved.' : `The connector was ${update.state?.toLowerCase()}.`,
+    })
     await this.#reconcile()
+    if (update.config === null) history?.forget(name)
   }
 
   /** Starts the connector and its tasks anew. Call it inside `change`. */
   async restart(name: string): Promise<void> {
+    this.parts.history?.add(name, { level: 'INFO', text: 'The connector was restarted.' })
     await this.running.get(name)?.stop()
     this.running.delete(name)
     await this.#reconcile()
@@ -94,12 +134,14 @@ export class ConnectWorker {
 
   async stop(): Promise<void> {
     this.#isStopping = true
+    const whenJavaEnded = this.java.close()
     await Promise.all(
       [...this.running.values()].map(async (connector) => {
         await connector.stop()
         await connector.publishStatus('UNASSIGNED')
       }),
     )
+    await whenJavaEnded
     await this.#group.leave()
   }
 
@@ -142,12 +184,10 @@ export class ConnectWorker {
     for (const [name] of outdated) this.running.delete(name)
     if (!this.#group.isActive || this.#isStopping) return
     for (const name of topics.connectorNames().filter((stored) => !this.running.has(stored))) {
-      const connector = new RunningConnector(this.parts, {
-        name,
-        config: this.configOf(name),
-        targetState: topics.targetStateOf(name),
-        pluginSet,
-      })
+      const stored = { name, config: this.configOf(name), targetState: topics.targetStateOf(name) }
+      const connector = this.java.catalog.isNeededBy(stored.config)
+        ? new JavaConnector(this.parts, this.java, stored)
+        : new RunningConnector(this.parts, { ...stored, pluginSet })
       this.running.set(name, connector)
       connector.start()
     }

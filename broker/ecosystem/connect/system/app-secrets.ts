@@ -70,7 +70,7 @@ export class AppSecrets {
     if (!this.#isUsedBy(config)) return this.options
     if (this.#load().get(config['name'] ?? '') === hashConfig(config)) return this.#unlock()
     throw new ConnectError(
-      'The config refers to a password of the Loupe app, but the app has not saved it. Check the config, and save it in the app.',
+      `The config ${this.options.token === undefined ? 'refers to a password of' : 'would run in'} the Loupe app, but the app has not saved it. Check the config, and save it in the app.`,
     )
   }
 
@@ -98,6 +98,8 @@ export class AppSecrets {
   }
 
   #isUsedBy(config: Config): boolean {
+    // A worker with a token serves a shared cluster, where a colleague could write a config into its topic.
+    if (this.options.token !== undefined) return true
     return listStoredSecrets(config).some((name) => Object.hasOwn(this.#values, name))
   }
 

@@ -4,15 +4,19 @@ import { ServiceClient, type ServiceRuntime } from '../../../http/service-client
 import type { ServiceError } from '../../../http/service-error.ts'
 import { ConnectError } from '../../../serde/model/data-error.ts'
 import { ConfigError, RetriableError } from '../errors.ts'
+import { type Settings } from '../settings.ts'
 
 const REQUEST_TIMEOUT_MS = 60_000
 
 /**
- * Returns a client that follows no redirects, so that data and headers go only where the config says. It tries each
- * request once, because the worker restarts the task. `name` starts a sentence, like "The server".
+ * Returns a client that follows no redirects, so that data and headers go only where the config says. After a few quick
+ * retries, the worker restarts the task. `isBusy` finds further temporary failures, also in the message of a refusal.
  */
 export function openHttpService(
-  name: string,
+  {
+    name,
+    isBusy = () => false,
+  }: { name: string; isBusy?: (answer: { status: number; text: string }) => boolean },
   endpoint: HttpEndpoint,
   context: ServiceRuntime,
 ): ServiceClient {
@@ -21,8 +25,11 @@ export function openHttpService(
     timeoutMs: REQUEST_TIMEOUT_MS,
     headers: {},
     followsRedirects: false,
-    triesOnce: true,
-    toError: toConnectError,
+    isBusy,
+    toError: (cause) =>
+      isBusy({ status: cause.status, text: cause.message })
+        ? new RetriableError(cause.message, { cause })
+        : toConnectError(cause),
   })
 }
 
@@ -42,4 +49,20 @@ export function toEndpoint(setting: string, text: string, user = '', password = 
   const login = user === '' ? [url.username, url.password].map(decodeURIComponent) : [user, password]
   Object.assign(url, { username: '', password: '' })
   return { url: url.href, authorization: login[0] ? basicAuthorization(login[0], login[1] ?? '') : null }
+}
+
+/** Returns the proxy at a URL, which must allow CONNECT. `prefix` starts the settings of its login. @throws ConfigError. */
+export function readProxy(
+  settings: Settings,
+  { prefix, url }: { prefix: string; url: string },
+): HttpEndpoint['proxy'] {
+  if (url === '') return undefined
+  const { hostname, port } = new URL(toEndpoint(`${prefix}.url`, url).url)
+  const username = settings.text(`${prefix}.user`)
+  return {
+    type: 'http',
+    host: hostname,
+    port: Number(port || 80),
+    login: username === '' ? null : { username, password: settings.text(`${prefix}.password`) },
+  }
 }

@@ -47,7 +47,7 @@ export async function previewRecords(options: PreviewOptions): Promise<PreviewSt
   if (pipeline.connector.type === 'source') {
     for (const record of (await readFirstRecords(pipeline.connector, options)).map(mask))
       results.push(
-        await traceRecord(pipeline, {
+        await traceRecord(options, {
           first: describeRecord('the source', record),
           load: async () => record,
         }),
@@ -65,7 +65,7 @@ export async function previewRecords(options: PreviewOptions): Promise<PreviewSt
     })) ?? (await readNewestRecords(options))
   for (const record of rawRecords)
     results.push(
-      await traceRecord(pipeline, {
+      await traceRecord(options, {
         first: describeBytes(`offset ${record.offset} of partition ${record.partition}`, {
           ...record,
           key: maskBytes(record.key),
@@ -78,7 +78,7 @@ export async function previewRecords(options: PreviewOptions): Promise<PreviewSt
 }
 
 async function traceRecord(
-  pipeline: Pipeline,
+  { pipeline, plugin }: PreviewOptions,
   { first, load }: { first: PreviewStep; load: () => Promise<ConnectRecord> },
 ) {
   const isSource = pipeline.connector.type === 'source'
@@ -86,6 +86,7 @@ async function traceRecord(
   let label = 'the converters'
   try {
     let record = await load()
+    const { origin } = record
     if (!isSource) steps.push(describeRecord(label, record))
     for (const step of pipeline.transforms) {
       label = step.label
@@ -99,6 +100,10 @@ async function traceRecord(
       const keepsBytes = pipeline.connector.openTarget !== undefined
       const encoded = keepsBytes ? toEncodedRecord(record) : await pipeline.encode(record)
       steps.push(describeBytes(label, { ...encoded, topic: record.topic }))
+    } else if (pipeline.connector.checkRecord !== undefined && origin !== undefined) {
+      label = 'the sink'
+      pipeline.connector.checkRecord({ ...record, origin }, pipeline.settings, plugin)
+      steps.push(describeRecord(label, record))
     }
   } catch (error) {
     steps.push({ label, outcome: 'failed', error: describeError(error) })

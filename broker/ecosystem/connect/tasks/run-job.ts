@@ -38,6 +38,7 @@ export interface JobHost
 export async function runJob(job: Job, host: JobHost): Promise<void> {
   const counts = { readCount: 0, writtenCount: 0, filteredCount: 0, skippedCount: 0, unflushedCount: 0 }
   const sendCounts = () => host.send({ type: 'alive', counts })
+  host.send({ type: 'started' })
   const stopTimer = host.runtime.clock.every(ALIVE_INTERVAL_MS, sendCounts)
   const outcome = await (job.type === 'describe'
     ? describePlugin(job.file)
@@ -73,6 +74,7 @@ export function createPluginContext(
     network,
     signal,
     kafka,
+    hostEnvironment: options.hostEnvironment ?? {},
     schemaRegistry: options.schemaRegistry ?? null,
     allowPath: (setting, path) => allowPath(options.allowedFolders ?? [], setting, path),
   }

@@ -35,7 +35,8 @@ export async function runSinkTask(connector: SinkPlugin, context: TaskContext): 
     ...plugin,
     taskId: job.taskId,
     warn: (text) => context.send({ type: 'warning', text }),
-    reject: ({ origin }, cause) => loop.skip(origin, new RecordError(step, { cause, origin })),
+    reject: ({ origin }, cause, options) =>
+      loop.skip(origin, new RecordError(step, { cause, origin }), options),
   })
   try {
     const topics =
@@ -85,8 +86,12 @@ class SinkLoop {
     await this.commit(task, true)
   }
 
-  skip(origin: RecordOrigin, error: unknown, rawRecord = this.#rawRecords.get(origin)): void {
-    tolerate(error, this.#context)
+  skip(
+    origin: RecordOrigin,
+    error: unknown,
+    { rawRecord = this.#rawRecords.get(origin), isTolerated = false } = {},
+  ): void {
+    tolerate(error, this.#context, isTolerated)
     if (this.#rawRecords.has(origin)) this.#context.counts.writtenCount -= 1
     if (rawRecord !== undefined) this.#deadLetters.add(rawRecord, error)
   }
@@ -136,7 +141,7 @@ class SinkLoop {
         }
       } catch (error) {
         try {
-          this.skip(rawRecord, error, rawRecord)
+          this.skip(rawRecord, error, { rawRecord })
         } catch {
           failure = { error } // thrown below
           break

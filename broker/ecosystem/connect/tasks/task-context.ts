@@ -74,16 +74,19 @@ export function isRetriable(error: unknown): boolean {
 export function tolerate(
   error: unknown,
   { pipeline: { settings }, counts, send }: TaskContext,
+  isTolerated = false,
 ): asserts error is RecordError {
   if (
     !(error instanceof RecordError) ||
     error.cause instanceof ConfigError ||
     isRetriable(error) ||
-    settings.text('errors.tolerance') !== 'all'
+    (!isTolerated && settings.text('errors.tolerance') !== 'all')
   )
     throw error
   counts.skippedCount += 1
-  if (settings.flag('errors.log.enable')) send({ type: 'log', text: `Skipped. ${describeError(error)}` })
+  // The first cause is always logged, so that a count of skipped records has an explanation.
+  if (counts.skippedCount === 1 || settings.flag('errors.log.enable'))
+    send({ type: 'log', text: `Skipped. ${describeError(error)}` })
 }
 
 /** The settings of a topic that Connect creates. A count of -1 selects the default of the brokers. */

@@ -75,6 +75,7 @@ export interface JobFailure {
 
 /** A message from a job. `alive` comes every second, and `ended` is the last. */
 export type JobMessage =
+  | { readonly type: 'started' }
   | { readonly type: 'alive'; readonly counts: TaskCounts }
   | { readonly type: 'topic'; readonly topic: string }
   | { readonly type: 'log' | 'warning'; readonly text: string }

@@ -2,8 +2,10 @@
 
 import { DataError } from '../../../serde/model/data-error.ts'
 import { cacheBySchema, STRING_SCHEMA, Struct, type StructSchema } from '../../../serde/model/schema.ts'
+import { type JavaRegex } from '../../../serde/values/java-regex.ts'
 import { ConfigError } from '../errors.ts'
-import type { Plugin, PredicatePlugin, TransformPlugin } from '../plugin.ts'
+import type { ConnectRecord, Plugin, PredicatePlugin, TransformPlugin } from '../plugin.ts'
+import { type Settings } from '../settings.ts'
 import {
   deriveSchema,
   REPLACE_NULL,
@@ -123,15 +125,10 @@ export const RECORD_TRANSFORMS: readonly Plugin[] = [
     (settings) => {
       const pattern = settings.regex('regex')
       const replacement = settings.text('replacement')
-      // Java checks the whole name, but then replaces the first match, which can be shorter.
-      return (record) => {
-        const match = pattern.whole.test(record.topic) ? pattern.find(record.topic) : null
-        if (match === null) return record
-        return {
-          ...record,
-          topic: pattern.expand(match, replacement) + record.topic.slice(match[0].length),
-        }
-      }
+      return (record) => ({
+        ...record,
+        topic: replaceWhole(pattern, record.topic, replacement) ?? record.topic,
+      })
     },
   ),
   transform(
@@ -145,17 +142,10 @@ export const RECORD_TRANSFORMS: readonly Plugin[] = [
       },
     ],
     (settings) => {
-      const pattern = settings.timePattern('timestamp.format')
-      const format = settings.text('topic.format')
+      const route = createTimeRouter(settings, 'timestamp.format')
       return (record) => {
-        const { topic, timestampMs } = record
-        if (timestampMs === null) throw new DataError('The record has no timestamp.')
-        return {
-          ...record,
-          topic: format.replace(/\$\{(topic|timestamp)\}/g, (_, name) =>
-            name === 'topic' ? topic : pattern.format(Number(timestampMs)),
-          ),
-        }
+        if (record.timestampMs === null) throw new DataError('The record has no timestamp.')
+        return route(record, Number(record.timestampMs))
       }
     },
   ),
@@ -177,3 +167,21 @@ export const RECORD_TRANSFORMS: readonly Plugin[] = [
     },
   ),
 ]
+
+/** Returns null unless the whole name matches. Java then replaces the first match, which can be shorter. */
+export function replaceWhole(pattern: JavaRegex, name: string, replacement: string): string | null {
+  const match = pattern.whole.test(name) ? pattern.find(name) : null
+  return match && pattern.expand(match, replacement) + name.slice(match[0].length)
+}
+
+/** Returns the function that names a record's topic after `topic.format`. @throws ConfigError. */
+export function createTimeRouter(settings: Settings, patternSetting: string) {
+  const pattern = settings.timePattern(patternSetting)
+  const format = settings.text('topic.format')
+  return (record: ConnectRecord, timeMs: number): ConnectRecord => ({
+    ...record,
+    topic: format.replace(/\$\{(topic|timestamp)\}/g, (_, name) =>
+      name === 'topic' ? record.topic : pattern.format(timeMs),
+    ),
+  })
+}

@@ -9,7 +9,8 @@ import {
 } from '../../../../serde/model/schema.ts'
 import { Decimal } from '../../../../serde/values/decimal.ts'
 
-interface Draw {
+/** What one record is made from. */
+export interface Draw {
   /** Counts from 1. */
   readonly number: number
   readonly nowMs: number
@@ -61,6 +62,16 @@ function define(name: string, columns: Readonly<Record<string, Column>>): DataSe
   }
 }
 
+const storeId = id('store', 20)
+const cardId = id('card', 200)
+const status = oneOf('200', '302', '404', '500')
+const customers = define('Customer', {
+  user_id: userId,
+  level: oneOf('new', 'regular', 'loyal'),
+  country,
+  joined_at: now,
+})
+
 /** By the value of `quickstart`. */
 export const DATA_SETS: Readonly<Record<string, DataSet>> = {
   orders: define('Order', {
@@ -96,6 +107,64 @@ export const DATA_SETS: Readonly<Record<string, DataSet>> = {
     product_id: productId,
     stars: upTo(5),
     rated_at: now,
+  }),
+  clickstream: define('Click', {
+    user_id: userId,
+    session_id: id('session', 1_000),
+    path: oneOf('/', '/help', '/offers', '/account'),
+    status,
+    size_bytes: upTo(90_000),
+    clicked_at: now,
+  }),
+  clickstream_codes: define('StatusCode', { status, owner: oneOf('web', 'platform', 'search') }),
+  clickstream_users: customers,
+  shoe_customers: customers,
+  purchases: define('Purchase', {
+    purchase_id: sequence,
+    product_id: productId,
+    store_id: storeId,
+    quantity: upTo(5),
+    unit_price: price(10_000),
+    bought_at: now,
+  }),
+  credit_cards: define('Card', {
+    card_id: cardId,
+    user_id: userId,
+    kind: oneOf('credit', 'debit', 'prepaid'),
+    credit_limit: price(900_000),
+  }),
+  transactions: define('Transaction', {
+    transaction_id: sequence,
+    card_id: cardId,
+    user_id: userId,
+    store_id: storeId,
+    amount: price(50_000),
+    paid_at: now,
+  }),
+  stores: define('Store', { store_id: storeId, country, staff_count: upTo(40) }),
+  inventory: define('Stock', {
+    product_id: productId,
+    store_id: storeId,
+    quantity: upTo(500),
+    counted_at: now,
+  }),
+  shoes: define('Shoe', {
+    product_id: productId,
+    style: oneOf('boot', 'runner', 'sandal'),
+    price: price(20_000),
+  }),
+  shoe_orders: define('ShoeOrder', {
+    order_id: sequence,
+    product_id: productId,
+    user_id: userId,
+    ordered_at: now,
+  }),
+  pizza_orders: define('PizzaOrder', {
+    order_id: sequence,
+    store_id: storeId,
+    topping: oneOf('basil', 'mushroom', 'olive'),
+    total: price(6_000),
+    ordered_at: now,
   }),
   stock_trades: define('Trade', {
     symbol: oneOf('ALPH', 'BRAV', 'CHAR', 'DELT'),

@@ -1,12 +1,15 @@
 /** DatagenConnector: made-up records for a first pipeline. A record depends only on its task and number, and the time. */
+import fs from 'node:fs'
 import { delay } from '../../../../base/clock.ts'
+import { describeError } from '../../../../base/logger.ts'
 import { SeededRandom } from '../../../../base/random.ts'
 import { formatJavaText } from '../../../../serde/model/java-text.ts'
 import { findField, STRING_SCHEMA, Struct } from '../../../../serde/model/schema.ts'
 import { ConfigError } from '../../errors.ts'
-import type { SourcePlugin } from '../../plugin.ts'
-import { refused, type Settings } from '../../settings.ts'
+import type { PluginContext, SourcePlugin } from '../../plugin.ts'
+import { type Settings } from '../../settings.ts'
 import { DATA_SETS, type DataSet } from './data-sets.ts'
+import { compileDataSet } from './schema-data-set.ts'
 
 /** The records in a batch if `max.interval` is 0. */
 const FULL_BATCH_RECORDS = 500
@@ -17,10 +20,10 @@ export const datagenSource: SourcePlugin = {
   name: 'io.confluent.kafka.connect.datagen.DatagenConnector',
   supportsExactlyOnce: true,
   config: [
-    { name: 'kafka.topic', required: true, doc: 'The topic.' },
+    { name: 'kafka.topic', required: true, doc: 'The topic to write. It is created if it is missing.' },
     {
       name: 'quickstart',
-      required: true,
+      importance: 'HIGH',
       choices: Object.keys(DATA_SETS),
       doc: "The kind of records. Their fields are Loupe's own.",
     },
@@ -41,12 +44,13 @@ export const datagenSource: SourcePlugin = {
     },
     { name: 'schema.keyfield', doc: 'The field that is the key. Default: the first.' },
     { name: 'random.seed', type: 'INT', default: '0', doc: 'Another seed gives other records.' },
-    ...refused('schema.filename schema.string'),
+    { name: 'schema.string', doc: 'An Avro schema with arg.properties, instead of quickstart.' },
+    { name: 'schema.filename', doc: 'A file with such a schema, in an allowed folder.' },
   ],
-  validate: (settings) => void findDataSet(settings),
+  validate: (settings, context) => void findDataSet(settings, context),
   taskConfigs: (_, maxTasks) => Array.from({ length: maxTasks }, () => ({})),
   async *read(settings, context) {
-    const { schema, create, keyIndex } = findDataSet(settings)
+    const { schema, create, keyIndex } = findDataSet(settings, context)
     const partition = { 'task.id': context.taskId }
     const maxDelayMs = context.isPreview ? 0 : settings.number('max.interval')
     const total = settings.number('iterations') > 0 ? settings.number('iterations') : Number.POSITIVE_INFINITY
@@ -79,16 +83,38 @@ export const datagenSource: SourcePlugin = {
   },
 }
 
-function findDataSet(settings: Settings): DataSet & { readonly keyIndex: number } {
-  const dataSet = DATA_SETS[settings.text('quickstart')]
-  if (dataSet === undefined) throw new ConfigError('quickstart', 'The setting quickstart is required.')
+function readDataSet(settings: Settings, context: PluginContext): DataSet {
+  const [name, other] = ['quickstart', 'schema.string', 'schema.filename'].filter(
+    (each) => settings.text(each) !== '',
+  )
+  if (name === undefined || other !== undefined)
+    throw new ConfigError('quickstart', 'Set one of quickstart, schema.string and schema.filename.')
+  try {
+    const text = settings.text(name)
+    return (
+      DATA_SETS[settings.text('quickstart')] ??
+      compileDataSet(name === 'schema.string' ? text : fs.readFileSync(context.allowPath(name, text), 'utf8'))
+    )
+  } catch (cause) {
+    throw new ConfigError(name, `The schema cannot be used. ${describeError(cause)}`, { cause })
+  }
+}
+
+function findDataSet(settings: Settings, context: PluginContext): DataSet & { readonly keyIndex: number } {
+  const dataSet = readDataSet(settings, context)
   const keyName = settings.text('schema.keyfield')
-  const keyIndex = keyName === '' ? 0 : findField(dataSet.schema, keyName)
+  const keyIndex = keyName === '' ? 0 : findKey(dataSet, keyName)
   if (keyIndex >= 0) return { ...dataSet, keyIndex }
   throw new ConfigError(
     'schema.keyfield',
     `The key must be one of: ${dataSet.schema.fields.map(({ name }) => name).join(', ')}.`,
   )
+}
+
+/** Tutorials write `userid` for the field that Loupe's data sets call `user_id`. */
+function findKey({ schema }: DataSet, name: string): number {
+  const index = findField(schema, name)
+  return index >= 0 ? index : schema.fields.findIndex((field) => field.name.replaceAll('_', '') === name)
 }
 
 function createRandom(seed: number): (limit: number) => number {

@@ -4,6 +4,9 @@ import type { PluginContext } from '../../plugin.ts'
 import { type Config, type SettingDefinition, type Settings, withPrefix } from '../../settings.ts'
 import { openHttpService, toEndpoint } from '../../system/http-service.ts'
 
+/** These say that the body is wrong. Any other failure would hit every record, so it stops the task. */
+export const RECORD_STATUSES = [400, 409, 413, 414, 422]
+
 /** The definitions. */
 export const HTTP_SETTINGS: readonly SettingDefinition[] = [
   { name: 'http.url', required: true, doc: 'The URL. Each setting http.header.NAME adds a header.' },
@@ -31,5 +34,8 @@ export function openHttpServer(settings: Settings, context: PluginContext, query
   const url = new URL(endpoint.url)
   for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value)
   const authorization = token === '' ? endpoint.authorization : `Bearer ${token}`
-  return { server: openHttpService('The server', { url: url.href, authorization }, context), headers }
+  return {
+    server: openHttpService({ name: 'The server' }, { url: url.href, authorization }, context),
+    headers,
+  }
 }

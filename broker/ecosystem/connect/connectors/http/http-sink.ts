@@ -3,10 +3,7 @@
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import type { SinkPlugin, SinkRecord } from '../../plugin.ts'
-import { HTTP_SETTINGS, openHttpServer } from './http-settings.ts'
-
-/** These say that the body is wrong. Any other failure would hit every record, so it stops the task. */
-const RECORD_STATUSES = [400, 409, 413, 422]
+import { HTTP_SETTINGS, openHttpServer, RECORD_STATUSES } from './http-settings.ts'
 
 /** The plugin. */
 export const httpSink: SinkPlugin = {
@@ -14,7 +11,12 @@ export const httpSink: SinkPlugin = {
   name: 'loupe.connect.HttpSinkConnector',
   config: [
     ...HTTP_SETTINGS,
-    { name: 'http.method', default: 'POST', choices: ['POST', 'PUT', 'PATCH'], doc: 'The method.' },
+    {
+      name: 'http.method',
+      default: 'POST',
+      choices: ['POST', 'PUT', 'PATCH'],
+      doc: 'The HTTP method of each request.',
+    },
     {
       name: 'batch.size',
       type: 'INT',
@@ -50,6 +52,7 @@ export const httpSink: SinkPlugin = {
           ...headers,
         },
         body: isRaw ? value : batchSize === 1 ? texts[0] : `[${texts.join(',')}]`,
+        isRepeatable: true,
         expectedStatuses: RECORD_STATUSES,
       })
       if (response.isOk) return

@@ -10,13 +10,16 @@ import { RetriableError } from '../../errors.ts'
 import type { PluginContext, SinkContext, SinkPlugin, SinkRecord } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { openHttpService, toEndpoint } from '../../system/http-service.ts'
+import { readPairs } from '../../transforms/transform-parts.ts'
 
 const MAX_REQUEST_CHARACTERS = 5 * MIB
+const MAX_ID_BYTES = 512
+const TOO_LARGE = 413
 
 const SETTINGS: readonly SettingDefinition[] = [
   { name: 'connection.url', required: true, doc: 'The URL of the server. Of a list, Loupe uses the first.' },
-  { name: 'connection.username', importance: 'MEDIUM', doc: 'The user.' },
-  { name: 'connection.password', type: 'PASSWORD', importance: 'MEDIUM', doc: 'The password.' },
+  { name: 'connection.username', importance: 'MEDIUM', doc: 'The user for basic authentication.' },
+  { name: 'connection.password', type: 'PASSWORD', importance: 'MEDIUM', doc: 'The password of that user.' },
   {
     name: 'key.ignore',
     type: 'BOOLEAN',
@@ -41,14 +44,21 @@ const SETTINGS: readonly SettingDefinition[] = [
   {
     name: 'behavior.on.malformed.documents',
     default: 'fail',
-    choices: ['fail'],
-    doc: 'To skip refused documents, use errors.tolerance=all, which counts them and can keep them.',
+    choices: ['fail', 'warn', 'ignore'],
+    doc: 'With warn or ignore, a document that the server refuses is skipped and counted.',
   },
+  {
+    name: 'drop.invalid.message',
+    type: 'BOOLEAN',
+    default: 'false',
+    doc: 'Whether a record that cannot become a document is skipped and counted.',
+  },
+  { name: 'topic.index.map', type: 'LIST', doc: 'Other names for indexes, as TOPIC:INDEX.' },
   { name: 'batch.size', type: 'INT', default: '2000', min: 1, doc: 'The most documents in one request.' },
   ...withoutEffect(`schema.ignore topic.schema.ignore type.name max.in.flight.requests max.buffered.records linger.ms flush.timeout.ms
     flush.synchronously max.retries retry.backoff.ms connection.timeout.ms read.timeout.ms connection.compression bulk.size.bytes
     max.connection.idle.time.ms elastic.security.protocol`),
-  ...refused(`compact.map.entries=true drop.invalid.message=false data.stream.type=none data.stream.dataset data.stream.enabled=false
+  ...refused(`compact.map.entries=true data.stream.type=none data.stream.dataset data.stream.enabled=false
     kerberos.user.principal proxy.host external.version.header elastic.https.ssl.truststore.location
     elastic.https.ssl.keystore.location key.ignore.id.strategy=topic.partition.offset index.write.method=insert`),
 ]
@@ -66,9 +76,17 @@ export const SEARCH_SINKS: readonly SinkPlugin[] = [
   type: 'sink',
   name,
   config: SETTINGS,
-  validate: (settings, context) => void openServer(settings, context),
+  validate: (settings, context) => {
+    openServer(settings, context)
+    readPairs(settings, 'topic.index.map')
+  },
+  checkRecord: (record, settings) => void toLines(record, settings),
   open: (settings, context) => {
-    const server = openServer(settings, context)
+    const target = {
+      server: openServer(settings, context),
+      context,
+      isTolerated: settings.text('behavior.on.malformed.documents') !== 'fail',
+    }
     return {
       put: async (records) => {
         let actions: Action[] = []
@@ -79,13 +97,13 @@ export const SEARCH_SINKS: readonly SinkPlugin[] = [
             if (lines !== '') actions.push({ record, lines })
             size += lines.length
           } catch (error) {
-            context.reject(record, error)
+            context.reject(record, error, { isTolerated: settings.flag('drop.invalid.message') })
           }
           if (actions.length < settings.number('batch.size') && size < MAX_REQUEST_CHARACTERS) continue
-          await sendBulk(server, actions, context)
+          await sendBulk(actions, target)
           ;[actions, size] = [[], 0]
         }
-        await sendBulk(server, actions, context)
+        await sendBulk(actions, target)
       },
     }
   },
@@ -99,7 +117,7 @@ function openServer(settings: Settings, context: PluginContext): ServiceClient {
     settings.text('connection.username'),
     settings.text('connection.password'),
   )
-  return openHttpService('The search server', endpoint, context)
+  return openHttpService({ name: 'The search server' }, endpoint, context)
 }
 
 /** The offset is the version of a document, so a record that arrives again cannot replace a newer one. */
@@ -113,14 +131,23 @@ function toLines({ topic, key, value, origin }: SinkRecord, settings: Settings):
     throw new DataError(
       'The id of a document must be a string or a number. Use ExtractField on the key, or set key.ignore=true.',
     )
+  const index = readPairs(settings, 'topic.index.map').get(topic) ?? topic
   const target = {
-    _index: topic.toLowerCase().replace(/^[-_+]+/, ''),
+    _index: index.toLowerCase().replace(/^[-_+]+/, ''),
     _id: ignoresKey
       ? `${origin.topic}+${origin.partition}+${origin.offset}`
       : formatJavaText(key.schema, key.value),
   }
+  if (target._id === '' || Buffer.byteLength(target._id) > MAX_ID_BYTES)
+    throw new DataError(
+      `The id of a document must have 1 to ${MAX_ID_BYTES} bytes. Use another key, or set key.ignore=true.`,
+    )
+  // The offsets of two topics in one index say nothing about which record is newer.
+  const canShareIndex =
+    settings.list('topics').length !== 1 &&
+    settings.text('transforms') + settings.text('topic.index.map') !== ''
   const isUpsert = settings.text('write.method') === 'upsert'
-  const version = isUpsert ? {} : { version: origin.offset, version_type: 'external' }
+  const version = isUpsert || canShareIndex ? {} : { version: origin.offset, version_type: 'external' }
   if (value.value === null) return `${JSON.stringify({ delete: { ...target, ...version } })}\n`
   if (!(value.value instanceof Struct) && !isMap(value.value))
     throw new DataError('A document must be a JSON object. Check the value converter, or use HoistField.')
@@ -130,10 +157,10 @@ function toLines({ topic, key, value, origin }: SinkRecord, settings: Settings):
 }
 
 async function sendBulk(
-  server: ServiceClient,
   actions: readonly Action[],
-  context: SinkContext,
+  target: { server: ServiceClient; context: SinkContext; isTolerated: boolean },
 ): Promise<void> {
+  const { server, context, isTolerated } = target
   if (actions.length === 0) return
   const body = actions.map(({ lines }) => lines).join('')
   const response = await server.send({
@@ -141,7 +168,18 @@ async function sendBulk(
     path: '_bulk',
     headers: { 'content-type': 'application/x-ndjson' },
     body,
+    isRepeatable: true,
+    expectedStatuses: [TOO_LARGE],
   })
+  if (!response.isOk) {
+    const [only] = actions.length === 1 ? actions : []
+    if (only !== undefined)
+      return context.reject(only.record, new DataError(server.describeRefusal(response).message), {
+        isTolerated,
+      })
+    await sendBulk(actions.slice(0, actions.length >> 1), target)
+    return sendBulk(actions.slice(actions.length >> 1), target)
+  }
   const items: Record<string, { status: number; error?: { type?: string; reason?: string } }>[] | undefined =
     response.text.startsWith('{') ? JSON.parse(response.text).items : undefined
   if (items?.length !== actions.length)
@@ -150,11 +188,27 @@ async function sendBulk(
     )
   for (const [index, { record }] of actions.entries()) {
     const [[verb, { status, error }] = ['', { status: 500 }]] = Object.entries(items[index] ?? {})
-    // An old version means that the server has this record, or a newer one.
-    if (error === undefined || (status === 409 && verb !== 'update')) continue
+    if (error === undefined) continue
+    const storedVersion = /current version \[(\d+)\] is higher/.exec(error.reason ?? '')?.[1]
+    if (status === 409 && verb !== 'update' && storedVersion !== undefined) {
+      const { topic, partition } = record.origin
+      const isRepeat = actions.some(
+        ({ record: { origin, key } }) =>
+          origin.offset === Number(storedVersion) &&
+          origin.topic === topic &&
+          origin.partition === partition &&
+          (origin === record.origin || key.value === record.key.value),
+      )
+      if (!isRepeat)
+        context.warn(
+          `Records of ${topic}-${partition} were not indexed, because their documents have higher versions. That is right after a rewind. If the topic was created again or got more partitions, use a new index or write.method=upsert.`,
+        )
+      continue
+    }
     const { message } = server.describeRefusal({ status, text: `${error.type}: ${error.reason}` })
-    if (isTemporaryStatus(status) || status === 409) throw new RetriableError(message)
+    if (isTemporaryStatus(status) || status === 409 || error.type === 'cluster_block_exception')
+      throw new RetriableError(message)
     if (status !== 400) throw new ConnectError(message)
-    context.reject(record, new DataError(message))
+    context.reject(record, new DataError(message), { isTolerated })
   }
 }

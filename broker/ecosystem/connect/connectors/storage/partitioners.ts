@@ -3,6 +3,7 @@
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { formatJavaText, toTimeMs } from '../../../../serde/model/java-text.ts'
 import { type Data, findField, isMap, Struct } from '../../../../serde/model/schema.ts'
+import { findTimeZone, toInstantMs } from '../../../../serde/values/time-zone.ts'
 import { ConfigError } from '../../errors.ts'
 import type { PluginContext, SinkRecord } from '../../plugin.ts'
 import type { SettingDefinition, Settings } from '../../settings.ts'
@@ -39,7 +40,6 @@ export const PARTITIONER_SETTINGS: readonly SettingDefinition[] = [
   {
     name: 'timezone',
     default: 'UTC',
-    choices: ['UTC', 'Etc/UTC', 'GMT'],
     doc: 'The time zone of the folders.',
   },
 ]
@@ -92,10 +92,20 @@ export function createPartitioner(settings: Settings, { clock }: PluginContext) 
     'path.format',
     format.replace(/'[^']*'|Y/g, (token) => (token === 'Y' ? 'y' : token)),
   )
-  return {
-    timeOf,
-    folderOf: (record: SinkRecord) =>
-      pattern.format(Math.floor(timeOf(record) / durationMs) * durationMs).replace(/^\/+|\/+$/g, ''),
+  const zone = readZone(settings)
+  const folderOf = (record: SinkRecord) => {
+    const timeMs = timeOf(record)
+    const localStartMs = Math.floor((timeMs + zone.offsetMsAt(timeMs)) / durationMs) * durationMs
+    return pattern.format(toInstantMs(localStartMs, zone), zone).replace(/^\/+|\/+$/g, '')
+  }
+  return { timeOf, folderOf }
+}
+
+function readZone(settings: Settings) {
+  try {
+    return findTimeZone(settings.text('timezone') || 'UTC')
+  } catch (cause) {
+    throw new ConfigError('timezone', 'The setting timezone must be a name such as Europe/Paris.', { cause })
   }
 }
 

@@ -2,12 +2,10 @@
  * The sinks for S3 and for a folder. A file is named after its first offset, and the committed offset is always the
  * start of a file. So after a crash, the same files are written again instead of new ones.
  */
-import { promisify } from 'node:util'
-import zlib from 'node:zlib'
 import { MIB } from '../../../../base/units.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
-import { type Schema, Struct } from '../../../../serde/model/schema.ts'
-import { writeJsonSchema, writeReadableJson } from '../../../../serde/model/write-json.ts'
+import { type Schema } from '../../../../serde/model/schema.ts'
+import { writeJsonSchema } from '../../../../serde/model/write-json.ts'
 import type {
   PluginContext,
   RecordOrigin,
@@ -17,13 +15,15 @@ import type {
   SinkTask,
 } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
-import { openBucket, openFolder, type PutObject } from './object-stores.ts'
-import { createParquet, toParquetLine } from './parquet-file.ts'
+import { findFileFormat } from './file-formats.ts'
+import { openFolder, type PutObject } from './folder-store.ts'
 import { createPartitioner, PARTITIONER_SETTINGS } from './partitioners.ts'
+import { BUCKET_SETTINGS, openBucket } from './s3-bucket.ts'
 
 /** Records wait in memory. Above these sizes, files are written before they have `flush.size` records. */
 const MAX_PARTITION_BYTES = 64 * MIB
 const MAX_TASK_BYTES = 256 * MIB
+const MAX_NAME_BYTES = 255
 
 const FORMATS = 'io.confluent.connect.s3.format'
 
@@ -31,11 +31,11 @@ const FILE_SETTINGS: readonly SettingDefinition[] = [
   {
     name: 'format.class',
     default: `${FORMATS}.json.JsonFormat`,
-    choices: ['json.Json', 'parquet.Parquet', 'bytearray.ByteArray'].map(
+    choices: ['json.Json', 'avro.Avro', 'parquet.Parquet', 'bytearray.ByteArray'].map(
       (name) => `${FORMATS}.${name}Format`,
     ),
     importance: 'HIGH',
-    doc: 'The format of the files. Parquet needs values with a schema.',
+    doc: 'The format of the files. Avro and Parquet need values with a schema.',
   },
   {
     name: 'flush.size',
@@ -72,6 +72,12 @@ const FILE_SETTINGS: readonly SettingDefinition[] = [
     doc: 'The compression of JSON and byte files.',
   },
   {
+    name: 'avro.codec',
+    default: 'null',
+    choices: ['null', 'deflate'],
+    doc: 'The compression of Avro files.',
+  },
+  {
     name: 'parquet.codec',
     default: 'snappy',
     choices: ['none', 'snappy', 'gzip', 'zstd'],
@@ -87,21 +93,6 @@ const FILE_SETTINGS: readonly SettingDefinition[] = [
   ),
   ...refused(`schema.compatibility=NONE directory.delim=/ file.delim=+ filename.offset.zero.pad.width=10 format.bytearray.separator
     store.kafka.keys=false store.kafka.headers=false`),
-]
-
-const BUCKET_SETTINGS: readonly SettingDefinition[] = [
-  { name: 's3.bucket.name', required: true, doc: 'The bucket.' },
-  { name: 's3.region', default: 'us-west-2', importance: 'HIGH', doc: 'The region of the bucket.' },
-  { name: 'store.url', importance: 'MEDIUM', doc: 'The URL of a server other than AWS.' },
-  {
-    name: 'aws.access.key.id',
-    required: true,
-    doc: 'The id of the access key. Loupe does not look for credentials elsewhere.',
-  },
-  { name: 'aws.secret.access.key', type: 'PASSWORD', required: true, doc: 'The secret of that key.' },
-  ...refused(
-    's3.credentials.provider.class s3.ssea.name s3.sse.kms.key.id s3.sse.customer.key s3.acl.canned s3.object.tagging=false s3.proxy.url s3.wan.mode=false',
-  ),
 ]
 
 /** The waiting records of one partition. */
@@ -129,6 +120,11 @@ function definePlugin(
       openStore(settings, context)
       createPartitioner(settings, context)
     },
+    checkRecord: (record, settings, context) => {
+      if (isIgnored(record, settings)) return
+      findFileFormat(settings).encode(requireValue(record))
+      createPartitioner(settings, context).folderOf(record)
+    },
     open: (settings, context) => openTask(settings, context, openStore(settings, context)),
   }
 }
@@ -144,33 +140,19 @@ export const STORAGE_SINKS: readonly SinkPlugin[] = [
 ]
 
 function openTask(settings: Settings, context: SinkContext, putObject: PutObject): SinkTask {
-  const format = settings.text('format.class').split('.').at(-2)
+  const format = findFileFormat(settings)
   const { folderOf, timeOf } = createPartitioner(settings, context)
   const [flushSize, maxSpanMs, maxWaitMs] = [
     'flush.size',
     'rotate.interval.ms',
     'rotate.schedule.interval.ms',
   ].map((name) => (settings.number(name) > 0 ? settings.number(name) : undefined))
-  const isGzip = format !== 'parquet' && settings.text('s3.compression.type') === 'gzip'
-  const codec = settings.text('parquet.codec')
-  const extension =
-    format === 'parquet'
-      ? `${codec === 'none' ? '' : `.${codec.replace('gzip', 'gz')}`}.parquet`
-      : format === 'json'
-        ? '.json'
-        : settings.text('format.bytearray.extension')
   const windows = new Map<string, Window>()
   let totalBytes = 0
   const write = async (id: string, { schema, files, sizeBytes }: Window) => {
     for (const [folder, { origin, parts }] of files) {
-      const lines = Buffer.concat(parts)
-      const bytes =
-        format === 'parquet' && schema?.type === 'struct'
-          ? await createParquet(schema, lines, codec)
-          : isGzip
-            ? await promisify(zlib.gzip)(lines)
-            : lines
-      const name = `${origin.topic}+${origin.partition}+${String(origin.offset).padStart(10, '0')}${extension}${isGzip ? '.gz' : ''}`
+      const bytes = await format.join(schema, parts)
+      const name = `${origin.topic}+${origin.partition}+${String(origin.offset).padStart(10, '0')}${format.extension}`
       await putObject([settings.text('topics.dir'), folder, name].filter(Boolean).join('/'), bytes)
     }
     windows.delete(id)
@@ -178,8 +160,10 @@ function openTask(settings: Settings, context: SinkContext, putObject: PutObject
   }
   const add = async (record: SinkRecord) => {
     const { origin, value } = record
-    const bytes = encode(record, format)
+    const bytes = format.encode(requireValue(record))
     const folder = `${record.topic}/${folderOf(record)}`
+    if (folder.split('/').some((part) => Buffer.byteLength(part) > MAX_NAME_BYTES))
+      throw new DataError(`The name of the record's folder would have more than ${MAX_NAME_BYTES} bytes.`)
     const timeMs = maxSpanMs === undefined ? 0 : timeOf(record)
     const id = `${origin.partition} ${origin.topic}`
     const previous = windows.get(id)
@@ -203,17 +187,18 @@ function openTask(settings: Settings, context: SinkContext, putObject: PutObject
     window.recordCount += 1
     window.sizeBytes += bytes.length
     totalBytes += bytes.length
-    if (
-      window.recordCount === flushSize ||
-      window.sizeBytes >= MAX_PARTITION_BYTES ||
-      totalBytes >= MAX_TASK_BYTES
-    )
-      await write(id, window)
+    if (window.recordCount === flushSize || window.sizeBytes >= MAX_PARTITION_BYTES) await write(id, window)
+    if (totalBytes >= MAX_TASK_BYTES)
+      await write(
+        ...[...windows].reduce((largest, entry) =>
+          entry[1].sizeBytes > largest[1].sizeBytes ? entry : largest,
+        ),
+      )
   }
   return {
     put: async (records) => {
       for (const record of records) {
-        if (record.value.value === null && settings.text('behavior.on.null.values') === 'ignore') continue
+        if (isIgnored(record, settings)) continue
         await add(record).catch((error: unknown) =>
           error instanceof DataError ? context.reject(record, error) : Promise.reject(error),
         )
@@ -235,16 +220,11 @@ function isSameSchema(a: Schema | null, b: Schema | null): boolean {
   return a === b || (a !== null && b !== null && writeJsonSchema(a) === writeJsonSchema(b))
 }
 
-function encode({ value: { schema, value } }: SinkRecord, format: string | undefined): Buffer {
-  if (value === null)
-    throw new DataError('The record is a tombstone. To leave it out, set behavior.on.null.values=ignore.')
-  if (format === 'json') return Buffer.from(`${writeReadableJson(schema, value)}\n`)
-  if (format === 'parquet') {
-    if (value instanceof Struct) return Buffer.from(toParquetLine(value))
-    throw new DataError(
-      'Parquet needs values with the schema of a struct. Use Avro, or JSON with schemas.enable=true.',
-    )
-  }
-  if (Buffer.isBuffer(value)) return Buffer.concat([value, Buffer.from('\n')])
-  throw new DataError('ByteArrayFormat needs value.converter=ByteArrayConverter.')
+function requireValue({ value }: SinkRecord): SinkRecord['value'] {
+  if (value.value !== null) return value
+  throw new DataError('The record is a tombstone. To leave it out, set behavior.on.null.values=ignore.')
+}
+
+function isIgnored({ value }: SinkRecord, settings: Settings): boolean {
+  return value.value === null && settings.text('behavior.on.null.values') === 'ignore'
 }

@@ -1,13 +1,12 @@
-/** The places where the storage sinks put their files. */
+/** Puts the files of a storage sink into a folder. */
 
+import { existsSync } from 'node:fs'
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { describeError } from '../../../../base/logger.ts'
-import { awsS3Url, signS3Request } from '../../../../http/s3-request.ts'
 import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
-import { openHttpService, toEndpoint } from '../../system/http-service.ts'
 
 /** Creates or replaces a file as a whole. `key` has its parts separated by slashes. */
 export type PutObject = (key: string, bytes: Buffer) => Promise<void>
@@ -21,31 +20,30 @@ export function openFolder(settings: Settings, context: PluginContext): PutObjec
     const partFile = path.join(path.dirname(file), `.${path.basename(file)}.part`)
     try {
       await fs.mkdir(path.dirname(file), { recursive: true })
+      await checkSpelling(folder, key)
       await fs.writeFile(partFile, bytes, { flush: true })
       await fs.rename(partFile, file)
     } catch (cause) {
+      if (cause instanceof ConfigError) throw cause
       await fs.rm(partFile, { force: true }).catch(() => null) // the first error says more
       throw new RetriableError(`${file} cannot be written: ${describeError(cause)}`, { cause })
     }
   }
 }
 
-/** @throws ConfigError. */
-export function openBucket(settings: Settings, context: PluginContext): PutObject {
-  const region = settings.text('s3.region')
-  for (const name of ['s3.bucket.name', 's3.region'])
-    if (!/^[a-z\d][\w.-]*$/i.test(settings.text(name)))
-      throw new ConfigError(name, `The setting ${name} is not a valid name.`)
-  const { url } = toEndpoint('store.url', settings.text('store.url') || awsS3Url(region))
-  const server = openHttpService('S3', { url, authorization: null }, context)
-  const bucket = {
-    url,
-    region,
-    name: settings.text('s3.bucket.name'),
-    accessKeyId: settings.text('aws.access.key.id'),
-    secretAccessKey: settings.text('aws.secret.access.key'),
-  }
-  return async (key, body) => {
-    await server.send(await signS3Request(bucket, { method: 'PUT', key, body }))
+/** On a disk that ignores case, the topics `sales` and `Sales` would overwrite each other's files. */
+async function checkSpelling(folder: string, key: string): Promise<void> {
+  let parent = folder
+  for (const name of key.split('/').filter((part) => part !== '' && part !== '.')) {
+    if (!existsSync(path.join(parent, name))) return
+    const twins = (await fs.readdir(parent))
+      .map((each) => each.normalize())
+      .filter((each) => each.toLowerCase() === name.normalize().toLowerCase())
+    if (twins.length > 0 && !twins.includes(name.normalize()))
+      throw new ConfigError(
+        'folder',
+        `This disk cannot tell ${name} from ${twins[0]} in ${parent}. Write one of them to another folder.`,
+      )
+    parent = path.join(parent, name)
   }
 }

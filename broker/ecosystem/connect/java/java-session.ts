@@ -1,0 +1,184 @@
+/** A JVM from its start to its end, and the calls to its REST API. */
+import path from 'node:path'
+import { z } from 'zod'
+import { ServiceClient, type ServiceRuntime } from '../../../http/service-client.ts'
+import { ConnectError } from '../../../serde/model/data-error.ts'
+import { type Config } from '../settings.ts'
+import { findJava } from '../system/java/find-java.ts'
+import { type JavaFolder, type JavaPlugin, type PluginFindings } from '../system/java/java-folder.ts'
+import { type JavaProcess, startJavaProcess } from '../system/java/java-process.ts'
+import { type WorkerOptions } from '../worker-options.ts'
+
+const START_TIMEOUT_MS = 180_000
+/** Longer than the 90 s after which Java answers with its own error. */
+const REQUEST_TIMEOUT_MS = 100_000
+const MAX_START_ERRORS = 200
+const JSON_CONVERTER = 'org.apache.kafka.connect.json.JsonConverter'
+
+/** Sinks behave like the built-in ones. */
+const DEFAULT_PROPERTIES = {
+  'key.converter': JSON_CONVERTER,
+  'value.converter': JSON_CONVERTER,
+  'offset.flush.interval.ms': '1000',
+  'consumer.isolation.level': 'read_committed',
+  'consumer.session.timeout.ms': '10000',
+  'consumer.metadata.max.age.ms': '5000',
+}
+
+/** A JVM that accepts requests. */
+export interface JavaSession {
+  readonly process: JavaProcess
+  readonly rest: ServiceClient
+  readonly facts: {
+    javaVersion: number
+    kafkaVersion: string
+    url: string
+    pid: number
+    heapMb: number
+    startedAtMs: number
+  }
+  /** True if Loupe has asked it to end. */
+  isRetired: boolean
+}
+
+interface SessionOptions {
+  readonly folder: JavaFolder
+  readonly plugins: readonly JavaPlugin[]
+  readonly options: WorkerOptions
+  readonly clientProperties: Config
+  readonly offsetFile: string
+  readonly signal: AbortSignal
+  readonly onLog: (text: string) => void
+}
+
+/** Also stores what Java says about each plugin. @throws ConnectError. */
+export async function startJavaSession(
+  runtime: ServiceRuntime,
+  session: SessionOptions,
+): Promise<JavaSession> {
+  const { folder, plugins, options, signal } = session
+  if (folder.missingBytes > 0)
+    throw new ConnectError(
+      "The Java worker lacks Kafka's jars. Add one of its plugins again, which downloads them.",
+    )
+  const env = options.hostEnvironment ?? {}
+  const java = await findJava(folder.settings.javaHome, env)
+  signal.throwIfAborted()
+  const errors: string[] = []
+  const startedAtMs = Math.round(runtime.clock.nowMs())
+  const process = startJavaProcess({
+    javaFile: java.file,
+    kafkaJars: folder.findKafkaJars(),
+    heapMb: folder.settings.heapMb,
+    cwd: folder.path,
+    env,
+    nowMs: startedAtMs,
+    properties: toProperties(session),
+    onLog: (text) => {
+      if (/^(ERROR|WARN)/.test(text) && errors.length < MAX_START_ERRORS) errors.push(text)
+      session.onLog(text)
+    },
+  })
+  const kill = () => process.kill('SIGKILL')
+  let isLate = false
+  const cancelTimer = runtime.clock.after(START_TIMEOUT_MS, () => {
+    isLate = true
+    kill()
+  })
+  signal.addEventListener('abort', kill)
+  try {
+    const endpoint = await process.whenReady
+    if (endpoint === null)
+      throw new ConnectError(
+        isLate ? `The Java worker did not start in ${START_TIMEOUT_MS / 1_000} s.` : await process.whenExited,
+      )
+    const rest = new ServiceClient(runtime, endpoint, {
+      name: 'The Java worker',
+      timeoutMs: REQUEST_TIMEOUT_MS,
+      triesOnce: true,
+      toError: (cause) =>
+        new ConnectError(
+          z
+            .string()
+            .catch(cause.message)
+            .parse(cause.reply['message'])
+            .replace(/\nYou can also find.*/s, '')
+            .replaceAll('\n', ' '),
+          { cause },
+        ),
+    })
+    const { version } = await rest.request(z.object({ version: z.string() }), { path: '' })
+    for (const plugin of plugins) folder.saveFindings(plugin.id, await examinePlugin(rest, plugin, errors))
+    const { pid, heapMb } = process
+    return {
+      process,
+      rest,
+      isRetired: false,
+      facts: {
+        javaVersion: java.version,
+        kafkaVersion: version,
+        url: endpoint.url,
+        pid,
+        heapMb,
+        startedAtMs,
+      },
+    }
+  } catch (error) {
+    kill()
+    throw error
+  } finally {
+    cancelTimer()
+    signal.removeEventListener('abort', kill)
+  }
+}
+
+function toProperties({ folder, plugins, options, clientProperties, offsetFile }: SessionOptions): Config {
+  return {
+    ...DEFAULT_PROPERTIES,
+    ...Object.fromEntries([
+      ...Object.entries(options.properties ?? {}).filter(
+        ([name]) => /^(producer|consumer|offset\.flush)\./.test(name) && !/\.(ssl|sasl)\./.test(name),
+      ),
+      ...['', 'producer.', 'consumer.', 'admin.'].flatMap((prefix) =>
+        Object.entries(clientProperties).map(([name, value]) => [prefix + name, value]),
+      ),
+    ]),
+    'offset.storage.file.filename': offsetFile,
+    // Relative, because a comma in the name of a parent folder would split the list.
+    'plugin.path': plugins.map(({ id }) => path.relative(folder.path, folder.pathOf(id))).join(),
+    'plugin.discovery': 'service_load',
+  }
+}
+
+async function examinePlugin(
+  rest: ServiceClient,
+  { id, classes }: JavaPlugin,
+  errors: readonly string[],
+): Promise<PluginFindings> {
+  const findings: PluginFindings = { version: 1, problems: {}, definitions: {} }
+  const Definitions = z.array(z.looseObject({ name: z.string(), type: z.string() }))
+  for (const { name } of classes) {
+    try {
+      findings.definitions[name] = await rest.request(Definitions, {
+        path: `connector-plugins/${encodeURIComponent(name)}/config`,
+      })
+    } catch (error) {
+      const text = [
+        String(error),
+        ...errors.filter((line) => line.includes(name)),
+        ...errors.filter((line) => line.includes(id)),
+      ].join('\n')
+      const missingClass = /(?:NoClassDefFoundError|ClassNotFoundException): (\w+[./][\w./$]+)/.exec(
+        text,
+      )?.[1]
+      const fileVersion = /class file version (\d+)/.exec(text)?.[1]
+      const need =
+        fileVersion === undefined
+          ? missingClass && `the class ${missingClass.replaceAll('/', '.')}`
+          : `Java ${Number(fileVersion) - 44}`
+      findings.problems[name] =
+        `${name} cannot be loaded${need ? `, because it needs ${need}` : '. The log of the Java worker has the cause'}.`
+    }
+  }
+  return findings
+}
