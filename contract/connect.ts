@@ -22,6 +22,9 @@ export const UNCHANGED_CONFIG = 'unchanged'
 /** One of the Connect URLs of the connection. Default: the first. */
 export const ConnectUrlChoice = z.string().max(2_048).optional()
 
+/** Stands for the URL of the worker that this machine runs for a connection, because its port changes. */
+export const OWN_WORKER = 'this-machine'
+
 /** A position of a connector. Both parts are JSON text, so that 64-bit numbers stay exact. Null means no offset. */
 export const ConnectorOffset = z.object({
   partition: z.string().max(100_000),
@@ -30,15 +33,38 @@ export const ConnectorOffset = z.object({
 export type ConnectorOffset = z.infer<typeof ConnectorOffset>
 
 /** Settings that can remove the cause of a failure. */
-export const ConfigFix = z.object({ label: z.string(), settings: ConnectorConfig })
+export const ConfigFix = z.object({
+  label: z.string(),
+  reason: z.string().optional(),
+  settings: ConnectorConfig,
+})
 export type ConfigFix = z.infer<typeof ConfigFix>
+
+/** A fix with which real records pass the preview. `isSkipping` marks one that leaves records out. */
+export const Repair = ConfigFix.extend({ isSkipping: z.boolean() })
+export type Repair = z.infer<typeof Repair>
+
+/** A line of a connector's log. Without `taskId`, it is about the whole connector. */
+export const ConnectorLogEntry = z.object({
+  timeMs: TimestampMs,
+  text: z.string(),
+  level: z.string().optional(),
+  taskId: z.number().optional(),
+})
+export type ConnectorLogEntry = z.infer<typeof ConnectorLogEntry>
+
+/** Both lists are oldest first. Only built-in connectors have samples. */
+export const ConnectorHistory = z.object({
+  log: z.array(ConnectorLogEntry),
+  samples: z.array(z.object({ timeMs: TimestampMs, writtenPerSec: z.number(), skippedPerSec: z.number() })),
+})
+export type ConnectorHistory = z.infer<typeof ConnectorHistory>
 
 /** Why a connector or a task has failed. */
 export const ConnectorFailure = z.object({
   /** One sentence. */
   cause: z.string(),
   advice: z.string(),
-  fixes: z.array(ConfigFix),
   /** The record that a sink failed on. Java workers do not report it. */
   record: z.object({ topic: z.string(), partition: z.number(), offset: z.number() }).nullable(),
   trace: z.string(),
@@ -96,6 +122,8 @@ export type ConnectWorker = z.infer<typeof ConnectWorker>
 export const ConnectorSetting = z.object({
   name: z.string(),
   type: z.string(),
+  /** The plugin's own label, or the name. */
+  label: z.string(),
   isRequired: z.boolean(),
   isImportant: z.boolean(),
   isVisible: z.boolean(),
@@ -113,6 +141,8 @@ export const ServerFinding = z.object({
   level: z.enum(['ok', 'warning', 'error']),
   text: z.string(),
   fix: z.string().optional(),
+  /** The log that the server keeps for the connector. */
+  retainedBytes: z.number().optional(),
 })
 export type ServerFinding = z.infer<typeof ServerFinding>
 
@@ -166,6 +196,18 @@ export const connect = {
     output: Connector.extend({ worker: ConnectWorker, topics: z.array(z.string()) }),
     errors: ERRORS,
   }),
+  repairs: query({
+    doc: 'The fixes of a connector that fails or skips records. Each was validated and previewed, which takes seconds.',
+    input: OneConnector,
+    output: z.array(Repair),
+    errors: ERRORS,
+  }),
+  history: query({
+    doc: 'The log and the last hour of a connector, across changes of its config. Null if the worker keeps none.',
+    input: OneConnector,
+    output: ConnectorHistory.nullable(),
+    errors: ERRORS,
+  }),
   offsets: query({
     doc: 'The committed offsets of a connector. Needs Kafka Connect 3.5.',
     input: OneConnector,
@@ -181,7 +223,11 @@ export const connect = {
   validate: query({
     doc: 'The settings of the plugin and of its transforms, with the errors that the worker finds. `problem` says why the worker could not check the config.',
     input: Draft,
-    output: z.object({ settings: z.array(ConnectorSetting), problem: z.string().nullable() }),
+    output: z.object({
+      settings: z.array(ConnectorSetting),
+      problem: z.string().nullable(),
+      offers: z.array(ConfigFix),
+    }),
     errors: ERRORS,
   }),
   inspect: query({

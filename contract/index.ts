@@ -16,6 +16,7 @@ import { flow } from './flow.ts'
 import { groups } from './groups.ts'
 import { health } from './health.ts'
 import { history } from './history.ts'
+import { javaPlugins } from './java-plugins.ts'
 import { jobs } from './jobs.ts'
 import { ksql } from './ksql.ts'
 import { localCluster } from './local-cluster.ts'
@@ -58,6 +59,7 @@ export const contract = {
   transactions,
   schemas,
   connect,
+  javaPlugins,
   mirror,
   ksql,
   streamDebug,

@@ -71,6 +71,8 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --no-connect      do not start Kafka Connect (port 8083, or the next free port)
   --connect-folder DIR   a folder whose files connectors may use, besides connect/files in the data directory; can be repeated
   --connect-plugins DIR  the folder with JavaScript plugins (default: connect/plugins in the data directory)
+  --java-plugin SOURCE   adds a Java plugin to Connect: a zip, jar, folder or GROUP:ARTIFACT:VERSION; can be repeated
+  --kafka-home DIR       a folder of Apache Kafka 4 for the Java plugins, instead of a download
   --connect-env NAME     an environment variable that connector configs may use as \${env:NAME}; can be repeated
   --no-ksql         do not start streaming SQL (port 8088, or the next free port)
   --ksql-functions DIR   the folder with SQL functions in JavaScript (default: ksql/functions in the data directory)
@@ -163,6 +165,8 @@ export function parseClusterFlags(
     'no-registry': { type: 'boolean', default: false },
     'no-connect': { type: 'boolean', default: false },
     'connect-folder': { type: 'string', multiple: true },
+    'java-plugin': { type: 'string', multiple: true },
+    'kafka-home': { type: 'string' },
     'connect-plugins': { type: 'string' },
     'no-ksql': { type: 'boolean', default: false },
     'ksql-functions': { type: 'string' },
@@ -189,6 +193,8 @@ export function parseClusterFlags(
   const connectFlags = {
     folders: values['connect-folder'],
     pluginFolder: values['connect-plugins'],
+    javaPlugins: values['java-plugin'],
+    kafkaHome: values['kafka-home'],
     variables: values['connect-env'],
   }
   return checkListeners({

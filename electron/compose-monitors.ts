@@ -3,6 +3,7 @@ import type { Clock } from '#broker/base/clock'
 import { type DisposableStack } from '#broker/base/disposable'
 import type { Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
+import { OWN_WORKER } from '#contract/connect'
 import { splitConnectUrls } from '#contract/connections'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import type { Platform } from './platform/platform.ts'
@@ -144,6 +145,9 @@ export function listConnectUrls(
   { connections, clusters }: Pick<MonitoredParts, 'connections' | 'clusters'>,
   id: ConnectionId,
 ) {
-  if (!isLocalId(id)) return splitConnectUrls(connections.profileOf(id).security.connectUrls)
+  if (!isLocalId(id))
+    return splitConnectUrls(connections.profileOf(id).security.connectUrls).concat(
+      connections.ownWorkers.has(id) ? OWN_WORKER : [],
+    )
   return clusters.get(id).host.services.isThreadRunning('connect') ? [undefined] : []
 }

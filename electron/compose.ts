@@ -10,7 +10,7 @@ import type { AppServices } from '#contract'
 import { type ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { startDemo } from '../resources/demo/demo.ts'
 import { createMonitors, createOverviews, listConnectUrls } from './compose-monitors.ts'
-import { toConnectOptions } from './connect-flags.ts'
+import { javaFolderOf, toAppConnectOptions } from './connect-flags.ts'
 import { toKsqlOptions } from './ksql-flags.ts'
 import { APP_ROOT } from './platform/app-root.ts'
 import { resolveClusterDirectory } from './platform/data-directory.ts'
@@ -30,6 +30,8 @@ import { createExperimentsService } from './services/experiments/experiments-ser
 import { KsqlUse } from './services/flow/ksql-use.ts'
 import { createGroupsService } from './services/groups/groups-service.ts'
 import { createHistoryService, type HistoryDependencies } from './services/history/history-service.ts'
+import { createJavaPluginsService } from './services/java-plugins/java-plugins-service.ts'
+import { OwnWorkers } from './services/java-plugins/own-workers.ts'
 import { JobManager } from './services/jobs/jobs.ts'
 import { KsqlServers } from './services/ksql/ksql-servers.ts'
 import { createKsqlService } from './services/ksql/ksql-service.ts'
@@ -240,14 +242,7 @@ function createClusterHost(
     isDemoEnabled: id === LOCAL_CONNECTION_ID && context.isDemoAllowed && settings.value.demoData,
     serviceNames: ['schemaRegistry', 'connect', 'ksql', 'restProxy'],
     ksql: toKsqlOptions(undefined, platform.dataDirectory),
-    connect: {
-      ...toConnectOptions({}, platform.dataDirectory),
-      appToken: secrets.connectToken,
-      // Read at each start of the runtime.
-      get secrets() {
-        return Object.fromEntries(secrets.connectorSecrets(id))
-      },
-    },
+    connect: toAppConnectOptions(platform.dataDirectory, secrets, id),
     startDemo: ({ bootstrapServers, credentials }, start) =>
       startDemo({
         ...start,
@@ -324,6 +319,14 @@ function createServices(
   resources.defer(() => copies.dispose())
   const ksqlServers = new KsqlServers(connections, toKsqlOptions(undefined, platform.dataDirectory))
   resources.defer(() => ksqlServers.dispose())
+  const ownWorkers = new OwnWorkers({
+    access: connections,
+    dataDirectory: platform.dataDirectory,
+    logger,
+    optionsOf: (id) => toAppConnectOptions(platform.dataDirectory, core.secrets, id),
+  })
+  if (context.isCommand !== true) ownWorkers.resume()
+  resources.defer(() => ownWorkers.dispose())
   const remoteEngines = createRemoteEngines(connections)
   resources.defer(() => remoteEngines.flink.dispose())
 
@@ -406,6 +409,7 @@ function createServices(
     users: createUsersService(connections),
     schemas: createSchemasService(connections, schemaThread),
     connect: createConnectService(connections),
+    javaPlugins: createJavaPluginsService(connections, ownWorkers, javaFolderOf(platform.dataDirectory)),
     mirror: createMirror(context, core, () => services),
     changes,
     configFiles: createConfigFilesService({

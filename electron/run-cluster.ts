@@ -97,7 +97,11 @@ async function main(): Promise<void> {
     connect: settings.connect ?? undefined,
     port: null,
     onError: printServiceError,
+  }).catch((error: unknown) => {
+    printProblems(error)
+    return null
   })
+  if (services === null) return stop(1)
   let passwordsFile: string | undefined
   try {
     passwordsFile = await project?.applyTo(cluster, services.urls)

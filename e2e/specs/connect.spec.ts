@@ -12,6 +12,7 @@ test.describe.configure({ mode: 'serial' })
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 const confirm = (page: Page, name: string) =>
   page.getByRole('dialog').getByRole('button', { name, exact: true }).click()
+const field = (page: Page, name: string) => page.locator(`[data-setting="${name}"] input`).first()
 const inFolder = (dataDirectory: string, name: string) => path.join(dataDirectory, 'connect', 'files', name)
 
 test('creates a source from a curl command', async ({ loupe: { page, dataDirectory } }) => {
@@ -29,9 +30,10 @@ test('creates a source from a curl command', async ({ loupe: { page, dataDirecto
   }
   await click(page, 'New connector')
   await page
-    .getByLabel('Paste a config')
+    .getByLabel('Config to paste')
     .fill(`curl -X PUT localhost:8083/connectors/payments-in/config -d '${JSON.stringify(config)}'`)
   await saveScreenshotVariants(page, 'connect-start')
+  await expectAccessible(page)
   await click(page, 'Use this config')
   await expect(page.getByRole('region', { name: 'Preview' })).toContainText('9007199254740993')
   await click(page, 'Create connector')
@@ -41,23 +43,26 @@ test('creates a source from a curl command', async ({ loupe: { page, dataDirecto
 
 test('keeps the draft of a sink over a restart, and previews its transform', async ({ loupe }) => {
   await goToRoute(loupe.page, '/c/local/new-connector')
-  await loupe.page.getByRole('button', { name: /FileStreamSink/ }).click()
-  await loupe.page.getByLabel('name', { exact: true }).fill('payments-out')
-  await loupe.page.getByLabel('file', { exact: true }).fill(inFolder(loupe.dataDirectory, 'out.txt'))
-  await loupe.page.getByLabel('topics', { exact: true }).fill('payments')
-  await expect(loupe.page.getByText('2 would fail')).toBeVisible()
+  await loupe.page.getByLabel('Search connectors').fill('FileStreamSink')
+  await loupe.page.getByRole('button', { name: /Text file/ }).click()
+  await field(loupe.page, 'name').fill('payments-out')
+  await field(loupe.page, 'file').fill(inFolder(loupe.dataDirectory, 'out.txt'))
+  await field(loupe.page, 'topics').fill('payments')
+  await expect(loupe.page.getByText('Fits the newest 2 records')).toBeVisible()
   const { page } = await loupe.restart()
   await waitForLocalCluster(page)
   await goToRoute(page, '/c/local/new-connector')
-  await click(page, 'Use matching converters')
   await page.getByLabel('Add transform').first().click()
   await page.getByRole('option', { name: 'ReplaceField$Value' }).click()
-  await page.getByLabel('transforms.replaceField.exclude', { exact: true }).fill('card')
+  await field(page, 'transforms.replaceField.exclude').fill('card')
   await expect(page.locator('[data-change="removed"]')).toContainText('card')
   await saveScreenshotVariants(page, 'connect-editor')
   await expectAccessible(page)
   await page.getByLabel('Find a setting').fill('value.converter.schemas')
-  await page.getByLabel('value.converter.schemas.enable', { exact: true }).first().fill('true')
+  await field(page, 'value.converter.schemas.enable').click()
+  await page.getByRole('option', { name: 'Yes', exact: true }).click()
+  await expect(page.getByText('2 would fail')).toBeVisible()
+  await page.getByLabel('Find a setting').focus()
   await page.keyboard.press('Control+Enter')
   await confirm(page, 'Create')
 })
@@ -65,6 +70,8 @@ test('keeps the draft of a sink over a restart, and previews its transform', asy
 test('explains the failed task, and applies the fix', async ({ loupe: { page, dataDirectory } }) => {
   const failure = page.getByRole('region', { name: 'Failure' })
   await expect(failure).toContainText('Task 0 failed: The record is plain JSON')
+  // Skipping would leave out every record, so there is one fix.
+  await expect(failure.getByRole('radio')).toHaveAccessibleName(/Use matching converters.*passes 2 of 2/)
   await expectAccessible(page)
   await saveScreenshotVariants(page, 'connect-failed')
   await goTo(page, 'Connect')
@@ -72,7 +79,7 @@ test('explains the failed task, and applies the fix', async ({ loupe: { page, da
   await expect(row).toContainText('1 of 1 task failed')
   await saveScreenshotVariants(page, 'connect-list')
   await row.getByRole('link').click()
-  await click(page, 'Read plain JSON…')
+  await click(page, 'Review the fix and restart')
   await expect(page.getByRole('list', { name: 'Differences' })).toContainText(
     '+ value.converter.schemas.enable = false',
   )
@@ -81,6 +88,10 @@ test('explains the failed task, and applies the fix', async ({ loupe: { page, da
   await expect
     .poll(() => fs.readFileSync(inFolder(dataDirectory, 'out.txt'), 'utf8'))
     .toContain('9007199254740993')
+  await expect(page.getByRole('table', { name: 'Offsets' })).toContainText('payments-')
+  await saveScreenshotVariants(page, 'connect-running')
+  await page.getByRole('tab', { name: 'Log' }).click()
+  await expect(page.getByRole('table', { name: 'Log' })).toContainText('failed in value.converter')
 })
 
 test('rewinds the offsets, and undoes that in the activity log', async ({ loupe: { page } }) => {
@@ -134,4 +145,45 @@ test('shows a change event as a row difference, with a readable decimal', async 
   await expect(page.getByRole('table', { name: 'Row change' }).locator('ins')).toContainText('1234.56')
   await expect(page.getByText('Unchanged TOAST value')).toBeVisible()
   await saveScreenshotVariants(page, 'connect-event')
+})
+
+test('labels the form of a database sink, and offers the original for another driver', async ({
+  loupe: { page },
+}) => {
+  await goToRoute(page, '/c/local/new-connector')
+  await page.getByRole('button', { name: /Rows in PostgreSQL/ }).click()
+  await field(page, 'name').fill('warehouse')
+  await field(page, 'topics').fill('payments')
+  await page.getByLabel('Address').fill('jdbc:h2:mem:shop')
+  await expect(page.getByRole('region', { name: 'Preview' })).toContainText('Read as JSON')
+  await saveScreenshotVariants(page, 'connect-form')
+  await click(page, 'Run the original')
+  await expect(page.getByRole('button', { name: 'Add a Java plugin' })).toBeVisible()
+  await click(page, 'Start over')
+})
+
+test('adds a Java plugin, and opens its form', async ({ loupe: { page } }) => {
+  test
+    .info()
+    .skip(
+      process.env['LOUPE_MONGOD'] === undefined,
+      'LOUPE_MONGOD is not set, so Java and Maven may be missing',
+    )
+  test.setTimeout(400_000)
+  const slowly = { timeout: 180_000 }
+  await page
+    .getByLabel('Plugin file')
+    .setInputFiles({ name: 'broken.zip', mimeType: 'application/zip', buffer: Buffer.from('PK') })
+  await confirm(page, 'Add plugin')
+  await expect(page.getByRole('dialog')).toContainText('broken.zip is not a complete zip')
+  await confirm(page, 'Cancel')
+  await page.getByLabel('Or Maven coordinates').fill('org.mongodb.kafka:mongo-kafka-connect:2.0.1')
+  await click(page, 'Add')
+  await expect(page.getByRole('dialog')).toContainText(/downloads Kafka Connect \(\d/)
+  await confirm(page, 'Add plugin')
+  await expect(page.getByRole('row', { name: /MongoDB/ })).toContainText('Ready', slowly)
+  await saveScreenshotVariants(page, 'connect-java')
+  await click(page, 'New sink')
+  await expect(field(page, 'collection')).toBeVisible(slowly)
+  await saveScreenshotVariants(page, 'connect-java-form')
 })

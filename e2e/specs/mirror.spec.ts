@@ -73,7 +73,7 @@ test('creates a mirror, verifies it, runs a drill and deletes it', async ({ loup
   await click(page, 'Resume')
   await expect(page.getByText('3 connectors running')).toBeVisible(START)
   await goTo(page, 'Connect')
-  await expect(page.getByRole('table', { name: 'Mirrors' })).toBeVisible()
+  await expect(page.getByRole('row', { name: /local-cluster-to-standby/ })).toHaveCount(1)
   await saveScreenshot(page, 'mirror-list')
   await page.getByRole('link', { name: 'local-cluster-to-standby', exact: true }).click()
   await click(page, 'Mirror menu')

@@ -19,10 +19,19 @@ export async function explainConnector(
 ) {
   const connector = await client.connect.describe({ connectionId, connectUrl, connector: name }, options)
   const { failure, config } = connector
+  const warnings = [...new Set(connector.tasks.flatMap((task) => task.warnings))].map((text) => ({
+    level: 'warning',
+    text,
+    fix: undefined,
+  }))
   const { topic, partition, offset } = failure?.record ?? {}
   const findings = await client.connect
     .inspect({ connectionId, connectUrl, config }, options)
     .catch((error: unknown) => [{ level: 'error', text: describeError(error), fix: undefined }])
+  // The cause is also useful while no fix can be tried.
+  const repairs = await client.connect
+    .repairs({ connectionId, connectUrl, connector: name }, options)
+    .catch(() => [])
   return {
     facts: {
       ...toFacts(connector),
@@ -39,10 +48,14 @@ export async function explainConnector(
       restarts: task.restartCount,
       cause: task.failure?.cause ?? null,
     })),
-    fixes: (failure?.fixes ?? []).flatMap(({ label, settings }) =>
+    fixes: repairs.flatMap(({ label, settings }) =>
       Object.entries(settings).map(([setting, value]) => ({ fix: label, setting, value })),
     ),
-    checks: findings.map(({ level, text, fix }) => ({ level, check: text, fix: fix ?? null })),
+    checks: [...findings, ...warnings].map(({ level, text, fix }) => ({
+      level,
+      check: text,
+      fix: fix ?? null,
+    })),
     config,
     trace: failure?.trace ?? null,
   }

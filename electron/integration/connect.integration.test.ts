@@ -6,6 +6,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ClusterChange } from '#contract/changes'
+import { OWN_WORKER } from '#contract/connect'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
@@ -98,10 +99,13 @@ it('explains a failed task, and its fix lets the task continue', async () => {
   const { stdout, stderr } = await fixture.run(['connectors', 'describe', 'out', '--trace'])
   expect(stdout).toMatch(/WRITTEN +SKIPPED/)
   expect(stderr).toMatch(/^ +at /m)
+  // Skipping would leave out every record, so it is not offered.
+  const repairs = await app.services.connect.repairs({ ...local, connector: 'out' }, context)
+  expect(repairs).toMatchObject([{ label: 'Use matching converters' }])
   await apply({
     type: 'saveConnector',
     connector: 'out',
-    config: { ...sink, ...failure?.fixes[0]?.settings },
+    config: { ...sink, ...repairs[0]?.settings },
   })
   await expect.poll(async () => (await describeConnector('out')).tasks[0]?.writtenCount, POLL).toBe(2)
   await apply({ type: 'connectorState', connector: 'out', state: 'STOPPED' })
@@ -129,6 +133,32 @@ it('changes the offsets of a stopped connector exactly, and undoes a change and 
   expect(await readOffsets()).toEqual(before)
   expect(before).toHaveLength(1)
   expect((await describeConnector('in')).state).toBe('STOPPED')
+})
+
+it('runs connectors on this machine for a connection, until it becomes read-only', async () => {
+  const { id, input } = await saveRemote('own worker')
+  const cluster = { connectionId: id, connectUrl: OWN_WORKER }
+  await app.services.javaPlugins.setOwnWorker({ connectionId: id, isOn: true }, context)
+  expect(
+    (
+      await apply(
+        {
+          type: 'saveConnector',
+          connector: 'mine',
+          connectUrl: OWN_WORKER,
+          config: { ...source, topic: 'mine' },
+        },
+        id,
+      )
+    ).error,
+  ).toBeNull()
+  const list = () => app.services.connect.list(cluster, context)
+  await expect
+    .poll(async () => (await list()).connectors, POLL)
+    .toMatchObject([{ tasks: [{ writtenCount: 2 }] }])
+  expect((await fetch((await list()).worker.url)).status).toBe(401)
+  await app.services.connections.save({ ...input, id, guard: 'readOnly' }, context)
+  await expect(list()).rejects.toThrow('no Kafka Connect URL')
 })
 
 it('keeps passwords out of results and files, and never saves a mask', async () => {

@@ -26,6 +26,7 @@ export const pageRoutes = {
   overview: { name: 'overview', path: '/c/$connectionId/overview' },
   topics: { name: 'topics', path: '/c/$connectionId/topics' },
   topic: { name: 'topic', path: '/c/$connectionId/topics/$topic' },
+  dataFlow: { name: 'dataFlow', path: '/c/$connectionId/data-flow' },
   deadLetters: { name: 'deadLetters', path: '/c/$connectionId/topics/$topic/dead-letters' },
   newStream: { name: 'newStream', path: '/c/$connectionId/streams/new/$topic' },
   streamQuery: { name: 'streamQuery', path: '/c/$connectionId/streams/$queryId' },

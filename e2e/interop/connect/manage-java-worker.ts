@@ -122,13 +122,17 @@ async function checkFailedSink(connect: Connect, file: string): Promise<void> {
   }
   await connect.apply({ type: 'saveConnector', connector, config, createAs: 'RUNNING' })
   let previousCause = ''
-  for (const cause of ['more replicas than the cluster has brokers', 'The record is not JSON']) {
+  const fixes = {
+    'more replicas than the cluster has brokers': { 'errors.deadletterqueue.topic.replication.factor': '1' },
+    'The record is not JSON': { 'value.converter': 'org.apache.kafka.connect.storage.StringConverter' },
+  }
+  for (const [cause, settings] of Object.entries(fixes)) {
     const readFailure = ({ tasks }: Connector) => tasks[0]?.failure
     const isNew = (current: Connector) => (readFailure(current)?.cause ?? previousCause) !== previousCause
     const failure = readFailure(await connect.waitFor(connector, isNew))
     previousCause = failure?.cause ?? ''
     expectText(previousCause, cause)
-    config = { ...config, ...failure?.fixes[0]?.settings }
+    config = { ...config, ...settings }
     await connect.apply({ type: 'saveConnector', connector, config })
   }
   await connect.waitFor(connector, ({ state, lagRecords }) => state === 'RUNNING' && lagRecords === 0)

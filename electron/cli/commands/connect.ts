@@ -24,6 +24,8 @@ export const connect = plainCommand({
     }),
     folder: listFlag('DIR', 'a folder whose files connectors may use'),
     plugins: textFlag('DIR', 'a folder with JavaScript plugins'),
+    'java-plugin': listFlag('SOURCE', 'a Java plugin: a zip, jar, folder or GROUP:ARTIFACT:VERSION'),
+    'kafka-home': textFlag('DIR', 'a folder of Apache Kafka 4 for the Java plugins, instead of a download'),
     env: listFlag('NAME', 'an environment variable that configs may use as ${env:NAME}'),
     ...ADDRESS_FLAGS,
     ...SERVICE_FLAGS,
@@ -32,7 +34,13 @@ export const connect = plainCommand({
     const { flags, terminal } = call
     const [file] = call.args
     const options = toConnectOptions(
-      { folders: flags.folder, pluginFolder: flags.plugins, variables: flags.env },
+      {
+        folders: flags.folder,
+        pluginFolder: flags.plugins,
+        variables: flags.env,
+        javaPlugins: flags['java-plugin'],
+        kafkaHome: flags['kafka-home'],
+      },
       null,
     )
     const address = await readAddress({

@@ -2,6 +2,7 @@
 import type { ClusterChange } from '#contract/changes'
 import { type ConnectorConfig, type ConnectorOffset, UNCHANGED_CONFIG } from '#contract/connect'
 import { AppError } from '#contract/errors'
+import { maskSecrets } from '#contract/logic/connector-secrets'
 import { UsageError } from '../../options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
@@ -11,6 +12,7 @@ import { printObject, printRows, reportWarnings } from '../output.ts'
 import { explainConnector, listConnectors } from '../read-connectors.ts'
 import { readUserFile } from '../read-input.ts'
 import { toPrintableText } from '../terminal.ts'
+import { addPlugin, removePlugin } from './connector-plugins.ts'
 
 const URL_FLAGS = {
   'connect-url': textFlag(
@@ -131,10 +133,14 @@ const saveCommand = (name: 'create' | 'apply', summary: string) =>
       const [plan] = await client.changes.preview({ connectionId, changes: [change] }, options)
       if (plan?.problem === null && plan.after === UNCHANGED_CONFIG)
         return terminal.note(`Nothing to do: ${connector} has this config.`)
-      const { settings, problem } = await client.connect.validate(
+      const { settings, problem, offers } = await client.connect.validate(
         { connectionId, connectUrl, config },
         options,
       )
+      for (const offer of offers) {
+        const flags = Object.entries(maskSecrets(offer.settings)).map((pair) => `--set ${pair.join('=')}`)
+        terminal.note(`${offer.reason} ${offer.label}: ${flags.join(' ')}`)
+      }
       const errors = [
         problem ?? [],
         settings.flatMap((each) => each.errors.map((text) => `${each.name}: ${text}`)),
@@ -220,6 +226,8 @@ export const connectors: CommandGroup = {
     list,
     describe,
     plugins,
+    addPlugin,
+    removePlugin,
     preview,
     saveCommand('create', 'create a connector from JSON, properties or a curl command'),
     saveCommand('apply', 'create a connector, or replace its config if it differs'),

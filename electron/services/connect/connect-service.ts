@@ -9,10 +9,11 @@ import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { connectorPath } from '../shared/connect/connect-client.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
+import { findRepairs } from './find-repairs.ts'
 import { previewConnector } from './preview-connector.ts'
 import { readConnectorConfig } from './read-config.ts'
-import { readConnectors } from './read-connectors.ts'
-import { listPlugins, validateConfig } from './read-plugins.ts'
+import { readConnectors, readHistory } from './read-connectors.ts'
+import { listPlugins, validateDraft } from './read-plugins.ts'
 
 const ActiveTopics = z.record(z.string(), z.object({ topics: z.array(z.string()) }))
 
@@ -60,7 +61,15 @@ export function createConnectService(access: ClusterAndConnectAccess): AppServic
     },
     offsets: async (input, context) => open(input, context).rest.readOffsets(input.connector),
     plugins: async (input, context) => listPlugins(open(input, context).rest),
-    validate: async (input, context) => validateConfig(open(input, context), input.config),
+    repairs: async (input, context) => {
+      const call = open(input, context)
+      const [connector] = (await readConnectors(call, input.connector)).connectors
+      return connector === undefined
+        ? []
+        : withAppErrors('The preview', () => findRepairs(call, connector, () => openBuiltIn(context.signal)))
+    },
+    history: async (input, context) => readHistory(open(input, context), input.connector),
+    validate: async (input, context) => validateDraft(open(input, context), input.config),
     inspect: async (input, context) => {
       const call = open(input, context)
       if (!(await call.rest.describeWorker()).isLoupe) return []

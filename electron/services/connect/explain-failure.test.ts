@@ -17,28 +17,15 @@ it('names the converter that failed, and offers a dead letter topic', () => {
   const { cause, fixes } = explainFailure(toTrace(WRAPPER, NO_ENVELOPE), sink)
   expect(cause).toMatch(/^The record is plain JSON/)
   expect(fixes.map(({ settings }) => settings)).toMatchObject([
-    { 'value.converter.schemas.enable': 'false' },
     { 'errors.deadletterqueue.topic.name': 'my_sink.dlq' },
   ])
   const keyTrace = toTrace(WRAPPER, `${NO_ENVELOPE}\n\tat WorkerSinkTask.convertKey(WorkerSinkTask.java:1)`)
   expect(explainFailure(keyTrace, sink).cause).toMatch(/^The key is plain JSON/)
-  expect(explainFailure(keyTrace, sink).fixes[0]?.settings).toMatchObject({
-    'key.converter.schemas.enable': 'false',
-  })
 })
 
 it('offers a table name for a topic of change capture, whose dots PostgreSQL reads as a database', () => {
   const trace = toTrace('error: cross-database references are not implemented: "shop.public.orders"')
   expect(explainFailure(trace, sink).fixes).toMatchObject([{ settings: { 'table.name.format': 'orders' } }])
-})
-
-it('offers a limit that fits a large record, unless the config has it', () => {
-  const trace = toTrace(
-    'org.apache.kafka.common.errors.RecordTooLargeException: The message is 1400000 bytes when serialized',
-  )
-  const config = { 'producer.override.max.request.size': '2097152' }
-  expect(explainFailure(trace, sink).fixes[0]?.settings).toEqual(config)
-  expect(explainFailure(trace, { type: 'source', config }).fixes).toEqual([])
 })
 
 it.each([

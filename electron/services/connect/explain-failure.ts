@@ -1,18 +1,16 @@
 /** Explains the stack trace of a failed connector or task. A trace starts with a generic wrapper; its cause is at the end. */
 import type { ConfigFix, ConnectorConfig, ConnectorFailure } from '#contract/connect'
 import { asSentence } from '../shared/runtime/sentence.ts'
-import { CONVERTERS } from './suggest-converters.ts'
 
 const MAX_CAUSE_CHARACTERS = 400
 
-type Explanation = Pick<ConnectorFailure, 'cause' | 'advice' | 'fixes'>
+/** The fixes are candidates for `findRepairs`. */
+type Explanation = Pick<ConnectorFailure, 'cause' | 'advice'> & { readonly fixes: readonly ConfigFix[] }
 
 interface Facts {
   readonly config: ConnectorConfig
   readonly isSink: boolean
-  /** The setting of the converter that failed. */
-  readonly converter: 'key.converter' | 'value.converter'
-  /** What that converter reads, as the subject of a sentence. */
+  /** What the failed converter reads, as the subject of a sentence. */
   readonly subject: 'The key' | 'The record'
   readonly messages: string
 }
@@ -21,15 +19,9 @@ interface Facts {
 const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>])[] = [
   [
     /requires "schema" and "payload"|not an envelope of "schema"/,
-    ({ converter, subject }) => ({
+    ({ subject }) => ({
       cause: `${subject} is plain JSON, but the converter expects an envelope with "schema" and "payload".`,
       advice: 'Read the records without a schema. A sink that needs a schema cannot use them.',
-      fixes: [
-        {
-          label: 'Read plain JSON',
-          settings: { [converter]: CONVERTERS.json, [`${converter}.schemas.enable`]: 'false' },
-        },
-      ],
     }),
   ],
   [
@@ -41,10 +33,9 @@ const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>]
   ],
   [
     /JsonParseException|Converting byte\[\] to Kafka Connect data failed|not (valid )?JSON/,
-    ({ converter, subject }) => ({
+    ({ subject }) => ({
       cause: `${subject} is not JSON, but the converter expects JSON.`,
       advice: 'Choose the converter that fits the topic. The preview under Configuration suggests one.',
-      fixes: [{ label: 'Read text', settings: { [converter]: CONVERTERS.text } }],
     }),
   ],
   [
@@ -59,23 +50,21 @@ const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>]
   ],
   [
     /RecordTooLarge|MESSAGE_TOO_LARGE|max\.request\.size/,
-    ({ messages }) => {
-      const sizeBytes = Number(/(\d{4,10}) bytes/.exec(messages)?.[1] ?? 0)
-      const limit = String(2 ** Math.ceil(Math.log2(sizeBytes + 1)))
-      return {
-        advice:
-          'Leave out the large field, or raise the limit of the producer and max.message.bytes of the topic.',
-        fixes:
-          sizeBytes === 0
-            ? []
-            : [
-                {
-                  label: 'Raise the limit of the producer',
-                  settings: { 'producer.override.max.request.size': limit },
-                },
-              ],
-      }
-    },
+    () => ({
+      advice:
+        'Leave out the large field, or raise both producer.override.max.request.size and max.message.bytes of the topic.',
+    }),
+  ],
+  [
+    /Java worker ran out/,
+    () => ({ advice: 'Give it more memory under New connector, Java settings. Then restart.' }),
+  ],
+  [
+    /NoClassDefFound|because it needs the class/,
+    ({ messages }) => ({
+      cause: `The plugin needs the class ${/(?:NoClassDefFoundError:|needs the class) (?:Could not initialize class )?([\w./$]*\w)/.exec(messages)?.[1]?.replaceAll('/', '.')}, which it cannot load.`,
+      advice: 'Add the jar with this class to the plugin. Then restart.',
+    }),
   ],
   [
     /password authentication failed|Access denied for user|Login failed for user/i,
@@ -146,7 +135,6 @@ export function explainFailure(
     config,
     messages,
     isSink: type === 'sink',
-    converter: isKey ? 'key.converter' : 'value.converter',
     subject: isKey ? 'The key' : 'The record',
   }
   const known = RULES.find(([pattern]) => pattern.test(messages))?.[1](facts) ?? {}

@@ -8,7 +8,13 @@ import { TimeLimiter } from '#broker/ecosystem/time-limit'
 import { MASK, type Masker } from '#broker/serde/masker'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { JavaRegex } from '#broker/serde/values/java-regex'
-import { type ConfigFix, type ConnectorConfig, type ConnectorPreview, PreviewStep } from '#contract/connect'
+import {
+  type ConfigFix,
+  type ConnectorConfig,
+  type ConnectorFailure,
+  type ConnectorPreview,
+  PreviewStep,
+} from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'
@@ -32,7 +38,16 @@ type Sample = Awaited<ReturnType<typeof readSamples>>[number]
 /** `openBuiltIn` throws if the local cluster is not running. */
 export async function previewConnector(
   call: ConnectCall,
-  { config, openBuiltIn }: { readonly config: ConnectorConfig; readonly openBuiltIn: () => ConnectClient },
+  {
+    config,
+    openBuiltIn,
+    including = null,
+  }: {
+    /** A record to preview besides the newest ones. */
+    readonly including?: ConnectorFailure['record']
+    readonly config: ConnectorConfig
+    readonly openBuiltIn: () => ConnectClient
+  },
 ): Promise<ConnectorPreview> {
   const { isLoupe } = await call.rest.describeWorker()
   const isSink = Boolean(config['topics'] || config['topics.regex'])
@@ -40,7 +55,13 @@ export async function previewConnector(
     return { records: [], suggestion: null, note: 'Enter the topics to see their records.' }
   if (!isSink && !isLoupe)
     return { records: [], suggestion: null, note: 'Not simulated: only the Java worker can run this source.' }
-  const samples = isSink ? await readSamples(call, config) : []
+  const newest = isSink ? await readSamples(call, config) : []
+  const isIncluded = newest.some(
+    ({ topic, partition, offset }) =>
+      topic === including?.topic && partition === including.partition && offset === including.offset,
+  )
+  const extra = including === null || isIncluded ? [] : (await readFrom(call, [including])).slice(0, 1)
+  const samples = [...extra, ...newest].slice(0, SAMPLE_RECORDS)
   const choices = await suggestConverters(call, samples)
   const suggestion = toSuggestion(config, choices)
   if (isSink && samples.length === 0)
@@ -51,15 +72,26 @@ export async function previewConnector(
     )
     return isSink ? { ...pipeline, ...STAND_IN, name: values['name'] || 'preview' } : values
   }
+  const runInLoupe = async () => {
+    const prepared = await prepareDraft(call, config)
+    const run = async (values: ConnectorConfig, note: string | null) => ({
+      note,
+      records: await runPreview(call.rest, {
+        config: values,
+        masking: call.address.masking,
+        ...(including && { samples: samples.map(toSampleJson) }),
+      }),
+    })
+    return run({ ...prepared, name: prepared['name'] || 'preview' }, null).catch((error: unknown) => {
+      if (!isSink || !(error instanceof AppError) || error.code !== 'invalid-input') throw error
+      return error.message.startsWith('Not simulated')
+        ? simulate(call, { config: toDraft(config), samples, choices: [], builtIn: call.rest })
+        : run(toDraft(prepared), 'The sink is left out until its settings are valid.')
+    })
+  }
   try {
     const { records, note } = isLoupe
-      ? {
-          records: await runPreview(call.rest, {
-            config: toDraft(await prepareDraft(call, config)),
-            masking: call.address.masking,
-          }),
-          note: null,
-        }
+      ? await runInLoupe()
       : await simulate(call, { config: toDraft(config), samples, choices, builtIn: openBuiltIn() })
     return {
       records: records.map((steps) => steps.map((step) => maskStep(step, call.masker))),
@@ -91,7 +123,9 @@ async function simulate(
   input: { config: ConnectorConfig; samples: Sample[]; choices: ConverterChoices; builtIn: ConnectClient },
 ) {
   const { samples, choices, builtIn } = input
-  const classNames = (await listPlugins(builtIn)).map(({ className }) => className)
+  const classNames = (await listPlugins(builtIn)).flatMap(({ className, version }) =>
+    version === 'java' ? [] : className,
+  )
   // A reference belongs to the Java worker. The built-in runtime must not resolve it to a secret of this machine.
   const config = Object.fromEntries(
     Object.entries(input.config).filter(([, value]) => !/\$\{\w+:/.test(value)),
@@ -126,13 +160,7 @@ async function simulate(
         .filter((alias) => isKnown(predicateType(alias)))
         .join(),
     },
-    samples: samples.map(({ topic, partition, offset, key, value }) => ({
-      topic,
-      partition,
-      offset,
-      key: key?.toString('base64') ?? null,
-      value: value?.toString('base64') ?? null,
-    })),
+    samples: samples.map(toSampleJson),
   })
   const skippedSteps = skippedAliases.map(
     (alias) => ({ label: `the transform ${alias}`, outcome: 'not-simulated' }) as const,
@@ -145,8 +173,19 @@ async function simulate(
   }
 }
 
+function toSampleJson({ topic, partition, offset, key, value }: Sample) {
+  return {
+    topic,
+    partition,
+    offset,
+    key: key?.toString('base64') ?? null,
+    value: value?.toString('base64') ?? null,
+  }
+}
+
 /** Reads the newest records of the topics of a sink. */
-async function readSamples({ client, signal }: ConnectCall, config: ConnectorConfig) {
+async function readSamples(call: ConnectCall, config: ConnectorConfig) {
+  const { client, signal } = call
   const isSelected = createTopicMatcher(config)
   const partitions = [...(await client.metadata({ fresh: true, signal })).topics.values()]
     .filter(({ name, isInternal }) => !isInternal && isSelected(name))
@@ -163,17 +202,24 @@ async function readSamples({ client, signal }: ConnectCall, config: ConnectorCon
         : [],
     )
     .slice(0, SAMPLE_RECORDS)
+  let sizeBytes = 0
+  return (await readFrom(call, ranges))
+    .slice(-SAMPLE_RECORDS)
+    .filter(({ value }, index) => (sizeBytes += value?.length ?? 0) <= MAX_SAMPLE_BYTES || index === 0)
+}
+
+/** Returns the first records that arrive. */
+async function readFrom(
+  { client, signal }: ConnectCall,
+  ranges: readonly NonNullable<ConnectorFailure['record']>[],
+) {
   if (ranges.length === 0) return []
   const consumer = client.consumer({ isolation: 'readCommitted', autoOffsetReset: 'earliest' })
   try {
     consumer.assign(ranges)
     for (let pollCount = 0; pollCount < MAX_POLLS && !signal.aborted; pollCount += 1) {
-      const records = (await consumer.poll({ maxWaitMs: POLL_WAIT_MS })).slice(-SAMPLE_RECORDS)
-      let sizeBytes = 0
-      if (records.length > 0)
-        return records.filter(
-          ({ value }, index) => (sizeBytes += value?.length ?? 0) <= MAX_SAMPLE_BYTES || index === 0,
-        )
+      const records = await consumer.poll({ maxWaitMs: POLL_WAIT_MS })
+      if (records.length > 0) return records
     }
     return []
   } finally {

@@ -2,7 +2,13 @@
 import { z } from 'zod'
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
-import type { Connector, ConnectorFailure, ConnectWorker } from '#contract/connect'
+import { nullIfNotFound } from '#broker/http/service-error'
+import {
+  type Connector,
+  type ConnectorFailure,
+  ConnectorHistory,
+  type ConnectWorker,
+} from '#contract/connect'
 import { computeLag, readOffsetsOfGroups, sumLags } from '../shared/cluster/group-offsets.ts'
 import { readEndOffsets, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
 import { ConfigReply, connectorPath, StatusReply } from '../shared/connect/connect-client.ts'
@@ -21,6 +27,7 @@ const LoupeTasks = z.array(
     unflushedCount: z.number().optional(),
     recordsPerSec: z.number(),
     restartCount: z.number(),
+    isJava: z.boolean().optional(),
     warnings: z.array(z.string()).optional(),
     failure: z
       .object({
@@ -72,6 +79,20 @@ export async function readConnectors(
   }
 }
 
+export async function readHistory(
+  { rest, connect, masker }: ConnectCall,
+  name: string,
+): Promise<ConnectorHistory | null> {
+  if (!(await rest.describeWorker()).isLoupe) return null
+  const history = await nullIfNotFound(
+    rest.request(ConnectorHistory, { path: `loupe/history/${encodeURIComponent(name)}` }),
+  )
+  const config = (await rest.readConfig(name)) ?? {}
+  await connect.loadTypes(rest, [config])
+  const hide = (text: string) => connect.hide(masker?.mask(text) ?? text, config)
+  return history && { ...history, log: history.log.map((entry) => ({ ...entry, text: hide(entry.text) })) }
+}
+
 function toConnector(
   { connect, masker }: ConnectCall,
   entry: z.output<typeof Expanded>[string] & { name: string; extras: z.output<typeof LoupeTasks> | null },
@@ -85,7 +106,8 @@ function toConnector(
   }
   const toFailure = (source: string | null | undefined, record: ConnectorFailure['record']) => {
     const trace = hide(source ?? '')
-    return trace === '' ? null : { ...explainFailure(trace, { config, type }), trace, record }
+    const { cause, advice } = explainFailure(trace, { config, type })
+    return trace === '' ? null : { cause, advice, trace, record }
   }
   const tasks = (status?.tasks ?? []).map(({ id, state, worker_id, trace }) => {
     const extra = extras?.find((task) => task.id === id)
@@ -116,7 +138,9 @@ function toConnector(
     tasks,
     failure:
       toFailure(status?.connector.trace, null) ?? tasks.find(({ failure }) => failure)?.failure ?? null,
-    recordsPerSec: runningTasks?.reduce((sum, task) => sum + task.recordsPerSec, 0) ?? null,
+    recordsPerSec: extras?.some(({ isJava }) => isJava)
+      ? null
+      : (runningTasks?.reduce((sum, task) => sum + task.recordsPerSec, 0) ?? null),
     groupId: type === 'sink' ? (config['consumer.override.group.id'] ?? `connect-${name}`) : null,
     lagRecords: null,
   }

@@ -4,6 +4,7 @@ import type { ConnectorConfig, ConnectorSetting } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
+import { offerLocalhost, offerOriginal } from './find-offers.ts'
 
 const Plugins = z.array(z.object({ class: z.string(), type: z.string(), version: z.string().nullish() }))
 
@@ -13,6 +14,7 @@ const Definition = z.object({
   required: z.boolean(),
   default_value: z.string().nullish(),
   importance: z.string().nullish(),
+  display_name: z.string().nullish(),
   documentation: z.string().nullish(),
   group: z.string().nullish(),
 })
@@ -30,6 +32,28 @@ export async function listPlugins(rest: ConnectClient) {
   return (await rest.request(Plugins, { path: 'connector-plugins?connectorsOnly=false' }))
     .map(({ class: className, type, version }) => ({ className, type, version: version ?? '' }))
     .sort((a, b) => a.className.localeCompare(b.className))
+}
+
+/** Also offers the changes that a config from a tutorial often needs. */
+export async function validateDraft(call: ConnectCall, draft: ConnectorConfig) {
+  const { isBuiltIn } = call.rest.endpoint
+  const isOnThisMachine =
+    isBuiltIn ??
+    (call.rest.endpoint.url.includes('//127.0.0.1:') && (await call.rest.describeWorker()).isLoupe)
+  const [result, offers] = await Promise.all([
+    validateConfig(call, draft),
+    isOnThisMachine ? offerLocalhost(draft) : [],
+  ])
+  return {
+    ...result,
+    offers: [
+      ...offers,
+      ...offerOriginal(
+        draft,
+        result.settings.flatMap(({ errors }) => errors),
+      ),
+    ],
+  }
 }
 
 /** If the worker refuses to check the config, returns the definitions of the settings, so that a form still works. */
@@ -68,12 +92,13 @@ function toSetting(
 ): ConnectorSetting {
   return {
     name: definition.name,
+    label: definition.display_name || definition.name,
     type: definition.type,
     isRequired: definition.required,
     isImportant: definition.importance === 'HIGH',
     isVisible: value?.visible ?? true,
     defaultValue: definition.default_value ?? null,
-    doc: definition.documentation ?? '',
+    doc: definition.documentation?.replaceAll(/<\/?(code|p|br|ul|li|b|i|em|a)\b[^>]*>|``/g, '') ?? '',
     group: definition.group ?? null,
     choices: value?.recommended_values ?? [],
     errors: value?.errors.map((text) => hide(text ?? 'Invalid value.')) ?? [],

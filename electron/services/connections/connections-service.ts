@@ -33,6 +33,7 @@ import { mergeSecrets, type SecretStore } from '../../store/secret-store.ts'
 import type { ClusterAccess, ClusterAddress, RecordActivity } from '../shared/cluster/cluster-access.ts'
 import type { LocalConnection } from '../shared/cluster/local-connection.ts'
 import { ConnectAccess } from '../shared/connect/connect-access.ts'
+import { type ConnectEndpoint } from '../shared/connect/connect-client.ts'
 import type { EngineService } from '../shared/engines/engine-client.ts'
 import { watchEvents } from '../shared/runtime/watch.ts'
 import {
@@ -96,6 +97,8 @@ export interface ConnectionsOptions {
 }
 
 export class Connections implements ClusterAccess {
+  /** The Connect workers that this machine runs for saved connections. */
+  readonly ownWorkers = new Map<ConnectionId, ConnectEndpoint>()
   readonly #options: ConnectionsOptions
   readonly #openClients = new Map<ConnectionId, OpenClient>()
   readonly #states = new Map<ConnectionId, ConnectionState>()
@@ -226,7 +229,7 @@ export class Connections implements ClusterAccess {
         this.profileOf(connectionId).security,
         this.#secretsOf(connectionId),
       )
-      return cache.connect
+      return cache.connect.concat(this.ownWorkers.get(connectionId) ?? [])
     })
   }
 

@@ -1,8 +1,12 @@
 /** The Connect cluster that a page shows, and the links between its pages. */
+
+import { useQuery } from '@tanstack/react-query'
 import { z } from 'zod'
 import { splitConnectUrls } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
+import { useClient } from '../../bridge/client-context.tsx'
+import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { linkTo, type PageRoute, pageRoutes, type Target } from '../../navigation/routes.ts'
@@ -46,4 +50,11 @@ export function untilWorkerExists({
   readonly state: { readonly error: Error | null }
 }): number | false {
   return error instanceof AppError && error.detail['hasNoWorker'] === true && POLL_INTERVAL_MS
+}
+
+export function usePlugins() {
+  return useQuery({
+    ...contractQuery(useClient(), 'connect.plugins', useConnectCluster()),
+    refetchInterval: untilWorkerExists,
+  })
 }

@@ -5,6 +5,7 @@ import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.
 import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Notice } from '../../ui/notice.tsx'
+import { OwnWorkerButton } from './own-worker-button.tsx'
 
 interface FailedQuery {
   readonly error: unknown
@@ -19,9 +20,14 @@ export function ConnectFailure({ what, query }: { readonly what: string; readonl
   return (
     <EmptyState
       title="No Kafka Connect URL"
-      action={<Button onClick={() => openConnectionDialog(profile)}>Edit connection</Button>}
+      action={
+        <div className="row">
+          <Button onClick={() => openConnectionDialog(profile)}>Edit connection</Button>
+          <OwnWorkerButton isOn={false} />
+        </div>
+      }
     >
-      Add the URL of a Connect worker to this connection to manage its connectors.
+      Add the URL of a Connect worker to this connection to manage its connectors, or let Loupe run a worker.
     </EmptyState>
   )
 }

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { Ellipsis } from 'lucide-react'
+import { ChevronDown, Ellipsis } from 'lucide-react'
 import { z } from 'zod'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
@@ -10,17 +10,19 @@ import { MenuButton } from '../../ui/menu.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { describeClass } from './catalogue/connector-kinds.ts'
 import { linkToConnect, POLL_INTERVAL_MS, useConnectCluster } from './connect-cluster.ts'
 import { ConnectFailure, LastKnownState } from './connect-failure.tsx'
-import { ConnectorState, capitalize, shortClassName } from './connector-state.tsx'
+import { ConnectorState, capitalize } from './connector-state.tsx'
 import { ConnectorEditor } from './editor/connector-editor.tsx'
 import { useDraft } from './editor/use-draft.ts'
 import { FailureBand } from './failure-band.tsx'
+import { LogTab } from './log-tab.tsx'
 import { OffsetsTab } from './offsets-tab.tsx'
-import { OverviewTab } from './overview-tab.tsx'
+import { OverviewTab } from './overview/overview-tab.tsx'
 import { useConnectorActions } from './use-connector-actions.tsx'
 
-const Tab = z.enum(['overview', 'configuration', 'offsets'])
+const Tab = z.enum(['overview', 'configuration', 'offsets', 'log'])
 const SearchParams = z.object({ tab: Tab.optional().catch(undefined) })
 
 export function ConnectorPage() {
@@ -55,6 +57,7 @@ function ConnectorView({ name }: { readonly name: string }) {
       </Page>
     )
   const [mainAction, ...otherActions] = actions.menu(connector)
+  const restarts = otherActions.filter(({ id }) => id.startsWith('restart'))
   return (
     <Page
       title={name}
@@ -73,7 +76,9 @@ function ConnectorView({ name }: { readonly name: string }) {
         <>
           <ConnectorState {...connector} />
           <Badge>{capitalize(connector.type)}</Badge>
-          <span className="secondary truncate">{shortClassName(connector.config['connector.class'])}</span>
+          <span className="secondary truncate">
+            {describeClass(connector.config['connector.class']).title}
+          </span>
         </>
       }
       actions={
@@ -81,7 +86,18 @@ function ConnectorView({ name }: { readonly name: string }) {
           <Button disabledReason={mainAction?.disabledReason} onClick={mainAction?.onSelect}>
             {mainAction?.label}
           </Button>
-          <MenuButton position="bottom-end" label="Connector menu" entries={otherActions}>
+          {restarts.length > 0 && (
+            <MenuButton position="bottom-end" label="Restart" entries={restarts}>
+              <Button>
+                Restart <ChevronDown size={14} aria-hidden />
+              </Button>
+            </MenuButton>
+          )}
+          <MenuButton
+            position="bottom-end"
+            label="Connector menu"
+            entries={otherActions.filter((action) => !restarts.includes(action))}
+          >
             <IconButton label="Connector menu" icon={<Ellipsis size={16} />} />
           </MenuButton>
         </>
@@ -91,12 +107,13 @@ function ConnectorView({ name }: { readonly name: string }) {
       <TabPanel id="connector" value={tab}>
         {tab === 'overview' && (
           <>
-            <FailureBand connector={connector} actions={actions} />
+            <FailureBand connector={connector} />
             <OverviewTab connector={connector} topics={connector.topics} />
           </>
         )}
         {tab === 'configuration' && <ConnectorEditor draft={draft} current={connector} />}
         {tab === 'offsets' && <OffsetsTab connector={connector} actions={actions} />}
+        {tab === 'log' && <LogTab name={name} />}
       </TabPanel>
       {actions.dialog}
     </Page>

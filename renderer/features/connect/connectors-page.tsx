@@ -1,8 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useRef } from 'react'
-import type { Connector } from '#contract/connect'
+import { OWN_WORKER } from '#contract/connect'
 import { splitConnectUrls } from '#contract/connections'
 import { plural } from '#contract/logic/format-number'
+import { findConnectorProblem } from '#contract/logic/health/workload-problems'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
@@ -19,29 +20,37 @@ import { FilterBox } from '../../ui/filter-box.tsx'
 import { Page } from '../../ui/page.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
+import { describeClass } from './catalogue/connector-kinds.ts'
+import { NoConnectors } from './catalogue/no-connectors.tsx'
 import { linkToConnect, POLL_INTERVAL_MS, useConnectCluster } from './connect-cluster.ts'
 import { ConnectFailure, LastKnownState } from './connect-failure.tsx'
-import { ConnectorState, capitalize, shortClassName } from './connector-state.tsx'
+import { ConnectorState, capitalize } from './connector-state.tsx'
 import { linkToMirror } from './mirror/mirror-links.ts'
-import { MirrorStrip } from './mirror/mirror-strip.tsx'
+import { OwnWorkerButton } from './own-worker-button.tsx'
 import { useConnectorActions } from './use-connector-actions.tsx'
+import { type ConnectorRow, useConnectorRows } from './use-connector-rows.ts'
 
-const detailsOf = ({ failure, config }: Connector) =>
-  failure?.cause ??
+const detailsOf = ({ config, ...row }: ConnectorRow) =>
+  row.failure?.cause ??
+  findConnectorProblem(row)?.text ??
   config['topics'] ??
   config['topics.regex'] ??
   config['topic'] ??
-  config['topic.prefix'] ??
+  (config['topic.prefix'] && `${config['topic.prefix']}*`) ??
   config['kafka.topic'] ??
   ''
 
-const COLUMNS: readonly Column<Connector>[] = [
+const COLUMNS: readonly Column<ConnectorRow>[] = [
   {
     id: 'name',
     header: 'Connector',
     width: 190,
     isAlwaysVisible: true,
-    cell: ({ name }) => <ConnectorLink name={name} />,
+    cell: ({ title, link }) => (
+      <PageLink className="object-link mono truncate" to={link}>
+        {title}
+      </PageLink>
+    ),
     sortBy: ({ name }) => name,
   },
   {
@@ -56,8 +65,8 @@ const COLUMNS: readonly Column<Connector>[] = [
     id: 'plugin',
     header: 'Plugin',
     width: 180,
-    cell: ({ config }) => <span className="truncate">{shortClassName(config['connector.class'])}</span>,
-    sortBy: ({ config }) => shortClassName(config['connector.class']),
+    cell: ({ config }) => <span className="truncate">{describeClass(config['connector.class']).title}</span>,
+    sortBy: ({ config }) => describeClass(config['connector.class']).title,
   },
   {
     id: 'tasks',
@@ -92,7 +101,10 @@ const COLUMNS: readonly Column<Connector>[] = [
     width: 200,
     isFlexible: true,
     cell: (row) => (
-      <span className={row.failure === null ? 'mono truncate' : 'truncate'} title={detailsOf(row)}>
+      <span
+        className={findConnectorProblem(row) === null ? 'mono truncate' : 'truncate'}
+        title={detailsOf(row)}
+      >
         {detailsOf(row)}
       </span>
     ),
@@ -101,12 +113,15 @@ const COLUMNS: readonly Column<Connector>[] = [
 
 export function ConnectorsPage() {
   const cluster = useConnectCluster()
-  const urls = splitConnectUrls(useConnection().profile?.security.connectUrls)
+  const { profile } = useConnection()
+  const urls = [...splitConnectUrls(profile?.security.connectUrls), OWN_WORKER]
+  const isOwnWorker = profile?.kind === 'remote' && (cluster.connectUrl ?? OWN_WORKER) === OWN_WORKER
   const query = useQuery({
     ...contractQuery(useClient(), 'connect.list', cluster),
     refetchInterval: POLL_INTERVAL_MS,
   })
-  const { connectors, worker } = query.data ?? {}
+  const worker = query.data?.worker
+  const connectors = useConnectorRows(query.data?.connectors)
   const [filterText, setFilterText] = useFilterText()
   const table = useRef<DataTableHandle>(null)
   const openPage = useOpenPage()
@@ -138,6 +153,7 @@ export function ConnectorsPage() {
       actions={
         worker !== undefined && (
           <>
+            {isOwnWorker && <OwnWorkerButton isOn />}
             <NewButton noun="mirror" onClick={() => openPage(linkToMirror(cluster))} />
             <NewButton
               noun="connector"
@@ -160,7 +176,7 @@ export function ConnectorsPage() {
               ariaLabel="Connect cluster"
               width={320}
               value={cluster.connectUrl ?? ''}
-              options={urls.map((url) => ({ value: url, label: url }))}
+              options={urls.map((url) => ({ value: url, label: url === OWN_WORKER ? 'This machine' : url }))}
               onChange={(connectUrl) => openPage(linkToConnect({ ...cluster, connectUrl }, 'list'))}
             />
           )}
@@ -168,9 +184,6 @@ export function ConnectorsPage() {
       }
     >
       {worker !== undefined && <LastKnownState query={query} />}
-      {connectors?.some(({ config }) => config['connector.class']?.includes('MirrorSource')) && (
-        <MirrorStrip />
-      )}
       {worker === undefined && query.isError ? (
         <ConnectFailure what="Connectors" query={query} />
       ) : (
@@ -182,15 +195,16 @@ export function ConnectorsPage() {
           rowKey={({ name }) => name}
           columns={COLUMNS}
           isLoading={query.isPending}
-          onOpen={({ name }) => openPage(linkToConnect(cluster, { connector: name }))}
-          rowMenu={actions.menu}
+          onOpen={({ link }) => openPage(link)}
+          rowMenu={(row) =>
+            row.type === 'mirror'
+              ? [{ id: 'open', label: 'Open mirror', onSelect: () => openPage(row.link) }]
+              : actions.menu(row)
+          }
           rowTone={({ state }) => (state === 'FAILED' ? 'bad' : undefined)}
           empty={
             connectors?.length === 0 ? (
-              <EmptyState title="No connectors">
-                A connector copies records between Kafka and a database, a file or another system. Choose New
-                connector, then paste a config or pick a plugin.
-              </EmptyState>
+              <NoConnectors />
             ) : (
               <EmptyState
                 title="No connector matches this filter"
@@ -203,16 +217,5 @@ export function ConnectorsPage() {
       {worker !== undefined && <StatusBarText>{`Connect ${worker.version} at ${worker.url}`}</StatusBarText>}
       {actions.dialog}
     </Page>
-  )
-}
-
-function ConnectorLink({ name }: { readonly name: string }) {
-  return (
-    <PageLink
-      className="object-link mono truncate"
-      to={linkToConnect(useConnectCluster(), { connector: name })}
-    >
-      {name}
-    </PageLink>
   )
 }

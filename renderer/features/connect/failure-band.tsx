@@ -1,26 +1,20 @@
 import { useState } from 'react'
 import type { ConfigFix, Connector, ConnectorFailure } from '#contract/connect'
-import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import { findConnectorProblem } from '#contract/logic/health/workload-problems'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
-import { Button } from '../../ui/button.tsx'
+import { LinkButton } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { useConnectCluster } from './connect-cluster.ts'
+import { RepairChoice } from './repair-choice.tsx'
 import { SaveDialog } from './save-dialog.tsx'
-import type { ConnectorActions } from './use-connector-actions.tsx'
 
-/** Explains the first failure of a connector: its cause, its record, and the settings that can fix it. */
-export function FailureBand({
-  connector,
-  actions,
-}: {
-  readonly connector: Connector
-  readonly actions: ConnectorActions
-}) {
+/** Explains the first failure of a connector, or what it leaves out while it runs, and offers the fixes that work. */
+export function FailureBand({ connector }: { readonly connector: Connector }) {
   const { connectionId } = useConnectCluster()
-  const { readOnlyReason } = useGuardedAction()
   const [fix, setFix] = useState<ConfigFix | null>(null)
   const { failure, tasks } = connector
   const dialog = fix !== null && (
@@ -30,55 +24,66 @@ export function FailureBand({
       onClose={() => setFix(null)}
     />
   )
-  if (failure === null) return dialog
-  const { record } = failure
-  const taskIds = tasks.filter((task) => task.failure?.cause === failure.cause).map(({ id }) => id)
+  const warnings = [...new Set(tasks.flatMap((task) => task.warnings))]
+  const skipping =
+    connector.state === 'RUNNING'
+      ? findConnectorProblem({ ...connector, tasks: tasks.map((task) => ({ ...task, warnings: [] })) })
+      : null
+  const record = failure?.record ?? null
+  const taskIds = tasks.filter((task) => task.failure?.cause === failure?.cause).map(({ id }) => id)
   const subject =
     taskIds.length === 0 ? 'The connector' : `Task${taskIds.length > 1 ? 's' : ''} ${taskIds.join(', ')}`
-  const restart = actions.action('restartFailed', connector)
   return (
     <>
-      <section className="connector-failure" aria-label="Failure">
-        <div className="row">
-          <StateDot tone="bad" label="Failed" isLabelHidden />
-          <h2 className="fill">
-            {subject} failed: {failure.cause}
-          </h2>
-          {record !== null && (
-            <PageLink
-              className="nowrap"
-              to={routes.topic(connectionId, record.topic, {
-                since: `offset ${record.offset}`,
-                parts: String(record.partition),
-              })}
-            >
-              Show the record
-            </PageLink>
-          )}
-          <TraceButton failure={failure} />
-        </div>
-        <p className="secondary">
-          {record !== null &&
-            `It is at offset ${record.offset} of ${record.topic}, partition ${record.partition}. `}
-          {connector.state === 'RESTARTING' && 'The worker tries again by itself. '}
-          {failure.advice}
-        </p>
-        <div className="connector-fixes">
-          {failure.fixes.map((each, index) => (
-            <Button
-              key={each.label}
-              variant={index === 0 ? 'primary' : 'default'}
-              disabledReason={readOnlyReason}
-              onClick={() => setFix(each)}
-            >
-              {each.label}…
-            </Button>
+      {failure !== null && (
+        <section className="connector-failure" aria-label="Failure">
+          <div className="row">
+            <StateDot tone="bad" label="Failed" isLabelHidden />
+            <h2 className="fill">
+              {subject} failed: {failure.cause}
+            </h2>
+            {record !== null && (
+              <PageLink
+                className="nowrap"
+                to={routes.topic(connectionId, record.topic, {
+                  since: `offset ${record.offset}`,
+                  parts: String(record.partition),
+                })}
+              >
+                Show the record
+              </PageLink>
+            )}
+            <TraceButton failure={failure} />
+          </div>
+          <p className="secondary">
+            {record !== null &&
+              `It is at offset ${record.offset} of ${record.topic}, partition ${record.partition}. `}
+            {connector.state === 'RESTARTING' && 'The worker tries again by itself. '}
+            {failure.advice}
+          </p>
+          <RepairChoice connector={connector} onReview={setFix} />
+        </section>
+      )}
+      {skipping !== null && (
+        <section className="connector-failure" aria-label="Skipped records">
+          <div className="row">
+            <StateDot {...skipping} isLabelHidden />
+            <h2>{skipping.text}</h2>
+          </div>
+          <p className="secondary">
+            The log has the first cause. A fix applies to later records; to read the skipped ones again,
+            rewind the offsets.
+          </p>
+          <RepairChoice connector={connector} onReview={setFix} />
+        </section>
+      )}
+      {warnings.length > 0 && (
+        <div className="connector-warnings" role="group" aria-label="Warnings" tabIndex={0}>
+          {warnings.map((text) => (
+            <Notice key={text}>{text}</Notice>
           ))}
-          <Button disabledReason={restart.disabledReason} onClick={restart.onSelect}>
-            Restart
-          </Button>
         </div>
-      </section>
+      )}
       {dialog}
     </>
   )
@@ -90,9 +95,9 @@ export function TraceButton({ failure: { trace } }: { readonly failure: Connecto
   const causeStart = Math.max(0, trace.lastIndexOf('Caused by: '))
   return (
     <>
-      <Button variant="quiet" isSmall onClick={() => setIsOpen(true)}>
+      <LinkButton className="nowrap" onClick={() => setIsOpen(true)}>
         Stack trace
-      </Button>
+      </LinkButton>
       <Dialog
         isOpen={isOpen}
         isTextOnly

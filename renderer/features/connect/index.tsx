@@ -54,7 +54,7 @@ export const connectFeature: Feature = {
     {
       id: 'connector.create',
       title: 'New connector',
-      keywords: 'cdc change capture debezium source sink jdbc',
+      keywords: 'cdc change capture debezium source sink jdbc java plugin mongodb s3',
       run: () => openPage(linkTo(connectRoutes.create, { connectionId })),
     },
     {

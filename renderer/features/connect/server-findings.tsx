@@ -10,10 +10,9 @@ import { useConnectCluster } from './connect-cluster.ts'
 const TONES = { ok: 'good', warning: 'notice', error: 'bad' } as const
 const CHECK_INTERVAL_MS = 30_000
 
-/** The database check of change capture, with the WAL that the slot retains. Shows nothing for other connectors. */
-export function ServerFindings({ config }: { readonly config: ConnectorConfig }) {
+export function useServerFindings(config: ConnectorConfig) {
   const hasDatabase = Boolean(config['database.hostname'] && config['database.user'])
-  const query = useQuery({
+  return useQuery({
     ...contractQuery(useClient(), 'connect.inspect', { ...useConnectCluster(), config }),
     enabled: hasDatabase,
     // Repeating a wrong password could lock the account.
@@ -21,7 +20,12 @@ export function ServerFindings({ config }: { readonly config: ConnectorConfig })
       state.error === null && !state.data?.some(({ level }) => level === 'error') && CHECK_INTERVAL_MS,
     retry: false,
   })
-  if (!hasDatabase || query.data?.length === 0) return null
+}
+
+/** The database check of change capture, with the WAL that the slot retains. Shows nothing for other connectors. */
+export function ServerFindings({ config }: { readonly config: ConnectorConfig }) {
+  const query = useServerFindings(config)
+  if (!query.isEnabled || query.data?.length === 0) return null
   const findings = query.isError
     ? [{ level: 'error', text: errorMessage(query.error), fix: undefined } as const]
     : query.data

@@ -1,10 +1,10 @@
 import { Waypoints } from 'lucide-react'
 import type { Feature } from '../../navigation/feature.ts'
-import { linkTo, type PageRoute } from '../../navigation/routes.ts'
+import { linkTo, pageRoutes } from '../../navigation/routes.ts'
 import { DataFlowPage } from './data-flow-page.tsx'
 import './data-flow.css'
 
-const route: PageRoute = { name: 'dataFlow', path: '/c/$connectionId/data-flow' }
+const route = pageRoutes.dataFlow
 
 /** The map of who writes and reads each topic, and the trace of a key. */
 export const dataFlowFeature: Feature = {

@@ -10,7 +10,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { listSecretParts } from '#broker/base/config-secrets'
 import { hideSecrets } from '#broker/ecosystem/connect/index'
-import type { ConnectorConfig } from '#contract/connect'
+import { type ConnectorConfig, OWN_WORKER } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import {
   CONNECTOR_MASK,
@@ -51,7 +51,7 @@ export class ConnectAccess {
 
   /** @throws AppError with code `unsupported` or `not-found` if the connection does not have this URL. */
   open(url: string | undefined, signal: AbortSignal): ConnectClient {
-    const endpoints = this.#endpoints()
+    const endpoints = this.#endpoints().filter(({ isBuiltIn }) => url !== OWN_WORKER || isBuiltIn)
     if (endpoints.length === 0)
       throw new AppError(
         'unsupported',
@@ -60,7 +60,7 @@ export class ConnectAccess {
       )
     const withoutSlash = (text: string) => text.replace(/\/$/, '')
     const endpoint = endpoints.find(
-      (each) => url === undefined || withoutSlash(each.url) === withoutSlash(url),
+      (each) => url === undefined || url === OWN_WORKER || withoutSlash(each.url) === withoutSlash(url),
     )
     if (endpoint === undefined)
       throw new AppError('not-found', `${url} is not a Kafka Connect URL of the connection.`)

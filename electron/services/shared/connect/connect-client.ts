@@ -13,6 +13,9 @@ import { AppError, type AppErrorCode } from '#contract/errors'
 import { asSentence } from '../runtime/sentence.ts'
 import { fromServiceError } from '../runtime/service-failure.ts'
 
+/** A check can start the Java worker, and a plugin can wait long for its server before it says why. */
+const BUILT_IN_TIMEOUT_MS = 120_000
+
 const MAX_CLIENTS = 64
 /** Calls share the connections to a worker, because pages poll it. */
 const clients = new BoundedCache<string, ServiceClient>(MAX_CLIENTS)
@@ -66,6 +69,7 @@ export class ConnectClient {
       () =>
         new ServiceClient(systemRuntime, endpoint, {
           name: 'Kafka Connect',
+          timeoutMs: endpoint.isBuiltIn ? BUILT_IN_TIMEOUT_MS : undefined,
           isBusy: isRebalancing,
           toError,
           headers: {

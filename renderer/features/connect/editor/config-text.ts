@@ -1,4 +1,6 @@
 /** Converts between a config and the JSON text in the editor. */
+
+import { stringify } from 'yaml'
 import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import type { ConnectorConfig } from '#contract/connect'
 import { STORED_SECRET } from '#contract/logic/connector-secrets'
@@ -35,8 +37,10 @@ export function findSetting(text: string, name: string): { start: number; end: n
 }
 
 /** Only this app has its secret store, so an export refers to environment variables instead. */
-export function exportConfig(config: ConnectorConfig, format: 'json' | 'curl'): string {
-  const text = JSON.stringify({ name: config['name'] ?? '', config }, null, 2).replace(
+export function exportConfig(config: ConnectorConfig, format: 'json' | 'yaml' | 'sh'): string {
+  const text = (
+    format === 'yaml' ? toResource(config) : JSON.stringify({ name: config['name'] ?? '', config }, null, 2)
+  ).replace(
     STORED_SECRET,
     (_, name: string) =>
       `\${env:${name
@@ -44,7 +48,7 @@ export function exportConfig(config: ConnectorConfig, format: 'json' | 'curl'): 
         .replaceAll(/\W/g, '_')
         .toUpperCase()}}`,
   )
-  if (format === 'json') return text
+  if (format !== 'sh') return text
   return formatShellCommand([
     'curl',
     'http://localhost:8083/connectors',
@@ -53,4 +57,17 @@ export function exportConfig(config: ConnectorConfig, format: 'json' | 'curl'): 
     '-d',
     text,
   ])
+}
+
+function toResource({
+  name = '',
+  'connector.class': className,
+  'tasks.max': tasks = '1',
+  ...config
+}: ConnectorConfig): string {
+  const spec = { class: className, tasksMax: Number(tasks), config }
+  return stringify(
+    { apiVersion: 'kafka.strimzi.io/v1', kind: 'KafkaConnector', metadata: { name }, spec },
+    { lineWidth: 0 },
+  )
 }

@@ -1,5 +1,5 @@
-import { useState } from 'react'
-import type { Connector } from '#contract/connect'
+import { type ReactNode, useState } from 'react'
+import { type Connector } from '#contract/connect'
 import { plural } from '#contract/logic/format-number'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -7,144 +7,126 @@ import { saveFile } from '../../../lib/save-file.ts'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
-import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
-import { FilterBox } from '../../../ui/filter-box.tsx'
 import { MenuButton } from '../../../ui/menu.tsx'
-import { Notice } from '../../../ui/notice.tsx'
+import { Segmented } from '../../../ui/segmented.tsx'
 import { SplitPane } from '../../../ui/split-pane.tsx'
 import { linkToConnect, useConnectCluster } from '../connect-cluster.ts'
 import { SaveDialog } from '../save-dialog.tsx'
-import { ServerFindings } from '../server-findings.tsx'
-import { exportConfig, findSetting } from './config-text.ts'
+import { exportConfig } from './config-text.ts'
+import { DraftNotices } from './draft-notices.tsx'
+import { EditorPanes } from './editor-panes.tsx'
 import { PreviewPane } from './preview-pane.tsx'
-import { SettingsForm } from './settings-form.tsx'
 import { useChecks } from './use-checks.ts'
-import type { Draft } from './use-draft.ts'
+import { type Draft } from './use-draft.ts'
 
-/** The form, the JSON text and the preview of one config. `current` is null for a new connector. */
-export function ConnectorEditor({
-  draft,
-  current,
-}: {
+const VIEWS = ['Form', 'Both', 'JSON'] as const
+const EXPORTS = [
+  ['json', 'JSON file'],
+  ['yaml', 'YAML resource'],
+  ['sh', 'curl command'],
+] as const
+
+interface EditorProps {
   readonly draft: Draft
+  /** Null for a new connector. */
   readonly current: Connector | null
-}) {
+  /** Places the buttons. Default: in a toolbar above the editor. */
+  readonly frame?: (actions: ReactNode, body: ReactNode) => ReactNode
+}
+
+function withToolbar(actions: ReactNode, body: ReactNode): ReactNode {
+  return (
+    <>
+      <div className="page-toolbar">
+        <span className="fill" />
+        {actions}
+      </div>
+      {body}
+    </>
+  )
+}
+
+/** The form, the JSON text and the preview of one config. */
+export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorProps) {
   const cluster = useConnectCluster()
   const openPage = useOpenPage()
   const { readOnlyReason } = useGuardedAction()
-  const checks = useChecks(draft)
+  const isNew = current === null
+  const checks = useChecks(draft, isNew)
+  const [view, setView] = useState<(typeof VIEWS)[number]>('Both')
   const [filterText, setFilterText] = useState('')
-  const [focusedName, setFocusedName] = useState('')
   const [isSaving, setIsSaving] = useState(false)
-  const { config, text } = draft
-  const settings = checks.validation.data?.settings ?? []
-  const invalidSettings = settings.filter(({ errors }) => errors.length > 0)
+  const { config } = draft
+  const { invalidNames, settings } = checks
+  const errorCount = settings.filter(({ errors }) => errors.length > 0).length
+  const warningCount = settings.filter(({ warnings }) => warnings.length > 0).length
   const name = current?.name ?? config['name']?.trim() ?? ''
-  const renaming =
-    current !== null && (config['name'] ?? name) !== name ? 'A connector cannot be renamed.' : null
+  const renaming = !isNew && (config['name'] ?? name) !== name ? 'A connector cannot be renamed.' : null
   const problem =
     draft.problem ??
     renaming ??
     (checks.error && errorMessage(checks.error)) ??
-    checks.validation.data?.problem
+    checks.validation.data?.problem ??
+    settings.find((each) => each.name === 'connector.class')?.errors.join(' ')
   const focusSetting = (setting = '') => {
     setFilterText('')
-    requestAnimationFrame(() =>
-      document.querySelector<HTMLElement>(`[data-setting="${CSS.escape(setting)}"] input`)?.focus(),
-    )
+    if (view === 'JSON') setView('Both')
+    checks.reveal(setting)
   }
   const submit = () => {
     if (readOnlyReason !== null || draft.problem !== null || renaming !== null) return
     if (name === '') focusSetting('name')
-    else if (checks.isCurrent && invalidSettings.length > 0) focusSetting(invalidSettings[0]?.name)
+    else if (checks.isCurrent && invalidNames.length > 0) focusSetting(invalidNames[0])
     else setIsSaving(true)
   }
   const onKeyDown = (event: React.KeyboardEvent) => {
-    if (event.key === 'F8') focusSetting(invalidSettings[0]?.name)
+    if (event.key === 'F8') focusSetting(invalidNames[0])
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) submit()
   }
-  const form = (
-    <fieldset className="connector-form" disabled={draft.problem !== null} aria-label="Settings">
-      <SettingsForm
-        draft={draft}
-        settings={settings}
-        filterText={filterText}
-        isNew={current === null}
-        onFocus={setFocusedName}
-      />
-      <ServerFindings config={checks.checkedConfig} />
-    </fieldset>
-  )
-  const json = (
-    <CodeEditor
-      label="Config as JSON"
-      language="json"
-      value={text}
-      onChange={draft.setText}
-      onSubmit={submit}
-      activeRange={findSetting(text, focusedName) ?? undefined}
-      problems={invalidSettings.flatMap((setting) => {
-        const range = findSetting(text, setting.name)
-        return range === null ? [] : { ...range, message: setting.errors.join(' ') }
-      })}
-    />
-  )
-  const exports = (['json', 'curl'] as const).map((format) => ({
-    id: format,
-    label: format === 'json' ? 'JSON file' : 'curl command',
-    onSelect: () =>
-      saveFile(`${name || 'connector'}.${format === 'json' ? 'json' : 'sh'}`, exportConfig(config, format)),
+  const exports = EXPORTS.map(([id, label]) => ({
+    id,
+    label,
+    onSelect: () => saveFile(`${name || 'connector'}.${id}`, exportConfig(config, id)),
   }))
-  return (
+  return frame(
     <>
+      {errorCount > 0 && <StateDot tone="bad" label={plural(errorCount, 'error')} />}
+      {warningCount > 0 && <StateDot tone="notice" label={plural(warningCount, 'warning')} />}
+      {draft.isEdited && !isNew && (
+        <Button variant="quiet" onClick={draft.discard}>
+          Discard draft
+        </Button>
+      )}
+      <Segmented
+        label="View"
+        value={view}
+        options={VIEWS.map((value) => ({ value, label: value }))}
+        onChange={setView}
+      />
+      <MenuButton position="bottom-end" label="Export" entries={exports}>
+        <Button>Export</Button>
+      </MenuButton>
+      <Button variant="primary" disabledReason={readOnlyReason ?? draft.problem ?? renaming} onClick={submit}>
+        {isNew ? 'Create connector' : 'Review changes'}
+      </Button>
+    </>,
+    <>
+      <DraftNotices draft={draft} checks={checks} problem={problem} />
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- It receives the events of its fields. */}
       <div className="page-body" onKeyDown={onKeyDown} onBlur={checks.storeSecrets}>
-        <div className="page-toolbar">
-          <FilterBox
-            width={320}
-            label="Find a setting"
-            placeholder={`Find one of ${plural(settings.length, 'setting')}`}
-            value={filterText}
-            onChange={setFilterText}
-          />
-          <span className="fill" />
-          {invalidSettings.length > 0 && (
-            <StateDot tone="bad" label={plural(invalidSettings.length, 'error')} />
-          )}
-          {draft.isEdited && (
-            <Button variant="quiet" onClick={draft.discard}>
-              Discard draft
-            </Button>
-          )}
-          <MenuButton position="bottom-end" label="Export" entries={exports}>
-            <Button>Export</Button>
-          </MenuButton>
-          <Button
-            variant="primary"
-            disabledReason={readOnlyReason ?? draft.problem ?? renaming}
-            onClick={submit}
-          >
-            {current === null ? 'Create connector' : 'Review changes'}
-          </Button>
-        </div>
-        {problem && <Notice role="status">{problem}</Notice>}
         <SplitPane
           label="Resize preview"
           storageKey="connector-preview"
           sidePosition="bottom"
-          initialSize={280}
+          initialSize={Math.min(300, Math.round(window.innerHeight * 0.28))}
           minSize={44}
           maxSize={700}
-          side={<PreviewPane query={checks.preview} draft={draft} onAdded={focusSetting} />}
+          side={<PreviewPane query={checks.preview} draft={draft} onEdit={focusSetting} />}
           main={
-            <SplitPane
-              label="Resize JSON"
-              storageKey="connector-json"
-              initialSize={500}
-              minSize={200}
-              maxSize={1_000}
-              main={form}
-              side={json}
+            <EditorPanes
+              {...{ view, draft, checks, isNew, filterText }}
+              onFilter={setFilterText}
+              onSubmit={submit}
             />
           }
         />
@@ -158,11 +140,11 @@ export function ConnectorEditor({
             draft.discard()
             openPage(linkToConnect(cluster, result === 'applied' ? { connector: name } : 'list'), {
               replaces: result === 'applied',
-              closesTab: current === null,
+              closesTab: isNew,
             })
           }}
         />
       )}
-    </>
+    </>,
   )
 }

@@ -1,54 +1,47 @@
-import { type UseQueryResult, useQuery } from '@tanstack/react-query'
+import { useHotkeys } from '@mantine/hooks'
+import { type UseQueryResult } from '@tanstack/react-query'
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useState } from 'react'
-import type { ConnectorPreview, PreviewStep } from '#contract/connect'
-import { useClient } from '../../../bridge/client-context.tsx'
-import { contractQuery } from '../../../bridge/contract-requests.ts'
+import type { ConnectorPreview } from '#contract/connect'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { Notice } from '../../../ui/notice.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
-import { untilWorkerExists, useConnectCluster } from '../connect-cluster.ts'
+import { usePlugins } from '../connect-cluster.ts'
 import { shortClassName } from '../connector-state.tsx'
-import { listStepFields } from './step-fields.ts'
+import { listAliases, Step } from './preview-step.tsx'
 import type { Draft } from './use-draft.ts'
-
-const MARKS = { added: '+', changed: '~', removed: '−' } as const
-const OUTCOMES = {
-  failed: 'Failed',
-  dropped: 'This step drops the record.',
-  'not-simulated': 'Not simulated: this step, or one before it, exists only in Java.',
-} as const
 
 interface PreviewPaneProps {
   readonly query: UseQueryResult<ConnectorPreview>
   readonly draft: Draft
-  /** Receives the setting of a transform that the user has added. */
-  readonly onAdded: (setting: string) => void
+  /** Receives the setting of a transform that the user adds or edits. */
+  readonly onEdit: (setting: string) => void
 }
 
 /** Shows one real record after each step. */
-export function PreviewPane({ query, draft, onAdded }: PreviewPaneProps) {
-  const plugins =
-    useQuery({
-      ...contractQuery(useClient(), 'connect.plugins', useConnectCluster()),
-      refetchInterval: untilWorkerExists,
-    }).data ?? []
+export function PreviewPane({ query, draft, onEdit }: PreviewPaneProps) {
+  const plugins = usePlugins().data ?? []
   const [chosenIndex, setIndex] = useState(0)
   const { records = [], note = null, suggestion = null } = query.data ?? {}
   const index = Math.min(chosenIndex, records.length - 1)
   const steps = records[index] ?? []
   const failedCount = records.filter((each) => each.at(-1)?.outcome === 'failed').length
+  const move = (step: number) => setIndex((index + records.length + step) % records.length || 0)
+  useHotkeys([
+    ['[', () => move(-1)],
+    [']', () => move(1)],
+  ])
   const addTransform = (className: string) => {
     if (className === '' || draft.problem !== null) return
-    const aliases = (draft.config['transforms'] ?? '').split(/\s*,\s*/).filter(Boolean)
+    const aliases = listAliases(draft)
     const base = shortClassName(className)
       .replace(/\$.*/, '')
       .replace(/^./, (letter) => letter.toLowerCase())
     const alias = aliases.includes(base) ? `${base}${aliases.length + 1}` : base
     draft.setSettings({ transforms: [...aliases, alias].join(','), [`transforms.${alias}.type`]: className })
-    onAdded(`transforms.${alias}.type`)
+    onEdit(`transforms.${alias}.type`)
   }
   return (
     <section className="page-body connector-preview" aria-label="Preview">
@@ -66,16 +59,18 @@ export function PreviewPane({ query, draft, onAdded }: PreviewPaneProps) {
             </span>
             <IconButton
               label="Previous record"
+              shortcut="["
               icon={<ChevronLeft size={16} />}
-              onClick={() => setIndex((index + records.length - 1) % records.length)}
+              onClick={() => move(-1)}
             />
             <span className="figure">
               {index + 1} of {records.length}
             </span>
             <IconButton
               label="Next record"
+              shortcut="]"
               icon={<ChevronRight size={16} />}
-              onClick={() => setIndex((index + 1) % records.length)}
+              onClick={() => move(1)}
             />
           </>
         )}
@@ -113,47 +108,16 @@ export function PreviewPane({ query, draft, onAdded }: PreviewPaneProps) {
       )}
       <ol className="connector-steps">
         {steps.map((step, position) => (
-          // Only a transform has the same form of record before and after it.
           <Step
-            key={step.label}
+            key={position === 0 ? '' : step.label}
             step={step}
-            previous={step.label.startsWith('the transform') ? steps[position - 1] : undefined}
+            previous={steps[position - 1]}
+            peers={records.flatMap((each) => each[position] ?? [])}
+            draft={draft}
+            onEdit={onEdit}
           />
         ))}
       </ol>
     </section>
-  )
-}
-
-function Step({
-  step,
-  previous,
-}: {
-  readonly step: PreviewStep
-  readonly previous: PreviewStep | undefined
-}) {
-  const label = step.label.replace(/^the /, '')
-  return (
-    <li>
-      <h3 className="truncate">{label.charAt(0).toUpperCase() + label.slice(1)}</h3>
-      {step.outcome === 'passed' ? (
-        <dl className="mono">
-          {listStepFields(step, previous).map(({ name, text, change }) => (
-            <div key={name} data-change={change}>
-              <dt className="truncate" title={name}>
-                {change === null ? '\u00a0' : MARKS[change]} {name}
-              </dt>
-              <dd className="truncate" title={text}>
-                {text}
-              </dd>
-            </div>
-          ))}
-        </dl>
-      ) : (
-        <p className={step.outcome === 'failed' ? 'connector-error' : 'secondary'}>
-          {step.error ?? OUTCOMES[step.outcome]}
-        </p>
-      )}
-    </li>
   )
 }

@@ -1,148 +1,164 @@
-import { isSecretSetting } from '#broker/base/config-secrets'
-import type { ConnectorSetting } from '#contract/connect'
-import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
+import { useQuery } from '@tanstack/react-query'
+import { type ConnectorConfig, type ConnectorSetting } from '#contract/connect'
+import { plural } from '#contract/logic/format-number'
 import { groupBy } from '#contract/logic/group-by'
 import { findNearestName } from '#contract/logic/nearest-name'
-import { Button } from '../../../ui/button.tsx'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { topicQueries } from '../../../domain/requests/queries.ts'
+import { LinkButton } from '../../../ui/button.tsx'
 import { Fold } from '../../../ui/fold.tsx'
-import { SuggestField } from '../../../ui/suggest-field.tsx'
-import { TextField } from '../../../ui/text-field.tsx'
-import type { Draft } from './use-draft.ts'
+import { useConnectCluster, usePlugins } from '../connect-cluster.ts'
+import { SettingField } from './setting-field.tsx'
+import { labelOf } from './setting-labels.ts'
+import { type Checks } from './use-checks.ts'
+import { type Draft } from './use-draft.ts'
 
 /** Settings that a plugin passes on, and that a worker therefore does not list. */
 const PASSED_ON =
   /^((key|value|header)\.converter|transforms|predicates|(producer|consumer|admin)\.override|topic\.creation)\./
-const MAIN_GROUP = 'Main settings'
+const FIRST_NAMES = ['name', 'topics', 'topic', 'kafka.topic', 'topic.prefix', 'value.converter']
+const MAIN_NAMES = /^(key\.converter|connection\.(user|username|password))$/
+const WIDE_NAMES = /(url|uri|file|query|folder|\.string)$/
+const MAIN = 'Main'
+const ERRORS = 'Errors and retries'
 
 interface SettingsFormProps {
   readonly draft: Draft
-  readonly settings: readonly ConnectorSetting[]
+  readonly checks: Checks
   readonly filterText: string
   readonly isNew: boolean
+  readonly focusedName: string
   readonly onFocus: (name: string) => void
 }
 
 /** Shows the required and important settings first. Settings that the plugin does not define are kept and shown too. */
-export function SettingsForm({ draft, settings, filterText, isNew, onFocus }: SettingsFormProps) {
+export function SettingsForm({ draft, checks, filterText, isNew, focusedName, onFocus }: SettingsFormProps) {
   const { config } = draft
-  const knownNames = settings.map(({ name }) => name)
+  const { settings } = checks
+  const topics = useQuery(topicQueries.list(useClient(), useConnectCluster().connectionId)).data ?? []
+  const converters =
+    usePlugins().data?.flatMap(({ type, className }) => (type === 'converter' ? className : [])) ?? []
+  const knownNames = settings.flatMap(({ name, doc }) => (doc === '' ? [] : name))
   const unknownSettings = Object.keys(config)
-    .filter((name) => !knownNames.includes(name))
-    .map((name) => toUnknownSetting(name, knownNames))
+    .filter((name) => !settings.some((each) => each.name === name))
+    .map((name) => toUnknownSetting(name, knownNames.length > 0))
   const wanted = filterText.trim().toLowerCase()
-  const visibleSettings = [...settings, ...unknownSettings].filter(
-    ({ name, doc, isVisible, errors }) =>
-      (isVisible || name in config || errors.length > 0) &&
-      (isNew || name !== 'name') &&
-      `${name} ${doc}`.toLowerCase().includes(wanted),
-  )
-  const groups = groupBy(visibleSettings, ({ name, group, isRequired, isImportant }) => {
-    if (/^(transforms|predicates)\b/.test(name)) return 'Transforms'
-    if (/^(key|value|header)\.converter/.test(name)) return 'Converters'
-    return isRequired || isImportant || name === 'topics' ? MAIN_GROUP : (group ?? 'More settings')
-  })
-  return [...groups]
-    .sort(([a], [b]) => Number(b === MAIN_GROUP) - Number(a === MAIN_GROUP))
-    .map(([group, members]) => (
-      <Fold
-        key={group}
-        title={group}
-        summary={members.flatMap(({ name }) => (name in config ? name : [])).join(', ')}
-        mustBeOpen={
-          group === MAIN_GROUP ||
-          (group === 'Transforms' && 'transforms' in config) ||
-          wanted !== '' ||
-          members.some(({ errors, warnings }) => errors.length + warnings.length > 0)
-        }
-      >
-        <div className="connector-fields">
-          {members.map((setting) => (
-            <div
-              key={setting.name}
-              data-setting={setting.name}
-              title={setting.doc}
-              onFocusCapture={() => onFocus(setting.name)}
-            >
-              <SettingField
-                setting={setting}
-                value={config[setting.name] ?? ''}
-                onChange={(value) => draft.setSettings({ [setting.name]: value })}
-              />
-            </div>
-          ))}
-        </div>
-      </Fold>
-    ))
-}
-
-function SettingField(props: {
-  readonly setting: ConnectorSetting
-  readonly value: string
-  readonly onChange: (value: string) => void
-}) {
-  const { setting, value, onChange } = props
-  const { name, type, errors, warnings } = setting
-  const choices = type === 'BOOLEAN' ? ['true', 'false'] : setting.choices
-  const error = errors.join(' ') || undefined
-  const help =
-    warnings.length > 0 ? (
-      <span className="connector-warning">{warnings.join(' ')}</span>
-    ) : (
-      <span className="connector-doc">{setting.doc}</span>
+  const rankOf = ({ name, isRequired }: ConnectorSetting) =>
+    FIRST_NAMES.includes(name)
+      ? FIRST_NAMES.indexOf(name) - FIRST_NAMES.length
+      : Number(!isRequired) + Number(name === 'key.converter')
+  const visibleSettings = [...settings, ...unknownSettings]
+    .filter(
+      ({ name, isVisible, errors }) =>
+        (isVisible || name in config || errors.length > 0) &&
+        name !== 'connector.class' &&
+        (isNew || name !== 'name'),
     )
-  const field = {
-    label: name,
-    value,
-    onChange,
-    help,
-    placeholder: setting.defaultValue ?? (setting.isRequired ? 'Required' : ''),
+    .filter((setting) => `${setting.name} ${labelOf(setting)} ${setting.doc}`.toLowerCase().includes(wanted))
+    .sort((a, b) => rankOf(a) - rankOf(b))
+  const choicesOf = ({ name, choices }: ConnectorSetting) => {
+    if (name === 'topics') return topics.flatMap((topic) => (topic.isInternal ? [] : topic.name))
+    return /^(key|value)\.converter$/.test(name)
+      ? converters.filter((each) => !each.includes('Header'))
+      : choices
   }
-  if (choices.length > 0)
+  const remarkOf = ({ name, doc, warnings }: ConnectorSetting) => {
+    if (name === 'value.converter' && checks.decodedCount > 0)
+      return <span className="connector-good">✓ Fits the newest {plural(checks.decodedCount, 'record')}</span>
+    const nearest = doc === '' && warnings.length > 0 ? findNearestName(name, knownNames) : null
     return (
-      <SuggestField
-        {...field}
-        suggestions={choices}
-        help={error ? <span className="connector-error">{error}</span> : help}
-      />
+      nearest !== null &&
+      !(nearest in config) && (
+        <LinkButton onClick={() => draft.setSettings({ [name]: '', [nearest]: config[name] ?? '' })}>
+          Change to {nearest}
+        </LinkButton>
+      )
     )
-  const isSecret = type === 'PASSWORD' || isSecretSetting(name)
-  const isStored = isSecret && (value === CONNECTOR_MASK || /^\$\{loupe:.*\}$/.test(value))
-  if (!isStored)
-    return <TextField {...field} error={error} isData isSecret={isSecret && !value.startsWith('${')} />
+  }
+  const toFields = (members: readonly ConnectorSetting[]) => (
+    <div className="connector-fields">
+      {members.map((setting) => (
+        <div
+          key={setting.name}
+          data-setting={setting.name}
+          data-wide={WIDE_NAMES.test(setting.name)}
+          data-marked={setting.name === focusedName}
+          title={setting.doc}
+          onFocusCapture={() => onFocus(setting.name)}
+        >
+          <SettingField
+            setting={{ ...setting, choices: choicesOf(setting) }}
+            value={config[setting.name] ?? ''}
+            remark={remarkOf(setting)}
+            onChange={(value) => draft.setSettings({ [setting.name]: value })}
+          />
+        </div>
+      ))}
+    </div>
+  )
+  const groups = groupBy(visibleSettings, groupOf)
   return (
-    <TextField
-      {...field}
-      isData
-      isReadOnly
-      error={error}
-      help={
-        <>
-          {value === CONNECTOR_MASK ? 'The worker keeps its password.' : 'Kept in the secret store.'}{' '}
-          <Button variant="quiet" isSmall onClick={() => onChange('')}>
-            Replace
-          </Button>
-        </>
-      }
-    />
+    <>
+      {toFields(groups.get(MAIN) ?? [])}
+      {[...groups]
+        .filter(([group]) => group !== MAIN)
+        .map(([group, members]) => (
+          <Fold
+            key={group}
+            title={group}
+            summary={
+              group === ERRORS
+                ? describeErrorHandling(config)
+                : members.flatMap(({ name }) => (name in config ? name : [])).join(', ')
+            }
+            mustBeOpen={
+              wanted !== '' ||
+              members.some(
+                ({ name, errors, warnings }) =>
+                  name === checks.revealedName || errors.length + warnings.length > 0,
+              )
+            }
+          >
+            {toFields(members)}
+          </Fold>
+        ))}
+    </>
   )
 }
 
-function toUnknownSetting(name: string, knownNames: readonly string[]): ConnectorSetting {
-  const isExpected =
-    knownNames.length === 0 || PASSED_ON.test(name) || name === 'name' || name === 'connector.class'
-  const nearestName = findNearestName(name, knownNames)
-  const warning = `The plugin does not list this setting. It is kept.${nearestName === null ? '' : ` Did you mean ${nearestName}?`}`
+function groupOf({ name, group, isRequired, isImportant }: ConnectorSetting): string {
+  const [, list, alias] = /^(transforms|predicates)\.([^.]+)\./.exec(name) ?? []
+  if (alias !== undefined) return `${list === 'transforms' ? 'Transform' : 'Predicate'} ${alias}`
+  if (FIRST_NAMES.includes(name) || MAIN_NAMES.test(name)) return MAIN
+  if (/^(key|value|header)\.converter/.test(name)) return 'Formats'
+  if (name.startsWith('errors.')) return ERRORS
+  if (['transforms', 'predicates', 'topics.regex', 'tasks.max'].includes(name) || group === 'Common')
+    return 'Tasks and steps'
+  return isRequired || isImportant ? MAIN : (group ?? 'Other settings')
+}
+
+function describeErrorHandling({
+  'errors.tolerance': tolerance,
+  'errors.deadletterqueue.topic.name': topic,
+}: ConnectorConfig): string {
+  if (tolerance !== 'all') return 'Stop at the first bad record'
+  return topic ? `Send bad records to ${topic}` : 'Skip bad records, without a dead letter topic'
+}
+
+function toUnknownSetting(name: string, hasDefinitions: boolean): ConnectorSetting {
+  const isExpected = !hasDefinitions || PASSED_ON.test(name) || name === 'name'
   return {
     name,
+    label: name,
     type: 'STRING',
     isRequired: name === 'name',
-    isImportant: knownNames.length === 0,
+    isImportant: !hasDefinitions,
     isVisible: true,
     defaultValue: null,
     doc: '',
-    group: 'Other settings',
+    group: null,
     choices: [],
     errors: [],
-    warnings: isExpected ? [] : [warning],
+    warnings: isExpected ? [] : ['The plugin does not list this setting. It is kept.'],
   }
 }

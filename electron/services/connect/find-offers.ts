@@ -1,0 +1,67 @@
+/** Finds other ways to run a config from a tutorial: on this machine's servers, or with the original connector. */
+import dns from 'node:dns/promises'
+import { type ConfigFix, type ConnectorConfig } from '#contract/connect'
+
+const MAX_LOOKUPS = 8
+const LOOKUP_TIMEOUT_MS = 2_000
+/** The name of a container has no dot. */
+const HOST = String.raw`(?:[a-z][\w-]*|host\.docker\.internal)(?=:\d+(?:$|[/?;,])|$|[/?;,])`
+const HOST_IN_URL = new RegExp(String.raw`(?<=://(?:[^/@\s]*@)?)${HOST}`, 'gi')
+const HOST_IN_LIST = new RegExp(String.raw`(?<=^|,\s*)${HOST}`, 'gi')
+const REFUSAL = /Loupe (does not support|has no (plugin|other drivers))|^In Loupe/
+
+/** Returns the settings with localhost in place of each container name that this machine cannot resolve. */
+export async function offerLocalhost(
+  config: ConnectorConfig,
+  canResolve = canResolveHost,
+): Promise<ConfigFix[]> {
+  const places = Object.entries(config)
+    .filter(
+      ([name]) =>
+        /(url|uri|host|hostname|servers|endpoint|connection\.string)s?$/i.test(name) &&
+        !name.startsWith('transforms.'),
+    )
+    .map(([name, value]) => ({ name, value, pattern: value.includes('://') ? HOST_IN_URL : HOST_IN_LIST }))
+  const hosts = [...new Set(places.flatMap(({ value, pattern }) => value.match(pattern) ?? []))].filter(
+    (host) => host !== 'localhost',
+  )
+  const unknownHosts = (
+    await Promise.all(hosts.slice(0, MAX_LOOKUPS).map(async (host) => ((await canResolve(host)) ? [] : host)))
+  ).flat()
+  const entries = places.flatMap(({ name, value, pattern }) => {
+    const replaced = value.replace(pattern, (host) => (unknownHosts.includes(host) ? 'localhost' : host))
+    return replaced === value ? [] : [[name, replaced]]
+  })
+  const reason = `This machine cannot resolve ${unknownHosts.join(' and ')}. A container's name works only inside its network.`
+  return entries.length === 0
+    ? []
+    : [{ label: 'Use localhost', reason, settings: Object.fromEntries(entries) }]
+}
+
+/** Offers Java for a setting that only the built-in connector refuses. */
+export function offerOriginal(config: ConnectorConfig, errors: readonly string[]): ConfigFix[] {
+  const hasNoOriginal = /^(loupe\.|org\.apache\.kafka\.|Http|Folder|FileStream|Mirror)/.test(
+    config['connector.class'] ?? '',
+  )
+  if (hasNoOriginal || config['loupe.runtime'] === 'java' || !errors.some((text) => REFUSAL.test(text)))
+    return []
+  return [
+    {
+      label: 'Run the original',
+      reason:
+        'The built-in connector lacks something that this config needs. Its original can run as a Java plugin.',
+      settings: { 'loupe.runtime': 'java' },
+    },
+  ]
+}
+
+/** A slow answer counts as a success, so that the form does not wait for it. */
+function canResolveHost(host: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    setTimeout(resolve, LOOKUP_TIMEOUT_MS, true).unref()
+    dns.lookup(host).then(
+      () => resolve(true),
+      () => resolve(false),
+    )
+  })
+}

@@ -1,0 +1,86 @@
+/** The `javaPlugins` service. It changes the folder of the plugins, which the workers watch. */
+import fs from 'node:fs/promises'
+import path from 'node:path'
+import { z } from 'zod'
+import { describeError } from '#broker/base/logger'
+import { addJavaPlugin, findJava, JavaFolder, readHostEnvironment } from '#broker/ecosystem/connect/index'
+import { Masker } from '#broker/serde/masker'
+import { type AppServices } from '#contract'
+import { ConnectorLogEntry } from '#contract/connect'
+import { AppError } from '#contract/errors'
+import { JavaStatus } from '#contract/java-plugins'
+import { type ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
+import { type OwnWorkers } from './own-workers.ts'
+
+export function createJavaPluginsService(
+  access: ClusterAndConnectAccess,
+  ownWorkers: OwnWorkers,
+  folderPath: string,
+): AppServices['javaPlugins'] {
+  const folder = new JavaFolder(folderPath)
+  const uploads = path.join(folder.path, 'uploads')
+  return {
+    setup: async () => ({
+      settings: folder.settings,
+      downloadBytes: folder.missingBytes,
+      problem: await checkSetup(folder).then(() => null, describeError),
+    }),
+    configure: (settings) =>
+      explain(async () => {
+        const changed = new JavaFolder(folder.path, settings)
+        await checkSetup(changed)
+        changed.saveSettings()
+      }),
+    status: async ({ connectionId, connectUrl }, { signal }) => {
+      const rest = access.connect(connectionId).open(connectUrl, signal)
+      return rest.endpoint.isBuiltIn ? rest.request(JavaStatus, { path: 'loupe/java' }) : null
+    },
+    log: async ({ connectionId, connectUrl }, { signal }) => {
+      const { masking } = access.address(connectionId)
+      const masker = masking && new Masker(masking)
+      const log = await access
+        .connect(connectionId)
+        .open(connectUrl, signal)
+        .request(z.array(ConnectorLogEntry), { path: 'loupe/java/log' })
+      return log.map((entry) => ({ ...entry, text: masker?.mask(entry.text) ?? entry.text }))
+    },
+    control: async ({ connectionId, connectUrl, action }, { signal }) => {
+      const rest = access.connect(connectionId).open(connectUrl, signal)
+      if (!rest.endpoint.isBuiltIn) throw new AppError('unsupported', 'This app does not run that worker.')
+      for (const step of action === 'restart' ? ['stop', 'start'] : [action])
+        await rest.send({ method: 'POST', path: `loupe/java/${step}` })
+      return {}
+    },
+    upload: async ({ name, offset, base64 }) => {
+      const file = path.join(uploads, name)
+      await explain(async () => {
+        if (offset === 0) await fs.rm(uploads, { recursive: true, force: true })
+        await fs.mkdir(uploads, { recursive: true })
+        await fs.appendFile(file, base64, 'base64')
+      })
+      return file
+    },
+    add: ({ source, extending }, { signal }) =>
+      explain(() =>
+        addJavaPlugin(folder, source, { extending, signal }).finally(() =>
+          fs.rm(uploads, { recursive: true, force: true }),
+        ),
+      ),
+    remove: ({ id }) => explain(() => folder.removePlugin(folder.requirePlugin(id))),
+    setOwnWorker: ({ connectionId, isOn }) => explain(() => ownWorkers.set(connectionId, isOn)),
+  }
+}
+
+async function checkSetup(folder: JavaFolder): Promise<void> {
+  await findJava(folder.settings.javaHome, readHostEnvironment())
+  folder.findKafkaJars()
+}
+
+async function explain(change: () => Promise<unknown>): Promise<Record<string, never>> {
+  try {
+    await change()
+    return {}
+  } catch (cause) {
+    throw cause instanceof AppError ? cause : new AppError('invalid-input', describeError(cause), { cause })
+  }
+}

@@ -1,0 +1,57 @@
+import { useMutation } from '@tanstack/react-query'
+import { useEffect, useState } from 'react'
+import { type ConnectorConfig } from '#contract/connect'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { Button } from '../../../ui/button.tsx'
+import { Section } from '../../../ui/section.tsx'
+import { TextArea } from '../../../ui/text-field.tsx'
+import { useConnectCluster } from '../connect-cluster.ts'
+
+/** Also takes a config that is pasted anywhere else on the page. */
+export function PasteConfig({ onRead }: { readonly onRead: (config: ConnectorConfig) => void }) {
+  const client = useClient()
+  const { connectionId } = useConnectCluster()
+  const [text, setText] = useState('')
+  const read = useMutation({
+    mutationFn: async () =>
+      client.connect.storeSecrets({ connectionId, config: await client.connect.readConfig({ text }) }),
+    onSuccess: (config) => onRead(config),
+  })
+  useEffect(() => {
+    const onPaste = (event: ClipboardEvent) => {
+      const pasted = event.clipboardData?.getData('text') ?? ''
+      if (event.target instanceof HTMLTextAreaElement || !pasted.includes('connector.class')) return
+      event.preventDefault()
+      setText(pasted)
+    }
+    window.addEventListener('paste', onPaste)
+    return () => window.removeEventListener('paste', onPaste)
+  }, [])
+  return (
+    <Section title="Or paste a config">
+      <p className="secondary">
+        From a tutorial or from another worker. Loupe finds the connector and fills in the form.
+      </p>
+      <TextArea
+        ariaLabel="Config to paste"
+        placeholder="JSON, properties or a curl command"
+        value={text}
+        onChange={setText}
+        error={read.isError ? errorMessage(read.error) : undefined}
+        rows={12}
+        isData
+      />
+      <div className="row">
+        <span className="fill section-help">Passwords become references</span>
+        <Button
+          variant={text === '' ? 'default' : 'primary'}
+          isBusy={read.isPending}
+          onClick={() => read.mutate()}
+        >
+          Use this config
+        </Button>
+      </div>
+    </Section>
+  )
+}

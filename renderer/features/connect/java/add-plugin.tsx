@@ -1,0 +1,138 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useRef, useState } from 'react'
+import { formatBytes } from '#contract/logic/format-bytes'
+import { FILE_CHUNK_BYTES } from '#contract/sql'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { connectionKey, contractQuery } from '../../../bridge/contract-requests.ts'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { bytesToBase64 } from '../../../lib/bytes.ts'
+import { StateDot } from '../../../ui/badge.tsx'
+import { Button, LinkButton } from '../../../ui/button.tsx'
+import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
+import { TextField } from '../../../ui/text-field.tsx'
+import { useConnectCluster } from '../connect-cluster.ts'
+
+interface AddPluginProps {
+  /** The plugin that gets the jars. */
+  readonly extending?: string
+  readonly suggestion?: string
+  readonly onAdded?: () => void
+}
+
+/** Takes a file, a path or coordinates, and asks before it downloads anything. A failure keeps the input. */
+export function AddPlugin({ extending, suggestion = '', onAdded }: AddPluginProps) {
+  const [text, setText] = useState(suggestion)
+  const [source, setSource] = useState<File | string | null>(null)
+  const input = useRef<HTMLInputElement>(null)
+  const submit = () => text.trim() !== '' && setSource(text.trim())
+  const onDrag = (event: React.DragEvent) => {
+    event.preventDefault()
+    if (event.type === 'drop') setSource(event.dataTransfer.files[0] ?? null)
+  }
+  return (
+    <>
+      {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- Its button does the same. */}
+      <div className="java-drop secondary" onDragOver={onDrag} onDrop={onDrag}>
+        Drop a zip or jar, or <LinkButton onClick={() => input.current?.click()}>choose a file</LinkButton>
+        <input
+          ref={input}
+          hidden
+          type="file"
+          accept=".zip,.jar"
+          aria-label="Plugin file"
+          value=""
+          onChange={(event) => setSource(event.currentTarget.files?.[0] ?? null)}
+        />
+      </div>
+      <div className="row java-source">
+        <TextField
+          className="fill"
+          label="Or Maven coordinates, or a folder"
+          placeholder="group:artifact:version"
+          isData
+          value={text}
+          onChange={setText}
+          onKeyDown={(event) => event.key === 'Enter' && submit()}
+        />
+        <Button onClick={submit}>Add</Button>
+      </div>
+      <p className="secondary">
+        A plugin is a program. It can read your files and use the network, so add only what you trust.
+      </p>
+      {source !== null && (
+        <AddDialog
+          source={source}
+          extending={extending}
+          onClose={(isAdded) => {
+            setSource(null)
+            if (!isAdded) return
+            setText('')
+            onAdded?.()
+          }}
+        />
+      )}
+    </>
+  )
+}
+
+function AddDialog({
+  source,
+  extending,
+  onClose,
+}: {
+  readonly source: File | string
+  readonly extending: string | undefined
+  readonly onClose: (isAdded: boolean) => void
+}) {
+  const client = useClient()
+  const cluster = useConnectCluster()
+  const queries = useQueryClient()
+  const setup = useQuery({ ...contractQuery(client, 'javaPlugins.setup', {}), staleTime: 0 }).data
+  const [cancel] = useState(() => new AbortController())
+  const [step, setStep] = useState('')
+  const add = useMutation({
+    mutationFn: async () => {
+      const options = { signal: cancel.signal }
+      let path = typeof source === 'string' ? source : ''
+      for (let offset = 0; typeof source !== 'string' && offset <= source.size; offset += FILE_CHUNK_BYTES) {
+        setStep(`Copied ${formatBytes(offset)} of ${formatBytes(source.size)}`)
+        const base64 = bytesToBase64(
+          new Uint8Array(await source.slice(offset, offset + FILE_CHUNK_BYTES).arrayBuffer()),
+        )
+        path = await client.javaPlugins.upload({ name: source.name, offset, base64 }, options)
+      }
+      setStep('Getting and checking the jars')
+      await client.javaPlugins.add({ source: path, extending }, options)
+      await client.javaPlugins.control({ ...cluster, action: 'start' })
+    },
+    onSuccess: () => {
+      void queries.invalidateQueries({ queryKey: connectionKey(cluster.connectionId) })
+      onClose(true)
+    },
+  })
+  return (
+    <ConfirmDialog
+      title="Add a Java plugin"
+      confirmLabel="Add plugin"
+      isBusy={add.isPending || setup === undefined}
+      problem={add.isError ? errorMessage(add.error) : (setup?.problem ?? null)}
+      onConfirm={() => add.isPending || add.mutate()}
+      onCancel={() => {
+        cancel.abort()
+        onClose(false)
+      }}
+    >
+      <p className="mono connector-trace">
+        {typeof source === 'string' ? source : `${source.name} (${formatBytes(source.size)})`}
+      </p>
+      {setup !== undefined && setup.downloadBytes > 0 && (
+        <p>
+          The first plugin also downloads Kafka Connect ({formatBytes(setup.downloadBytes)}) with your Maven.
+          To work offline, choose a Kafka folder under Java settings.
+        </p>
+      )}
+      <p className="secondary">The Java worker restarts, and its connectors continue from their offsets.</p>
+      {add.isPending && <StateDot tone="busy" label={step} />}
+    </ConfirmDialog>
+  )
+}

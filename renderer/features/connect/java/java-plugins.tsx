@@ -1,0 +1,117 @@
+import { useMutation } from '@tanstack/react-query'
+import { Ellipsis } from 'lucide-react'
+import { useState } from 'react'
+import { type JavaPlugin, type JavaStatus } from '#contract/java-plugins'
+import { plural } from '#contract/logic/format-number'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { StateDot } from '../../../ui/badge.tsx'
+import { Button, IconButton } from '../../../ui/button.tsx'
+import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
+import { Dialog } from '../../../ui/dialog.tsx'
+import { MenuButton } from '../../../ui/menu.tsx'
+import { PlainTable } from '../../../ui/plain-table.tsx'
+import { Section } from '../../../ui/section.tsx'
+import { describeClass, matchesSearch } from '../catalogue/connector-kinds.ts'
+import { shortClassName } from '../connector-state.tsx'
+import { AddPlugin } from './add-plugin.tsx'
+import { JavaWorkerBar } from './java-worker-bar.tsx'
+
+type Choose = (className: string) => void
+
+export function JavaPlugins({
+  status,
+  search,
+  onChoose,
+}: {
+  readonly status: JavaStatus
+  readonly search: string
+  readonly onChoose: Choose
+}) {
+  const plugins = status.plugins.filter(({ source, classes }) =>
+    matchesSearch(search, [source, ...classes.map(({ name }) => name)]),
+  )
+  return (
+    <Section
+      title="Java plugins"
+      remark="Any other Kafka Connect plugin. They run on a Java worker that Loupe starts and stops"
+      help="Java connectors appear in Connect beside the built-in ones."
+    >
+      <JavaWorkerBar status={status} />
+      {plugins.length > 0 && (
+        <PlainTable label="Java plugins" className="java-plugins" headers={['Plugin', 'State', '']}>
+          {plugins.map((plugin) => (
+            <PluginRow key={plugin.id} plugin={plugin} onChoose={onChoose} />
+          ))}
+        </PlainTable>
+      )}
+    </Section>
+  )
+}
+
+function PluginRow({ plugin, onChoose }: { readonly plugin: JavaPlugin; readonly onChoose: Choose }) {
+  const { id, source, problem, isChecked, connectors } = plugin
+  const client = useClient()
+  const [dialog, setDialog] = useState<'extend' | 'remove' | null>(null)
+  const close = () => setDialog(null)
+  const remove = useMutation({ mutationFn: () => client.javaPlugins.remove({ id }), onSuccess: close })
+  const classes = plugin.classes.filter(({ type }) => type === 'source' || type === 'sink')
+  const hasOnePerType = new Set(classes.map(({ type }) => type)).size === classes.length
+  const entries = [
+    { id: 'extend', label: 'Add a jar, such as a driver', onSelect: () => setDialog('extend') },
+    { id: 'remove', label: 'Remove', isDanger: true, onSelect: () => setDialog('remove') },
+  ]
+  return (
+    <tr>
+      <td>
+        {describeClass((classes[0] ?? plugin.classes[0])?.name).title}
+        <div className="mono muted">{source}</div>
+      </td>
+      <td data-wraps>
+        {problem === null ? (
+          <StateDot tone={isChecked ? 'good' : 'unknown'} label={isChecked ? 'Ready' : 'Not loaded yet'} />
+        ) : (
+          <StateDot tone="bad" label="Cannot be loaded" />
+        )}
+        <div className="section-help">
+          {problem?.replace(/.*because it/, 'It') ?? `Used by ${plural(connectors.length, 'connector')}`}
+        </div>
+      </td>
+      <td>
+        <div className="row java-plugin-actions">
+          {problem === null ? (
+            classes.map(({ name, type }) => (
+              <Button key={name} isSmall data-choice onClick={() => onChoose(name)}>
+                New {hasOnePerType ? type : shortClassName(name)}
+              </Button>
+            ))
+          ) : (
+            <Button isSmall onClick={() => setDialog('extend')}>
+              Add the missing jar
+            </Button>
+          )}
+          <MenuButton position="bottom-end" label="Plugin menu" entries={entries}>
+            <IconButton isSmall label={`Menu of ${source}`} icon={<Ellipsis size={14} />} />
+          </MenuButton>
+        </div>
+        <Dialog isOpen={dialog === 'extend'} title={`Add a jar to ${source}`} onClose={close}>
+          <AddPlugin extending={id} onAdded={close} />
+        </Dialog>
+        {dialog === 'remove' && (
+          <ConfirmDialog
+            title="Remove plugin"
+            confirmLabel="Remove"
+            isDanger
+            isBusy={remove.isPending}
+            problem={remove.error && errorMessage(remove.error)}
+            onCancel={close}
+            onConfirm={() => remove.mutate()}
+          >
+            Connectors that need {source} fail on every cluster, and keep their configs and offsets.{' '}
+            {connectors.length > 0 && `Here: ${connectors.join(', ')}.`}
+          </ConfirmDialog>
+        )}
+      </td>
+    </tr>
+  )
+}

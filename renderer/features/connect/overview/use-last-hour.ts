@@ -1,0 +1,39 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { HOUR_MS } from '#broker/base/units'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { connectionKey } from '../../../bridge/contract-requests.ts'
+import { useConnectCluster } from '../connect-cluster.ts'
+
+const POINT_COUNT = 240
+const REFRESH_MS = 10_000
+
+export type LastHour = ReturnType<typeof useLastHour>
+
+/** Loupe's own samples of a connector's topics and group, which exist for every kind of worker. */
+export function useLastHour(topics: readonly string[], groupId: string | null) {
+  const client = useClient()
+  const { connectionId } = useConnectCluster()
+  return useQuery({
+    queryKey: [...connectionKey(connectionId), 'connectorHour', topics, groupId],
+    queryFn: async ({ signal }) => {
+      const toMs = Date.now()
+      const range = { connectionId, fromMs: toMs - HOUR_MS, toMs, pointCount: POINT_COUNT }
+      return {
+        timesMs: Array.from(
+          { length: POINT_COUNT },
+          (_, index) => range.fromMs + ((index + 1) * HOUR_MS) / POINT_COUNT,
+        ),
+        topicRates:
+          topics.length === 0
+            ? []
+            : await client.history.topics({ ...range, topics: [...topics] }, { signal }),
+        group:
+          groupId === null
+            ? null
+            : await client.history.group({ ...range, groupId, partition: null }, { signal }),
+      }
+    },
+    placeholderData: keepPreviousData,
+    refetchInterval: REFRESH_MS,
+  }).data
+}

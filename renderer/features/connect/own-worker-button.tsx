@@ -1,0 +1,44 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { Button } from '../../ui/button.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { useConnectCluster } from './connect-cluster.ts'
+
+/** Turns the worker on or off that this machine runs for a connection. */
+export function OwnWorkerButton({ isOn }: { readonly isOn: boolean }) {
+  const client = useClient()
+  const queries = useQueryClient()
+  const { connectionId } = useConnectCluster()
+  const { readOnlyReason } = useGuardedAction()
+  const [isAsking, setIsAsking] = useState(false)
+  const change = useMutation({
+    mutationFn: () => client.javaPlugins.setOwnWorker({ connectionId, isOn: !isOn }),
+    onSuccess: () => queries.resetQueries({ queryKey: [...connectionKey(connectionId), 'connect'] }),
+  })
+  const label = isOn ? 'Turn the worker off' : 'Run connectors on this machine'
+  return (
+    <>
+      <Button disabledReason={readOnlyReason} onClick={() => setIsAsking(true)}>
+        {label}
+      </Button>
+      {isAsking && (
+        <ConfirmDialog
+          title={label}
+          confirmLabel={isOn ? 'Turn off' : 'Turn on'}
+          isBusy={change.isPending}
+          problem={change.error && errorMessage(change.error)}
+          onCancel={() => setIsAsking(false)}
+          onConfirm={() => change.mutate()}
+        >
+          {isOn
+            ? 'Its connectors stop. They continue at their offsets when you turn it on again.'
+            : 'Built-in and Java connectors then run while Loupe is open, with the login of this connection. The first one creates three topics named loupe-connect-….'}
+        </ConfirmDialog>
+      )}
+    </>
+  )
+}
