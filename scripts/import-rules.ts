@@ -146,7 +146,7 @@ export const importRules: readonly ImportRule[] = [
     'ecosystem/ reaches the brokers over TCP, like any client.',
     {
       from: /^broker\/ecosystem\/(?!threads\/)/,
-      to: /^broker\/(?!(base|client|config|ecosystem|http|metrics|registry-client|security|serde|wire)\/)/,
+      to: /^broker\/(?!(base|client|config|ecosystem|http|metrics|ports|registry-client|security|serde|wire)\/)/,
       allowedSources: TEST_FILE,
       allowedTargets: /^broker\/cluster\/(start-worker|worker-entries)[.]ts$/,
     },
@@ -207,9 +207,9 @@ export const importRules: readonly ImportRule[] = [
       to: /^broker\/(?!base\/|metrics\/)/,
     },
   ),
-  forbid('http-imports-only-base', 'http/ imports only base/ and Node modules.', {
+  forbid('http-imports-only-base', 'http/ imports only base/, ports/ and Node modules.', {
     from: /^broker\/http\//,
-    to: /^broker\/(?!base\/|http\/)/,
+    to: /^broker\/(?!base\/|http\/|ports\/)/,
     allowedSources: TEST_FILE,
   }),
   forbid('raft-has-no-io', 'raft/ uses no clock, socket or disk.', {
@@ -221,7 +221,7 @@ export const importRules: readonly ImportRule[] = [
     'engine-uses-runtime',
     'Access the clock, random numbers, network and disk through the Runtime interface, which node/ implements.',
     {
-      from: /^broker\/(?!node\/|cluster\/|http\/|testing\/|wire\/|launch\/start-cluster[.]ts|ecosystem\/threads\/|ecosystem\/connect\/(connectors|system)\/|ecosystem\/ksql\/functions\/function-folder[.]ts)/,
+      from: /^broker\/(?!node\/|cluster\/|ports\/|http\/|testing\/|wire\/|launch\/start-cluster[.]ts|ecosystem\/threads\/|ecosystem\/connect\/(connectors|system)\/|ecosystem\/ksql\/functions\/function-folder[.]ts)/,
       to: /^node:(net|tls|fs|dgram|http|https|timers|worker_threads|child_process|perf_hooks)(\/|$)/,
       allowedSources: TEST_FILE,
     },
@@ -277,7 +277,7 @@ export const importRules: readonly ImportRule[] = [
     {
       from: /^broker\/cluster\//,
       to: /^broker\//,
-      allowedTargets: /^broker\/(base|cluster)\//,
+      allowedTargets: /^broker\/(base|cluster|ports)\//,
       allowedSources: TEST_FILE,
     },
   ),

@@ -6,6 +6,7 @@
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type LogRecord } from '../base/logger.ts'
+import { findFreePorts, portsToTry } from '../ports/free-ports.ts'
 import {
   checkAction,
   checkFreezeDuration,
@@ -21,7 +22,6 @@ import { ClusterLog, type ClusterLogLine } from './cluster-log.ts'
 import type { NodeRole } from './control-messages.ts'
 import { FIRST_CONTROLLER_ID, MAX_CONTROLLERS, resolveControllerLayout } from './controller-layout.ts'
 import { DataDirectory } from './data-directory.ts'
-import { findFreePorts, portsToTry } from './free-ports.ts'
 import type { LocalClusterOptions, OpenOptions } from './local-cluster-options.ts'
 import { NodeHandle, NodeStartError } from './node-handle.ts'
 import { listenerServersOf } from './node-security.ts'

@@ -11,7 +11,8 @@ import type { KafkaClientOptions } from '../client/index.ts'
 import { type RunningWorker, startWorker } from '../cluster/start-worker.ts'
 import type { WorkerEntry } from '../cluster/worker-entries.ts'
 import { basicAuthorization, type HttpEndpoint } from '../http/http-client.ts'
-import { CONTAINER_PORT_OFFSET, listenOnFirstFreePort, openPortRelay } from '../http/port-relay.ts'
+import { CONTAINER_PORT_OFFSET, openPortRelay } from '../http/port-relay.ts'
+import { listenOnFirstFreePort } from '../ports/free-ports.ts'
 import type { ServiceSecurity } from './service-guard.ts'
 
 /** After this many crashes, only a request starts the thread again, so that a broken service does not loop. */

@@ -7,10 +7,11 @@
 import { timingSafeEqual } from 'node:crypto'
 import type http from 'node:http'
 import https from 'node:https'
-import type { AddressInfo, Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import type { SecureContextOptions } from 'node:tls'
 import { describeError, type Logger } from '../base/logger.ts'
 import { MIB } from '../base/units.ts'
+import { claimPort, listenWith } from '../ports/claim-port.ts'
 import { acceptHttp2 } from './accept-http2.ts'
 import { HttpError } from './http-error.ts'
 import { jsonReply, sendReply } from './http-reply.ts'
@@ -19,7 +20,7 @@ import { type HttpRoute, matchRoute } from './http-routes.ts'
 import { nodeHttp } from './node-http.ts'
 
 const LOOPBACK_HOST = '127.0.0.1'
-const LOOPBACK_NAMES: ReadonlySet<string> = new Set([LOOPBACK_HOST, 'localhost'])
+const LOOPBACK_NAMES: ReadonlySet<string> = new Set([LOOPBACK_HOST, 'localhost', '[::1]'])
 
 const HANDSHAKE_TIMEOUT_MS = 30_000
 const DEFAULT_MAX_CONNECTIONS = 64
@@ -78,14 +79,7 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
   server.on('request', (message, response) => void respond(message, response, options))
   if (options.acceptsEndlessBodies === true) server.requestTimeout = 0
   server.maxConnections = options.maxConnections ?? DEFAULT_MAX_CONNECTIONS
-  const sockets = new Set<Socket>()
-  server.on('connection', (socket: Socket) => {
-    // Node removes the error listener of a socket before the upgrade. An error without a listener would crash the
-    // process.
-    socket.on('error', () => socket.destroy())
-    socket.once('close', () => sockets.delete(socket))
-    sockets.add(socket)
-  })
+
   if (upgrade !== undefined) {
     server.on('upgrade', (message, socket: Socket, head) => {
       try {
@@ -100,22 +94,10 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
       }
     })
   }
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject)
-    server.listen({ host: LOOPBACK_HOST, port: options.port }, () => {
-      server.off('error', reject)
-      resolve()
-    })
-  })
+  const address = { host: LOOPBACK_HOST, port: options.port }
+  const opened = await claimPort(address, () => listenWith(server, address))
   server.on('error', (error) => logger.error('HTTP server failed', { error: describeError(error) }))
-  return {
-    port: (server.address() as AddressInfo).port, // The cast is safe, because the server listens on TCP.
-    close: () =>
-      new Promise((resolve) => {
-        server.close(() => resolve())
-        for (const socket of sockets) socket.destroy()
-      }),
-  }
+  return opened
 }
 
 function createHttpsServer(

@@ -9,7 +9,8 @@
 import net from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { assert } from '../base/assert.ts'
-import { reservePort } from '../cluster/free-ports.ts'
+import { claimPort, isPortInUse } from '../ports/claim-port.ts'
+import { reservePort } from '../ports/free-ports.ts'
 
 /** Number of sockets per port. The process accepts up to this many connections in one turn of the event loop. */
 const SOCKETS_PER_PORT = 16
@@ -46,6 +47,17 @@ interface PortRequest {
 
 /** Opens a port. Rejects with the error of the operating system, for example EADDRINUSE. */
 export async function listenOnPort(request: PortRequest): Promise<PortListener> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await claimPort(request, () => openSockets(request))
+    } catch (error) {
+      if (!isPortInUse(error) || attempt === MAX_PORT_ATTEMPTS) throw error
+      await sleep(PORT_RETRY_MS)
+    }
+  }
+}
+
+async function openSockets(request: PortRequest): Promise<PortListener> {
   const sharedListener = canSharePorts() ? await openSharedPort(request) : null
   if (sharedListener !== null) return sharedListener
   const server = await openServer(request, { reusePort: false })
@@ -64,7 +76,7 @@ export function canSharePorts(): boolean {
  * Rejects with EADDRINUSE if the port is in use.
  */
 async function openSharedPort(request: PortRequest): Promise<PortListener | null> {
-  const firstSocket = request.port === 0 ? await openFreePort(request) : await openRequestedPort(request)
+  const firstSocket = request.port === 0 ? await openFreePort(request) : await lockAndOpenPort(request)
   if (firstSocket === null) return null
   const { portLock, server } = firstSocket
   const port = portOf(server)
@@ -83,17 +95,6 @@ interface LockedSocket {
   readonly server: net.Server
 }
 
-async function openRequestedPort(request: PortRequest): Promise<LockedSocket | null> {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return await lockAndOpenPort(request)
-    } catch (error) {
-      if (!isAddressInUse(error) || attempt === MAX_PORT_ATTEMPTS) throw error
-      await sleep(PORT_RETRY_MS)
-    }
-  }
-}
-
 async function lockAndOpenPort(request: PortRequest): Promise<LockedSocket | null> {
   const portLock = await lockPort(request)
   try {
@@ -102,7 +103,7 @@ async function lockAndOpenPort(request: PortRequest): Promise<LockedSocket | nul
     return { portLock, server: await openServer(request, { reusePort: true }) }
   } catch (error) {
     await closeServers([portLock])
-    if (isAddressInUse(error)) throw error
+    if (isPortInUse(error)) throw error
     return null
   }
 }
@@ -157,8 +158,4 @@ function portOf(server: net.Server): number {
 
 async function closeServers(servers: readonly net.Server[]): Promise<void> {
   await Promise.all(servers.map((server) => new Promise<void>((done) => server.close(() => done())))) // `SOCKETS_PER_PORT` limits the number of servers
-}
-
-function isAddressInUse(error: unknown): boolean {
-  return error instanceof Error && 'code' in error && error.code === 'EADDRINUSE'
 }

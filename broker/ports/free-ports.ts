@@ -1,10 +1,14 @@
 /** Finds free ports in advance, because some nodes must know the ports of the other nodes before they start. */
 import net from 'node:net'
+import { claimPort, isPortInUse, listenWith, type PortAddress } from './claim-port.ts'
 
 /** Maximum number of port ranges that the cluster tries if ports are in use. */
-const MAX_PORT_ATTEMPTS = 20
+const MAX_PORT_ATTEMPTS = 40
 
 const MAX_PORT = 65_535
+/** Windows reserves ports in blocks of 100, often several in a row. So the later attempts leap. */
+const NEAR_ATTEMPTS = 20
+const LEAP_PORTS = 1_000
 
 /** Timeout for the connection that reserves a port. A firewall might drop it. */
 const RESERVATION_TIMEOUT_MS = 1_000
@@ -17,7 +21,10 @@ export function portsToTry(
   lastUsedPort: number,
   { port, brokerCount }: { readonly port: number; readonly brokerCount: number },
 ): readonly number[] {
-  const rangeStarts = Array.from({ length: MAX_PORT_ATTEMPTS }, (_, index) => port + index * brokerCount)
+  const rangeStarts = Array.from(
+    { length: MAX_PORT_ATTEMPTS },
+    (_, index) => port + index * brokerCount + Math.max(0, index + 1 - NEAR_ATTEMPTS) * LEAP_PORTS,
+  )
   return [...new Set([lastUsedPort, ...rangeStarts])].filter(
     (firstPort) => firstPort + brokerCount - 1 <= MAX_PORT,
   )
@@ -63,14 +70,33 @@ export async function findPortRange(
   await findFreePorts(host, 1)
   if (firstPort === 0) return 0
   for (const port of portsToTry(firstPort, { port: firstPort, brokerCount: count })) {
-    const results = await Promise.allSettled(
-      Array.from({ length: count }, (_, index) => listen(host, port + index)),
+    const results = await Promise.all(
+      Array.from({ length: count }, (_, index) => isFree({ host, port: port + index })),
     ) // at most 9 brokers
-    const servers = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []))
-    await closeAll(servers)
-    if (servers.length === count) return port
+    if (!results.includes(false)) return port
   }
   return 0
+}
+
+/** Calls `listenOn` with `firstPort` and higher ports, until one is not in use. The last resort is any free port. */
+export async function listenOnFirstFreePort<Server>(
+  firstPort: number,
+  listenOn: (port: number) => Promise<Server>,
+): Promise<Server> {
+  for (const port of portsToTry(firstPort, { port: firstPort, brokerCount: 1 })) {
+    try {
+      return await listenOn(port)
+    } catch (error) {
+      if (!isPortInUse(error)) throw error
+    }
+  }
+  return listenOn(0)
+}
+
+async function isFree(address: PortAddress): Promise<boolean> {
+  const opened = await claimPort(address, () => listenWith(net.createServer(), address)).catch(() => null)
+  await opened?.close()
+  return opened !== null
 }
 
 function addressOf(server: net.Server): net.AddressInfo {
@@ -81,10 +107,10 @@ async function closeAll(servers: readonly net.Server[]): Promise<void> {
   await Promise.all(servers.map((server) => new Promise<void>((resolve) => server.close(() => resolve()))))
 }
 
-function listen(host: string, port = 0): Promise<net.Server> {
+function listen(host: string): Promise<net.Server> {
   return new Promise((resolve, reject) => {
     const server = net.createServer()
     server.once('error', reject)
-    server.listen(port, host, () => resolve(server))
+    server.listen(0, host, () => resolve(server))
   })
 }
