@@ -189,6 +189,7 @@ describe('LogDirectories', () => {
       append(firstLog, 'x')
       logs.start()
       await advance(clock, CHECKPOINT_INTERVAL_MS)
+      disk.hasWindowsRules = false
       disk.rename('/a', '/elsewhere')
       if (!isIdle) {
         append(firstLog, 'y')

@@ -233,6 +233,7 @@ describe('topics whose names differ only in letter case', () => {
 
   it('have the folder names of Kafka on a disk that tells them apart', () => {
     const disk = new MemoryDisk()
+    disk.hasWindowsRules = false
     const manager = openManager(disk)
     for (const request of [lowerCase, upperCase]) manager.open(request)
     expect(listFolders(disk).toSorted()).toEqual(['Orders-0', 'orders-0'])

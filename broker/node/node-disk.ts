@@ -1,5 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { promisify } from 'node:util'
 import { type Disk, DiskError, type DiskErrorCode, type DiskFile, type DiskSpace } from '../base/disk.ts'
 
 /**
@@ -35,11 +36,17 @@ export function createNodeDisk(platform: NodeJS.Platform = process.platform): Di
       // Windows cannot sync a directory.
       if (platform !== 'win32') withDiskErrors(filePath, () => syncDirectory(path.dirname(filePath)))
     },
-    writeFile: (filePath, content) =>
-      fs.promises.writeFile(filePath, content, { mode: 0o644 }).catch((error: unknown) => {
-        if (maxWaitMs === 0 || !isHeld(error)) throw toDiskError(filePath, error)
-        whenReleased(filePath, () => fs.writeFileSync(filePath, content, { mode: 0o644 }))
-      }),
+    writeFile: async (filePath, content) => {
+      // If the thread ended during an asynchronous open, nobody would close the file.
+      const descriptor = whenReleased(filePath, () => fs.openSync(filePath, 'w', 0o644))
+      try {
+        await promisify(fs.writeFile)(descriptor, content)
+      } catch (error) {
+        throw toDiskError(filePath, error)
+      } finally {
+        withDiskErrors(filePath, () => fs.closeSync(descriptor))
+      }
+    },
     exists: (filePath) => fs.existsSync(filePath),
     list: (directory) => whenReleased(directory, () => listDirectory(directory)),
     makeDirectory: (directory) =>

@@ -1,3 +1,4 @@
+import { assert } from '../base/assert.ts'
 import { type Disk, DiskError, type DiskFile, type DiskSpace } from '../base/disk.ts'
 import type { Random } from '../base/random.ts'
 
@@ -8,6 +9,9 @@ import type { Random } from '../base/random.ts'
  * After a power failure, the unsynced bytes at the end of a file can be missing or zero, as in a journalling file
  * system. File creations, renames and deletions since the last fsync can be undone, newest first. Changes to
  * directories themselves are durable immediately.
+ *
+ * It asserts the rules of Windows: no rename onto an open file or of a folder that contains one, and no two names that
+ * differ only in case.
  */
 export class MemoryDisk implements Disk {
   readonly #files = new Map<string, FileContent>()
@@ -32,15 +36,24 @@ export class MemoryDisk implements Disk {
   shouldFailTruncate: (path: string) => boolean = () => false
   /** Lets a test delay fsync: the sync of a path waits for the returned promise. Null means no delay. */
   delaySync: (path: string) => Promise<void> | null = () => null
+  /** A test of what only Linux allows turns it off. */
+  hasWindowsRules = true
   /** Number of successful writes. */
   writeCount = 0
   readCount = 0
-  openFileCount = 0
+  /** A test that kills a process clears it. */
+  readonly openFiles = new Set<MemoryFile>()
+  /** The last spelling of each path, by its lower case. */
+  readonly #spellings = new Map<string, string>()
   /** Number of file creations, renames and deletions that succeed before the simulated process is killed. */
   fileChangesUntilKill = Number.POSITIVE_INFINITY
   /** One undo function for each file creation, rename or deletion since the last sync, oldest first. */
   #journal: ((files: Map<string, FileContent>) => void)[] = []
   #isKilled = false
+
+  get openFileCount(): number {
+    return this.openFiles.size
+  }
 
   /**
    * Returns a copy of the disk as a restarted process would see it: all written bytes are present, and no faults are
@@ -88,8 +101,10 @@ export class MemoryDisk implements Disk {
       this.#journalChange(path, [path])
       this.#files.set(path, durableContent(Buffer.alloc(0)))
     }
-    this.openFileCount += 1
-    return new MemoryFile(path, this.#requireFileContent(path), this)
+    this.#checkSpelling(path)
+    const file = new MemoryFile(path, this.#requireFileContent(path), this)
+    this.openFiles.add(file)
+    return file
   }
 
   readFile(path: string): Uint8Array {
@@ -101,6 +116,7 @@ export class MemoryDisk implements Disk {
   replaceFile(path: string, content: Uint8Array): void {
     this.#requireAlive(path)
     if (!this.#directories.has(parentDirectory(path))) throw notFoundError(path)
+    this.#checkTarget(path)
     // This is atomic. If the process is killed or the disk is full, the old content remains.
     this.performWrite(path, content.length, () => {})
     this.commitJournal()
@@ -148,12 +164,14 @@ export class MemoryDisk implements Disk {
       directory !== '/' && directory !== '';
       directory = parentDirectory(directory)
     ) {
+      this.#checkSpelling(directory)
       this.#directories.add(directory)
     }
   }
 
   rename(from: string, to: string): void {
     this.#requireAlive(from)
+    this.#checkTarget(to)
     if (this.#directories.has(from)) {
       this.#renameDirectory(from, to)
       return
@@ -217,6 +235,28 @@ export class MemoryDisk implements Disk {
     throw new DiskError('DISK_FULL', path, 'no space left')
   }
 
+  #checkTarget(path: string): void {
+    this.#checkSpelling(path)
+    this.#checkClosed(path)
+  }
+
+  #checkClosed(path: string): void {
+    if (!this.hasWindowsRules) return
+    const content = this.#files.get(path)
+    assert(
+      [...this.openFiles].every((file) => file.content !== content),
+      'Windows replaces a file, or moves its folder, only while it is closed',
+      { path },
+    )
+  }
+
+  #checkSpelling(path: string): void {
+    if (!this.hasWindowsRules) return
+    const other = this.#spellings.get(path.toLowerCase()) ?? path
+    assert(other === path || !this.exists(other), 'names differ in more than their case', { path, other })
+    this.#spellings.set(path.toLowerCase(), path)
+  }
+
   /** Records how to revert the creation, renaming or deletion of a file. */
   #journalChange(path: string, changedPaths: readonly string[]): void {
     if (this.fileChangesUntilKill <= 0) {
@@ -242,6 +282,7 @@ export class MemoryDisk implements Disk {
     this.commitJournal()
     for (const [path, content] of this.#files) {
       if (!path.startsWith(`${from}/`)) continue
+      this.#checkClosed(path)
       this.#files.delete(path)
       this.#files.set(to + path.slice(from.length), content)
     }
@@ -298,28 +339,28 @@ function survivingBytes(content: FileContent, random: Random): Buffer {
 
 class MemoryFile implements DiskFile {
   readonly path: string
-  readonly #requireFileContent: FileContent
+  readonly content: FileContent
   readonly #disk: MemoryDisk
   #isOpen = true
 
   constructor(path: string, content: FileContent, disk: MemoryDisk) {
     this.path = path
-    this.#requireFileContent = content
+    this.content = content
     this.#disk = disk
   }
 
   sizeBytes(): number {
     this.#requireOpen()
-    return this.#requireFileContent.size
+    return this.content.size
   }
 
   read(target: Uint8Array, position: number): number {
     this.#requireOpen()
     if (this.#disk.shouldFailRead(this.path)) throw new DiskError('IO', this.path, 'injected read failure')
     this.#disk.readCount += 1
-    const end = Math.min(this.#requireFileContent.size, position + target.length)
+    const end = Math.min(this.content.size, position + target.length)
     if (end <= position) return 0
-    target.set(this.#requireFileContent.bytes.subarray(position, end))
+    target.set(this.content.bytes.subarray(position, end))
     return end - position
   }
 
@@ -328,15 +369,15 @@ class MemoryFile implements DiskFile {
     const bytes = chunks.length === 1 ? (chunks[0] ?? Buffer.alloc(0)) : Buffer.concat(chunks)
     this.#disk.performWrite(this.path, bytes.length, (allowedBytes) => {
       if (allowedBytes === 0) return
-      preserveSyncedBytes(this.#requireFileContent, position)
+      preserveSyncedBytes(this.content, position)
       const end = position + allowedBytes
-      if (end > this.#requireFileContent.bytes.length) {
-        const largerBuffer = Buffer.alloc(Math.max(end, this.#requireFileContent.bytes.length * 2))
-        this.#requireFileContent.bytes.copy(largerBuffer)
-        this.#requireFileContent.bytes = largerBuffer
+      if (end > this.content.bytes.length) {
+        const largerBuffer = Buffer.alloc(Math.max(end, this.content.bytes.length * 2))
+        this.content.bytes.copy(largerBuffer)
+        this.content.bytes = largerBuffer
       }
-      this.#requireFileContent.bytes.set(bytes.subarray(0, allowedBytes), position)
-      this.#requireFileContent.size = Math.max(this.#requireFileContent.size, end)
+      this.content.bytes.set(bytes.subarray(0, allowedBytes), position)
+      this.content.size = Math.max(this.content.size, end)
     })
   }
 
@@ -345,12 +386,12 @@ class MemoryFile implements DiskFile {
     if (this.#disk.shouldFailTruncate(this.path))
       throw new DiskError('IO', this.path, 'injected truncate failure')
     this.#disk.performWrite(this.path, 0, () => {})
-    preserveSyncedBytes(this.#requireFileContent, sizeBytes)
-    if (sizeBytes < this.#requireFileContent.size) {
-      this.#disk.releaseSpace(this.#requireFileContent.size - sizeBytes)
-      this.#requireFileContent.bytes.fill(0, sizeBytes)
+    preserveSyncedBytes(this.content, sizeBytes)
+    if (sizeBytes < this.content.size) {
+      this.#disk.releaseSpace(this.content.size - sizeBytes)
+      this.content.bytes.fill(0, sizeBytes)
     }
-    this.#requireFileContent.size = sizeBytes
+    this.content.size = sizeBytes
   }
 
   sync(): Promise<void> {
@@ -363,14 +404,14 @@ class MemoryFile implements DiskFile {
   syncNow(): void {
     this.#requireOpen()
     this.#disk.commitJournal()
-    this.#requireFileContent.syncedBytes = null
-    this.#requireFileContent.syncedSize = this.#requireFileContent.size
+    this.content.syncedBytes = null
+    this.content.syncedSize = this.content.size
   }
 
   close(): void {
     if (!this.#isOpen) return
     this.#isOpen = false
-    this.#disk.openFileCount -= 1
+    this.#disk.openFiles.delete(this)
   }
 
   #requireOpen(): void {

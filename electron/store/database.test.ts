@@ -7,6 +7,7 @@ import * as duckdb from '@duckdb/node-api'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
+import { skipUnless } from '#broker/testing/requirements'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { ActivityLog } from '../services/activity/activity.ts'
 import { SnapshotStore } from '../services/offsets/snapshot-store.ts'
@@ -17,6 +18,8 @@ import { listSetAsideFiles } from './set-aside.ts'
 const WITH_NEW_COLUMN = [...DATABASE_MIGRATIONS, 'ALTER TABLE activity ADD COLUMN note VARCHAR']
 const insert = (action: string) => `INSERT INTO activity (action) VALUES ('${action}')`
 const fileIn = (directory: string) => path.join(directory, 'loupe.duckdb')
+
+const COPIES_OPEN_FILE = skipUnless(process.platform !== 'win32', 'Windows cannot copy an open database')
 
 function createDirectory() {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), "loupe-o'database-"))
@@ -74,27 +77,31 @@ async function holdOpen(file: string, sql: string) {
 }
 
 describe('Database', () => {
-  it('keeps every written row if it is killed after any step of the first run or of a migration', async () => {
-    const directory = createDirectory()
-    const writtenActions: string[] = []
-    const kills: { copy: string; actions: string[] }[] = []
-    const kill = () => void kills.push({ copy: copyAsKilled(directory), actions: [...writtenActions] })
-    for (const migrations of [DATABASE_MIGRATIONS, WITH_NEW_COLUMN]) {
-      const database = open(directory, { migrations, load: observeSteps(kill) })
-      await database.run(insert(`run ${migrations.length}`))
-      writtenActions.push(`run ${migrations.length}`)
-      kill()
-      await database.close()
-    }
-    expect(kills.length).toBeGreaterThan(10)
-    for (const { copy, actions } of kills) {
-      const database = open(copy, { migrations: WITH_NEW_COLUMN })
-      await database.run("INSERT INTO activity (action, note) VALUES ('after', '')")
-      expect((await readActions(database)).slice(0, actions.length)).toEqual(actions)
-      expect(listSetAsideFiles(copy)).toEqual([])
-      await database.close()
-    }
-  })
+  it(
+    'keeps every written row if it is killed after any step of the first run or of a migration',
+    COPIES_OPEN_FILE,
+    async () => {
+      const directory = createDirectory()
+      const writtenActions: string[] = []
+      const kills: { copy: string; actions: string[] }[] = []
+      const kill = () => void kills.push({ copy: copyAsKilled(directory), actions: [...writtenActions] })
+      for (const migrations of [DATABASE_MIGRATIONS, WITH_NEW_COLUMN]) {
+        const database = open(directory, { migrations, load: observeSteps(kill) })
+        await database.run(insert(`run ${migrations.length}`))
+        writtenActions.push(`run ${migrations.length}`)
+        kill()
+        await database.close()
+      }
+      expect(kills.length).toBeGreaterThan(10)
+      for (const { copy, actions } of kills) {
+        const database = open(copy, { migrations: WITH_NEW_COLUMN })
+        await database.run("INSERT INTO activity (action, note) VALUES ('after', '')")
+        expect((await readActions(database)).slice(0, actions.length)).toEqual(actions)
+        expect(listSetAsideFiles(copy)).toEqual([])
+        await database.close()
+      }
+    },
+  )
 
   it('replaces the partial file of a kill during the creation', async () => {
     const directory = createDirectory()
@@ -129,7 +136,9 @@ describe('Database', () => {
     activity.record({ ...entry, connectionId: LOCAL_CONNECTION_ID, action: 'waiting' })
     const group = { connectionId: LOCAL_CONNECTION_ID, groupId: 'billing' }
     const { id } = await new SnapshotStore(dependencies).save(group, { reason: 'reset', offsets: [] })
-    await expect(readActions(database)).rejects.toThrow(/\(PID \d+\) has .*loupe.duckdb open/)
+    await expect(readActions(database)).rejects.toThrow(
+      /(\(PID \d+\)|Another program) has .*loupe.duckdb open/,
+    )
     expect(database.problem).toMatch(/Close the file there/)
 
     await release()
@@ -159,7 +168,7 @@ describe('Database', () => {
     expect(await readActions(database)).toEqual(['old'])
   })
 
-  it('keeps the checkpointed rows if only the write-ahead log is damaged', async () => {
+  it('keeps the checkpointed rows if only the write-ahead log is damaged', COPIES_OPEN_FILE, async () => {
     const directory = createDirectory()
     const database = open(directory)
     await database.run(`${insert('old')}; CHECKPOINT; ${insert('lost')}`)

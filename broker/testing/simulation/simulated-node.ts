@@ -65,7 +65,7 @@ export class SimulatedNode implements Machine {
     this.#hasLostPower = false
     // Recovery would truncate the log at the damaged batch, which is the same as a power failure.
     this.disk.flippedBit = null
-    this.disk.files.openFileCount = 0
+
     const owner = world.startProcess(this, this.#dice)
     this.process = owner
     owner.afterEvent = () => this.inspect()

@@ -21,6 +21,7 @@ export class SimulatedDisk {
   /** Returns the disk as one process uses it. After its death, the process cannot change anything. */
   viewOf(owner: SimulatedProcess): Disk {
     const { files } = this
+    files.openFiles.clear() // those of the process before
     const change = <Result>(kind: DiskChange, path: string, apply: () => Result): Result => {
       this.#applyFaults(owner, kind, path)
       return apply()
