@@ -52,10 +52,17 @@ export const system = {
     errors: [],
   }),
   mcpCommand: query({
-    doc: 'The command that starts the MCP server of this installation. `needsPackage` is true in the packaged app, which contains no command.',
+    doc: 'The command that starts the MCP server of this installation.',
     input: z.object({}),
-    output: z.object({ command: z.string(), args: z.array(z.string()), needsPackage: z.boolean() }),
-    errors: [],
+    output: z.object({ command: z.string(), args: z.array(z.string()) }),
+    errors: ['unsupported'],
+  }),
+  installCommand: mutation({
+    doc: 'Puts the command of the packaged app on the PATH.',
+    effect: 'local-setting',
+    input: z.object({}),
+    output: z.object({ message: z.string() }),
+    errors: ['unsupported', 'already-exists'],
   }),
   whatsNew: query({
     doc: 'The changelog, newest version first.',

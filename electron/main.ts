@@ -2,6 +2,7 @@
 import path from 'node:path'
 import { app, type BrowserWindow, dialog } from 'electron'
 import { DataDirectoryError, systemRuntime } from '#broker'
+import { describeError } from '#broker/base/logger'
 import { contract } from '#contract'
 import { APP_HELP, type AppFlags, extractLoupeArguments, parseAppFlags } from './app-flags.ts'
 import { type App, createApp } from './compose.ts'
@@ -13,6 +14,7 @@ import { APP_ROOT } from './platform/app-root.ts'
 import { lockDataDirectory } from './platform/data-directory.ts'
 import { createElectronPlatform } from './platform/electron/electron-platform.ts'
 import { openAppLogger } from './platform/log-file.ts'
+import { updateOwnCommand } from './platform/own-command.ts'
 import { readVersion } from './platform/version.ts'
 import { openMainWindow } from './window/main-window.ts'
 import { setMenuBar } from './window/menu-bar.ts'
@@ -79,7 +81,8 @@ function start(flags: AppFlags): void {
     if (!app.isPackaged) app.dock?.setIcon(ICON_PATH)
     app.setAboutPanelOptions({ applicationName: 'Loupe', applicationVersion: readVersion() })
     servePageFiles(UI_DIRECTORY)
-    loupe = await createApp({
+    // The keychain may ask the user before the services can start, so the window does not wait for them.
+    const whenCreated = createApp({
       platform: createElectronPlatform(flags.dataDirectory),
       logger,
       brokerCount: flags.brokerCount,
@@ -90,14 +93,18 @@ function start(flags: AppFlags): void {
     })
     serveWindows({
       contract,
-      services: loupe.services,
+      services: whenCreated.then(({ services }) => services),
       logger: logger.child('host'),
       isTrustedUrl: (url) => isPageUrl(url, UI_DIRECTORY),
     })
     const checkForUpdates = startUpdateChecks(logger.child('updates'))
     setMenuBar({ dataDirectory: flags.dataDirectory, showWindow, checkForUpdates })
     showWindow()
+    loupe = await whenCreated
     void loupe.openCommandEndpoint()
+    updateOwnCommand(flags.dataDirectory).catch((error: unknown) =>
+      logger.warn('the command cannot be updated', { error: describeError(error) }),
+    )
     void loupe.startLocalCluster()
   })
 }

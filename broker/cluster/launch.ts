@@ -1,5 +1,6 @@
 /** Starts threads and processes. Only this file uses `new Worker` and `fork`. */
 import { type ChildProcess, fork } from 'node:child_process'
+import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import v8 from 'node:v8'
 import { Worker, type WorkerOptions } from 'node:worker_threads'
@@ -7,6 +8,9 @@ import { CLUSTER_WORKERS, type WorkerEntry } from './worker-entries.ts'
 
 /** True if the code runs from the sources. In a build, each worker entry point is a `.js` file next to this module. */
 const IS_SOURCE = import.meta.url.endsWith('.ts')
+
+/** The Node in the folder of the command. */
+export const OWN_NODE = process.platform === 'win32' ? 'node.exe' : 'node'
 
 /** Maximum heap size of a worker, not counting `Buffer` memory. A worker that exceeds it probably has a memory leak. */
 const MAX_HEAP_MIB = 512
@@ -89,11 +93,18 @@ export function withReaderHeap(launch: () => Worker): Worker {
 }
 
 /** Starts a Node.js process for `entry`. The IPC channel closes when the parent or the child exits. */
-export function launchProcess(entry: WorkerEntry, { name }: { readonly name: string }): ChildProcess {
+export function launchProcess(
+  entry: WorkerEntry,
+  { name, hasInput }: { readonly name: string; readonly hasInput?: boolean },
+): ChildProcess {
   void preloadedNodeThread?.terminate() // the nodes run in processes
   preloadedNodeThread = null
-  return fork(fileURLToPath(entryModuleUrl(entry)), [name], {
-    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+  const file = fileURLToPath(entryModuleUrl(entry))
+  // The packaged app cannot run as Node (ADR 23). Its command has a Node, and the same bundles outside the archive.
+  const [, archive, bundle] = /^(.*app\.asar)([\\/].*)$/.exec(file) ?? []
+  return fork(archive === undefined ? file : `${archive}.unpacked${bundle}`, [name], {
+    ...(archive !== undefined && { execPath: path.join(`${archive}.unpacked`, OWN_NODE) }),
+    stdio: [hasInput ? 'pipe' : 'ignore', 'ignore', 'inherit', 'ipc'],
     env: workerEnvironment(),
     execArgv: [
       `--max-old-space-size=${MAX_HEAP_MIB}`,
@@ -113,13 +124,13 @@ function entryModuleUrl({ bundle, source }: WorkerEntry): URL {
 }
 
 /**
- * Workers inherit only two environment variables. Windows needs `SystemRoot` to open a socket. With
+ * Workers inherit only a few environment variables: those of the temporary folder, and two more.
+ * Windows needs `SystemRoot` to open a socket. With
  * `NODE_COMPILE_CACHE`, a worker reuses the modules that earlier workers compiled.
  */
 function workerEnvironment(): NodeJS.ProcessEnv {
-  const { SystemRoot, NODE_COMPILE_CACHE } = process.env
-  return {
-    ...(SystemRoot === undefined ? {} : { SystemRoot }),
-    ...(NODE_COMPILE_CACHE === undefined ? {} : { NODE_COMPILE_CACHE }),
-  }
+  const names = ['TMPDIR', 'TEMP', 'TMP', 'SystemRoot', 'NODE_COMPILE_CACHE']
+  return Object.fromEntries(
+    names.filter((name) => name in process.env).map((name) => [name, process.env[name]]),
+  )
 }

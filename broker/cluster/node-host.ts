@@ -98,11 +98,15 @@ class ThreadHost implements NodeHost {
 /** The exit code of a process that was killed with SIGKILL, as a shell shows it. */
 const KILLED_EXIT_CODE = 137
 
+/** Windows has no SIGSTOP. A process there freezes itself by waiting for a byte on its input. */
+const HAS_STOP_SIGNAL = process.platform !== 'win32'
+
 class ProcessHost implements NodeHost {
   readonly #child: ChildProcess
 
   constructor(name: string, events: NodeHostEvents) {
-    this.#child = launchProcess(CLUSTER_WORKERS.node, { name })
+    this.#child = launchProcess(CLUSTER_WORKERS.node, { name, hasInput: !HAS_STOP_SIGNAL })
+    this.#child.stdin?.on('error', () => {}) // `onExit` reports a dead process
     this.#child.on('message', events.onMessage)
     this.#child.on('error', events.onError)
     this.#child.on('exit', (code) => events.onExit(code ?? KILLED_EXIT_CODE))
@@ -125,11 +129,13 @@ class ProcessHost implements NodeHost {
   }
 
   freeze(): void {
-    this.#child.kill('SIGSTOP')
+    if (HAS_STOP_SIGNAL) this.#child.kill('SIGSTOP')
+    else this.#child.send({ type: 'freeze' })
   }
 
   unfreeze(): void {
-    this.#child.kill('SIGCONT')
+    if (HAS_STOP_SIGNAL) this.#child.kill('SIGCONT')
+    else this.#child.stdin?.write('.')
   }
 
   terminate(): void {

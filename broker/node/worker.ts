@@ -3,7 +3,8 @@
  * clock, network and disk, and reports metrics. A failed assertion terminates the node, and the supervisor restarts it.
  */
 
-import { parentPort } from 'node:worker_threads'
+import { readSync } from 'node:fs'
+import { isMainThread, parentPort } from 'node:worker_threads'
 import { DiskError } from '../base/disk.ts'
 import { createLogger, describeError } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
@@ -74,7 +75,8 @@ channel.receive((value) => {
 /** Blocks this thread until the supervisor resumes or terminates the node. See `NodeHandle.freeze`. */
 function freeze(): void {
   send({ type: 'frozen' })
-  Atomics.wait(sharedMemory, SHARED_INDEX.freeze, FROZEN)
+  if (isMainThread) readSync(0, Buffer.alloc(1))
+  else Atomics.wait(sharedMemory, SHARED_INDEX.freeze, FROZEN)
 }
 
 function applyFaults({ unreachablePorts, distantPorts, rackDelayMs, diskLatencyMs }: FaultsMessage): void {

@@ -199,7 +199,7 @@ describe('@kafkajs/confluent-schema-registry', () => {
 describe('confluent-kafka for Python', () => {
   it('registers schemas, and encodes and decodes like Loupe', REQUIRES_PYTHON, async () => {
     const topic = await createTopic('confluent-schema')
-    const script = new URL('./python/schema_client.py', import.meta.url).pathname
+    const script = `${import.meta.dirname}/python/schema_client.py`
     const output = await runPython([script, bootstrap(), registryUrl(), topic])
     expect(output).toContain('produced')
     const values = await readDecodedValues(topic)

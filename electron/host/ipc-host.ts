@@ -15,9 +15,12 @@ export const CONNECT_CHANNEL = 'loupe:connect'
  * frames.
  */
 export function serveWindows<C extends Contract>(
-  options: ServeOptions<C> & { readonly isTrustedUrl: (url: string) => boolean },
+  options: Omit<ServeOptions<C>, 'services'> & {
+    readonly services: Promise<ServeOptions<C>['services']>
+    readonly isTrustedUrl: (url: string) => boolean
+  },
 ): void {
-  ipcMain.on(CONNECT_CHANNEL, (event: IpcMainEvent) => {
+  ipcMain.on(CONNECT_CHANNEL, async (event: IpcMainEvent) => {
     const frame = event.senderFrame
     if (frame === null || frame !== event.sender.mainFrame || !options.isTrustedUrl(frame.url)) {
       options.logger.warn('rejected a MessagePort request from an untrusted frame', {
@@ -25,6 +28,8 @@ export function serveWindows<C extends Contract>(
       })
       return
     }
+    const services = await options.services
+    if (event.sender.isDestroyed()) return
     const { port1, port2 } = new MessageChannelMain()
     const port: PortLike = {
       postMessage: (message) => port1.postMessage(message),
@@ -33,7 +38,7 @@ export function serveWindows<C extends Contract>(
       start: () => port1.start(),
       close: () => port1.close(),
     }
-    serveTransport(createMessagePortTransport(port, unwrapEventData), options)
+    serveTransport(createMessagePortTransport(port, unwrapEventData), { ...options, services })
     event.sender.postMessage(CONNECT_CHANNEL, null, [port2])
   })
 }

@@ -27,23 +27,35 @@ const MISSING_LIBRARY_EXIT_CODE = 127
 
 const SET_USER_ID_BIT = 0o4000
 
+/** The desktop app around its command. */
+const PACKAGED_PROGRAMS: Partial<Record<NodeJS.Platform, string>> = {
+  darwin: 'MacOS/Loupe',
+  win32: 'Loupe.exe',
+}
+
 /** Starts the app with the flags in `args`. This process exits when the app does, with the same exit code. */
 export function launchApp(args: readonly string[]): void {
   if (args.some((arg) => FLAGS_WITHOUT_WINDOW.includes(arg))) return runHeadless(args)
   const hasDisplay = process.platform !== 'linux' || process.env['DISPLAY'] || process.env['WAYLAND_DISPLAY']
   if (!hasDisplay) return runInBrowser(args, 'There is no display for a window.')
+  if (APP_ROOT.endsWith('.asar.unpacked'))
+    return runElectron(
+      path.join(APP_ROOT, '../..', PACKAGED_PROGRAMS[process.platform] ?? 'loupe-desktop'),
+      args,
+      [],
+    )
   const electron = findElectron()
   if (electron.executable === null) runInBrowser(args, electron.problem)
-  else runElectron(electron.executable, args)
+  else runElectron(electron.executable, args, [APP_ROOT, '--'])
 }
 
-function runElectron(executable: string, args: readonly string[]): void {
+function runElectron(executable: string, args: readonly string[], appArgs: readonly string[]): void {
   const isRoot = process.getuid?.() === 0
   const startedAt = Date.now()
   // With this variable, Electron would run as plain Node.
   const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env
   // Chromium cannot run as root unless its sandbox is disabled.
-  runProgram(executable, [...(isRoot ? ['--no-sandbox'] : []), APP_ROOT, '--', ...args], {
+  runProgram(executable, [...(isRoot ? ['--no-sandbox'] : []), ...appArgs, ...args], {
     cwd: process.cwd(),
     env,
     onError: (error) => runInBrowser(args, `Electron could not be started (${error.message}).`),

@@ -45,7 +45,9 @@ describe('the data directory of a command', () => {
     const [code, message] = errorCodeAndMessage(() => lockDataDirectory(unwritablePath))
     expect(code).toBe('NOT_WRITABLE')
     expect(message).toContain(`The data directory ${unwritablePath} cannot be written`)
-    expect(message).toContain(`part of the path is a file (ENOTDIR at ${path.dirname(unwritablePath)})`)
+    // Windows reports ENOENT.
+    if (process.platform !== 'win32')
+      expect(message).toContain(`part of the path is a file (ENOTDIR at ${path.dirname(unwritablePath)})`)
   })
 
   it('stores the cluster in a subfolder, unless the directory itself already contains a cluster', () => {

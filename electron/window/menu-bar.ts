@@ -1,5 +1,7 @@
 /** The menu bar. An item that acts on the UI sends it the keyboard shortcut, so that both do the same. */
-import { Menu, type MenuItemConstructorOptions, shell } from 'electron'
+import { dialog, Menu, type MenuItemConstructorOptions, shell } from 'electron'
+import { describeError } from '#broker/base/logger'
+import { installCommand } from '../platform/own-command.ts'
 
 /** `preload.ts` listens on this channel. */
 const SHORTCUT_CHANNEL = 'loupe:shortcut'
@@ -44,6 +46,10 @@ export function setMenuBar({ dataDirectory, showWindow, checkForUpdates }: MenuB
       label: '&File',
       submenu: [
         item('Add Connection…', 'mod+shift+n'),
+        {
+          label: 'Install the loupe command',
+          click: () => void installAndReport(dataDirectory, showWindow()),
+        },
         SEPARATOR,
         item('Close Tab', 'mod+w'),
         item('Reopen Closed Tab', 'mod+shift+t'),
@@ -75,6 +81,19 @@ export function setMenuBar({ dataDirectory, showWindow, checkForUpdates }: MenuB
     },
   ]
   Menu.setApplicationMenu(Menu.buildFromTemplate(template))
+}
+
+async function installAndReport(dataDirectory: string, window: Electron.BrowserWindow): Promise<void> {
+  const result = await installCommand(dataDirectory).then(
+    (detail) => ({ message: 'The loupe command is installed', detail }),
+    (error: unknown) =>
+      ({
+        type: 'error',
+        message: 'The loupe command was not installed',
+        detail: describeError(error),
+      }) as const,
+  )
+  await dialog.showMessageBox(window, result)
 }
 
 function roles(

@@ -11,9 +11,10 @@ import { CONTENT_SECURITY_POLICY } from '../host/content-security-policy.ts'
 /** Handles `file:` requests from all windows. Requests for files outside the UI directory receive a 404 response. */
 export function servePageFiles(staticDirectory: string): void {
   protocol.handle('file', async (request) => {
-    const url = new URL(request.url)
-    const file = path.resolve(fileURLToPath(`file://${url.pathname}`))
-    if (!file.startsWith(staticDirectory + path.sep))
+    const file = fileURLToPath(request.url)
+    // Unlike a comparison of strings, this ignores the case of a drive letter.
+    const relativePath = path.relative(staticDirectory, file)
+    if (relativePath.startsWith('..') || path.isAbsolute(relativePath))
       return new Response('This file does not exist.', { status: 404 })
     const response = await net.fetch(pathToFileURL(file).toString(), { bypassCustomProtocolHandlers: true })
     const headers = new Headers(response.headers)
@@ -29,5 +30,9 @@ export function pageUrl(staticDirectory: string): string {
 
 /** True if `url` points to the UI page. The query string and the fragment (the route) are ignored. */
 export function isPageUrl(url: string, staticDirectory: string): boolean {
-  return url.split(/[?#]/, 1)[0] === pageUrl(staticDirectory)
+  try {
+    return path.relative(staticDirectory, fileURLToPath(url)) === 'index.html'
+  } catch {
+    return false // it names no file
+  }
 }

@@ -18,6 +18,9 @@ export function BackendGate({ children }: { readonly children: ReactNode }) {
       <p className="link-gate-title">
         {failedAttempts < 3 ? 'Connecting to Loupe' : 'Loupe is not responding'}
       </p>
+      {'loupe' in window && failedAttempts < 3 && (
+        <p className="secondary">If your keychain asks, allow Loupe to read its saved passwords.</p>
+      )}
       {failedAttempts >= 3 && (
         <p className="secondary">
           The Loupe process is not reachable. Start it again with <span className="mono">npm start</span>. If

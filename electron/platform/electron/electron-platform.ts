@@ -1,5 +1,5 @@
 /** Implements `Platform` (notifications, secret encryption and external links) with Electron. */
-import { dialog, Notification, shell } from 'electron'
+import { app, BrowserWindow, dialog, Notification, shell } from 'electron'
 import type { Platform } from '../platform.ts'
 import { readVersion } from '../version.ts'
 import { createKeychainCipher } from './keychain-cipher.ts'
@@ -11,9 +11,7 @@ export function createElectronPlatform(dataDirectory: string): Platform {
     electronVersion: process.versions['electron'] ?? null,
     dataDirectory,
     notice: null,
-    notify: (notification) => {
-      if (Notification.isSupported()) new Notification(notification).show()
-    },
+    notify: createNotifier(),
     secretCipher: createKeychainCipher(dataDirectory),
     desktop: {
       chooseFolder: async (current) => {
@@ -29,5 +27,22 @@ export function createElectronPlatform(dataDirectory: string): Platform {
       await shell.openExternal(url)
       return true
     },
+  }
+}
+
+/** macOS refuses the notifications of an unsigned app. An alert then opens a message box, one at a time. */
+function createNotifier(): NonNullable<Platform['notify']> {
+  let isBoxOpen = false
+  return ({ title, body }) => {
+    const showBox = () => {
+      const [window] = BrowserWindow.getAllWindows()
+      app.dock?.bounce()
+      // Without a window, a message box would block this thread on macOS.
+      if (isBoxOpen || window === undefined) return
+      isBoxOpen = true
+      void dialog.showMessageBox(window, { message: title, detail: body }).finally(() => (isBoxOpen = false))
+    }
+    if (Notification.isSupported()) new Notification({ title, body }).on('failed', showBox).show()
+    else showBox()
   }
 }

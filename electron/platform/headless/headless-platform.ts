@@ -22,7 +22,8 @@ export function createHeadlessPlatform(options: {
 
 const OPEN_URL_COMMANDS: Readonly<Partial<Record<NodeJS.Platform, readonly [string, readonly string[]]>>> = {
   darwin: ['open', []],
-  win32: ['cmd', ['/c', 'start', '']],
+  // `cmd /c start` would take the & of a URL for the end of the command.
+  win32: ['rundll32', ['url.dll,FileProtocolHandler']],
 }
 
 /** Opens a page in the default browser. Returns false if the command that opens URLs cannot be started. */

@@ -1,11 +1,11 @@
 /** The `system` service. It returns version and platform information and the changelog, and opens external links. */
 
 import { existsSync } from 'node:fs'
-import path from 'node:path'
+
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import { APP_ROOT } from '../../platform/app-root.ts'
 import { defaultDataDirectory } from '../../platform/data-directory.ts'
+import { findOwnCommand, installCommand } from '../../platform/own-command.ts'
 import type { Platform } from '../../platform/platform.ts'
 import type { Database } from '../../store/database.ts'
 import { listSetAsideFiles } from '../../store/set-aside.ts'
@@ -45,6 +45,7 @@ export function createSystemService(options: {
         signal,
       ),
     mcpCommand: async () => describeMcpCommand(platform),
+    installCommand: async () => ({ message: await installCommand(platform.dataDirectory) }),
     whatsNew: async () => changelogVersions,
     chooseFolder: async ({ current }) => ({ path: await requireDesktop().chooseFolder(current) }),
     showFile: async ({ path: filePath }) => {
@@ -59,12 +60,8 @@ export function createSystemService(options: {
   }
 }
 
-/** Uses absolute paths, because an assistant that starts from the desktop may not have the PATH of a shell. */
-function describeMcpCommand({ host, dataDirectory }: Platform) {
+async function describeMcpCommand({ dataDirectory }: Platform) {
+  const [command, script] = await findOwnCommand(dataDirectory)
   const isDefaultDirectory = dataDirectory === defaultDataDirectory({})
-  const args = ['mcp', ...(isDefaultDirectory ? [] : ['--data-dir', dataDirectory])]
-  if (APP_ROOT.endsWith('.asar')) return { command: 'loupe', args, needsPackage: true }
-  // In Electron, `execPath` is not Node. npm has saved the path of the Node that started the app.
-  const command = host === 'electron' ? (process.env['npm_node_execpath'] ?? 'node') : process.execPath
-  return { command, args: [path.join(APP_ROOT, 'dist', 'main', 'loupe.js'), ...args], needsPackage: false }
+  return { command, args: [script, 'mcp', ...(isDefaultDirectory ? [] : ['--data-dir', dataDirectory])] }
 }

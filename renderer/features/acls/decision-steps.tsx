@@ -2,6 +2,7 @@ import { type AccessCheckRequest, type AccessCheckResult, type Acl, aclCommand }
 import { getClientConfigFolder } from '#contract/connections'
 import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell-command'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
+import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { decisionSteps, readableGroups } from './permission-check.ts'
@@ -89,7 +90,11 @@ function CliCommand({ type, acl }: Reversal) {
     <>
       <h2>
         {isCreation ? 'Command that allows this access' : 'Command that deletes the ACL'}
-        <CopyButton isSmall text={formatShellCommand([tool, ...connectionArgs, ...options])} what="command" />
+        <CopyButton
+          isSmall
+          text={forOwnShell(formatShellCommand([tool, ...connectionArgs, ...options]))}
+          what="command"
+        />
       </h2>
       <p className="acl-command mono">
         {[tool, '…', ...options].map((word, index) => (

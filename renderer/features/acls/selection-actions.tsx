@@ -6,6 +6,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { copyText } from '../../lib/clipboard.ts'
 import { Button } from '../../ui/button.tsx'
 import { KeyHint } from '../../ui/key-hint.tsx'
@@ -61,7 +62,7 @@ function useCopyCommands() {
         const previews = await client.changes.preview({ connectionId, changes })
         commands.push(...previews.map(({ command }) => command))
       }
-      await copyText(commands.join('\n'))
+      await copyText(forOwnShell(commands.join('\n')))
     },
   })
 }

@@ -4,6 +4,7 @@ import { useUndo } from '../../domain/changes/use-undo.ts'
 import { readableConfigValue } from '../../domain/config-table/config-text.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
@@ -60,7 +61,7 @@ export function EntryInspector({ entry, entries, getSelectEntryAction }: EntryIn
         {command !== null && (
           <div className="activity-command">
             <pre tabIndex={0}>{command}</pre>
-            <CopyButton isSmall text={command} what="command" />
+            <CopyButton isSmall text={forOwnShell(command)} what="command" />
           </div>
         )}
         <div className="row">

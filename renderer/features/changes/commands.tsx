@@ -1,3 +1,4 @@
+import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import type { StagedLine } from './queries.ts'
 
@@ -9,7 +10,7 @@ export function CliCommands({ lines }: { readonly lines: readonly StagedLine[] }
     <div className="changes-commands">
       <header>
         <h3 className="fill">Equivalent CLI commands</h3>
-        <CopyButton isSmall text={text} what="commands" />
+        <CopyButton isSmall text={forOwnShell(text)} what="commands" />
       </header>
       <pre tabIndex={0}>{text}</pre>
     </div>

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useLocalCluster, useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
+import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -39,7 +40,9 @@ export function ClientSnippets({
   const bindHost = useLocalCluster()?.settings.containerBindHost ?? LOOPBACK_HOST
   const client = useClient()
   const loadPasswordCommand = async () =>
-    `export KAFKA_PASSWORD=${(await client.localCluster.adminPassword({ connectionId })).password}`
+    forOwnShell(
+      `export KAFKA_PASSWORD=${(await client.localCluster.adminPassword({ connectionId })).password}`,
+    )
   const snippet = SNIPPETS.find(({ id }) => id === language)
   const createText = () => {
     if (language === 'compose') {

@@ -5,6 +5,7 @@ import { recordAsCsv, recordAsJson } from '#contract/logic/record-text'
 import { MAX_LOADED_HEADERS, type PayloadFormats, type RecordPreview } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
+import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { copyText } from '../../lib/clipboard.ts'
 import type { MenuEntry } from '../../ui/menu.tsx'
 import { kcatCommand, toTextRecord } from './copy-record.ts'
@@ -40,7 +41,7 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
     ({ topicId, partition, offset }, format) => {
       const address = { topic, topicId, partition, offset, formats }
       if (format === 'kcat') {
-        void copyText(kcatCommand(bootstrapServers, address, securityFolder))
+        void copyText(forOwnShell(kcatCommand(bootstrapServers, address, securityFolder)))
         return
       }
       void queryClient

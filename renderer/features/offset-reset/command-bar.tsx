@@ -1,5 +1,6 @@
 import { Download } from 'lucide-react'
 import { formatCsvText } from '#contract/logic/csv-text'
+import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { saveFile } from '../../lib/save-file.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
@@ -26,7 +27,7 @@ export function CommandBar({ command, fileContent }: CommandBarProps) {
     <div className="reset-command">
       <code className="fill">{command}</code>
       {fileContent !== null && <SaveFileButton rawContent={fileContent} />}
-      <CopyButton text={command} what="command" />
+      <CopyButton text={forOwnShell(command)} what="command" />
     </div>
   )
 }

@@ -1,9 +1,10 @@
-import { useQuery } from '@tanstack/react-query'
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 
@@ -11,7 +12,7 @@ import { Segmented } from '../../ui/segmented.tsx'
 export function AssistantConfiguration() {
   const { data, error } = useQuery(contractQuery(useClient(), 'system.mcpCommand', {}))
   if (data === undefined) return error !== null && <p className="setting-help">{errorMessage(error)}</p>
-  const { command, args, needsPackage } = data
+  const { command, args } = data
   const text = `{\n  "mcpServers": {\n    "loupe": {\n      "command": ${JSON.stringify(command)},\n      "args": ${JSON.stringify(args)}\n    }\n  }\n}`
   return (
     <>
@@ -21,11 +22,7 @@ export function AssistantConfiguration() {
         </pre>
         <CopyButton isSmall text={text} what="MCP configuration" />
       </div>
-      {needsPackage && (
-        <p className="setting-help">
-          The desktop app has no command line. Install Loupe’s npm package in the same version.
-        </p>
-      )}
+      {'loupe' in window && <InstallCommandButton />}
     </>
   )
 }
@@ -55,4 +52,21 @@ export function AssistantAccessList() {
       </div>
     )
   })
+}
+
+function InstallCommandButton() {
+  const client = useClient()
+  const { mutate, isPending, data, error } = useMutation({
+    mutationFn: () => client.system.installCommand({}),
+  })
+  return (
+    <div className="row">
+      <Button isBusy={isPending} onClick={() => mutate()}>
+        Install the loupe command
+      </Button>
+      <span className="setting-help" role="status">
+        {error ? errorMessage(error) : data?.message}
+      </span>
+    </div>
+  )
 }

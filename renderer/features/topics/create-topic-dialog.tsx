@@ -9,6 +9,7 @@ import { NumberField, TextArea, TextField } from '../../ui/text-field.tsx'
 import { LOCAL_RETENTION_OPTIONS, RETENTION_OPTIONS } from './create-topic-form.ts'
 import { type TopicTemplate, useCreateTopicForm } from './use-create-topic-form.ts'
 import './topics.css'
+import { forOwnShell } from '../../domain/values/shell-text.ts'
 
 export interface CreateTopicDialogProps {
   readonly template?: TopicTemplate
@@ -126,7 +127,7 @@ export function CreateTopicDialog({ template, onClose }: CreateTopicDialogProps)
       />
       <div className="cli">
         <code className="mono fill">{cliCommand}</code>
-        <CopyButton isSmall text={cliCommand} what="command" />
+        <CopyButton isSmall text={forOwnShell(cliCommand)} what="command" />
       </div>
     </Dialog>
   )

@@ -32,6 +32,7 @@ import { getTemplateSuggestions } from './template-suggestions.ts'
 import { type Sender, useSend } from './use-send.ts'
 import { ValueEditor } from './value-editor.tsx'
 import './produce.css'
+import { forOwnShell } from '../../../domain/values/shell-text.ts'
 import { Notice } from '../../../ui/notice.tsx'
 
 /** The Produce panel. Sends one record, or many from a template. */
@@ -78,7 +79,7 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
         <span className="fill" />
         <SendResult sender={sender} />
         {sender.isBusy && <Button onClick={sender.cancel}>Cancel</Button>}
-        <CopyButton what="as curl" text={form.writeCurl} />
+        <CopyButton what="as curl" text={() => form.writeCurl().then(forOwnShell)} />
         <Button
           variant="primary"
           isBusy={sender.isBusy}

@@ -44,7 +44,7 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
   const sqlite = process.getBuiltinModule?.('node:sqlite')
   if (sqlite?.StatementSync.prototype.setReturnArrays === undefined)
     throw new ConnectError(
-      `SQLite needs Node 22.16 or newer, or the desktop app. This is Node ${process.version}.`,
+      `SQLite needs Node 22.16 or newer. ${process.versions['electron'] ? 'This Electron has' : 'This is'} Node ${process.version}.`,
     )
   if (access === 'read' && !fs.existsSync(file)) throw new RetriableError(`${file} does not exist.`)
   const attempt = <Result>(work: () => Result): Result => {
