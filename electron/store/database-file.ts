@@ -26,7 +26,7 @@ const LOG_SUFFIX = '.wal'
 const DAMAGE_SUFFIX = '.damaged'
 
 // DuckDB errors have no codes, so their text decides.
-const LOCKED = /Could not set lock|already open in|being used by another process/i
+const LOCKED = /Sharing violation|Could not set lock|already open in|being used by another process/i
 const LOG_NOT_REPLAYED = /replaying WAL|WAL file/i
 const DAMAGED = /not a valid DuckDB database|corrupt|Could not read (enough|all) bytes|Serialization Error/i
 const OUT_OF_RESOURCES = /Out of Memory|Permission denied|Too many open files/i
