@@ -37,7 +37,7 @@ export function SettingField({ setting, value, remark, onChange }: SettingFieldP
       remark || <span className="connector-doc">{setting.doc}</span>
     )
   const field = { label, value, onChange, help }
-  const placeholder = defaultValue || (setting.isRequired ? 'Required' : '')
+  const placeholder = (type !== 'PASSWORD' && defaultValue) || (setting.isRequired ? 'Required' : '')
   if (name === 'topics' || (type === 'LIST' && choices.length > 0)) {
     const start = value.slice(0, value.lastIndexOf(',') + 1)
     return (

@@ -2,6 +2,9 @@
 import { type ConnectorSetting } from '#contract/connect'
 import { capitalize, shortClassName } from '../connector-state.tsx'
 
+/** Some plugins have a sentence as their label. */
+const MAX_LABEL_CHARACTERS = 24
+
 const LABELS = new Map(
   Object.entries({
     'tasks.max': 'Tasks',
@@ -89,7 +92,7 @@ export function labelOf({ name, label }: Pick<ConnectorSetting, 'name' | 'label'
   const derived = capitalize(words)
     .replace(/\b(url|uri|ssl|sql|http|json|aws|sasl)\b/gi, (word) => word.toUpperCase())
     .replace(/ ms$/, ' (ms)')
-  return LABELS.get(name) ?? (name.endsWith(label) ? derived : label)
+  return LABELS.get(name) ?? (name.endsWith(label) || label.length > MAX_LABEL_CHARACTERS || label.startsWith('The ') ? derived : label)
 }
 
 export function choiceLabelOf(setting: string, value: string): string {

@@ -38,7 +38,7 @@ export function JavaWorkerBar({ status }: { readonly status: JavaStatus }) {
       <span className="fill secondary">
         {problem ??
           (running
-            ? `Java ${running.javaVersion}, Kafka Connect ${running.kafkaVersion}, up to ${running.heapMb} MiB`
+            ? `Java ${running.javaVersion}, Connect ${running.kafkaVersion}, ${running.heapMb} MiB heap`
             : 'It runs only while it has work.')}
       </span>
       {plugins.length > 0 && (
