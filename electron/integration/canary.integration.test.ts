@@ -422,7 +422,17 @@ it('shows no canary to an assistant, and lets no filter find one', async () => {
 })
 
 it('shows no canary in any reading command', async () => {
-  const others = ['app', 'cluster', 'mcp', 'completion', 'ksql test', 'ksql serve', 'connections add']
+  const others = [
+    'app',
+    'cluster',
+    'mcp',
+    'completion',
+    'ksql test',
+    'ksql serve',
+    'connections add',
+    'connectors add-plugin',
+    'connectors remove-plugin',
+  ]
   const commands = ALL_COMMANDS.filter(
     ({ name, flags }) => name === 'ksql run' || !('confirm' in flags || others.includes(name)),
   )
