@@ -55,4 +55,5 @@ export type { BatchHeader } from './wire/record-batch.ts'
 export const systemRuntime = { clock: systemClock, random: systemRandom, network: tcpNetwork } as const
 export type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
 export type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'
+export { labOf } from './launch/cluster-lab.ts'
 export { releaseStartupMemory } from './node/release-startup-memory.ts'

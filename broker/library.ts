@@ -2,6 +2,22 @@
  * What `import … from 'loupe'` offers: the cluster (`docs/library.md`) and the client (`docs/guides/client.md`). Every
  * name here is released and must keep working. Loupe's own code imports `index.ts` instead.
  */
+
+export type {
+  Application,
+  ApplicationDetail,
+  ClientList,
+  Finding,
+  KeptRequest,
+} from './applications/model/application.ts'
+export type { Clients, Faults } from './applications/model/application-lab.ts'
+export {
+  type FaultAction,
+  FaultError,
+  type FaultRule,
+  type NewFaultRule,
+  type SurvivalRun,
+} from './applications/model/fault.ts'
 export * from './client/index.ts'
 export * from './deprecated-exports.ts'
 export type {

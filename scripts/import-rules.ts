@@ -86,22 +86,22 @@ export const importRules: readonly ImportRule[] = [
   ),
   forbid(
     'contract-imports-only-zod',
-    'contract/ imports only broker/base/, zod, and the parsers of client configs.',
+    'contract/ imports only broker/base/, the model of applications, zod, and the parsers of client configs.',
     {
       from: /^contract\//,
       to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!(zod|yaml|shlex)$)/,
-      allowedTargets: /^broker\/base\//,
+      allowedTargets: /^broker\/(base|applications\/model)\//,
       allowedSources: TEST_FILE,
     },
   ),
   forbid(
     'renderer-imports-only-contract',
-    'The UI calls services through contract/. It shares only broker/base/ and the parsers of JSON and of streaming SQL.',
+    'The UI calls services through contract/. It shares only broker/base/, the model of applications, and the parsers of JSON and of streaming SQL.',
     {
       from: /^renderer\//,
       to: /^(broker|electron|e2e|scripts)\//,
       allowedTargets:
-        /^broker\/(base\/|serde\/(json-text\/json-node|payload-error)[.]ts$|ecosystem\/ksql\/language\/)/,
+        /^broker\/(base\/|applications\/model\/|serde\/(json-text\/json-node|payload-error)[.]ts$|ecosystem\/ksql\/language\/)/,
     },
   ),
   forbid('renderer-uses-no-node-module', 'The renderer is a web page, so it cannot use Node modules.', {
@@ -277,7 +277,7 @@ export const importRules: readonly ImportRule[] = [
     {
       from: /^broker\/cluster\//,
       to: /^broker\//,
-      allowedTargets: /^broker\/(base|cluster|ports)\//,
+      allowedTargets: /^broker\/(base|cluster|ports|applications\/model)\//,
       allowedSources: TEST_FILE,
     },
   ),

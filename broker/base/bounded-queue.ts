@@ -49,9 +49,14 @@ export class BoundedQueue<T> {
     return item
   }
 
+  /** Returns all items, oldest first. */
+  toArray(): T[] {
+    return this.#items.slice(this.#headIndex) as T[] // every slot at or after `#headIndex` contains an item
+  }
+
   /** Removes and returns all items, oldest first. */
   drain(): T[] {
-    const items = this.#items.slice(this.#headIndex) as T[] // every slot at or after `#headIndex` contains an item
+    const items = this.toArray()
     this.#items = []
     this.#headIndex = 0
     return items

@@ -2,6 +2,7 @@
  * The control messages between the cluster supervisor and its nodes. All other communication uses the Kafka protocol
  * over TCP. The receiver validates each message. An invalid message is a bug.
  */
+import type { ObserverCommand, ObserverReport } from '../applications/model/messages.ts'
 import { assert } from '../base/assert.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { LogLevel, LogRecord } from '../base/logger.ts'
@@ -96,8 +97,14 @@ export interface FaultsMessage {
   readonly diskLatencyMs: number
 }
 
+/** Carries a command for the observer of a broker's clients. */
+export interface ObserverMessage {
+  readonly type: 'observer'
+  readonly command: ObserverCommand
+}
+
 /** Messages from the supervisor to a node. */
-export type SupervisorMessage = StartMessage | StopMessage | FreezeMessage | FaultsMessage
+export type SupervisorMessage = StartMessage | StopMessage | FreezeMessage | FaultsMessage | ObserverMessage
 
 /** The quorum state, as reported by its leader. */
 export interface QuorumLeadership {
@@ -142,6 +149,7 @@ export type WorkerMessage =
   | { readonly type: 'failed'; readonly code: string; readonly message: string }
   | { readonly type: 'metrics'; readonly metrics: NodeMetrics }
   | { readonly type: 'log'; readonly record: LogRecord }
+  | { readonly type: 'observed'; readonly report: ObserverReport }
   | { readonly type: 'frozen' }
   | { readonly type: 'stopped' }
 
@@ -152,6 +160,7 @@ export function asSupervisorMessage(value: unknown): SupervisorMessage {
     assert(typeof message['isControllerUp'] === 'boolean', 'a stop message has isControllerUp')
     return { type: 'stop', isControllerUp: message['isControllerUp'] }
   }
+  if (message['type'] === 'observer') return value as ObserverMessage // the sender runs the same Loupe version
   if (message['type'] === 'freeze') return { type: 'freeze' }
   if (message['type'] === 'faults') {
     const { unreachablePorts, distantPorts, rackDelayMs, diskLatencyMs } = message
@@ -187,6 +196,7 @@ const WORKER_MESSAGE_TYPES: ReadonlySet<unknown> = new Set([
   'failed',
   'metrics',
   'log',
+  'observed',
   'frozen',
   'stopped',
 ])

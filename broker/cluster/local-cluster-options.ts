@@ -1,4 +1,5 @@
 /** The options of a local cluster. */
+import type { ConnectObserver } from '../applications/model/messages.ts'
 import type { Clock } from '../base/clock.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { LogLevel } from '../base/logger.ts'
@@ -49,6 +50,8 @@ export interface LocalClusterOptions {
   readonly storeBootstrapServers?: ClusterSecurity['storeBootstrapServers'] | undefined
   readonly logLevel: LogLevel
   readonly clock: Clock
+  /** Receives what the brokers observe of their clients. */
+  readonly connectObserver?: ConnectObserver | undefined
   /** Creates the cluster id for a new data directory. */
   readonly newClusterId: () => string
   /** Creates the admin operations that drain and unregister a broker. */

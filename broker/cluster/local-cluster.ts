@@ -558,6 +558,7 @@ export class LocalCluster {
       clock: this.options.clock,
       createStartMessage: () => createStartMessage(node, this, this.#firstBrokerPort),
       isolation: this.options.isolation,
+      connectObserver: this.options.connectObserver,
       isControllerUp: () => hasQuorum(this.controllers),
       getFaults: () => this.#faults.describeFor(node, this.nodes),
       onChange: () => {

@@ -2,6 +2,7 @@
  * Manages one node for the supervisor: its thread or process, its state and its latest metrics. A node that runs in a
  * thread is restarted after a crash. The restart delay increases with every consecutive failure.
  */
+import type { ConnectObserver, ObserverLink } from '../applications/model/messages.ts'
 import { assert } from '../base/assert.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
 import { type Deferred, deferred } from '../base/deferred.ts'
@@ -65,6 +66,7 @@ export interface NodeHandleOptions {
   readonly getFaults: () => Omit<FaultsMessage, 'type'>
   /** Returns true if a controller can respond to a controlled shutdown. */
   readonly isControllerUp: () => boolean
+  readonly connectObserver?: ConnectObserver | undefined
   readonly onChange: () => void
   readonly onLog: (record: LogRecord) => void
 }
@@ -93,6 +95,7 @@ export class NodeHandle {
   #host: NodeHost | null = null
   /** The thread or process that is shutting down, or null. */
   #stoppingHost: NodeHost | null = null
+  #observerLink: ObserverLink | undefined
   #whenReady: Deferred<void> | null = null
   #whenExited: Deferred<void> = deferred()
   #consecutiveFailureCount = 0
@@ -167,6 +170,12 @@ export class NodeHandle {
     this.error = null
     this.#setState('starting')
     this.applyFaults()
+    if (this.isBroker)
+      this.#observerLink = this.#options.connectObserver?.({
+        name: `Broker ${this.nodeId}`,
+        isReady: () => this.state === 'running',
+        send: (command) => this.#host?.send({ type: 'observer', command }),
+      })
     this.#host?.start(this.#options.createStartMessage())
     const cancelTimeout = this.#options.clock.after(START_TIMEOUT_MS, () => {
       this.#fail(
@@ -311,6 +320,8 @@ export class NodeHandle {
       case 'metrics':
         this.metrics = message.metrics
         return
+      case 'observed':
+        return this.#observerLink?.receive(message.report)
       case 'log':
         return this.#options.onLog(message.record)
       case 'frozen': // the node has acknowledged a `getFaults` or `freeze` message; no action is needed
@@ -329,6 +340,7 @@ export class NodeHandle {
   }
 
   #onExit(code: number): void {
+    this.#observerLink?.close()
     this.metrics = null
     this.#cancelUnfreeze()
     if (this.state === 'stopping') return this.#setState('stopped')

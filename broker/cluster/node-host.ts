@@ -8,6 +8,7 @@ import {
   type FaultsMessage,
   FROZEN,
   NOT_FROZEN,
+  type ObserverMessage,
   SHARED_INDEX,
   SHARED_MEMORY_BYTES,
   type StartMessage,
@@ -37,6 +38,7 @@ export interface NodeHost {
   readonly pid: number
   start(message: Omit<StartMessage, 'sharedMemory'>): void
   stop(message: StopMessage): void
+  send(message: ObserverMessage): void
   /** Sends the current simulated faults to the node. */
   applyFaults(message: FaultsMessage): void
   /** Freezes the node. Connections stay open, but the node does not respond. */
@@ -68,6 +70,10 @@ class ThreadHost implements NodeHost {
   }
 
   stop(message: StopMessage): void {
+    this.#worker.postMessage(message)
+  }
+
+  send(message: ObserverMessage): void {
     this.#worker.postMessage(message)
   }
 
@@ -122,6 +128,10 @@ class ProcessHost implements NodeHost {
 
   stop(message: StopMessage): void {
     this.#child.send(message)
+  }
+
+  send(message: ObserverMessage): void {
+    this.#child.send(message, () => {}) // `onExit` reports a process that has gone
   }
 
   applyFaults(message: FaultsMessage): void {

@@ -68,6 +68,8 @@ export interface HostOptions {
    * for example by a test that runs `curl` with `execSync`.
    */
   readonly isEager?: boolean
+  /** Called after each start of the thread. */
+  readonly onThread?: ((worker: RunningWorker) => void) | undefined
   /** Called if the thread crashes or cannot start. The next connection starts it again. */
   readonly onError: (message: string) => void
 }
@@ -186,6 +188,7 @@ class ServiceHost<Settings extends ServiceSettings> {
     const launch = async (): Promise<Thread> => {
       const worker = await startWorker(entry, { name, data: { ...this.#settings, port } })
       const [boundPort] = await once(worker.port, 'message')
+      this.#options.onThread?.(worker)
       worker.port.unref()
       void worker.whenEnded.then((error) => this.#handleExit(error, boundPort))
       return { worker, port: boundPort }

@@ -37,7 +37,7 @@ import type { LeavingMember } from './classic/member-request-handler.ts'
 import { heartbeat, join, type LeaveOutcome, leave, sync } from './classic-requests.ts'
 import { DeletedTopics } from './deleted-topics.ts'
 import { type DescribedGroup, describeClassicGroup } from './describe.ts'
-import type { Committer, ListedGroup, OffsetFetcher } from './groups-of-type.ts'
+import type { Committer, GroupsContext, ListedGroup, OffsetFetcher } from './groups-of-type.ts'
 import { DELETED_TOPICS_CHECK_INTERVAL_MS, MAX_GROUPS, MAX_NAME_LENGTH } from './limits.ts'
 import { createMemberIdGenerator } from './member-id.ts'
 import { type GroupClient, JOIN_EPOCH } from './modern/membership.ts'
@@ -65,6 +65,7 @@ export interface GroupCoordinatorOptions {
   /** The settings of one group. Group configs override broker configs. */
   readonly groupSettings: (groupId: string) => GroupSettings
   readonly logger: Logger
+  readonly onMemberTimeout?: GroupsContext['onMemberTimeout']
   /** Access to the share coordinator's state of share partitions. */
   readonly shareStates: ShareStateStore
 }

@@ -27,6 +27,10 @@ export interface ListedGroup {
 export interface GroupsContext {
   readonly clock: Clock
   readonly logger: Logger
+  /** Called when a member is removed because it has missed a deadline. */
+  readonly onMemberTimeout?:
+    | ((member: { group: string; memberId: string; reason: string }) => void)
+    | undefined
   readonly settings: () => BrokerGroupSettings
   /** Settings of one group: group configs override broker configs. */
   readonly groupSettings: (groupId: string) => GroupSettings

@@ -39,6 +39,7 @@ import { ShareRequestHandler } from './share/share-requests.ts'
 export interface GroupShardOptions {
   readonly clock: Clock
   readonly logger: Logger
+  readonly onMemberTimeout?: GroupsContext['onMemberTimeout']
   readonly image: ClusterImage
   readonly settings: () => BrokerGroupSettings
   readonly groupSettings: (groupId: string) => GroupSettings
@@ -74,6 +75,7 @@ export class GroupShard implements CoordinatorShard {
     const context: GroupsContext = {
       clock: options.clock,
       logger: options.logger,
+      onMemberTimeout: options.onMemberTimeout,
       settings: options.settings,
       groupSettings: options.groupSettings,
       image: options.image,

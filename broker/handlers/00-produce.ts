@@ -122,7 +122,10 @@ function appendAndRespond(
     })),
     nodeEndpoints: leaderEndpoints(allAppendResults, context),
   })
-  if (request.acks === 0) return closeOnError(allAppendResults, context)
+  if (request.acks === 0) {
+    context.outcome = respond()
+    return closeOnError(allAppendResults, context)
+  }
   if (allAppendResults.every((partitionAppend) => partitionAppend.pendingCommit === null)) return respond()
   const pendingCommits = allAppendResults.flatMap((partitionAppend) => partitionAppend.pendingCommit ?? [])
   return new Promise((resolve) => {
@@ -163,6 +166,8 @@ function append(
       session.require('WRITE', 'TRANSACTIONAL_ID', request.transactionalId)
     if (partitionRequest.name === undefined) throw new KafkaError('UNKNOWN_TOPIC_ID')
     session.require('WRITE', 'TOPIC', partitionRequest.name)
+    const refusal = context.refusalOf?.(partitionRequest.name, index)
+    if (refusal) throw refusal
     if (isInternalTopic(partitionRequest.name) && clientId !== INTERNAL_CLIENT_ID)
       throw new KafkaError('INVALID_TOPIC_EXCEPTION')
     if (records === null || records.length === 0) {

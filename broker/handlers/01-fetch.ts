@@ -130,7 +130,7 @@ interface FetchAttempt {
 function attemptFetch(
   request: FetchRequest,
   plan: FetchPlan,
-  { services, version, buffers, session, clientId }: RequestContext<BrokerServices>,
+  { services, version, buffers, session, clientId, refusalOf }: RequestContext<BrokerServices>,
   { isFirst }: { readonly isFirst: boolean } = { isFirst: false },
 ): FetchAttempt {
   const lease = buffers.lease()
@@ -154,6 +154,7 @@ function attemptFetch(
       rack: follower === null ? rackForReplicaSelection(request, services) : null,
       allowsFetchFromFollower: follower === null && version >= FIRST_VERSION_WITH_FOLLOWER_FETCH,
       allocate: lease.allocate,
+      refusalOf,
       session,
     },
     services,
@@ -249,8 +250,10 @@ function trackLeadership(partitions: readonly Partition[]): () => boolean {
 function respond(
   plan: FetchPlan,
   { results, lease, followerId }: FetchAttempt,
-  { services, onSent, session }: RequestContext<BrokerServices>,
+  context: RequestContext<BrokerServices>,
 ): FetchResponseInput {
+  const { services, onSent, session } = context
+  context.outcome = results
   onSent(lease.release)
   const { metrics, leaderQuota } = services.replicas
   for (const { fetchPartition, partition, sizeBytes, partitionResponse } of results) {

@@ -27,6 +27,10 @@ export interface RequestContext<Services> {
    * The number of bytes that the handler used to convert records. It is reported as the metric `TemporaryMemoryBytes`.
    */
   temporaryBytes?: number
+  /** Returns the error with which a fault rule refuses a partition of a Produce or Fetch request, or null. */
+  refusalOf?: ((topic: string, partition: number) => KafkaError | null) | undefined
+  /** What the observer cannot see in the response: the reads of a Fetch, or the unsent response for acks=0. */
+  outcome?: unknown
   /**
    * Registers a task that runs once, after the response is sent or dropped. The task also runs if the handler creates
    * no response.

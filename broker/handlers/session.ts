@@ -58,6 +58,8 @@ export class Session {
   readonly authentication: SaslAuthentication | null
   /** The client sends its name and version in ApiVersions. */
   software: ClientSoftware = { name: 'unknown', version: 'unknown' }
+  /** Receives each logged decision, also without an authorizer. `access` is for example `TOPIC READ`. */
+  onAccess: ((access: string, name: string, isAllowed: boolean) => void) | null = null
   readonly #connection: ServerConnection
   readonly #access: AccessControl | null
   /** The principal of connections without SASL. */
@@ -99,7 +101,10 @@ export class Session {
    * `authorize` to filter lists.
    */
   authorizeAndLog(operation: Operation, type: ResourceType, name: string): boolean {
-    return this.#access === null || this.#access.authorize(this.#requester, operation, { type, name })
+    const isAllowed =
+      this.#access === null || this.#access.authorize(this.#requester, operation, { type, name })
+    this.onAccess?.(`${type} ${operation}`, name, isAllowed)
+    return isAllowed
   }
 
   /** Like `authorizeAndLog`, but accepts a permission on either the topic or the cluster. */
@@ -130,7 +135,7 @@ export class Session {
    * @throws KafkaError CLUSTER_AUTHORIZATION_FAILED.
    */
   requireCluster(operation: Operation): void {
-    if (this.#access !== null) this.require(operation, 'CLUSTER', CLUSTER_RESOURCE_NAME)
+    this.require(operation, 'CLUSTER', CLUSTER_RESOURCE_NAME)
   }
 
   /** IP address of the client. */
@@ -163,6 +168,11 @@ export class Session {
   /** Stops reading requests for `durationMs`. */
   throttle(durationMs: number): void {
     this.#connection.mute(durationMs)
+  }
+
+  /** Starts no further request of this connection. */
+  ignoreFurtherRequests(): void {
+    this.#connection.ignoreFurtherRequests()
   }
 
   /** Closes the connection immediately. Pending requests get no response. */

@@ -3,9 +3,12 @@
  * startCluster()`. Connect any Kafka client to `cluster.bootstrap`, and call `await cluster.stop()` at the
  * end.
  */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { Observers } from '../applications/control/observers.ts'
+import type { ApplicationLab } from '../applications/model/application-lab.ts'
 import { assert } from '../base/assert.ts'
 import { type KafkaRelease, NEWEST_RELEASE, parseRelease } from '../base/kafka-releases.ts'
 import type { LogLevel } from '../base/logger.ts'
@@ -25,6 +28,7 @@ import { type ListenerLayout, resolveListenerLayout } from '../node/listener-lay
 import { newUuid } from '../node/new-uuid.ts'
 import { systemClock } from '../node/system-clock.ts'
 import { systemRandom } from '../node/system-random.ts'
+import { attachLab, labOf } from './cluster-lab.ts'
 import {
   type ContainerAddresses,
   type ContainerOptions,
@@ -88,6 +92,8 @@ export interface StartClusterOptions {
   /** Broker configs by their Kafka names, for example `{ 'auto.create.topics.enable': false }`. */
   readonly configs?: Readonly<Record<string, string | number | boolean>>
   readonly logLevel?: LogLevel
+  /** True to keep the newest requests of applications for `clients.requests()`. Default: false. */
+  readonly keepRequests?: boolean
   /** True to start a schema registry on a free port. Default: false. */
   readonly schemaRegistry?: boolean
   /** True, or its options, to start Kafka Connect on a free port. Default: false. */
@@ -131,7 +137,7 @@ export interface AdditionalListener {
 }
 
 /** A running cluster. */
-export interface RunningCluster {
+export interface RunningCluster extends ApplicationLab {
   /** `host:port` of all brokers, separated by commas. */
   readonly bootstrap: string
   readonly clusterId: string
@@ -230,11 +236,14 @@ export function openLocalCluster(options: {
   readonly containers?: boolean | ContainerOptions | undefined
   /** Stores the generated passwords. Default: files in the data directory that only the owner can read. */
   readonly passwordStore?: PasswordStore | undefined
+  readonly keepRequests?: boolean | undefined
   readonly logLevel?: LogLevel
 }): LocalCluster {
   const { racks = [], passwordStore } = options
   const layout = planListeners(options)
+  const observers = new Observers(systemClock, options.keepRequests ?? false)
   const cluster: LocalCluster = LocalCluster.open({
+    connectObserver: observers.connect,
     brokerCount: options.brokers,
     controllerCount: options.controllers ?? null,
     isCombined: options.combined ?? null,
@@ -262,6 +271,7 @@ export function openLocalCluster(options: {
     newClusterId: () => newUuid(systemRandom),
     removalSteps: (bootstrapServers) => createRemovalSteps(bootstrapServers, cluster),
   })
+  attachLab(cluster, observers)
   return cluster
 }
 
@@ -351,6 +361,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     containers: options.containers,
     configs,
     logLevel: options.logLevel ?? 'warn',
+    keepRequests: options.keepRequests,
   })
   exposureWarnings(supervisor).forEach(printServiceError)
   let services: ClusterServices
@@ -371,6 +382,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     throw error
   }
   return {
+    ...labOf(supervisor),
     schemaRegistry: services.urls.schemaRegistry,
     connect: services.urls.connect,
     ksql: services.urls.ksql,

@@ -35,6 +35,7 @@ const OPTION_NAMES: ReadonlySet<string> = new Set([
   'otlp',
   'configs',
   'logLevel',
+  'keepRequests',
   'schemaRegistry',
   'connect',
   'ksql',
@@ -105,6 +106,7 @@ export function checkStartOptions(options: unknown): void {
       throw invalidOptionError(`${name} must be true, false or an object`)
   if (isObject(restProxy)) checkChoice(restProxy['dialect'] ?? 'confluent', 'restProxy.dialect', DIALECTS)
   if (typeof schemaRegistry !== 'boolean') throw invalidOptionError('schemaRegistry must be true or false')
+  checkChoice(options['keepRequests'] ?? false, 'keepRequests', [true, false])
   const { isolation = 'thread', profile = 'kafka' } = options
   checkChoice(logLevel, 'logLevel', LOG_LEVELS)
   checkChoice(isolation, 'isolation', ISOLATIONS)

@@ -1,7 +1,9 @@
 /** Starts the services of a local cluster, for the app, `npm run cluster` and the library. */
+
 import path from 'node:path'
 import type { LocalCluster } from '../cluster/local-cluster.ts'
 import { additionalClientListeners, usesSasl, usesTls } from '../cluster/node-security.ts'
+import type { RunningWorker } from '../cluster/start-worker.ts'
 import { CLUSTER_WORKERS } from '../cluster/worker-entries.ts'
 import { hasRunConnectors } from '../ecosystem/connect/system/marker-file.ts'
 import { prepareWorker } from '../ecosystem/connect/system/prepare-worker.ts'
@@ -16,6 +18,7 @@ import {
 } from '../ecosystem/service.ts'
 import type { ServiceAccess } from '../ecosystem/threads/run-service.ts'
 import { createNodeDisk } from '../node/node-disk.ts'
+import { observeRegistry, setLabRegistry } from './cluster-lab.ts'
 import { containerHostsOf } from './container-access.ts'
 import { internalAccessOf } from './internal-access.ts'
 
@@ -91,12 +94,16 @@ export async function startServices(
         },
       }
       const definition = { ...SERVICES[name], defaultPort: SERVICES[name].defaultPort + portOffset }
-      services.set(name, await hostService<ServiceAccess>(definition, settings, options))
+      const onThread =
+        name === 'schemaRegistry' ? (worker: RunningWorker) => observeRegistry(cluster, worker) : undefined
+      services.set(name, await hostService<ServiceAccess>(definition, settings, { ...options, onThread }))
     }
   } catch (error) {
     await stop()
     throw error
   }
+  const registry = services.get('schemaRegistry')
+  if (registry !== undefined) setLabRegistry(cluster, registry.endpoint)
   const urls = Object.fromEntries([...services].map(([name, { url }]) => [name, url]))
   return { ...Object.fromEntries(services), urls, stop }
 }

@@ -98,6 +98,7 @@ export class ServerConnection {
   #isClosed = false
   /** True after `end` or `destroy` was called. No further requests start. */
   #isClosing = false
+  #ignoresRequests = false
   /**
    * Non-null while the client is throttled. The timer callback unmutes the connection without checking the clock. A
    * timer can fire early, and a clock check would then leave the connection muted forever.
@@ -157,7 +158,7 @@ export class ServerConnection {
 
   /** True while a request is waiting or in progress. The listener does not close a busy connection as idle. */
   get isBusy(): boolean {
-    return this.#inFlightRequests.length > 0 || this.#waitingFrames.size > 0
+    return this.#inFlightRequests.length > 0 || (this.#waitingFrames.size > 0 && !this.#ignoresRequests)
   }
 
   /**
@@ -186,6 +187,11 @@ export class ServerConnection {
     })
   }
 
+  /** Starts no further request. The requests in progress still get their responses. */
+  ignoreFurtherRequests(): void {
+    this.#ignoresRequests = true
+  }
+
   /** Raises the request size limit to `maxRequestBytes`. Call this when the client is authenticated. */
   allowLargeRequests(): void {
     this.#assembler.maxFrameBytes = this.#maxRequestBytes
@@ -207,7 +213,7 @@ export class ServerConnection {
   }
 
   #receive(chunk: Buffer): void {
-    if (this.#isClosing) return
+    if (this.#isClosing || this.#ignoresRequests) return
     this.#counters.bytesIn += chunk.length
     this.lastActiveMs = this.#clock.monotonicMs()
     try {
@@ -276,7 +282,7 @@ export class ServerConnection {
   #canStartNext(): boolean {
     const frame = this.#waitingFrames.peek()
     if (frame === undefined) return false
-    if (this.#cancelMute !== null) return false
+    if (this.#cancelMute !== null || this.#ignoresRequests) return false
     // A Produce request must not wait: with acks=0, the client may close the connection right after it.
     if (this.#isYielding && !this.#processor.isPipelined(frame.bytes)) return false
     if (this.#connection.queuedBytes > MAX_UNSENT_BYTES) return false
@@ -363,7 +369,9 @@ export class ServerConnection {
   }
 
   #updatePause(): void {
-    const shouldPause = this.#waitingFrames.isFull || this.#connection.queuedBytes > MAX_UNSENT_BYTES
+    const shouldPause =
+      (this.#waitingFrames.isFull && !this.#ignoresRequests) ||
+      this.#connection.queuedBytes > MAX_UNSENT_BYTES
     if (shouldPause === this.#isPaused || this.#isClosed) return
     this.#isPaused = shouldPause
     if (shouldPause) this.#connection.pause()

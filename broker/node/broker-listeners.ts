@@ -3,6 +3,7 @@
  * traffic uses the first one, `PLAINTEXT`. With security, it uses any of them, or the listener `INTERNAL`.
  */
 
+import type { BrokerObserver } from '../applications/observer/broker-observer.ts'
 import { BufferPool } from '../base/buffer-pool.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { Logger } from '../base/logger.ts'
@@ -41,6 +42,7 @@ export interface BrokerListenersOptions {
   readonly settings: BrokerSecuritySettings
   readonly configs: () => BrokerSettings
   readonly services: BrokerServices
+  readonly observer: BrokerObserver | undefined
   readonly mbeans: NodeMBeans | undefined
   readonly release: KafkaRelease
   readonly ready: Promise<void>
@@ -186,6 +188,7 @@ export class BrokerListeners {
       ready,
       onFatal,
       metrics: this.#options.mbeans?.requests,
+      observer: this.#options.observer,
     })
     const listener = new Listener(runtime, logger, {
       host: settings.bindHost ?? host,

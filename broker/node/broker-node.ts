@@ -397,6 +397,7 @@ class BrokerNode implements RunningNode {
       groupSettings: (groupId) => this.#configs.group(groupId),
       shareStates: this.#shareGroups.service.store,
       logger: this.#logger.child('groups'),
+      onMemberTimeout: (member) => this.#options.observer?.reporter.observe({ type: 'timeout', ...member }),
     })
     this.#resources.defer(() => coordinator.stop())
     this.#replicas.addListener(coordinator)
@@ -426,6 +427,8 @@ class BrokerNode implements RunningNode {
       logger,
       partitionOf: (transactionalId) => partitionForKey(image, TRANSACTIONS_TOPIC, transactionalId),
       settings: () => this.#configs.broker.transactions,
+      onTimeout: (transactionalId) =>
+        this.#options.observer?.reporter.observe({ type: 'transactionTimeout', transactionalId }),
       nextProducerId: () => this.#producerIdManager.next(),
       transactionVersion: () => featureLevel(image, 'transaction.version'),
       onFatal,
@@ -468,6 +471,7 @@ class BrokerNode implements RunningNode {
       configs: () => this.#brokerSettings,
       services,
       mbeans,
+      observer: this.#options.observer,
       release,
       ready: this.#readyForClients.promise,
       onFatal,

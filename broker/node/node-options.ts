@@ -1,5 +1,6 @@
 /** The start options of a node, and the interface of a running node. */
 
+import type { BrokerObserver } from '../applications/observer/broker-observer.ts'
 import type { BufferPool } from '../base/buffer-pool.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
@@ -29,6 +30,8 @@ export interface NodeParts {
 export interface NodeOptions {
   /** The registry for the MBeans of the node. If omitted, the node exposes no MBeans. */
   readonly mbeans?: NodeMBeans
+  /** If omitted, a broker does not observe its clients. */
+  readonly observer?: BrokerObserver
   readonly nodeId: number
   readonly clusterId: string
   readonly host: string

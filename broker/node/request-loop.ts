@@ -3,6 +3,7 @@
  * unsupported API versions. A malformed request closes the connection. A failed assertion crashes the worker.
  */
 
+import type { IncomingRequest, ObservedCall } from '../applications/observer/observed-call.ts'
 import { assert } from '../base/assert.ts'
 import { BufferPool } from '../base/buffer-pool.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
@@ -58,6 +59,17 @@ export interface RequestLoopOptions<Services> {
   readonly buffers?: BufferPool
   /** Default: requests are not measured. */
   readonly metrics?: RequestMetrics | undefined
+  /** Default: clients are not observed, and no fault rule applies. */
+  readonly observer?: RequestObserver<Services> | undefined
+}
+
+/** The part of `BrokerObserver` that the loop calls. */
+interface RequestObserver<Services> {
+  begin(incoming: IncomingRequest<Services>): ObservedCall | null
+  reject(
+    context: RequestContext<Services>,
+    failure: { header: RequestHeader; body: Buffer; reason: string },
+  ): void
 }
 
 /** Counts the outcomes of SASL authentications on a listener. */
@@ -74,6 +86,7 @@ interface PendingRequest<Services> {
   readonly sizeBytes: number
   onSent: (() => void) | null
   metricsRecorder: RequestMetricsRecorder | null
+  observedCall: ObservedCall | null
 }
 
 /** Processes the requests of one listener. */
@@ -102,25 +115,33 @@ export class RequestLoop<Services> implements FrameProcessor {
       throw new KafkaError('INVALID_REQUEST', 'The request is shorter than its header')
     const reader = new Reader(frame)
     const header = decodeRequestHeader(reader)
-    const handler = this.#options.handlers.get(header.apiKey)
-    if (handler === undefined) {
-      throw new KafkaError('INVALID_REQUEST', `API key ${header.apiKey} is not supported`)
-    }
     const session = this.#getOrCreateSession(connection)
     if (session.authentication !== null && !API_KEYS_BEFORE_AUTHENTICATION.has(header.apiKey))
       this.#requireAuthenticated(session.authentication)
-    const { min, max } = handler.versions
-    if (header.apiVersion < min || header.apiVersion > max)
-      return this.#respondToUnsupportedVersion(handler, header)
     const pendingRequest = this.#createPendingRequest(header, session, frame.length)
-    const { metrics } = this.#options
-    if (metrics !== undefined)
-      pendingRequest.metricsRecorder = new RequestMetricsRecorder(metrics, handler.api, {
-        version: header.apiVersion,
-        sizeBytes: frame.length,
-        receivedMs,
-      })
-    const request = handler.api.request.decode(reader, header.apiVersion)
+    const { context } = pendingRequest
+    const { handlers, metrics, observer } = this.#options
+    const handler = handlers.get(header.apiKey)
+    const body = frame.subarray(frame.length - reader.remaining)
+    let request: unknown
+    try {
+      if (handler === undefined)
+        throw new KafkaError('INVALID_REQUEST', `API key ${header.apiKey} is not supported`)
+      const { min, max } = handler.versions
+      if (header.apiVersion < min || header.apiVersion > max)
+        return this.#respondToUnsupportedVersion(handler, header)
+      if (metrics !== undefined)
+        pendingRequest.metricsRecorder = new RequestMetricsRecorder(metrics, handler.api, {
+          version: header.apiVersion,
+          sizeBytes: frame.length,
+          receivedMs,
+        })
+      request = handler.api.request.decode(reader, header.apiVersion)
+    } catch (error) {
+      observer?.reject(context, { header, body, reason: describeError(error) })
+      throw error
+    }
+    pendingRequest.observedCall = observer?.begin({ handler, request, body, context }) ?? null
     pendingRequest.metricsRecorder?.onDecoded(request)
     return this.#handle(handler, request, pendingRequest)
   }
@@ -144,6 +165,7 @@ export class RequestLoop<Services> implements FrameProcessor {
       sizeBytes,
       onSent: null,
       metricsRecorder: null,
+      observedCall: null,
       context: {
         version: header.apiVersion,
         clientId: header.clientId ?? '',
@@ -151,6 +173,7 @@ export class RequestLoop<Services> implements FrameProcessor {
         services: this.#options.services,
         buffers: this.#buffers,
         temporaryBytes: 0,
+        outcome: undefined,
         onSent: (task) => {
           assert(pendingRequest.onSent === null, 'a response must not have more than one onSent callback')
           pendingRequest.onSent = task
@@ -175,6 +198,7 @@ export class RequestLoop<Services> implements FrameProcessor {
   ): Response | Promise<Response> {
     let quotaMeasurement: QuotaMeasurement | null = null
     const { authentication } = pendingRequest.context.session
+    const { observedCall } = pendingRequest
     const isLogin = handler.api.key === saslAuthenticate.key && authentication?.identity === null
     const encode = (response: unknown): Response => {
       const chunks =
@@ -194,7 +218,8 @@ export class RequestLoop<Services> implements FrameProcessor {
     const respond = (response: unknown): Response => {
       if (isLogin && authentication.identity !== null) this.authenticationCounts.successful += 1
       if (isLogin && Number(fieldsOf(response)['errorCode']) > 0) this.authenticationCounts.failed += 1
-      const encodedResponse = encode(response)
+      const encodedResponse =
+        observedCall === null ? encode(response) : observedCall.complete(response, encode(response))
       return (
         pendingRequest.metricsRecorder?.complete(
           response,
@@ -221,10 +246,9 @@ export class RequestLoop<Services> implements FrameProcessor {
       if (quotas?.isActive === true)
         quotaMeasurement = quotas.begin(toMeasuredRequest(handler.api, request, pendingRequest))
       quotaMeasurement?.admit()
-      const response =
-        quotaMeasurement === null
-          ? handler.handle(request, pendingRequest.context)
-          : quotaMeasurement.time(() => handler.handle(request, pendingRequest.context))
+      const handle = () =>
+        observedCall === null ? handler.handle(request, pendingRequest.context) : observedCall.handle()
+      const response = quotaMeasurement === null ? handle() : quotaMeasurement.time(handle)
       if (!(response instanceof Promise)) return respond(response)
       pendingRequest.metricsRecorder?.startWaiting()
       return response.then(respond).catch(handleError)

@@ -5,6 +5,7 @@
 
 import { readSync } from 'node:fs'
 import { isMainThread, parentPort } from 'node:worker_threads'
+import { BrokerObserver } from '../applications/observer/broker-observer.ts'
 import { DiskError } from '../base/disk.ts'
 import { createLogger, describeError } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
@@ -25,6 +26,7 @@ import { startBrokerNode } from './broker-node.ts'
 import { startCombinedNode } from './combined-node.ts'
 import { startControllerNode } from './controller-node.ts'
 import { DelayedNetwork } from './delayed-network.ts'
+import { openMatchCounter } from './match-counter.ts'
 import { openMetricsEndpoint, startOtlpPush } from './metrics-endpoint.ts'
 import { reportMetrics } from './metrics-reporter.ts'
 import { createNodeDisk } from './node-disk.ts'
@@ -61,6 +63,12 @@ const disk = createSlowDisk({
 const runtime: Runtime = { clock, random: systemRandom, network, disk }
 const send = (message: WorkerMessage) => channel.send(message)
 
+let nodeId = 0
+const observer = new BrokerObserver({
+  clock,
+  send: (report) => send({ type: 'observed', report }),
+  openCounter: (file) => openMatchCounter(file, nodeId),
+})
 let node: RunningNode | null = null
 let stopMetricsReporter: () => void = () => {}
 
@@ -69,6 +77,7 @@ channel.receive((value) => {
   if (message.type === 'start') void start(message)
   else if (message.type === 'freeze') freeze()
   else if (message.type === 'faults') applyFaults(message)
+  else if (message.type === 'observer') observer.receive(message.command)
   else void stop(message)
 })
 
@@ -87,6 +96,7 @@ function applyFaults({ unreachablePorts, distantPorts, rackDelayMs, diskLatencyM
 
 async function start(message: StartMessage): Promise<void> {
   const startedAtMs = clock.monotonicMs()
+  nodeId = message.nodeId
   if (message.sharedMemory !== null) sharedMemory = new Int32Array(message.sharedMemory)
   const logger = createLogger({
     source: `${message.role}-${message.nodeId}`,
@@ -113,6 +123,7 @@ async function start(message: StartMessage): Promise<void> {
         security: message.security,
         unsecuredListeners: message.unsecuredListeners,
         mbeans,
+        observer,
         onStorageLost: (error) =>
           channel.sendAndExit({ type: 'failed', code: 'STORAGE', message: error.message }, 1),
         onFatal: (error) => {
@@ -154,6 +165,7 @@ async function start(message: StartMessage): Promise<void> {
 async function stop({ isControllerUp }: StopMessage): Promise<void> {
   stopMetricsReporter()
   await node?.stop({ isControllerUp })
+  observer.reporter.flush()
   channel.sendAndExit({ type: 'stopped' }, 0)
 }
 

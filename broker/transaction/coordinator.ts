@@ -72,6 +72,8 @@ export interface TransactionCoordinatorOptions {
   readonly replicas: CoordinatorReplicas
   readonly markers: TransactionMarkerSender
   readonly logger: Logger
+  /** Called before a transaction is aborted because it has timed out. */
+  readonly onTimeout?: (transactionalId: string) => void
   /** Returns the partition of `__transaction_state` that stores a transactional id. */
   readonly partitionOf: (transactionalId: string) => number
   readonly settings: () => TransactionCoordinatorSettings
@@ -443,6 +445,7 @@ export class TransactionCoordinator implements LeadershipListener {
       const { state, startedAtMs, timeoutMs, transactionalId } = transaction
       if (state !== 'Ongoing' || nowMs - startedAtMs < timeoutMs) continue
       this.#options.logger.info('transaction timed out', { transactionalId })
+      this.#options.onTimeout?.(transactionalId)
       this.#abortAndFence(shard, transaction)
     }
   }

@@ -21,13 +21,10 @@ const READ_ONLY_POST_PATHS = /\/subjects\/\{subject\}$|\/compatibility\//
  * Resolves when the registry accepts requests. The registry connects to the cluster on the first request, and creates
  * the `_schemas` topic on the first write. Rejects with `EADDRINUSE` if the port is in use.
  */
-export async function openRegistry({
-  port,
-  logger,
-  security,
-  containerHost,
-  ...options
-}: ServiceContext): Promise<OpenService> {
+export async function openRegistry(
+  { port, logger, security, containerHost, ...options }: ServiceContext,
+  wrapRoute = (route: HttpRoute) => route,
+): Promise<OpenService> {
   const schemaLog = new SchemaLog({ ...options, logger })
   const guard =
     security && new ServiceGuard(security, { readAcls: () => schemaLog.acls(), clock: options.runtime.clock })
@@ -54,7 +51,7 @@ export async function openRegistry({
   )
   const server = await openHttpServer({
     port,
-    routes,
+    routes: routes.map(wrapRoute),
     additionalHost: containerHost,
     certificates: security?.certificates,
     originPolicy: 'deny-all',

@@ -1,5 +1,18 @@
 /** The entry point of the schema registry's thread. */
+import { createRegistryObserver } from '../../applications/observer/registry-observer.ts'
+import { openMatchCounter } from '../../node/match-counter.ts'
 import { openRegistry } from '../registry/open-registry.ts'
 import { runService } from './run-service.ts'
 
-await runService('schema registry', openRegistry)
+/** No node has this id. */
+const COUNTER_MARK = 0
+
+await runService('schema registry', (context, _access, port) => {
+  const observer = createRegistryObserver(
+    context.runtime.clock,
+    (report) => port.postMessage(report),
+    (file) => openMatchCounter(file, COUNTER_MARK),
+  )
+  port.on('message', observer.receive)
+  return openRegistry(context, observer.wrapRoute)
+})

@@ -1,4 +1,5 @@
 /** The counterpart of `hostService()` that runs inside the thread of a service. */
+import type { MessagePort } from 'node:worker_threads'
 import { createLogger } from '../../base/logger.ts'
 import { runWorker } from '../../cluster/run-worker.ts'
 import { createClientRuntime, type InternalAccess } from '../../launch/internal-access.ts'
@@ -25,7 +26,7 @@ export interface ServiceAccess extends InternalAccess {
 /** Runs a service in this thread until its host stops it. */
 export function runService(
   name: string,
-  open: (context: ServiceContext, access: ServiceAccess) => Promise<OpenService>,
+  open: (context: ServiceContext, access: ServiceAccess, port: MessagePort) => Promise<OpenService>,
 ): Promise<void> {
   return runWorker<ServiceAccess & { readonly port: number }>(async (data, messagePort) => {
     const service = await open(
@@ -44,6 +45,7 @@ export function runService(
         }),
       },
       data,
+      messagePort,
     )
     messagePort.postMessage(service.port)
     return service

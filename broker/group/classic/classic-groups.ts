@@ -36,6 +36,7 @@ export class ClassicGroups implements GroupsOfType {
     this.context = {
       clock: groupsContext.clock,
       logger: groupsContext.logger,
+      onMemberTimeout: groupsContext.onMemberTimeout,
       settings: groupsContext.settings,
       newMemberId: groupsContext.newMemberId,
       persistGroup: (group, assignments) => this.#persistGroup(group, assignments),

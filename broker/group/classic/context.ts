@@ -1,12 +1,14 @@
 import type { Clock } from '../../base/clock.ts'
 import type { Logger } from '../../base/logger.ts'
 import type { BrokerGroupSettings } from '../../config/broker-settings.ts'
+import type { GroupsContext } from '../groups-of-type.ts'
 import type { ClassicGroup } from './state-machine.ts'
 
 /** The services that a classic group needs from its coordinator shard. */
 export interface ClassicContext {
   readonly clock: Clock
   readonly logger: Logger
+  readonly onMemberTimeout?: GroupsContext['onMemberTimeout']
   readonly settings: () => BrokerGroupSettings
   /** Returns a new member id, which consists of the prefix, a dash and a random UUID. */
   readonly newMemberId: (prefix: string) => string

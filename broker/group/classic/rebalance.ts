@@ -145,7 +145,8 @@ export class Rebalancer {
     assert(group.state === 'PreparingRebalance', 'the join phase ends once')
     group.cancelJoinTimer()
     for (const member of group.members.values()) {
-      if (!member.isAwaitingJoin && !member.isStatic) group.remove(member)
+      if (!member.isAwaitingJoin && !member.isStatic)
+        this.#removeLateMember(group, member, 'the member did not join in time')
     }
     if (group.members.size > 0 && !group.electJoinedLeader()) {
       // The group has only static members, and no member has rejoined. Wait until their sessions expire.
@@ -187,15 +188,20 @@ export class Rebalancer {
       for (const memberId of group.memberIdsPendingSync) {
         const member = group.members.get(memberId)
         assert(member !== undefined, 'every id in memberIdsPendingSync belongs to a member')
-        group.remove(member)
+        this.#removeLateMember(group, member, 'the member did not send SyncGroup in time')
       }
       this.onMembersRemoved(group, 'members did not send SyncGroup in time')
     })
   }
 
+  #removeLateMember(group: ClassicGroup, member: ClassicMember, reason: string): void {
+    group.remove(member)
+    this.#context.onMemberTimeout?.({ group: group.groupId, memberId: member.memberId, reason })
+  }
+
   #expireSession(group: ClassicGroup, member: ClassicMember): void {
     if (group.members.get(member.memberId) !== member || member.isExemptFromSessionTimeout) return
-    group.remove(member)
+    this.#removeLateMember(group, member, 'the session of the member expired')
     this.#context.logger.info('the session of a member expired', {
       group: group.groupId,
       member: member.memberId,

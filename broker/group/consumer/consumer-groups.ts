@@ -211,6 +211,7 @@ export class ConsumerGroups implements GroupsOfType {
     const member = group?.members.get(owner.memberId)
     if (group === undefined || member === undefined) return
     this.context.logger.info('fencing member', { group: owner.groupId, member: owner.memberId, reason })
+    this.context.onMemberTimeout?.({ group: owner.groupId, memberId: owner.memberId, reason })
     this.context.runInBackground(this.fence(group, [member]))
     if (this.find(owner.groupId) !== group || !group.members.has(owner.memberId)) return
     const task = () => this.fenceWithRetry(owner, reason)

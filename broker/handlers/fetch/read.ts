@@ -10,6 +10,7 @@ import type { FetchResponsePartitionInput, FetchResponseTopicInput } from '../..
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { splitBatches } from '../../wire/record-batch.ts'
 import { endpointOf } from '../03-metadata.ts'
+import type { RequestContext } from '../handler.ts'
 import type { BrokerServices } from '../services.ts'
 import type { Session } from '../session.ts'
 import { type FetchPartition, type FetchPlan, NO_SESSION_ID } from './sessions.ts'
@@ -33,6 +34,7 @@ export interface ReadOptions {
   readonly allocate: Allocate
   /** The connection's session, for authorization. This is not the fetch session. */
   readonly session: Session
+  readonly refusalOf?: RequestContext<BrokerServices>['refusalOf']
 }
 
 /** The options of the request, and the limits for one of its partitions. */
@@ -97,6 +99,8 @@ function readPartition(
   try {
     const topic = resolveTopicName(fetchPartition, services)
     requireReadPermission(topic, options)
+    const refusal = options.refusalOf?.(topic, request.partition)
+    if (refusal) throw refusal
     const partition = services.replicas.get(topic, request.partition)
     if (options.allowsFetchFromFollower) partition.checkEpoch(request.currentLeaderEpoch)
     else partition.checkLeadership(request.currentLeaderEpoch)

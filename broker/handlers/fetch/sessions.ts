@@ -117,6 +117,11 @@ export class FetchSessionCache {
     return this.#sessions.size
   }
 
+  /** Returns the partitions of a session, or none if it does not exist. */
+  partitionsOf(sessionId: number): FetchPartition[] {
+    return [...(this.#sessions.get(sessionId)?.fetchPartitions.values() ?? [])]
+  }
+
   /**
    * Applies the request to its session and returns the partitions to read.
    * @throws KafkaError FETCH_SESSION_ID_NOT_FOUND, INVALID_FETCH_SESSION_EPOCH, FETCH_SESSION_TOPIC_ID_ERROR.

@@ -141,6 +141,7 @@ function transactionalBatchesOf(
     const topic = topicNameOf(data, context)
     if (topic === undefined || !context.session.authorize('WRITE', 'TOPIC', topic)) return []
     return data.partitionData.flatMap(({ index, records }): TransactionalBatch[] => {
+      if (context.refusalOf?.(topic, index)) return []
       const partition = context.services.replicas.find(topic, index)
       const header = records === null ? null : tryReadBatchHeader(records)
       if (partition?.isLeader !== true || header?.isTransactional !== true) return []

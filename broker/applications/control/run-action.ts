@@ -1,0 +1,118 @@
+/** The faults that happen once. They use the admin API, so a client sees exactly what Kafka would show it. */
+import { type Clock, delay } from '../../base/clock.ts'
+import type { KafkaClient } from '../../client/index.ts'
+import { KafkaError } from '../../wire/kafka-error.ts'
+import { toApplicationName } from '../model/client-name.ts'
+import { countOf } from '../model/describe-fault.ts'
+import { type FaultAction, FaultError } from '../model/fault.ts'
+
+const EARLIEST_TIMESTAMP = -2
+/** A member can join again before the offsets are moved. */
+const MAX_REWIND_ATTEMPTS = 5
+const MAX_LEADER_CHECKS = 100
+const LEADER_CHECK_INTERVAL_MS = 50
+
+/** Returns a sentence about what was done. A rebalance removes a member of `application`, if one is given. */
+export async function runAction(
+  client: KafkaClient,
+  action: FaultAction,
+  { clock, application }: { readonly clock: Clock; readonly application?: string | undefined },
+): Promise<string> {
+  const { admin } = client
+  switch (action.action) {
+    case 'rebalance': {
+      const members = await listMembers(client, action.group)
+      const member = members
+        .toSorted((a, b) => b.assignment.length - a.assignment.length)
+        .find(({ clientId }) => application === undefined || toApplicationName(clientId) === application)
+      if (member === undefined)
+        throw new FaultError('not-found', `The group ${action.group} has no member to remove.`)
+      await admin.removeGroupMember(action.group, member)
+      return `Removed ${member.clientId} from ${action.group}.`
+    }
+    case 'fence': {
+      const { transactions } = await admin.listTransactions()
+      if (!transactions.some(({ transactionalId }) => transactionalId === action.transactionalId))
+        throw new FaultError('not-found', `No producer has the transactional id ${action.transactionalId}.`)
+      requireSuccess(await admin.fenceProducers([action.transactionalId]))
+      return `Fenced the producer of ${action.transactionalId}.`
+    }
+    case 'redeliver':
+      return redeliver(client, action)
+    case 'move-leaders':
+      return moveLeaders(client, action.topic, clock)
+  }
+}
+
+async function listMembers({ admin }: KafkaClient, groupId: string) {
+  const [group] = requireSuccess(await admin.describeGroups([groupId]))
+  if (group?.kind === 'share')
+    throw new FaultError('invalid-input', `${groupId} is a share group, whose members cannot be removed.`)
+  return group?.members ?? []
+}
+
+async function redeliver(
+  client: KafkaClient,
+  { group, records }: { readonly group: string; readonly records: number },
+): Promise<string> {
+  const { admin } = client
+  const committed = requireSuccess(await admin.listGroupOffsets([group]))
+    .flatMap(({ partitions }) => partitions)
+    .filter(({ offset }) => offset >= 0)
+  const starts = requireSuccess(
+    await admin.listOffsets(
+      committed.map(({ topic, partition }) => ({ topic, partition, timestampMs: EARLIEST_TIMESTAMP })),
+    ),
+  )
+  const offsets = committed.flatMap(({ topic, partition, offset, metadata }, index) => {
+    const distance = Math.min(records, Number(offset) - (starts[index]?.offset ?? 0))
+    return distance > 0 ? { topic, partition, metadata, offset: Number(offset) - distance, distance } : []
+  })
+  if (offsets.length === 0)
+    throw new FaultError(
+      'not-found',
+      `The group ${group} has committed no record that can be delivered again.`,
+    )
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      for (const member of await listMembers(client, group)) await admin.removeGroupMember(group, member)
+      requireSuccess(await admin.alterGroupOffsets(group, offsets))
+      return `Moved the offsets of ${group} back by ${offsets.reduce((sum, { distance }) => sum + distance, 0)}.`
+    } catch (error) {
+      if (!(error instanceof KafkaError) || attempt === MAX_REWIND_ATTEMPTS) throw error
+    }
+  }
+}
+
+/** Makes another in-sync replica the preferred leader of each partition. No data moves. */
+async function moveLeaders(client: KafkaClient, topic: string, clock: Clock): Promise<string> {
+  const readPartitions = async () => (await client.metadata({ fresh: true })).topics.get(topic)?.partitions
+  const partitions = await readPartitions()
+  if (partitions === undefined) throw new FaultError('not-found', `The topic ${topic} does not exist.`)
+  if ((await client.admin.listReassignments()).some((each) => each.topic === topic))
+    throw new FaultError('cluster-error', `The replicas of ${topic} are being moved.`)
+  const moves = partitions.flatMap(({ partition, leaderId, replicas, inSyncReplicas }) => {
+    const index = replicas.findIndex((id) => id !== leaderId && inSyncReplicas.includes(id))
+    return index < 0
+      ? []
+      : { topic, partition, replicas: [...replicas.slice(index), ...replicas.slice(0, index)] }
+  })
+  if (moves.length === 0)
+    throw new FaultError('cluster-error', `${topic} has no second replica in sync that could lead.`)
+  requireSuccess(await client.admin.alterReassignments(moves))
+  requireSuccess(await client.admin.electPreferredLeaders(moves))
+  for (let check = 0; check < MAX_LEADER_CHECKS; check += 1) {
+    const current = await readPartitions()
+    if (moves.every(({ partition, replicas }) => current?.[partition]?.leaderId === replicas[0]))
+      return `Moved ${countOf(moves.length, 'leader')} of ${topic}.`
+    await delay(clock, LEADER_CHECK_INTERVAL_MS)
+  }
+  throw new FaultError('cluster-error', `The leaders of ${topic} did not move in time.`)
+}
+
+function requireSuccess<Result extends { readonly error: KafkaError | null }>(
+  results: readonly Result[],
+): readonly Result[] {
+  for (const { error } of results) if (error !== null) throw error
+  return results
+}

@@ -1,0 +1,108 @@
+/** How a run causes each fault, and what counts as the recovery from it. */
+import { SECOND_MS } from '../../base/units.ts'
+import { countOf } from '../model/describe-fault.ts'
+import { type FaultAction, FaultError, type NewFaultRule, type SurvivalFault } from '../model/fault.ts'
+import { REGISTRY_API } from '../model/fault-apis.ts'
+import type { TallyKind } from '../model/messages.ts'
+import type { Tallies } from '../tallies.ts'
+
+const MAX_TOPICS = 10
+const REDELIVERED_RECORDS = 50
+const REGISTRY_OUTAGE_MS = 20 * SECOND_MS
+
+/** The means of one run. */
+export interface Stage {
+  readonly client: string
+  readonly tallies: Tallies
+  readonly hasRegistryCalls: boolean
+  /** Keeps a rule until it has ended, and returns its hits. @throws FaultError if it had none. */
+  readonly applyRule: (rule: NewFaultRule, provoke?: () => Promise<void>) => Promise<number>
+  /** Returns false if the topic has no record with a schema. */
+  readonly writeNewSchema: (topic: string) => Promise<boolean>
+  readonly act: (action: FaultAction) => Promise<string>
+}
+
+/** A fault that has happened. */
+export interface CausedFault {
+  readonly done: string
+  readonly cause: NewFaultRule | FaultAction
+  /** The successes that must follow, in this order. */
+  readonly recovery: readonly TallyKind[]
+}
+
+/** Each function throws a FaultError that says why its fault cannot be tested. */
+export const CAUSE_FAULT: Readonly<Record<SurvivalFault, (stage: Stage) => Promise<CausedFault>>> = {
+  'lost-answer': async ({ client, tallies, applyRule }) => {
+    if (!tallies.list('write').some(({ detail }) => detail !== '0'))
+      skip('It writes nothing that is acknowledged.')
+    const cause = { match: { client, api: 'Produce' }, trigger: { times: 1 }, effect: 'lose-answer' } as const
+    await applyRule(cause)
+    return { cause, done: 'Wrote one request, and lost its answer.', recovery: ['write'] }
+  },
+  'leader-change': async ({ tallies, act }) => {
+    const topics = [...new Set([...tallies.subjects('write'), ...tallies.subjects('read')])].slice(
+      0,
+      MAX_TOPICS,
+    )
+    const actions = topics.map((topic) => ({ action: 'move-leaders', topic }) as const)
+    const results = await Promise.allSettled(actions.map((action) => act(action)))
+    const cause = actions.find((_, index) => results[index]?.status === 'fulfilled')
+    if (cause === undefined) throw results.find((result) => result.status === 'rejected')?.reason
+    return {
+      cause,
+      done: results.flatMap((result) => (result.status === 'fulfilled' ? result.value : [])).join(' '),
+      recovery: listTraffic(tallies),
+    }
+  },
+  'failed-commit': async ({ client, tallies, applyRule }) => {
+    if (tallies.list('commit').length === 0) requireGroup(tallies)
+    const api = tallies.list('request', 'TxnOffsetCommit').length > 0 ? 'TxnOffsetCommit' : 'OffsetCommit'
+    const cause = {
+      match: { client, api },
+      trigger: { times: 2 },
+      effect: { error: 'COORDINATOR_NOT_AVAILABLE' },
+    }
+    return { cause, done: `Refused ${countOf(await applyRule(cause), 'commit')}.`, recovery: ['commit'] }
+  },
+  rebalance: async ({ tallies, act }) => {
+    const cause = { action: 'rebalance', group: requireGroup(tallies) } as const
+    return { cause, done: await act(cause), recovery: ['assigned', 'read'] }
+  },
+  redelivery: async ({ tallies, act }) => {
+    const cause = { action: 'redeliver', group: requireGroup(tallies), records: REDELIVERED_RECORDS } as const
+    return { cause, done: await act(cause), recovery: ['assigned', 'read'] }
+  },
+  'registry-outage': async ({ tallies, hasRegistryCalls, applyRule, writeNewSchema }) => {
+    if (!hasRegistryCalls) skip('No application has called the registry.')
+    const cause = {
+      match: { api: REGISTRY_API },
+      trigger: { forMs: REGISTRY_OUTAGE_MS },
+      effect: { status: 503 },
+    }
+    let written = ''
+    const hitCount = await applyRule(cause, async () => {
+      for (const topic of tallies.subjects('delivered').slice(0, MAX_TOPICS))
+        if (written === '' && (await writeNewSchema(topic)))
+          written = `Repeated a record of ${topic} with a new schema id. `
+    })
+    return {
+      cause,
+      done: `${written}Answered ${countOf(hitCount, 'call')} with 503.`,
+      recovery: listTraffic(tallies),
+    }
+  },
+}
+
+function listTraffic(tallies: Tallies): TallyKind[] {
+  return (['write', 'read'] as const).filter((kind) => tallies.list(kind).length > 0)
+}
+
+function requireGroup(tallies: Tallies): string {
+  return (
+    tallies.list('member').sort((a, b) => b.lastAtMs - a.lastAtMs)[0]?.subject ?? skip('It is in no group.')
+  )
+}
+
+function skip(reason: string): never {
+  throw new FaultError('not-found', reason)
+}

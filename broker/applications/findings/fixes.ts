@@ -1,0 +1,160 @@
+/** The fix for each finding, in the terms of each library. */
+import type { FindingKind, Fix } from '../model/application.ts'
+
+type Library = 'Java' | 'Spring' | 'librdkafka' | 'Sarama' | 'franz-go' | 'kafkajs'
+type Settings = Readonly<Record<Library, string>>
+
+/** kafkajs reports no software, so only its default client id tells. */
+const LIBRARIES: readonly (readonly [RegExp, readonly Library[]])[] = [
+  [/^apache-kafka-java/, ['Java', 'Spring']],
+  [/rdkafka|^confluent-kafka/, ['librdkafka']],
+  [/^sarama/, ['Sarama']],
+  [/^kgo/, ['franz-go']],
+  [/^kafkajs/, ['kafkajs']],
+]
+
+/** Unknown software gets the setting of Java, marked as such. */
+export function listFixes(
+  kind: FindingKind,
+  { name, software: [software] }: { readonly name: string; readonly software: readonly string[] },
+): Fix[] {
+  const settings = FIXES[kind]
+  if (settings === undefined) return []
+  const libraries = LIBRARIES.find(([pattern]) => pattern.test(software ?? name))?.[1]
+  if (libraries !== undefined) return libraries.map((library) => ({ library, setting: settings[library] }))
+  const javaFix = { library: 'As in Java', setting: settings.Java }
+  return software === undefined ? [javaFix, { library: 'If kafkajs', setting: settings.kafkajs }] : [javaFix]
+}
+
+const IDEMPOTENCE: Settings = {
+  Java: 'enable.idempotence=true',
+  Spring: 'spring.kafka.producer.properties.enable.idempotence=true',
+  librdkafka: 'enable.idempotence=true',
+  Sarama: 'Producer.Idempotent = true; Producer.RequiredAcks = sarama.WaitForAll; Net.MaxOpenRequests = 1',
+  'franz-go': 'Remove kgo.DisableIdempotentWrite()',
+  kafkajs: 'producer({ idempotent: true, maxInFlightRequests: 1 })',
+}
+
+const ACKS: Settings = {
+  Java: 'acks=all',
+  Spring: 'spring.kafka.producer.acks=all',
+  librdkafka: 'acks=all',
+  Sarama: 'Producer.RequiredAcks = sarama.WaitForAll',
+  'franz-go': 'kgo.RequiredAcks(kgo.AllISRAcks())',
+  kafkajs: 'send({ acks: -1 })',
+}
+
+const AUTO_COMMIT: Settings = {
+  Java: 'enable.auto.commit=true',
+  Spring: 'spring.kafka.listener.ack-mode=batch',
+  librdkafka: 'enable.auto.commit=true',
+  Sarama: 'Consumer.Offsets.AutoCommit.Enable = true, with session.MarkMessage',
+  'franz-go': 'Remove kgo.DisableAutoCommit()',
+  kafkajs: 'run({ autoCommit: true, autoCommitInterval: 5000 })',
+}
+
+const FEWER_MEMBERS = 'Run fewer consumers, or add partitions'
+
+const FIXES: Readonly<Partial<Record<FindingKind, Settings>>> = {
+  duplicates: IDEMPOTENCE,
+  'no-idempotence': IDEMPOTENCE,
+  'acks-0': ACKS,
+  'acks-1': ACKS,
+  'never-commits': AUTO_COMMIT,
+  'commit-per-record': {
+    Java: 'Call commitSync() once after each poll()',
+    Spring: AUTO_COMMIT.Spring,
+    librdkafka: 'enable.auto.commit=true, and no commit() for each record',
+    Sarama: 'Call session.MarkMessage without session.Commit',
+    'franz-go': 'kgo.AutoCommitMarks(), with MarkCommitRecords',
+    kafkajs: 'Remove autoCommitThreshold and commitOffsets(), or raise minBytes',
+  },
+  'split-keys': {
+    Java: 'Remove partitioner.class and partitioner.ignore.keys',
+    Spring: 'Remove spring.kafka.producer.properties.partitioner.class',
+    librdkafka: 'partitioner=murmur2_random',
+    Sarama: 'Producer.Partitioner = sarama.NewMurmur2Partitioner',
+    'franz-go': 'kgo.RecordPartitioner(kgo.StickyKeyPartitioner(nil))',
+    kafkajs: 'producer({ createPartitioner: Partitioners.DefaultPartitioner })',
+  },
+  'producer-per-record': {
+    Java: 'Share one KafkaProducer',
+    Spring: 'Inject one KafkaTemplate',
+    librdkafka: 'Share one Producer',
+    Sarama: 'Share one SyncProducer or AsyncProducer',
+    'franz-go': 'Share one kgo.Client',
+    kafkajs: 'Call producer.connect() once',
+  },
+  'poll-interval': {
+    Java: 'Lower max.poll.records, or raise max.poll.interval.ms',
+    Spring: 'Lower spring.kafka.consumer.max-poll-records',
+    librdkafka: 'Raise max.poll.interval.ms',
+    Sarama: 'Raise Consumer.Group.Rebalance.Timeout',
+    'franz-go': 'Raise kgo.RebalanceTimeout, or take fewer with PollRecords',
+    kafkajs: 'Call heartbeat() in the handler, or raise sessionTimeout',
+  },
+  'rebalance-loop': {
+    Java: 'Keep the consumer open, or set group.instance.id',
+    Spring: 'spring.kafka.consumer.properties.group.instance.id=INSTANCE',
+    librdkafka: 'Keep the consumer open, or set group.instance.id',
+    Sarama: 'Keep the group open, or set Consumer.Group.InstanceId',
+    'franz-go': 'Keep the client open, or set kgo.InstanceID',
+    kafkajs: 'Call consumer.run() once, and catch errors in the handler',
+  },
+  'mixed-subscriptions': {
+    Java: 'group.id=ITS_OWN_GROUP',
+    Spring: '@KafkaListener(groupId = "ITS_OWN_GROUP")',
+    librdkafka: 'group.id=ITS_OWN_GROUP',
+    Sarama: 'sarama.NewConsumerGroup(addrs, "ITS_OWN_GROUP", config)',
+    'franz-go': 'kgo.ConsumerGroup("ITS_OWN_GROUP")',
+    kafkajs: "consumer({ groupId: 'ITS_OWN_GROUP' })",
+  },
+  'idle-members': {
+    Java: FEWER_MEMBERS,
+    Spring: 'Lower spring.kafka.listener.concurrency',
+    librdkafka: FEWER_MEMBERS,
+    Sarama: FEWER_MEMBERS,
+    'franz-go': FEWER_MEMBERS,
+    kafkajs: FEWER_MEMBERS,
+  },
+  'aborted-reads': {
+    Java: 'isolation.level=read_committed',
+    Spring: 'spring.kafka.consumer.isolation-level=read_committed',
+    librdkafka: 'isolation.level=read_committed',
+    Sarama: 'Consumer.IsolationLevel = sarama.ReadCommitted',
+    'franz-go': 'kgo.FetchIsolationLevel(kgo.ReadCommitted())',
+    kafkajs: 'consumer({ readUncommitted: false })',
+  },
+  'open-transaction': {
+    Java: 'Always call commitTransaction() or abortTransaction()',
+    Spring: 'Use KafkaTemplate.executeInTransaction()',
+    librdkafka: 'Always call commit_transaction() or abort_transaction()',
+    Sarama: 'Always call CommitTxn() or AbortTxn()',
+    'franz-go': 'Always call EndTransaction()',
+    kafkajs: 'Always call transaction.commit() or transaction.abort()',
+  },
+  'shared-transactional-id': {
+    Java: 'transactional.id=NAME-INSTANCE',
+    Spring: 'spring.kafka.producer.transaction-id-prefix=NAME-INSTANCE-',
+    librdkafka: 'transactional.id=NAME-INSTANCE',
+    Sarama: 'Producer.Transaction.ID = "NAME-INSTANCE"',
+    'franz-go': 'kgo.TransactionalID("NAME-INSTANCE")',
+    kafkajs: "producer({ transactionalId: 'NAME-INSTANCE' })",
+  },
+  'topic-typo': {
+    Java: 'Correct the name; on the brokers, auto.create.topics.enable=false',
+    Spring: 'spring.kafka.consumer.properties.allow.auto.create.topics=false',
+    librdkafka: 'allow.auto.create.topics=false',
+    Sarama: 'Metadata.AllowAutoTopicCreation = false',
+    'franz-go': 'Remove kgo.AllowAutoTopicCreation()',
+    kafkajs: 'allowAutoTopicCreation: false',
+  },
+  'record-too-large': {
+    Java: 'compression.type=zstd',
+    Spring: 'spring.kafka.producer.compression-type=zstd',
+    librdkafka: 'compression.type=zstd',
+    Sarama: 'Producer.Compression = sarama.CompressionZSTD',
+    'franz-go': 'kgo.ProducerBatchCompression(kgo.ZstdCompression())',
+    kafkajs: 'send({ compression: CompressionTypes.GZIP })',
+  },
+}

@@ -1,0 +1,76 @@
+import type { Finding, Severity } from '../model/application.ts'
+import { countOf } from '../model/describe-fault.ts'
+import { findConsumerProblems } from './consumer-findings.ts'
+import type { Draft, View } from './draft.ts'
+import { listFixes } from './fixes.ts'
+import { findProducerProblems } from './producer-findings.ts'
+
+const SEVERITIES: readonly Severity[] = ['serious', 'warning', 'hint']
+const MAX_FINDINGS = 50
+
+/** Returns the findings of an application whose evidence is in the period. */
+export function listFindings(view: View): Finding[] {
+  const { name, isOwn, software } = view.application
+  if (isOwn) return []
+  return [...findProducerProblems(view), ...findConsumerProblems(view), ...findRequestProblems(view)]
+    .filter(({ source }) => source.lastAtMs >= view.nowMs - view.periodMs)
+    .map(({ predicate, source: { subject, count, lastAtMs, records = [] }, fixes, ...draft }) => ({
+      ...draft,
+      client: name,
+      subject,
+      message: `${name} ${predicate}`,
+      count,
+      lastAtMs,
+      records,
+      fixes: fixes ?? listFixes(draft.kind, { name, software }),
+    }))
+    .sort(compareFindings)
+    .slice(0, MAX_FINDINGS)
+}
+
+/** Puts the most serious first, in an order that does not change with each request. */
+export function compareFindings(a: Finding, b: Finding): number {
+  return SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) || a.client.localeCompare(b.client)
+}
+
+function* findRequestProblems({ application: { tallies } }: View): Iterable<Draft> {
+  for (const source of tallies.list('typo'))
+    yield {
+      kind: 'topic-typo',
+      severity: 'warning',
+      label: 'Misspells a topic',
+      source,
+      predicate: `created the topic ${source.subject} by asking for it, which looks like a typo of ${source.detail}.`,
+      evidence: 'Its Metadata request allowed automatic creation.',
+    }
+  for (const source of tallies.list('malformed'))
+    yield {
+      kind: 'malformed-request',
+      severity: 'warning',
+      label: 'Sends unreadable requests',
+      source,
+      predicate: `sent a request that the broker cannot read (${source.subject}), which closed its connection.`,
+      evidence: `${source.detail.replace(/\.$/, '')}.`,
+      fixes: [],
+    }
+  for (const source of tallies.list('denied')) {
+    if (
+      tallies
+        .list('allowed', source.subject)
+        .some(({ detail, lastAtMs }) => detail === source.detail && lastAtMs > source.lastAtMs)
+    )
+      continue
+    const [type = '', operation = ''] = source.detail.split(' ')
+    const resource = `${type.toLowerCase().replace('_', ' ')} ${source.subject}`
+    const principal = `User:${tallies.subjects('principal').join(' or ')}`
+    yield {
+      kind: 'denied',
+      severity: 'serious',
+      label: 'Is denied',
+      source,
+      predicate: `was denied ${operation} on the ${resource}.`,
+      evidence: `The ACLs refused ${principal} ${countOf(source.count, 'time')}.`,
+      fixes: [{ library: 'ACL', setting: `Allow ${principal} ${operation} on the ${resource}` }],
+    }
+  }
+}

@@ -1,0 +1,138 @@
+import { BoundedCache } from '../../base/bounded-cache.ts'
+import type { ApplicationEvent, Instance } from '../model/application.ts'
+import type { ClientIdentity, ClientReport, ReadRange, Tally } from '../model/messages.ts'
+import { Tallies } from '../tallies.ts'
+import { Timeline } from './timeline.ts'
+
+const MAX_INSTANCES = 200
+const MAX_EVENTS = 300
+const MAX_READ_PARTITIONS = 2_000
+const MAX_RANGES_PER_PARTITION = 16
+const MAX_HASHED_TOPICS = 200
+
+interface InstanceRecord {
+  readonly identity: ClientIdentity
+  /** By observer. */
+  readonly connectionCounts: Map<object, number>
+  lastAtMs: number
+}
+
+/** All that the brokers have reported about one application. */
+export class ApplicationRecord {
+  readonly name: string
+  isOwn = true
+  lastAtMs = 0
+  /** True once it has written or read. */
+  hasTraffic = false
+  readonly tallies = new Tallies()
+  readonly timeline = new Timeline()
+  readonly events: ApplicationEvent[] = []
+  /** For each topic, the hash functions that explain its newest keys, and the number of those keys. */
+  readonly hashing = new BoundedCache<
+    string,
+    { readonly hashes: readonly string[]; readonly keyCount: number }
+  >(MAX_HASHED_TOPICS)
+  readonly #instances = new Map<string, InstanceRecord>()
+  readonly #deliveredRanges = new BoundedCache<string, Pick<ReadRange, 'offset' | 'endOffset'>[]>(
+    MAX_READ_PARTITIONS,
+  )
+
+  constructor(name: string) {
+    this.name = name
+  }
+
+  get instances(): Instance[] {
+    return [...this.#instances.values()].map(
+      ({ identity: { clientId, host, software }, connectionCounts, lastAtMs }) => ({
+        clientId,
+        host,
+        software,
+        lastAtMs,
+        connectionCount: [...connectionCounts.values()].reduce((sum, count) => sum + count, 0),
+      }),
+    )
+  }
+
+  /** The most recently active first. */
+  get software(): string[] {
+    return [
+      ...new Set(
+        this.instances.sort((a, b) => b.lastAtMs - a.lastAtMs).flatMap(({ software }) => software || []),
+      ),
+    ]
+  }
+
+  get isConnected(): boolean {
+    for (const { connectionCounts } of this.#instances.values()) if (connectionCounts.size > 0) return true
+    return false
+  }
+
+  add(observer: object, report: ClientReport): void {
+    this.#updateInstance(observer, report)
+    this.tallies.isIncomplete ||= report.isIncomplete
+    for (const tally of report.tallies) this.#addTally(tally)
+    for (const range of report.reads) this.#addRange(range)
+  }
+
+  addEvent(event: ApplicationEvent): void {
+    if (this.events.push(event) > MAX_EVENTS) this.events.shift()
+  }
+
+  dropConnections(observer: object): void {
+    for (const { connectionCounts } of this.#instances.values()) connectionCounts.delete(observer)
+  }
+
+  #updateInstance(observer: object, { identity, connectionCount }: ClientReport): void {
+    const key = JSON.stringify(identity)
+    const instance = this.#instances.get(key) ?? { identity, connectionCounts: new Map(), lastAtMs: 0 }
+    instance.lastAtMs = this.lastAtMs
+    if (connectionCount === 0) instance.connectionCounts.delete(observer)
+    else instance.connectionCounts.set(observer, connectionCount)
+    if (this.#instances.set(key, instance).size <= MAX_INSTANCES) return
+    for (const [otherKey, other] of this.#instances)
+      if (other.connectionCounts.size === 0 || other === instance) {
+        this.#instances.delete(otherKey)
+        return
+      }
+  }
+
+  #addTally(tally: Tally): void {
+    const { kind, subject, detail, count, amount, firstAtMs: atMs } = tally
+    this.tallies.merge(tally)
+    if (kind === 'write' || kind === 'read') {
+      this.hasTraffic = true
+      if (kind === 'read' && amount > 0) this.tallies.count('delivered', subject)
+      this.timeline.add(atMs, kind === 'write' ? 'writtenCount' : 'readCount', amount)
+    } else if (kind === 'commit') this.timeline.add(atMs, 'commitCount', count)
+    else if (kind === 'error' || kind === 'injected' || kind === 'malformed')
+      this.addEvent({
+        atMs,
+        kind: kind === 'injected' ? 'fault' : 'error',
+        text: `${subject}: ${detail}${count > 1 ? `, ${count} times` : ''}`,
+      })
+  }
+
+  /** The reports of two leaders can arrive in either order, so one high watermark would not do. */
+  #addRange({ topic, topicId, partition, offset, endOffset, recordCount }: ReadRange): void {
+    const key = `${topicId} ${partition}`
+    const joined = { offset, endOffset }
+    const ranges = [joined]
+    let overlapCount = 0
+    for (const range of this.#deliveredRanges.get(key) ?? []) {
+      const overlap = Math.min(endOffset, range.endOffset) - Math.max(offset, range.offset)
+      if (overlap < 0) {
+        ranges.push(range)
+        continue
+      }
+      overlapCount += overlap
+      joined.offset = Math.min(joined.offset, range.offset)
+      joined.endOffset = Math.max(joined.endOffset, range.endOffset)
+    }
+    this.#deliveredRanges.set(key, ranges.slice(0, MAX_RANGES_PER_PARTITION))
+    // Markers and compaction leave offsets without a record.
+    if (overlapCount > 0)
+      this.tallies.count('readAgain', topic).amount += Math.round(
+        (overlapCount * recordCount) / (endOffset - offset),
+      )
+  }
+}

@@ -1,0 +1,181 @@
+/** The messages between the supervisor and its observers: the brokers and the registry. They are plain JSON. */
+import type { KeptRequest, RecordPlace, RegistryCall, RequestQuery } from './application.ts'
+import type { NewFaultRule } from './fault.ts'
+
+/** What is counted. The comments give the subject, the detail and the amount. */
+export type TallyKind =
+  | 'request' // API
+  | 'error' // API, error
+  | 'injected' // API, effect
+  | 'malformed' // API, reason
+  | 'principal' // principal
+  | 'setting' // name, value
+  | 'allowed' // resource name, resource type and operation
+  | 'denied' // the same
+  | 'write' // topic, `0`, `1`, `all` or `idempotent`; records
+  | 'writtenBytes' // topic; bytes
+  | 'dropped' // topic, error; records that were refused with acks=0
+  | 'tooLarge' // topic, `record` or `batch`; bytes
+  | 'unanswered' // topic; records
+  | 'duplicate' // topic; records
+  | 'singleWrite' // topic; counts connections that closed after one record
+  | 'read' // topic, isolation; records
+  | 'delivered' // topic; counts reports with records
+  | 'readAgain' // topic; records
+  | 'aborted' // topic; records
+  | 'typo' // topic, the similar topic
+  | 'splitKey' // topic, the other application
+  | 'member' // group
+  | 'subscribed' // group, topic
+  | 'assigned' // group
+  | 'commit' // group, `ok` or `failed`; quick commits that advance by one record
+  | 'slowPoll' // group, evidence
+  | 'transaction' // transactional id; starts of a new producer
+  | 'fenced' // transactional id
+  | 'timedOut' // transactional id
+
+/** A counter. Its first three fields are its key. */
+export interface Tally {
+  readonly kind: TallyKind
+  readonly subject: string
+  readonly detail: string
+  count: number
+  amount: number
+  firstAtMs: number
+  lastAtMs: number
+  records?: readonly RecordPlace[]
+}
+
+/** Who has sent a request. */
+export interface ClientIdentity {
+  readonly name: string
+  readonly clientId: string
+  readonly host: string
+  /** Empty if the client has not reported it. */
+  readonly software: string
+  readonly isOwn: boolean
+}
+
+/** Where a key was written. The key itself stays in the broker. */
+export interface KeySample extends RecordPlace {
+  readonly digest: number
+  readonly partitionCount: number
+  /** The hash functions that select this partition for the key. */
+  readonly hashes: readonly string[]
+}
+
+/** The records that were delivered from `offset` up to `endOffset`, which is exclusive. */
+export interface ReadRange extends RecordPlace {
+  readonly topicId: string
+  endOffset: number
+  recordCount: number
+}
+
+/** What one client has done on one broker since the last report. */
+export interface ClientReport {
+  readonly identity: ClientIdentity
+  readonly connectionCount: number
+  readonly tallies: readonly Tally[]
+  readonly isIncomplete: boolean
+  readonly keys: readonly KeySample[]
+  readonly reads: readonly ReadRange[]
+}
+
+/** A member has joined its group, or has changed its subscription. */
+export interface MemberJoin {
+  readonly type: 'join'
+  readonly identity: ClientIdentity
+  readonly connection: string
+  readonly instanceId: string | null
+  /** Null for KIP-848, which has no generations. */
+  readonly generation: number | null
+  /** Empty for a pattern that the broker resolves, and for groups that do not consume. */
+  readonly topics: readonly string[]
+  readonly partitionCount: number
+  readonly rebalanceTimeoutMs: number
+  readonly reason: string
+}
+
+/** A member has gone. `removed` means that Loupe has caused it. */
+export interface MemberExit {
+  readonly type: 'left' | 'removed' | 'timeout'
+  readonly reason: string
+}
+
+/** A change of the members of a group. */
+export type GroupChange = { readonly group: string; readonly memberId: string } & (MemberJoin | MemberExit)
+
+/** A batch without a producer id that was written, but whose producer does not know that. */
+export interface UnansweredBatch extends RecordPlace {
+  readonly id: string
+  readonly clientId: string
+  readonly atMs: number
+  /** One for the key and value of each record. */
+  readonly digests: readonly number[]
+}
+
+/** An event whose order or details matter. */
+export type Observation =
+  | GroupChange
+  | { readonly type: 'hit'; readonly ruleId: number }
+  | { readonly type: 'gap'; readonly text: string }
+  | { readonly type: 'transactionTimeout'; readonly transactionalId: string }
+  | { readonly type: 'registryCall'; readonly call: RegistryCall }
+  | { readonly type: 'unanswered'; readonly batch: UnansweredBatch }
+  | {
+      readonly type: 'duplicate'
+      readonly identity: ClientIdentity
+      readonly topic: string
+      readonly batchId: string
+      readonly count: number
+      readonly records: readonly RecordPlace[]
+    }
+
+/** A transaction that has not ended. */
+export interface OpenTransaction {
+  readonly transactionalId: string
+  readonly startedAtMs: number
+}
+
+/** The answer to a `sync`. */
+export interface SyncAnswer {
+  readonly id: number
+  readonly requests?: readonly KeptRequest[] | undefined
+  readonly openTransactions?: readonly OpenTransaction[]
+}
+
+/** From an observer to the supervisor. */
+export interface ObserverReport {
+  readonly clients: readonly ClientReport[]
+  readonly observations: readonly (Observation & { readonly atMs: number })[]
+  readonly answer?: SyncAnswer | undefined
+}
+
+/** A rule that is on. */
+export interface ArmedRule extends NewFaultRule {
+  readonly id: number
+  readonly untilMs: number | null
+  /** The file in which all brokers count the matches. */
+  readonly counterFile: string
+}
+
+/** From the supervisor to an observer. `sync` asks for a report at once. */
+export type ObserverCommand =
+  | { readonly type: 'configure'; readonly rules: readonly ArmedRule[]; readonly keepsRequests: boolean }
+  | { readonly type: 'sync'; readonly id: number; readonly query?: RequestQuery | undefined }
+  | { readonly type: 'unanswered'; readonly batch: UnansweredBatch }
+  | { readonly type: 'settled'; readonly batchId: string }
+  | { readonly type: 'forget' }
+
+/** The supervisor's end of the channel to one observer. */
+export interface ObserverLink {
+  readonly receive: (report: ObserverReport) => void
+  readonly close: () => void
+}
+
+/** Opens the channel to an observer whose thread has started. Only an observer that `isReady` is waited for. */
+export type ConnectObserver = (observer: {
+  readonly name: string
+  readonly isReady: () => boolean
+  readonly send: (command: ObserverCommand) => void
+}) => ObserverLink

@@ -1,0 +1,193 @@
+/**
+ * Observes the clients of one broker, and applies fault rules to their requests. It only counts and reports; the
+ * supervisor draws the conclusions, so they outlive a broker. See docs/internals/applications.md.
+ */
+import type { Clock } from '../../base/clock.ts'
+import { toPlainIpv4 } from '../../base/ip-address.ts'
+import { fieldsOf } from '../../base/objects.ts'
+import type { RequestContext } from '../../handlers/handler.ts'
+import type { BrokerServices } from '../../handlers/services.ts'
+import type { ClientSoftware, Session } from '../../handlers/session.ts'
+import { apiVersions } from '../../wire/generated/api-versions.ts'
+import { apiByKey } from '../../wire/generated/table.ts'
+import type { RequestHeader } from '../../wire/header.ts'
+import { KafkaError } from '../../wire/kafka-error.ts'
+import { toApplicationName } from '../model/client-name.ts'
+import type { ObserverCommand, ObserverReport, OpenTransaction } from '../model/messages.ts'
+import { clip } from '../tallies.ts'
+import { ArmedRules, type MatchCounter } from './armed-rules.ts'
+import { DuplicateDetector } from './duplicate-detector.ts'
+import { KeptRequests } from './kept-requests.ts'
+import { type IncomingRequest, ObservedCall } from './observed-call.ts'
+import { ObservedClient, type ObservedConnection } from './observed-client.ts'
+import { Reporter } from './reporter.ts'
+
+const NODE_CLIENT_ID = /^broker-\d+-(fetcher-\d+|share|verify|markers)$/
+/** These ids count only with Loupe's software name. An application can use Loupe's client with any other id. */
+const OWN_CLIENT_ID =
+  /^(loupe-|connector-|(connect-worker|ksql-server|schema-registry|rest-proxy|audit-log|schema-validation)$)/
+/** What Loupe's own clients do that matters to applications. */
+const OWN_APIS: ReadonlySet<string> = new Set(['Produce', 'LeaveGroup', 'InitProducerId'])
+const MAX_OPEN_TRANSACTIONS = 1_000
+
+/** The observer of one broker. */
+export class BrokerObserver {
+  readonly clock: Clock
+  readonly reporter: Reporter
+  readonly rules: ArmedRules
+  readonly duplicates = new DuplicateDetector()
+  /** Null unless the user has asked for requests. */
+  kept: KeptRequests | null = null
+  /** Null before the first request. */
+  #services: BrokerServices | null = null
+  readonly #clients = new Map<string, ObservedClient>()
+  /** Null stands for another node. */
+  readonly #connections = new WeakMap<Session, ObservedConnection | null>()
+
+  constructor(options: {
+    readonly clock: Clock
+    readonly send: (report: ObserverReport) => void
+    readonly openCounter: (file: string) => MatchCounter
+  }) {
+    this.clock = options.clock
+    this.reporter = new Reporter(options.clock, options.send)
+    this.rules = new ArmedRules(options.openCounter, (observation) => this.reporter.observe(observation))
+  }
+
+  receive(command: ObserverCommand): void {
+    if (command.type === 'configure') {
+      this.rules.replace(command.rules)
+      this.kept = command.keepsRequests ? (this.kept ?? new KeptRequests()) : null
+    } else if (command.type === 'unanswered') this.duplicates.expect(command.batch)
+    else if (command.type === 'settled') this.duplicates.settle(command.batchId)
+    else if (command.type === 'forget') {
+      this.kept &&= new KeptRequests()
+      this.duplicates.clear()
+      for (const client of this.#clients.values()) this.reporter.include(client)
+    } else {
+      const requests = command.query && this.#services ? this.kept?.list(command.query, this.#services) : []
+      this.reporter.flush({ id: command.id, requests, openTransactions: this.#listOpenTransactions() })
+    }
+  }
+
+  /** Returns null for a request that is not observed. */
+  begin(incoming: IncomingRequest<BrokerServices>): ObservedCall | null {
+    const { handler, request, context } = incoming
+    const connection = this.#connectionOf(context, handler.api.key === apiVersions.key ? request : null)
+    if (connection === null || (connection.client.identity.isOwn && !OWN_APIS.has(handler.api.name)))
+      return null
+    return new ObservedCall(this, connection, incoming)
+  }
+
+  /** Notes a request that closes its connection, because the broker cannot read it. */
+  reject(
+    context: RequestContext<BrokerServices>,
+    {
+      header,
+      body,
+      reason,
+    }: { readonly header: RequestHeader; readonly body: Buffer; readonly reason: string },
+  ): void {
+    // Before a login, any bytes can be a password.
+    if (context.session.authentication?.identity === null) return
+    const client = this.#connectionOf(context, null)?.client
+    if (client === undefined) return
+    const api = apiByKey.get(header.apiKey)
+    this.talliesOf(client).count('malformed', api?.name ?? 'Unknown API', reason)
+    this.kept?.addMalformed(
+      {
+        identity: client.identity,
+        api,
+        version: header.apiVersion,
+        atMs: this.clock.nowMs(),
+        problem: clip(reason),
+      },
+      body,
+    )
+  }
+
+  /** Returns the counters of a client for the next report. */
+  talliesOf(client: ObservedClient) {
+    this.reporter.include(client)
+    client.tallies.nowMs = this.clock.nowMs()
+    return client.tallies
+  }
+
+  #connectionOf(
+    { session, clientId, services }: RequestContext<BrokerServices>,
+    greeting: unknown,
+  ): ObservedConnection | null {
+    const known = this.#connections.get(session)
+    if (known === null || (known?.clientId === clientId && greeting === null)) return known
+    this.#services = services
+    if (known === undefined && NODE_CLIENT_ID.test(clientId)) {
+      this.#connections.set(session, null)
+      return null
+    }
+    if (session.closed.aborted) return null
+    if (known === undefined)
+      session.closed.addEventListener('abort', () => this.#release(session), { once: true })
+    else this.#release(session)
+    const software = readSoftware(greeting) ?? known?.software ?? session.software
+    const client = this.#acquire(clip(clientId), software, session)
+    const connection = {
+      id: `${services.brokerId} ${session.clientPort}`,
+      clientId,
+      software,
+      client,
+      writtenCount: 0,
+      writtenTopic: '',
+    }
+    this.#connections.set(session, connection)
+    session.onAccess = client.identity.isOwn
+      ? null
+      : (access, name, isAllowed) =>
+          this.talliesOf(client).count(isAllowed ? 'allowed' : 'denied', name, access)
+    return connection
+  }
+
+  #acquire(clientId: string, { name, version }: ClientSoftware, session: Session): ObservedClient {
+    const identity = {
+      name: toApplicationName(clientId),
+      clientId,
+      host: toPlainIpv4(session.clientAddress),
+      software: name === 'unknown' ? '' : clip(`${name} ${version}`),
+      isOwn: clientId === 'loupe' || (name === 'loupe' && OWN_CLIENT_ID.test(clientId)),
+    }
+    const key = JSON.stringify(identity)
+    const client =
+      this.#clients.get(key) ??
+      new ObservedClient(identity, () => this.#clients.get(key)?.connectionCount ?? 0)
+    this.#clients.set(key, client)
+    this.reporter.include(client)
+    client.connectionCount += 1
+    return client
+  }
+
+  #release(session: Session): void {
+    const connection = this.#connections.get(session)
+    if (!connection) return
+    const { client } = connection
+    const tallies = this.talliesOf(client)
+    if (connection.writtenCount === 1) tallies.count('singleWrite', connection.writtenTopic)
+    client.connectionCount -= 1
+    if (client.connectionCount === 0) this.#clients.delete(JSON.stringify(client.identity))
+  }
+
+  #listOpenTransactions(): OpenTransaction[] {
+    try {
+      return (this.#services?.transactions.list() ?? [])
+        .filter(({ state }) => state === 'Ongoing')
+        .slice(0, MAX_OPEN_TRANSACTIONS)
+        .map(({ transactionalId, startedAtMs }) => ({ transactionalId: clip(transactionalId), startedAtMs }))
+    } catch (error) {
+      if (!(error instanceof KafkaError)) throw error
+      return [] // the coordinator is loading, and the next report has them
+    }
+  }
+}
+
+function readSoftware(greeting: unknown): ClientSoftware | null {
+  const { clientSoftwareName: name, clientSoftwareVersion: version } = fieldsOf(greeting)
+  return typeof name === 'string' && name !== '' ? { name, version: String(version) } : null
+}

@@ -1,0 +1,193 @@
+/** The newest requests of one broker with their answers, as bytes. It keeps no login, key or value. */
+import { BoundedQueue } from '../../base/bounded-queue.ts'
+import { isObject } from '../../base/objects.ts'
+import { KIB, MIB } from '../../base/units.ts'
+import type { BrokerServices } from '../../handlers/services.ts'
+import type { AnyApiCodec, MessageCodec } from '../../wire/codec.ts'
+import { Reader } from '../../wire/reader.ts'
+import { BATCH_HEADER_BYTES } from '../../wire/record-batch.ts'
+import { Writer } from '../../wire/writer.ts'
+import { type KeptRequest, MAX_LISTED_REQUESTS, type RequestQuery } from '../model/application.ts'
+import type { ClientIdentity } from '../model/messages.ts'
+import { listFields } from './list-fields.ts'
+import { listGroups, listPartitions } from './match-request.ts'
+
+const MAX_KEPT_REQUESTS = 5_000
+const MAX_KEPT_BYTES = 4 * MIB
+const MAX_MESSAGE_BYTES = 32 * KIB
+const MAX_MALFORMED_BYTES = 256
+const MAX_RECORD_LINKS = 10
+const APIS_WITH_SECRETS = /^Sasl|Scram|DelegationToken|AlterConfigs|Envelope/
+const APIS_WITH_RECORDS: ReadonlySet<string> = new Set(['Produce', 'Fetch', 'ShareFetch'])
+
+interface Summary
+  extends Pick<
+    KeptRequest,
+    'atMs' | 'durationMs' | 'version' | 'records' | 'recordCount' | 'problem' | 'ruleId'
+  > {
+  readonly identity: ClientIdentity
+  readonly api: AnyApiCodec | undefined
+}
+
+/** The bytes are Latin-1 text, which needs less memory than a small buffer and holds no pool. */
+interface Entry {
+  readonly summary: Summary
+  readonly sequence: number
+  readonly sizeBytes: number
+  readonly isMalformed: boolean
+  readonly request: string | null
+  readonly response: string | null
+}
+
+/** Forgets the oldest request when it is full. */
+export class KeptRequests {
+  readonly #entries = new BoundedQueue<Entry>(MAX_KEPT_REQUESTS)
+  readonly #writer = new Writer()
+  #keptBytes = 0
+  #sequence = 0
+
+  add(
+    summary: Summary & { readonly api: AnyApiCodec },
+    messages: { readonly request: unknown; readonly requestBytes: Buffer; readonly response: unknown },
+  ): void {
+    const { api, version, records } = summary
+    let request: string | null = null
+    let response: string | null = null
+    if (!APIS_WITH_SECRETS.test(api.name)) {
+      const isProduce = api.name === 'Produce'
+      request = isProduce
+        ? this.#encode(api.request, withoutRecords(messages.request), version)
+        : toText(messages.requestBytes)
+      if (messages.response !== null)
+        response = this.#encode(
+          api.response,
+          !isProduce && APIS_WITH_RECORDS.has(api.name)
+            ? withoutRecords(messages.response)
+            : messages.response,
+          version,
+        )
+    }
+    this.#push({
+      summary:
+        records.length > MAX_RECORD_LINKS
+          ? { ...summary, records: records.slice(0, MAX_RECORD_LINKS) }
+          : summary,
+      sequence: this.#sequence,
+      sizeBytes: messages.requestBytes.length,
+      isMalformed: false,
+      request,
+      response,
+    })
+  }
+
+  addMalformed(
+    summary: Pick<Summary, 'identity' | 'api' | 'version' | 'atMs' | 'problem'>,
+    bytes: Buffer,
+  ): void {
+    const mayKeep = summary.api !== undefined && !APIS_WITH_SECRETS.test(summary.api.name)
+    this.#push({
+      summary: { ...summary, durationMs: 0, records: [], recordCount: 0, ruleId: null },
+      sequence: this.#sequence,
+      sizeBytes: bytes.length,
+      isMalformed: true,
+      request: mayKeep ? toText(bytes.subarray(0, MAX_MALFORMED_BYTES)) : null,
+      response: null,
+    })
+  }
+
+  list(
+    { client, id, hasProblem, fromMs = 0, toMs = Number.POSITIVE_INFINITY }: RequestQuery,
+    services: BrokerServices,
+  ): KeptRequest[] {
+    return this.#entries
+      .toArray()
+      .filter(
+        ({ summary: { identity, atMs, durationMs, problem } }) =>
+          identity.name === client &&
+          atMs + durationMs >= fromMs &&
+          atMs <= toMs &&
+          (!hasProblem || problem !== null),
+      )
+      .filter((entry) => id === undefined || id === idOf(entry, services))
+      .slice(-MAX_LISTED_REQUESTS)
+      .reverse()
+      .map((entry) => decodeEntry(entry, services, id !== undefined))
+  }
+
+  #push(entry: Entry): void {
+    this.#sequence += 1
+    this.#keptBytes += keptBytesOf(entry)
+    while (this.#entries.isFull || this.#keptBytes > MAX_KEPT_BYTES)
+      this.#keptBytes -= keptBytesOf(this.#entries.shift())
+    this.#entries.push(entry)
+  }
+
+  #encode(codec: MessageCodec<unknown, unknown>, message: unknown, version: number): string | null {
+    try {
+      codec.encode(this.#writer, message, version)
+      return toText(this.#writer.toBuffer())
+    } catch {
+      // A name with invalid UTF-8 can grow beyond its length field. The message is then not kept.
+      this.#writer.discard()
+      return null
+    }
+  }
+}
+
+function decodeEntry(entry: Entry, services: BrokerServices, hasContent: boolean): KeptRequest {
+  const { identity, api, ...summary } = entry.summary
+  const decode = (side: 'request' | 'response') => {
+    const text = entry[side]
+    return text === null || entry.isMalformed
+      ? null
+      : api?.[side].decode(new Reader(Buffer.from(text, 'latin1')), summary.version)
+  }
+  const toContent = (side: 'request' | 'response') => {
+    const text = entry[side]
+    return text === null
+      ? null
+      : {
+          fields: listFields(decode(side), (topicId) => services.replicas.topicName(topicId)),
+          hex: Buffer.from(text, 'latin1').toString('hex'),
+        }
+  }
+  const request = decode('request')
+  const name = api?.name ?? 'Unknown API'
+  return {
+    ...summary,
+    id: idOf(entry, services),
+    brokerId: services.brokerId,
+    clientId: identity.clientId,
+    api: name,
+    sizeBytes: entry.sizeBytes,
+    topic: (summary.records[0] ?? listPartitions({ api: name, request, services })[0])?.topic || null,
+    group: listGroups(request)[0] ?? null,
+    ...(hasContent && { content: { request: toContent('request'), response: toContent('response') } }),
+  }
+}
+
+function idOf({ summary, sequence }: Entry, { brokerId }: BrokerServices): string {
+  return `${brokerId}-${summary.atMs}-${sequence}`
+}
+
+function keptBytesOf(entry: Entry | undefined): number {
+  return (entry?.request?.length ?? 0) + (entry?.response?.length ?? 0)
+}
+
+function toText(bytes: Buffer): string | null {
+  return bytes.length > MAX_MESSAGE_BYTES ? null : bytes.toString('latin1')
+}
+
+/** Returns a copy in which the records of each partition end after the first batch header. */
+function withoutRecords(message: unknown): unknown {
+  if (!isObject(message)) return message
+  const copy: Record<string, unknown> = { ...message }
+  for (const name in copy) {
+    const value = copy[name]
+    if (name === 'records') {
+      const bytes: unknown = Array.isArray(value) ? value[0] : value
+      if (bytes instanceof Uint8Array) copy[name] = bytes.subarray(0, BATCH_HEADER_BYTES)
+    } else if (Array.isArray(value)) copy[name] = value.map(withoutRecords)
+  }
+  return copy
+}

@@ -1,0 +1,79 @@
+import { topicNameOf } from '../../handlers/produce/verification.ts'
+import type { ProduceRequest, ProduceResponseInput } from '../../wire/generated/produce.ts'
+import { errorNameOf } from '../../wire/kafka-error.ts'
+import { tryReadBatchHeader } from '../../wire/record-batch.ts'
+import type { DuplicateDetector } from './duplicate-detector.ts'
+import type { Exchange } from './observed-client.ts'
+import { sampleKeys } from './sample-keys.ts'
+import type { WrittenBatch } from './written-batch.ts'
+
+/** After these errors, the batch is in the leader's log. */
+const ERRORS_AFTER_APPEND: ReadonlySet<string> = new Set([
+  'REQUEST_TIMED_OUT',
+  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+])
+
+/** Counts the batches of a Produce request. The response lists the partitions in the order of the request. */
+export function observeProduce(
+  exchange: Exchange,
+  { request, response }: { readonly request: ProduceRequest; readonly response: ProduceResponseInput },
+  duplicates: DuplicateDetector,
+): void {
+  const acks = request.acks === -1 ? 'all' : String(request.acks)
+  exchange.tallies.count('setting', 'acks', acks)
+  if (request.transactionalId !== null) exchange.tallies.count('transaction', request.transactionalId)
+  request.topicData.forEach((topicData, topicIndex) => {
+    const topic = topicNameOf(topicData, exchange.context) ?? topicData.topicId
+    topicData.partitionData.forEach(({ index: partition, records: bytes }, index) => {
+      const result = response.responses[topicIndex]?.partitionResponses[index]
+      const header = bytes && tryReadBatchHeader(bytes)
+      if (result === undefined || bytes === null || header === null) return
+      const { errorCode, baseOffset: offset } = result
+      if (errorCode !== 0 && errorCode === exchange.injectedCode) return
+      const batch = { topic, partition, offset, bytes, header }
+      const error = errorCode === 0 ? null : errorNameOf(errorCode)
+      if (error !== null && !ERRORS_AFTER_APPEND.has(error))
+        return countRefusal(exchange, batch, { error, acks })
+      countWrite(exchange, batch, acks)
+      if (exchange.connection.client.identity.isOwn) return
+      if (error === null) sampleKeys(exchange, batch)
+      if (header.producerId >= 0 || acks === '0') return
+      duplicates.check(exchange, batch)
+      if (error !== null || !exchange.isAnswered) duplicates.noteUnanswered(exchange, batch)
+    })
+  })
+}
+
+function countWrite(
+  exchange: Exchange,
+  { topic, partition, offset, header }: WrittenBatch,
+  acks: string,
+): void {
+  const { tallies, connection } = exchange
+  const isIdempotent = header.producerId >= 0
+  // The log drops the retry of an idempotent batch, so only the attempt that is answered counts.
+  if (!isIdempotent || (exchange.isAnswered && offset >= 0)) {
+    tallies.count('write', topic, isIdempotent && acks === 'all' ? 'idempotent' : acks).amount +=
+      header.recordCount
+    tallies.count('writtenBytes', topic).amount += header.sizeBytes
+  }
+  tallies.count('setting', 'idempotence', isIdempotent ? 'on' : 'off')
+  tallies.count('setting', 'compression', header.compression)
+  connection.writtenCount += header.recordCount
+  connection.writtenTopic = topic
+  exchange.recordCount += header.recordCount
+  if (offset >= 0) exchange.records.push({ topic, partition, offset })
+}
+
+function countRefusal(
+  exchange: Exchange,
+  { topic, header, bytes }: WrittenBatch,
+  { error, acks }: { readonly error: string; readonly acks: string },
+): void {
+  const { tallies } = exchange
+  if (error === 'MESSAGE_TOO_LARGE' || error === 'RECORD_LIST_TOO_LARGE')
+    tallies.count('tooLarge', topic, header.recordCount === 1 ? 'record' : 'batch').amount += bytes.length
+  if (acks !== '0') return
+  tallies.count('dropped', topic, error).amount += header.recordCount
+  exchange.problem = tallies.count('error', 'Produce', error).detail
+}

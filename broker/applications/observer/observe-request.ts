@@ -1,0 +1,211 @@
+/** Counts what the requests about groups, transactions and topics reveal. */
+import { BoundedCache } from '../../base/bounded-cache.ts'
+import type { AnyApiCodec, ApiCodec } from '../../wire/codec.ts'
+import { decodeSubscribedTopics } from '../../wire/consumer-protocol.ts'
+import { consumerGroupHeartbeat } from '../../wire/generated/consumer-group-heartbeat.ts'
+import { createTopics } from '../../wire/generated/create-topics.ts'
+import { heartbeat } from '../../wire/generated/heartbeat.ts'
+import { initProducerId } from '../../wire/generated/init-producer-id.ts'
+import { type JoinGroupRequest, joinGroup } from '../../wire/generated/join-group.ts'
+import { leaveGroup } from '../../wire/generated/leave-group.ts'
+import { metadata } from '../../wire/generated/metadata.ts'
+import { type OffsetCommitRequest, offsetCommit } from '../../wire/generated/offset-commit.ts'
+import { shareFetch } from '../../wire/generated/share-fetch.ts'
+import { syncGroup } from '../../wire/generated/sync-group.ts'
+import { txnOffsetCommit } from '../../wire/generated/txn-offset-commit.ts'
+import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
+import type { MemberJoin } from '../model/messages.ts'
+import { clip } from '../tallies.ts'
+import { findSimilarTopic } from './find-similar-topic.ts'
+import type { Exchange } from './observed-client.ts'
+
+const MAX_SUBSCRIBED_TOPICS = 200
+const MAX_COMMITTED_PARTITIONS = 1_000
+const MAX_CHECKED_NEW_TOPICS = 3
+/** Automatic commits are at least a second apart in all clients. */
+const QUICK_COMMIT_MS = 500
+
+interface Messages<Request, Response> {
+  readonly request: Request
+  readonly response: Response
+  /** True if the response has no error. */
+  readonly isOk: boolean
+}
+
+type Observe<Request, Response> = (exchange: Exchange, messages: Messages<Request, Response>) => void
+
+/** Does nothing for an API that reveals nothing. */
+export function observeRequest(
+  exchange: Exchange,
+  api: AnyApiCodec,
+  messages: Messages<unknown, unknown>,
+): void {
+  OBSERVERS.get(api.key)?.(exchange, messages)
+}
+
+function on<Request, RequestInput, Response, ResponseInput>(
+  api: ApiCodec<Request, RequestInput, Response, ResponseInput>,
+  observe: Observe<Request, ResponseInput>,
+): [number, Observe<unknown, unknown>] {
+  return [api.key, observe as Observe<unknown, unknown>] // it receives only the messages of this API
+}
+
+const OBSERVERS = new Map([
+  on(joinGroup, (exchange, { request, response, isOk }) => {
+    if (!isOk) return
+    const { tallies } = exchange
+    tallies.count('setting', 'groupProtocol', 'classic')
+    tallies.count('setting', 'assignor', response.protocolName ?? '')
+    tallies.count('setting', 'sessionTimeoutMs', String(request.sessionTimeoutMs))
+    noteJoin(exchange, request.groupId, {
+      memberId: response.memberId,
+      instanceId: request.groupInstanceId,
+      generation: response.generationId ?? 0,
+      topics: readSubscription(request),
+      rebalanceTimeoutMs: request.rebalanceTimeoutMs,
+      reason: clip(request.reason ?? ''),
+    })
+  }),
+  on(syncGroup, ({ tallies }, { request, isOk }) => {
+    if (isOk) tallies.count('assigned', request.groupId)
+  }),
+  on(heartbeat, ({ tallies }, { request, isOk }) => {
+    if (isOk) tallies.count('member', request.groupId)
+  }),
+  on(leaveGroup, ({ reporter, connection }, { request, isOk }) => {
+    if (!isOk) return
+    const type = connection.client.identity.isOwn ? 'removed' : 'left'
+    for (const { memberId, reason } of request.members.length > 0
+      ? request.members
+      : [{ memberId: request.memberId, reason: '' }])
+      reporter.observe({ type, group: request.groupId, memberId, reason: clip(reason ?? '') })
+  }),
+  on(consumerGroupHeartbeat, (exchange, { request, response, isOk }) => {
+    if (!isOk) return
+    const { groupId: group, memberEpoch, subscribedTopicNames, instanceId, rebalanceTimeoutMs } = request
+    const memberId = response.memberId ?? request.memberId
+    if (memberEpoch < 0) return exchange.reporter.observe({ type: 'left', group, memberId, reason: '' })
+    exchange.tallies.count('member', group)
+    exchange.tallies.count('setting', 'groupProtocol', 'consumer')
+    if (response.assignment?.topicPartitions.length) exchange.tallies.count('assigned', group)
+    if (memberEpoch === 0 || subscribedTopicNames !== null)
+      noteJoin(exchange, group, {
+        memberId,
+        instanceId,
+        generation: null,
+        topics: request.subscribedTopicRegex ? [] : (subscribedTopicNames ?? []),
+        rebalanceTimeoutMs,
+        reason: '',
+      })
+  }),
+  on(offsetCommit, (exchange, { request, isOk }) => {
+    const tally = exchange.tallies.count('commit', request.groupId, isOk ? 'ok' : 'failed')
+    if (isOk && isQuickSingleCommit(exchange, request)) tally.amount += 1
+  }),
+  on(txnOffsetCommit, ({ tallies }, { request, isOk }) => {
+    tallies.count('commit', request.groupId, isOk ? 'ok' : 'failed')
+  }),
+  on(shareFetch, (exchange, { request, response, isOk }) => {
+    if (!isOk || !exchange.isAnswered) return
+    exchange.tallies.count('member', request.groupId ?? '')
+    exchange.tallies.count('setting', 'groupProtocol', 'share')
+    for (const { topicId, partitions } of response.responses) {
+      const count = partitions
+        .flatMap(({ acquiredRecords }) => acquiredRecords)
+        .reduce((sum, { firstOffset, lastOffset }) => sum + lastOffset - firstOffset + 1, 0)
+      exchange.tallies.count(
+        'read',
+        exchange.context.services.replicas.topicName(topicId) ?? topicId,
+        'share',
+      ).amount += count
+      exchange.recordCount += count
+    }
+  }),
+  on(initProducerId, ({ tallies, isAnswered }, { request, isOk }) => {
+    if (isOk && isAnswered && request.transactionalId !== null)
+      tallies.count('transaction', request.transactionalId).amount += request.producerId < 0 ? 1 : 0
+  }),
+  on(createTopics, ({ tallies, context }, { request }) => {
+    // Without an authorizer, the handler checks nothing.
+    if (!context.session.hasAuthorizer)
+      for (const { name } of request.topics) tallies.count('allowed', name, 'TOPIC CREATE')
+  }),
+  on(metadata, ({ tallies, context: { services, session } }, { request, response }) => {
+    if (!request.topics?.length) return
+    const creates = request.allowAutoTopicCreation && services.configs.broker.autoCreateTopics
+    let newTopicCount = 0
+    for (const { name, errorCode: code } of response.topics) {
+      if (!name || code === errorCode('INVALID_TOPIC_EXCEPTION')) continue
+      if (code !== errorCode('TOPIC_AUTHORIZATION_FAILED')) tallies.count('allowed', name, 'TOPIC DESCRIBE')
+      else
+        tallies.count(
+          'denied',
+          name,
+          session.authorize('DESCRIBE', 'TOPIC', name) ? 'TOPIC CREATE' : 'TOPIC DESCRIBE',
+        )
+      if (!creates || code !== errorCode('UNKNOWN_TOPIC_OR_PARTITION')) continue
+      tallies.count('allowed', name, 'TOPIC CREATE')
+      newTopicCount += 1
+      const similarName =
+        newTopicCount > MAX_CHECKED_NEW_TOPICS ? null : findSimilarTopic(name, services.image.topics.all())
+      if (similarName !== null) tallies.count('typo', name, similarName)
+    }
+  }),
+])
+
+function noteJoin(
+  { tallies, reporter, connection, context }: Exchange,
+  group: string,
+  join: Omit<MemberJoin, 'type' | 'identity' | 'connection' | 'partitionCount'> & {
+    readonly memberId: string
+  },
+): void {
+  const allTopics = [...new Set(join.topics)].sort()
+  const topics = allTopics.slice(0, MAX_SUBSCRIBED_TOPICS).map(clip)
+  const partitionCount = allTopics.reduce(
+    (sum, topic) => sum + (context.services.image.topics.get(topic)?.partitions.length ?? 0),
+    0,
+  )
+  tallies.count('member', group)
+  if (join.rebalanceTimeoutMs > 0)
+    tallies.count('setting', 'rebalanceTimeoutMs', String(join.rebalanceTimeoutMs))
+  for (const topic of topics) tallies.count('subscribed', group, topic)
+  reporter.observe({
+    ...join,
+    type: 'join',
+    group,
+    topics,
+    partitionCount,
+    identity: connection.client.identity,
+    connection: connection.id,
+  })
+}
+
+function readSubscription({ protocolType, protocols: [protocol] }: JoinGroupRequest): readonly string[] {
+  try {
+    return protocolType === 'consumer' && protocol !== undefined
+      ? decodeSubscribedTopics(protocol.metadata)
+      : []
+  } catch (error) {
+    if (!(error instanceof KafkaError)) throw error
+    return [] // the broker does not require a readable subscription
+  }
+}
+
+function isQuickSingleCommit(
+  { connection, tallies: { nowMs } }: Exchange,
+  { topics }: OffsetCommitRequest,
+): boolean {
+  connection.committedOffsets ??= new BoundedCache(MAX_COMMITTED_PARTITIONS)
+  let advanceCount = 0
+  for (const { name, topicId, partitions } of topics)
+    for (const { partitionIndex, committedOffset } of partitions) {
+      const key = `${partitionIndex} ${name || topicId}`
+      const offset = Number(committedOffset)
+      advanceCount += offset - (connection.committedOffsets.get(key) ?? offset)
+      connection.committedOffsets.set(key, offset)
+    }
+  const isQuick = nowMs - (connection.lastCommitAtMs ?? 0) < QUICK_COMMIT_MS
+  connection.lastCommitAtMs = nowMs
+  return isQuick && advanceCount === 1
+}

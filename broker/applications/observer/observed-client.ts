@@ -1,0 +1,75 @@
+/** What one broker remembers about a client, its connections and one request. */
+import type { BoundedCache } from '../../base/bounded-cache.ts'
+import type { RequestContext } from '../../handlers/handler.ts'
+import type { BrokerServices } from '../../handlers/services.ts'
+import type { ClientSoftware } from '../../handlers/session.ts'
+import type { RecordPlace } from '../model/application.ts'
+import type { ClientIdentity, ClientReport, KeySample, ReadRange } from '../model/messages.ts'
+import { Tallies } from '../tallies.ts'
+import type { Reporter } from './reporter.ts'
+
+/** It exists while the client has a connection. */
+export class ObservedClient {
+  readonly identity: ClientIdentity
+  connectionCount = 0
+  tallies = new Tallies()
+  readonly keys: KeySample[] = []
+  readonly reads: ReadRange[] = []
+  /** The newest entry of `reads` for each partition. */
+  readonly lastReads = new Map<object, ReadRange>()
+  /** The time until which the budget for reading keys is spent. */
+  keyBudgetAtMs = 0
+
+  /** A late answer can outlive this object, when the client has already connected again. */
+  readonly #countConnections: () => number
+
+  constructor(identity: ClientIdentity, countConnections: () => number) {
+    this.#countConnections = countConnections
+    this.identity = identity
+  }
+
+  takeReport(): ClientReport {
+    const { identity, tallies } = this
+    this.tallies = new Tallies()
+    this.lastReads.clear()
+    return {
+      identity,
+      connectionCount: this.#countConnections(),
+      tallies: tallies.all,
+      isIncomplete: tallies.isIncomplete,
+      keys: this.keys.splice(0),
+      reads: this.reads.splice(0),
+    }
+  }
+}
+
+/** The state of one connection. */
+export interface ObservedConnection {
+  readonly id: string
+  readonly clientId: string
+  readonly software: ClientSoftware
+  readonly client: ObservedClient
+  writtenCount: number
+  writtenTopic: string
+  /** Resolves when a delayed answer is due. Later answers wait behind it. */
+  delay?: Promise<unknown> | undefined
+  lastCommitAtMs?: number
+  committedOffsets?: BoundedCache<string, number>
+  /** The delivered records of open transactions, by partition and producer. */
+  uncommittedReads?: BoundedCache<string, { readonly offset: number; count: number }>
+}
+
+/** A request that has been handled. The observers of its API add to the last three fields. */
+export interface Exchange {
+  readonly connection: ObservedConnection
+  readonly context: RequestContext<BrokerServices>
+  readonly tallies: Tallies
+  readonly reporter: Reporter
+  /** False if the answer does not reach the client. */
+  readonly isAnswered: boolean
+  /** The code of the error that a rule has caused, or 0. */
+  readonly injectedCode: number
+  readonly records: RecordPlace[]
+  recordCount: number
+  problem: string | null
+}

@@ -1,0 +1,36 @@
+import { crc32 } from 'node:zlib'
+import { crc32c } from '../../wire/crc32c.ts'
+import { KafkaError } from '../../wire/kafka-error.ts'
+import type { RecordView } from '../../wire/record.ts'
+import type { BatchHeader } from '../../wire/record-batch.ts'
+import { forEachRecord } from '../../wire/record-batch-records.ts'
+import type { RecordPlace } from '../model/application.ts'
+
+/** A batch of a Produce request. `offset` is -1 if the answer has none. */
+export interface WrittenBatch extends RecordPlace {
+  readonly bytes: Buffer
+  readonly header: BatchHeader
+}
+
+/** Visits the first `maxCount` records. */
+export function visitRecords(
+  { bytes, header }: WrittenBatch,
+  maxCount: number,
+  visit: (view: RecordView, index: number) => void,
+): void {
+  let index = 0
+  try {
+    forEachRecord(bytes, header, (view) => {
+      visit(view, index)
+      index += 1
+      return index < maxCount
+    })
+  } catch (error) {
+    if (!(error instanceof KafkaError)) throw error // records that cannot be read are no evidence
+  }
+}
+
+/** Returns a digest of 53 bits. */
+export function digestOf(bytes: Buffer): number {
+  return crc32(bytes) * 2 ** 21 + (crc32c(bytes, 0, bytes.length) >>> 11)
+}

@@ -1,0 +1,70 @@
+/** Gives each local cluster the lab for its applications. */
+
+import { createLab } from '../applications/control/create-lab.ts'
+import type { Observers } from '../applications/control/observers.ts'
+import type { ApplicationLab } from '../applications/model/application-lab.ts'
+import { assert } from '../base/assert.ts'
+import { KafkaClient } from '../client/index.ts'
+import type { LocalCluster } from '../cluster/local-cluster.ts'
+import type { RunningWorker } from '../cluster/start-worker.ts'
+import type { HttpEndpoint } from '../http/http-client.ts'
+import { counterFiles } from '../node/match-counter.ts'
+import { createClientRuntime, internalCredentials } from './internal-access.ts'
+
+/** The supervisor cannot hold its lab, because it must not depend on the Kafka client. */
+const labs = new WeakMap<object, ApplicationLab>()
+const registries = new WeakMap<object, HttpEndpoint>()
+
+/** Creates the lab of a cluster. Rules, runs and observations end when the cluster stops. */
+export function attachLab(cluster: LocalCluster, observers: Observers): void {
+  // Killing every node is a fault like any other, and ends nothing.
+  const isStopped = () => cluster.state === 'stopped' && !cluster.nodes.some(({ isKilled }) => isKilled)
+  const lab = createLab(observers, {
+    files: counterFiles,
+    isStopped,
+    openRegistry: async () => {
+      const { RegistryClient } = await import('../registry-client/registry-client.ts') // few clusters need it
+      const endpoint = registries.get(cluster)
+      return endpoint === undefined
+        ? null
+        : new RegistryClient(createClientRuntime(null), { ...endpoint, isBuiltIn: true })
+    },
+    openClient: () =>
+      new KafkaClient({
+        bootstrapServers: cluster.internalServers,
+        clientId: 'loupe-faults',
+        runtime: createClientRuntime(internalCredentials(cluster.options)),
+      }),
+  })
+  labs.set(cluster, lab)
+  cluster.onChange(() => {
+    if (!isStopped()) return
+    lab.clients.stopRun()
+    void lab.faults.remove()
+    observers.forget()
+  })
+}
+
+/** Returns the lab of a cluster that `openLocalCluster` has opened. */
+export function labOf(cluster: Pick<LocalCluster, 'options'>): ApplicationLab {
+  const lab = labs.get(cluster)
+  assert(lab !== undefined, 'openLocalCluster has opened the cluster')
+  return lab
+}
+
+/** Connects the thread of a cluster's registry to the lab. */
+export function observeRegistry({ options }: LocalCluster, { port, whenEnded }: RunningWorker): void {
+  const link = options.connectObserver?.({
+    name: 'The schema registry',
+    isReady: () => true,
+    send: (command) => port.postMessage(command),
+  })
+  if (link === undefined) return
+  port.on('message', link.receive)
+  void whenEnded.then(link.close)
+}
+
+/** Tells the lab where the registry of its cluster is. */
+export function setLabRegistry(cluster: LocalCluster, endpoint: HttpEndpoint): void {
+  registries.set(cluster, endpoint)
+}
