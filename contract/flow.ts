@@ -12,7 +12,7 @@ export const MAX_TRACE_TOPICS = 5_000
 export const MAX_TRACE_CHARACTERS = 200
 
 /**
- * `producer` is a transactional id, and `unknown` stands for all producers that Kafka does not name. `source` and `sink`
+ * `producer` is an observed application or a transactional id, and `unknown` stands for all producers that Kafka does not name. `source` and `sink`
  * are connectors. `application` is a Kafka Streams application.
  */
 export const FlowNodeKind = z.enum([
@@ -43,6 +43,8 @@ export const FlowNode = z.object({
   name: z.string(),
   /** The page of a query or mirror, whose name is not its id. */
   workload: Workload.optional(),
+  /** The application on the page Clients. */
+  client: z.string().optional(),
   /** A few words, such as `6 partitions` or `Paused`. */
   detail: z.string(),
   /** True for the topics that Kafka, Connect and Kafka Streams keep for themselves, their producers, and groups without topics. */

@@ -2,10 +2,10 @@
 
 import { acls } from './acls.ts'
 import { activity } from './activity.ts'
-
 import { balancer } from './balancer.ts'
 import { brokers } from './brokers.ts'
 import { changes } from './changes.ts'
+import { clients } from './clients.ts'
 import { configFiles } from './config-files.ts'
 import { connect } from './connect.ts'
 import { connections } from './connections.ts'
@@ -50,6 +50,7 @@ export const contract = {
   producing,
   copy,
   groups,
+  clients,
   offsets,
   recovery,
   history,

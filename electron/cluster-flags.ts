@@ -79,6 +79,7 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --no-rest-proxy   do not start the REST proxy (port 8082, or the next free port)
   --rest-proxy-dialect D   confluent (default) or strimzi
   --demo            create demo topics and produce records continuously
+  --keep-requests   keep the newest requests of applications, for "loupe clients requests"
   --verbose         print the brokers' logs to stderr
   --version         print the version and exit
   --help            print this help and exit
@@ -130,6 +131,7 @@ export interface ClusterSettings {
   /** Null without `--apply`. `brokerCount` is set only by `--brokers`. */
   readonly apply: { readonly paths: readonly string[]; readonly brokerCount: number | undefined } | null
   readonly demo: boolean
+  readonly keepRequests: boolean | undefined
   readonly verbose: boolean
 }
 
@@ -174,6 +176,7 @@ export function parseClusterFlags(
     'rest-proxy-dialect': { type: 'string', default: 'confluent' },
     'connect-env': { type: 'string', multiple: true },
     demo: { type: 'boolean', default: false },
+    'keep-requests': { type: 'boolean' },
     verbose: { type: 'boolean', default: false },
     version: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
@@ -229,6 +232,7 @@ export function parseClusterFlags(
       ? null
       : { dialect: parseChoiceOption(values['rest-proxy-dialect'], 'rest-proxy-dialect', DIALECTS) },
     demo: values.demo,
+    keepRequests: values['keep-requests'],
     verbose: values.verbose,
   })
 }

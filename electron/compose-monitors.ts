@@ -112,6 +112,7 @@ export function createOverviews(
     access: connections,
     clock,
     signal: lifetime.signal,
+    findLab: clusters.findLab,
     services,
     readTraffic: createTrafficReader({
       ...historySources,

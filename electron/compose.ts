@@ -21,7 +21,9 @@ import { ActivityLog } from './services/activity/activity.ts'
 import { BalancerService } from './services/balancer/balancer-service.ts'
 import { createBrokersService } from './services/brokers/brokers-service.ts'
 import { createChangesService } from './services/changes/changes-service.ts'
+import { createClientsService } from './services/clients/clients-service.ts'
 import { createConfigFilesService } from './services/config-files/config-files-service.ts'
+import { formatPermissions } from './services/config-files/format-permissions.ts'
 import { createConnectService } from './services/connect/connect-service.ts'
 import { ConnectionUses } from './services/connections/connection-uses.ts'
 import { Connections } from './services/connections/connections-service.ts'
@@ -390,6 +392,7 @@ function createServices(
     copy: copies.service,
     groups: owners.withGroupOwners(createGroupsService(connections, clock)),
     offsets,
+    clients: createClientsService({ access: connections, findLab: clusters.findLab, formatPermissions }),
     recovery: createRecoveryService({
       access: connections,
       clock,

@@ -2,9 +2,12 @@
  * The control port of `npm run cluster`: an HTTP API on 127.0.0.1 for test suites. It can start, stop, kill, freeze
  * and unfreeze nodes, add and remove brokers, and simulate network partitions, slow disks and distant or lost racks.
  */
+
+import { randomUUID } from 'node:crypto'
 import {
   KafkaError,
   type LocalCluster,
+  labOf,
   MAX_DISK_LATENCY_MS,
   MAX_RACK_DELAY_MS,
   NodeStartError,
@@ -16,6 +19,7 @@ import { jsonReply } from '#broker/http/http-reply'
 import type { HttpRequest } from '#broker/http/http-request'
 import type { HttpRoute } from '#broker/http/http-routes'
 import { type HttpServer, openHttpServer } from '#broker/http/http-server'
+import { createClientRoutes } from './client-routes.ts'
 import { asSentence } from './services/shared/runtime/sentence.ts'
 
 const MAX_FREEZE_SECONDS = 86_400
@@ -59,6 +63,17 @@ export function openControlPort(
   port: number,
   token?: string,
 ): Promise<HttpServer> {
+  return serve([...createRoutes(cluster), ...createClientRoutes(labOf(cluster))], port, token)
+}
+
+/** Serves only clients and faults, to the commands that can read the address file with the token. */
+export async function openLabPort(cluster: ControlledCluster): Promise<{ port: number; token: string }> {
+  const token = randomUUID()
+  const { port } = await serve(createClientRoutes(labOf(cluster)), 0, token)
+  return { port, token }
+}
+
+function serve(routes: readonly HttpRoute[], port: number, token: string | undefined): Promise<HttpServer> {
   const logger = createLogger({
     source: 'control port',
     level: 'error',
@@ -66,7 +81,7 @@ export function openControlPort(
     sink: ({ source, message, fields }) =>
       process.stderr.write(`loupe: ${source}: ${message} ${JSON.stringify(fields)}\n`),
   })
-  return openHttpServer({ port, routes: createRoutes(cluster), originPolicy: 'deny-all', logger, token })
+  return openHttpServer({ port, routes, originPolicy: 'deny-all', logger, token })
 }
 
 /** Creates the routes. Each route waits until its action is complete, and then responds with the cluster's status. */

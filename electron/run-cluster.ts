@@ -22,7 +22,7 @@ import { describeError } from '#broker/base/logger'
 import type { HttpServer } from '#broker/http/http-server'
 import type { Demo } from '../resources/demo/demo.ts'
 import { CLUSTER_HELP, type ClusterSettings, evenQuorumHint, parseClusterFlags } from './cluster-flags.ts'
-import { openControlPort } from './control-port.ts'
+import { openControlPort, openLabPort } from './control-port.ts'
 import { onStopRequest } from './lifetime.ts'
 import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './options.ts'
 import { lockDataDirectory, resolveClusterDirectory } from './platform/data-directory.ts'
@@ -114,6 +114,7 @@ async function main(): Promise<void> {
     schemaRegistry: services.urls.schemaRegistry ?? null,
     connect: services.urls.connect,
     ksql: services.urls.ksql,
+    lab: await openLabPort(cluster),
     propertiesFile: cluster.options.client?.propertiesFile,
   })
   process.stdout.write(
@@ -152,6 +153,7 @@ function openCluster(settings: ClusterSettings): LocalCluster {
     logDirs: settings.logDirs,
     racks: settings.racks,
     otlp: settings.otlp,
+    keepRequests: settings.keepRequests,
     release: settings.release,
     security: settings.security,
     listeners: settings.listeners,

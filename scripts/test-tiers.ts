@@ -22,6 +22,7 @@ export const FILE_GROUPS = {
     exceptions: [
       'balancer',
       'canary',
+      'clients',
       'cluster-host',
       'cluster-watch',
       'commands',

@@ -8,6 +8,7 @@ export const NAVIGATION_LABELS = [
   'Data flow',
   'Topics',
   'Consumer groups',
+  'Clients',
   'Brokers',
   'ACLs',
   'Config as code',

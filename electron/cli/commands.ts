@@ -1,9 +1,11 @@
 /** All commands, in the order of the help. */
+
 import { UsageError } from '../options.ts'
 import { type Command, type CommandGroup, plainCommand } from './command.ts'
 import { acls } from './commands/acls.ts'
 import { activity, undo } from './commands/activity.ts'
 import { balancer } from './commands/balancer.ts'
+import { clients } from './commands/clients.ts'
 import { compare, localCopy, promote } from './commands/compare.ts'
 import { apply, exportConfig, plan } from './commands/config-files.ts'
 import { connect } from './commands/connect.ts'
@@ -11,6 +13,7 @@ import { connections } from './commands/connections.ts'
 import { connectors } from './commands/connectors.ts'
 import { consume } from './commands/consume.ts'
 import { copy, exportRecords, importRecords } from './commands/copy.ts'
+import { faults } from './commands/faults.ts'
 import { groups } from './commands/groups.ts'
 import { health } from './commands/health.ts'
 import { ksql } from './commands/ksql.ts'
@@ -45,6 +48,8 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   importRecords,
   exportRecords,
   groups,
+  clients,
+  faults,
   schemas,
   connectors,
   acls,

@@ -95,15 +95,24 @@ it('maps producers, topics and groups, and starts neither Connect nor streaming 
     .poll(() => listEdges(), POLL)
     .toEqual(
       expect.arrayContaining([
-        'producer:till > topic:payments',
-        'unknown:Unknown producers > topic:orders',
+        'producer:test > topic:payments',
+        'producer:test > topic:orders',
         'topic:orders > group:slow',
       ]),
     )
   const { edges, gaps } = await readMap()
   expect(edges.find(({ to }) => to === 'group:fast')?.lagRecords).toBe(2)
   expect(gaps).toEqual([])
-  expect(await listEdges(await saveConnection('remote'))).toContain('topic:orders > group:fast')
+  const remoteId = await saveConnection('remote')
+  await expect
+    .poll(() => listEdges(remoteId), POLL)
+    .toEqual(
+      expect.arrayContaining([
+        'topic:orders > group:fast',
+        'producer:till > topic:payments',
+        'unknown:Unknown producers > topic:orders',
+      ]),
+    )
   expect({ topics: await listTopics(), threadCount: threadCount() }).toEqual(before)
 })
 

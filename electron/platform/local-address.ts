@@ -14,6 +14,8 @@ const LocalAddress = z.object({
   ksql: z.string().optional(),
   /** The path of `client.properties`. Set only if the cluster was started with `npm run cluster -- --security`. */
   propertiesFile: z.string().optional(),
+  /** The endpoint at which `loupe cluster` serves clients and faults. */
+  lab: z.object({ port: z.number(), token: z.string() }).optional(),
   /** The endpoint at which the running app serves commands. */
   app: z.object({ port: z.number(), token: z.string(), version: z.string() }).optional(),
   /** Set only by an app that is older than the `loupe` command. */

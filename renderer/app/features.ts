@@ -3,6 +3,7 @@
 import { aclsFeature } from '../features/acls/index.tsx'
 import { activityFeature } from '../features/activity/index.tsx'
 import { brokersFeature } from '../features/brokers/index.tsx'
+import { clientsFeature } from '../features/clients/index.tsx'
 import { configurationFeature } from '../features/configuration/index.tsx'
 import { connectFeature } from '../features/connect/index.tsx'
 import { copyFeature } from '../features/copy/index.tsx'
@@ -27,6 +28,7 @@ export const features: readonly Feature[] = [
   dataFlowFeature,
   topicsFeature,
   groupsFeature,
+  clientsFeature,
   brokersFeature,
   schemasFeature,
   connectFeature,

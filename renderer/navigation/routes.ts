@@ -32,6 +32,8 @@ export const pageRoutes = {
   streamQuery: { name: 'streamQuery', path: '/c/$connectionId/streams/$queryId' },
   groups: { name: 'groups', path: '/c/$connectionId/groups' },
   group: { name: 'group', path: '/c/$connectionId/groups/$groupId' },
+  clients: { name: 'clients', path: '/c/$connectionId/clients' },
+  client: { name: 'client', path: '/c/$connectionId/clients/$client' },
   schemas: { name: 'schemas', path: '/c/$connectionId/schemas' },
   schema: { name: 'schema', path: '/c/$connectionId/schemas/$subject' },
   connector: { name: 'connector', path: '/c/$connectionId/connect/$connector' },
@@ -81,6 +83,12 @@ export const routes = {
     linkTo(pageRoutes.groups, { connectionId }, search),
   group: (connectionId: string, groupId: string, search: PageSearch = {}): Target =>
     linkTo(pageRoutes.group, { connectionId, groupId }, search),
+  clients: (
+    connectionId: string,
+    search: { readonly view?: 'faults'; readonly q?: string | undefined } = {},
+  ): Target => linkTo(pageRoutes.clients, { connectionId }, search),
+  client: (connectionId: string, client: string, search: { readonly view?: 'survive' } = {}): Target =>
+    linkTo(pageRoutes.client, { connectionId, client }, search),
   schemas: (connectionId: string, search: { readonly dialog?: 'create'; readonly q?: string } = {}): Target =>
     linkTo(pageRoutes.schemas, { connectionId }, search),
   /** The subject page. `version` selects a version in the `versions` tab. */

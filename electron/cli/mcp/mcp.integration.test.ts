@@ -72,6 +72,11 @@ it('starts, uses, breaks and stops a throw-away cluster without the app', async 
   expect((await call('explain_group_lag', { connection, group: 'billing' })).findings).toEqual([
     'The group has no members, so nothing reads. Its lag is 1.',
   ])
+  await call('add_fault', { connection, fault: { match: { client: 'billing' }, effect: 'disconnect' } })
+  expect(await call('list_clients', { connection })).toMatchObject({
+    faults: [{ warning: 'billing has not connected yet.' }],
+  })
+  expect(await call('remove_faults', { connection })).toMatchObject({ faults: [] })
   await call('break_broker', { connection, brokerId: 2, action: 'stop' })
   await expect
     .poll(() => call('describe_topic', topic), { timeout: 30_000 })

@@ -2,6 +2,7 @@
  * The MCP server. Each tool call opens the back end anew, so it uses the app if the user has started it meanwhile, and
  * always sees the current permissions.
  */
+
 import { McpServer } from '@modelcontextprotocol/server'
 import { serveStdio } from '@modelcontextprotocol/server/stdio'
 import { describeError } from '#broker/base/logger'
@@ -9,6 +10,7 @@ import { readVersion } from '../../platform/version.ts'
 import { openBackend } from '../backend.ts'
 import type { Terminal } from '../terminal.ts'
 import { CHANGE_TOOLS } from './change-tools.ts'
+import { CLIENT_TOOLS } from './client-tools.ts'
 import { CONNECTOR_TOOLS } from './connector-tools.ts'
 import { LAB_TOOLS } from './lab-tools.ts'
 import { formatResult } from './limit-result.ts'
@@ -23,6 +25,7 @@ export const TOOLS: readonly Tool[] = [
   ...CHANGE_TOOLS,
   ...CONNECTOR_TOOLS,
   ...LAB_TOOLS,
+  ...CLIENT_TOOLS,
 ]
 
 const INSTRUCTIONS = `Loupe inspects Apache Kafka clusters, and can start throw-away clusters on this computer.

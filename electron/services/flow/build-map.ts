@@ -1,4 +1,5 @@
 /** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
+import type { Application } from '#broker/applications/model/application'
 import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/flow'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 import { queryNameOf } from '#contract/ksql'
@@ -17,7 +18,11 @@ export interface FlowFacts {
     readonly queries: readonly (QueryHealth & Pick<KsqlQuery, 'id' | 'sources' | 'sink' | 'recordsPerSec'>)[]
   }
   readonly producers: readonly FlowProducer[]
+  /** Only Loupe's own brokers know them. */
+  readonly applications?: readonly FlowApplication[]
 }
+
+type FlowApplication = Pick<Application, 'name' | 'isOwn' | 'software' | 'writes' | 'transactionalIds'>
 
 interface FlowTopic {
   readonly isInternal?: boolean
@@ -29,6 +34,8 @@ interface FlowTopic {
 
 /** The group of a persistent query of Loupe or of ksqlDB. */
 const QUERY_GROUP = /^_loupe-ksql-\w+-(.+)$|^_confluent-ksql-.*?query_(.+)$/
+/** The writes of these clients belong to connectors and queries. */
+const SERVICE_WITH_NODES = /^(connector-|ksql-server$)/
 /** Instances of one producer differ in a number or a UUID at the end of their transactional ids. */
 const INSTANCE_SUFFIX = /([._-]([\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,}|\d+))+$/
 
@@ -37,7 +44,13 @@ export function buildMap(facts: FlowFacts): { nodes: FlowNode[]; edges: FlowEdge
   for (const connector of facts.connectors) addConnector(graph, connector)
   addQueries(graph, facts.catalog)
   addGroups(graph, facts.topics)
-  for (const producer of facts.producers) addProducer(graph, producer, facts.connectors)
+  const { applications = [] } = facts
+  const observedIds = new Set(
+    applications.flatMap(({ isOwn, transactionalIds }) => (isOwn ? [] : transactionalIds)),
+  )
+  for (const producer of facts.producers)
+    if (!observedIds.has(producer.transactionalId)) addProducer(graph, producer, facts.connectors)
+  for (const application of applications) addApplication(graph, application)
   return graph.finish()
 }
 
@@ -233,6 +246,26 @@ function addProducer(
   for (const topic of writtenTopics) {
     const node = owner ?? graph.add({ kind: 'producer', name, detail: 'Producer', isInternal: true })
     if (owner === undefined && !graph.nodes.get(toNodeId('topic', topic))?.isInternal) node.isInternal = false
+    graph.write(node, topic)
+  }
+}
+
+function addApplication(graph: Graph, { name, isOwn, software, writes }: FlowApplication): void {
+  if (isOwn && SERVICE_WITH_NODES.test(name)) return
+  const owner = graph.nodes.get(toNodeId('application', name))
+  for (const { topic } of writes) {
+    const topicNode = graph.nodes.get(toNodeId('topic', topic))
+    if (topicNode === undefined) continue
+    const node =
+      owner ??
+      graph.add({
+        kind: 'producer',
+        name,
+        detail: isOwn ? 'Part of Loupe' : (software[0] ?? 'Producer'),
+        isInternal: true,
+      })
+    node.client = name
+    if (!topicNode.isInternal) node.isInternal = false
     graph.write(node, topic)
   }
 }

@@ -1,4 +1,5 @@
 /** The `flow` service. It reads only while a page asks, and contacts only those services that already run. */
+import type { ApplicationLab } from '#broker/applications/model/application-lab'
 import type { Clock } from '#broker/base/clock'
 import { Masker } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
@@ -28,6 +29,7 @@ export interface FlowDependencies {
     AppServices,
     'connect' | 'mirror' | 'ksql' | 'messages' | 'topics' | 'health' | 'transactions'
   >
+  readonly findLab: (connectionId: ConnectionId) => ApplicationLab | null
   readonly readTraffic: (connectionId: ConnectionId, signal: AbortSignal) => Promise<Traffic>
   readonly readFormats: (connectionId: ConnectionId, topic: string) => Promise<PayloadFormats>
   /** The Connect clusters that can be asked without starting one. Undefined stands for the built-in runtime. */
@@ -47,7 +49,8 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
     const { bootstrapServers, masking } = access.address(connectionId)
     const key = `${connectionId} ${bootstrapServers.join()}`
     const { connect, mirror, ksql, transactions } = services()
-    const [topics, traffic, producers, queries, connectors] = await Promise.all([
+    const [observed, topics, traffic, producers, queries, connectors] = await Promise.all([
+      dependencies.findLab(connectionId)?.clients.list(),
       services().topics.list({ connectionId }, { signal: callSignal }),
       readTraffic(connectionId, callSignal),
       producerSources.get({ key, what: 'Producers' }, (signal) =>
@@ -79,6 +82,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
       connectors: connectors.flatMap(({ value }) => value ?? []),
       catalog: queries?.value ?? { sources: [], queries: [] },
       producers: producers.value ?? [],
+      applications: observed?.clients ?? [],
     })
     // The cause of a failure can quote a record.
     const masker = masking === undefined ? null : new Masker(masking)

@@ -1,6 +1,8 @@
 /** What each feature contributes to the health of a cluster. A new feature adds a check to `HEALTH_CHECKS`. */
 
+import type { ApplicationLab } from '#broker/applications/model/application-lab'
 import { describeError } from '#broker/base/logger'
+import { HOUR_MS } from '#broker/base/units'
 import type { AppServices } from '#contract'
 import type { BalanceRun } from '#contract/balancer'
 import type { FlowProblem } from '#contract/flow'
@@ -24,6 +26,7 @@ export interface HealthSources extends ServiceSources {
   /** False in a command that runs without the app. */
   readonly hasSamples: boolean
 
+  readonly findLab: (id: ConnectionId) => ApplicationLab | null
   readonly readTraffic: (id: ConnectionId, signal: AbortSignal) => Promise<Traffic>
   readonly readBalanceRun: (id: ConnectionId, signal: AbortSignal) => Promise<BalanceRun | null>
   readonly listSamples: (
@@ -50,6 +53,7 @@ export const HEALTH_CHECKS: Readonly<
   Connectors: checkConnectors,
   Queries: checkQueries,
   'Dead letters': checkDeadLetters,
+  Clients: checkClients,
   Moves: checkMoves,
   'Tiered topics': checkTiers,
   'Local clusters': checkLocalClusters,
@@ -137,6 +141,24 @@ async function checkDeadLetters(call: CheckCall): Promise<CheckResult> {
             destination: { page: 'deadLetters', topic },
           }
     }),
+  }
+}
+
+/** A serious finding is a notice, because the application is at fault and the cluster is not broken. */
+async function checkClients({ findLab, connectionId }: CheckCall): Promise<CheckResult> {
+  const list = await findLab(connectionId)?.clients.list({ periodMs: HOUR_MS })
+  return {
+    items: (list?.clients ?? []).flatMap(({ name, connectionCount, findings: [worst] }) =>
+      connectionCount > 0 && worst?.severity === 'serious'
+        ? {
+            id: `client-${name}`,
+            tone: 'notice',
+            title: `Client ${name}: ${worst.label.toLowerCase()}`,
+            reason: worst.message,
+            destination: { page: 'client', client: name },
+          }
+        : [],
+    ),
   }
 }
 

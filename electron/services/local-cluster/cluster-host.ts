@@ -348,6 +348,7 @@ export class ClusterHost {
       dataDir: this.#options.dataDirectory,
       ephemeral: this.#options.isEphemeral,
       profile: 'fast',
+      keepRequests: true,
       racks,
       configs: this.#options.readConfigs?.() ?? {},
       security: isSecured ? 'sasl_ssl' : undefined,

@@ -2,8 +2,10 @@
  * The local clusters of the app: `local`, which always exists, and those that the user adds. The id of a cluster is also
  * the id of its connection.
  */
+
 import { randomBytes } from 'node:crypto'
-import { findPortRange, type KafkaClient } from '#broker'
+import { findPortRange, type KafkaClient, labOf } from '#broker'
+import type { ApplicationLab } from '#broker/applications/model/application-lab'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
@@ -14,7 +16,7 @@ import {
   type NewLocalCluster,
 } from '#contract/local-cluster'
 import { DEFAULT_REMOTE_TIER } from '#contract/remote-tier'
-import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { ConnectionId, LOCAL_CONNECTION_ID, withoutVariant } from '#contract/values'
 import type { JsonStore } from '../../store/json-store.ts'
 import type { LocalClusterStore, StoredCluster } from '../../store/local-cluster-store.ts'
 import type { LocalConnection } from '../shared/cluster/local-connection.ts'
@@ -76,6 +78,12 @@ export class LocalClusters {
 
   find(id: ConnectionId): ManagedCluster | undefined {
     return this.#clusters.get(id)
+  }
+
+  /** Returns null for a remote connection, and for a cluster that has not started in this process. */
+  readonly findLab = (id: ConnectionId): ApplicationLab | null => {
+    const cluster = this.find(withoutVariant(id))?.host.cluster
+    return cluster ? labOf(cluster) : null
   }
 
   /** @throws AppError with code `not-found`. */

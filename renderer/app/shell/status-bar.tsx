@@ -1,4 +1,5 @@
 import { plural } from '#contract/logic/format-number'
+import { ActiveFaults } from '../../domain/clients/active-faults.tsx'
 import { brokerCountText } from '../../domain/cluster/broker-count.ts'
 import { useBrokerCount } from '../../domain/cluster/use-cluster-summary.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
@@ -18,6 +19,7 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
       <div className="status-scope" ref={summaryRef} />
       {profile !== undefined && (
         <>
+          <ActiveFaults />
           {state?.state === 'connected' && <FiringAlerts connectionId={profile.id} />}
           {typeof state?.kafkaVersion === 'string' && <span>Kafka {state.kafkaVersion}</span>}
           {brokerCounts.count > 0 && <span>{brokerCountText(brokerCounts.upCount, brokerCounts.count)}</span>}

@@ -9,6 +9,8 @@ export function getDestinationLink(
   switch (destination.page) {
     case 'group':
       return { label: 'Open group', target: routes.group(connectionId, destination.groupId) }
+    case 'client':
+      return { label: 'Open client', target: routes.client(connectionId, destination.client) }
     case 'broker':
       return { label: 'Open broker', target: routes.brokers(connectionId, { broker: destination.brokerId }) }
     case 'connector':

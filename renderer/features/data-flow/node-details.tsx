@@ -124,7 +124,9 @@ export function NodeDetails({
           (kind in KIND_NOTES || node.detail.toLowerCase() !== NODE_KINDS[kind].noun) && (
             <p className="secondary">
               {kind !== 'unknown' && kind !== 'producer' && `${node.detail}. `}
-              {KIND_NOTES[kind]}
+              {kind === 'producer' && node.client !== undefined
+                ? `${node.detail}. The brokers have seen it write.`
+                : KIND_NOTES[kind]}
             </p>
           )}
         {traceTexts.map((text) => (

@@ -17,7 +17,7 @@ export const NODE_KINDS: Readonly<
   sink: { noun: 'sink', pluralNoun: 'sinks', Icon: Plug },
 }
 
-/** Returns null for a node that has no page, such as a producer. */
+/** Returns null for a node that has no page, such as a producer of a remote cluster. */
 export function findNodePage(
   connectionId: string,
   node: FlowNode,
@@ -29,6 +29,7 @@ export function findNodePage(
     return { noun: node.workload.page, target: getDestinationLink(node.workload, connectionId).target }
   if (kind === 'group' || kind === 'application')
     return { noun: 'group', target: routes.group(connectionId, name) }
+  if (node.client !== undefined) return { noun: 'client', target: routes.client(connectionId, node.client) }
   if (kind !== 'source' && kind !== 'sink') return null
   return {
     noun: 'connector',

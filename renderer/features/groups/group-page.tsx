@@ -8,6 +8,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { type StreamView, useLatest } from '../../bridge/use-stream.ts'
 import { ResourceAccess } from '../../domain/acls/resource-access.tsx'
+import { ClientLinks } from '../../domain/clients/client-links.tsx'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
@@ -229,6 +230,7 @@ function GroupSummaryLine({ detail }: { readonly detail: GroupDetail | undefined
         <StateDot tone={groupStateIndicator(detail.state).tone} label={stateSummary(detail)} />
       </span>
       <KindBadge kind={detail.kind} />
+      <ClientLinks group={detail.groupId} />
       {detail.epochs !== null && (
         <span
           className="muted"

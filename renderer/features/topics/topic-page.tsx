@@ -6,6 +6,7 @@ import { DEAD_LETTER_TOPIC_PATTERN } from '#contract/logic/health/workload-probl
 import type { TopicDetail } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ResourceAccess } from '../../domain/acls/resource-access.tsx'
+import { ClientLinks } from '../../domain/clients/client-links.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { ImportDrop } from '../../domain/copy/file-drop.tsx'
 import { useMessagesTab } from '../../domain/records/messages-tab.ts'
@@ -213,6 +214,7 @@ function TopicSummaryLine({
     <>
       {detail.isInternal && <Badge>internal</Badge>}
       {detail.tiering !== undefined && <Badge>tiered</Badge>}
+      <ClientLinks topic={name} />
       {DEAD_LETTER_TOPIC_PATTERN.test(name) && (
         <PageLink to={routes.deadLetters(connectionId, name)}>Dead letters</PageLink>
       )}

@@ -1,0 +1,87 @@
+/** The tools that see and break the applications of a local or throw-away cluster. */
+import { z } from 'zod'
+import { SURVIVAL_FAULTS, SURVIVAL_NOTICE } from '#broker/applications/model/fault'
+import { parseFaultAction, parseFaultRule } from '#broker/applications/model/parse-fault'
+import { AppError } from '#contract/errors'
+import { withFaultErrors } from '../../services/shared/cluster/with-fault-errors.ts'
+import { type ReachedLab, reachLab } from '../reach-lab.ts'
+import { clusterTool, type Target, type Tool } from './tool.ts'
+
+export const CLIENT_TOOLS: readonly Tool[] = [
+  clusterTool({
+    name: 'list_clients',
+    description:
+      'Lists the applications that the brokers have seen, with their observed settings, errors and findings, and the fault rules with their hits. Each finding has its evidence and its fix. With a client, it also returns rebalances and used permissions. A remote cluster tells only the members of groups.',
+    effect: 'read',
+    input: { client: z.string().optional().describe('The name of one application') },
+    run: ({ client }, target) =>
+      withLab(target, async ({ clients, faults }) => {
+        if (client !== undefined)
+          return { ...(await clients.describe(client)), trend: undefined, timeline: undefined }
+        const list = await clients.list()
+        return {
+          ...list,
+          clients: list.clients
+            .filter(({ isOwn }) => !isOwn)
+            .map((each) => ({ ...each, trend: undefined, findings: undefined })),
+          faults: await faults.list(),
+        }
+      }),
+  }),
+  clusterTool({
+    name: 'add_fault',
+    description:
+      'Breaks requests of an application. A rule is {match:{client,api,topic,partition,group}, trigger:{times|every|probability,seed,forMs}, effect}, and all parts of match and trigger are optional. effect is "lose-answer", "disconnect", {error:NAME}, {delayMs}, {throttleMs}, or {status} for the api Registry. A one-time fault is {action:"rebalance",group}, {action:"redeliver",group,records}, {action:"fence",transactionalId} or {action:"move-leaders",topic}.',
+    effect: 'destroy',
+    input: { fault: z.record(z.string(), z.unknown()).describe('A rule, or a one-time fault') },
+    run: ({ fault }, target) =>
+      withOpenLab(target, async ({ faults }) =>
+        'action' in fault
+          ? { done: await faults.cause(parseFaultAction(fault)) }
+          : faults.add(parseFaultRule(fault)),
+      ),
+  }),
+  clusterTool({
+    name: 'remove_faults',
+    description: 'Removes a fault rule that add_fault has added, or all fault rules of the cluster.',
+    effect: 'change',
+    input: { id: z.int().optional().describe('Default: all rules') },
+    run: ({ id }, target) =>
+      withLab(target, ({ faults }) => faults.remove(id).then(async () => ({ faults: await faults.list() }))),
+  }),
+  clusterTool({
+    name: 'test_survival',
+    description: `Runs faults one by one against an application that is writing or reading, and reports duplicates, records read again and the time to recover. Each fault takes several seconds. ${SURVIVAL_NOTICE}`,
+    effect: 'destroy',
+    input: {
+      client: z.string().describe('A name from list_clients'),
+      faults: z.array(z.enum(SURVIVAL_FAULTS)).optional().describe('Default: all'),
+      timeoutMs: z.int().default(30_000).describe('The wait for traffic, and for each recovery'),
+    },
+    run: ({ client, faults, timeoutMs }, target) =>
+      withOpenLab(target, async ({ clients }) => {
+        const run = await clients.survive(client, { faults, timeoutMs }, target.signal)
+        return { ...run, rows: run.rows.map((row) => ({ ...row, timeline: undefined })) }
+      }),
+  }),
+]
+
+function withLab(
+  { clusters, name, backend, writableId, signal }: Target,
+  task: (lab: ReachedLab) => Promise<object>,
+): Promise<object> {
+  return withFaultErrors(() =>
+    task(clusters.find(name) ?? reachLab(backend, { connectionId: writableId, options: { signal } })),
+  )
+}
+
+/** The control port knows no write protection, so the tool checks it. */
+async function withOpenLab(target: Target, task: (lab: ReachedLab) => Promise<object>): Promise<object> {
+  const profiles = target.clusters.find(target.name) ? [] : await target.client.connections.list({})
+  if (profiles.some(({ name, guard }) => name === target.name && guard !== 'open'))
+    throw new AppError(
+      'confirmation-required',
+      `Changes of ${target.name} need the user's consent. Use a cluster from start_cluster.`,
+    )
+  return withLab(target, task)
+}

@@ -1,0 +1,77 @@
+/** The routes of the control port that see and break applications. Bodies and answers are plain JSON. */
+import type { ApplicationLab } from '#broker/applications/model/application-lab'
+import { FaultError } from '#broker/applications/model/fault'
+import {
+  parseFaultAction,
+  parseFaultRule,
+  parseSurvivalOptions,
+} from '#broker/applications/model/parse-fault'
+import { fieldsOf } from '#broker/base/objects'
+import { HttpError } from '#broker/http/http-error'
+import { jsonReply } from '#broker/http/http-reply'
+import type { HttpRequest } from '#broker/http/http-request'
+import type { HttpRoute } from '#broker/http/http-routes'
+
+const STATUSES = { 'invalid-input': 400, 'not-found': 404, 'cluster-error': 409 }
+
+export function createClientRoutes({ clients, faults }: ApplicationLab): HttpRoute[] {
+  const listRules = async () => ({ faults: await faults.list() })
+  const periodOf = ({ query }: HttpRequest) => ({
+    periodMs: query.has('periodMs') ? Number(query.get('periodMs')) : undefined,
+  })
+  const findRule = async (request: HttpRequest) => {
+    const rule = (await faults.list()).find(({ id }) => String(id) === request.param('id'))
+    if (rule === undefined) throw new HttpError(404, `The fault rule ${request.param('id')} does not exist.`)
+    return rule
+  }
+  return [
+    { ...route('GET', '/clients', (request) => clients.list(periodOf(request))), query: ['periodMs'] },
+    route('DELETE', '/clients', () => clients.forget().then(() => clients.list())),
+    {
+      ...route('GET', '/clients/{name}', (request) =>
+        clients.describe(request.param('name'), periodOf(request)),
+      ),
+      query: ['periodMs'],
+    },
+    {
+      ...route('GET', '/clients/{name}/requests', (request) =>
+        clients.requests({ client: request.param('name'), id: request.query.get('id') ?? undefined }),
+      ),
+      query: ['id'],
+    },
+    route('POST', '/clients/{name}/survive', async (request) =>
+      clients.survive(request.param('name'), parseSurvivalOptions(await request.json()), request.signal),
+    ),
+    route('GET', '/faults', listRules),
+    route('POST', '/faults', async (request) => {
+      const body = await request.json()
+      return 'action' in fieldsOf(body)
+        ? { done: await faults.cause(parseFaultAction(body)) }
+        : faults.add(parseFaultRule(body))
+    }),
+    route('DELETE', '/faults', () => faults.remove().then(listRules)),
+    route('GET', '/faults/{id}', findRule),
+    route('DELETE', '/faults/{id}', async (request) =>
+      faults.remove((await findRule(request)).id).then(listRules),
+    ),
+  ]
+}
+
+function route(
+  method: HttpRoute['method'],
+  path: string,
+  answer: (request: HttpRequest) => Promise<object>,
+): HttpRoute {
+  return {
+    method,
+    path,
+    query: [],
+    handle: async (request) => {
+      try {
+        return jsonReply(await answer(request))
+      } catch (error) {
+        throw error instanceof FaultError ? new HttpError(STATUSES[error.code], error.message) : error
+      }
+    },
+  }
+}

@@ -1,0 +1,106 @@
+/** The `clients` service. It passes calls to the lab of a local cluster, and adds masking and the activity log. */
+import type { ApplicationDetail, MessageContent } from '#broker/applications/model/application'
+import type { ApplicationLab } from '#broker/applications/model/application-lab'
+import { describeRule } from '#broker/applications/model/describe-fault'
+import { Masker } from '#broker/serde/masker'
+import type { AppServices } from '#contract'
+import type { AclFileKind } from '#contract/clients'
+import { AppError } from '#contract/errors'
+import { type ConnectionId, isLocalId } from '#contract/values'
+import { type ClusterAccess, runLoggedChange, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { withFaultErrors } from '../shared/cluster/with-fault-errors.ts'
+import { listGroupClients } from './list-group-clients.ts'
+
+interface ClientsDependencies {
+  readonly access: ClusterAccess
+  /** Returns null unless this process runs the cluster. */
+  readonly findLab: (id: ConnectionId) => ApplicationLab | null
+  readonly formatPermissions: (application: ApplicationDetail, kind: AclFileKind) => string
+}
+
+export function createClientsService({
+  access,
+  findLab,
+  formatPermissions,
+}: ClientsDependencies): AppServices['clients'] {
+  const withLab = <Result>(id: ConnectionId, task: (lab: ApplicationLab) => Result | Promise<Result>) =>
+    withFaultErrors(async () => {
+      const lab = findLab(id)
+      if (lab !== null) return task(lab)
+      if (isLocalId(id)) throw new AppError('cluster-error', 'The cluster is stopped. Start it first.')
+      throw new AppError('unsupported', 'Only the brokers of Loupe can observe and break applications.')
+    })
+  const run = (id: ConnectionId, task: (lab: ApplicationLab) => void | Promise<void>) =>
+    withLab(id, task).then(() => ({}))
+  const logged = <Result>(
+    { action, ...change }: { connectionId: ConnectionId; action: string; objectName: string },
+    task: (lab: ApplicationLab) => Promise<Result>,
+    describe: (result: Result) => string,
+  ) =>
+    runLoggedChange<Result>(
+      access,
+      { ...change, log: { action, command: null, outcome: (result) => ({ after: describe(result) }) } },
+      () => withLab(change.connectionId, task),
+    )
+  return {
+    list: async ({ connectionId, periodMs }, { signal }) =>
+      findLab(connectionId) === null
+        ? {
+            ...(await withAppErrors('Reading the groups', () =>
+              listGroupClients(access.client(connectionId), signal),
+            )),
+            isObserved: false,
+          }
+        : { ...(await withLab(connectionId, ({ clients }) => clients.list({ periodMs }))), isObserved: true },
+    describe: ({ connectionId, client, periodMs }) =>
+      withLab(connectionId, ({ clients }) => clients.describe(client, { periodMs })),
+    requests: async ({ connectionId, ...query }) => {
+      const list = await withLab(connectionId, ({ clients }) => clients.requests(query))
+      const { masking } = access.address(connectionId)
+      if (masking === undefined) return list
+      const masker = new Masker(masking)
+      const mask = (message: MessageContent | null) =>
+        message && {
+          hex: '',
+          fields: message.fields.map((field) => ({ ...field, value: masker.mask(field.value) })),
+        }
+      return {
+        ...list,
+        requests: list.requests.map(({ content, ...request }) => ({
+          ...request,
+          ...(content && { content: { request: mask(content.request), response: mask(content.response) } }),
+        })),
+      }
+    },
+    deriveAcls: ({ connectionId, client, kind }) =>
+      withLab(connectionId, async ({ clients }) => formatPermissions(await clients.describe(client), kind)),
+    forget: ({ connectionId }) => run(connectionId, ({ clients }) => clients.forget()),
+    rules: async ({ connectionId }) => findLab(connectionId)?.faults.list() ?? [],
+    findWarning: ({ connectionId, match }) =>
+      withLab(connectionId, ({ faults }) => faults.findWarning(match)),
+    addRule: ({ connectionId, rule }) =>
+      logged(
+        { connectionId, action: 'Add fault rule', objectName: 'clients' },
+        ({ faults }) => faults.add(rule),
+        (added) => Object.values(describeRule(added)).join('; '),
+      ),
+    turnRuleOn: ({ connectionId, id }) => run(connectionId, ({ faults }) => faults.setOn(id, true)),
+    turnRuleOff: ({ connectionId, id }) => run(connectionId, ({ faults }) => faults.setOn(id, false)),
+    removeRule: ({ connectionId, id }) => run(connectionId, ({ faults }) => faults.remove(id)),
+    cause: ({ connectionId, fault }) =>
+      logged(
+        { connectionId, action: 'Cause fault', objectName: String(fault.action) },
+        ({ faults }) => faults.cause(fault),
+        (done) => done,
+      ),
+    survive: ({ connectionId, client, faults, timeoutMs }, { signal }) =>
+      logged(
+        { connectionId, action: 'Run faults', objectName: client },
+        ({ clients }) => clients.survive(client, { faults, timeoutMs }, signal),
+        ({ summary }) => summary,
+      ),
+    runs: ({ connectionId, client }) =>
+      withLab(connectionId, ({ clients }) => clients.runs().filter((each) => each.client === client)),
+    stopRun: ({ connectionId }) => run(connectionId, ({ clients }) => clients.stopRun()),
+  }
+}

@@ -1,0 +1,51 @@
+import type { KafkaClient } from '#broker'
+import type { ClientList } from '#broker/applications/model/application'
+import { toApplicationName } from '#broker/applications/model/client-name'
+import { groupBy } from '#contract/logic/group-by'
+
+const MAX_GROUPS = 500
+const REMOTE_GAP =
+  'Kafka names only the members of groups. It does not tell who writes, or the software, settings, rates and errors of a client, so there are no findings and no faults.'
+
+/** Returns what any Kafka cluster can tell about its applications. */
+export async function listGroupClients({ admin }: KafkaClient, signal: AbortSignal): Promise<ClientList> {
+  const { groups, failedBrokers } = await admin.listGroups({ signal })
+  const groupIds = groups.filter(({ state }) => state !== 'Empty').map(({ groupId }) => groupId)
+  const descriptions = await admin.describeGroups(groupIds.slice(0, MAX_GROUPS), { signal })
+  const unreadCount = groupIds.length - descriptions.filter(({ error }) => error === null).length
+  const allMembers = descriptions.flatMap(({ groupId, members }) =>
+    members.map((member) => ({ ...member, groupId })),
+  )
+  const clients = [...groupBy(allMembers, ({ clientId }) => toApplicationName(clientId))].map(
+    ([name, members]) => ({
+      name,
+      software: [],
+      principals: [],
+      isOwn: false,
+      connectionCount: members.length,
+      instanceCount: members.length,
+      lastAtMs: 0,
+      writes: [],
+      reads: [...new Set(members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)))].map(
+        (topic) => ({ topic, recordCount: 0, lastAtMs: 0 }),
+      ),
+      groups: [...new Set(members.map(({ groupId }) => groupId))],
+      transactionalIds: [],
+      settings: {},
+      writtenPerSec: 0,
+      readPerSec: 0,
+      trend: [],
+      errors: [],
+      findings: [],
+    }),
+  )
+  return {
+    clients: clients.sort((a, b) => a.name.localeCompare(b.name)),
+    findings: [],
+    gaps: [
+      REMOTE_GAP,
+      ...failedBrokers.map(({ brokerId }) => `Broker ${brokerId} did not list its groups.`),
+      ...(unreadCount > 0 ? [`${unreadCount} of ${groupIds.length} groups were not read.`] : []),
+    ],
+  }
+}

@@ -1,0 +1,11 @@
+import { FaultError } from '#broker/applications/model/fault'
+import { AppError } from '#contract/errors'
+
+/** Converts a `FaultError` to `AppError`. Other errors are rethrown. */
+export async function withFaultErrors<Result>(task: () => Result | Promise<Result>): Promise<Result> {
+  try {
+    return await task()
+  } catch (error) {
+    throw error instanceof FaultError ? new AppError(error.code, error.message, { cause: error }) : error
+  }
+}

@@ -1,0 +1,140 @@
+import { useQuery } from '@tanstack/react-query'
+import { Ellipsis } from 'lucide-react'
+import { z } from 'zod'
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#broker/base/units'
+import { plural } from '#contract/logic/format-number'
+import { isLocalId } from '#contract/values'
+import { useClient } from '../../bridge/client-context.tsx'
+import { contractQuery } from '../../bridge/contract-requests.ts'
+import { toVisibleText } from '../../domain/clients/client-links.tsx'
+import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
+import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { PageLink, useSearchState } from '../../navigation/navigation.tsx'
+import { usePageState } from '../../navigation/page-state.ts'
+import { routes } from '../../navigation/routes.ts'
+import { IconButton } from '../../ui/button.tsx'
+import { EmptyState } from '../../ui/empty-state.tsx'
+import { MenuButton } from '../../ui/menu.tsx'
+import { Notice } from '../../ui/notice.tsx'
+import { Page, PageScroll } from '../../ui/page.tsx'
+import { Skeleton } from '../../ui/skeleton.tsx'
+import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { ApplicationList } from './application-list.tsx'
+import { FindingList, SettingBox } from './finding-list.tsx'
+import { PeriodPicker } from './period-picker.tsx'
+import { RulePanel } from './rule-panel.tsx'
+import { useClientChange } from './use-client-change.tsx'
+
+const REFRESH_MS = 2_000
+const MAX_SHOWN_FINDINGS = 5
+const SearchParams = z.object({ view: z.enum(['applications', 'faults']).catch('applications') })
+
+export function ClientsPage() {
+  const { connectionId, service, run, notice } = useClientChange()
+  const [search, setSearch] = useSearchState(SearchParams)
+  const [periodMs, setPeriodMs] = usePageState('period', HOUR_MS)
+  const isLocal = isLocalId(connectionId)
+  const view = isLocal ? search.view : 'applications'
+  const query = useQuery({
+    ...contractQuery(useClient(), 'clients.list', { connectionId, periodMs }),
+    refetchInterval: isLocal ? REFRESH_MS : 5 * REFRESH_MS,
+  })
+  const { data } = query
+  const applications = data?.clients.filter(({ isOwn }) => !isOwn) ?? []
+  const connectedCount = applications.filter(({ connectionCount }) => connectionCount > 0).length
+  const list = data && (
+    <>
+      {data.gaps.map((gap) => (
+        <Notice key={gap} tone={isLocal ? 'notice' : 'neutral'}>
+          {toVisibleText(gap)}
+        </Notice>
+      ))}
+      <FindingList findings={data.findings} maxCount={MAX_SHOWN_FINDINGS} />
+      {applications.length > 0 && <ApplicationList clients={data.clients} isObserved={data.isObserved} />}
+      {applications.length === 0 &&
+        (isLocal ? <WaitingForClient /> : <EmptyState title="No group has a member" />)}
+    </>
+  )
+  const body = query.isError ? (
+    <LoadFailure what="the clients" error={query.error} onRetry={() => void query.refetch()} />
+  ) : (
+    (list ?? <Skeleton />)
+  )
+  return (
+    <Page
+      title="Clients"
+      readAtMs={query.dataUpdatedAt}
+      views={
+        isLocal ? (
+          <Tabs
+            id="clients"
+            label="Views of the clients"
+            value={view}
+            onChange={(next) => setSearch({ view: next })}
+            options={[
+              { value: 'applications', label: 'Applications' },
+              { value: 'faults', label: 'Fault rules' },
+            ]}
+          />
+        ) : undefined
+      }
+      summary={data && `${plural(connectedCount, 'application')} ${isLocal ? 'connected' : 'in groups'}`}
+      actions={
+        isLocal && (
+          <>
+            <PeriodPicker
+              periodMs={periodMs}
+              choicesMs={[15 * MINUTE_MS, HOUR_MS, DAY_MS]}
+              onChange={setPeriodMs}
+            />
+            <PageLink className="button button--default" to={routes.localCluster()}>
+              Connect an application
+            </PageLink>
+            <MenuButton
+              position="bottom-end"
+              label="Client actions"
+              entries={[
+                {
+                  id: 'forget',
+                  label: 'Forget what was observed',
+                  onSelect: () => run(() => service.forget({ connectionId })),
+                },
+              ]}
+            >
+              <IconButton label="Client actions" icon={<Ellipsis size={16} />} />
+            </MenuButton>
+          </>
+        )
+      }
+    >
+      {notice}
+      {isLocal ? (
+        <TabPanel id="clients" value={view}>
+          {view === 'faults' ? (
+            <PageScroll>
+              <RulePanel match={{ api: 'Produce' }} />
+            </PageScroll>
+          ) : (
+            body
+          )}
+        </TabPanel>
+      ) : (
+        body
+      )}
+    </Page>
+  )
+}
+
+function WaitingForClient() {
+  const cluster = useLocalCluster()
+  if (!cluster?.bootstrapServers || cluster.state === 'stopped')
+    return <EmptyState title="The cluster is not running">Start it under Local clusters.</EmptyState>
+  return (
+    <EmptyState
+      title="Waiting for a client"
+      action={<SettingBox setting={`bootstrap.servers=${cluster.bootstrapServers}`} />}
+    >
+      Start your application with this address and its own client.id. It needs no agent and no proxy.
+    </EmptyState>
+  )
+}

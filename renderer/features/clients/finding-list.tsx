@@ -1,0 +1,116 @@
+import { Bell, BellOff } from 'lucide-react'
+import { Fragment, useState } from 'react'
+import type { Finding, RecordPlace, Severity } from '#broker/applications/model/application'
+import { formatInteger, plural } from '#contract/logic/format-number'
+import { ClientLink, toVisibleText } from '../../domain/clients/client-links.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { Timestamp } from '../../domain/values/values.tsx'
+import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
+import { PageLink } from '../../navigation/navigation.tsx'
+import { routes } from '../../navigation/routes.ts'
+import { StateDot, type StateTone } from '../../ui/badge.tsx'
+import { IconButton, LinkButton } from '../../ui/button.tsx'
+import { CopyButton } from '../../ui/copy-button.tsx'
+import { Section } from '../../ui/section.tsx'
+
+const MUTED_KEY = 'clients.muted'
+const MAX_MUTED = 200
+
+export const SEVERITY_TONES: Readonly<Record<Severity, StateTone>> = {
+  serious: 'bad',
+  warning: 'notice',
+  hint: 'unknown',
+}
+
+/** Hints and muted findings show on request. */
+export function FindingList({
+  findings,
+  maxCount,
+}: {
+  readonly findings: readonly Finding[]
+  readonly maxCount: number
+}) {
+  const [showsAll, setShowsAll] = useState(false)
+  const [mutedKeys, setMutedKeys] = useState(() => readStored(MUTED_KEY, asStringList) ?? [])
+  if (findings.length === 0) return null
+  const keyOf = ({ kind, client, subject }: Finding) => JSON.stringify([kind, client, subject])
+  const isMuted = (finding: Finding) => mutedKeys.includes(keyOf(finding))
+  const toggleMute = (finding: Finding) => {
+    const keys = isMuted(finding)
+      ? mutedKeys.filter((key) => key !== keyOf(finding))
+      : [...mutedKeys, keyOf(finding)].slice(-MAX_MUTED)
+    writeStored(MUTED_KEY, keys)
+    setMutedKeys(keys)
+  }
+  const mainFindings = findings
+    .filter((each) => each.severity !== 'hint' && !isMuted(each))
+    .slice(0, maxCount)
+  const others = findings.filter((each) => !mainFindings.includes(each))
+  const othersText = others.every(({ severity }) => severity === 'hint')
+    ? plural(others.length, 'hint')
+    : `${others.length} more`
+  return (
+    <div className="client-findings">
+      <Section
+        title={plural(findings.length, 'finding')}
+        aside={
+          others.length > 0 && (
+            <LinkButton onClick={() => setShowsAll(!showsAll)}>
+              {showsAll ? 'Show fewer' : `Show ${othersText}`}
+            </LinkButton>
+          )
+        }
+      >
+        {(showsAll ? findings : mainFindings).map((finding, index) => (
+          <div className="client-finding" key={`${keyOf(finding)} ${index}`}>
+            <StateDot tone={SEVERITY_TONES[finding.severity]} label={finding.severity} isLabelHidden />
+            <div className="fill">
+              <ClientLink name={finding.client} />
+              {toVisibleText(finding.message.slice(finding.client.length))}
+              <small>
+                {toVisibleText(finding.evidence)} Last at <Timestamp ms={finding.lastAtMs} />.{' '}
+                <RecordLinks records={finding.records} />
+              </small>
+            </div>
+            <div className="client-fixes">
+              {finding.fixes.map(({ library, setting }) => (
+                <Fragment key={library}>
+                  <small>{library}</small>
+                  <SettingBox setting={setting} />
+                </Fragment>
+              ))}
+            </div>
+            <IconButton
+              isSmall
+              label={isMuted(finding) ? 'Unmute' : 'Mute'}
+              icon={isMuted(finding) ? <Bell size={13} /> : <BellOff size={13} />}
+              onClick={() => toggleMute(finding)}
+            />
+          </div>
+        ))}
+      </Section>
+    </div>
+  )
+}
+
+export function SettingBox({ setting }: { readonly setting: string }) {
+  return (
+    <span className="client-setting">
+      <code className="mono fill">{setting}</code>
+      <CopyButton isSmall text={setting} what="the setting" />
+    </span>
+  )
+}
+
+export function RecordLinks({ records }: { readonly records: readonly RecordPlace[] }) {
+  const connectionId = useConnectionId()
+  return records.map(({ topic, partition, offset }) => (
+    <PageLink
+      className="client-record"
+      key={`${topic} ${partition} ${offset}`}
+      to={routes.topic(connectionId, topic, { since: `offset ${offset}`, parts: String(partition) })}
+    >
+      {topic}-{partition} at {formatInteger(offset)}
+    </PageLink>
+  ))
+}

@@ -1,0 +1,57 @@
+import type { ApplicationDetail } from '#broker/applications/model/application'
+import { formatBytes } from '#contract/logic/format-bytes'
+import { formatDuration } from '#contract/logic/format-duration'
+import { formatInteger } from '#contract/logic/format-number'
+
+/** Unseen settings are dashes, and instances that differ show both values. */
+export function ObservedSettings({ application }: { readonly application: ApplicationDetail }) {
+  const { settings, batchCount, writtenBytes, commitCount, commitIntervalMs, writes, transactionalIds } =
+    application
+  const join = (values: readonly string[] = []) => values.join(' and ')
+  const describeLimit = (label: string, values?: readonly string[]) =>
+    values ? [`${label} ${join(values.map((ms) => formatDuration(Number(ms))))}`] : []
+  const recordCount = writes.reduce((sum, each) => sum + each.recordCount, 0)
+  const facts = [
+    { name: 'Acks', value: join(settings.acks) },
+    {
+      name: 'Idempotence',
+      value: join(settings.idempotence),
+      remark: transactionalIds.length > 0 && 'With transactions',
+    },
+    { name: 'Codec', value: join(settings.compression) },
+    {
+      name: 'Records per batch',
+      value: batchCount > 0 && (recordCount / batchCount).toFixed(1),
+      remark: batchCount > 0 && `Batches average ${formatBytes(Math.round(writtenBytes / batchCount))}`,
+    },
+    {
+      name: 'Commits',
+      value: commitIntervalMs !== null && `Every ${formatDuration(commitIntervalMs)}`,
+      remark: commitCount > 0 && `${formatInteger(commitCount)} in all`,
+    },
+    {
+      name: 'Group protocol',
+      value: [join(settings.groupProtocol), join(settings.assignor)].filter(Boolean).join(', '),
+      remark: [
+        ...describeLimit('Session', settings.sessionTimeoutMs),
+        ...describeLimit('poll limit', settings.rebalanceTimeoutMs),
+      ].join(', '),
+    },
+    { name: 'Isolation', value: join(settings.isolation) },
+  ]
+  return (
+    <dl className="client-facts">
+      {facts.map(({ name, value, remark }) => (
+        <div key={name}>
+          <dt>
+            <small>{name}</small>
+          </dt>
+          <dd>
+            {value || '–'}
+            <small>{remark}</small>
+          </dd>
+        </div>
+      ))}
+    </dl>
+  )
+}

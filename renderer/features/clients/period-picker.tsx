@@ -1,0 +1,19 @@
+import { formatDuration } from '#contract/logic/format-duration'
+import { Segmented } from '../../ui/segmented.tsx'
+
+interface PeriodPickerProps {
+  readonly periodMs: number
+  readonly choicesMs: readonly number[]
+  readonly onChange: (periodMs: number) => void
+}
+
+export function PeriodPicker({ periodMs, choicesMs, onChange }: PeriodPickerProps) {
+  return (
+    <Segmented
+      label="Period"
+      value={String(periodMs)}
+      options={choicesMs.map((ms) => ({ value: String(ms), label: formatDuration(ms) }))}
+      onChange={(value) => onChange(Number(value))}
+    />
+  )
+}
