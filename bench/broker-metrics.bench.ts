@@ -6,7 +6,6 @@
 import { spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import fs from 'node:fs'
-import { type Profiler, Session } from 'node:inspector'
 import os from 'node:os'
 import path from 'node:path'
 import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
@@ -21,6 +20,7 @@ import { MetricStore } from '../electron/services/metrics/metric-store.ts'
 import { Database } from '../electron/store/database.ts'
 import { runProcess, writeRecordFile } from './kcat-load.ts'
 import type { Metric } from './metric.ts'
+import { profileWorker, RETENTION_CONFIGS, shareOfProfile } from './profile-worker.ts'
 
 const METRICS_SOURCE_PATTERN = /broker\/metrics\/|request-timing|replica-metrics|mbeans|perf\/observe/
 const SAMPLE_COUNT = 36
@@ -32,14 +32,6 @@ const WORKLOADS = [
   { name: 'one record per request', recordCount: 40_000, kcatArgs: ['-X', 'batch.num.messages=1'] },
   { name: 'default batches', recordCount: 200_000, kcatArgs: [] },
 ]
-/** Limits the disk space that the benchmark uses. */
-const RETENTION_CONFIGS = {
-  'log.segment.bytes': '100000000',
-  'log.retention.bytes': '100000000',
-  'log.retention.check.interval.ms': '1000',
-  'log.initial.task.delay.ms': '0',
-  'log.segment.delete.delay.ms': '0',
-}
 
 export async function run(): Promise<readonly Metric[] | null> {
   if (spawnSync('kcat', ['-V']).status !== 0) return null
@@ -62,7 +54,9 @@ export async function run(): Promise<readonly Metric[] | null> {
       metrics.push({
         metric: `metrics in the CPU profile of a broker, ${name}`,
         unit: '%',
-        value: metricsCpuPercent(await profileWorker(generateLoad)),
+        value: shareOfProfile(await profileWorker(generateLoad), ({ url }) =>
+          METRICS_SOURCE_PATTERN.test(url),
+        ),
         budget: 1,
       })
     }
@@ -187,45 +181,4 @@ async function measureCollectorCpu(
     unit: 'CPU-ms/s',
     value: (user + system) / SAMPLE_COUNT / 10_000,
   }
-}
-
-/** Profiles the broker's worker thread while `task` runs. The process must have exactly one worker thread. */
-async function profileWorker(task: () => Promise<void>): Promise<Profiler.Profile> {
-  const session = new Session()
-  session.connect()
-  const sessionId = await new Promise<string>((resolve) => {
-    session.once('NodeWorker.attachedToWorker', ({ params }) => resolve(params.sessionId))
-    session.post('NodeWorker.enable', { waitForDebuggerOnStart: false })
-  })
-  const send = (method: string, params = {}) =>
-    new Promise<{ readonly profile: Profiler.Profile }>((resolve) => {
-      session.once('NodeWorker.receivedMessageFromWorker', (reply) =>
-        resolve(JSON.parse(reply.params.message).result),
-      )
-      session.post('NodeWorker.sendMessageToWorker', {
-        sessionId,
-        message: JSON.stringify({ id: 1, method, params }),
-      })
-    })
-  await send('Profiler.enable')
-  await send('Profiler.setSamplingInterval', { interval: 250 })
-  await send('Profiler.start')
-  await task()
-  const { profile } = await send('Profiler.stop')
-  session.disconnect()
-  return profile
-}
-
-/** The percentage of non-idle profiler samples that fall in the metrics code, including the functions that it calls. */
-function metricsCpuPercent({ nodes }: Profiler.Profile): number {
-  const metricsNodeIds = new Set<number>()
-  let busySampleCount = 0
-  let metricsSampleCount = 0
-  for (const { id, callFrame, hitCount = 0, children = [] } of nodes) {
-    if (callFrame.functionName !== '(idle)') busySampleCount += hitCount
-    if (!metricsNodeIds.has(id) && !METRICS_SOURCE_PATTERN.test(callFrame.url)) continue
-    metricsSampleCount += hitCount
-    for (const child of children) metricsNodeIds.add(child)
-  }
-  return (100 * metricsSampleCount) / busySampleCount
 }

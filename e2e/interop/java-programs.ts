@@ -24,6 +24,7 @@ const LINE_COUNT = 3_000
 export const javaPrograms: readonly Program[] = [
   {
     name: 'Java client',
+    intendedFindings: [],
     toolchain: 'java',
     package: 'kafka',
     checksDescription:
@@ -32,6 +33,7 @@ export const javaPrograms: readonly Program[] = [
   },
   {
     name: 'Java client: many transactions',
+    intendedFindings: [],
     toolchain: 'java',
     package: 'kafka',
     checksDescription:
@@ -41,6 +43,7 @@ export const javaPrograms: readonly Program[] = [
   },
   {
     name: 'Java client: subscription by pattern',
+    intendedFindings: [],
     toolchain: 'java',
     package: 'kafka',
     checksDescription:
@@ -49,6 +52,7 @@ export const javaPrograms: readonly Program[] = [
   },
   {
     name: 'Kafka Streams',
+    intendedFindings: [],
     toolchain: 'java',
     package: 'kafka',
     checksDescription:

@@ -1,4 +1,5 @@
 /** A client or tool that `npm run interop` tests. */
+import type { FindingKind } from '../../broker/applications/model/application.ts'
 import type { RunningCluster } from '../../broker/launch/start-cluster.ts'
 import type { CommandRunner } from './commands.ts'
 import type { ToolchainName } from './toolchains.ts'
@@ -35,6 +36,8 @@ export interface Program {
    * with one broker and with three.
    */
   readonly isSingleBroker?: boolean
+  /** If set, the run fails on any serious finding of Clients but these, which the program causes on purpose. */
+  readonly intendedFindings?: readonly FindingKind[]
   /** Broker configs that the program needs. */
   readonly configs?: Readonly<Record<string, string>>
   /** Returns the reason why the program cannot run on this machine, or null. */

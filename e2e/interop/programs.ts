@@ -9,6 +9,7 @@ import { manageJavaMirrorProgram } from './connect/manage-java-mirror.ts'
 import { manageJavaWorkerProgram } from './connect/manage-java-worker.ts'
 import { mirrorPrograms } from './connect/mirroring.ts'
 import { takeoverProgram } from './connect/takeover.ts'
+import { findingPrograms } from './findings/prove-findings.ts'
 import { flinkProgram } from './flink/compare-flink.ts'
 import { javaPrograms } from './java-programs.ts'
 import { clusterTools } from './kafka-tools/cluster.ts'
@@ -128,6 +129,7 @@ const goPrograms: readonly Program[] = [
 const otherPrograms: readonly Program[] = [
   {
     name: 'aiokafka',
+    intendedFindings: [],
     toolchain: 'python',
     package: 'aiokafka',
     checksDescription:
@@ -136,6 +138,7 @@ const otherPrograms: readonly Program[] = [
   },
   {
     name: 'confluent-kafka',
+    intendedFindings: [],
     toolchain: 'python',
     package: 'confluent-kafka',
     checksDescription:
@@ -157,6 +160,7 @@ export const programs: readonly Program[] = [
   ...recordTools,
   ...clusterTools,
   ...javaPrograms,
+  ...findingPrograms,
   manageJavaWorkerProgram,
   takeoverProgram,
   ...mirrorPrograms,

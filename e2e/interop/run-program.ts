@@ -61,6 +61,11 @@ export async function runProgram(
       startCluster: openCluster,
     }
     await runWithTimeout(program, commands, interruptSignal, () => program.run(run))
+    const { findings } = await cluster.clients.list()
+    const unintended = findings.filter(
+      ({ kind, severity }) => severity === 'serious' && program.intendedFindings?.includes(kind) === false,
+    )
+    if (unintended.length > 0) throw new CheckFailure(unintended.map(({ message }) => message).join(' '))
   } catch (error) {
     failure = error instanceof CheckFailure ? error.message : String(error)
   }
