@@ -33,6 +33,11 @@ const FIRST_SUPPORTED_VERSION = 3
 /** Only a client with this id can write to internal topics, as in Kafka. */
 const INTERNAL_CLIENT_ID = '__admin_client'
 
+/** The response for one partition. `uncommitted` is not sent: it tells the observer where a failed batch was appended. */
+export interface ProducedPartition extends ProduceResponsePartitionInput {
+  readonly uncommitted?: { readonly offset: number; readonly leaderEpoch: number }
+}
+
 interface PartitionAppendResult {
   readonly partitionResponse: ProduceResponsePartitionInput
   /** The appended batch that must be committed before the broker responds, or null if there is nothing to wait for. */
@@ -241,10 +246,11 @@ function responseAfterReplication(
   partitionResponse: ProduceResponsePartitionInput,
   pendingCommit: PendingCommit,
   services: BrokerServices,
-): ProduceResponsePartitionInput {
+): ProducedPartition {
   const state = services.replicas.commitState(pendingCommit)
   if (state === 'committed') return partitionResponse
-  return { ...partitionResponse, errorCode: errorCode(COMMIT_ERRORS[state]), baseOffset: -1 }
+  const uncommitted = { offset: partitionResponse.baseOffset, leaderEpoch: pendingCommit.leaderEpoch }
+  return { ...partitionResponse, errorCode: errorCode(COMMIT_ERRORS[state]), baseOffset: -1, uncommitted }
 }
 
 /** The error to return for a batch that is appended but not committed, by commit state. */

@@ -264,7 +264,10 @@ function judge(
   if (facts.duplicateCount > 0)
     return { verdict: 'duplicates', seen: `It sent ${countOf(facts.duplicateCount, 'record')} again.` }
   if (facts.readAgainCount > 0)
-    return { verdict: 'cannot-tell', seen: `It read ${countOf(facts.readAgainCount, 'record')} again.` }
+    return {
+      verdict: 'cannot-tell',
+      seen: `It fetched ${countOf(facts.readAgainCount, 'record')} again, which can include unused prefetches.`,
+    }
   if (facts.unansweredCount > 0)
     return {
       verdict: 'cannot-tell',

@@ -76,7 +76,7 @@ function* checkDelivery({ application: { tallies } }: View, topic: string): Iter
       label: 'Writes duplicates',
       source: { ...duplicates, count: duplicates.amount },
       predicate: `wrote ${countOf(duplicates.amount, 'record')} to ${topic} twice, because it retries without idempotence.`,
-      evidence: `It sent equal keys and values again after it had missed the answer for ${countOf(tallies.total('unanswered', topic).count, 'batch', 'batches')}.`,
+      evidence: `It sent equal keys and values again after it had missed the acknowledgement of ${countOf(tallies.total('unanswered', topic).count, 'batch', 'batches')}.`,
     }
   else
     for (const source of plainWrites.filter(({ detail }) => detail === 'all'))

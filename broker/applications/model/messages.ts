@@ -110,6 +110,8 @@ export interface UnansweredBatch extends RecordPlace {
   readonly id: string
   readonly clientId: string
   readonly atMs: number
+  /** Set if the batch was not committed, so that a new leader may not have it. */
+  readonly leaderEpoch?: number | undefined
   /** One for the key and value of each record. */
   readonly digests: readonly number[]
 }

@@ -26,7 +26,7 @@ export class DuplicateDetector {
   #batchCount = 0
 
   noteUnanswered({ connection, tallies, reporter }: Exchange, written: WrittenBatch): void {
-    const { topic, partition, offset, header } = written
+    const { topic, partition, offset, header, leaderEpoch } = written
     this.#batchCount += 1
     const batch = {
       id: `${connection.id} ${this.#batchCount}`,
@@ -35,6 +35,7 @@ export class DuplicateDetector {
       topic,
       partition,
       offset,
+      leaderEpoch,
       digests: listDigests(written),
     }
     if (this.#expected.size === MAX_EXPECTED_BATCHES || header.recordCount > MAX_RECORDS_PER_BATCH)
@@ -42,7 +43,7 @@ export class DuplicateDetector {
         type: 'gap',
         text: 'Too many records missed their answer at once, so some duplicates may not be counted.',
       })
-    tallies.count('unanswered', topic).amount += header.recordCount
+    tallies.count('unanswered', topic).amount += leaderEpoch === undefined ? header.recordCount : 0
     this.expect(batch)
     reporter.observe({ type: 'unanswered', batch }, { isUrgent: true })
   }
@@ -82,9 +83,13 @@ export class DuplicateDetector {
       expected.comparedCount += digests.length
       const firstIndex = digests.findIndex((digest) => countByDigest.has(digest))
       if (firstIndex < 0) continue
+      if (!isInLog(batch, exchange)) {
+        this.settle(batchId)
+        continue
+      }
       const records = [
-        ...placeOf(batch, batch.digests.indexOf(digests[firstIndex] ?? 0)),
-        ...placeOf(written, firstIndex),
+        placeOf(batch, batch.digests.indexOf(digests[firstIndex] ?? 0)),
+        placeOf(written, firstIndex),
       ]
       exchange.reporter.observe(
         {
@@ -103,6 +108,21 @@ export class DuplicateDetector {
   }
 }
 
+/** False if a change of the leader has dropped the first copy. */
+function isInLog(
+  { topic, partition, offset, leaderEpoch }: UnansweredBatch,
+  { context, reporter }: Exchange,
+): boolean {
+  if (leaderEpoch === undefined) return true
+  const end = context.services.replicas.find(topic, partition)?.log.endOffsetForEpoch(leaderEpoch)
+  if (end === undefined)
+    reporter.observe({
+      type: 'gap',
+      text: `A retry to ${topic} went to another partition, and may be a duplicate that is not counted.`,
+    })
+  return end?.leaderEpoch === leaderEpoch && end.endOffset > offset
+}
+
 /** Removes the common records from both sides, and returns their number. */
 function takeMatches(countByDigest: Map<number, number>, digests: number[]): number {
   let matchCount = 0
@@ -118,7 +138,7 @@ function takeMatches(countByDigest: Map<number, number>, digests: number[]): num
 }
 
 function placeOf({ topic, partition, offset }: UnansweredBatch | WrittenBatch, index: number) {
-  return offset < 0 ? [] : [{ topic, partition, offset: offset + index }]
+  return { topic, partition, offset: offset + index }
 }
 
 function listDigests(batch: WrittenBatch): number[] {

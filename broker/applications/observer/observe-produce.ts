@@ -1,3 +1,4 @@
+import type { ProducedPartition } from '../../handlers/00-produce.ts'
 import { topicNameOf } from '../../handlers/produce/verification.ts'
 import type { ProduceRequest, ProduceResponseInput } from '../../wire/generated/produce.ts'
 import { errorNameOf } from '../../wire/kafka-error.ts'
@@ -6,12 +7,6 @@ import type { DuplicateDetector } from './duplicate-detector.ts'
 import type { Exchange } from './observed-client.ts'
 import { sampleKeys } from './sample-keys.ts'
 import type { WrittenBatch } from './written-batch.ts'
-
-/** After these errors, the batch is in the leader's log. */
-const ERRORS_AFTER_APPEND: ReadonlySet<string> = new Set([
-  'REQUEST_TIMED_OUT',
-  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-])
 
 /** Counts the batches of a Produce request. The response lists the partitions in the order of the request. */
 export function observeProduce(
@@ -25,15 +20,14 @@ export function observeProduce(
   request.topicData.forEach((topicData, topicIndex) => {
     const topic = topicNameOf(topicData, exchange.context) ?? topicData.topicId
     topicData.partitionData.forEach(({ index: partition, records: bytes }, index) => {
-      const result = response.responses[topicIndex]?.partitionResponses[index]
+      const result: ProducedPartition | undefined = response.responses[topicIndex]?.partitionResponses[index]
       const header = bytes && tryReadBatchHeader(bytes)
       if (result === undefined || bytes === null || header === null) return
-      const { errorCode, baseOffset: offset } = result
+      const { errorCode, baseOffset: offset, uncommitted } = result
       if (errorCode !== 0 && errorCode === exchange.injectedCode) return
-      const batch = { topic, partition, offset, bytes, header }
+      const batch = { topic, partition, offset, bytes, header, ...uncommitted }
       const error = errorCode === 0 ? null : errorNameOf(errorCode)
-      if (error !== null && !ERRORS_AFTER_APPEND.has(error))
-        return countRefusal(exchange, batch, { error, acks })
+      if (error !== null && uncommitted === undefined) return countRefusal(exchange, batch, { error, acks })
       countWrite(exchange, batch, acks)
       if (exchange.connection.client.identity.isOwn) return
       if (error === null) sampleKeys(exchange, batch)
@@ -46,13 +40,13 @@ export function observeProduce(
 
 function countWrite(
   exchange: Exchange,
-  { topic, partition, offset, header }: WrittenBatch,
+  { topic, partition, offset, header, leaderEpoch }: WrittenBatch,
   acks: string,
 ): void {
   const { tallies, connection } = exchange
   const isIdempotent = header.producerId >= 0
   // The log drops the retry of an idempotent batch, so only the attempt that is answered counts.
-  if (!isIdempotent || (exchange.isAnswered && offset >= 0)) {
+  if (!isIdempotent || (exchange.isAnswered && leaderEpoch === undefined)) {
     tallies.count('write', topic, isIdempotent && acks === 'all' ? 'idempotent' : acks).amount +=
       header.recordCount
     tallies.count('writtenBytes', topic).amount += header.sizeBytes
@@ -62,7 +56,7 @@ function countWrite(
   connection.writtenCount += header.recordCount
   connection.writtenTopic = topic
   exchange.recordCount += header.recordCount
-  if (offset >= 0) exchange.records.push({ topic, partition, offset })
+  exchange.records.push({ topic, partition, offset })
 }
 
 function countRefusal(

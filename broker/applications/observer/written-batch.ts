@@ -6,9 +6,11 @@ import type { BatchHeader } from '../../wire/record-batch.ts'
 import { forEachRecord } from '../../wire/record-batch-records.ts'
 import type { RecordPlace } from '../model/application.ts'
 
-/** A batch of a Produce request. `offset` is -1 if the answer has none. */
+/** A batch of a Produce request. */
 export interface WrittenBatch extends RecordPlace {
   readonly bytes: Buffer
+  /** Set if the batch was appended in this epoch, but has failed before its commit. */
+  readonly leaderEpoch?: number
   readonly header: BatchHeader
 }
 
