@@ -60,7 +60,7 @@ async function measure(file: string, keepRequests: boolean): Promise<Metric[]> {
       if (value === 0) throw new TypeError('the profile names no source file: unset LOUPE_BUNDLED_WORKERS')
       metrics.push({ metric: `${label}, ${name}`, unit: '%', value, ...budget })
     }
-    await cluster.clients.list() // takes the last report
+    await sleep(LOAD_MS / 2) // the last report leaves at the end of its second
     const idleProfile = await profileWorker(() => sleep(LOAD_MS))
     return [
       ...metrics,

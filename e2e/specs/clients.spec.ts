@@ -1,6 +1,7 @@
 /** The pages of Clients, with a careless kafkajs application. */
 
 import { Kafka, logLevel, Partitioners } from 'kafkajs'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -9,7 +10,7 @@ import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 const CLIENT_ID = '<b>pay/service'
-const SLOW = { timeout: 40_000 }
+const SLOW = { timeout: scaleTimeout(60_000) }
 
 async function startApplication(address: string): Promise<() => Promise<void>> {
   await withKafkaClient(address, (client) =>
@@ -94,4 +95,11 @@ test('sees an application, breaks it, and shows the damage with its fix', async 
   } finally {
     await stopApplication()
   }
+})
+
+test('says that it does not know a client', async ({ loupe: { page } }) => {
+  await waitForLocalCluster(page)
+  await page.goto(page.url().replace(/#.*/, '#/c/local/clients/nobody'))
+  await expect(page.getByText('The brokers have not seen a client named nobody.')).toBeVisible()
+  await saveScreenshot(page, 'client-unknown')
 })

@@ -18,6 +18,7 @@ import { saslAuthenticate } from '#broker/wire/generated/sasl-authenticate'
 import { errorCode } from '#broker/wire/kafka-error'
 import { errors } from '#broker/wire/schema/errors'
 import { openControlPort } from '../control-port.ts'
+import { listGroupClients } from '../services/clients/list-group-clients.ts'
 import { formatPermissions } from '../services/config-files/format-permissions.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 
@@ -383,6 +384,12 @@ describe('Does it survive?', () => {
     await expect
       .poll(async () => (await cluster.clients.describe('typed')).reads[0]?.recordCount, WAIT)
       .toBeGreaterThan(0)
+    const asRemote = await listGroupClients(own, AbortSignal.timeout(WAIT_TIMEOUT_MS))
+    expect(asRemote.clients.find(({ name }) => name === 'typed')).toMatchObject({
+      groups: ['typed'],
+      reads: [{ topic: 'typed' }],
+      writes: [],
+    })
     const running = cluster.clients.survive('typed', { faults: ['registry-outage'] })
     await expect.poll(() => send().then(() => unreadable.length), WAIT).toBe(1)
     cluster.clients.stopRun()

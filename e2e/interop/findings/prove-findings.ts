@@ -1,8 +1,9 @@
 /** Runs the programs of `cases.ts`: each faulty one must get its finding, and no corrected one may. */
-import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '../../../broker/security/acl.ts'
+
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '../../../broker/index.ts'
+import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '../../../broker/security/acl.ts'
 import { expectEqual } from '../checks.ts'
 import type { Command } from '../commands.ts'
 import type { Program, RunContext } from '../program.ts'
