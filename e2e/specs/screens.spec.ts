@@ -27,6 +27,8 @@ const SCREENS = [
   ['produce', '#/c/local/topics/orders?tab=messages&produce=true', 'Timestamp set on send'],
   ['groups', '#/c/local/groups', 'click-analytics'],
   ['group', '#/c/local/groups/click-analytics', 'clicks'],
+  ['clients', '#/c/local/clients', 'shop-demo'],
+  ['client', '#/c/local/clients/shop-demo', 'Records per batch'],
   ['brokers', '#/c/local/brokers', '127.0.0.1'],
   ['replica-map', '#/c/local/brokers?view=map', 'preferred'],
   ['events', '#/c/local/brokers?view=events', 'Loupe checks the cluster'],

@@ -19,7 +19,7 @@ export interface FlowFacts {
   }
   readonly producers: readonly FlowProducer[]
   /** Only Loupe's own brokers know them. */
-  readonly applications?: readonly FlowApplication[]
+  readonly applications?: readonly FlowApplication[] | undefined
 }
 
 type FlowApplication = Pick<Application, 'name' | 'isOwn' | 'software' | 'writes' | 'transactionalIds'>
@@ -50,8 +50,9 @@ export function buildMap(facts: FlowFacts): { nodes: FlowNode[]; edges: FlowEdge
   )
   for (const producer of facts.producers)
     if (!observedIds.has(producer.transactionalId)) addProducer(graph, producer, facts.connectors)
-  for (const application of applications) addApplication(graph, application)
-  return graph.finish()
+  const servedTopicIds = graph.listTargetIds()
+  for (const application of applications) addApplication(graph, application, servedTopicIds)
+  return graph.finish(facts.applications ? 'Not seen since the start' : 'Kafka does not name them')
 }
 
 class Graph {
@@ -101,6 +102,10 @@ class Graph {
     this.#edges.set(`${from}\n${node.id}`, { from, to: node.id, recordsPerSec, lagRecords })
   }
 
+  listTargetIds(): Set<string> {
+    return new Set([...this.#edges.values()].map(({ to }) => to))
+  }
+
   /** Gives a node the edges, lag and rates of its consumer group. */
   readAsGroup(node: FlowNode, groupId: string): void {
     const group = this.freeGroups.get(groupId)
@@ -120,18 +125,22 @@ class Graph {
         : { tone: 'notice', label: 'Falling behind', text: 'The lag keeps growing.' }
   }
 
-  finish(): { nodes: FlowNode[]; edges: FlowEdge[] } {
+  finish(unknownDetail: string): { nodes: FlowNode[]; edges: FlowEdge[] } {
     const edgesByTarget = groupBy(this.#edges.values(), ({ to }) => to)
     for (const topic of [...this.nodes.values()].filter(({ kind }) => kind === 'topic')) {
       const [edge, otherEdge] = edgesByTarget.get(topic.id) ?? []
       const rate = topic.recordsPerSec ?? null
       if (edge !== undefined && otherEdge === undefined) edge.recordsPerSec ??= rate
-      if (edge === undefined && this.#traffic.topics.get(topic.name)?.hasRecords === true)
-        this.write(
-          this.add({ kind: 'unknown', name: 'Unknown producers', detail: 'Kafka does not name them' }),
-          topic.name,
-          rate,
-        )
+      if (edge === undefined && this.#traffic.topics.get(topic.name)?.hasRecords === true) {
+        const node = this.add({
+          kind: 'unknown',
+          name: 'Unknown producers',
+          detail: unknownDetail,
+          isInternal: true,
+        })
+        if (!topic.isInternal) node.isInternal = false
+        this.write(node, topic.name, rate)
+      }
     }
     return {
       nodes: [...this.nodes.values()].sort((a, b) => (a.id < b.id ? -1 : 1)),
@@ -250,12 +259,18 @@ function addProducer(
   }
 }
 
-function addApplication(graph: Graph, { name, isOwn, software, writes }: FlowApplication): void {
+function addApplication(
+  graph: Graph,
+  { name, isOwn, software, writes }: FlowApplication,
+  servedTopicIds: ReadonlySet<string>,
+): void {
   if (isOwn && SERVICE_WITH_NODES.test(name)) return
   const owner = graph.nodes.get(toNodeId('application', name))
   for (const { topic } of writes) {
     const topicNode = graph.nodes.get(toNodeId('topic', topic))
     if (topicNode === undefined) continue
+    // A mirror or a Java connector already has its node.
+    if ((isOwn || SERVICE_WITH_NODES.test(name)) && servedTopicIds.has(topicNode.id)) continue
     const node =
       owner ??
       graph.add({

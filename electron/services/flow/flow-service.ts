@@ -82,7 +82,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
       connectors: connectors.flatMap(({ value }) => value ?? []),
       catalog: queries?.value ?? { sources: [], queries: [] },
       producers: producers.value ?? [],
-      applications: observed?.clients ?? [],
+      applications: observed?.clients,
     })
     // The cause of a failure can quote a record.
     const masker = masking === undefined ? null : new Masker(masking)

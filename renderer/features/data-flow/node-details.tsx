@@ -24,7 +24,7 @@ const CHART_GAP_MS = 60_000
 
 const KIND_NOTES: Partial<Record<GraphNode['kind'], string>> = {
   unknown:
-    'Kafka names a producer only if it uses transactions. These topics have records, but no writer that Loupe can name.',
+    'Kafka names a producer only if it uses transactions, and a local cluster if it has written since the start. These topics have records, but no writer that Loupe can name.',
   producer: 'Named by its transactional id.',
   application: 'Kafka reveals its output topics only if it uses transactions.',
 }
