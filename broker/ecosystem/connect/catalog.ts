@@ -1,7 +1,7 @@
 /** All built-in plugins. A plugin imports its driver only when it runs, so this list is cheap to load. */
 
 import { datagenSource } from './connectors/datagen/datagen-source.ts'
-import { extractNewRecordState } from './connectors/debezium/extract-new-record-state.ts'
+import { extractNewRecordState, unwrapFromEnvelope } from './connectors/debezium/extract-new-record-state.ts'
 import { outboxRouter } from './connectors/debezium/outbox-router.ts'
 import { fileSink } from './connectors/file/file-sink.ts'
 import { fileSource } from './connectors/file/file-source.ts'
@@ -53,5 +53,6 @@ export const BUILT_IN_PLUGINS: readonly Plugin[] = [
   ...CONFLUENT_TRANSFORMS,
   logicalTableRouter,
   extractNewRecordState,
+  unwrapFromEnvelope,
   outboxRouter,
 ]

@@ -8,7 +8,7 @@ import { openPortRelay } from '../../../http/port-relay.ts'
 import { connectToPostgres } from '../connectors/postgres/postgres-client.ts'
 
 /** The folder with `initdb`, or null. Debian does not put it on the PATH. */
-export const POSTGRES_BIN = findPrograms()
+export const POSTGRES_BIN = process.env['LOUPE_POSTGRES_BIN'] ?? findPrograms()
 
 /** The password of the user `postgres`. */
 export const POSTGRES_PASSWORD = 'pg-secret-1'
@@ -49,7 +49,7 @@ export async function startPostgres() {
       '-l',
       'log',
       '-o',
-      `-p ${port} -h 127.0.0.1 -k ${folder} -c wal_level=${walLevel} -c fsync=off`,
+      `-p ${port} -h 127.0.0.1 -k ${folder} -c wal_level=${walLevel} -c fsync=off -c max_prepared_transactions=2`,
     ])
   /** Ends the server without a clean shutdown, as a crash would. */
   const kill = () => run('pg_ctl', ['stop', '-D', 'data', '-m', 'immediate'])

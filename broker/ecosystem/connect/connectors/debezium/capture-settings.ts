@@ -1,9 +1,7 @@
 /** The settings that Debezium's connectors for relational databases share. */
 import { ConfigError } from '../../errors.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
-
-/** The text that stands for a large value that the database has not sent, because it did not change. */
-export const UNAVAILABLE_VALUE = '__debezium_unavailable_value'
+import { QUERY_TIMEOUT_MS } from '../watch-answer.ts'
 
 const inGroup = (group: string, definitions: readonly SettingDefinition[]) =>
   definitions.map((definition) => ({ group, ...definition }))
@@ -12,21 +10,41 @@ const inGroup = (group: string, definitions: readonly SettingDefinition[]) =>
 export function captureSettings(defaultPort: number): SettingDefinition[] {
   return [
     ...inGroup('Connection', [
-      { name: 'database.hostname', required: true, doc: 'The host of the database.' },
+      {
+        name: 'database.hostname',
+        required: true,
+        doc: 'The host of the database, as this machine reaches it. For a container with a published port, that is localhost.',
+      },
       {
         name: 'database.port',
         type: 'INT',
         default: String(defaultPort),
         min: 1,
         importance: 'HIGH',
-        doc: 'Its port.',
+        doc: 'The port on which the database accepts clients.',
       },
-      { name: 'database.user', required: true, doc: 'A user who may read the tables and their changes.' },
-      { name: 'database.password', type: 'PASSWORD', importance: 'HIGH', doc: 'The password of that user.' },
+      {
+        name: 'database.user',
+        required: true,
+        doc: 'An account with SELECT on the tables, and REPLICATION (PostgreSQL) or REPLICATION SLAVE, REPLICATION CLIENT and RELOAD (MySQL).',
+      },
+      {
+        name: 'database.password',
+        type: 'PASSWORD',
+        importance: 'HIGH',
+        doc: 'The password of that account, or a reference such as ${file:db.properties:password}.',
+      },
       {
         name: 'topic.prefix',
         required: true,
         doc: 'The start of all topic names. It also identifies the stored offsets.',
+      },
+      {
+        name: 'database.query.timeout.ms',
+        type: 'INT',
+        default: String(QUERY_TIMEOUT_MS),
+        min: 0,
+        doc: 'How long the server may leave a query unanswered before the task connects again; 0 for no limit.',
       },
     ]),
     ...inGroup('Tables', [
@@ -34,7 +52,7 @@ export function captureSettings(defaultPort: number): SettingDefinition[] {
         name: 'table.include.list',
         type: 'LIST',
         importance: 'HIGH',
-        doc: 'Patterns for the qualified names of the tables to capture.',
+        doc: 'Regular expressions for the tables to capture, with their schema or database, such as public.orders. Default: all.',
       },
       { name: 'table.exclude.list', type: 'LIST', doc: 'Patterns for the tables to leave out.' },
       {
@@ -42,7 +60,11 @@ export function captureSettings(defaultPort: number): SettingDefinition[] {
         type: 'LIST',
         doc: 'Patterns for the qualified names of the columns to capture.',
       },
-      { name: 'column.exclude.list', type: 'LIST', doc: 'Patterns for the columns to leave out.' },
+      {
+        name: 'column.exclude.list',
+        type: 'LIST',
+        doc: 'Regular expressions for the columns to leave out, such as public.users.password. A key column stays in the key.',
+      },
       {
         name: 'message.key.columns',
         doc: 'Keys other than the primary key, as table:column,column;table:column.',
@@ -50,9 +72,9 @@ export function captureSettings(defaultPort: number): SettingDefinition[] {
       {
         name: 'snapshot.mode',
         default: 'initial',
-        choices: ['initial', 'initial_only', 'always', 'when_needed', 'no_data', 'never'],
+        choices: ['initial', 'initial_only', 'always', 'when_needed', 'no_data', 'never', 'schema_only'],
         importance: 'MEDIUM',
-        doc: 'When the existing rows are read.',
+        doc: 'When the existing rows are read: at the first start (initial), also after the log has lost the stored offset (when_needed), at each start (always), or not at all (no_data). initial_only reads no changes.',
       },
     ]),
     ...inGroup('Events', [
@@ -61,26 +83,26 @@ export function captureSettings(defaultPort: number): SettingDefinition[] {
         default: 'precise',
         choices: ['precise', 'string', 'double'],
         importance: 'MEDIUM',
-        doc: 'The type of decimals.',
+        doc: 'precise is exact, and looks like base64 in JSON. string is exact and readable. double rounds to about 15 digits.',
       },
       {
         name: 'binary.handling.mode',
         default: 'bytes',
         choices: ['bytes', 'base64', 'base64-url-safe', 'hex'],
-        doc: 'The type of binary columns.',
+        doc: 'Whether binary columns stay bytes, or become text in one of these encodings.',
       },
       {
         name: 'tombstones.on.delete',
         type: 'BOOLEAN',
         default: 'true',
-        doc: 'Whether a tombstone follows a delete.',
+        doc: 'Whether a record without a value follows each delete, so that compaction can remove the key.',
       },
       {
         name: 'skipped.operations',
         type: 'LIST',
         default: 't',
         choices: ['c', 'u', 'd', 't', 'none'],
-        doc: 'The operations that give no event.',
+        doc: 'The operations that give no event: c for insert, u for update, d for delete, t for truncate.',
       },
       {
         name: 'provide.transaction.metadata',
@@ -98,7 +120,7 @@ export function captureSettings(defaultPort: number): SettingDefinition[] {
       {
         name: 'topic.heartbeat.prefix',
         default: '__debezium-heartbeat',
-        doc: 'The start of the name of their topic.',
+        doc: 'The start of the name of the heartbeat topic; topic.prefix follows it.',
       },
       { name: 'topic.delimiter', default: '.', doc: 'The text between the parts of a topic name.' },
       {
@@ -113,15 +135,32 @@ export function captureSettings(defaultPort: number): SettingDefinition[] {
         default: 'false',
         doc: 'Whether a column of an unknown type becomes bytes, or is left out.',
       },
+      {
+        name: 'event.processing.failure.handling.mode',
+        default: 'fail',
+        choices: ['fail', 'warn', 'skip', 'ignore'],
+        doc: 'What happens at a change that the log does not describe in full. Any value but fail skips it, with a warning that names its table.',
+      },
+      ...['field', 'schema'].map((kind) => ({
+        name: `${kind}.name.adjustment.mode`,
+        default: 'none',
+        choices: ['none', 'avro', 'avro_unicode'],
+        doc: `Makes ${kind} names valid for Avro: avro replaces other characters with _, and avro_unicode with their code, such as _u0020.`,
+      })),
+      {
+        name: 'sanitize.field.names',
+        type: 'BOOLEAN',
+        default: 'false',
+        doc: 'The form of field.name.adjustment.mode=avro in Debezium 1.',
+      },
     ]),
     ...withoutEffect(`max.batch.size max.queue.size max.queue.size.in.bytes poll.interval.ms snapshot.fetch.size snapshot.delay.ms
       snapshot.max.threads snapshot.lock.timeout.ms snapshot.locking.mode query.fetch.size retriable.restart.connector.wait.ms
-      errors.max.retries topic.cache.size custom.metric.tags streaming.delay.ms database.query.timeout.ms database.server.name
+      errors.max.retries topic.cache.size custom.metric.tags streaming.delay.ms database.server.name
       table.ignore.builtin database.tcpKeepAlive`),
     ...refused(`converters signal.data.collection signal.kafka.topic notification.enabled.channels post.processors
       snapshot.select.statement.overrides snapshot.include.collection.list column.propagate.source.type
       datatype.propagate.source.type heartbeat.action.query database.initial.statements skip.messages.without.change=false
-      schema.name.adjustment.mode=none field.name.adjustment.mode=none event.processing.failure.handling.mode=fail
       topic.naming.strategy=io.debezium.schema.SchemaTopicNamingStrategy topic.transaction=transaction
       table.whitelist table.blacklist column.whitelist column.blacklist`),
   ]
@@ -173,4 +212,16 @@ export function findCustomKey(
       )
   }
   return null
+}
+
+/** Applies `field.name.adjustment.mode` or `schema.name.adjustment.mode`. */
+export function adjustName(settings: Settings, kind: 'field' | 'schema', name: string): string {
+  const mode = settings.text(`${kind}.name.adjustment.mode`)
+  if (mode === 'none' && !(kind === 'field' && settings.flag('sanitize.field.names'))) return name
+  const toCode = (character: string) => `_u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
+  return (kind === 'schema' ? name.split('.') : [name])
+    .map((part) =>
+      mode === 'avro_unicode' ? part.replace(/^\d|[^a-z\d]/gi, toCode) : part.replace(/^(?=\d)|\W/g, '_'),
+    )
+    .join('.')
 }

@@ -1,6 +1,8 @@
 /** Builds Debezium's records: change events, tombstones, transaction boundaries and heartbeats. */
 import { randomUUID } from 'node:crypto'
+import { BoundedCache } from '../../../../base/bounded-cache.ts'
 import type { Clock } from '../../../../base/clock.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import {
   type Data,
   type Field,
@@ -14,11 +16,13 @@ import {
 } from '../../../../serde/model/schema.ts'
 import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import { Decimal } from '../../../../serde/values/decimal.ts'
-import type { ConnectRecord, Header } from '../../plugin.ts'
+import type { ConnectRecord, Header, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
-import { createNameFilter, findCustomKey } from './capture-settings.ts'
+import { CaptureProblems } from './capture-problems.ts'
+import { adjustName, createNameFilter, findCustomKey } from './capture-settings.ts'
 import { semanticSchema } from './column-types.ts'
 
+const MAX_REMEMBERED_TOPICS = 10_000
 const INT64: Schema = { type: 'int64' }
 const OPTIONAL_INT64: Schema = { type: 'int64', optional: true }
 
@@ -88,6 +92,8 @@ export interface EventTable {
   readonly key: Projection | null
   readonly value: Projection
   readonly envelope: StructSchema
+  /** The columns in which the converter will replace null with the default. */
+  readonly defaultedIndexes: readonly number[]
 }
 
 interface Projection {
@@ -119,6 +125,8 @@ export function snapshotMarker(
 
 /** Creates the records of one run of a task. */
 export class ChangeEvents {
+  readonly problems: CaptureProblems
+  readonly #tablesByTopic = new BoundedCache<string, string>(MAX_REMEMBERED_TOPICS)
   readonly #settings: Settings
   readonly #clock: Clock
   readonly #sourceSchema: StructSchema
@@ -132,10 +140,15 @@ export class ChangeEvents {
 
   constructor(
     settings: Settings,
-    options: { readonly clock: Clock; readonly connectorName: string; readonly sourceSchema: StructSchema },
+    options: {
+      readonly context: SourceContext
+      readonly connectorName: string
+      readonly sourceSchema: StructSchema
+    },
   ) {
     this.#settings = settings
-    this.#clock = options.clock
+    this.#clock = options.context.clock
+    this.problems = new CaptureProblems(settings, options.context)
     this.#sourceSchema = options.sourceSchema
     this.#skippedOperations = new Set(settings.list('skipped.operations'))
     this.#hasTombstones = settings.flag('tombstones.on.delete')
@@ -155,15 +168,15 @@ export class ChangeEvents {
       : []
   }
 
-  /** `path` is the schema or database, and the name of the table. A column whose schema is null is left out. */
+  /** `path` is the schema or database, and the name of the table. A column whose schema is null is left out, with a warning. */
   defineTable(
     path: readonly [string, string],
-    allColumns: readonly { name: string; schema: Schema | null }[],
+    allColumns: readonly { name: string; typeName: string; schema: Schema | null }[],
     keyNames: readonly string[],
   ): EventTable {
     const settings = this.#settings
     const id = path.join('.')
-    const name = `${settings.text('topic.prefix')}.${id}`
+    const name = adjustName(settings, 'schema', `${settings.text('topic.prefix')}.${id}`)
     const names = allColumns.map((column) => column.name)
     const columns = allColumns.map((column) => ({
       name: column.name,
@@ -176,13 +189,29 @@ export class ChangeEvents {
       const indexes = chosenNames
         .map((chosen) => names.indexOf(chosen))
         .filter((index) => allColumns[index]?.schema)
-      return {
-        indexes,
-        schema: { type: 'struct', ...properties, fields: indexes.flatMap((index) => columns[index] ?? []) },
-      }
+      const fields = indexes
+        .flatMap((index) => columns[index] ?? [])
+        .map((field) => ({ ...field, name: adjustName(settings, 'field', field.name) }))
+      if (new Set(fields.map((field) => field.name)).size < new Set(indexes).size)
+        throw new ConnectError(
+          `Two columns of ${id} would get the same name. Set field.name.adjustment.mode=avro_unicode.`,
+        )
+      return { indexes, schema: { type: 'struct', ...properties, fields } }
     }
     const isCaptured = createNameFilter(settings, 'column')
-    const key = project({ name: `${name}.Key` }, findCustomKey(settings, id, names) ?? keyNames)
+    for (const column of allColumns)
+      if (column.schema === null && isCaptured(`${id}.${column.name}`))
+        this.problems.warn(
+          `The column ${column.name} of ${id} is left out, because Debezium's events have no type for ${column.typeName}. Set include.unknown.datatypes=true, or add it to column.exclude.list.`,
+        )
+    const chosenKeyNames = findCustomKey(settings, id, names) ?? keyNames
+    const key = project({ name: `${name}.Key` }, chosenKeyNames)
+    // With a part of its key, the event of one row would replace others.
+    const hasWholeKey = key.indexes.length === chosenKeyNames.length
+    if (!hasWholeKey)
+      this.problems.warn(
+        `Events of ${id} have no key, because they lack one of the columns ${chosenKeyNames.join(', ')}.`,
+      )
     const value = project(
       { name: `${name}.Value`, optional: true },
       names.filter((column) => isCaptured(`${id}.${column}`)),
@@ -198,20 +227,47 @@ export class ChangeEvents {
     }
     return {
       id,
-      topic: [settings.text('topic.prefix'), ...path]
-        .join(settings.text('topic.delimiter'))
-        .replace(/[^\w.-]/g, '_'),
+      topic: this.#nameTopic(path),
       columns,
-      key: key.indexes.length === 0 ? null : key,
+      key: hasWholeKey && key.indexes.length > 0 ? key : null,
+      defaultedIndexes: replacesNull(settings)
+        ? value.indexes.filter((index) => (allColumns[index]?.schema?.defaultValue ?? null) !== null)
+        : [],
       value,
       envelope: structOf({ name: `${name}.Envelope`, version: 2 }, parts),
     }
   }
 
-  /** A change of the key becomes a delete, a tombstone and a create. */
-  toRecords(table: EventTable, change: Change): ConnectRecord[] {
+  /** Returns the reader of a column, which reads nothing if no event contains the column. */
+  guardReader<Input>(
+    { id, columns, key, value }: EventTable,
+    index: number,
+    read: ((input: Input) => Value) | undefined,
+  ): (input: Input | null) => Value {
+    const isUsed = value.indexes.includes(index) || key?.indexes.includes(index)
+    return isUsed && read ? this.problems.guardReader(`${columns[index]?.name} of ${id}`, read) : () => null
+  }
+
+  /** A change of the key becomes a delete, a tombstone and a create. If `readChange` throws, the row is rejected. */
+  toRecords(table: EventTable, readChange: () => Change): ConnectRecord[] {
+    let change: Change
+    try {
+      change = readChange()
+    } catch (error) {
+      this.problems.rejectRow(error)
+      return []
+    }
     const { op, before, after } = change
+    if (op === 't' && this.#settings.config['skipped.operations'] === undefined)
+      this.problems.warn(
+        `${table.id} was truncated, which gives no event. Set skipped.operations to none for one, or to t to accept this.`,
+      )
     if (this.#skippedOperations.has(op)) return []
+    for (const index of table.defaultedIndexes)
+      if (after?.[index] === null)
+        this.problems.warn(
+          `The converter writes the default of the column ${table.columns[index]?.name} of ${table.id} instead of null. Set value.converter.replace.null.with.default=false, also in sinks.`,
+        )
     const key = readKey(table, after ?? before)
     if (op === 'd') return this.#toDeletion(table, change, { key, headers: this.#headers })
     const oldKey = op === 'u' && before !== null ? readKey(table, before) : key
@@ -275,6 +331,17 @@ export class ChangeEvents {
     ]
   }
 
+  #nameTopic(path: readonly string[]): string {
+    const id = path.join('.')
+    const topic = [this.#settings.text('topic.prefix'), ...path]
+      .join(this.#settings.text('topic.delimiter'))
+      .replace(/[^\w.-]/g, '_')
+    const firstId = this.#tablesByTopic.get(topic) ?? id
+    this.#tablesByTopic.set(topic, firstId)
+    if (firstId !== id) this.problems.warn(`The tables ${firstId} and ${id} share the topic ${topic}.`)
+    return topic
+  }
+
   #toDeletion(
     table: EventTable,
     change: Change,
@@ -311,6 +378,14 @@ export class ChangeEvents {
   }
 }
 
+/** True if the JSON converter replaces null, and the user has not chosen that. */
+function replacesNull(settings: Settings): boolean {
+  return (
+    /\bJson(Converter)?$/.test(settings.text('value.converter')) &&
+    settings.config['value.converter.replace.null.with.default'] === undefined
+  )
+}
+
 function toRecord(
   topic: string,
   { key, value, headers }: Pick<ConnectRecord, 'key' | 'value' | 'headers'>,
@@ -343,7 +418,7 @@ function fallbackOf(schema: Schema | undefined): Value {
       schema.fields.map((field) => fallbackOf(field.schema)),
     )
   if (schema.name === LOGICAL_NAMES.decimal) return new Decimal(0n, 0)
-  if (schema.name === 'io.debezium.time.ZonedTimestamp') return '1970-01-01T00:00:00.000000Z'
+  if (schema.name === 'io.debezium.time.ZonedTimestamp') return '1970-01-01T00:00:00Z'
   const emptyValues: Readonly<Record<string, Value>> = {
     string: '',
     boolean: false,

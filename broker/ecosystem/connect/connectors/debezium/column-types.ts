@@ -15,6 +15,8 @@ import type { Settings } from '../../settings.ts'
 export interface ColumnType {
   readonly schema: Schema
   readonly parse: (text: string) => Value
+  /** The values of which Debezium's type cannot hold everything, and what it drops. */
+  readonly loss?: { readonly pattern: RegExp; readonly text: string }
 }
 
 /** Returns the schema of one of Debezium's semantic types, such as `time.Date`. */

@@ -100,6 +100,12 @@ export const extractNewRecordState: TransformPlugin = {
   },
 }
 
+/** The same plugin under the name of Debezium's first releases. */
+export const unwrapFromEnvelope: TransformPlugin = {
+  ...extractNewRecordState,
+  name: 'io.debezium.transforms.UnwrapFromEnvelope',
+}
+
 function readDeleteHandling(settings: Settings): { deletes: string; keepsTombstones: boolean } {
   const oldMode = settings.text('delete.handling.mode')
   if (settings.config[MODE] === undefined && (oldMode !== '' || settings.text('drop.tombstones') !== ''))
@@ -108,12 +114,8 @@ function readDeleteHandling(settings: Settings): { deletes: string; keepsTombsto
       keepsTombstones: settings.text('drop.tombstones').toLowerCase() === 'false',
     }
   const mode = settings.text(MODE)
-  const deletes = mode.startsWith('rewrite')
-    ? 'rewrite'
-    : mode === 'delete-to-tombstone'
-      ? 'tombstone'
-      : 'drop'
-  return { deletes, keepsTombstones: mode === 'tombstone' || mode === 'rewrite-with-tombstone' }
+  const deletes = mode.startsWith('rewrite') ? 'rewrite' : mode === 'drop' ? 'drop' : 'tombstone'
+  return { deletes, keepsTombstones: mode === 'rewrite-with-tombstone' }
 }
 
 /** A name without a dot is looked up in the envelope, then in `source`, then in `transaction`. */

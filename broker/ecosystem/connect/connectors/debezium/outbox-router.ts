@@ -1,13 +1,12 @@
 /** Debezium's outbox EventRouter: turns each inserted row of an outbox table into the message that it describes. */
 
-import { parseJsonNode } from '../../../../serde/json-text/json-node.ts'
 import { CONNECT_TIME_TYPES } from '../../../../serde/model/connect-types.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
-import { readSchemalessJson } from '../../../../serde/model/read-json.ts'
 import {
   cacheBySchema,
   type Data,
   NULL_DATA,
+  type Schema,
   Struct,
   type StructSchema,
 } from '../../../../serde/model/schema.ts'
@@ -15,6 +14,7 @@ import { ConfigError } from '../../errors.ts'
 import type { TransformPlugin } from '../../plugin.ts'
 import { refused, withoutEffect } from '../../settings.ts'
 import { requireField, structData } from '../../transforms/transform-parts.ts'
+import { createJsonExpander } from './expand-json.ts'
 import { asEnvelope } from './extract-new-record-state.ts'
 
 const PLACEMENT = 'table.fields.additional.placement'
@@ -35,7 +35,7 @@ export const outboxRouter: TransformPlugin = {
       name: 'table.expand.json.payload',
       type: 'BOOLEAN',
       default: 'false',
-      doc: 'Whether JSON text becomes data. Debezium infers a schema for it; Loupe gives it none.',
+      doc: 'Whether JSON text becomes data, with a schema that is inferred from each payload.',
     },
     {
       name: PLACEMENT,
@@ -77,13 +77,18 @@ export const outboxRouter: TransformPlugin = {
       { column: settings.text('table.field.event.payload'), name: 'payload' },
       ...placements.filter(({ place }) => place === 'envelope'),
     ]
-    const derive = cacheBySchema(
-      (row: StructSchema): StructSchema => ({
-        type: 'struct',
-        fields: envelopeParts.flatMap(({ column, name }) =>
-          row.fields.flatMap((field) => (field.name === column ? { name, schema: field.schema } : [])),
-        ),
-      }),
+    const expandJson = createJsonExpander()
+    const derive = cacheBySchema((row: StructSchema) =>
+      cacheBySchema(
+        (payload: Schema): StructSchema => ({
+          type: 'struct',
+          fields: envelopeParts.flatMap(({ column, name }, index) =>
+            row.fields.flatMap((field) =>
+              field.name === column ? { name, schema: index === 0 ? payload : field.schema } : [],
+            ),
+          ),
+        }),
+      ),
     )
     return (record) => {
       if (record.value.value === null) return null
@@ -111,7 +116,7 @@ export const outboxRouter: TransformPlugin = {
               schema: null,
               value: new Map(envelopeParts.map(({ name }, index) => [name, partValues[index] ?? null])),
             }
-          : structData(derive(row.schema), partValues)
+          : structData(derive(row.schema)(payload.schema), partValues)
       const isTombstone =
         settings.flag('route.tombstone.on.empty.payload') &&
         (rawPayload.value === null || rawPayload.value === '')
@@ -133,16 +138,6 @@ export const outboxRouter: TransformPlugin = {
       }
     }
   },
-}
-
-function expandJson(payload: Data): Data {
-  try {
-    return typeof payload.value === 'string'
-      ? { schema: null, value: readSchemalessJson(parseJsonNode(payload.value)) }
-      : payload
-  } catch {
-    return payload // as in Debezium, text that is not JSON stays text
-  }
 }
 
 function toTimestampMs({ schema, value }: Data): number | null {

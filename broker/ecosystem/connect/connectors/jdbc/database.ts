@@ -1,7 +1,7 @@
 /** What the JDBC connectors need from a database. Values travel as text or bytes, so no driver can round them. */
 import type { PrimitiveType } from '../../../../serde/model/schema.ts'
 
-/** A parameter, or a value of a result. Times are in UTC, as `YYYY-MM-DD HH:MM:SS.ffffff`. */
+/** A parameter, or a value of a result. Times are like `YYYY-MM-DD HH:MM:SS.ffffff`. */
 export type SqlValue = string | Buffer | null
 
 /** The types of columns, as far as they differ in Connect. */
@@ -13,9 +13,18 @@ export interface Column {
   readonly kind: ColumnKind
   /** Only for a decimal that declares them. */
   readonly size?: { readonly precision: number; readonly scale: number } | undefined
-  /** Only for the columns of a table. */
+  /** True for a timestamp with a time zone, whose values travel in UTC. */
+  readonly isInstant?: boolean
+  /** This and the following are only for the columns of a table. */
   readonly isRequired?: boolean
-  readonly isArray?: boolean
+  /** The database's own name, such as `interval`. */
+  readonly type?: string
+  /** Only for a bit string of a fixed length. */
+  readonly bitCount?: number | undefined
+  /** Only for an array. */
+  readonly items?: Column | undefined
+  /** The database computes the value, or takes it only in an insert. */
+  readonly generation?: 'computed' | 'identity' | undefined
 }
 
 /** The parts of the name of a table, such as its schema and its own name. */
@@ -32,15 +41,16 @@ export interface Database {
   readonly dialect: 'postgres' | 'mysql' | 'sqlite'
   quote(name: string): string
   /** `position` starts at 1. */
-  placeholder(position: number): string
+  placeholder(position: number, column?: Column): string
   /** Returns the SQL type for a new column. */
   typeName(column: Column, isKey: boolean): string
   /** Returns an expression for a timestamp that can be compared with another such expression. */
   comparableTime(expression: string): string
-  run(sql: string, parameters?: readonly SqlValue[]): Promise<void>
+  /** Returns the number of rows that the statement has matched. */
+  run(sql: string, parameters?: readonly SqlValue[]): Promise<number>
   /** Reads a result of any size. Nothing else can run on the connection until it has ended. */
   read(sql: string, parameters: readonly SqlValue[], batchSize: number): AsyncIterable<RowBatch>
-  /** Returns the current time of the server. */
+  /** Returns the current time of the server, in UTC. */
   now(): Promise<string>
   /** The names have the parts that Java has in its offsets. */
   listTables(withViews: boolean): Promise<TableName[]>

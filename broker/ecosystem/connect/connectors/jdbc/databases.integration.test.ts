@@ -3,7 +3,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { skipUnless } from '../../../../testing/requirements.ts'
 import { type ConnectFixture, openConnectFixture, SOON } from '../../testing/connect-fixture.ts'
-import { HAS_MARIADB, type MariaDbServer, startMariaDb } from '../../testing/mariadb-server.ts'
+import { HAS_MARIADB, type MysqlServer, startMysql } from '../../testing/mysql-server.ts'
 import {
   POSTGRES_BIN,
   POSTGRES_PASSWORD,
@@ -27,7 +27,7 @@ describe(
   skipUnless(POSTGRES_BIN !== null && HAS_MARIADB, 'PostgreSQL or MariaDB is not installed'),
   () => {
     let postgres: PostgresServer
-    let maria: MariaDbServer
+    let maria: MysqlServer
     let connect: ConnectFixture
     const sqlite = (sql: string) => {
       const database = new DatabaseSync(path.join(connect.folder, 'shop.db'), { timeout: 5_000 })
@@ -61,7 +61,11 @@ describe(
     const readValues = async (topic: string) =>
       (await connect.read(topic)).map(({ value }) => JSON.parse(value ?? 'null'))
     beforeAll(async () => {
-      ;[postgres, maria, connect] = await Promise.all([startPostgres(), startMariaDb(), openConnectFixture()])
+      ;[postgres, maria, connect] = await Promise.all([
+        startPostgres(),
+        startMysql('MariaDb'),
+        openConnectFixture(),
+      ])
     })
     afterAll(async () => {
       await connect.close()

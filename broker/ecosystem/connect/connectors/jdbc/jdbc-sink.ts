@@ -1,11 +1,18 @@
 /** The three classes that are called JdbcSinkConnector. They differ in the names of their settings. */
+
+import { DataError } from '../../../../serde/model/data-error.ts'
+import { Struct } from '../../../../serde/model/schema.ts'
+import { UTC } from '../../../../serde/values/time-zone.ts'
 import { ConfigError } from '../../errors.ts'
-import type { SinkPlugin } from '../../plugin.ts'
+import type { SinkPlugin, SinkRecord } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
+import { warnOnce } from '../warn-once.ts'
+import { readTimeZone } from './jdbc-url.ts'
 import { checkDatabase, connectionSettings, openDatabase } from './open-database.ts'
 import type { SinkOptions } from './sink-rows.ts'
 import { TableWriter } from './table-writer.ts'
 
+const SOURCE_PART = /\$\{source\.(\w+)\}/g
 const KEY_MODES = ['none', 'kafka', 'record_key', 'record_value']
 
 function rowSettings(keyPrefix: string): SettingDefinition[] {
@@ -23,7 +30,7 @@ function rowSettings(keyPrefix: string): SettingDefinition[] {
       ...shared,
       default: 'none',
       choices: KEY_MODES,
-      doc: 'Where the primary key comes from.',
+      doc: 'Where the primary key comes from: the key of the record (needed for deletes), fields of its value, or its topic, partition and offset (kafka).',
     },
     {
       name: `${keyPrefix}.fields`,
@@ -78,15 +85,14 @@ const CONFLUENT_SETTINGS: readonly SettingDefinition[] = [
     doc: 'Whether all but letters and digits in a topic become underscores.',
   },
   ...withoutEffect(
-    'batch.size max.retries retry.backoff.ms dialect.name table.types connection.attempts connection.backoff.ms',
+    'batch.size max.retries retry.backoff.ms dialect.name table.types connection.attempts connection.backoff.ms date.timezone',
   ),
-  ...refused(
-    'db.timezone=UTC date.timezone=DB_TIMEZONE topics.to.tables.mapping trim.sensitive.log=false timestamp.fields.list',
-  ),
+  ...refused('topics.to.tables.mapping trim.sensitive.log=false timestamp.fields.list'),
 ]
 
 const DEBEZIUM_SETTINGS: readonly SettingDefinition[] = [
-  ...connectionSettings('connection.username'),
+  ...connectionSettings('connection.username', 'use.time.zone'),
+  { name: 'database.time_zone', doc: 'The older name of use.time.zone.' },
   ...rowSettings('primary.key'),
   {
     name: 'schema.evolution',
@@ -97,7 +103,7 @@ const DEBEZIUM_SETTINGS: readonly SettingDefinition[] = [
   },
   {
     name: 'collection.name.format',
-    doc: 'The newer name of table.name.format. Dots in the topic become underscores.',
+    doc: 'The newer name of table.name.format. It can use ${topic}, whose dots become underscores, and ${source.db}, ${source.schema} and ${source.table}.',
   },
   {
     name: 'truncate.enabled',
@@ -119,12 +125,10 @@ const DEBEZIUM_SETTINGS: readonly SettingDefinition[] = [
   },
   ...withoutEffect(`batch.size use.reduction.buffer flush.max.retries flush.retry.delay.ms connection.provider connection.pool.min_size
     connection.pool.max_size connection.pool.acquire_increment connection.pool.timeout connection.restart.on.errors`),
-  ...refused(
-    'use.time.zone=UTC database.time_zone=UTC collection.naming.strategy table.naming.strategy column.naming.strategy',
-  ),
+  ...refused('collection.naming.strategy table.naming.strategy column.naming.strategy'),
 ]
 
-function readOptions(settings: Settings, isDebezium: boolean): SinkOptions {
+function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: string) => void): SinkOptions {
   const keyPrefix = isDebezium ? 'primary.key' : 'pk'
   const [mode, keyMode] = [
     settings.text('insert.mode').replace('multi', 'insert'),
@@ -139,7 +143,7 @@ function readOptions(settings: Settings, isDebezium: boolean): SinkOptions {
         : `insert.mode=${mode} needs a primary key.`,
     )
   const format = (isDebezium && settings.text('collection.name.format')) || settings.text('table.name.format')
-  if (/\$\{(?!topic\})/.test(format))
+  if (/\$\{(?!topic\})/.test(isDebezium ? format.replace(SOURCE_PART, '') : format))
     throw new ConfigError('table.name.format', 'In Loupe, the name of a table can only use ${topic}.')
   const replaced = isDebezium ? /\./g : settings.flag('table.name.normalize') ? /\W/g : null
   const included = settings.list(isDebezium ? 'field.include.list' : 'fields.whitelist')
@@ -153,8 +157,23 @@ function readOptions(settings: Settings, isDebezium: boolean): SinkOptions {
     keyFields: settings.list(`${keyPrefix}.fields`),
     includesField: (name, topic) =>
       (included.length === 0 || isListed(included, name, topic)) && !isListed(excluded, name, topic),
-    tableOf: (topic) =>
-      format.replaceAll('${topic}', () => (replaced === null ? topic : topic.replace(replaced, '_'))),
+    tableOf: (record) => {
+      const { topic, value } = record
+      const name = format.replaceAll('${topic}', () =>
+        replaced === null ? topic : topic.replace(replaced, '_'),
+      )
+      if (!format.includes('${source.')) return name
+      return value.value === null
+        ? null
+        : name.replace(SOURCE_PART, (_, part: string) => readSourcePart(record, part))
+    },
+    zone: readTimeZone(settings) ?? UTC,
+    onIgnored: (action, topic) => {
+      if (settings.config[`${action}.enabled`] === undefined)
+        warn?.(
+          `A ${action} in ${topic} was not applied. Set ${action}.enabled to true, or to false to accept this.`,
+        )
+    },
     deletesRows,
     truncatesTables: isDebezium && settings.flag('truncate.enabled'),
     createsTables: isDebezium ? evolves : settings.flag('auto.create'),
@@ -164,6 +183,14 @@ function readOptions(settings: Settings, isDebezium: boolean): SinkOptions {
       ? settings.flag('quote.identifiers')
       : settings.text('quote.sql.identifiers') === 'always',
   }
+}
+
+function readSourcePart({ value: { value } }: SinkRecord, part: string): string {
+  const source = value instanceof Struct ? value.get('source') : null
+  const text = source instanceof Struct ? source.get(part) : null
+  if (typeof text !== 'string')
+    throw new DataError(`The record has no source.${part} for the name of its table.`)
+  return text
 }
 
 /** The plugins. */
@@ -188,7 +215,8 @@ export const JDBC_SINKS: readonly SinkPlugin[] = [
         { ...context, signal: new AbortController().signal },
         'write',
       )
-      const writer = new TableWriter(database, readOptions(settings, isDebezium), context)
+      const warn = warnOnce(context)
+      const writer = new TableWriter(database, readOptions(settings, isDebezium, warn), { ...context, warn })
       return { put: (records) => writer.write(records), close: () => database.close() }
     },
   }

@@ -3,6 +3,7 @@ import { delay } from '../../../../base/clock.ts'
 import { ConfigError } from '../../errors.ts'
 import type { SourcePlugin } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
+import { warnOnce } from '../warn-once.ts'
 import type { Database, TableName } from './database.ts'
 import { checkDatabase, connectionSettings, openDatabase } from './open-database.ts'
 import { TablePoller } from './table-poller.ts'
@@ -16,7 +17,7 @@ const SETTINGS: readonly SettingDefinition[] = [
     ...ROWS,
     required: true,
     choices: ['bulk', 'incrementing', 'timestamp', 'timestamp+incrementing'],
-    doc: 'How new rows are found. bulk reads all rows at each poll.',
+    doc: 'incrementing finds new rows by their id, and timestamp also finds changed ones. Both together are safest. bulk reads all rows at each poll. No mode sees deletes.',
   },
   { name: 'incrementing.column.name', ...ROWS, doc: 'An integer column that grows with each new row.' },
   {
@@ -64,7 +65,18 @@ const SETTINGS: readonly SettingDefinition[] = [
     name: 'numeric.mapping',
     default: 'none',
     choices: ['none', 'precision_only', 'best_fit', 'best_fit_eager_double'],
-    doc: 'Which decimals become integers or doubles.',
+    doc: 'none keeps decimals exact. precision_only makes whole numbers of up to 18 digits integers, and best_fit also makes fractions doubles.',
+  },
+  {
+    name: 'timestamp.granularity',
+    default: 'connect_logical',
+    choices: [
+      'connect_logical',
+      ...['micros', 'nanos'].flatMap((unit) =>
+        ['long', 'string', 'iso_datetime_string'].map((form) => `${unit}_${form}`),
+      ),
+    ],
+    doc: "The type of timestamp fields. Connect's own type keeps only milliseconds; the others keep all digits, as a number or as text.",
   },
   {
     name: 'timestamp.delay.interval.ms',
@@ -88,7 +100,7 @@ const SETTINGS: readonly SettingDefinition[] = [
   ...withoutEffect(
     'dialect.name table.poll.interval.ms connection.attempts connection.backoff.ms query.retry.attempts quote.sql.identifiers catalog.pattern table.monitoring.startup.polling.limit.ms',
   ),
-  ...refused(`db.timezone=UTC query.suffix timestamp.granularity=connect_logical transaction.isolation.mode=DEFAULT
+  ...refused(`query.suffix transaction.isolation.mode=DEFAULT
     numeric.precision.mapping=false incrementing.initial=-1 timestamp.columns.mapping incrementing.column.mapping`),
 ]
 
@@ -132,11 +144,12 @@ export const JDBC_SOURCES: readonly SourcePlugin[] = ['confluent', 'aiven'].map(
   },
   async *read(settings, context) {
     const database = await openDatabase(settings, context, 'read')
+    const source = { database, settings, context: { ...context, warn: warnOnce(context) } }
     const pollers = new Map<string, TablePoller>()
     try {
       while (!context.signal.aborted) {
         for (const table of settings.text('query') === '' ? await listTables(database, settings) : [null]) {
-          const poller = pollers.get(String(table)) ?? new TablePoller({ database, settings, context }, table)
+          const poller = pollers.get(String(table)) ?? new TablePoller(source, table)
           pollers.set(String(table), poller)
           yield* poller.poll()
         }

@@ -1,7 +1,9 @@
 /** MySQL and MariaDB for the JDBC connectors. */
 import type { FieldPacket } from 'mysql2'
 import { fieldsOf } from '../../../../base/objects.ts'
+import { quotePath } from '../mysql/mysql-catalog.ts'
 import { connectToMysql, type MysqlAddress, type MysqlValue, quoteMysqlName } from '../mysql/mysql-client.ts'
+import type { SessionContext } from '../watch-answer.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'
 
 /** By the type numbers of the protocol: the kinds of a signed and of an unsigned column. */
@@ -40,17 +42,20 @@ const TYPE_NAMES: Readonly<Record<ColumnKind, string>> = {
 
 const FLAGS = { notNull: 1, unsigned: 32 }
 const BINARY_CHARACTER_SET = 63
+const TIMESTAMP_TYPE = 7
 const MAX_SCALE = 30
 const NO_SUCH_TABLE = 1146
 
-/** Opens a connection in strict mode, because the server would otherwise cut values that do not fit. */
-export async function openMysqlDatabase(address: MysqlAddress, signal: AbortSignal): Promise<Database> {
-  const session = await connectToMysql(address, signal)
-  await session.query(`SET sql_mode = CONCAT_WS(',', NULLIF(@@sql_mode, ''), 'STRICT_ALL_TABLES')`)
+/** Opens a connection in strict mode, because the server would otherwise cut values that do not fit, and renumber the id 0. */
+export async function openMysqlDatabase(address: MysqlAddress, context: SessionContext): Promise<Database> {
+  const session = await connectToMysql(address, context)
+  await session.query(
+    `SET sql_mode = CONCAT_WS(',', NULLIF(@@sql_mode, ''), 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO')`,
+  )
   return {
     dialect: 'mysql',
     quote: quoteMysqlName,
-    placeholder: () => '?',
+    placeholder: (_, column) => (column?.type === 'bit' ? 'CAST(CONCAT(?) AS UNSIGNED)' : '?'),
     typeName: ({ kind, size }, isKey) => {
       if (kind === 'decimal')
         return `DECIMAL(65, ${Math.min(Math.max(size?.scale ?? MAX_SCALE, 0), MAX_SCALE)})`
@@ -60,7 +65,7 @@ export async function openMysqlDatabase(address: MysqlAddress, signal: AbortSign
       return isKey && kind === 'bytes' ? 'VARBINARY(1024)' : TYPE_NAMES[kind]
     },
     comparableTime: (expression) => expression,
-    run: async (sql, parameters) => void (await session.query(sql, parameters)),
+    run: (sql, parameters) => session.run(sql, parameters),
     async *read(sql, parameters, batchSize) {
       for await (const { fields, rows } of session.read(sql, parameters, batchSize))
         yield { columns: fields.map(toColumn), rows: rows.map((row) => row.map(toValue)) }
@@ -69,7 +74,7 @@ export async function openMysqlDatabase(address: MysqlAddress, signal: AbortSign
     listTables: async (withViews) => {
       const rows = await session.query(
         `SELECT table_schema, table_name FROM information_schema.tables
-          WHERE table_schema = DATABASE() AND table_type IN ('BASE TABLE', ?) ORDER BY 2`,
+          WHERE table_schema = DATABASE() AND table_type IN ('BASE TABLE', 'SYSTEM VERSIONED', ?) ORDER BY 2`,
         [withViews ? 'VIEW' : 'BASE TABLE'],
       )
       return rows.map((row) => row.map(String))
@@ -77,13 +82,25 @@ export async function openMysqlDatabase(address: MysqlAddress, signal: AbortSign
     describeTable: async (table) => {
       const columns: Column[] = []
       try {
+        // `SELECT *` would leave out invisible columns.
+        const rows = await session.query(`SHOW COLUMNS FROM ${quotePath(table)}`)
+        const names = rows.map(([name]) => quoteMysqlName(String(name))).join(', ')
         for await (const { fields } of session.read(
-          `SELECT * FROM ${table.map(quoteMysqlName).join('.')} LIMIT 0`,
+          `SELECT ${names} FROM ${quotePath(table)} LIMIT 0`,
           [],
           1,
         ))
           columns.push(
-            ...fields.map((field) => ({ ...toColumn(field), isRequired: hasFlag(field, FLAGS.notNull) })),
+            ...fields.map(
+              (field, index): Column => ({
+                ...toColumn(field),
+                isRequired: hasFlag(field, FLAGS.notNull),
+                type: String(rows[index]?.[1]).replace(/\W.*/s, ''),
+                generation: /(VIRTUAL|STORED) GENERATED/.test(String(rows[index]?.[5]))
+                  ? 'computed'
+                  : undefined,
+              }),
+            ),
           )
       } catch (error) {
         if (fieldsOf(fieldsOf(error)['cause'])['errno'] !== NO_SUCH_TABLE) throw error
@@ -105,7 +122,12 @@ function toColumn(field: FieldPacket): Column {
     KINDS[columnType]?.at(isUnsigned ? -1 : 0) ?? (characterSet === BINARY_CHARACTER_SET ? 'bytes' : 'string')
   // The length counts the sign and the point.
   const precision = columnLength - Number(!isUnsigned) - Number(scale > 0)
-  return { name, kind, size: kind === 'decimal' ? { precision, scale } : undefined }
+  return {
+    name,
+    kind,
+    isInstant: columnType === TIMESTAMP_TYPE,
+    size: kind === 'decimal' ? { precision, scale } : undefined,
+  }
 }
 
 function toValue(value: MysqlValue): SqlValue {

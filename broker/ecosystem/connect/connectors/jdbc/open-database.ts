@@ -1,26 +1,16 @@
 /** Opens the database of a JDBC URL. */
-import fs from 'node:fs'
+
 import { ConfigError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
 import type { SettingDefinition, Settings } from '../../settings.ts'
 import type { Database } from './database.ts'
+import { readParameters, readServerUrl, readTimeZone, URL_SETTING } from './jdbc-url.ts'
 import { openMysqlDatabase } from './mysql-database.ts'
 import { openPostgresDatabase } from './postgres-database.ts'
 import { openSqliteDatabase } from './sqlite-database.ts'
 
-const URL_SETTING = 'connection.url'
-
-/** The parameters of a URL that Loupe reads, or that only tune Java's drivers. In lower case. */
-const KNOWN_PARAMETERS = new Set(
-  `user password ssl sslmode sslrootcert usessl requiressl currentschema stringtype applicationname rewritebatchedinserts
-  rewritebatchedstatements allowpublickeyretrieval useunicode characterencoding autoreconnect connecttimeout sockettimeout
-  tcpkeepalive usecursorfetch defaultfetchsize defaultrowfetchsize preparethreshold servertimezone`.split(
-    /\s+/,
-  ),
-)
-
-/** Returns the settings for the connection. Debezium and Confluent have different names for the user. */
-export function connectionSettings(userSetting: string): SettingDefinition[] {
+/** Returns the settings for the connection. Debezium and Confluent have different names for the user and the zone. */
+export function connectionSettings(userSetting: string, zoneSetting = 'db.timezone'): SettingDefinition[] {
   const group = 'Database'
   return [
     {
@@ -29,8 +19,26 @@ export function connectionSettings(userSetting: string): SettingDefinition[] {
       group,
       doc: 'jdbc:postgresql://HOST:5432/DATABASE, jdbc:mysql://…, jdbc:mariadb://…, or jdbc:sqlite:FILE in an allowed folder.',
     },
-    { name: userSetting, importance: 'HIGH', group, doc: 'The user.' },
-    { name: 'connection.password', type: 'PASSWORD', importance: 'HIGH', group, doc: 'The password.' },
+    {
+      name: userSetting,
+      importance: 'HIGH',
+      group,
+      doc: 'The database account. A source needs SELECT; a sink needs INSERT, UPDATE and DELETE, and CREATE to make tables.',
+    },
+    {
+      name: 'connection.password',
+      type: 'PASSWORD',
+      importance: 'HIGH',
+      group,
+      doc: 'The password of that account, or a reference such as ${file:db.properties:password}.',
+    },
+    {
+      name: zoneSetting,
+      default: 'UTC',
+      importance: 'MEDIUM',
+      group,
+      doc: 'The time zone of the timestamp columns that have none of their own, such as Europe/Paris.',
+    },
   ]
 }
 
@@ -43,42 +51,15 @@ export async function openDatabase(
   const text = settings.text(URL_SETTING)
   const [, sqliteFile] = /^jdbc:sqlite:(?:file:)?([^?]+)$/i.exec(text) ?? []
   if (sqliteFile !== undefined) return openSqliteDatabase(context.allowPath(URL_SETTING, sqliteFile), access)
-  const [, scheme] = /^jdbc:(postgresql|mysql|mariadb):\/\//i.exec(text) ?? []
-  if (scheme === undefined || !URL.canParse(text.slice('jdbc:'.length)))
-    throw new ConfigError(
-      URL_SETTING,
-      'The URL must be jdbc:postgresql://HOST/DATABASE, jdbc:mysql://HOST/DATABASE, jdbc:mariadb://HOST/DATABASE or jdbc:sqlite:FILE. Loupe has no other drivers.',
-    )
-  const url = new URL(text.slice('jdbc:'.length))
-  const parameters = new Map([...url.searchParams].map(([name, value]) => [name.toLowerCase(), value]))
-  const unknown = [...url.searchParams].find(
-    ([name, value]) =>
-      !KNOWN_PARAMETERS.has(name.toLowerCase()) || (/timezone/i.test(name) && value !== 'UTC'),
-  )
-  if (unknown !== undefined)
-    throw new ConfigError(URL_SETTING, `Loupe does not support the URL parameter ${unknown[0]}.`)
-  const isPostgres = scheme.toLowerCase() === 'postgresql'
-  const authority = parameters.get('sslrootcert')
-  const address = {
-    host: url.hostname.replace(/^\[|\]$/g, ''),
-    port: Number(url.port || (isPostgres ? 5_432 : 3_306)),
-    database: decodeURIComponent(url.pathname.slice(1)),
-    user:
-      parameters.get('user') ?? (settings.text('connection.user') || settings.text('connection.username')),
-    password: parameters.get('password') ?? settings.text('connection.password'),
-    sslMode: readSslMode(parameters),
-    certificates:
-      authority === undefined
-        ? {}
-        : { ca: fs.readFileSync(context.allowPath(URL_SETTING, authority), 'utf8') },
-  }
+  const { isPostgres, address } = readServerUrl(settings, context)
   return isPostgres
-    ? openPostgresDatabase(address, context.signal, parameters.get('currentschema'))
-    : openMysqlDatabase(address, context.signal)
+    ? openPostgresDatabase(address, context, readParameters(settings).get('currentschema'))
+    : openMysqlDatabase(address, context)
 }
 
 /** Logs in once, so that a wrong password is an error of the config. @throws ConfigError. */
 export async function checkDatabase(settings: Settings, context: PluginContext, access: 'read' | 'write') {
+  readTimeZone(settings)
   const [, sqliteFile] = /^jdbc:sqlite:(?:file:)?([^?]+)$/i.exec(settings.text(URL_SETTING)) ?? []
   // Validation must not create the file.
   if (sqliteFile !== undefined && access === 'write') return void context.allowPath(URL_SETTING, sqliteFile)
@@ -88,25 +69,4 @@ export async function checkDatabase(settings: Settings, context: PluginContext, 
     ),
   )
   return database.close()
-}
-
-/** Returns the mode as libpq names it. */
-function readSslMode(parameters: ReadonlyMap<string, string>): string {
-  const mode = parameters.get('sslmode')?.toLowerCase().replace('_', '-')
-  if (mode === undefined) {
-    if (parameters.get('ssl') === 'true') return 'verify-full'
-    if (parameters.get('requiressl') === 'true') return 'require'
-    return (parameters.get('ssl') ?? parameters.get('usessl')) === 'false' ? 'disable' : 'prefer'
-  }
-  const aliases: Readonly<Record<string, string>> = {
-    disabled: 'disable',
-    preferred: 'prefer',
-    required: 'require',
-    trust: 'require',
-    'verify-identity': 'verify-full',
-  }
-  const name = aliases[mode] ?? mode
-  if (!/^(disable|allow|prefer|require|verify-ca|verify-full)$/.test(name))
-    throw new ConfigError(URL_SETTING, 'The URL parameter sslmode has an unknown value.')
-  return name
 }

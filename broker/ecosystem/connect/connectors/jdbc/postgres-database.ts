@@ -1,31 +1,34 @@
 /** PostgreSQL for the JDBC connectors. */
 
+import { BoundedCache } from '../../../../base/bounded-cache.ts'
 import { fieldsOf } from '../../../../base/objects.ts'
-import { type ConnectError, DataError } from '../../../../serde/model/data-error.ts'
-import {
-  connectToPostgres,
-  type PostgresAddress,
-  quoteIdentifier,
-  toPostgresError,
-} from '../postgres/postgres-client.ts'
+import { DataError } from '../../../../serde/model/data-error.ts'
+import { readPostgresType } from '../postgres/postgres-catalog.ts'
+import { connectToPostgres, type PostgresAddress, quoteIdentifier } from '../postgres/postgres-client.ts'
 import { parseBytea } from '../postgres/postgres-text.ts'
+import type { PostgresType } from '../postgres/postgres-types.ts'
+import type { SessionContext } from '../watch-answer.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'
 
-/** By type OID. All other types are strings. */
-const KINDS: Readonly<Record<number, ColumnKind>> = {
-  16: 'boolean',
-  17: 'bytes',
-  20: 'int64',
-  21: 'int16',
-  23: 'int32',
-  700: 'float32',
-  701: 'float64',
-  1082: 'date',
-  1083: 'time',
-  1114: 'timestamp',
-  1184: 'timestamp',
-  1700: 'decimal',
-}
+const MAX_CACHED_TYPES = 10_000
+
+/** All other types are strings. */
+const KINDS = new Map(
+  Object.entries<ColumnKind>({
+    bool: 'boolean',
+    bytea: 'bytes',
+    int8: 'int64',
+    int2: 'int16',
+    int4: 'int32',
+    float4: 'float32',
+    float8: 'float64',
+    date: 'date',
+    time: 'time',
+    timestamp: 'timestamp',
+    timestamptz: 'timestamp',
+    numeric: 'decimal',
+  }),
+)
 
 const TYPE_NAMES: Readonly<Record<ColumnKind, string>> = {
   boolean: 'BOOLEAN',
@@ -43,24 +46,27 @@ const TYPE_NAMES: Readonly<Record<ColumnKind, string>> = {
   bytes: 'BYTEA',
 }
 
-/** Invalid values, broken constraints, and a value that is too large for an index. */
-const DATA_STATES = /^(22|23|54000)/
+/** One key in two spellings, invalid values, broken constraints, and a value that is too large for an index. */
+const DATA_STATES = /^(21000|22|23|54000)/
 
 /** `searchPath` has the schemas for names without one, separated by commas. */
 export async function openPostgresDatabase(
   address: PostgresAddress,
-  signal: AbortSignal,
+  context: SessionContext,
   searchPath: string | undefined,
 ): Promise<Database> {
-  const session = await connectToPostgres(address, { signal })
-  const toError = (cause: unknown): ConnectError => {
-    const error = toPostgresError(cause, address)
-    return DATA_STATES.test(String(fieldsOf(cause)['code'])) ? new DataError(error.message, { cause }) : error
-  }
+  const session = await connectToPostgres(address, context)
   const query = (text: string, values: readonly SqlValue[] = []) =>
-    session.client
-      .query<(string | null)[]>({ text, values: [...values], rowMode: 'array' })
-      .catch((error: unknown) => Promise.reject(toError(error)))
+    session.execute(text, values).catch((error: Error) => {
+      const { message, cause } = error
+      throw DATA_STATES.test(String(fieldsOf(cause)['code'])) ? new DataError(message, { cause }) : error
+    })
+  const types = new BoundedCache<string, PostgresType>(MAX_CACHED_TYPES)
+  const readColumn = async (name: string, oid: number, modifier: number) => {
+    const type = types.get(`${oid} ${modifier}`) ?? (await readPostgresType(session, oid, modifier))
+    types.set(`${oid} ${modifier}`, type)
+    return toColumn(name, type)
+  }
   if (searchPath !== undefined) await query(`SELECT set_config('search_path', $1, false)`, [searchPath])
   return {
     dialect: 'postgres',
@@ -68,16 +74,16 @@ export async function openPostgresDatabase(
     placeholder: (position) => `$${position}`,
     typeName: ({ kind }) => TYPE_NAMES[kind],
     comparableTime: (expression) => expression,
-    run: async (sql, parameters) => void (await query(sql, parameters)),
+    run: async (sql, parameters) => (await query(sql, parameters)).rowCount ?? 0,
     async *read(sql, parameters, batchSize) {
       await query('BEGIN READ ONLY')
       try {
         await query(`DECLARE result NO SCROLL CURSOR FOR ${sql}`, parameters)
         for (let isLast = false; !isLast; ) {
           const { rows, fields } = await query(`FETCH ${batchSize} FROM result`)
-          const columns = fields.map((field) =>
-            toColumn(field.name, field.dataTypeID, field.dataTypeModifier),
-          )
+          const columns: Column[] = []
+          for (const field of fields)
+            columns.push(await readColumn(field.name, field.dataTypeID, field.dataTypeModifier))
           isLast = rows.length < batchSize
           yield { columns, rows: rows.map((row) => row.map((text, index) => toValue(text, columns[index]))) }
         }
@@ -96,25 +102,36 @@ export async function openPostgresDatabase(
     },
     describeTable: async (table) => {
       const { rows } = await query(
-        `SELECT attname, atttypid, atttypmod, attnotnull, typcategory FROM pg_attribute JOIN pg_type ON pg_type.oid = atttypid
+        `SELECT attname, atttypid, atttypmod, attnotnull, to_jsonb(a) ->> 'attgenerated', attidentity FROM pg_attribute a
           WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped ORDER BY attnum`,
         [table.map(quoteIdentifier).join('.')],
       )
-      return rows.map(([name, oid, modifier, isRequired, category]) => ({
-        ...toColumn(String(name), Number(oid), Number(modifier)),
-        isRequired: isRequired === 't',
-        isArray: category === 'A',
-      }))
+      const columns: Column[] = []
+      for (const [name, oid, modifier, isRequired, generated, identity] of rows)
+        columns.push({
+          ...(await readColumn(String(name), Number(oid), Number(modifier))),
+          isRequired: isRequired === 't',
+          generation: generated ? 'computed' : identity === 'a' ? 'identity' : undefined,
+        })
+      return columns
     },
     close: () => session.close(),
   }
 }
 
-function toColumn(name: string, oid: number, modifier: number): Column {
-  const kind = KINDS[oid] ?? 'string'
+function toColumn(name: string, { name: type, modifier, element }: PostgresType): Column {
+  const kind = KINDS.get(type) ?? 'string'
   // The modifier of a numeric has 4 added to its precision (16 bits) and its signed scale (11 bits).
   const size = { precision: (modifier - 4) >> 16, scale: (((modifier - 4) & 0x7ff) ^ 1_024) - 1_024 }
-  return { name, kind, size: kind === 'decimal' && modifier >= 0 ? size : undefined }
+  return {
+    name,
+    kind,
+    size: kind === 'decimal' && modifier >= 0 ? size : undefined,
+    type,
+    isInstant: type === 'timestamptz',
+    bitCount: type === 'bit' ? modifier : undefined,
+    items: element === null ? undefined : toColumn(name, element),
+  }
 }
 
 function toValue(text: string | null, column: Column | undefined): SqlValue {

@@ -10,10 +10,10 @@ import {
   Struct,
   type Value,
 } from '../../../../serde/model/schema.ts'
+import type { TimeZone } from '../../../../serde/values/time-zone.ts'
 import type { SinkRecord } from '../../plugin.ts'
-import { UNAVAILABLE_VALUE } from '../debezium/capture-settings.ts'
+import { isPlaceholder } from '../debezium/unavailable-values.ts'
 
-const UNAVAILABLE_BYTES = Buffer.from(UNAVAILABLE_VALUE)
 const COORDINATE_NAMES = ['__connect_topic', '__connect_partition', '__connect_offset']
 const COORDINATE_SCHEMAS: readonly Schema[] = [STRING_SCHEMA, { type: 'int32' }, { type: 'int64' }]
 
@@ -23,7 +23,11 @@ export interface SinkOptions {
   readonly keyMode: string
   readonly keyFields: readonly string[]
   readonly includesField: (name: string, topic: string) => boolean
-  readonly tableOf: (topic: string) => string
+  /** Null for a tombstone if the name comes from the event. Its delete event has done the work. */
+  readonly tableOf: (record: SinkRecord) => string | null
+  readonly zone: TimeZone
+  /** Receives each delete or truncate that the settings leave out. */
+  readonly onIgnored: (action: 'delete' | 'truncate', topic: string) => void
   readonly deletesRows: boolean
   readonly truncatesTables: boolean
   readonly createsTables: boolean
@@ -46,27 +50,39 @@ export interface RowChange {
   readonly keys: readonly Cell[]
   /** The other fields. Without those that the database did not send, because they did not change. */
   readonly cells: readonly Cell[]
-  readonly isPartial: boolean
+  readonly unavailableCells: readonly Cell[]
 }
 
 /** Returns null for a record that changes nothing. @throws DataError. */
 export function toRowChange(record: SinkRecord, options: SinkOptions): RowChange | null {
   const { action, row } = readValue(record.value, options)
-  if (action === 'truncate')
-    return options.truncatesTables ? { record, action, keys: [], cells: [], isPartial: false } : null
+  if (
+    options.readsEnvelopes &&
+    action !== 'write' &&
+    !(action === 'delete' ? options.deletesRows : options.truncatesTables)
+  ) {
+    options.onIgnored(action, record.topic)
+    return null
+  }
+  if (action === 'truncate') return { record, action, keys: [], cells: [], unavailableCells: [] }
   if (action === 'delete' && !options.deletesRows) {
-    if (options.readsEnvelopes) return null
     throw new DataError(
       'The record is a tombstone. To delete its row, set delete.enabled=true and pk.mode=record_key.',
     )
   }
   const keys = readKeys(record, row, options)
-  if (action === 'delete' || row === null) return { record, action, keys, cells: [], isPartial: false }
+  if (action === 'delete' || row === null) return { record, action, keys, cells: [], unavailableCells: [] }
   const allCells = toCells(row).filter(
     ({ name }) => options.includesField(name, record.topic) && !keys.some((key) => key.name === name),
   )
-  const cells = allCells.filter(({ value }) => !isUnavailable(value))
-  return { record, action, keys, cells, isPartial: cells.length < allCells.length }
+  const unavailableCells = allCells.filter(({ schema, value }) => isPlaceholder(schema, value))
+  return {
+    record,
+    action,
+    keys,
+    cells: allCells.filter((cell) => !unavailableCells.includes(cell)),
+    unavailableCells,
+  }
 }
 
 function readValue(
@@ -127,9 +143,4 @@ function toCells({ schema, values }: Struct): Cell[] {
     schema: field.schema,
     value: values[index] ?? null,
   }))
-}
-
-function isUnavailable(value: Value): boolean {
-  if (Array.isArray(value)) return value.length === 1 && isUnavailable(value[0])
-  return value === UNAVAILABLE_VALUE || (Buffer.isBuffer(value) && value.equals(UNAVAILABLE_BYTES))
 }

@@ -72,7 +72,8 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
     // Programs store times as text in several forms, and Java stores them as milliseconds.
     comparableTime: (time) =>
       `strftime('%Y-%m-%d %H:%M:%f', iif(typeof(${time}) = 'integer', datetime(${time} / 1000.0, 'unixepoch', 'subsec'), ${time}))`,
-    run: async (sql, parameters = []) => void attempt(() => connection.prepare(sql).run(...parameters)),
+    run: async (sql, parameters = []) =>
+      Number(attempt(() => connection.prepare(sql).run(...parameters)).changes),
     async *read(sql, parameters, batchSize) {
       const statement = attempt(() => connection.prepare(sql))
       statement.setReadBigInts(true)
@@ -100,10 +101,13 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
         withViews ? 'view' : 'table',
       ).map(({ name }) => [String(name)]),
     describeTable: async (table) =>
-      selectAll('SELECT * FROM pragma_table_info(?)', table.join('.')).map(({ name, type, notnull, pk }) => ({
-        ...toColumn(String(name), String(type)),
-        isRequired: notnull === 1 || (pk === 1 && /^INTEGER$/i.test(String(type))),
-      })),
+      selectAll('SELECT * FROM pragma_table_xinfo(?) WHERE hidden <> 1', table.join('.')).map(
+        ({ name, type, notnull, pk, hidden }) => ({
+          ...toColumn(String(name), String(type)),
+          generation: hidden === 0 ? undefined : 'computed',
+          isRequired: notnull === 1 || (pk === 1 && /^INTEGER$/i.test(String(type))),
+        }),
+      ),
     close: async () => connection.close(),
   }
 }

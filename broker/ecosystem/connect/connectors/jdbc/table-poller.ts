@@ -1,18 +1,22 @@
 /** Reads the rows of one table or query that come after its offset. */
 import type { Int64 } from '../../../../base/int64.ts'
-import { formatTime, parseTime } from '../../../../serde/avro/logical-time.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { parseInteger } from '../../../../serde/model/read-json.ts'
 import { NULL_DATA, Struct, type StructSchema } from '../../../../serde/model/schema.ts'
+import { type TimeZone, UTC } from '../../../../serde/values/time-zone.ts'
 import { ConfigError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
-import { type FieldReader, toFieldReader } from './sql-values.ts'
+import { type FieldReader, toFieldReader } from './field-readers.ts'
+import { readParameters, readTimeZone } from './jdbc-url.ts'
+import { formatNanos, MS_NANOS, parseNanos, toInstantNanos, toLocalNanos } from './sql-times.ts'
 
-const NANOS = { kind: 'timestamp', fractionDigits: 9 } as const
-const NANOS_PER_MS = 1_000_000n
 const NANOS_PER_SECOND = 1_000_000_000n
+const HOUR_NANOS = 3_600n * NANOS_PER_SECOND
+/** A row that is further in the future is probably in another time zone. */
+const MAX_CLOCK_SKEW_NANOS = HOUR_NANOS / 4n
+const UNREAD_CHECK_INTERVAL_MS = 60_000
 
 interface Source {
   readonly database: Database
@@ -33,6 +37,9 @@ export class TablePoller {
   readonly #partition: OffsetFields
   readonly #idNames: readonly string[]
   readonly #timeNames: readonly string[]
+  /** The zone in which the timestamp column shows its times. Null until the first poll. */
+  #timeZone: TimeZone | null = null
+  #checkAtMs = 0
   #position: Position
   #shape: { readonly key: string; readonly schema: StructSchema; readonly readers: FieldReader[] } | null =
     null
@@ -59,7 +66,7 @@ export class TablePoller {
         timestamp === null
           ? null
           : seconds * NANOS_PER_SECOND +
-            (BigInt(nanos ?? 0) || (BigInt(timestamp) - seconds * 1_000n) * NANOS_PER_MS),
+            (BigInt(nanos ?? 0) || (BigInt(timestamp) - seconds * 1_000n) * MS_NANOS),
     }
   }
 
@@ -68,37 +75,80 @@ export class TablePoller {
     const tableColumns = this.#table === null ? [] : await database.describeTable(this.#table)
     this.#checkColumns(tableColumns)
     const topic = settings.text('topic.prefix') + (this.#table?.at(-1) ?? '')
-    const { sql, parameters } = await this.#buildQuery()
+    const from =
+      this.#table === null
+        ? `(${settings.text('query').replace(/;\s*$/, '')}\n) AS result`
+        : quoteTable(database, this.#table)
+    const zone = (this.#timeZone ??= await this.#findTimeZone(from))
+    const filter = await this.#buildFilter(from, zone)
+    // A star would leave out MySQL's invisible columns.
+    const sql = `SELECT ${tableColumns.map(({ name }) => database.quote(name)).join(', ') || '*'} FROM ${from}${filter}`
     const needsWholeTimes = this.#idNames.length === 0
     let latest = this.#position
-    for await (const { columns, rows } of database.read(sql, parameters, settings.number('batch.max.rows'))) {
+    for await (const { columns, rows } of database.read(sql, [], settings.number('batch.max.rows'))) {
       const { schema, readers } = this.#describe(columns, tableColumns)
       const indexesOf = (names: readonly string[]) =>
         names.map((name) => columns.findIndex((column) => column.name === name))
       const [idIndexes, timeIndexes] = [indexesOf(this.#idNames), indexesOf(this.#timeNames)]
-      const records = rows.map((row) => {
+      const records = rows.flatMap((row) => {
         const [id, time] = [idIndexes, timeIndexes].map((indexes) =>
           indexes.map((index) => row[index]).find((value) => value !== null),
         )
         const next = {
           id: id === undefined ? -1 : readId(id),
-          timeNanos: time === undefined ? null : readTime(time),
+          timeNanos: time === undefined ? null : toInstantNanos(readTime(time), zone),
         }
         // More rows can have the same time, so the offset passes a time only when a later one has come.
         if (!needsWholeTimes) this.#position = next
         else if (next.timeNanos !== latest.timeNanos) this.#position = latest
         latest = next
-        const values = row.map((value, index) =>
-          value === null ? null : (readers[index]?.read(value) ?? null),
-        )
+        const values = this.#readRow(row, readers)
+        if (values === null) return []
         const value = { schema, value: new Struct(schema, values) }
         return { topic, partition: null, timestampMs: null, key: NULL_DATA, value, headers: [] }
       })
-      if (records.length > 0) yield { records, ...this.#toOffset() }
+      if (rows.length > 0) yield { records, ...this.#toOffset() }
     }
     if (latest === this.#position) return
     this.#position = latest
     yield { records: [], ...this.#toOffset() }
+  }
+
+  get #label(): string {
+    return this.#table?.join('.') ?? 'the query'
+  }
+
+  /** Returns null for a row that `errors.tolerance` skips. */
+  #readRow(row: readonly SqlValue[], readers: readonly FieldReader[]) {
+    const { context } = this.#source
+    try {
+      return row.map((value, index) => (value === null ? null : (readers[index]?.read(value) ?? null)))
+    } catch (error) {
+      if (!(error instanceof DataError)) throw error
+      const text = `A row of ${this.#label} cannot be read. ${error.message}`
+      context.reject(new DataError(text))
+      context.warn(text)
+      return null
+    }
+  }
+
+  async #findTimeZone(from: string): Promise<TimeZone> {
+    const { database, settings } = this.#source
+    let zone = readTimeZone(settings)
+    if (zone === null) return UTC
+    for await (const { columns } of database.read(`SELECT * FROM ${from} LIMIT 0`, [], 1))
+      if (columns.some(({ name, isInstant }) => isInstant && this.#timeNames.includes(name))) zone = UTC
+    return zone
+  }
+
+  /** Warns of rows that no poll reads. Each entry is a condition, and what it says about the rows. */
+  async #warnOfUnreadRows(from: string, checks: readonly (readonly [string, string])[]): Promise<void> {
+    const { database, context } = this.#source
+    if (context.isPreview || context.clock.monotonicMs() < this.#checkAtMs) return
+    this.#checkAtMs = context.clock.monotonicMs() + UNREAD_CHECK_INTERVAL_MS
+    for (const [condition, text] of checks)
+      for await (const { rows } of database.read(`SELECT 1 FROM ${from} WHERE ${condition} LIMIT 1`, [], 2))
+        if (rows.length > 0) context.warn(`Rows of ${this.#label} are not read, because ${text}.`)
   }
 
   #checkColumns(columns: readonly Column[]): void {
@@ -120,36 +170,40 @@ export class TablePoller {
     }
   }
 
-  async #buildQuery(): Promise<{ sql: string; parameters: SqlValue[] }> {
+  async #buildFilter(from: string, zone: TimeZone): Promise<string> {
     const { database, settings } = this.#source
-    const from =
-      this.#table === null
-        ? `(${settings.text('query').replace(/;\s*$/, '')}\n) AS result`
-        : quoteTable(database, this.#table)
-    const parameters: SqlValue[] = []
-    const parameter = (value: string) => database.placeholder(parameters.push(value))
     const [id] = this.#idNames.map((name) => database.quote(name))
     // The id is an integer from the offset, so it can be part of the text. SQLite would compare a parameter as text.
     const isNewId = `${id} > ${this.#position.id}`
-    if (this.#timeNames.length === 0)
-      return {
-        sql: `SELECT * FROM ${from}${id === undefined ? '' : ` WHERE ${isNewId} ORDER BY ${id}`}`,
-        parameters,
-      }
+    if (this.#timeNames.length === 0) {
+      if (id === undefined) return ''
+      await this.#warnOfUnreadRows(from, [[`${id} IS NULL OR ${id} < 0`, `their ${id} is null or negative`]])
+      return ` WHERE ${isNewId} ORDER BY ${id}`
+    }
     const nowNanos = readTime(await database.now())
     const initialMs = BigInt(settings.text('timestamp.initial'))
-    const startNanos = this.#position.timeNanos ?? (initialMs === -1n ? nowNanos : initialMs * NANOS_PER_MS)
+    const startNanos = this.#position.timeNanos ?? (initialMs === -1n ? nowNanos : initialMs * MS_NANOS)
     this.#position = { ...this.#position, timeNanos: startNanos }
-    const endNanos = nowNanos - BigInt(settings.text('timestamp.delay.interval.ms')) * NANOS_PER_MS
+    const endNanos = nowNanos - BigInt(settings.text('timestamp.delay.interval.ms')) * MS_NANOS
     const names = this.#timeNames.map((name) => database.quote(name)).join(', ')
     const time = database.comparableTime(this.#timeNames.length === 1 ? names : `COALESCE(${names})`)
-    const at = (nanos: bigint) =>
-      database.comparableTime(parameter(formatTime(nanos, NANOS)?.replace('T', ' ').slice(0, -4) ?? ''))
-    const condition = `${time} < ${at(endNanos)} AND (${time} > ${at(startNanos)}${id === undefined ? '' : ` OR (${time} = ${at(startNanos)} AND ${isNewId})`})`
-    return {
-      sql: `SELECT * FROM ${from} WHERE ${condition} ORDER BY ${time}${id === undefined ? '' : `, ${id}`}`,
-      parameters,
-    }
+    const at = (nanos: bigint) => database.comparableTime(`'${formatNanos(toLocalNanos(nanos, zone), 6)}'`)
+    await this.#warnOfUnreadRows(from, [
+      [
+        `${time} IS NULL${initialMs === 0n ? ` OR ${time} < ${at(0n)}` : ''}`,
+        `their ${names} is null or before 1970`,
+      ],
+      [
+        `${time} > ${at(nowNanos + MAX_CLOCK_SKEW_NANOS)}`,
+        `their ${names} is in the future. If it has local times, set db.timezone`,
+      ],
+    ])
+    // Before the clocks go back, the rows of the hour that will repeat must wait, or the offset would pass its second run.
+    const repeatedNanos =
+      toLocalNanos(endNanos, zone) + HOUR_NANOS - toLocalNanos(endNanos + HOUR_NANOS, zone)
+    const end = at(repeatedNanos > 0n ? endNanos - repeatedNanos : endNanos)
+    const isNew = `${time} > ${at(startNanos)}${id === undefined ? '' : ` OR (${time} = ${at(startNanos)} AND ${isNewId})`}`
+    return ` WHERE ${time} < ${end} AND (${isNew}) ORDER BY ${time}${id === undefined ? '' : `, ${id}`}`
   }
 
   /** Keeps the schema while the columns stay the same, because converters cache by its identity. */
@@ -161,13 +215,19 @@ export class TablePoller {
     )
     if (missing !== undefined)
       throw new ConfigError('query', `The result has no column ${missing}. Letter case matters.`)
-    const readers = columns.map((column) =>
-      toFieldReader(column, this.#source.settings.text('numeric.mapping')),
-    )
+    const { settings } = this.#source
+    const options = {
+      numericMapping: settings.text('numeric.mapping'),
+      granularity: settings.text('timestamp.granularity'),
+      zone: readTimeZone(settings) ?? UTC,
+      zeroDateBehavior:
+        readParameters(settings).get('zerodatetimebehavior')?.toLowerCase().replaceAll('_', '') ?? '',
+    }
+    const readers = columns.map((column) => toFieldReader(column, options))
     const fields = readers.map(({ schema }, index) => {
       const name = columns[index]?.name ?? ''
       const optional = tableColumns.find((column) => column.name === name)?.isRequired !== true
-      return { name, schema: { ...schema, optional } }
+      return { name, schema: { optional, ...schema } }
     })
     this.#shape = { key, readers, schema: { type: 'struct', name: this.#table?.at(-1), fields } }
     return this.#shape
@@ -179,7 +239,7 @@ export class TablePoller {
     const offset = {
       ...(timeNanos === null ? {} : { timestamp_nanos: Number(timeNanos % NANOS_PER_SECOND) }),
       ...(this.#idNames.length === 0 ? {} : { incrementing: id }),
-      ...(timeNanos === null ? {} : { timestamp: Number(timeNanos / NANOS_PER_MS) }),
+      ...(timeNanos === null ? {} : { timestamp: Number(timeNanos / MS_NANOS) }),
     }
     return { partition: this.#partition, offset }
   }
@@ -193,8 +253,8 @@ function readId(value: string | Buffer): Int64 {
 
 function readTime(value: string | Buffer): bigint {
   const text = String(value)
-  const nanos = parseTime(text.length === 10 ? `${text} 00:00` : text, NANOS)
+  const nanos = parseNanos(text)
   if (nanos === null)
     throw new DataError(`The timestamp column has the value ${text.slice(0, 40)}, which is no time.`)
-  return BigInt(nanos)
+  return nanos
 }

@@ -5,7 +5,7 @@ import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import type { SinkContext, SinkRecord } from '../../plugin.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
 import { type Cell, type RowChange, type SinkOptions, toRowChange } from './sink-rows.ts'
-import { toColumn, toPostgresArray, toSqlValue } from './sql-values.ts'
+import { toColumn, toSqlValue } from './sql-values.ts'
 
 /** SQLite allows 32,766 parameters in a statement, the others twice as many. */
 const MAX_PARAMETERS = 30_000
@@ -19,12 +19,14 @@ interface Table {
   readonly columns: readonly Column[]
 }
 
-/** A change with the names and values for its statement. The keys come first. */
+/** A change with the columns and values for its statement. The keys come first. */
 interface Row {
   readonly record: SinkRecord
   readonly verb: string
   readonly table: Table
-  readonly names: readonly string[]
+  readonly columns: readonly Column[]
+  /** The columns for which the record has only a placeholder. */
+  readonly unavailableColumns: readonly Column[]
   readonly keyCount: number
   readonly values: readonly SqlValue[]
 }
@@ -48,9 +50,10 @@ export class TableWriter {
     for (const record of records) {
       try {
         const change = toRowChange(record, this.#options)
-        if (change === null) continue
-        const cachedTable = this.#tables.get(record.topic)
-        const row = (cachedTable && this.#toRow(change, cachedTable)) ?? (await this.#prepare(change))
+        const name = change && this.#options.tableOf(record)
+        if (change === null || name === null) continue
+        const cachedTable = this.#tables.get(name)
+        const row = (cachedTable && this.#toRow(change, cachedTable)) ?? (await this.#prepare(change, name))
         if (row !== null) rows.push(row)
       } catch (error) {
         if (!(error instanceof DataError)) throw error
@@ -104,30 +107,37 @@ export class TableWriter {
   }
 
   /** Returns null if the table lacks a column. */
-  #toRow({ record, action, keys, cells, isPartial }: RowChange, table: Table): Row | null {
-    const { mode } = this.#options
-    const names: string[] = []
+  #toRow({ record, action, keys, cells, unavailableCells }: RowChange, table: Table): Row | null {
+    const { mode, zone } = this.#options
+    const target = { dialect: this.#database.dialect, zone }
+    const columns: Column[] = []
     const values: SqlValue[] = []
     for (const cell of [...keys, ...cells]) {
       const column = this.#findColumn(table, cell)
       if (column === undefined) return null
-      names.push(column.name)
-      values.push(
-        column.isArray === true
-          ? toPostgresArray(cell.schema, cell.value)
-          : toSqlValue(cell.schema, cell.value, column.kind, this.#database.dialect),
-      )
+      if (column.generation === 'computed' && !keys.includes(cell)) continue
+      columns.push(column)
+      values.push(toSqlValue(cell, column, target))
     }
-    // A row with an unchanged large value exists, and an insert without that value could break a NOT NULL.
-    const verb = action === 'write' ? (isPartial && mode === 'upsert' ? 'update' : mode) : action
-    return { record, verb, table, names, keyCount: keys.length, values }
+    const unavailableColumns = unavailableCells.map(
+      (cell) => this.#findColumn(table, cell) ?? toColumn(cell.name, cell.schema),
+    )
+    return {
+      record,
+      verb: action === 'write' ? mode : action,
+      table,
+      columns,
+      unavailableColumns,
+      keyCount: keys.length,
+      values,
+    }
   }
 
   /** Reads the table again, and changes it if needed. Returns null for a delete from a table that does not exist yet. */
-  async #prepare(change: RowChange): Promise<Row | null> {
+  async #prepare(change: RowChange, tableName: string): Promise<Row | null> {
     const database = this.#database
-    const { tableOf, createsTables, addsColumns } = this.#options
-    const text = this.#toName(tableOf(change.record.topic))
+    const { createsTables, addsColumns } = this.#options
+    const text = this.#toName(tableName)
     const name = database.dialect === 'sqlite' ? [text] : text.split('.')
     const describe = async () => ({ name, columns: await database.describeTable(name) })
     const define = (cell: Cell, isKey = false) =>
@@ -157,7 +167,7 @@ export class TableWriter {
       await this.#alter(`ALTER TABLE ${quoteTable(database, name)} ADD COLUMN ${define(cell)}`, table)
       table = await describe()
     }
-    this.#tables.set(change.record.topic, table)
+    this.#tables.set(tableName, table)
     const row = this.#toRow(change, table)
     if (row === null) throw new ConnectError(`The table ${text} has changed while its columns were added.`)
     return row
@@ -175,40 +185,72 @@ export class TableWriter {
   }
 
   async #run(rows: readonly Row[]): Promise<void> {
-    const database = this.#database
     const [first] = rows
     if (first === undefined) return
-    const { verb, keyCount, values } = first
-    const table = quoteTable(database, first.table.name)
-    const names = first.names.map((name) => database.quote(name))
-    const [keys, others] = [names.slice(0, keyCount), names.slice(keyCount)]
-    let position = 0
-    const next = () => database.placeholder(++position)
-    const assign = (columns: readonly string[], separator: string) =>
-      columns.map((name) => `${name} = ${next()}`).join(separator)
-    const tuples = () => rows.map(() => `(${names.map(next).join(', ')})`).join(', ')
-    if (verb === 'truncate') return database.run(`DELETE FROM ${table}`) // TRUNCATE would end MySQL's transaction
-    if (verb === 'update') {
-      if (others.length === 0) return
-      const sql = `UPDATE ${table} SET ${assign(others, ', ')} WHERE ${assign(keys, ' AND ')}`
-      return database.run(sql, [...values.slice(keyCount), ...values.slice(0, keyCount)])
+    const { verb, table, unavailableColumns } = first
+    const run = (statement: Row) => this.#database.run(...toStatement(this.#database, statement, rows))
+    if (unavailableColumns.length > 0 && verb !== 'update') {
+      // An upsert without the value would break a NOT NULL, even if the row exists.
+      if (verb === 'upsert' && (await run({ ...first, verb: 'update' })) > 0) return
+      // This must not fail the task: after a restart, an update can repeat for a row that a later record has deleted.
+      const isSkipped = verb === 'upsert' && unavailableColumns.some(({ isRequired }) => isRequired)
+      const names = unavailableColumns.map(({ name }) => name).join(', ')
+      this.#context.warn(
+        `A new row of ${table.name.join('.')} has only a placeholder for ${names}, and was ${isSkipped ? 'skipped' : 'written without it'}. REPLICA IDENTITY FULL on the source table prevents this.`,
+      )
+      if (isSkipped) return
     }
-    const sql =
-      verb === 'delete'
-        ? `DELETE FROM ${table} WHERE ${rows.map(() => `(${assign(keys, ' AND ')})`).join(' OR ')}`
-        : `INSERT INTO ${table} (${names.join(', ')}) VALUES ${tuples()}${verb === 'upsert' ? this.#onConflict(keys, others) : ''}`
-    return database.run(
-      sql,
-      rows.flatMap((row) => row.values),
-    )
+    await run(first)
   }
+}
 
-  #onConflict(keys: readonly string[], others: readonly string[]): string {
-    const columns = others.length === 0 ? keys : others
-    return this.#database.dialect === 'mysql'
-      ? ` ON DUPLICATE KEY UPDATE ${columns.map((name) => `${name} = VALUES(${name})`).join(', ')}`
-      : ` ON CONFLICT (${keys.join(', ')}) DO UPDATE SET ${columns.map((name) => `${name} = excluded.${name}`).join(', ')}`
+/** Returns the SQL and the parameters for rows that have the same table and columns. */
+function toStatement(
+  database: Database,
+  { verb, table: { name: tableName }, columns, keyCount, values }: Row,
+  rows: readonly Row[],
+): [string, SqlValue[]] {
+  const table = quoteTable(database, tableName)
+  const parameters: SqlValue[] = []
+  const slots = columns.map((column, index) => ({ column, index, name: database.quote(column.name) }))
+  const keys = slots.slice(0, keyCount)
+  const inserted = slots.filter(({ column }) => column.generation !== 'computed')
+  const writable = slots.filter(({ column }) => column.generation === undefined)
+  const others = writable.filter(({ index }) => index >= keyCount)
+  const updated = others.length === 0 ? writable : others
+  type Slots = typeof slots
+  const bind = ({ column, index }: Slots[number], row: Row['values']) =>
+    database.placeholder(parameters.push(row[index] ?? null), column)
+  const assign = (list: Slots, row: Row['values']) => list.map((slot) => `${slot.name} = ${bind(slot, row)}`)
+  const match = () => rows.map((row) => `(${assign(keys, row.values).join(' AND ')})`).join(' OR ')
+  const listNames = (list: Slots) => list.map(({ name }) => name).join(', ')
+  if (verb === 'truncate') return [`DELETE FROM ${table}`, []] // TRUNCATE would end MySQL's transaction
+  if (verb === 'delete') return [`DELETE FROM ${table} WHERE ${match()}`, parameters]
+  if (verb === 'update') {
+    const start =
+      updated.length === 0
+        ? `SELECT 1 FROM ${table}`
+        : `UPDATE ${table} SET ${assign(updated, values).join(', ')}`
+    return [`${start} WHERE ${match()}`, parameters]
   }
+  const tuples = rows
+    .map((row) => `(${inserted.map((slot) => bind(slot, row.values)).join(', ')})`)
+    .join(', ')
+  const overriding = columns.some(({ generation }) => generation === 'identity')
+    ? ' OVERRIDING SYSTEM VALUE'
+    : ''
+  const insert = `INSERT INTO ${table} (${listNames(inserted)})${overriding} VALUES ${tuples}`
+  if (verb === 'insert') return [insert, parameters]
+  if (database.dialect === 'mysql')
+    return [
+      `${insert} ON DUPLICATE KEY UPDATE ${updated.map(({ name }) => `${name} = VALUES(${name})`).join(', ')}`,
+      parameters,
+    ]
+  const action =
+    updated.length === 0
+      ? 'NOTHING'
+      : `UPDATE SET ${updated.map(({ name }) => `${name} = excluded.${name}`).join(', ')}`
+  return [`${insert} ON CONFLICT (${listNames(keys)}) DO ${action}`, parameters]
 }
 
 /** Joins neighbouring rows that fit into one statement. PostgreSQL refuses an upsert that has a key twice. */
@@ -223,10 +265,11 @@ function* groupRows(rows: readonly Row[]): Generator<Row[]> {
       first.verb === row.verb &&
       first.table === row.table &&
       row.verb !== 'update' &&
-      first.names.length === row.names.length &&
-      first.names.every((name, index) => name === row.names[index]) &&
+      first.unavailableColumns.length + row.unavailableColumns.length === 0 &&
+      first.columns.length === row.columns.length &&
+      first.columns.every((column, index) => column === row.columns[index]) &&
       (key === null || !keys.has(key)) &&
-      group.length < Math.min(MAX_STATEMENT_ROWS, Math.floor(MAX_PARAMETERS / row.names.length)) &&
+      group.length < Math.min(MAX_STATEMENT_ROWS, Math.floor(MAX_PARAMETERS / row.columns.length)) &&
       sizeBytes < MAX_STATEMENT_BYTES
     if (!fits) {
       yield group

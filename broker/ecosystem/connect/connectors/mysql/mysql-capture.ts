@@ -1,6 +1,5 @@
 /** What the snapshot and the stream of one task share: the tables, and the `source` block of their events. */
 
-import { ConnectError } from '../../../../serde/model/data-error.ts'
 import {
   OPTIONAL_STRING_SCHEMA,
   STRING_SCHEMA,
@@ -18,31 +17,21 @@ import {
   SOURCE_FIELDS,
   structOf,
 } from '../debezium/change-events.ts'
+import { binaryType } from '../debezium/column-types.ts'
+import type { BinlogPosition } from './binlog/binlog-stream.ts'
+import { listMysqlTables, type MysqlColumn, type TableDescription, type TablePath } from './mysql-catalog.ts'
 import type { MysqlSession } from './mysql-client.ts'
 import { toMysqlType } from './mysql-types.ts'
 
-const SYSTEM_DATABASES = ['mysql', 'sys', 'information_schema', 'performance_schema']
-
-/** The database and the name of a table. */
-export type TablePath = readonly [string, string]
-
-/** `type` is like `decimal(10,2) unsigned`. */
-export interface MysqlColumn {
-  readonly name: string
-  readonly type: string
-}
+/** They are never captured. */
+export const SYSTEM_DATABASES = ['mysql', 'sys', 'information_schema', 'performance_schema']
 
 /** A captured table. */
 export interface MysqlTable {
   readonly path: TablePath
   readonly events: EventTable
+  /** @throws DataError. */
   readonly readRow: (values: readonly unknown[]) => Row
-}
-
-/** A place in the binary log. */
-export interface BinlogPosition {
-  readonly file: string
-  readonly pos: number
 }
 
 /** Where and when a change happened. */
@@ -51,6 +40,7 @@ export interface ChangePlace extends BinlogPosition {
   readonly serverId: number
   readonly gtid: string | null
   readonly row: number
+  readonly thread: number | null
   readonly snapshot: string | null
 }
 
@@ -62,8 +52,9 @@ export class MysqlCapture {
   readonly events: ChangeEvents
   readonly partition: OffsetFields
   readonly isCaptured: (path: TablePath) => boolean
-  readonly #connector: string
-  readonly #sourceSchema: StructSchema
+  readonly isDatabaseCaptured: (name: string) => boolean
+  readonly connector: string
+  readonly sourceSchema: StructSchema
 
   /** `connector` is `mysql` or `mariadb`. */
   constructor(
@@ -71,18 +62,16 @@ export class MysqlCapture {
     options: { settings: Settings; context: SourceContext; connector: string },
   ) {
     const { settings, context, connector } = options
-    const [isDatabase, isTable] = [
-      createNameFilter(settings, 'database'),
-      createNameFilter(settings, 'table'),
-    ]
+    const isDatabase = createNameFilter(settings, 'database')
+    const isTable = createNameFilter(settings, 'table')
     this.session = session
     this.settings = settings
     this.context = context
     this.partition = { server: settings.text('topic.prefix') }
-    this.isCaptured = (path) =>
-      !SYSTEM_DATABASES.includes(path[0]) && isDatabase(path[0]) && isTable(path.join('.'))
-    this.#connector = connector
-    this.#sourceSchema = structOf(
+    this.isDatabaseCaptured = (name) => !SYSTEM_DATABASES.includes(name) && isDatabase(name)
+    this.isCaptured = (path) => this.isDatabaseCaptured(path[0]) && isTable(path.join('.'))
+    this.connector = connector
+    this.sourceSchema = structOf(
       { name: `io.debezium.connector.${connector}.Source`, version: 1 },
       {
         ...SOURCE_FIELDS,
@@ -97,61 +86,59 @@ export class MysqlCapture {
       },
     )
     this.events = new ChangeEvents(settings, {
-      clock: context.clock,
+      context,
       connectorName: connector,
-      sourceSchema: this.#sourceSchema,
+      sourceSchema: this.sourceSchema,
     })
   }
 
-  /** Returns the columns and the key that the table has now. */
-  async describe(path: TablePath): Promise<{ columns: MysqlColumn[]; keyNames: string[] }> {
-    const where = 'WHERE table_schema = ? AND table_name = ?'
-    const columns = await this.session.query(
-      `SELECT column_name, column_type FROM information_schema.columns ${where} ORDER BY ordinal_position`,
-      path,
-    )
-    const keys = await this.session.query(
-      `SELECT column_name FROM information_schema.key_column_usage ${where} AND constraint_name = 'PRIMARY' ORDER BY ordinal_position`,
-      path,
-    )
-    return {
-      columns: columns.map(([name, type]) => ({ name: String(name), type: String(type) })),
-      keyNames: keys.map(String),
-    }
+  /** Lists the captured tables that exist now. */
+  async listTables(): Promise<TablePath[]> {
+    return (await listMysqlTables(this.session)).filter(this.isCaptured)
   }
 
-  /** Only keys are required, because the log does not say which columns were NOT NULL. @throws ConnectError. */
-  defineTable(path: TablePath, columns: readonly MysqlColumn[], keyNames: readonly string[]): MysqlTable {
-    const isIncluded = createNameFilter(this.settings, 'column')
-    const types = columns.map(({ name, type }) => {
-      const id = [...path, name].join('.')
-      if (!isIncluded(id) && !keyNames.includes(name) && this.settings.text('message.key.columns') === '')
-        return null
-      const mysqlType = toMysqlType(type, this.settings)
-      if (mysqlType !== null || !isIncluded(id)) return mysqlType
-      throw new ConnectError(
-        `Loupe cannot read the type ${type} of the column ${id}. Leave it out with column.exclude.list.`,
-      )
-    })
-    const fields = columns.map(({ name }, index) => {
+  /** Only keys are required, because a column that is NOT NULL can still have a zero date. */
+  defineTable(
+    path: TablePath,
+    {
+      columns,
+      keyNames,
+      rowEndName,
+    }: Pick<TableDescription, 'keyNames' | 'rowEndName'> & { readonly columns: readonly MysqlColumn[] },
+  ): MysqlTable {
+    const { schema: rawSchema, parse } = binaryType(this.settings, (text) => Buffer.from(text, 'hex'))
+    const unknownType = this.settings.flag('include.unknown.datatypes')
+      ? {
+          schema: rawSchema,
+          read: (value: unknown) =>
+            parse((Buffer.isBuffer(value) ? value : Buffer.from(String(value))).toString('hex')),
+        }
+      : null
+    const types = columns.map(({ type }) => toMysqlType(type, this.settings) ?? unknownType)
+    const fields = columns.map(({ name, type, isNullable }, index) => {
       const schema = types[index]?.schema
-      return { name, schema: schema === undefined ? null : { ...schema, optional: !keyNames.includes(name) } }
+      return {
+        name,
+        typeName: type,
+        schema: schema ? { ...schema, optional: isNullable || !keyNames.includes(name) } : null,
+      }
     })
-    return {
+    const events = this.events.defineTable(
       path,
-      events: this.events.defineTable(path, fields, keyNames),
-      readRow: (values) =>
-        values.map((value, index) => (value === null ? null : (types[index]?.read(value ?? '') ?? null))),
-    }
+      fields,
+      keyNames.filter((name) => name !== rowEndName),
+    )
+    const readers = types.map((type, index) => this.events.guardReader(events, index, type?.read))
+    return { path, events, readRow: (values) => readers.map((read, index) => read(values[index] ?? null)) }
   }
 
   toSource(
-    [database, table]: TablePath,
-    { timeMs, snapshot, serverId, gtid, file, pos, row }: ChangePlace,
+    [database, table]: readonly [string, string | null],
+    { timeMs, snapshot, serverId, gtid, file, pos, row, thread }: ChangePlace,
   ): Struct {
     const head = [
       DEBEZIUM_VERSION,
-      this.#connector,
+      this.connector,
       this.settings.text('topic.prefix'),
       timeMs,
       snapshot,
@@ -159,7 +146,7 @@ export class MysqlCapture {
       null,
     ]
     const times = [timeMs * 1_000, BigInt(timeMs) * 1_000_000n]
-    return new Struct(this.#sourceSchema, [
+    return new Struct(this.sourceSchema, [
       ...head,
       ...times,
       table,
@@ -168,7 +155,7 @@ export class MysqlCapture {
       file,
       pos,
       row,
-      null,
+      thread,
       null,
     ])
   }

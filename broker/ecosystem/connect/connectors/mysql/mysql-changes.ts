@@ -2,176 +2,242 @@
  * Turns the events of the binary log into records. The log can be entered only before a transaction, so an offset is
  * that position and the number of row changes that are done after it.
  */
-import type { AnyBinlogEvent, TableMapEvent } from '@vlasky/zongji'
-import { BoundedCache } from '../../../../base/bounded-cache.ts'
-import { fieldsOf } from '../../../../base/objects.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { ConnectRecord, SourceBatch } from '../../plugin.ts'
-import type { BinlogPosition, ChangePlace, MysqlCapture, MysqlTable, TablePath } from './mysql-capture.ts'
+import { BinlogDecoder, type BinlogEvent, type EventHeader, type RowsEvent } from './binlog/binlog-events.ts'
+import type { BinlogPosition } from './binlog/binlog-stream.ts'
+import type { RowImage } from './binlog/table-map.ts'
+import { type LoggedTable, LoggedTables } from './logged-tables.ts'
+import { type ChangePlace, type MysqlCapture, type MysqlTable, SYSTEM_DATABASES } from './mysql-capture.ts'
+import { describeMysqlTable, type TablePath } from './mysql-catalog.ts'
+import { toLogId } from './mysql-start.ts'
+import { readStatement, type Statement } from './read-statement.ts'
+import { toSchemaChange } from './schema-changes.ts'
 
-const MAX_CACHED_TABLES = 10_000
-const EVENT_HEADER_BYTES = 19
-const OPERATIONS = { writerows: 'c', updaterows: 'u', deleterows: 'd' } as const
-const NAME = '`(?:[^`]|``)+`|[^\\s.`;]+'
-const TRUNCATE = new RegExp(`^\\s*TRUNCATE\\s+(?:TABLE\\s+)?(?:(${NAME})\\.)?(${NAME})`, 'i')
+const MAX_BATCH_RECORDS = 1_000
+
+type StatementEvent = Extract<BinlogEvent, { type: 'statement' }>
 
 /** The state of the stream. */
 export class MysqlChanges {
   readonly #capture: MysqlCapture
-  /** By the JSON of the name and the columns, because the ids of tables change. */
-  readonly #tablesByShape = new BoundedCache<string, MysqlTable>(MAX_CACHED_TABLES)
-  /** Null for a table that is not captured. */
-  readonly #tablesById = new Map<number, MysqlTable | null>()
+  readonly #decoder = new BinlogDecoder()
+  readonly #tables: LoggedTables
+  readonly #tablesById = new Map<number, LoggedTable>()
+  /** The captured tables of all XA transactions so far. The log has their rows before their outcome. */
+  readonly #preparedTables = new Set<string>()
+  readonly #records: ConnectRecord[] = []
   #position: BinlogPosition
+  #logId: string | null = null
   #rowCount = 0
   #skippedRowCount: number
-  #records: ConnectRecord[] = []
+  #isInTransaction = false
+  /** Null until the transaction changes a captured table. */
   #transactionId: string | null = null
-  #serverId: number
+  #gtid: string | null = null
+  #thread: number | null = null
 
-  constructor(
-    capture: MysqlCapture,
-    start: BinlogPosition & { readonly rowCount: number; readonly serverId: number },
-  ) {
+  constructor(capture: MysqlCapture, start: BinlogPosition & { readonly rowCount: number }) {
     this.#capture = capture
+    this.#tables = new LoggedTables(capture)
     this.#position = { file: start.file, pos: start.pos }
     this.#skippedRowCount = start.rowCount
-    this.#serverId = start.serverId
   }
 
-  /** Returns null if there is neither a record nor a new offset. */
-  async handle(events: readonly AnyBinlogEvent[]): Promise<SourceBatch | null> {
-    for (const event of events) {
-      if (isEvent(event, 'tablemap')) await this.#defineTable(event)
-      else if (isEvent(event, 'writerows') || isEvent(event, 'updaterows') || isEvent(event, 'deleterows'))
-        this.#handleRows(event)
-      else if (isEvent(event, 'xid') || isEvent(event, 'xaprepare')) this.#commit(event)
-      else if (isEvent(event, 'query')) await this.#handleStatement(event)
-      else if (isEvent(event, 'rotate'))
-        this.#position = { file: event.binlogName, pos: Number(event.position) }
+  /** Before it fails, it yields the changes that precede the failure. */
+  async *read(packets: readonly Buffer[]): AsyncGenerator<SourceBatch> {
+    const { pos } = this.#position
+    const logId = this.#logId
+    try {
+      for (const packet of packets)
+        for (const event of this.#decoder.decode(packet)) {
+          await this.#handle(event)
+          if (this.#records.length >= MAX_BATCH_RECORDS) yield this.#takeBatch()
+        }
+    } catch (error) {
+      yield this.#takeBatch()
+      throw error
     }
-    const records = [...this.#records.splice(0), ...this.#capture.events.toHeartbeat()]
-    if (events.length + records.length === 0) return null
+    this.#records.push(...this.#capture.events.toHeartbeat())
+    if (this.#records.length > 0 || pos !== this.#position.pos || logId !== this.#logId)
+      yield this.#takeBatch()
+  }
+
+  #takeBatch(): SourceBatch {
+    const records = this.#records.splice(0)
+    if (this.#logId === null) return { records }
     const rowCount = Math.max(this.#rowCount, this.#skippedRowCount)
-    const offset = { ...this.#position, ...(rowCount === 0 ? {} : { rows_done: rowCount }) }
+    const offset = {
+      ...this.#position,
+      ...(rowCount === 0 ? {} : { rows_done: rowCount }),
+      log_id: this.#logId,
+    }
     return { records, partition: this.#capture.partition, offset }
   }
 
-  async #defineTable({
-    tableId,
-    schemaName,
-    tableName,
-    columnNames,
-    primaryKey = [],
-    tableMap,
-  }: TableMapEvent): Promise<void> {
-    const path: TablePath = [schemaName, tableName]
-    if (!this.#capture.isCaptured(path)) return void this.#tablesById.set(tableId, null)
-    if (columnNames === undefined)
-      throw new ConnectError(
-        `The log has no column names for ${path.join('.')}. Set binlog_row_metadata=FULL on the server, and reset the offsets of the connector.`,
-      )
-    const columns = (tableMap[tableId]?.columnSchemas ?? []).map((column) => ({
-      name: column.COLUMN_NAME,
-      type: column.COLUMN_TYPE,
-    }))
-    const shape = JSON.stringify([path, columns, primaryKey])
-    if (!this.#tablesByShape.has(shape)) {
-      // MariaDB logs its types uuid, inet4 and inet6 as binary.
-      const current = columns.some(({ type }) => type.startsWith('binary'))
-        ? (await this.#capture.describe(path)).columns
-        : []
-      const typedColumns = columns.map(
-        (column) =>
-          current.find(({ name, type }) => name === column.name && /^(uuid|inet)/.test(type)) ?? column,
-      )
-      const keyNames = primaryKey.map((index) => columnNames[index] ?? '')
-      this.#tablesByShape.set(shape, this.#capture.defineTable(path, typedColumns, keyNames))
+  async #handle(event: BinlogEvent): Promise<void> {
+    switch (event.type) {
+      case 'table':
+        return void this.#tablesById.set(event.tableId, await this.#tables.find(event.bytes))
+      case 'rows':
+        return this.#handleRows(event)
+      case 'commit':
+        return this.#commit(event)
+      case 'statement':
+        return this.#handleStatement(event)
+      case 'gap':
+        return this.#capture.events.problems.reportLoss(event.reason)
+      case 'gtid':
+        this.#gtid = event.gtid
+        this.#isInTransaction = event.beginsTransaction
+        return
+      case 'rotate':
+        if (event.file !== this.#position.file) this.#commit(event)
+        this.#position = { file: event.file, pos: event.pos }
+        return
+      case 'format':
+        this.#logId = toLogId(this.#position.file, event)
     }
-    this.#tablesById.set(tableId, this.#tablesByShape.get(shape) ?? null)
   }
 
-  #handleRows(event: EventOf<keyof typeof OPERATIONS>): void {
+  #handleRows(event: RowsEvent & EventHeader): void {
     const { events } = this.#capture
-    const table = this.#tablesById.get(event.tableId)
-    const op = OPERATIONS[event.getEventName()]
-    if (!table) return void (this.#rowCount += event.rows.length)
-    const read = (row: Readonly<Record<string, unknown>>) =>
-      table.readRow(table.events.columns.map(({ name }) => row[name]))
-    const isFirst = this.#transactionId === null
-    const transactionId = (this.#transactionId ??=
-      event.gtid ?? `file=${this.#position.file},pos=${this.#position.pos}`)
-    if (isFirst) this.#add(events.toBoundary('BEGIN', transactionId, event.timestamp), this.#rowCount + 1)
-    for (const [index, row] of event.rows.entries()) {
-      const source = this.#capture.toSource(table.path, this.#placeOf(event, index))
-      const [before, after] =
-        op === 'u'
-          ? [fieldsOf(row.before), fieldsOf(row.after)]
-          : op === 'c'
-            ? [null, fieldsOf(row)]
-            : [fieldsOf(row), null]
-      this.#rowCount += 1
-      // Skipped changes are built too, so that the counts of their transaction stay right.
-      this.#add(
-        events.toRecords(table.events, {
-          op,
-          before: before && read(before),
-          after: after && read(after),
-          source,
+    const { file, pos } = this.#position
+    const logged = this.#tablesById.get(event.tableId)
+    if (logged === undefined)
+      throw new ConnectError(`The position ${pos} of ${file} is not the start of a transaction.`)
+    const { table } = logged
+    for (const [index, { before, after }] of logged.readRows(event).entries()) {
+      if (table !== null && (before ?? after) !== null && this.#isComplete(table, { before, after })) {
+        const isFirst = this.#transactionId === null
+        const transactionId = (this.#transactionId ??= this.#gtid ?? `file=${file},pos=${pos}`)
+        const boundary = isFirst ? events.toBoundary('BEGIN', transactionId, event.timeMs) : []
+        // Skipped changes are built too, so that the counts of their transaction stay right.
+        const records = events.toRecords(table.events, () => ({
+          op: before === null ? 'c' : after === null ? 'd' : 'u',
+          before: before && table.readRow(before),
+          after: after && table.readRow(after),
+          isBeforePartial: table.events.value.indexes.some((column) => before?.[column] === undefined),
+          source: this.#capture.toSource(table.path, this.#placeOf(event, index)),
           transactionId,
-        }),
-        this.#rowCount,
-      )
+        }))
+        if (this.#rowCount >= this.#skippedRowCount) this.#records.push(...boundary, ...records)
+      }
+      this.#rowCount += 1
     }
   }
 
-  async #handleStatement(event: EventOf<'query'>): Promise<void> {
-    if (/^\s*(COMMIT|ROLLBACK)\s*$/i.test(event.query)) return this.#commit(event)
-    if (this.#tablesById.size > 0 || /^\s*(BEGIN|SAVEPOINT|XA START)/i.test(event.query)) return
-    const [, database, name] = TRUNCATE.exec(event.query) ?? []
-    const unquote = (text: string) => text.replace(/^`|`$/g, '').replaceAll('``', '`')
-    const path: TablePath = [unquote(database ?? event.schema), unquote(name ?? '')]
-    if (name !== undefined && this.#capture.isCaptured(path)) {
-      const { columns, keyNames } = await this.#capture.describe(path)
-      const source = this.#capture.toSource(path, this.#placeOf(event, 0))
-      const table = this.#capture.defineTable(path, columns, keyNames)
-      this.#records.push(
-        ...this.#capture.events.toRecords(table.events, { op: 't', before: null, after: null, source }),
-      )
+  /** A change needs the key of the old row, and all captured columns of the new one. */
+  #isComplete(
+    { events: table }: MysqlTable,
+    { before, after }: Record<'before' | 'after', RowImage | null>,
+  ): boolean {
+    const lacks = (row: RowImage | null, index: number) => row !== null && row[index] === undefined
+    const missingIndex =
+      table.key?.indexes.find((index) => lacks(before ?? after, index)) ??
+      table.value.indexes.find((index) => lacks(after, index))
+    if (missingIndex === undefined) return true
+    this.#capture.events.problems.reportLoss(
+      `A change of ${table.id} lacks the column ${table.columns[missingIndex]?.name}, because its session did not have binlog_row_image=FULL.`,
+    )
+    return false
+  }
+
+  async #handleStatement(event: StatementEvent): Promise<void> {
+    const statement = readStatement(event)
+    const { kind } = statement
+    const listChangedTables = () =>
+      [...this.#tablesById.values()].flatMap(({ table }) => table?.events.id ?? [])
+    if (kind === 'begin') this.#thread = event.thread
+    if (event.sql.startsWith('XA END')) for (const id of listChangedTables()) this.#preparedTables.add(id)
+    if (kind === 'begin') this.#isInTransaction = true
+    else if (kind === 'rows') await this.#reportStatement(statement)
+    else if (kind === 'rollback' || kind === 'undo') {
+      const names = event.sql.startsWith('XA')
+        ? [...this.#preparedTables].join(', ') || 'captured tables'
+        : listChangedTables().join(', ')
+      if (names !== '')
+        this.#capture.events.problems.warn(
+          `A transaction was rolled back after the server had logged its rows, so events of ${names} can show changes that were undone.`,
+        )
+    } else if (kind !== 'commit' && kind !== 'other') {
+      this.#tables.forget()
+      const records = await this.#readDefinition(statement, event)
+      if (this.#skippedRowCount === 0) this.#records.push(...records)
     }
-    this.#commit(event)
+    if (kind === 'commit' || kind === 'rollback' || !this.#isInTransaction) this.#commit(event)
   }
 
-  #add(records: readonly ConnectRecord[], rowNumber: number): void {
-    if (rowNumber > this.#skippedRowCount) this.#records.push(...records)
+  /** The statement is not quoted, because it contains values. */
+  async #reportStatement({ paths }: Statement): Promise<void> {
+    const { events } = this.#capture
+    const toId = (path: TablePath) => path.join('.').toLowerCase()
+    const ids = new Set(paths.map(toId))
+    const tables = (await this.#capture.listTables()).filter((path) => ids.has(toId(path)))
+    const cause = 'A session without binlog_format=ROW has logged a statement instead of its rows'
+    if (tables.length > 0)
+      events.problems.reportLoss(
+        `${cause}, so changes of ${tables.map((path) => path.join('.')).join(', ')} are missing.`,
+      )
+    else if (!paths.some(([database]) => SYSTEM_DATABASES.includes(database)))
+      events.problems.warn(
+        `${cause}. It names no captured table, but what it changed through views, triggers or functions is missing.`,
+      )
   }
 
-  #commit({ nextPosition, timestamp }: AnyBinlogEvent): void {
+  async #readDefinition(
+    { kind, paths, movesRows }: Statement,
+    event: StatementEvent,
+  ): Promise<ConnectRecord[]> {
+    const capture = this.#capture
+    const { events, session, settings } = capture
+    const place = this.#placeOf(event, 0)
+    const records: ConnectRecord[] = []
+    for (const [index, path] of paths.entries()) {
+      const [database, table] = kind === 'database' ? [path[1], null] : path
+      if (!(table === null ? capture.isDatabaseCaptured(database) : capture.isCaptured(path))) continue
+      const oldPath = kind === 'rename' && index % 2 === 1 ? paths[index - 1] : undefined
+      if (movesRows || (oldPath !== undefined && !capture.isCaptured(oldPath)))
+        events.problems.warn(
+          `A statement has moved rows into or out of ${path.join('.')} as a whole, which gives no events.`,
+        )
+      if (kind === 'truncate') {
+        const source = capture.toSource(path, place)
+        const emptied = capture.defineTable(path, await describeMysqlTable(session, path))
+        records.push(
+          ...events.toRecords(emptied.events, () => ({ op: 't', before: null, after: null, source })),
+        )
+      } else if (settings.flag('include.schema.changes') && (kind !== 'rename' || oldPath !== undefined)) {
+        const type = kind === 'rename' ? 'ALTER' : kind.toUpperCase()
+        records.push(await toSchemaChange(capture, { type, database, table, ddl: event.sql }, place))
+      }
+    }
+    return records
+  }
+
+  #commit({ endPos, timeMs }: EventHeader): void {
     if (this.#transactionId !== null)
-      this.#records.push(...this.#capture.events.toBoundary('END', this.#transactionId, timestamp))
-    this.#position = { file: this.#position.file, pos: nextPosition }
+      this.#records.push(...this.#capture.events.toBoundary('END', this.#transactionId, timeMs))
+    this.#position = { file: this.#position.file, pos: endPos }
+    this.#isInTransaction = false
     this.#transactionId = null
+    this.#thread = null
     this.#rowCount = 0
     this.#skippedRowCount = 0
     this.#tablesById.clear()
   }
 
-  #placeOf({ timestamp, gtid, nextPosition, size }: AnyBinlogEvent, row: number): ChangePlace {
-    const pos = nextPosition === 0 ? this.#position.pos : nextPosition - size - EVENT_HEADER_BYTES
+  #placeOf({ timeMs, serverId, startPos }: EventHeader, row: number): ChangePlace {
+    const { file, pos } = this.#position
     return {
-      file: this.#position.file,
-      pos,
-      timeMs: timestamp,
-      serverId: this.#serverId,
-      gtid: gtid ?? null,
+      file,
+      pos: startPos || pos,
+      timeMs,
+      serverId,
+      gtid: this.#gtid,
+      thread: this.#thread,
       row,
       snapshot: null,
     }
   }
-}
-
-type EventOf<Name> = Extract<AnyBinlogEvent, { getEventName(): Name }>
-
-function isEvent<Name extends string>(event: AnyBinlogEvent, name: Name): event is EventOf<Name> {
-  return event.getEventName() === name
 }

@@ -4,11 +4,12 @@ import { ConfigError } from '../../errors.ts'
 import type { Finding, PluginContext, SourcePlugin } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { captureSettings, checkCaptureSettings, createNameFilter } from '../debezium/capture-settings.ts'
-import { readBinlog } from './binlog-stream.ts'
+import { type BinlogPosition, readBinlog } from './binlog/binlog-stream.ts'
 import { MysqlCapture } from './mysql-capture.ts'
 import { MysqlChanges } from './mysql-changes.ts'
 import { connectToMysql, type MysqlAddress, type MysqlSession } from './mysql-client.ts'
-import { readLogEnd, readSnapshot } from './mysql-snapshot.ts'
+import { readSnapshot } from './mysql-snapshot.ts'
+import { findStart, warnOfUnloggedChanges } from './mysql-start.ts'
 
 /** With FULL metadata, the log names the columns as they were, so no history of schemas is needed. */
 const REQUIRED_VARIABLES = {
@@ -45,7 +46,7 @@ const SETTINGS: readonly SettingDefinition[] = [
     default: 'preferred',
     choices: Object.keys(SSL_MODES),
     group: 'Database',
-    doc: 'Whether TLS is used and verified.',
+    doc: 'preferred uses TLS if the server has it, and required insists on it. Only verify_ca and verify_identity check the certificate.',
   },
   {
     name: 'database.include.list',
@@ -65,13 +66,34 @@ const SETTINGS: readonly SettingDefinition[] = [
     default: 'long',
     choices: ['long', 'precise'],
     group: 'Events',
-    doc: 'With long, a value above 2^63 fails the task.',
+    doc: 'The type of BIGINT UNSIGNED. With long, a value from 2^63 on fails the task; precise makes it a decimal.',
+  },
+  {
+    name: 'database.allowPublicKeyRetrieval',
+    type: 'BOOLEAN',
+    default: 'false',
+    group: 'Database',
+    doc: 'Lets a login without TLS encrypt the password with a key that the server sends. Use it only in a network that you trust.',
+  },
+  {
+    name: 'include.schema.changes',
+    type: 'BOOLEAN',
+    default: 'false',
+    group: 'Events',
+    doc: "Writes the DDL of the captured tables to the topic that is named like topic.prefix. Debezium's default is true.",
+  },
+  {
+    name: 'time.precision.mode',
+    default: 'adaptive_time_microseconds',
+    choices: ['adaptive_time_microseconds', 'connect'],
+    group: 'Events',
+    doc: "With connect, dates and times get Connect's own types, which more sinks understand, but which keep only milliseconds.",
   },
   ...withoutEffect(`schema.history.internal schema.history.internal.kafka.topic schema.history.internal.kafka.bootstrap.servers
     schema.history.internal.store.only.captured.tables.ddl schema.history.internal.skip.unparseable.ddl connect.timeout.ms
-    connect.keep.alive database.allowPublicKeyRetrieval min.row.count.to.stream.results binlog.buffer.size`),
-  ...refused(`include.schema.changes=false include.query=false time.precision.mode=adaptive_time_microseconds
-    database.connectionTimeZone=UTC gtid.source.includes gtid.source.excludes database.ssl.keystore database.ssl.truststore
+    connect.keep.alive min.row.count.to.stream.results binlog.buffer.size database.connectionTimeZone database.serverTimezone
+    database.history database.history.kafka.topic database.history.kafka.bootstrap.servers`),
+  ...refused(`include.query=false gtid.source.includes gtid.source.excludes database.ssl.keystore database.ssl.truststore
     database.whitelist database.blacklist`),
 ]
 
@@ -85,6 +107,8 @@ export const MYSQL_CONNECTORS: readonly SourcePlugin[] = ['MySql', 'MariaDb'].ma
   validate: async (settings, context) => {
     checkCaptureSettings(settings)
     createNameFilter(settings, 'database')
+    if (settings.number('database.server.id') >= 2 ** 32)
+      throw new ConfigError('database.server.id', 'The setting database.server.id must be below 4294967296.')
     await withSession(settings, context, requireLog).catch((cause: Error) =>
       Promise.reject(new ConfigError('database.hostname', cause.message, { cause })),
     )
@@ -94,33 +118,19 @@ export const MYSQL_CONNECTORS: readonly SourcePlugin[] = ['MySql', 'MariaDb'].ma
       throw new ConnectError('The offset needs a file and a pos.')
   },
   async *read(settings, context) {
-    const session = await connectToMysql(readAddress(settings), context.signal)
+    const session = await connectToMysql(readAddress(settings), context)
     try {
       const capture = new MysqlCapture(session, { settings, context, connector: product.toLowerCase() })
-      if (context.isPreview) return yield* readSnapshot(capture)
+      if (context.isPreview) return yield* readSnapshot(capture, null)
       await requireLog(session)
-      const mode = settings.text('snapshot.mode')
-      const { file, pos, snapshot, rows_done: rowsDone = 0 } = context.storedOffset(capture.partition) ?? {}
-      const files = (await session.query('SHOW BINARY LOGS')).map(([name]) => String(name))
-      const isStored = typeof file === 'string' && snapshot === undefined && mode !== 'always'
-      if (isStored && !files.includes(file) && mode !== 'when_needed')
-        throw new ConnectError(
-          `The server has deleted the log ${file}, so changes are missing. Reset the offsets for a new snapshot, or set snapshot.mode=when_needed.`,
-        )
-      const stored = isStored && files.includes(file) ? { file, pos: Number(pos) } : null
-      const skipsSnapshot = mode === 'no_data' || mode === 'never'
-      const position = stored ?? (skipsSnapshot ? await readLogEnd(session) : yield* readSnapshot(capture))
-      if (mode === 'initial_only') return undefined
-      const serverId = Number((await session.query('SELECT @@server_id'))[0]?.[0])
-      const changes = new MysqlChanges(capture, {
-        ...position,
-        serverId,
-        rowCount: stored === null ? 0 : Number(rowsDone),
-      })
-      for await (const events of readBinlog(capture, readAddress(settings), position)) {
-        const batch = await changes.handle(events)
-        if (batch !== null) yield batch
-      }
+      const serverId = settings.number('database.server.id')
+      const openLog = (position: BinlogPosition) =>
+        readBinlog(readAddress(settings), { ...position, serverId }, context)
+      const start = yield* findStart(capture, openLog)
+      if (settings.text('snapshot.mode') === 'initial_only') return undefined
+      await warnOfUnloggedChanges(capture)
+      const changes = new MysqlChanges(capture, start)
+      for await (const packets of openLog(start)) yield* changes.read(packets)
       return undefined
     } finally {
       await session.close()
@@ -136,15 +146,17 @@ function readAddress(settings: Settings): MysqlAddress {
     user: settings.text('database.user'),
     password: settings.text('database.password'),
     sslMode: SSL_MODES[settings.text('database.ssl.mode')] ?? 'prefer',
+    allowPublicKeyRetrieval: settings.flag('database.allowPublicKeyRetrieval'),
+    queryTimeoutMs: settings.number('database.query.timeout.ms'),
   }
 }
 
 async function withSession<Result>(
   settings: Settings,
-  { signal }: PluginContext,
+  context: PluginContext,
   work: (session: MysqlSession) => Promise<Result>,
 ): Promise<Result> {
-  const session = await connectToMysql(readAddress(settings), signal)
+  const session = await connectToMysql(readAddress(settings), context)
   return work(session).finally(() => session.close())
 }
 

@@ -1,46 +1,79 @@
 /** Reads the existing rows of all captured tables, as they are at one position of the binary log. */
+
+import { ChangeNotifier } from '../../../../base/change-notifier.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { SourceBatch } from '../../plugin.ts'
 import { snapshotMarker } from '../debezium/change-events.ts'
-import type { BinlogPosition, MysqlCapture, TablePath } from './mysql-capture.ts'
+import type { BinlogPosition } from './binlog/binlog-stream.ts'
+import type { MysqlCapture } from './mysql-capture.ts'
+import { describeMysqlTable, quotePath, type TablePath } from './mysql-catalog.ts'
 import { type MysqlSession, type MysqlValue, quoteMysqlName } from './mysql-client.ts'
+import { toSchemaChange } from './schema-changes.ts'
 
 const BATCH_ROWS = 500
+/** Only an exactly-once task commits later, and it stores its rows together with their offset. */
+const MAX_COMMIT_WAIT_MS = 10_000
+
+/** Returns the last file, its size, and the lists of logged and ignored databases. */
+export async function readLogStatus(session: MysqlSession): Promise<MysqlValue[]> {
+  // MySQL 8.4 has only the second statement, and answers the first with a syntax error.
+  const [row = []] = await session
+    .query('SHOW MASTER STATUS')
+    .catch((error: Error) =>
+      error.message.includes('MASTER STATUS')
+        ? session.query('SHOW BINARY LOG STATUS')
+        : Promise.reject(error),
+    )
+  return row
+}
 
 /** Returns the end of the binary log. */
 export async function readLogEnd(session: MysqlSession): Promise<BinlogPosition> {
-  // MySQL 8.4 has only the second statement.
-  const [[file, pos] = []] = await session
-    .query('SHOW MASTER STATUS')
-    .catch((error: unknown) => session.query('SHOW BINARY LOG STATUS').catch(() => Promise.reject(error)))
+  const [file, pos] = await readLogStatus(session)
   if (file === undefined) throw new ConnectError('The server has no binary log. Start it with log_bin.')
   return { file: String(file), pos: Number(pos) }
 }
 
-/** Returns the position from which the stream must continue. */
-export async function* readSnapshot(capture: MysqlCapture): AsyncGenerator<SourceBatch, BinlogPosition> {
-  const { session, events, partition, context } = capture
-  const position = await beginTransaction(capture)
-  const place = { ...position, timeMs: Math.round(context.clock.nowMs()), serverId: 0, gtid: null, row: 0 }
+/**
+ * Returns the position from which the stream must continue. After an interrupted snapshot, that is `firstPosition`,
+ * because a row that it has delivered can have been deleted since.
+ */
+export async function* readSnapshot(
+  capture: MysqlCapture,
+  firstPosition: BinlogPosition | null,
+): AsyncGenerator<SourceBatch, BinlogPosition> {
+  const { session, events, partition, context, settings } = capture
+  const currentPosition = await beginTransaction(capture)
+  const position = firstPosition ?? currentPosition
+  const offset = { ...position, snapshot: 'INITIAL' }
+  const place = {
+    ...currentPosition,
+    timeMs: Math.round(context.clock.nowMs()),
+    serverId: 0,
+    gtid: null,
+    thread: null,
+    row: 0,
+  }
   const paths: TablePath[] = []
-  for (const [database, name] of await session.query(
-    `SELECT table_schema, table_name FROM information_schema.tables WHERE table_type = 'BASE TABLE' ORDER BY 1, 2`,
-  )) {
-    const path = [String(database), String(name)] as const
+  for (const path of await capture.listTables()) {
     // This also locks the table against a change of its columns.
-    if (
-      capture.isCaptured(path) &&
-      (await session.query(`SELECT 1 FROM ${quotePath(path)} LIMIT 1`)).length > 0
-    )
-      paths.push(path)
+    if ((await session.query(`SELECT 1 FROM ${quotePath(path)} LIMIT 1`)).length > 0) paths.push(path)
+    if (context.isPreview || !settings.flag('include.schema.changes')) continue
+    const [[, ddl] = []] = await session.query(`SHOW CREATE TABLE ${quotePath(path)}`)
+    const change = { type: 'CREATE', database: path[0], table: path[1], ddl: String(ddl) }
+    yield { records: [await toSchemaChange(capture, change, { ...place, snapshot: 'true' })] }
+  }
+  if (!context.isPreview && firstPosition === null && paths.length > 0) {
+    // The position must be stored before the first row can reach Kafka.
+    const commits = new ChangeNotifier()
+    context.onCommitted(() => commits.notify())
+    yield { records: [], partition, offset }
+    await commits.wait(context.clock, MAX_COMMIT_WAIT_MS, context.signal)
   }
   for (const [tableIndex, path] of paths.entries()) {
-    const { columns, keyNames } = await capture.describe(path)
-    const table = capture.defineTable(path, columns, keyNames)
-    // The server would print a float with six digits.
-    const names = columns.map(
-      ({ name, type }) => `${quoteMysqlName(name)}${type.startsWith('float') ? ' * 1e0' : ''}`,
-    )
+    const description = await describeMysqlTable(session, path)
+    const table = capture.defineTable(path, description)
+    const names = description.columns.map(({ name }) => quoteMysqlName(name))
     let isFirstOfTable = true
     const toRecords = (row: readonly MysqlValue[], isLastOfTable: boolean) => {
       const isFirst = isFirstOfTable && tableIndex === 0
@@ -52,9 +85,13 @@ export async function* readSnapshot(capture: MysqlCapture): AsyncGenerator<Sourc
       })
       isFirstOfTable = false
       const source = capture.toSource(path, { ...place, snapshot })
-      return events.toRecords(table.events, { op: 'r', before: null, after: table.readRow(row), source })
+      return events.toRecords(table.events, () => ({
+        op: 'r',
+        before: null,
+        after: table.readRow(row),
+        source,
+      }))
     }
-    const offset = { ...position, snapshot: 'INITIAL' }
     // One row is held back, because only the end of the result shows that it was the last.
     let heldRows: MysqlValue[][] = []
     for await (const batch of session.read(
@@ -91,8 +128,4 @@ async function beginTransaction({ session, context }: MysqlCapture): Promise<Bin
     file: String(status.get('binlog_snapshot_file') ?? ''),
     pos: Number(status.get('binlog_snapshot_position') ?? 0),
   }
-}
-
-function quotePath(path: TablePath): string {
-  return path.map(quoteMysqlName).join('.')
 }

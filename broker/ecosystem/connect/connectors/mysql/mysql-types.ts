@@ -4,9 +4,17 @@ import { assert } from '../../../../base/assert.ts'
 import { parseTime } from '../../../../serde/avro/logical-time.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { parseInteger } from '../../../../serde/model/read-json.ts'
-import type { PrimitiveType, Schema, Value } from '../../../../serde/model/schema.ts'
+import {
+  LOGICAL_NAMES,
+  type PrimitiveType,
+  type Schema,
+  Struct,
+  type Value,
+} from '../../../../serde/model/schema.ts'
 import type { Settings } from '../../settings.ts'
 import { binaryType, type ColumnType, decimalType, semanticSchema } from '../debezium/column-types.ts'
+import { GEOMETRY, POINT, toPoint, vectorSchema } from '../debezium/spatial-types.ts'
+import { formatUuid } from './binlog/binlog-events.ts'
 
 /** The schema of a column, and the function that reads a value other than null. */
 export interface MysqlType {
@@ -16,7 +24,7 @@ export interface MysqlType {
 
 /** The types of a signed and of an unsigned column. */
 const INTEGERS: Readonly<Record<string, readonly PrimitiveType[]>> = {
-  tinyint: ['int16'],
+  tinyint: ['int8', 'int16'],
   smallint: ['int16', 'int32'],
   mediumint: ['int32'],
   int: ['int32', 'int64'],
@@ -30,7 +38,7 @@ export function toMysqlType(definition: string, settings: Settings): MysqlType |
   const isUnsigned = /^\w+(\(\d+\))? unsigned/.test(definition)
   const fromText = ({ schema, parse }: ColumnType): MysqlType => ({
     schema,
-    read: (value) => parse(String(value)),
+    read: (value) => parse(String(value).replace(/^0+(?=\d)/, '')), // ZEROFILL pads only the results of queries
   })
   if (name === 'bigint' && isUnsigned && settings.text('bigint.unsigned.handling.mode') === 'precise')
     return fromText(decimalType(settings, { scale: 0, precision: null }))
@@ -42,7 +50,21 @@ export function toMysqlType(definition: string, settings: Settings): MysqlType |
     const { schema, parse } = binaryType(settings, (text) => Buffer.from(text, 'latin1'))
     return { schema, read: (value) => parse(copyBytes(value).toString('latin1')) }
   }
+  if (name === 'point') return { schema: POINT, read: (value) => toPoint(...splitGeometry(value)) }
+  if (/^geom|(point|linestring|polygon)$/.test(name))
+    return { schema: GEOMETRY, read: (value) => new Struct(GEOMETRY, splitGeometry(value)) }
   switch (name) {
+    case 'vector':
+      return {
+        schema: vectorSchema('float32'),
+        read: (value) => [...new Float32Array(Uint8Array.from(copyBytes(value)).buffer)],
+      }
+    case 'inet4':
+    case 'inet6':
+      return {
+        schema: { type: 'string' },
+        read: (value) => (Buffer.isBuffer(value) ? formatAddress(value) : String(value)),
+      }
     case 'float':
       return { schema: { type: 'float32' }, read: (value) => Math.fround(Number(value)) }
     case 'double':
@@ -60,15 +82,12 @@ export function toMysqlType(definition: string, settings: Settings): MysqlType |
     case 'uuid':
       return {
         schema: semanticSchema('string', 'data.Uuid'),
-        read: (value) =>
-          Buffer.isBuffer(value)
-            ? value.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
-            : String(value),
+        read: (value) => (Buffer.isBuffer(value) ? formatUuid(value) : String(value)),
       }
     case 'enum':
     case 'set': {
       const allowed = [...list.matchAll(/'((?:[^']|'')*)'/g)]
-        .map(([, text = '']) => text.replaceAll("''", "'"))
+        .map(([, text = '']) => text.replaceAll("''", "'").replaceAll(',', '\\,'))
         .join(',')
       return {
         schema: semanticSchema('string', name === 'set' ? 'data.EnumSet' : 'data.Enum', { allowed }),
@@ -76,7 +95,10 @@ export function toMysqlType(definition: string, settings: Settings): MysqlType |
       }
     }
     default:
-      return toTimeType(name, size)
+      return (
+        (settings.text('time.precision.mode') === 'connect' ? toConnectTimeType(name) : null) ??
+        toTimeType(name, size)
+      )
   }
 }
 
@@ -109,12 +131,37 @@ function toTimeType(name: string, fractionDigits: number): MysqlType | null {
           const [date = '', time, fraction = ''] = String(value).split(/[ .]/)
           return date.startsWith('0000')
             ? null
-            : `${date}T${time}${fractionDigits === 0 ? '' : `.${fraction.padEnd(fractionDigits, '0')}`}Z`
+            : `${date}T${time}${fractionDigits === 0 ? '' : `.${fraction.padEnd(fractionDigits, '0').slice(0, fractionDigits)}`}Z`
         },
       }
     default:
       return null
   }
+}
+
+/** Connect's own types have milliseconds, and no time outside a day. */
+function toConnectTimeType(name: string): MysqlType | null {
+  if (name !== 'date' && name !== 'time' && name !== 'datetime') return null
+  const kind = name === 'datetime' ? 'timestamp' : name
+  return {
+    schema: { type: kind === 'timestamp' ? 'int64' : 'int32', name: LOGICAL_NAMES[kind], version: 1 },
+    read: (value) => parseTime(String(value).replace(/(\.\d{3})\d+/, '$1'), { kind, fractionDigits: 3 }),
+  }
+}
+
+function splitGeometry(value: unknown): [wkb: Buffer, srid: number | null] {
+  const bytes = copyBytes(value)
+  return [bytes.subarray(4), bytes.readInt32LE() || null]
+}
+
+/** As MariaDB does it: the first longest run of zeros is left out, even if it is one group. */
+function formatAddress(bytes: Buffer): string {
+  if (bytes.length === 4) return bytes.join('.')
+  const text = Array.from({ length: 8 }, (_, index) => bytes.readUInt16BE(index * 2).toString(16)).join(':')
+  if (/^(0:){5}(ffff|0:[^0])/.test(text))
+    return `::${bytes[10] === 0 ? '' : 'ffff:'}${bytes.subarray(12).join('.')}`
+  const [zeros] = (text.match(/\b0(:0)*\b/g) ?? []).sort((a, b) => b.length - a.length)
+  return zeros === undefined ? text : text.replace(new RegExp(`(^|:)${zeros}(:|$)`), '::')
 }
 
 function readDurationMicros(text: string): number {
@@ -126,7 +173,7 @@ function readInteger(value: unknown, type: PrimitiveType): Value {
   const integer = typeof value === 'number' ? value : parseInteger(String(value), type)
   if (integer !== undefined) return integer
   throw new DataError(
-    `${String(value)} does not fit into a signed 64-bit integer. Set bigint.unsigned.handling.mode=precise.`,
+    `A value does not fit into a signed 64-bit integer. Set bigint.unsigned.handling.mode=precise.`,
   )
 }
 

@@ -22,7 +22,12 @@ export interface RowMessage {
 export type PgoutputMessage =
   | { readonly type: 'BEGIN'; readonly timeMicros: number; readonly transactionId: number }
   | { readonly type: 'COMMIT'; readonly endLsn: Int64 }
-  | { readonly type: 'relation'; readonly table: TableName; readonly columns: readonly RelationColumn[] }
+  | {
+      readonly type: 'relation'
+      readonly table: TableName
+      readonly identity: string
+      readonly columns: readonly RelationColumn[]
+    }
   | RowMessage
   | { readonly type: 'other' }
 
@@ -43,14 +48,19 @@ export function decodePgoutput(bytes: Buffer, position: number): PgoutputMessage
       return { type: 'COMMIT', endLsn: reader.int64() }
     case 'R': {
       const table = { oid: reader.uint32(), schema: reader.name(), name: reader.name() }
-      reader.skip(1)
+      const identity = reader.character()
       const readColumn = () => ({
         isKey: reader.character() !== '\0',
         name: reader.name(),
         typeOid: reader.uint32(),
         modifier: reader.uint32() | 0,
       })
-      return { type: 'relation', table, columns: Array.from({ length: reader.uint16() }, readColumn) }
+      return {
+        type: 'relation',
+        table,
+        identity,
+        columns: Array.from({ length: reader.uint16() }, readColumn),
+      }
     }
     case 'I':
     case 'U':

@@ -1,12 +1,12 @@
 /** Describes tables from PostgreSQL's catalog, for the snapshot and for the relations of the replication stream. */
 
-import { DataError } from '../../../../serde/model/data-error.ts'
 import type { Schema, Value } from '../../../../serde/model/schema.ts'
 import type { Settings } from '../../settings.ts'
 import { createNameFilter } from '../debezium/capture-settings.ts'
 import type { ChangeEvents, EventTable } from '../debezium/change-events.ts'
 import type { ColumnType } from '../debezium/column-types.ts'
-import type { PostgresSession } from './postgres-client.ts'
+import { toPlaceholder, withPlaceholder } from '../debezium/unavailable-values.ts'
+import { type PostgresSession, quoteIdentifier } from './postgres-client.ts'
 import { mapPostgresType, type PostgresType } from './postgres-types.ts'
 
 /** A table of the database. */
@@ -24,22 +24,34 @@ export interface RelationColumn {
   readonly isKey: boolean
 }
 
+/** A table as the replication stream describes it. */
+export interface StreamedRelation {
+  readonly columns: readonly RelationColumn[]
+  /** The replica identity: `d` for the primary key, `i` for another index, `f` for all columns, and `n` for none. */
+  readonly identity: string
+  /** The columns that were null in a change, although they are required today. */
+  readonly nullableNames: Set<string>
+}
+
 /** A table whose rows can be read. */
 export interface CapturedTable extends TableName {
   readonly events: EventTable
+  /** True if rows can share their key for a moment. */
+  readonly hasDeferrableKey: boolean
+  /** Null for a column whose type has none. */
+  readonly placeholders: readonly Value[]
   /** Undefined stands for a large value that did not change. @throws DataError. */
   parseRow(texts: readonly (string | null | undefined)[]): Value[]
 }
 
-/** Partitions are listed, not their parents, because the stream names the partition. */
-const TABLES = `SELECT c.oid, n.nspname, c.relname, c.relreplident = 'f' OR EXISTS (
-    SELECT FROM pg_index i WHERE i.indrelid = c.oid AND (i.indisreplident OR i.indisprimary AND c.relreplident = 'd'))
-  FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-  WHERE c.relkind = 'r' AND c.relpersistence = 'p' AND n.nspname NOT IN ('pg_catalog', 'information_schema') ORDER BY 2, 3`
+/** As in Debezium: the primary key, or else a unique index. The columns after INCLUDE are no part of it. */
+const KEY = `WITH chosen AS (SELECT i.* FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid
+    WHERE indrelid = $1 AND indisunique AND indisvalid AND indpred IS NULL AND indexprs IS NULL
+    ORDER BY indisprimary DESC, indisreplident DESC, relname LIMIT 1)
+  SELECT attname, indimmediate FROM chosen, generate_series(0, indnkeyatts - 1) place, pg_attribute
+  WHERE attrelid = indrelid AND attnum = indkey[place] ORDER BY place`
 
-const COLUMNS = `SELECT a.attname, a.atttypid, a.atttypmod, a.attnotnull, pg_get_expr(d.adbin, d.adrelid), a.attgenerated <> '',
-    (SELECT array_position(i.indkey::int2[], a.attnum) FROM pg_index i
-      WHERE i.indrelid = a.attrelid AND (i.indisprimary OR i.indisreplident) ORDER BY i.indisprimary DESC LIMIT 1)
+const COLUMNS = `SELECT a.attname, a.atttypid, a.atttypmod, a.attnotnull, pg_get_expr(d.adbin, d.adrelid), a.attgenerated <> ''
   FROM pg_attribute a LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
   WHERE a.attrelid = $1 AND a.attnum > 0 AND NOT a.attisdropped ORDER BY a.attnum`
 
@@ -52,16 +64,30 @@ export function createTableFilter(settings: Settings): (table: Omit<TableName, '
   return ({ schema, name }) => hasSchema(schema) && hasTable(`${schema}.${name}`)
 }
 
-/** Lists all tables. Without an identity, PostgreSQL refuses updates and deletes of a published table. */
-export async function listTables(
+/** Returns the name of a table for SQL. */
+export function quoteTableName({ schema, name }: TableName): string {
+  return `${quoteIdentifier(schema)}.${quoteIdentifier(name)}`
+}
+
+/** Resolves domains and arrays. A type that was dropped after a change counts as text. */
+export async function readPostgresType(
   session: PostgresSession,
-): Promise<(TableName & { readonly hasIdentity: boolean })[]> {
-  return (await session.query(TABLES)).map(([oid, schema, name, hasIdentity]) => ({
-    oid: Number(oid),
-    schema: schema ?? '',
-    name: name ?? '',
-    hasIdentity: hasIdentity === 't',
-  }))
+  oid: number,
+  modifier: number,
+): Promise<PostgresType> {
+  const [[name, baseOid, baseModifier, elementOid = null, enumLabels = null] = []] = await session.query(
+    TYPE,
+    [oid],
+  )
+  if (Number(baseOid) > 0) return readPostgresType(session, Number(baseOid), Number(baseModifier))
+  // These two have items, but not the text form of an array.
+  const isArray = elementOid !== null && name !== 'int2vector' && name !== 'oidvector'
+  return {
+    name: name ?? 'text',
+    modifier,
+    enumLabels,
+    element: isArray ? await readPostgresType(session, Number(elementOid), modifier) : null,
+  }
 }
 
 /** Builds the description of tables. */
@@ -76,89 +102,89 @@ export class PostgresCatalog {
     this.#events = events
   }
 
-  /**
-   * The stream has the columns of the time of a change, but the catalog only today's. `nullableNames` are columns that
-   * were null in a change, although they are required today.
-   */
-  async describe(
-    table: TableName,
-    relation?: { readonly columns: readonly RelationColumn[]; readonly nullableNames: ReadonlySet<string> },
-  ): Promise<CapturedTable> {
-    const rows = await this.#session.query(COLUMNS, [table.oid])
-    // The stream has no generated columns, so the snapshot leaves them out too.
-    const knownColumns = rows
-      .filter((row) => row[5] === 'f')
-      .map(([name, typeOid, modifier, isRequired, defaultText, , keyPosition]) => ({
+  /** The stream has the columns of the time of a change, but the catalog only today's. */
+  async describe(table: TableName, relation?: StreamedRelation): Promise<CapturedTable> {
+    const { warn } = this.#events.problems
+    const knownColumns = (await this.#session.query(COLUMNS, [table.oid])).map(
+      ([name, typeOid, modifier, isRequired, defaultText = null, isGenerated]) => ({
         name: name ?? '',
         typeOid: Number(typeOid),
         modifier: Number(modifier),
-        isRequired: isRequired === 't',
-        defaultText: defaultText ?? null,
-        keyPosition: keyPosition === null ? null : Number(keyPosition),
-      }))
-    const isCaptured = createNameFilter(this.#settings, 'column')
-    const keyNames =
-      rows.length === 0
-        ? (relation?.columns ?? []).filter(({ isKey }) => isKey).map(({ name }) => name) // the table was dropped
-        : knownColumns
-            .filter(({ keyPosition }) => keyPosition !== null)
-            .sort((a, b) => Number(a.keyPosition) - Number(b.keyPosition))
-            .map(({ name }) => name)
-    const columns: { name: string; type: ColumnType | null; schema: Schema | null }[] = []
+        isGenerated: isGenerated === 't',
+        // The stream can lack a generated column, and its schema must stay compatible with that of the snapshot.
+        isRequired: isRequired === 't' && isGenerated === 'f',
+        defaultText: isGenerated === 't' ? null : defaultText,
+      }),
+    )
+    const placeholder = this.#settings.text('unavailable.value.placeholder')
+    const columns: { name: string; typeName: string; type: ColumnType | null; schema: Schema | null }[] = []
     for (const { name, typeOid, modifier } of relation?.columns ?? knownColumns) {
       const known = knownColumns.find((column) => column.name === name)
-      const type = mapPostgresType(await this.#readType(typeOid, modifier), this.#settings)
+      const postgresType = await readPostgresType(this.#session, typeOid, modifier)
+      const type = mapPostgresType(postgresType, this.#settings)
       const optional = known?.isRequired !== true || relation?.nullableNames.has(name) === true
-      columns.push({
-        name,
-        type,
-        schema: type && {
-          ...type.schema,
-          optional,
-          defaultValue: readDefault(type, known?.defaultText ?? null),
-        },
-      })
+      const schema = type && {
+        ...withPlaceholder(type.schema, placeholder),
+        optional,
+        defaultValue: readDefault(type, known?.defaultText ?? null),
+      }
+      columns.push({ name, typeName: postgresType.name, type, schema })
     }
-    const events = this.#events.defineTable([table.schema, table.name], columns, keyNames)
+    const keyRows = await this.#session.query(KEY, [table.oid])
+    const keyNames = keyRows.map(([name]) => name ?? '')
+    // The stream would show only the rest of such a key.
+    const isKeyGenerated = knownColumns.some(
+      ({ name, isGenerated }) => isGenerated && keyNames.includes(name),
+    )
+    const events = this.#events.defineTable(
+      [table.schema, table.name],
+      columns,
+      isKeyGenerated ? keyNames : chooseKey(keyNames, relation),
+    )
+    const isCaptured = createNameFilter(this.#settings, 'column')
+    for (const { name, isGenerated } of knownColumns)
+      if (
+        !columns.some((column) => column.name === name) &&
+        isCaptured(`${events.id}.${name}`) &&
+        (isGenerated || (await this.#hasColumnList(table)))
+      )
+        warn(
+          `PostgreSQL does not publish the ${isGenerated ? 'generated ' : ''}column ${name} of ${events.id}, so only the snapshot has it. To accept this, add it to column.exclude.list.`,
+        )
     const parsers = columns.map(({ name, type }, index) =>
-      isCaptured(`${events.id}.${name}`) || events.key?.indexes.includes(index)
-        ? (type?.parse ?? null)
-        : null,
+      this.#events.guardReader(events, index, (text: string) => {
+        if (type?.loss?.pattern.test(text))
+          warn(`The events of the column ${name} of ${events.id} lose ${type.loss.text}.`)
+        return type?.parse(text) ?? null
+      }),
     )
-    const placeholders = columns.map(({ schema }) =>
-      toPlaceholder(schema, this.#settings.text('unavailable.value.placeholder')),
-    )
+    const placeholders = columns.map(({ schema }) => toPlaceholder(schema, placeholder))
     const parseRow: CapturedTable['parseRow'] = (texts) =>
       parsers.map((parse, index) => {
         const text = texts[index]
-        try {
-          return text === null || parse === null
-            ? null
-            : text === undefined
-              ? (placeholders[index] ?? null)
-              : parse(text)
-        } catch (cause) {
-          throw new DataError(
-            `The column ${columns[index]?.name} of ${events.id} cannot be read. ${cause instanceof Error ? cause.message : ''}`,
-            { cause },
-          )
-        }
+        return text === undefined ? (placeholders[index] ?? null) : parse(text)
       })
-    return { ...table, events, parseRow }
+    return { ...table, events, placeholders, parseRow, hasDeferrableKey: keyRows[0]?.[1] === 'f' }
   }
 
-  async #readType(oid: number, modifier: number): Promise<PostgresType> {
-    const [[name, baseOid, baseModifier, elementOid = null, enumLabels = null] = []] =
-      await this.#session.query(TYPE, [oid])
-    if (Number(baseOid) > 0) return this.#readType(Number(baseOid), Number(baseModifier))
-    // A type that was dropped after the change has no row. Its values are still text.
-    return {
-      name: name ?? 'text',
-      modifier,
-      enumLabels,
-      element: elementOid === null ? null : await this.#readType(Number(elementOid), modifier),
-    }
+  async #hasColumnList({ oid }: TableName): Promise<boolean> {
+    const rows = await this.#session.query(
+      `SELECT FROM pg_publication_rel r JOIN pg_publication p ON p.oid = prpubid WHERE prrelid = $1 AND pubname = $2 AND to_jsonb(r) ->> 'prattrs' IS NOT NULL`,
+      [oid, this.#settings.text('publication.name')],
+    )
+    return rows.length > 0
   }
+}
+
+/** The stream knows the key of the time of the change, but not the order of its columns. */
+function chooseKey(
+  currentNames: readonly string[],
+  relation: StreamedRelation | undefined,
+): readonly string[] {
+  const flagsKey = relation?.identity === 'd' || (relation?.identity === 'i' && currentNames.length === 0)
+  const names = flagsKey ? relation.columns.filter(({ isKey }) => isKey).map(({ name }) => name) : []
+  const isCurrent = names.length === currentNames.length && names.every((name) => currentNames.includes(name))
+  return isCurrent || names.length === 0 ? currentNames : names
 }
 
 /** Reads a literal default. For a sequence, Debezium gives 0. Other expressions give no default. */
@@ -176,16 +202,4 @@ function readDefault({ schema, parse }: ColumnType, expression: string | null): 
   } catch {
     return null // the literal has another type than the column
   }
-}
-
-function toPlaceholder(schema: Schema | null, text: string): Value {
-  if (schema?.type === 'array')
-    return schema.items.type === 'string'
-      ? [text]
-      : schema.items.type.startsWith('int')
-        ? [...Buffer.from(text)]
-        : null
-  if (schema?.type === 'map') return new Map([[text, text]])
-  if (schema?.type === 'bytes' && schema.parameters?.['scale'] === undefined) return Buffer.from(text)
-  return schema?.type === 'string' ? text : null
 }

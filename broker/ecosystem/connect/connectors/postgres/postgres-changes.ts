@@ -4,29 +4,30 @@
  */
 import { type Int64, readInt64 } from '../../../../base/int64.ts'
 import type { ConnectRecord, OffsetFields, SourceBatch } from '../../plugin.ts'
-import { decodePgoutput, type RowMessage } from './pgoutput.ts'
+import { decodePgoutput, type RowMessage, type Tuple } from './pgoutput.ts'
 import { type Capture, createSourceBuilder, toCommitOffset } from './postgres-capture.ts'
 import {
   type CapturedTable,
   createTableFilter,
-  type RelationColumn,
+  type StreamedRelation,
   type TableName,
 } from './postgres-catalog.ts'
+import { findMissingChanges } from './postgres-publication.ts'
 import type { ReplicationStream } from './replication-stream.ts'
+import { readUnchangedValues } from './unchanged-values.ts'
 
 const MAX_BATCH_RECORDS = 1_000
 /** While only other tables change, the position is stored at this interval, so that the slot does not retain WAL. */
 const IDLE_OFFSET_INTERVAL_MS = 10_000
+/** Tables can be created, or leave the publication, without a trace in the stream. */
+const PUBLICATION_CHECK_INTERVAL_MS = 30_000
 const WAL_DATA = 0x77
 /** The type, two positions and a time come before the message of `pgoutput`. */
 const WAL_HEADER_BYTES = 25
 const OPERATIONS = { INSERT: 'c', UPDATE: 'u', DELETE: 'd', TRUNCATE: 't' } as const
 
-interface Relation {
-  readonly name: TableName
-  readonly columns: readonly RelationColumn[]
-  readonly nullableNames: Set<string>
-  table: CapturedTable
+interface Relation extends StreamedRelation {
+  readonly table: CapturedTable
 }
 
 /** Returns a position from an offset. */
@@ -61,14 +62,28 @@ export class ChangeReader {
   }
 
   async *read(stream: ReplicationStream): AsyncGenerator<SourceBatch> {
-    const { context, events } = this.#capture
+    const { context, events, session, settings } = this.#capture
+    let checkAtMs = 0
     let storedLsn = this.#commitLsn
     let storeAtMs = 0
     let hasOpenOffset = false
     while (!context.signal.aborted) {
+      if (context.clock.monotonicMs() >= checkAtMs) {
+        for (const text of await stream.whileAlive(findMissingChanges(session, settings)))
+          events.problems.warn(text)
+        checkAtMs = context.clock.monotonicMs() + PUBLICATION_CHECK_INTERVAL_MS
+      }
       for (const bytes of await stream.next(context.signal)) {
-        const waiting = this.#handle(bytes)
-        if (waiting !== undefined) await waiting
+        const lastEvent = this.#event
+        try {
+          const waiting = this.#handle(bytes)
+          if (waiting !== undefined) await stream.whileAlive(waiting)
+        } catch (error) {
+          // The changes before the failure are delivered.
+          this.#event = lastEvent
+          yield this.#takeBatch()
+          throw error
+        }
         if (this.#records.length >= MAX_BATCH_RECORDS) yield this.#takeBatch()
       }
       this.#records.push(...events.toHeartbeat())
@@ -152,7 +167,7 @@ export class ChangeReader {
         return undefined
       }
       case 'relation':
-        return this.#describe(message.table, { columns: message.columns, nullableNames: new Set() })
+        return this.#describe(message.table, { ...message, nullableNames: new Set() })
       case 'other':
         return undefined
       default:
@@ -161,7 +176,7 @@ export class ChangeReader {
   }
 
   #handleRows(message: RowMessage, lsn: Int64): Promise<void> | undefined {
-    const { type, oldRow, isOldRowKey } = message
+    const { type, oldRow } = message
     const relation = this.#relations.get(message.oids[0] ?? 0)
     const wrongColumns =
       relation?.table.events.columns.filter(
@@ -169,7 +184,7 @@ export class ChangeReader {
       ) ?? []
     if (relation !== undefined && wrongColumns.length > 0) {
       for (const { name } of wrongColumns) relation.nullableNames.add(name)
-      return this.#describe(relation.name, relation).then(() => this.#handleRows(message, lsn))
+      return this.#describe(relation.table, relation).then(() => this.#handleRows(message, lsn))
     }
     // The rows of one COPY share a position.
     this.#event = { lsn, type, count: lsn === this.#event.lsn ? this.#event.count + 1 : 1 }
@@ -177,8 +192,43 @@ export class ChangeReader {
     const newRow =
       message.newRow?.map((text, index) => (text === undefined ? (oldRow?.[index] ?? undefined) : text)) ??
       null
+    if (relation === undefined || type === 'INSERT' || type === 'TRUNCATE')
+      return this.#addRows(message, newRow)
+    const { events: table, placeholders, hasDeferrableKey } = relation.table
+    const { problems } = this.#capture.events
+    const keyIndexes = table.key?.indexes ?? []
+    const unknownKey = keyIndexes
+      .map((index) => relation.columns[index])
+      .find((column) => column?.isKey === false)
+    if (unknownKey !== undefined) {
+      const cause = `its replica identity lacks the key column ${unknownKey.name}. REPLICA IDENTITY FULL has it.`
+      if (type === 'DELETE') {
+        problems.reportLoss(`A delete from ${table.id} has no key, because ${cause}`)
+        return undefined
+      }
+      problems.warn(`A change of the key of ${table.id} would go unnoticed, because ${cause}`)
+    }
+    if (newRow === null) return this.#addRows(message, null)
+    const update = unknownKey === undefined ? message : { ...message, oldRow: null }
+    const hasNewKey = update.oldRow !== null && keyIndexes.some((index) => oldRow?.[index] !== newRow[index])
+    if (hasNewKey && hasDeferrableKey)
+      problems.warn(
+        `The deferrable key of ${table.id} has changed. If two rows had the same key for a moment, a copy loses one of them.`,
+      )
+    const indexes = table.value.indexes.filter(
+      (index) => newRow[index] === undefined && (hasNewKey || placeholders[index] === null),
+    )
+    if (indexes.length === 0 || this.#resumeOffset !== null) return this.#addRows(update, newRow)
+    const transactionId = this.#transaction?.transactionId ?? null
+    return readUnchangedValues(this.#capture, relation.table, { row: newRow, indexes, transactionId }).then(
+      (row) => this.#addRows(update, row),
+    )
+  }
+
+  #addRows({ type, oids, oldRow, isOldRowKey }: RowMessage, newRow: Tuple | null): undefined {
+    const { lsn } = this.#event
     const { transactionId = null, timeMicros = 0 } = this.#transaction ?? {}
-    for (const oid of message.oids) {
+    for (const oid of oids) {
       const table = this.#relations.get(oid)?.table
       if (table === undefined) continue
       const source = this.#toSource(
@@ -186,16 +236,16 @@ export class ChangeReader {
         { lsn, commitLsn: this.#commitLsn, transactionId, timeMicros },
         null,
       )
-      const rows = { before: oldRow && table.parseRow(oldRow), after: newRow && table.parseRow(newRow) }
       // Skipped changes are built too, so that the counts of their transaction stay right.
       this.#add(
-        this.#capture.events.toRecords(table.events, {
+        this.#capture.events.toRecords(table.events, () => ({
           op: OPERATIONS[type],
-          ...rows,
+          before: oldRow && table.parseRow(oldRow),
+          after: newRow && table.parseRow(newRow),
           source,
           isBeforePartial: isOldRowKey,
           transactionId: `${transactionId}:${lsn}`,
-        }),
+        })),
       )
     }
     return undefined
@@ -216,17 +266,12 @@ export class ChangeReader {
     if (this.#resumeOffset === null) this.#records.push(...records)
   }
 
-  async #describe(
-    name: TableName,
-    { columns, nullableNames }: Pick<Relation, 'columns' | 'nullableNames'>,
-  ): Promise<void> {
+  async #describe(name: TableName, relation: StreamedRelation): Promise<void> {
     if (!this.#isCaptured(name)) this.#relations.delete(name.oid)
     else
       this.#relations.set(name.oid, {
-        name,
-        columns,
-        nullableNames,
-        table: await this.#capture.catalog.describe(name, { columns, nullableNames }),
+        ...relation,
+        table: await this.#capture.catalog.describe(name, relation),
       })
   }
 }

@@ -2,8 +2,8 @@
 import { MIB } from '../../../../base/units.ts'
 import type { Finding } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
-import { createTableFilter, listTables } from './postgres-catalog.ts'
 import { type PostgresSession, quoteIdentifier } from './postgres-client.ts'
+import { listTables, selectCaptured } from './postgres-publication.ts'
 
 /** More retained WAL than this is a warning. It equals the default of `max_wal_size`. */
 const WAL_WARNING_BYTES = 1_024 * MIB
@@ -27,8 +27,8 @@ export async function checkPostgres(session: PostgresSession, settings: Settings
     [publication],
   )
   const [slotRow] = await session.query(SLOT, [slot])
-  const allTables = await listTables(session)
-  const tables = allTables.filter(createTableFilter(settings))
+  const allTables = (await listTables(session, settings)).filter(({ isNamedInStream }) => isNamedInStream)
+  const tables = selectCaptured(allTables, settings)
   const mode = settings.text('publication.autocreate.mode')
   const publishesAll = hasAllTables === null ? mode === 'all_tables' : hasAllTables === 't'
   const keyless = (publishesAll ? allTables : tables)

@@ -1,9 +1,10 @@
 /** Connects to PostgreSQL. All values arrive as text, because the driver's parsers round numbers and drop microseconds. */
-import type { Client } from 'pg'
+import type { Client, QueryArrayResult } from 'pg'
 import { describeError } from '../../../../base/logger.ts'
 import { fieldsOf } from '../../../../base/objects.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { RetriableError } from '../../errors.ts'
+import { type SessionContext, watchAnswer } from '../watch-answer.ts'
 
 const CONNECT_TIMEOUT_MS = 10_000
 
@@ -11,8 +12,8 @@ const CONNECT_TIMEOUT_MS = 10_000
 const SESSION_SETTINGS = `SET TimeZone = 'UTC'; SET DateStyle = 'ISO'; SET IntervalStyle = 'iso_8601'; SET bytea_output = 'hex';
   SET extra_float_digits = 3; SET standard_conforming_strings = on`
 
-/** Connection errors, deadlocks, lack of resources, a slot in use, and shutdowns. */
-const TEMPORARY_STATES = /^(08|40|53|55006|57P0[1-3])/
+/** Connection errors, deadlocks, lack of resources, a slot in use, lock and idle timeouts, and shutdowns. */
+const TEMPORARY_STATES = /^(08|40|53|55006|55P03|25P03|57P0[1235])/
 
 /** Where and how to connect. */
 export interface PostgresAddress {
@@ -23,6 +24,8 @@ export interface PostgresAddress {
   readonly password: string
   /** As in libpq. */
   readonly sslMode: string
+  /** How long a query may go unanswered; 0 for no limit. */
+  readonly queryTimeoutMs?: number | undefined
   /** PEM texts. */
   readonly certificates?: {
     readonly ca?: string
@@ -40,13 +43,15 @@ export interface PostgresSession {
   readonly client: Client
   /** @throws ConnectError, or RetriableError if the cause can end by itself. */
   query(text: string, values?: readonly unknown[]): Promise<TextRow[]>
+  /** Like `query`, with the columns and the count of changed rows. */
+  execute(text: string, values?: readonly unknown[]): Promise<QueryArrayResult<(string | null)[]>>
   close(): Promise<void>
 }
 
 /** The connection closes when `signal` is aborted. @throws ConnectError or RetriableError. */
 export async function connectToPostgres(
   address: PostgresAddress,
-  options: { readonly signal: AbortSignal; readonly isReplication?: boolean },
+  options: SessionContext & { readonly isReplication?: boolean },
 ): Promise<PostgresSession> {
   const { default: pg } = await import('pg')
   const { host, port, database, user, password, sslMode } = address
@@ -73,24 +78,28 @@ export async function connectToPostgres(
   options.signal.addEventListener('abort', drop)
   const close = async () => {
     options.signal.removeEventListener('abort', drop)
-    await client.end().catch(drop)
+    // The goodbye is sent, but a silent server would never confirm it.
+    client.end().catch(drop)
+    drop()
   }
+  const server = { name: `PostgreSQL at ${host}:${port}`, timeoutMs: address.queryTimeoutMs, drop }
   try {
     options.signal.throwIfAborted()
     await client.connect()
-    await client.query(SESSION_SETTINGS)
+    await watchAnswer(client.query(SESSION_SETTINGS), options, server)
   } catch (error) {
     await close()
     if (['prefer', 'allow'].includes(sslMode) && /does not support SSL/.test(describeError(error)))
       return connectToPostgres({ ...address, sslMode: 'disable' }, options)
     throw toPostgresError(error, address)
   }
-  const query = (text: string, values: readonly unknown[] = []) =>
-    client.query<(string | null)[]>({ text, values: [...values], rowMode: 'array' }).then(
-      ({ rows }) => rows,
-      (error: unknown) => Promise.reject(toPostgresError(error, address)),
-    )
-  return { client, query, close }
+  const execute = (text: string, values: readonly unknown[] = []) => {
+    const answer = client
+      .query<(string | null)[]>({ text, values: [...values], rowMode: 'array' })
+      .catch((error: unknown) => Promise.reject(toPostgresError(error, address)))
+    return watchAnswer(answer, options, server)
+  }
+  return { client, execute, query: async (text, values) => (await execute(text, values)).rows, close }
 }
 
 /** Wraps an error of the driver. Its `cause` keeps the SQL state in `code`. */

@@ -1,16 +1,18 @@
 /** Debezium's PostgresConnector: a snapshot of the tables, and then their changes from a `pgoutput` slot. */
-import fs from 'node:fs'
+
 import { delay } from '../../../../base/clock.ts'
 import { describeError } from '../../../../base/logger.ts'
 import { fieldsOf } from '../../../../base/objects.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { ConfigError } from '../../errors.ts'
-import type { PluginContext, SourceBatch, SourcePlugin } from '../../plugin.ts'
+import type { OffsetFields, PluginContext, SourceBatch, SourcePlugin } from '../../plugin.ts'
 import { refused, type Settings, withoutEffect } from '../../settings.ts'
-import { captureSettings, checkCaptureSettings, UNAVAILABLE_VALUE } from '../debezium/capture-settings.ts'
+import { captureSettings, checkCaptureSettings } from '../debezium/capture-settings.ts'
 import { ChangeEvents } from '../debezium/change-events.ts'
+import { UNAVAILABLE_VALUE } from '../debezium/unavailable-values.ts'
+import { readPem } from '../jdbc/jdbc-url.ts'
 import { type Capture, SOURCE_SCHEMA, toCommitOffset } from './postgres-capture.ts'
-import { createTableFilter, listTables, PostgresCatalog } from './postgres-catalog.ts'
+import { PostgresCatalog } from './postgres-catalog.ts'
 import { ChangeReader, readLsn } from './postgres-changes.ts'
 import { checkPostgres } from './postgres-check.ts'
 import {
@@ -18,7 +20,9 @@ import {
   type PostgresAddress,
   type PostgresSession,
   quoteIdentifier,
+  type TextRow,
 } from './postgres-client.ts'
+import { preparePublication } from './postgres-publication.ts'
 import { readSnapshot } from './postgres-snapshot.ts'
 import { parseLsn } from './postgres-text.ts'
 import { ReplicationStream } from './replication-stream.ts'
@@ -41,13 +45,18 @@ export const postgresConnector: SourcePlugin = {
   supportsExactlyOnce: true,
   config: [
     ...captureSettings(5_432),
-    { name: 'database.dbname', required: true, group: 'Connection', doc: 'The database.' },
+    {
+      name: 'database.dbname',
+      required: true,
+      group: 'Connection',
+      doc: 'The database to capture. Each database of a server needs its own connector.',
+    },
     {
       name: 'database.sslmode',
       default: 'prefer',
       choices: ['disable', 'allow', 'prefer', 'require', 'verify-ca', 'verify-full'],
       group: 'Connection',
-      doc: 'Whether TLS is used and checked.',
+      doc: 'prefer uses TLS if the server has it, and require insists on it. Only verify-ca and verify-full check the certificate.',
     },
     {
       name: 'database.sslrootcert',
@@ -69,16 +78,28 @@ export const postgresConnector: SourcePlugin = {
       default: 'debezium',
       importance: 'MEDIUM',
       group: 'Replication',
-      doc: 'The replication slot. Each connector needs its own.',
+      doc: 'The replication slot, in which PostgreSQL keeps changes until Kafka has them. Each connector needs its own.',
     },
-    { name: 'publication.name', default: 'dbz_publication', group: 'Replication', doc: 'The publication.' },
+    {
+      name: 'publication.name',
+      default: 'dbz_publication',
+      group: 'Replication',
+      doc: 'The publication, which tells PostgreSQL the tables whose changes it sends. Connectors can share one.',
+    },
     {
       name: 'publication.autocreate.mode',
       default: 'all_tables',
       choices: ['all_tables', 'filtered', 'no_tables', 'disabled'],
       importance: 'MEDIUM',
       group: 'Replication',
-      doc: 'Which tables a new publication has.',
+      doc: 'What a missing publication gets: all tables (needs a superuser), only the captured ones (filtered), or none. With disabled, it must exist.',
+    },
+    {
+      name: 'publish.via.partition.root',
+      type: 'BOOLEAN',
+      default: 'false',
+      group: 'Replication',
+      doc: 'Whether a new publication sends the rows of all partitions under the name of their table, and so to one topic.',
     },
     {
       name: 'schema.include.list',
@@ -97,21 +118,21 @@ export const postgresConnector: SourcePlugin = {
       default: 'adaptive',
       choices: ['adaptive', 'adaptive_time_microseconds', 'connect'],
       group: 'Events',
-      doc: 'The types of dates and times.',
+      doc: 'adaptive keeps all digits of each column. With connect, dates and times get the types that most sinks understand, with only milliseconds.',
     },
     {
       name: 'interval.handling.mode',
       default: 'numeric',
       choices: ['numeric', 'string'],
       group: 'Events',
-      doc: 'The type of intervals.',
+      doc: 'numeric gives microseconds, and counts a month as 30.4375 days. string is exact, as in P1Y2M3DT4H5M6S.',
     },
     {
       name: 'hstore.handling.mode',
       default: 'json',
       choices: ['json', 'map'],
       group: 'Events',
-      doc: 'The type of hstore columns.',
+      doc: 'Whether an hstore becomes JSON text or a map.',
     },
     {
       name: 'money.fraction.digits',
@@ -119,7 +140,7 @@ export const postgresConnector: SourcePlugin = {
       default: '2',
       min: 0,
       group: 'Events',
-      doc: 'The fraction digits of money.',
+      doc: 'The digits after the point in the currency of the server (lc_monetary).',
     },
     {
       name: 'unavailable.value.placeholder',
@@ -131,7 +152,7 @@ export const postgresConnector: SourcePlugin = {
       'slot.max.retries slot.retry.delay.ms status.update.interval.ms xmin.fetch.interval.ms schema.refresh.mode snapshot.isolation.mode',
     ),
     ...refused(`slot.drop.on.stop=false slot.stream.params slot.failover=false replica.identity.autoset.values
-      publish.via.partition.root=false flush.lsn.source=true message.prefix.include.list schema.whitelist schema.blacklist`),
+      flush.lsn.source=true message.prefix.include.list schema.whitelist schema.blacklist`),
   ],
   async validate(settings, context) {
     checkCaptureSettings(settings)
@@ -175,7 +196,7 @@ export const postgresConnector: SourcePlugin = {
     const session = await connectToPostgres(readAddress(settings, context), context)
     try {
       const events = new ChangeEvents(settings, {
-        clock: context.clock,
+        context,
         connectorName: 'postgresql',
         sourceSchema: SOURCE_SCHEMA,
       })
@@ -209,10 +230,11 @@ async function* captureChanges(capture: Capture): AsyncGenerator<SourceBatch> {
     'SELECT confirmed_flush_lsn FROM pg_replication_slots WHERE slot_name = $1',
     [slot],
   )
-  if (slotRow === undefined && hasSnapshot(offset) && mode !== 'when_needed' && mode !== 'always')
-    throw new ConnectError(
-      `The slot ${slot} no longer exists, so the changes since the stored offset are lost. Reset the offsets to take a new snapshot.`,
-    )
+  const gap = offset === null ? null : await findGap(capture, slotRow, offset)
+  if (gap !== null) {
+    capture.events.problems.reportGap(gap, mode === 'always' || !hasSnapshot(offset))
+    offset = null
+  }
   const replication = await connectToPostgres(readAddress(settings, context), {
     ...context,
     isReplication: true,
@@ -225,11 +247,13 @@ async function* captureChanges(capture: Capture): AsyncGenerator<SourceBatch> {
             `CREATE_REPLICATION_SLOT ${quoteIdentifier(slot)} LOGICAL pgoutput EXPORT_SNAPSHOT`,
           )
         : []
-    if (created !== undefined) offset = null
     const lsn =
       (hasSnapshot(offset) ? readLsn(offset, 'lsn_commit', 'lsn') : null) ??
       parseLsn(created?.[1] ?? slotRow?.[0])
-    if (mode === 'always' || (!hasSnapshot(offset) && mode !== 'no_data' && mode !== 'never')) {
+    if (
+      mode === 'always' ||
+      (!hasSnapshot(offset) && mode !== 'no_data' && mode !== 'never' && mode !== 'schema_only')
+    ) {
       // With an older slot, the stream repeats changes that the snapshot contains. Starting later could lose a delete.
       yield* readSnapshot(capture, { name: created?.[2] ?? null, lsn })
       offset = null
@@ -252,27 +276,23 @@ function hasSnapshot(offset: Readonly<Record<string, unknown>> | null): boolean 
   return offset !== null && (offset['snapshot'] === undefined || offset['snapshot_completed'] === true)
 }
 
-async function preparePublication(session: PostgresSession, settings: Settings): Promise<void> {
-  const mode = settings.text('publication.autocreate.mode')
-  const name = settings.text('publication.name')
-  const [existing] = await session.query('SELECT puballtables FROM pg_publication WHERE pubname = $1', [name])
-  if (existing === undefined && mode === 'disabled')
-    throw new ConnectError(`The publication ${name} does not exist.`)
-  if (existing === undefined)
-    await session.query(
-      `CREATE PUBLICATION ${quoteIdentifier(name)}${mode === 'all_tables' ? ' FOR ALL TABLES' : ''}`,
-    )
-  if (mode !== 'filtered' || existing?.[0] === 't') return
-  // Debezium replaces the list. Loupe only adds to it, because connectors often share the default name.
-  const published = await session.query(
-    'SELECT schemaname, tablename FROM pg_publication_tables WHERE pubname = $1',
-    [name],
+/** PostgreSQL would start at the position of the slot without a word. */
+async function findGap(
+  { session, settings }: Capture,
+  slotRow: TextRow | undefined,
+  offset: OffsetFields | null,
+): Promise<string | null> {
+  const slot = settings.text('slot.name')
+  if (slotRow === undefined) return `The slot ${slot} no longer exists`
+  const storedLsns = ['lsn_commit', 'lsn'].flatMap((name) => readLsn(offset, name) ?? [])
+  if (storedLsns.every((lsn) => parseLsn(slotRow[0]) > lsn))
+    return `The slot ${slot} was made again, or another reader has advanced it`
+  const [[end] = []] = await session.query(
+    'SELECT CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_insert_lsn() END',
   )
-  for (const table of (await listTables(session)).filter(createTableFilter(settings)))
-    if (!published.some(([schema, tableName]) => schema === table.schema && tableName === table.name))
-      await session.query(
-        `ALTER PUBLICATION ${quoteIdentifier(name)} ADD TABLE ONLY ${quoteIdentifier(table.schema)}.${quoteIdentifier(table.name)}`,
-      )
+  return end && storedLsns.every((lsn) => lsn > parseLsn(end))
+    ? 'The database was restored or replaced'
+    : null
 }
 
 async function withSession<Result>(
@@ -292,7 +312,16 @@ function readAddress(settings: Settings, context: PluginContext): PostgresAddres
   }).flatMap(([part, name]) =>
     settings.text(name) === ''
       ? []
-      : [[part, fs.readFileSync(context.allowPath(name, settings.text(name)), 'utf8')]],
+      : [
+          [
+            part,
+            readPem(
+              context.allowPath(name, settings.text(name)),
+              part,
+              settings.text('database.sslpassword'),
+            ),
+          ],
+        ],
   )
   return {
     host: settings.text('database.hostname'),
@@ -300,6 +329,7 @@ function readAddress(settings: Settings, context: PluginContext): PostgresAddres
     database: settings.text('database.dbname'),
     user: settings.text('database.user'),
     password: settings.text('database.password'),
+    queryTimeoutMs: settings.number('database.query.timeout.ms'),
     sslMode: settings.text('database.sslmode'),
     certificates: { ...Object.fromEntries(files), passphrase: settings.text('database.sslpassword') },
   }

@@ -1,16 +1,22 @@
 /** Reads the existing rows of all captured tables in one transaction, a page at a time. */
 import type { Int64 } from '../../../../base/int64.ts'
 import { MIB } from '../../../../base/units.ts'
+import { RetriableError } from '../../errors.ts'
 import type { SourceBatch } from '../../plugin.ts'
 import { snapshotMarker } from '../debezium/change-events.ts'
 import { type Capture, createSourceBuilder, toCommitOffset } from './postgres-capture.ts'
-import { createTableFilter, listTables } from './postgres-catalog.ts'
+import { quoteTableName } from './postgres-catalog.ts'
 import { quoteIdentifier, type TextRow } from './postgres-client.ts'
+import { listTables, selectCaptured } from './postgres-publication.ts'
 
 /** The first page is small, because the size of the rows is not known yet. Later pages aim at `PAGE_BYTES`. */
 const FIRST_PAGE_ROWS = 4
 const MAX_PAGE_ROWS = 1_000
 const PAGE_BYTES = 2 * MIB
+
+/** Compares the files of a table and its partitions at the time of the snapshot with those of now. */
+const REWRITTEN = `SELECT FROM pg_class WHERE oid = ANY ($1::oid || ARRAY(SELECT relid::oid FROM pg_partition_tree($1::oid)))
+  AND relfilenode <> pg_relation_filenode(oid)`
 
 /** `name` is the snapshot that the new slot has exported, or null for the current state. The stream starts at `lsn`. */
 export async function* readSnapshot(
@@ -29,11 +35,19 @@ export async function* readSnapshot(
   }
   const toSource = createSourceBuilder(settings)
   const tables = []
-  for (const table of (await listTables(session)).filter(createTableFilter(settings))) {
-    const qualifiedName = `${quoteIdentifier(table.schema)}.${quoteIdentifier(table.name)}`
+  for (const table of selectCaptured(await listTables(session, settings), settings)) {
+    const qualifiedName = `${table.kind === 'partitioned' ? '' : 'ONLY '}${quoteTableName(table)}`
+    if (table.hidesRows)
+      events.problems.warn(
+        `Row-level security can hide rows of ${table.schema}.${table.name} from the snapshot. Give the user BYPASSRLS.`,
+      )
     // This also locks the table against a rewrite, which would hide its rows from the snapshot.
-    if ((await session.query(`SELECT FROM ONLY ${qualifiedName} LIMIT 1`)).length > 0)
+    if ((await session.query(`SELECT FROM ${qualifiedName} LIMIT 1`)).length > 0)
       tables.push({ ...table, qualifiedName })
+    if ((await session.query(REWRITTEN, [table.oid])).length > 0)
+      throw new RetriableError(
+        `The table ${table.schema}.${table.name} was rewritten while the snapshot began.`,
+      )
   }
   const offset = {
     last_snapshot_record: false,
@@ -47,7 +61,7 @@ export async function* readSnapshot(
     const table = await catalog.describe(tableName)
     const columns = table.events.columns.map((column) => quoteIdentifier(column.name))
     await session.query(
-      `DECLARE loupe NO SCROLL CURSOR FOR SELECT ${columns.join(', ')} FROM ONLY ${qualifiedName}`,
+      `DECLARE loupe NO SCROLL CURSOR FOR SELECT ${columns.join(', ')} FROM ${qualifiedName}`,
     )
     let rows = await session.query(`FETCH ${FIRST_PAGE_ROWS} FROM loupe`)
     for (let isFirstPage = true; rows.length > 0; isFirstPage = false) {
@@ -64,7 +78,12 @@ export async function* readSnapshot(
         }
         const source =
           isFirstOfTable || isLastOfTable ? toSource(table, position, snapshotMarker(place)) : middleSource
-        return events.toRecords(table.events, { op: 'r', before: null, after: table.parseRow(row), source })
+        return events.toRecords(table.events, () => ({
+          op: 'r',
+          before: null,
+          after: table.parseRow(row),
+          source,
+        }))
       })
       // The last row and the end of the snapshot share a batch, so that no crash can separate them.
       const isEnd = lastIndex >= 0 && tableIndex === tables.length - 1

@@ -3,27 +3,46 @@ import { type Int64, toInt64 } from '../../../../base/int64.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
 
 const DAY_MS = 86_400_000
+/** The calendar repeats after 400 years, which extends `Date` to all of PostgreSQL's years. */
+const CYCLE = { years: 400, days: 146_097 }
 const DATE_TIME = /^(\d+)-(\d\d)-(\d\d)(?: ([\d:.]+))?(?:\+00)?( BC)?$/
-const TOKEN = /"((?:[^"\\]|\\.)*)"|([^{},"=> ][^{},]*)/gs
+const TOKEN = /"([^"\\]*(?:\\.[^"\\]*)*)"|([^{},"=> ][^{},]*)/gs
+const ARRAY_ITEMS = { ',': /"([^"\\]*(?:\\.[^"\\]*)*)"|([^{},"]+)/gs, ';': /"([^"]*)"|([^{};"]+)/g }
 
 /** Returns the days since 1970 and the microseconds of the day. `text` is a finite date or a timestamp in UTC. */
 export function parseDateTime(text: string): { readonly days: number; readonly micros: number } {
   const [, year, month, day, time, era] = DATE_TIME.exec(text) ?? []
+  const fullYear = era === undefined ? Number(year) : 1 - Number(year)
   const days =
-    new Date(0).setUTCFullYear(
-      era === undefined ? Number(year) : 1 - Number(year),
-      Number(month) - 1,
-      Number(day),
-    ) / DAY_MS
+    new Date(0).setUTCFullYear(fullYear % CYCLE.years, Number(month) - 1, Number(day)) / DAY_MS +
+    Math.trunc(fullYear / CYCLE.years) * CYCLE.days
   if (Number.isNaN(days)) throw new DataError(`Loupe cannot read the date ${text}.`)
   return { days, micros: time === undefined ? 0 : parseTimeMicros(time) }
+}
+
+/** Returns the year, in which 0 is 1 BC, and `-MM-DD`. */
+export function splitDate(days: number): { readonly year: number; readonly monthAndDay: string } {
+  const date = new Date((days % CYCLE.days) * DAY_MS)
+  return {
+    year: date.getUTCFullYear() + Math.trunc(days / CYCLE.days) * CYCLE.years,
+    monthAndDay: date.toISOString().slice(4, 10),
+  }
 }
 
 /** Returns the microseconds since 1970 of a finite timestamp. */
 export function parseTimestampMicros(text: string): Int64 {
   const { days, micros } = parseDateTime(text)
   const total = days * DAY_MS * 1_000 + micros
-  return Number.isSafeInteger(total) ? total : toInt64(BigInt(days) * BigInt(DAY_MS * 1_000) + BigInt(micros))
+  return Number.isSafeInteger(total)
+    ? total
+    : checkMicros(BigInt(days) * BigInt(DAY_MS * 1_000) + BigInt(micros))
+}
+
+/** @throws DataError if an int64 cannot hold the value. */
+export function checkMicros(micros: bigint): Int64 {
+  if (BigInt.asIntN(64, micros) !== micros)
+    throw new DataError('A value has more microseconds than 64 bits can hold.')
+  return toInt64(micros)
 }
 
 /** Returns the microseconds of `HH:MM:SS.ffffff`. A time with a zone is moved to UTC. */
@@ -50,13 +69,11 @@ export function parseInterval(text: string): { readonly parts: readonly number[]
 }
 
 /** Returns the items of an array. @throws DataError for several dimensions, which a Connect schema cannot describe. */
-export function parseArray(text: string): (string | null)[] {
+export function parseArray(text: string, delimiter: ',' | ';'): (string | null)[] {
   const body = text.slice(text.indexOf('{'))
   if (body.startsWith('{{'))
     throw new DataError('An array has several dimensions. Leave its column out with column.exclude.list.')
-  return [...body.matchAll(/"((?:[^"\\]|\\.)*)"|([^{},"]+)/gs)].map(([, quoted, bare]) =>
-    readItem(quoted, bare),
-  )
+  return [...body.matchAll(ARRAY_ITEMS[delimiter])].map(([, quoted, bare]) => readItem(quoted, bare))
 }
 
 /** Returns the pairs of an hstore. */

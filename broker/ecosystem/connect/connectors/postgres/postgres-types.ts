@@ -1,11 +1,12 @@
 /** Maps PostgreSQL's types to the schemas and values of Debezium. */
 import { toInt64 } from '../../../../base/int64.ts'
-import { LOGICAL_NAMES, type Schema, Struct, type Value } from '../../../../serde/model/schema.ts'
+import { LOGICAL_NAMES, type Schema, type Value } from '../../../../serde/model/schema.ts'
 import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import type { Settings } from '../../settings.ts'
-import { structOf } from '../debezium/change-events.ts'
 import { binaryType, type ColumnType, decimalType, semanticSchema } from '../debezium/column-types.ts'
+import { mapShapeType } from './postgres-shapes.ts'
 import {
+  checkMicros,
   parseArray,
   parseBytea,
   parseDateTime,
@@ -13,6 +14,7 @@ import {
   parseInterval,
   parseTimeMicros,
   parseTimestampMicros,
+  splitDate,
 } from './postgres-text.ts'
 
 /** A row of `pg_type`, with its domains resolved. */
@@ -45,16 +47,6 @@ const SEMANTIC_TEXT_TYPES = new Map([
   ['tsvector', 'Tsvector'],
 ])
 
-const POINT = structOf(
-  { name: 'io.debezium.data.geometry.Point', version: 1, doc: 'Geometry (POINT)' },
-  {
-    x: { type: 'float64' },
-    y: { type: 'float64' },
-    wkb: { type: 'bytes', optional: true },
-    srid: { type: 'int32', optional: true },
-  },
-)
-
 const asText = (text: string) => text
 const isInfinite = (text: string): text is 'infinity' | '-infinity' => text.endsWith('infinity')
 
@@ -67,7 +59,14 @@ export function mapPostgresType(type: PostgresType, settings: Settings): ColumnT
   if (item !== null)
     return {
       schema: { type: 'array', items: { ...item.schema, optional: true } },
-      parse: (text) => parseArray(text).map((part) => (part === null ? null : item.parse(part))),
+      parse: (text) =>
+        parseArray(text, element?.name === 'box' ? ';' : ',').map((part) =>
+          part === null ? null : item.parse(part),
+        ),
+      loss:
+        element?.name === 'numeric' && settings.text('decimal.handling.mode') === 'precise'
+          ? { pattern: /^\[|NaN|Infinity/, text: 'NaN, infinity and a first index other than 1' }
+          : (item.loss ?? { pattern: /^\[/, text: 'a first index other than 1' }),
     }
   if (TEXT_TYPES.has(name)) return { schema: { type: 'string' }, parse: asText }
   const semanticName = SEMANTIC_TEXT_TYPES.get(name)
@@ -126,7 +125,7 @@ function mapNumberType({ name, modifier }: PostgresType, settings: Settings): Co
 
 function mapTimeType({ name, modifier }: PostgresType, settings: Settings): ColumnType | null {
   const mode = settings.text('time.precision.mode')
-  const hasMillis = mode === 'connect' || (modifier >= 1 && modifier <= 3)
+  const hasMillis = mode === 'connect' || (modifier >= 0 && modifier <= 3)
   const schemaFor = (
     type: 'int32' | 'int64',
     kind: 'date' | 'time' | 'timestamp',
@@ -150,7 +149,7 @@ function mapTimeType({ name, modifier }: PostgresType, settings: Settings): Colu
         parse: (text) => Math.floor(parseTimeMicros(text) / 1_000),
       }
     case 'timestamp':
-      if (!hasMillis && modifier !== 0)
+      if (!hasMillis)
         return {
           schema: semanticSchema('int64', 'time.MicroTimestamp'),
           parse: (text) => (isInfinite(text) ? INFINITE_MICROS[text] : parseTimestampMicros(text)),
@@ -160,7 +159,7 @@ function mapTimeType({ name, modifier }: PostgresType, settings: Settings): Colu
         parse: (text) => {
           if (isInfinite(text)) return INFINITE_MS[text]
           const { days, micros } = parseDateTime(text)
-          return days * DAY_MS + Math.floor(micros / 1_000)
+          return toInt64(BigInt(days) * BigInt(DAY_MS) + BigInt(Math.floor(micros / 1_000)))
         },
       }
     case 'timetz':
@@ -177,7 +176,14 @@ function mapTimeType({ name, modifier }: PostgresType, settings: Settings): Colu
     case 'interval':
       return settings.text('interval.handling.mode') === 'string'
         ? { schema: semanticSchema('string', 'time.Interval'), parse: formatInterval }
-        : { schema: semanticSchema('int64', 'time.MicroDuration'), parse: toIntervalMicros }
+        : {
+            schema: semanticSchema('int64', 'time.MicroDuration'),
+            parse: toIntervalMicros,
+            loss: {
+              pattern: /P-?\d+[YM]/,
+              text: 'the difference between a month and 30.4375 days; interval.handling.mode=string keeps it',
+            },
+          }
     default:
       return null
   }
@@ -194,6 +200,9 @@ function mapOtherType({ name, modifier }: PostgresType, settings: Settings): Col
       return {
         schema: semanticSchema('bytes', 'data.Bits', { length: String(modifier < 0 ? MAX_INT32 : modifier) }),
         parse: toLittleEndianBytes,
+        ...(name === 'varbit'
+          ? { loss: { pattern: /\b0/, text: 'the zeros at the start of a bit string' } }
+          : {}),
       }
     case 'hstore':
       return settings.text('hstore.handling.mode') === 'map'
@@ -205,10 +214,8 @@ function mapOtherType({ name, modifier }: PostgresType, settings: Settings): Col
             schema: semanticSchema('string', 'data.Json'),
             parse: (text) => writeReadableJson(null, parseHstore(text)),
           }
-    case 'point':
-      return { schema: POINT, parse: toPoint }
     default:
-      return null
+      return mapShapeType(name)
   }
 }
 
@@ -220,9 +227,10 @@ function formatUtc(
     .padStart(6, '0')
     .replace(/0+$/, '')
     .padEnd(minFractionDigits, '0')
-  return new Date(days * DAY_MS + Math.floor(micros / 1_000))
-    .toISOString()
-    .replace(/\.\d+Z/, fraction === '' ? 'Z' : `.${fraction}Z`)
+  const { year, monthAndDay } = splitDate(days)
+  const sign = year < 0 ? '-' : year > 9_999 ? '+' : ''
+  const time = new Date(Math.floor(micros / 1_000)).toISOString().slice(10, 19)
+  return `${sign}${String(Math.abs(year)).padStart(4, '0')}${monthAndDay}${time}${fraction && `.${fraction}`}Z`
 }
 
 function formatInterval(text: string): string {
@@ -239,18 +247,13 @@ function toIntervalMicros(text: string): Value {
     seconds,
   } = parseInterval(text)
   const wholeSeconds = ((((years * 12 + months) * DAYS_PER_MONTH + days) * 24 + hours) * 60 + minutes) * 60
-  return toInt64(BigInt(Math.round(wholeSeconds)) * 1_000_000n + BigInt(Math.round(Number(seconds) * 1e6)))
+  return checkMicros(
+    BigInt(Math.round(wholeSeconds)) * 1_000_000n + BigInt(Math.round(Number(seconds) * 1e6)),
+  )
 }
 
-function toLittleEndianBytes(bits: string): Buffer {
+function toLittleEndianBytes(text: string): Buffer {
+  const bits = text.replace(/^0+/, '')
   const paddedBits = bits.padStart(Math.ceil(bits.length / 8) * 8, '0')
   return Buffer.from((paddedBits.match(/.{8}/g) ?? []).map((byte) => Number.parseInt(byte, 2)).reverse())
-}
-
-function toPoint(text: string): Struct {
-  const [x = 0, y = 0] = text.slice(1, -1).split(',').map(Number)
-  // Well-known binary: little-endian, type 1, and the coordinates.
-  const wkb = Buffer.concat([Buffer.from([1, 1, 0, 0, 0]), Buffer.alloc(16)])
-  wkb.writeDoubleLE(y, wkb.writeDoubleLE(x, 5))
-  return new Struct(POINT, [x, y, wkb, null])
 }

@@ -146,7 +146,7 @@ describe(
       const config = { ...captureConfig('outbox'), 'table.include.list': 'public.outbox', ...transforms }
       expect((await connect.call('POST /loupe/preview', { config })).body.records[0].at(-1)).toMatchObject({
         topic: 'outbox.event.order',
-        value: '{"total":12.50}',
+        value: '{"total":12.5}',
       })
       expect(await postgres.query(`SELECT FROM pg_replication_slots WHERE slot_name = 'outbox'`)).toEqual([])
       await connect.put('outbox', config)

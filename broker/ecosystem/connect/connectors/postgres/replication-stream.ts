@@ -5,7 +5,7 @@ import { type Int64, writeInt64 } from '../../../../base/int64.ts'
 import { MIB } from '../../../../base/units.ts'
 import { RetriableError } from '../../errors.ts'
 import { POSTGRES_EPOCH_MICROS } from './pgoutput.ts'
-import { type PostgresSession, quoteIdentifier } from './postgres-client.ts'
+import { type PostgresSession, quoteIdentifier, toPostgresError } from './postgres-client.ts'
 import { formatLsn } from './postgres-text.ts'
 
 /** Above this size of unread messages, the socket is paused. */
@@ -28,6 +28,7 @@ export class ReplicationStream {
   #confirmedLsn: Int64
   #silentStatusCount = 0
   #failure: unknown = null
+  #onSilence: ((error: unknown) => void) | null = null
 
   constructor(
     session: PostgresSession,
@@ -39,13 +40,13 @@ export class ReplicationStream {
     this.#confirmedLsn = start.lsn
     session.client.connection.on('copyData', ({ chunk }: { chunk: Buffer }) => this.#receive(chunk))
     const names = quoteIdentifier(start.publication).replaceAll("'", "''")
-    session
+    session.client
       .query(
         `START_REPLICATION SLOT ${quoteIdentifier(start.slot)} LOGICAL ${formatLsn(start.lsn)} (proto_version '1', publication_names '${names}')`,
       )
       .then(
         () => new RetriableError('PostgreSQL has ended the replication stream.'),
-        (error: unknown) => error,
+        (error: unknown) => toPostgresError(error, session.client),
       )
       .then(
         (failure) => this.#fail(failure),
@@ -53,8 +54,10 @@ export class ReplicationStream {
       )
     this.#stopTimer = clock.every(STATUS_INTERVAL_MS, () => {
       this.#silentStatusCount = this.#queuedBytes > MAX_QUEUED_BYTES ? 0 : this.#silentStatusCount + 1
-      if (this.#silentStatusCount > MAX_SILENT_STATUSES)
+      if (this.#silentStatusCount > MAX_SILENT_STATUSES) {
         this.#fail(new RetriableError('PostgreSQL no longer answers.'))
+        this.#onSilence?.(this.#failure)
+      }
       this.#sendStatus(true)
     })
   }
@@ -69,6 +72,14 @@ export class ReplicationStream {
     this.#queuedBytes = 0
     this.#session.client.connection.stream.resume()
     return messages
+  }
+
+  /** Waits for a query of another connection, unless the server goes silent first. */
+  whileAlive<Result>(query: Promise<Result>): Promise<Result> {
+    return new Promise((resolve, reject) => {
+      this.#onSilence = reject
+      query.then(resolve, reject)
+    })
   }
 
   /** Allows PostgreSQL to delete the WAL before `lsn`. */

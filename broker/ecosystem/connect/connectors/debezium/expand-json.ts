@@ -1,0 +1,62 @@
+/** Turns the JSON text of an outbox into data with a schema, which Avro and Protobuf need. */
+import { BoundedCache } from '../../../../base/bounded-cache.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../serde/json-text/json-node.ts'
+import { parseInteger, readJsonValue, readSchemalessJson } from '../../../../serde/model/read-json.ts'
+import type { Data, Schema } from '../../../../serde/model/schema.ts'
+import { fitsDouble } from '../../../../serde/values/decimal.ts'
+
+const MAX_CACHED_SCHEMAS = 1_000
+
+/** JSON gets no schema if none holds it exactly. As in Debezium, text that is not JSON stays text. */
+export function createJsonExpander(): (payload: Data) => Data {
+  // Converters cache by the identity of a schema.
+  const schemas = new BoundedCache<string, Schema>(MAX_CACHED_SCHEMAS)
+  return (payload) => {
+    if (typeof payload.value !== 'string') return payload
+    let node: JsonNode
+    try {
+      node = parseJsonNode(payload.value)
+    } catch {
+      return payload
+    }
+    const inferred = inferSchema([node], 'payload')
+    if (inferred === null) return { schema: null, value: readSchemalessJson(node) }
+    const key = JSON.stringify(inferred)
+    const schema = schemas.get(key) ?? inferred
+    schemas.set(key, schema)
+    return { schema, value: readJsonValue(schema, node) }
+  }
+}
+
+/** Returns a schema that fits all of the values, or null. */
+function inferSchema(allNodes: readonly JsonNode[], name: string): Schema | null {
+  const nodes = allNodes.filter((node) => node.kind !== 'null')
+  const kind = nodes[0]?.kind ?? 'string'
+  if (nodes.some((node) => node.kind !== kind)) return null
+  if (kind === 'number') {
+    const texts = nodes.flatMap((node) => (node.kind === 'number' ? node.text : []))
+    const type = (['int32', 'int64'] as const).find((each) =>
+      texts.every((text) => /^-?\d+$/.test(text) && parseInteger(text, each) !== undefined),
+    )
+    return type !== undefined || texts.every(fitsDouble) ? { type: type ?? 'float64', optional: true } : null
+  }
+  if (kind === 'array') {
+    const items = inferSchema(
+      nodes.flatMap((node) => (node.kind === 'array' ? node.items : [])),
+      name,
+    )
+    return items && { type: 'array', items, optional: true }
+  }
+  if (kind !== 'object') return { type: kind === 'boolean' ? kind : 'string', optional: true }
+  const keys = new Set(
+    nodes.flatMap((node) => (node.kind === 'object' ? node.entries.map(({ key }) => key) : [])),
+  )
+  const fields = [...keys].flatMap((key) => {
+    const schema = inferSchema(
+      nodes.flatMap((node) => getJsonProperty(node, key) ?? []),
+      `${name}.${key}`,
+    )
+    return schema === null ? [] : { name: key, schema }
+  })
+  return fields.length === keys.size ? { type: 'struct', name, fields, optional: true } : null
+}

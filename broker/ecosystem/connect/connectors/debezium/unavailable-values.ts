@@ -1,0 +1,45 @@
+/** The placeholders for a large value that PostgreSQL has not sent, because it did not change. */
+import { isArray, isMap, type Schema, type Value } from '../../../../serde/model/schema.ts'
+
+/** The default text. */
+export const UNAVAILABLE_VALUE = '__debezium_unavailable_value'
+/** Debezium's placeholder in an array of UUIDs: the name-based UUID of the default text. */
+const UNAVAILABLE_UUID = 'b68a35a7-17ad-35b3-af2a-ae46edb4545a'
+const PARAMETER = 'loupe.unavailable.value'
+/** What Debezium writes for bytes that it encodes as text, and for an hstore. */
+const ENCODED_TEXTS = [
+  Buffer.from(UNAVAILABLE_VALUE).toString('hex'),
+  Buffer.from(UNAVAILABLE_VALUE).toString('base64'),
+  JSON.stringify({ [UNAVAILABLE_VALUE]: UNAVAILABLE_VALUE }),
+]
+
+/** Returns null for a type that has no placeholder. */
+export function toPlaceholder(schema: Schema | null, text: string): Value {
+  if (schema?.type === 'array' && schema.items.type === 'string')
+    return [schema.items.name === 'io.debezium.data.Uuid' ? UNAVAILABLE_UUID : text]
+  if (schema?.type === 'array') return schema.items.type.startsWith('int') ? [...Buffer.from(text)] : null
+  if (schema?.type === 'map') return new Map([[text, text]])
+  if (schema?.type === 'bytes' && schema.parameters?.['scale'] === undefined) return Buffer.from(text)
+  return schema?.type === 'string' ? text : null
+}
+
+/** Names a placeholder other than the default in the schema, so that a sink can recognise it. */
+export function withPlaceholder(schema: Schema, text: string): Schema {
+  if (text === UNAVAILABLE_VALUE || toPlaceholder(schema, text) === null) return schema
+  return { ...schema, parameters: { ...schema.parameters, [PARAMETER]: text } }
+}
+
+/** True for the placeholders of Loupe and of Debezium. */
+export function isPlaceholder(schema: Schema, value: Value): boolean {
+  const text = schema.parameters?.[PARAMETER] ?? UNAVAILABLE_VALUE
+  if (typeof value === 'string') return value === text || ENCODED_TEXTS.includes(value)
+  if (Buffer.isBuffer(value)) return value.equals(Buffer.from(text))
+  if (isMap(value)) return value.size === 1 && value.get(text) === text
+  if (!isArray(value)) return false
+  const [first = null] = value
+  if (value.length === 1 && (first === UNAVAILABLE_UUID || isPlaceholder(schema, first))) return true
+  return (
+    value.length === Buffer.byteLength(text) &&
+    Buffer.from(text).every((byte, index) => value[index] === byte)
+  )
+}

@@ -1,0 +1,71 @@
+/** Finds out what a statement of the binary log does, and to which tables. It reads only as much SQL as that needs. */
+import type { TablePath } from './mysql-catalog.ts'
+
+/** The server runs the content of a comment that starts with `!`, so only its marks are passed over. */
+const TOKEN =
+  /\/\*M?!\d*|\*\/|\/\*.*?\*\/|(?:--\s|#)[^\n]*|'[^'\\]*(?:\\.[^'\\]*)*'|((?:`[^`]*`)+|(?:"[^"]*")+|[\w$\u0080-\uffff]+|[.,(])/gs
+/** The rest of a long statement is values. */
+const MAX_CHARACTERS = 200_000
+
+/** The first match wins. The first name follows the match. */
+const KINDS = [
+  ['begin', /^(BEGIN|XA START) /],
+  ['commit', /^(COMMIT|XA COMMIT) /],
+  ['undo', /^ROLLBACK TO /],
+  ['rollback', /^(XA )?ROLLBACK /],
+  [
+    'rows',
+    /^(INSERT|UPDATE|DELETE|REPLACE|LOAD|WITH|SELECT|DO|CALL|CREATE (OR REPLACE )?TABLE(?= .* SELECT )) /,
+  ],
+  ['truncate', /^TRUNCATE (TABLE )?/],
+  ['create', /^CREATE (OR REPLACE )?TABLE (IF NOT EXISTS )?/],
+  ['alter', /^(ALTER (ONLINE )?(IGNORE )?TABLE (IF EXISTS )?|(CREATE (\w+ ){0,3}|DROP )INDEX .*? ON )/],
+  ['rename', /^RENAME TABLES? (IF EXISTS )?/],
+  ['drop', /^DROP TABLES? (IF EXISTS )?/],
+  ['database', /^(CREATE|ALTER|DROP) (OR REPLACE )?(DATABASE|SCHEMA) (IF (NOT )?EXISTS )?/],
+] as const
+
+/** What a statement does. */
+export interface Statement {
+  readonly kind: (typeof KINDS)[number][0] | 'other'
+  /** For `rows`, every name that could be a table. For `database`, the name is in the place of the table. */
+  readonly paths: readonly TablePath[]
+  /** True for DDL that adds or removes rows without logging them. */
+  readonly movesRows: boolean
+}
+
+/** `database` is the default of the session. */
+export function readStatement({
+  sql,
+  database,
+}: {
+  readonly sql: string
+  readonly database: string
+}): Statement {
+  const tokens = [...sql.slice(0, MAX_CHARACTERS).matchAll(TOKEN)].flatMap(([, token]) => token ?? [])
+  // MariaDB: SET STATEMENT variable = value FOR statement
+  if (/^SET$/i.test(tokens[0] ?? '')) tokens.splice(0, tokens.findIndex((token) => /^FOR$/i.test(token)) + 1)
+  const words = tokens.map((token) => (/^[`"]/.test(token) ? '? ' : `${token.toUpperCase()} `)).join('')
+  const [kind = 'other', pattern] = KINDS.find(([, each]) => each.test(words)) ?? []
+  const start = (pattern?.exec(words)?.[0] ?? '').split(' ').length - 1
+  const isName = (index: number) => {
+    const previous = tokens[index - 1] ?? ''
+    if (kind === 'rows') return index >= start && previous !== '.'
+    return index === start || ((kind === 'drop' || kind === 'rename') && /^(,|TO)$/i.test(previous))
+  }
+  const paths = tokens.flatMap((token, index): TablePath[] => {
+    if (!isName(index)) return []
+    return [
+      tokens[index + 1] === '.' ? [unquote(token), unquote(tokens[index + 2])] : [database, unquote(token)],
+    ]
+  })
+  const movesRows =
+    kind === 'alter' &&
+    / ((DROP|TRUNCATE|EXCHANGE|CONVERT|IMPORT) (PARTITION|TABLESPACE|TABLE)|IGNORE TABLE) /.test(words)
+  return { kind, paths, movesRows }
+}
+
+function unquote(token = ''): string {
+  const [mark] = token
+  return mark === '`' || mark === '"' ? token.slice(1, -1).replaceAll(mark + mark, mark) : token
+}
