@@ -29,6 +29,8 @@ export const FILE_GROUPS = {
       'config-commands',
       'configuration',
       'copy-commands',
+      'database-copies',
+      'database-problems',
       'databases',
       'development-security',
       'experiments',

@@ -4,6 +4,7 @@ import { apacheKafkaProgram } from './apache-kafka.ts'
 import { balanceKafkaProgram } from './balance-kafka.ts'
 import type { Command } from './commands.ts'
 import { configureKafkaProgram } from './configure-kafka.ts'
+import { debeziumPrograms } from './connect/compare-debezium.ts'
 import { transformsProgram } from './connect/compare-transforms.ts'
 import { manageJavaMirrorProgram } from './connect/manage-java-mirror.ts'
 import { manageJavaWorkerProgram } from './connect/manage-java-worker.ts'
@@ -163,6 +164,7 @@ export const programs: readonly Program[] = [
   ...findingPrograms,
   manageJavaWorkerProgram,
   takeoverProgram,
+  ...debeziumPrograms,
   ...mirrorPrograms,
   manageJavaMirrorProgram,
   transformsProgram,

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Debezium's connector for PostgreSQL, as a plugin of the Java Connect worker. Maven only downloads the jars. -->
+<!-- Debezium's connectors, as plugins of the Java Connect worker. Maven only downloads the jars. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>loupe</groupId>
@@ -11,5 +11,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.debezium</groupId><artifactId>debezium-connector-postgres</artifactId><version>${debezium.version}</version></dependency>
+    <dependency><groupId>io.debezium</groupId><artifactId>debezium-connector-mysql</artifactId><version>${debezium.version}</version></dependency>
+    <dependency><groupId>io.debezium</groupId><artifactId>debezium-connector-mariadb</artifactId><version>${debezium.version}</version></dependency>
   </dependencies>
 </project>

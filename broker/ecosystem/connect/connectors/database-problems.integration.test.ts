@@ -1,0 +1,297 @@
+/** What the database connectors cannot deliver right must fail the task, or give a warning with its name. */
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { skipUnless } from '../../../testing/requirements.ts'
+import type { Config } from '../settings.ts'
+import { type ConnectFixture, openConnectFixture, SOON } from '../testing/connect-fixture.ts'
+import { readUntilSilence } from '../testing/read-until-silence.ts'
+import { WORKLOAD_SERVERS, type WorkloadServer } from '../testing/workloads/workload-servers.ts'
+
+const PLAIN_JSON = { 'key.converter.schemas.enable': 'false', 'value.converter.schemas.enable': 'false' }
+const TABLE = ['CREATE TABLE c (id int PRIMARY KEY, a int, b int)', 'INSERT INTO c VALUES (1, 1, 1)']
+
+let connect: ConnectFixture
+let server: WorkloadServer
+let testCount = 0
+/** The name of the test's schema or database, of its connector, and of its topic prefix. */
+let space = ''
+
+const run = (...statements: string[]) => server.run(space, statements)
+const captureConfig = () => ({
+  ...server.captureConfig(space, testCount),
+  ...PLAIN_JSON,
+  'topic.prefix': space,
+})
+const readValues = async (topic = `${space}.${space}.c`) =>
+  (await connect.read(topic)).map(({ value }) => JSON.parse(value ?? 'null'))
+const expectFailure = (text: string) =>
+  expect
+    .poll(() => connect.task(space), SOON)
+    .toMatchObject({ state: 'FAILED', trace: expect.stringContaining(text) })
+
+async function prepare(statements: readonly string[]): Promise<void> {
+  testCount += 1
+  space = `t${testCount}`
+  await server.createSpace(space)
+  await run(...statements)
+}
+
+/** Resolves when the snapshot has ended. */
+async function capture(statements: readonly string[], config: Config = {}): Promise<void> {
+  await prepare(statements)
+  await connect.put(space, { ...captureConfig(), ...config })
+  await expect
+    .poll(async () => (await connect.call(`GET /connectors/${space}/offsets`)).text, SOON)
+    .toMatch(/COMMIT|log_id/)
+}
+
+async function expectWarnings(...texts: string[]): Promise<void> {
+  const read = async () =>
+    (await connect.call('GET /loupe/tasks')).body.flatMap(({ warnings }: { warnings: string[] }) => warnings)
+  await expect
+    .poll(read, SOON)
+    .toEqual(expect.arrayContaining(texts.map((text) => expect.stringContaining(text.replace('@', space)))))
+}
+
+beforeAll(async () => {
+  connect = await openConnectFixture()
+})
+afterAll(() => connect.close())
+
+for (const { name, skipReason, start } of WORKLOAD_SERVERS)
+  describe(name, skipUnless(skipReason === null, skipReason ?? ''), () => {
+    beforeAll(async () => {
+      server = await start()
+    }, SOON.timeout * 4)
+    afterEach(async () => {
+      for (const each of (await connect.call('GET /connectors')).body)
+        await connect.call(`DELETE /connectors/${each}`)
+      await connect.call('POST /loupe/release', { config: captureConfig() })
+    })
+    afterAll(() => server.stop())
+    testAnyServer(name)
+    if (name === 'PostgreSQL') testPostgres()
+    else testBinaryLog()
+    if (name === 'MySQL') testMysql()
+  })
+
+function testAnyServer(product: string): void {
+  it('fails if the log has lost the stored offset, and reads the tables again with when_needed', async () => {
+    await capture(TABLE)
+    await connect.call(`DELETE /connectors/${space}`)
+    await connect.call('POST /loupe/release', { config: captureConfig() })
+    const reset = product === 'MySQL' ? 'RESET BINARY LOGS AND GTIDS' : 'RESET MASTER'
+    await run(
+      'INSERT INTO c VALUES (2, 2, 2)',
+      product === 'PostgreSQL'
+        ? `SELECT pg_create_logical_replication_slot('slot${testCount}', 'pgoutput')`
+        : reset,
+    )
+    // The new log grows past the stored position.
+    await run(`CREATE TABLE filler AS SELECT repeat('x', 50000) AS x`)
+    await connect.put(space, captureConfig())
+    await expectFailure('so the changes since the stored offset are lost')
+    await connect.put(space, { ...captureConfig(), 'snapshot.mode': 'when_needed' })
+    await expectWarnings('so the tables were read again')
+    await expect.poll(async () => (await readValues()).map(({ after }) => after.id), SOON).toEqual([1, 1, 2])
+  })
+
+  it('gives up a server that has gone silent', async () => {
+    await prepare(TABLE)
+    expect(await readUntilSilence(captureConfig(), connect.client)).toMatchObject({
+      name: 'RetriableException',
+      message: expect.stringContaining('no longer answers'),
+    })
+  })
+
+  it('polls local times, and names the rows that it skips or cannot reach', async () => {
+    await prepare([
+      `CREATE TABLE p (id int PRIMARY KEY, changed ${server.dialect.localTimeType} NOT NULL, due date)`,
+      `INSERT INTO p VALUES (1, '2024-07-01 09:00:00', '${product === 'PostgreSQL' ? 'infinity' : '0000-00-00'}'),
+        (2, '2024-07-01 09:00:01', NULL), (3, '1960-01-01', NULL), (4, '2999-01-01', NULL)`,
+    ])
+    await connect.put(space, {
+      ...PLAIN_JSON,
+      'connector.class': 'io.confluent.connect.jdbc.JdbcSourceConnector',
+      'connection.url': server.jdbcUrl(space),
+      mode: 'timestamp',
+      'timestamp.column.name': 'changed',
+      'table.whitelist': 'p',
+      'topic.prefix': space,
+      'db.timezone': 'Europe/Paris',
+      'errors.tolerance': 'all',
+    })
+    await expect
+      .poll(() => readValues(`${space}p`), SOON)
+      .toEqual([{ id: 2, changed: Date.UTC(2024, 6, 1, 7, 0, 1), due: null }])
+    await expectWarnings('@.p cannot be read. The column due', 'before 1970', 'in the future')
+  })
+}
+
+function testPostgres(): void {
+  it('names the tables, columns and values that its events lack', async () => {
+    await capture(
+      [
+        'CREATE TABLE c (id int PRIMARY KEY, twice int GENERATED ALWAYS AS (id * 2) STORED, q tsquery, n numeric, i interval, d int DEFAULT 1, grid int[])',
+        'CREATE UNLOGGED TABLE c_fast (id int)',
+        'CREATE TABLE c_parts (id int) PARTITION BY HASH (id); CREATE TABLE part PARTITION OF c_parts FOR VALUES WITH (MODULUS 1, REMAINDER 0)',
+        'CREATE TABLE c_forgotten (id int); CREATE PUBLICATION few FOR TABLE c, c_parts; INSERT INTO c (id) VALUES (1)',
+      ],
+      { 'publication.name': 'few', 'errors.tolerance': 'all' },
+    )
+    await run(
+      `INSERT INTO c (id, grid) VALUES (2, '{{1},{2}}')`,
+      `INSERT INTO c (id, n, i, d) VALUES (3, 'NaN', '1 month', NULL)`,
+    )
+    await expectWarnings(
+      'generated column twice of @.c',
+      'q of @.c is left out',
+      'n of @.c has a value',
+      'i of @.c lose',
+      'd of @.c instead of null',
+      'grid of @.c cannot be read',
+      '@.c_fast is unlogged',
+      '@.c_parts is published under',
+      'few lacks @.c_forgotten',
+    )
+    await expect
+      .poll(() => readValues(), SOON)
+      .toMatchObject([{ after: { id: 1, twice: 2 } }, { after: { id: 3 } }])
+  })
+
+  it('fails at a delete without its key, after the changes before it', async () => {
+    await capture(TABLE, { 'message.key.columns': '.*:a' })
+    await run('INSERT INTO c VALUES (2, 2, 2); DELETE FROM c')
+    await expectFailure('its replica identity lacks the key column a')
+    expect(await readValues()).toMatchObject([{ op: 'r' }, { op: 'c' }])
+  })
+
+  it('unwraps a delete to a tombstone, and keeps a large value in spite of another placeholder', async () => {
+    const avro = { 'key.converter': 'AvroConverter', 'value.converter': 'AvroConverter' }
+    await capture(
+      [
+        'CREATE TABLE c (id int PRIMARY KEY, "a b" text); ALTER TABLE c ALTER "a b" SET STORAGE EXTERNAL',
+        `INSERT INTO c SELECT generate_series(1, 3), repeat('x', 9000)`,
+      ],
+      {
+        ...avro,
+        'field.name.adjustment.mode': 'avro',
+        'tombstones.on.delete': 'false',
+        'unavailable.value.placeholder': 'same',
+        transforms: 'u',
+        'transforms.u.type': 'UnwrapFromEnvelope',
+      },
+    )
+    await run('UPDATE c SET id = id; DELETE FROM c WHERE id = 2; UPDATE c SET id = 4 WHERE id = 3')
+    await connect.put('sink', {
+      ...avro,
+      'connector.class': 'io.confluent.connect.jdbc.JdbcSinkConnector',
+      'connection.url': server.jdbcUrl(space),
+      topics: `${space}.${space}.c`,
+      'table.name.format': 'target',
+      'auto.create': 'true',
+      'insert.mode': 'upsert',
+      'pk.mode': 'record_key',
+      'delete.enabled': 'true',
+    })
+    await expect
+      .poll(async () => (await run('SELECT id, length(a_b) FROM target ORDER BY 1')).join(' '), SOON)
+      .toBe('1,9000 4,9000')
+  })
+
+  it('writes the expanded JSON of an outbox as Avro', async () => {
+    await capture(
+      [
+        'CREATE TABLE c (id int PRIMARY KEY, aggregatetype text, aggregateid text, payload jsonb)',
+        `INSERT INTO c VALUES (1, 'sale', 's', '{"lines": [{"n": 1}, {"n": 2.5, "item": {"name": "bolt"}}], "note": null}')`,
+      ],
+      {
+        'value.converter': 'AvroConverter',
+        transforms: 'o',
+        'transforms.o.type': 'EventRouter',
+        'transforms.o.table.expand.json.payload': 'true',
+      },
+    )
+    expect(await connect.read('outbox.event.sale')).toMatchObject([
+      { value: expect.stringContaining('bolt') },
+    ])
+  })
+}
+
+function testBinaryLog(): void {
+  it('fails at a change that is not logged in full, or goes on with warnings', async () => {
+    await capture([
+      ...TABLE,
+      'CREATE TABLE c_old (id int PRIMARY KEY, due date) PARTITION BY HASH (id) PARTITIONS 2',
+    ])
+    await run(
+      'INSERT INTO c VALUES (2, 2, 2)',
+      'SET binlog_row_image = MINIMAL',
+      'UPDATE c SET a = 5',
+      'DELETE FROM c WHERE id = 1',
+    )
+    await expectFailure(`A change of ${space}.c lacks the column b`)
+    await run('SET binlog_format = STATEMENT', '/* all */ UPDATE c SET a = 6')
+    await run(
+      `XA START 'x'`,
+      `INSERT INTO c_old VALUES (1, '0000-00-00')`,
+      `XA END 'x'`,
+      `XA PREPARE 'x'`,
+      `XA ROLLBACK 'x'`,
+      'ALTER TABLE c_old TRUNCATE PARTITION p0',
+    )
+    await connect.put(space, { ...captureConfig(), 'event.processing.failure.handling.mode': 'warn' })
+    await expectWarnings(
+      '@.c lacks the column b',
+      'changes of @.c are missing',
+      'due of @.c_old has a value',
+      '@.c_old can show changes that were undone',
+      'out of @.c_old',
+    )
+    await expect
+      .poll(() => readValues(), SOON)
+      .toMatchObject([{ op: 'r' }, { op: 'c' }, { op: 'd', before: { id: 1 } }, null])
+  })
+
+  it('writes schema changes, and reads an event that is larger than a packet', async () => {
+    await capture(TABLE, { 'include.schema.changes': 'true', 'column.exclude.list': '.*big' })
+    await run('ALTER TABLE c ADD big longblob FIRST', `INSERT INTO c VALUES (repeat('x', 17000000), 2, 3, 4)`)
+    await expect.poll(async () => (await readValues())[1]?.after, SOON).toEqual({ id: 2, a: 3, b: 4 })
+    await expect
+      .poll(() => readValues(space), SOON)
+      .toMatchObject([
+        { databaseName: space, tableChanges: [{ type: 'CREATE', table: { primaryKeyColumnNames: ['id'] } }] },
+        {
+          ddl: 'ALTER TABLE c ADD big longblob FIRST',
+          tableChanges: [{ type: 'ALTER', id: `"${space}"."c"` }],
+        },
+      ])
+  })
+}
+
+function testMysql(): void {
+  it('applies partial updates of JSON', async () => {
+    await capture([
+      'CREATE TABLE c (id int PRIMARY KEY, other json, j json)',
+      `INSERT INTO c VALUES (1, '[]', JSON_OBJECT('a b', JSON_ARRAY(1.0e0, 2, 'three', 12.50), 'gone', 1, 'padding', repeat('x', 500)))`,
+    ])
+    const changes = [
+      `JSON_SET(j, '$."a b"[1]', 7)`,
+      `JSON_REMOVE(j, '$.gone', '$."a b"[1]')`,
+      `JSON_REPLACE(j, '$."a b"[last - 1]', 'x')`,
+    ]
+    const texts: string[] = []
+    for (const change of changes)
+      texts.push(
+        String(
+          await run(
+            `SET binlog_row_value_options = 'PARTIAL_JSON'`,
+            `UPDATE c SET j = ${change}`,
+            'SELECT j FROM c',
+          ),
+        ),
+      )
+    await expect
+      .poll(async () => (await readValues()).slice(1).map(({ after }) => after.j), SOON)
+      .toEqual(texts)
+  })
+}
