@@ -50,9 +50,9 @@ function renderSection(
   const code = (text: string) => `\`${text}\``
   const rows = settings
     .filter(({ support }) => support === undefined)
-    .map(({ name, required, default: defaultValue, doc, choices }) => {
+    .map(({ name, formerName, required, default: defaultValue, doc, choices }) => {
       const cells = [
-        code(name),
+        formerName === undefined ? code(name) : `${code(name)}, or ${code(formerName)}`,
         required === true ? 'required' : defaultValue ? code(defaultValue) : '',
         choices === undefined ? doc : `${doc} One of ${choices.map(code).join(', ')}.`,
       ]

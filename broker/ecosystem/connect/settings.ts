@@ -24,6 +24,8 @@ export interface SettingDefinition {
   /** The supported values. Letter case is ignored. */
   readonly choices?: readonly string[] | undefined
   readonly min?: number
+  /** An older name, which is read with a note unless the setting itself is given. */
+  readonly formerName?: string
   /** `no-effect` is accepted with a warning. `refused` is an error unless the value is the default. */
   readonly support?: 'no-effect' | 'refused'
 }
@@ -87,6 +89,16 @@ export function withPrefix(config: Config, prefix: string): Config {
   )
 }
 
+/** Copies the value of each former name to its setting. */
+export function applyFormerNames(definitions: readonly SettingDefinition[], config: Config): Config {
+  const entries = definitions.flatMap(({ name, formerName }) =>
+    formerName === undefined || config[formerName] === undefined || config[name]?.trim()
+      ? []
+      : [[name, config[formerName]]],
+  )
+  return { ...config, ...Object.fromEntries(entries) }
+}
+
 /** The checked values of a config, with their defaults. */
 export class Settings {
   /** Includes the entries that no definition describes. */
@@ -95,10 +107,10 @@ export class Settings {
 
   /** @throws ConfigError for the first invalid setting. */
   constructor(definitions: readonly SettingDefinition[], config: Config) {
-    this.config = config
+    this.config = applyFormerNames(definitions, config)
     this.#definitions = new Map(definitions.map((definition) => [definition.name, definition]))
     for (const definition of definitions) {
-      const problem = checkSetting(definition, config[definition.name])
+      const problem = checkSetting(definition, this.config[definition.name])
       if (problem !== null) throw new ConfigError(definition.name, problem)
     }
   }

@@ -95,6 +95,19 @@ function testAnyServer(product: string): void {
     await expect.poll(async () => (await readValues()).map(({ after }) => after.id), SOON).toEqual([1, 1, 2])
   })
 
+  it('reads the names of Debezium 1 with a note, and refuses a second reader of the same stream', async () => {
+    const formerNames = { 'topic.prefix': '', 'database.server.name': product, 'column.blacklist': '.*[.]b' }
+    await capture(TABLE, formerNames)
+    expect((await readValues(`${product}.${space}.c`))[0].after).toEqual({ id: 1, a: 1 })
+    const config: Config = { ...captureConfig(), ...formerNames, name: 'second' }
+    const { text } = await connect.call(
+      `PUT /connector-plugins/${config['connector.class']}/config/validate`,
+      config,
+    )
+    expect(text).toContain('column.blacklist is an old name of column.exclude.list')
+    expect(text).toContain(`The connector ${space} already uses`)
+  })
+
   it('gives up a server that has gone silent', async () => {
     await prepare(TABLE)
     expect(await readUntilSilence(captureConfig(), connect.client)).toMatchObject({

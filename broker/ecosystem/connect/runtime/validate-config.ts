@@ -7,7 +7,14 @@ import { commonSettingsFor } from '../common-settings.ts'
 import { ConfigError } from '../errors.ts'
 import { findPlugin } from '../find-plugin.ts'
 import type { ConnectorPlugin, KafkaClients, Plugin } from '../plugin.ts'
-import { type Config, checkSetting, type SettingDefinition, Settings, withPrefix } from '../settings.ts'
+import {
+  applyFormerNames,
+  type Config,
+  checkSetting,
+  type SettingDefinition,
+  Settings,
+  withPrefix,
+} from '../settings.ts'
 import { hideSecrets, type ResolvedConfig, resolveReferences } from '../system/config-providers.ts'
 import { type OpenClient, withKafkaClients } from '../tasks/kafka-clients.ts'
 import { findConnector, listPluginUses, Pipeline, type PluginUse } from '../tasks/pipeline.ts'
@@ -59,7 +66,8 @@ export async function validateConfig(
   }
   let resolved: ResolvedConfig = { config: rawConfig, secrets: [] }
   await attempt(() => (resolved = resolveConfig(rawConfig, context.options)))
-  const { config, secrets } = resolved
+  const { secrets } = resolved
+  const config = applyFormerNames(connector.config, resolved.config)
   const definitions = [...commonSettingsFor(connector), ...connector.config]
   for (const { type, setting, prefix, alias } of listPluginUses(config)) {
     const group =
@@ -97,10 +105,11 @@ export async function validateConfig(
         name === definition.name ? hideSecrets(message, secrets) : [],
       ),
       warnings: Object.hasOwn(rawConfig, definition.name)
-        ? findWarnings(
+        ? (noteFormerName(definition.name, definitions, rawConfig) ??
+          findWarnings(
             definition,
             knownNames.has(definition.name) || connector.clientSettings?.test(definition.name) === true,
-          )
+          ))
         : [],
     }),
   )
@@ -134,6 +143,17 @@ function checkTransform(
       ? [[prefix + error.setting, error.message]]
       : []
   }
+}
+
+function noteFormerName(
+  name: string,
+  definitions: readonly SettingDefinition[],
+  config: Config,
+): string[] | null {
+  const currentName = definitions.find(({ formerName }) => formerName === name)?.name
+  if (currentName === undefined) return null
+  const effect = config[currentName]?.trim() ? 'which overrides it here' : 'and is read as that'
+  return [`The setting ${name} is an old name of ${currentName}, ${effect}.`]
 }
 
 function findWarnings({ name, support }: SettingDefinition, isKnown: boolean): string[] {

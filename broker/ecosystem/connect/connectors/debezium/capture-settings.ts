@@ -36,6 +36,7 @@ export function captureSettings(defaultPort: number): SettingDefinition[] {
       },
       {
         name: 'topic.prefix',
+        formerName: 'database.server.name',
         required: true,
         doc: 'The start of all topic names. It also identifies the stored offsets.',
       },
@@ -50,18 +51,26 @@ export function captureSettings(defaultPort: number): SettingDefinition[] {
     ...inGroup('Tables', [
       {
         name: 'table.include.list',
+        formerName: 'table.whitelist',
         type: 'LIST',
         importance: 'HIGH',
         doc: 'Regular expressions for the tables to capture, with their schema or database, such as public.orders. Default: all.',
       },
-      { name: 'table.exclude.list', type: 'LIST', doc: 'Patterns for the tables to leave out.' },
+      {
+        name: 'table.exclude.list',
+        formerName: 'table.blacklist',
+        type: 'LIST',
+        doc: 'Patterns for the tables to leave out.',
+      },
       {
         name: 'column.include.list',
+        formerName: 'column.whitelist',
         type: 'LIST',
         doc: 'Patterns for the qualified names of the columns to capture.',
       },
       {
         name: 'column.exclude.list',
+        formerName: 'column.blacklist',
         type: 'LIST',
         doc: 'Regular expressions for the columns to leave out, such as public.users.password. A key column stays in the key.',
       },
@@ -156,13 +165,12 @@ export function captureSettings(defaultPort: number): SettingDefinition[] {
     ]),
     ...withoutEffect(`max.batch.size max.queue.size max.queue.size.in.bytes poll.interval.ms snapshot.fetch.size snapshot.delay.ms
       snapshot.max.threads snapshot.lock.timeout.ms snapshot.locking.mode query.fetch.size retriable.restart.connector.wait.ms
-      errors.max.retries topic.cache.size custom.metric.tags streaming.delay.ms database.server.name
+      errors.max.retries topic.cache.size custom.metric.tags streaming.delay.ms
       table.ignore.builtin database.tcpKeepAlive`),
     ...refused(`converters signal.data.collection signal.kafka.topic notification.enabled.channels post.processors
       snapshot.select.statement.overrides snapshot.include.collection.list column.propagate.source.type
       datatype.propagate.source.type heartbeat.action.query database.initial.statements skip.messages.without.change=false
-      topic.naming.strategy=io.debezium.schema.SchemaTopicNamingStrategy topic.transaction=transaction
-      table.whitelist table.blacklist column.whitelist column.blacklist`),
+      topic.naming.strategy=io.debezium.schema.SchemaTopicNamingStrategy topic.transaction=transaction`),
   ]
 }
 

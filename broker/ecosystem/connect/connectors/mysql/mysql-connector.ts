@@ -50,6 +50,7 @@ const SETTINGS: readonly SettingDefinition[] = [
   },
   {
     name: 'database.include.list',
+    formerName: 'database.whitelist',
     type: 'LIST',
     importance: 'HIGH',
     group: 'Tables',
@@ -57,6 +58,7 @@ const SETTINGS: readonly SettingDefinition[] = [
   },
   {
     name: 'database.exclude.list',
+    formerName: 'database.blacklist',
     type: 'LIST',
     group: 'Tables',
     doc: 'Patterns for the databases to leave out.',
@@ -93,8 +95,9 @@ const SETTINGS: readonly SettingDefinition[] = [
     schema.history.internal.store.only.captured.tables.ddl schema.history.internal.skip.unparseable.ddl connect.timeout.ms
     connect.keep.alive min.row.count.to.stream.results binlog.buffer.size database.connectionTimeZone database.serverTimezone
     database.history database.history.kafka.topic database.history.kafka.bootstrap.servers`),
-  ...refused(`include.query=false gtid.source.includes gtid.source.excludes database.ssl.keystore database.ssl.truststore
-    database.whitelist database.blacklist`),
+  ...refused(
+    `include.query=false gtid.source.includes gtid.source.excludes database.ssl.keystore database.ssl.truststore`,
+  ),
 ]
 
 /** The plugins. */

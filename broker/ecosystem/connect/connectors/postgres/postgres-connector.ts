@@ -103,12 +103,14 @@ export const postgresConnector: SourcePlugin = {
     },
     {
       name: 'schema.include.list',
+      formerName: 'schema.whitelist',
       type: 'LIST',
       group: 'Tables',
       doc: 'Patterns for the schemas to capture.',
     },
     {
       name: 'schema.exclude.list',
+      formerName: 'schema.blacklist',
       type: 'LIST',
       group: 'Tables',
       doc: 'Patterns for the schemas to leave out.',
@@ -152,7 +154,7 @@ export const postgresConnector: SourcePlugin = {
       'slot.max.retries slot.retry.delay.ms status.update.interval.ms xmin.fetch.interval.ms schema.refresh.mode snapshot.isolation.mode',
     ),
     ...refused(`slot.drop.on.stop=false slot.stream.params slot.failover=false replica.identity.autoset.values
-      flush.lsn.source=true message.prefix.include.list schema.whitelist schema.blacklist`),
+      flush.lsn.source=true message.prefix.include.list`),
   ],
   async validate(settings, context) {
     checkCaptureSettings(settings)
