@@ -60,7 +60,7 @@ export class CharacterSets {
         (prefix) => `SELECT ${prefix} + a.n * 256 + b.n FROM bytes a, bytes b WHERE a.n > 128 AND b.n >= 64`,
       ),
     ]
-    const character = `CHAR(n USING ${quoteMysqlName(name)})`
+    const character = `CONVERT(CHAR(n) USING ${quoteMysqlName(name)})`
     const rows = await this.#session.query(`WITH bytes AS (${allBytes})
       SELECT n, CONVERT(${character} USING utf8mb4) FROM (${codes.slice(0, maxBytes).join(' UNION ALL ')}) codes
       WHERE CHAR_LENGTH(${character}) = 1 AND HEX(${character}) = HEX(CHAR(n))`)
