@@ -1,9 +1,8 @@
 /** Runs change capture through a relay that stops forwarding, under a clock that makes minutes pass quickly. */
 import { once } from 'node:events'
 import net from 'node:net'
-import { setImmediate } from 'node:timers/promises'
 import { assert } from '../../../base/assert.ts'
-import { ManualClock } from '../../../base/clock.ts'
+import { delay, ManualClock } from '../../../base/clock.ts'
 import { fieldsOf } from '../../../base/objects.ts'
 import { type KafkaClient, systemRuntime } from '../../../index.ts'
 import { BUILT_IN_PLUGINS } from '../catalog.ts'
@@ -51,9 +50,9 @@ export async function readUntilSilence(captureConfig: Config, own: KafkaClient):
     const failure = drain().catch((error: unknown) => error)
     for (let silentMs = 0; silentMs < MAX_SILENCE_MS; silentMs += STEP_MS) {
       clock.advance(STEP_MS)
-      await setImmediate()
+      await delay(systemRuntime.clock, 0)
     }
-    return await Promise.race([failure, setImmediate(null)])
+    return await Promise.race([failure, delay(systemRuntime.clock, 0).then(() => null)])
   } finally {
     stop.abort()
     for (const socket of sockets) socket.destroy()

@@ -50,7 +50,7 @@ export function readStatement({
   const start = (pattern?.exec(words)?.[0] ?? '').split(' ').length - 1
   const isName = (index: number) => {
     const previous = tokens[index - 1] ?? ''
-    if (kind === 'rows') return index >= start && previous !== '.'
+    if (kind === 'rows') return index >= start && previous !== '.' && tokens[index] !== '.'
     return index === start || ((kind === 'drop' || kind === 'rename') && /^(,|TO)$/i.test(previous))
   }
   const paths = tokens.flatMap((token, index): TablePath[] => {
