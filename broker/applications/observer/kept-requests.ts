@@ -13,6 +13,7 @@ import { listFields } from './list-fields.ts'
 import { listGroups, listPartitions } from './match-request.ts'
 
 const MAX_KEPT_REQUESTS = 5_000
+const MAX_APPLICATIONS = 200
 const MAX_KEPT_BYTES = 4 * MIB
 const MAX_MESSAGE_BYTES = 32 * KIB
 const MAX_MALFORMED_BYTES = 256
@@ -39,10 +40,12 @@ interface Entry {
   readonly response: string | null
 }
 
-/** Forgets the oldest request when it is full. */
+/** When it is full, the busiest application loses its oldest request, so a quiet one keeps all. */
 export class KeptRequests {
-  readonly #entries = new BoundedQueue<Entry>(MAX_KEPT_REQUESTS)
+  /** By application, the least recently active first. */
+  readonly #queues = new Map<string, BoundedQueue<Entry>>()
   readonly #writer = new Writer()
+  #keptCount = 0
   #keptBytes = 0
   #sequence = 0
 
@@ -99,14 +102,10 @@ export class KeptRequests {
     { client, id, hasProblem, fromMs = 0, toMs = Number.POSITIVE_INFINITY }: RequestQuery,
     services: BrokerServices,
   ): KeptRequest[] {
-    return this.#entries
-      .toArray()
+    return (this.#queues.get(client)?.toArray() ?? [])
       .filter(
-        ({ summary: { identity, atMs, durationMs, problem } }) =>
-          identity.name === client &&
-          atMs + durationMs >= fromMs &&
-          atMs <= toMs &&
-          (!hasProblem || problem !== null),
+        ({ summary: { atMs, durationMs, problem } }) =>
+          atMs + durationMs >= fromMs && atMs <= toMs && (!hasProblem || problem !== null),
       )
       .filter((entry) => id === undefined || id === idOf(entry, services))
       .slice(-MAX_LISTED_REQUESTS)
@@ -115,11 +114,29 @@ export class KeptRequests {
   }
 
   #push(entry: Entry): void {
+    const { name } = entry.summary.identity
+    const queue = this.#queues.get(name) ?? new BoundedQueue<Entry>(MAX_KEPT_REQUESTS + 1)
+    this.#queues.delete(name)
+    this.#queues.set(name, queue)
+    queue.push(entry)
     this.#sequence += 1
+    this.#keptCount += 1
     this.#keptBytes += keptBytesOf(entry)
-    while (this.#entries.isFull || this.#keptBytes > MAX_KEPT_BYTES)
-      this.#keptBytes -= keptBytesOf(this.#entries.shift())
-    this.#entries.push(entry)
+    for (const [idleName, idleQueue] of this.#queues) {
+      if (this.#queues.size <= MAX_APPLICATIONS) break
+      while (idleQueue.size > 0) this.#dropOldest(idleQueue)
+      this.#queues.delete(idleName)
+    }
+    while (this.#keptCount > MAX_KEPT_REQUESTS || this.#keptBytes > MAX_KEPT_BYTES) {
+      let longest = queue
+      for (const other of this.#queues.values()) if (other.size > longest.size) longest = other
+      this.#dropOldest(longest)
+    }
+  }
+
+  #dropOldest(queue: BoundedQueue<Entry>): void {
+    this.#keptBytes -= keptBytesOf(queue.shift())
+    this.#keptCount -= 1
   }
 
   #encode(codec: MessageCodec<unknown, unknown>, message: unknown, version: number): string | null {
