@@ -135,6 +135,19 @@ it('changes the offsets of a stopped connector exactly, and undoes a change and 
   expect((await describeConnector('in')).state).toBe('STOPPED')
 })
 
+it('offers no converter whose records the sink would refuse', async () => {
+  const config = {
+    'connector.class': 'io.confluent.connect.jdbc.JdbcSinkConnector',
+    topics: 'lines',
+    'connection.url': 'jdbc:sqlite:rows.db',
+    'auto.create': 'true',
+  }
+  expect((await apply({ type: 'saveConnector', connector: 'rows', config })).error).toBeNull()
+  await expect.poll(async () => (await describeConnector('rows')).state, POLL).toBe('FAILED')
+  expect(await app.services.connect.repairs({ ...local, connector: 'rows' }, context)).toEqual([])
+  await apply({ type: 'deleteConnector', connector: 'rows' })
+})
+
 it('runs connectors on this machine for a connection, until it becomes read-only', async () => {
   const { id, input } = await saveRemote('own worker')
   const cluster = { connectionId: id, connectUrl: OWN_WORKER }

@@ -9,7 +9,7 @@ import { refused, type SettingDefinition, type Settings, withoutEffect } from '.
 import { warnOnce } from '../warn-once.ts'
 import { readTimeZone } from './jdbc-url.ts'
 import { checkDatabase, connectionSettings, openDatabase } from './open-database.ts'
-import type { SinkOptions } from './sink-rows.ts'
+import { type SinkOptions, toRowChange } from './sink-rows.ts'
 import { TableWriter } from './table-writer.ts'
 
 const SOURCE_PART = /\$\{source\.(\w+)\}/g
@@ -208,6 +208,7 @@ export const JDBC_SINKS: readonly SinkPlugin[] = [
       readOptions(settings, isDebezium)
       return checkDatabase(settings, context, 'write')
     },
+    checkRecord: (record, settings) => void toRowChange(record, readOptions(settings, isDebezium)),
     async open(settings, context) {
       // A stop must not cut the transaction of the last batch.
       const database = await openDatabase(
