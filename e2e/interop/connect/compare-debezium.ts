@@ -79,7 +79,9 @@ async function compare(
   if (differences.length === 0) return
   const file = path.join(CACHE_FOLDER, `debezium-${name}.txt`)
   fs.writeFileSync(file, [...new Set(differences)].join('\n'))
-  throw new CheckFailure(`${file} lists the differences, such as ${differences[0]?.slice(0, 200)}`)
+  throw new CheckFailure(
+    `${path.relative('.', file)} lists the differences, such as ${differences[0]?.slice(0, 200)}`,
+  )
 }
 
 async function capture(

@@ -34,6 +34,8 @@ const KNOWN_DIFFERENCES: readonly RegExp[] = [
   /^M.*payload.*<(.*SET (swe7|cp932)|uuid|key bit\(17\))>:/,
   /^M.*<date>: -719162 ≠/,
   /^MySQL .*<json>: .*("-01:02:03\.500000"|1e\+300)/,
+  // A truncate has no row, and the log does not describe its table, so its schema is that of today's table.
+  /^M.*\(truncate\)\.value\.schema\.fields\.(before|after)\./,
   // After an update of several rows, Debezium repeats the last row number in a truncate.
   /\(truncate\)\.value\.payload\.source\.row:/,
 ]
