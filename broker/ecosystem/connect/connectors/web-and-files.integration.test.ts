@@ -96,8 +96,9 @@ describe('the connectors for files and HTTP', () => {
   it('keeps exact values in Parquet', async () => {
     const decimal = '"type":"bytes","name":"org.apache.kafka.connect.data.Decimal","parameters":{"scale":"4"}'
     const fields = `{"field":"id","type":"int64"},{"field":"it's",${decimal}},{"field":"b","type":"bytes"},{"field":"ok","type":"boolean"},
+      {"field":"t","type":"int64","name":"org.apache.kafka.connect.data.Timestamp"},
       {"field":"m","type":"map","keys":{"type":"string"},"values":{"type":"array","items":{"type":"double"}}}`
-    const payload = `"id":9007199254740993,"it's":12345678901234567890.1234,"b":"AP9c","ok":true,"m":{"k":["NaN",0.1]}`
+    const payload = `"id":9007199254740993,"it's":12345678901234567890.1234,"b":"AP9c","ok":true,"t":-63517780799001,"m":{"k":["NaN",0.1]}`
     await connect.produce('exact', [
       { value: `{"schema":{"type":"struct","fields":[${fields}]},"payload":{${payload}}}` },
     ])
@@ -109,8 +110,17 @@ describe('the connectors for files and HTTP', () => {
       'rotate.schedule.interval.ms': '1',
     })
     await expect
-      .poll(() => queryParquet(`id, "it's", hex(b), ok, m::text`, 'exact'), SOON)
-      .toEqual([['9007199254740993', '12345678901234567890.1234', '00FF5C', true, '{k=[nan, 0.1]}']])
+      .poll(() => queryParquet(`id, "it's", hex(b), ok, m::text, epoch_ms(t)`, 'exact'), SOON)
+      .toEqual([
+        [
+          '9007199254740993',
+          '12345678901234567890.1234',
+          '00FF5C',
+          true,
+          '{k=[nan, 0.1]}',
+          '-63517780799001',
+        ],
+      ])
   })
 
   it('keeps the value of a field inside one folder name, and sorts by time', async () => {

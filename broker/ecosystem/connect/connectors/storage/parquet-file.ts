@@ -14,7 +14,9 @@ import {
   type StructSchema,
   type Value,
 } from '../../../../serde/model/schema.ts'
+import { UTC } from '../../../../serde/values/time-zone.ts'
 import { openDuckDb, readJsonLinesSql, writeParquetSql } from '../../../parquet.ts'
+import { type SqlValue } from '../jdbc/database.ts'
 import { toColumn, toSqlValue } from '../jdbc/sql-values.ts'
 import { quoteIdentifier } from '../postgres/postgres-client.ts'
 
@@ -34,7 +36,7 @@ const TYPE_NAMES = {
 
 /** Returns the line of one row. @throws DataError. */
 export function toParquetLine(row: Struct): string {
-  return `${JSON.stringify(toJson(row.schema, row))}\n`
+  return `${JSON.stringify(toJson(row.schema, row, ''))}\n`
 }
 
 /** Returns the file for the lines of `toParquetLine`. */
@@ -88,22 +90,31 @@ function toType(schema: Schema, bytesType: string): string {
   return `STRUCT(${schema.fields.map((field) => `${quoteIdentifier(field.name)} ${toType(field.schema, bytesType)}`).join(', ')})`
 }
 
-function toJson(schema: Schema, value: Value): unknown {
+function toJson(schema: Schema, value: Value, columnName: string): unknown {
   if (Buffer.isBuffer(value)) return value.toString('hex').replace(/../g, '\\x$&')
-  if (schema.type === 'array' && isArray(value)) return value.map((item) => toJson(schema.items, item))
+  if (schema.type === 'array' && isArray(value))
+    return value.map((item) => toJson(schema.items, item, columnName))
   if (schema.type === 'map' && isMap(value))
     return Object.fromEntries(
       [...value].map(([key, item]) => [
-        toSqlValue(schema.keys, key, 'string', 'postgres'),
-        toJson(schema.values, item),
+        Buffer.isBuffer(key) ? key : toText(schema.keys, key, columnName),
+        toJson(schema.values, item, columnName),
       ]),
     )
   if (value instanceof Struct && toColumn('', schema).kind !== 'decimal')
     return Object.fromEntries(
       value.schema.fields.map((field, index) => [
         field.name,
-        toJson(field.schema, value.values[index] ?? null),
+        toJson(field.schema, value.values[index] ?? null, field.name),
       ]),
     )
-  return toSqlValue(schema, value, 'string', 'postgres')
+  return toText(schema, value, columnName)
+}
+
+/** DuckDB reads PostgreSQL's literals, except for its way to write a year before Christ. */
+function toText(schema: Schema, value: Value, name: string): SqlValue {
+  const text = toSqlValue({ schema, value }, { name, kind: 'string' }, { dialect: 'postgres', zone: UTC })
+  return typeof text === 'string' && CONNECT_TIME_TYPES.has(schema.name)
+    ? text.replace(/^(\S+)(.*) BC$/, '$1 (BC)$2')
+    : text
 }
