@@ -82,19 +82,21 @@ export function findCommandRows(query: string, commands: readonly Command[]): re
   if (text === '' && !hasCommandPrefix) return []
   return commands
     .flatMap((command) => {
-      const match = fuzzyMatch(
-        command.title.startsWith('New ') ? text.replace(/^(create|add) /i, 'new ') : text,
-        command.title,
-      )
+      const words = command.title.startsWith('New ') ? text.replace(/^(create|add) /i, 'new ') : text
+      const match = fuzzyMatch(words, command.title)
+      const startsTitle = command.title.toLowerCase().startsWith(words.toLowerCase())
       const matchesKeyword = hasWords(
         { ...command, label: command.title.replace(/^New /, 'New create add ') },
         text,
       )
       if (match === null && !matchesKeyword) return []
-      return [{ command, matchesKeyword, score: match?.score ?? 0, positions: match?.positions ?? [] }]
+      return [
+        { command, matchesKeyword, startsTitle, score: match?.score ?? 0, positions: match?.positions ?? [] },
+      ]
     })
     .sort(
       (left, right) =>
+        Number(right.startsTitle) - Number(left.startsTitle) ||
         Number(right.matchesKeyword) - Number(left.matchesKeyword) ||
         right.score - left.score ||
         tieBreakRank(left.command) - tieBreakRank(right.command),
