@@ -95,7 +95,7 @@ test('finds a query that has stopped, and names the owners of topics and groups'
   await goTo(page, 'Consumer groups')
   await expect(page.getByRole('link', { name: 'query TOTALS' })).toBeVisible()
   await goTo(page, 'Topics')
-  await expect(page.getByRole('grid', { name: 'Topics' }).getByRole('link')).toHaveText([
+  await expect(page.getByRole('grid', { name: 'Topics' }).getByRole('link', { name: /^\w+$/ })).toHaveText([
     'clicks',
     'orders',
     'rejects',

@@ -460,6 +460,7 @@ it('shows no canary in any reading command', async () => {
   expectOnly(results, /^FAILED/, {
     'acls list': 'no authorizer',
     'balancer check-stop': 'not safe',
+    health: 'broken',
   })
 })
 

@@ -92,7 +92,12 @@ export function labelOf({ name, label }: Pick<ConnectorSetting, 'name' | 'label'
   const derived = capitalize(words)
     .replace(/\b(url|uri|ssl|sql|http|json|aws|sasl)\b/gi, (word) => word.toUpperCase())
     .replace(/ ms$/, ' (ms)')
-  return LABELS.get(name) ?? (name.endsWith(label) || label.length > MAX_LABEL_CHARACTERS || label.startsWith('The ') ? derived : label)
+  return (
+    LABELS.get(name) ??
+    (name.endsWith(label) || label.length > MAX_LABEL_CHARACTERS || label.startsWith('The ')
+      ? derived
+      : label)
+  )
 }
 
 export function choiceLabelOf(setting: string, value: string): string {
