@@ -246,6 +246,7 @@ describe('a broker with several log directories', () => {
         (await describeDirectories(1)).find(({ logDir }) => logDir === deletedDirectory)?.partitions ?? []
       const producers = startProducing()
       await cluster.until(() => producers.acknowledged.every(({ size }) => size >= 5))
+      brokerDisk(1).hasWindowsRules = false
       brokerDisk(1).rename(deletedDirectory, '/elsewhere')
       if (replacement === 'a plain file') brokerDisk(1).replaceFile(deletedDirectory, Buffer.from('x'))
       if (replacement === 'an empty mount point') brokerDisk(1).makeDirectory(deletedDirectory)
