@@ -8,6 +8,7 @@ import { type Disk, DiskError, type DiskFile } from '../base/disk.ts'
 
 /** Wraps a disk. Calls `onFault` for every fault, not only for the first one. */
 export function createFaultReportingDisk(disk: Disk, onFault: (error: DiskError) => void): Disk {
+  const syncingFiles = new Set<DiskFile>()
   const reportIfFault = (error: unknown) => {
     if (error instanceof DiskError && (error.code === 'IO' || error.code === 'DENIED')) onFault(error)
   }
@@ -21,7 +22,7 @@ export function createFaultReportingDisk(disk: Disk, onFault: (error: DiskError)
   }
   return {
     open: (path, options) =>
-      runAndReportErrors(() => new FaultReportingFile(disk.open(path, options), reportIfFault)),
+      runAndReportErrors(() => new FaultReportingFile(disk.open(path, options), reportIfFault, syncingFiles)),
     readFile: (path) => runAndReportErrors(() => disk.readFile(path)),
     replaceFile: (path, content) => runAndReportErrors(() => disk.replaceFile(path, content)),
     writeFile: (path, content) =>
@@ -32,7 +33,13 @@ export function createFaultReportingDisk(disk: Disk, onFault: (error: DiskError)
     exists: (path) => runAndReportErrors(() => disk.exists(path)),
     list: (path) => runAndReportErrors(() => disk.list(path)),
     makeDirectory: (path) => runAndReportErrors(() => disk.makeDirectory(path)),
-    rename: (from, to) => runAndReportErrors(() => disk.rename(from, to)),
+    rename: (from, to) =>
+      runAndReportErrors(() => {
+        // Windows moves no folder with an open file. The log in it is closed, but a running sync has its own handle.
+        for (const file of syncingFiles)
+          if (file.path.startsWith(from) && /[\\/]/.test(file.path.charAt(from.length))) file.close()
+        disk.rename(from, to)
+      }),
     removeFile: (path) => runAndReportErrors(() => disk.removeFile(path)),
     removeTree: (path) => runAndReportErrors(() => disk.removeTree(path)),
     join: (...parts) => disk.join(...parts),
@@ -45,9 +52,11 @@ class FaultReportingFile implements DiskFile {
   readonly path: string
   readonly #file: DiskFile
   readonly #onError: (error: unknown) => void
+  readonly #syncingFiles: Set<DiskFile>
   #isOpen = true
 
-  constructor(file: DiskFile, reportIfFault: (error: unknown) => void) {
+  constructor(file: DiskFile, reportIfFault: (error: unknown) => void, syncingFiles: Set<DiskFile>) {
+    this.#syncingFiles = syncingFiles
     this.path = file.path
     this.#file = file
     this.#onError = reportIfFault
@@ -70,12 +79,18 @@ class FaultReportingFile implements DiskFile {
   }
 
   async sync(): Promise<void> {
+    this.#syncingFiles.add(this)
     try {
       await this.#file.sync()
     } catch (error) {
-      if (this.#isOpen) this.#onError(error)
+      if (!this.#isOpen) throw this.#closedError()
+      this.#onError(error)
       throw error
+    } finally {
+      this.#syncingFiles.delete(this)
     }
+    // The descriptor may have gone to another file before the sync began.
+    if (!this.#isOpen) throw this.#closedError()
   }
 
   syncNow(): void {
@@ -85,6 +100,10 @@ class FaultReportingFile implements DiskFile {
   close(): void {
     this.#isOpen = false
     this.#file.close()
+  }
+
+  #closedError(): DiskError {
+    return new DiskError('NOT_FOUND', this.path, 'the file was closed during its sync')
   }
 
   #runAndReportErrors<Value>(operation: () => Value): Value {
