@@ -47,3 +47,13 @@ it('finds the owners of groups', () => {
     'query',
   ])
 })
+
+it('only guesses that a topic with ordinary words belongs to Connect', () => {
+  const topics = [
+    'stripe-connect-account-status',
+    'connect-status',
+    'my_connect_offsets',
+    'connect-etl-status',
+  ]
+  expect(topics.filter((topic) => findTopicOwner(topic, facts)?.isGuess)).toEqual([topics[0]])
+})

@@ -48,7 +48,10 @@ const DEFAULT_TOPICS: readonly (readonly [RegExp, Owner['kind'], string?])[] = [
   ],
   [/^_(loupe|confluent)-ksql-|ksql_processing_log$/, 'sql'],
   [/^mm2-.*\.internal$|\.checkpoints\.internal$|^mirrormaker2-cluster-(configs|offsets|status)$/, 'mirror'],
-  [/(^|[._-])connect([._-].*)?[._-](configs?|offsets|status(es)?)$/, 'connect'],
+  [
+    /(^|[._-])connect([._-](.*[._-])?(cluster|worker|storage))?[._-](configs?|offsets|status(es)?)$/,
+    'connect',
+  ],
   [/^strimzi\.cruisecontrol\.|^__(Kafka)?CruiseControl/, 'platform', 'Cruise Control'],
   [/^__strimzi/, 'platform', 'Strimzi'],
   [/^_confluent|^confluent-audit-log-events$/, 'platform', 'Confluent'],
@@ -60,6 +63,8 @@ const DEFAULT_TOPICS: readonly (readonly [RegExp, Owner['kind'], string?])[] = [
 /** Kafka Streams puts the application id, which is also its group id, before these names. */
 export const STREAMS_TOPIC =
   /.-.+-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$/i
+/** A user's topic can have the same words, such as `stripe-connect-account-status`. */
+const POSSIBLE_WORKER_TOPIC = /(^|[._-])connect[._-].*[._-](configs?|offsets|status(es)?)$/
 const STATE_SETTING = /(storage|history(\.internal)?\.kafka|signal\.kafka|control)\.topic$/
 const OUTPUT_SETTING = /(^|\.)topic(\.name)?$/
 
@@ -81,6 +86,7 @@ export function findTopicOwner(topic: string, facts: OwnerFacts): Owner | null {
     facts.workers.find(({ config }) => isNamedIn(config, STATE_SETTING))?.name ??
     findWorkerGroup(topic, facts)
   if (workerName !== undefined) return { kind: 'connect', name: workerName, isInternal: true }
+
   if (defaultOwner !== null) return defaultOwner
   for (const { name, config, writtenTopics } of facts.connectors) {
     const isMirror = /Mirror\w+Connector$/.test(config['connector.class'] ?? '')
@@ -99,6 +105,15 @@ export function findTopicOwner(topic: string, facts: OwnerFacts): Owner | null {
       name: null,
       isInternal: true,
       isGuess: !facts.connectors.some(({ config }) => config['connector.class']?.includes('Mirror')),
+    }
+  if (POSSIBLE_WORKER_TOPIC.test(topic))
+    return {
+      kind: 'connect',
+      name: null,
+      isInternal: true,
+      isGuess: !facts.groups.some(
+        ({ groupId, protocolType }) => protocolType === 'connect' && topic.includes(groupId),
+      ),
     }
   if (!STREAMS_TOPIC.test(topic)) return null
   const name = findApplicationId(topic, facts)
