@@ -44,6 +44,8 @@ export const KsqlQuery = z.object({
   // The defaults are for the server of an older Loupe.
   lateCount: z.number().default(0),
   skippedCount: z.number().default(0),
+  /** True if the query has skipped each record since its start, and written none. */
+  isSkippingAll: z.boolean().optional(),
   /** Why results can be wrong. */
   warnings: z.array(z.string()).readonly().default([]),
   /** The partitions for whose older records the query waits. */

@@ -44,7 +44,9 @@ export function findWorstProblem(connectors: readonly Connector[]): FlowProblem 
 
 /** What decides the health of a query. */
 export type QueryHealth = Pick<KsqlQuery, 'state' | 'problem' | 'errorCount'> & {
-  readonly [Field in 'lateCount' | 'skippedCount' | 'warnings']?: KsqlQuery[Field] | undefined
+  readonly [Field in 'lateCount' | 'skippedCount' | 'warnings' | 'isSkippingAll']?:
+    | KsqlQuery[Field]
+    | undefined
 }
 
 /** Counts are those since the query started. */
@@ -55,10 +57,17 @@ export function findQueryProblem({
   lateCount = 0,
   skippedCount = 0,
   warnings = [],
+  isSkippingAll,
 }: QueryHealth): FlowProblem | null {
   if (state === 'failed') return { tone: 'bad', label: 'Failed', text: problem ?? 'The query has failed.' }
   if (problem !== null)
     return { tone: 'notice', label: state === 'stopped' ? 'Not running' : 'Waiting', text: problem }
+  if (isSkippingAll && state === 'running')
+    return {
+      tone: 'bad',
+      label: 'Skips every record',
+      text: `It has skipped ${plural(skippedCount, 'faulty record')} and written 0.`,
+    }
   if (warnings.length > 0) return { tone: 'notice', label: 'May be wrong', text: warnings.join(' ') }
   if (lateCount + skippedCount > 0)
     return {

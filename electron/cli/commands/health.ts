@@ -1,5 +1,8 @@
 /** `loupe health` */
+
+import { UsageError } from '../../options.ts'
 import { readCommand } from '../command.ts'
+import { textFlag } from '../flags.ts'
 import { printRows } from '../output.ts'
 import { checkHealth } from '../read-cluster.ts'
 import { EXIT_CODES } from '../terminal.ts'
@@ -8,8 +11,15 @@ export const health = readCommand({
   usage: 'health',
   summary: 'list what needs attention; exit code 1 if something is broken or cannot be checked',
   examples: ['health', 'health --connection Staging --format json'],
-  flags: {},
+  flags: {
+    'connect-url': textFlag('URL', 'the Kafka Connect cluster to check with --bootstrap or --command-config'),
+  },
   run: async (call) => {
+    if (
+      call.flags['connect-url'] !== undefined &&
+      !['bootstrap', 'command-config'].some((name) => Reflect.get(call.flags, name))
+    )
+      throw new UsageError('--connect-url requires --bootstrap or --command-config.')
     const { problems, notes } = await checkHealth(call)
     if (problems.length === 0) call.terminal.note('Nothing needs attention.')
     if (problems.length > 0 || call.flags.format !== 'table')

@@ -20,6 +20,7 @@ import type { Traffic } from '../shared/cluster/traffic.ts'
 import { listWorkloads } from '../shared/connect/list-workloads.ts'
 import { findRunningServices, type ServiceSources } from '../shared/owners/running-services.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
+import { findMissingController, findUnwritablePartitions } from './cluster-checks.ts'
 
 export interface HealthSources extends ServiceSources {
   readonly services: () => AppServices
@@ -50,6 +51,13 @@ type CheckCall = HealthSources & { readonly connectionId: ConnectionId; readonly
 export const HEALTH_CHECKS: Readonly<
   Record<string, (call: CheckCall) => CheckResult | Promise<CheckResult>>
 > = {
+  Controllers: checkControllers,
+  'In-sync replicas': async ({ access, connectionId, signal, listLocalClusters }) => {
+    const isStopped = listLocalClusters().some(
+      (each) => each.connectionId === connectionId && each.state !== 'running',
+    )
+    return { items: isStopped ? [] : await findUnwritablePartitions(access.client(connectionId), signal) }
+  },
   Connectors: checkConnectors,
   Queries: checkQueries,
   'Dead letters': checkDeadLetters,
@@ -60,6 +68,13 @@ export const HEALTH_CHECKS: Readonly<
 }
 
 const NOUNS = { connector: 'Connector', mirror: 'Mirror', query: 'Query' }
+
+/** The app knows the controllers of its own clusters without a request. */
+async function checkControllers({ access, connectionId, signal }: CheckCall): Promise<CheckResult> {
+  return {
+    items: isLocalId(connectionId) ? [] : await findMissingController(access.client(connectionId), signal),
+  }
+}
 
 async function checkConnectors(call: CheckCall): Promise<CheckResult> {
   const { connectionId, signal } = call

@@ -206,6 +206,8 @@ export class PersistentQueries {
       lagRecords: isActive ? (metrics?.lagRecords ?? null) : null,
       stateBytes: isActive ? (metrics?.stateBytes ?? null) : null,
       ...notices,
+      isSkippingAll:
+        metrics?.producedCount === 0 && metrics.skippedCount >= Math.max(1, metrics.consumedCount),
       warnings: [
         ...notices.warnings,
         ...cachedWriters.map((writer) => describeCachedWriter(writer, 'persistent')),
