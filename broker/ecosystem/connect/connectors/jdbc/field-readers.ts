@@ -8,7 +8,7 @@ import { LOGICAL_NAMES, type Schema, type Value } from '../../../../serde/model/
 import { Decimal, shiftDecimal } from '../../../../serde/values/decimal.ts'
 import type { TimeZone } from '../../../../serde/values/time-zone.ts'
 import type { Column, ColumnKind } from './database.ts'
-import { DAY_NANOS, parseNanos, toInstantNanos, toLocalNanos } from './sql-times.ts'
+import { DAY_NANOS, findJumpNanos, parseNanos, toInstantNanos, toLocalNanos } from './sql-times.ts'
 
 /** The settings that decide the types of fields. */
 export interface ReadOptions {
@@ -17,6 +17,8 @@ export interface ReadOptions {
   readonly zone: TimeZone
   /** As the URL parameter of MySQL's driver, in lower case and without underscores. */
   readonly zeroDateBehavior: string
+  /** Receives the name of a column with a local time that is not exactly one instant. */
+  readonly onUnclearTime: (name: string) => void
 }
 
 /** The field for a column of a result, and the function that reads its values. */
@@ -95,7 +97,10 @@ function toDayReader(kind: 'date' | 'time'): FieldReader {
 }
 
 /** Applies `timestamp.granularity`. */
-function toTimestampReader({ isInstant }: Column, { granularity, zone }: ReadOptions): FieldReader {
+function toTimestampReader(
+  { name, isInstant }: Column,
+  { granularity, zone, onUnclearTime }: ReadOptions,
+): FieldReader {
   const isLogical = granularity === 'connect_logical'
   const isText = granularity.endsWith('string')
   const fractionDigits = isLogical ? 3 : granularity.startsWith('micros') ? 6 : 9
@@ -112,6 +117,7 @@ function toTimestampReader({ isInstant }: Column, { granularity, zone }: ReadOpt
           kind: 'local',
           fractionDigits,
         })
+      if (!isInstant && findJumpNanos(nanos, zone) !== 0n) onUnclearTime(name)
       const units = toUnits(isInstant ? nanos : toInstantNanos(nanos, zone))
       if (isText) return String(units)
       return BigInt.asIntN(64, units) === units ? toInt64(units) : null

@@ -1,6 +1,6 @@
 /** Converts between nanoseconds and the times of SQL, for all years that PostgreSQL has. */
 import { parseTime } from '../../../../serde/avro/logical-time.ts'
-import { type TimeZone, toInstantMs } from '../../../../serde/values/time-zone.ts'
+import { DAY_MS, type TimeZone, toInstantMs } from '../../../../serde/values/time-zone.ts'
 import { parseDateTime, splitDate } from '../postgres/postgres-text.ts'
 
 /** The length of a day. */
@@ -53,4 +53,12 @@ export function toLocalNanos(nanos: bigint, zone: TimeZone): bigint {
 export function toInstantNanos(nanos: bigint, zone: TimeZone): bigint {
   const localMs = toZonedMs(nanos)
   return nanos + BigInt(toInstantMs(localMs, zone) - localMs) * MS_NANOS
+}
+
+/** Returns how far the clocks jump at a local time: positive if it never occurs, negative if it occurs twice, or else 0. */
+export function findJumpNanos(nanos: bigint, zone: TimeZone): bigint {
+  const localMs = toZonedMs(nanos)
+  const [before, after] = [zone.offsetMsAt(localMs - DAY_MS), zone.offsetMsAt(localMs + DAY_MS)]
+  const fits = (offsetMs: number) => zone.offsetMsAt(localMs - offsetMs) === offsetMs
+  return before !== after && fits(before) === fits(after) ? BigInt(after - before) * MS_NANOS : 0n
 }

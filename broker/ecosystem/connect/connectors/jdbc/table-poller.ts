@@ -7,10 +7,18 @@ import { type TimeZone, UTC } from '../../../../serde/values/time-zone.ts'
 import { ConfigError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
+import { warnOnce } from '../warn-once.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
 import { type FieldReader, toFieldReader } from './field-readers.ts'
 import { readParameters, readTimeZone } from './jdbc-url.ts'
-import { formatNanos, MS_NANOS, parseNanos, toInstantNanos, toLocalNanos } from './sql-times.ts'
+import {
+  findJumpNanos,
+  formatNanos,
+  MS_NANOS,
+  parseNanos,
+  toInstantNanos,
+  toLocalNanos,
+} from './sql-times.ts'
 
 const NANOS_PER_SECOND = 1_000_000_000n
 const HOUR_NANOS = 3_600n * NANOS_PER_SECOND
@@ -28,6 +36,8 @@ interface Position {
   readonly id: Int64
   /** Null until the first poll. */
   readonly timeNanos: bigint | null
+  /** The time as the column shows it. Offsets do not contain it. */
+  readonly localNanos?: bigint
 }
 
 /** Keeps the position between polls. `table` is null for the query. */
@@ -94,13 +104,13 @@ export class TablePoller {
         const [id, time] = [idIndexes, timeIndexes].map((indexes) =>
           indexes.map((index) => row[index]).find((value) => value !== null),
         )
-        const next = {
+        const next: Position = {
           id: id === undefined ? -1 : readId(id),
-          timeNanos: time === undefined ? null : toInstantNanos(readTime(time), zone),
+          ...(time === undefined ? { timeNanos: null } : toTimes(readTime(time), zone)),
         }
         // More rows can have the same time, so the offset passes a time only when a later one has come.
         if (!needsWholeTimes) this.#position = next
-        else if (next.timeNanos !== latest.timeNanos) this.#position = latest
+        else if (next.localNanos !== latest.localNanos) this.#position = latest
         latest = next
         const values = this.#readRow(row, readers)
         if (values === null) return []
@@ -187,7 +197,8 @@ export class TablePoller {
     const endNanos = nowNanos - BigInt(settings.text('timestamp.delay.interval.ms')) * MS_NANOS
     const names = this.#timeNames.map((name) => database.quote(name)).join(', ')
     const time = database.comparableTime(this.#timeNames.length === 1 ? names : `COALESCE(${names})`)
-    const at = (nanos: bigint) => database.comparableTime(`'${formatNanos(toLocalNanos(nanos, zone), 6)}'`)
+    const atLocal = (nanos: bigint) => database.comparableTime(`'${formatNanos(nanos, 6)}'`)
+    const at = (nanos: bigint) => atLocal(toLocalNanos(nanos, zone))
     await this.#warnOfUnreadRows(from, [
       [
         `${time} IS NULL${initialMs === 0n ? ` OR ${time} < ${at(0n)}` : ''}`,
@@ -199,10 +210,11 @@ export class TablePoller {
       ],
     ])
     // Before the clocks go back, the rows of the hour that will repeat must wait, or the offset would pass its second run.
-    const repeatedNanos =
-      toLocalNanos(endNanos, zone) + HOUR_NANOS - toLocalNanos(endNanos + HOUR_NANOS, zone)
-    const end = at(repeatedNanos > 0n ? endNanos - repeatedNanos : endNanos)
-    const isNew = `${time} > ${at(startNanos)}${id === undefined ? '' : ` OR (${time} = ${at(startNanos)} AND ${isNewId})`}`
+    const localEndNanos = toLocalNanos(endNanos, zone)
+    const isFirstRun = toInstantNanos(localEndNanos, zone) === endNanos
+    const end = atLocal(localEndNanos + (isFirstRun ? findJumpNanos(localEndNanos, zone) : 0n))
+    const start = atLocal(this.#position.localNanos ?? toLocalNanos(startNanos, zone))
+    const isNew = `${time} > ${start}${id === undefined ? '' : ` OR (${time} = ${start} AND ${isNewId})`}`
     return ` WHERE ${time} < ${end} AND (${isNew}) ORDER BY ${time}${id === undefined ? '' : `, ${id}`}`
   }
 
@@ -215,11 +227,17 @@ export class TablePoller {
     )
     if (missing !== undefined)
       throw new ConfigError('query', `The result has no column ${missing}. Letter case matters.`)
-    const { settings } = this.#source
+    const { settings, context } = this.#source
+    const zone = readTimeZone(settings) ?? UTC
+    const warn = warnOnce(context)
     const options = {
+      onUnclearTime: (name: string) =>
+        warn(
+          `The column ${name} of ${this.#label} has a time that the clocks of ${zone.id} skip or repeat. It is read with the offset before the change, so it can be an hour off.`,
+        ),
       numericMapping: settings.text('numeric.mapping'),
       granularity: settings.text('timestamp.granularity'),
-      zone: readTimeZone(settings) ?? UTC,
+      zone,
       zeroDateBehavior:
         readParameters(settings).get('zerodatetimebehavior')?.toLowerCase().replaceAll('_', '') ?? '',
     }
@@ -243,6 +261,12 @@ export class TablePoller {
     }
     return { partition: this.#partition, offset }
   }
+}
+
+/** A time that the clocks skip has no instant. Its offset is before the jump, so a restart repeats rows and loses none. */
+function toTimes(localNanos: bigint, zone: TimeZone) {
+  const jumpNanos = findJumpNanos(localNanos, zone)
+  return { localNanos, timeNanos: toInstantNanos(localNanos - (jumpNanos > 0n ? jumpNanos : 0n), zone) }
 }
 
 function readId(value: string | Buffer): Int64 {

@@ -4,8 +4,9 @@ import os from 'node:os'
 import path from 'node:path'
 import { describeError } from '../../../../base/logger.ts'
 import { CONNECT_TIME_TYPES, readDecimalParameters } from '../../../../serde/model/connect-types.ts'
-import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import {
+  cacheBySchema,
   isArray,
   isMap,
   LOGICAL_NAMES,
@@ -34,8 +35,26 @@ const TYPE_NAMES = {
   string: 'VARCHAR',
 }
 
+/** DuckDB takes names that differ only in the case of ASCII letters as the same. */
+const checkNames: (schema: Schema) => true = cacheBySchema((schema: Schema): true => {
+  if (schema.type === 'array') return checkNames(schema.items)
+  if (schema.type === 'map') return checkNames(schema.values)
+  const names = new Map<string, string>()
+  for (const field of schema.type === 'struct' ? schema.fields : []) {
+    const key = field.name.replace(/[A-Z]/g, (letter) => letter.toLowerCase())
+    if (names.has(key))
+      throw new DataError(
+        `The fields "${names.get(key)}" and "${field.name}" differ only in case, so Loupe cannot write them as Parquet. Rename one with ReplaceField, or use JSON.`,
+      )
+    names.set(key, field.name)
+    checkNames(field.schema)
+  }
+  return true
+})
+
 /** Returns the line of one row. @throws DataError. */
 export function toParquetLine(row: Struct): string {
+  checkNames(row.schema)
   return `${JSON.stringify(toJson(row.schema, row, ''))}\n`
 }
 

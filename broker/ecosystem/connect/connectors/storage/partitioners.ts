@@ -3,7 +3,7 @@
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { formatJavaText, toTimeMs } from '../../../../serde/model/java-text.ts'
 import { type Data, findField, isMap, Struct } from '../../../../serde/model/schema.ts'
-import { findTimeZone, toInstantMs } from '../../../../serde/values/time-zone.ts'
+import { findTimeZone, type TimeZone, toInstantMs } from '../../../../serde/values/time-zone.ts'
 import { ConfigError } from '../../errors.ts'
 import type { PluginContext, SinkRecord } from '../../plugin.ts'
 import type { SettingDefinition, Settings } from '../../settings.ts'
@@ -54,7 +54,8 @@ export function createPartitioner(settings: Settings, { clock }: PluginContext) 
       source === 'Record'
         ? { schema: null, value: record.timestampMs }
         : readField(record.value, settings.text('timestamp.field'))
-    const timeMs = toTimeMs(schema, value) ?? (typeof value === 'string' ? Date.parse(value) : value)
+    const timeMs =
+      toTimeMs(schema, value) ?? (typeof value === 'string' ? parseIsoTime(value, readZone(settings)) : value)
     if (typeof timeMs === 'number' && !Number.isNaN(new Date(timeMs).getTime())) return timeMs
     throw new DataError('The time of the record is neither epoch milliseconds nor ISO 8601.')
   }
@@ -99,6 +100,16 @@ export function createPartitioner(settings: Settings, { clock }: PluginContext) 
     return pattern.format(toInstantMs(localStartMs, zone), zone).replace(/^\/+|\/+$/g, '')
   }
   return { timeOf, folderOf }
+}
+
+/** `Date.parse` alone would take a time without an offset in the zone of this machine, and "order 12" as a date. */
+function parseIsoTime(text: string, zone: TimeZone): number {
+  const [, date, time = '00:00', offset] =
+    /^(\d{4}-\d\d-\d\d)(?:[T ]([\d:.]+) ?(Z|[+-][\d:]+)?)?$/.exec(text) ?? []
+  const localMs = date === undefined ? Number.NaN : Date.parse(`${date}T${time}Z`)
+  return Number.isNaN(localMs)
+    ? localMs
+    : toInstantMs(localMs, offset === undefined ? zone : findTimeZone(offset))
 }
 
 function readZone(settings: Settings) {
