@@ -165,6 +165,8 @@ export const ClusterChange = z.discriminatedUnion('type', [
     ...OfConnector,
     /** A number is the id of one task. */
     tasks: z.union([z.enum(['all', 'failed']), z.number().int().min(0)]),
+    /** True to also remove the warnings, in Loupe's worker. All tasks restart. */
+    dismissesWarnings: z.boolean().optional(),
   }),
   Change.extend({
     type: z.literal('deleteConnector'),

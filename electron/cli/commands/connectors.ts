@@ -166,9 +166,14 @@ const restart = changeCommand({
   flags: {
     ...URL_FLAGS,
     failed: switchFlag('restart only what has failed'),
+    'dismiss-warnings': switchFlag('remove its warnings, and restart all tasks'),
     task: integerFlag('restart only this task', { min: 0, max: 2_147_483_647 }),
   },
   run: (call) => {
+    if (call.flags['dismiss-warnings'])
+      return applyChanges(call, [
+        { type: 'restartConnector', ...connectorOf(call), tasks: 'all', dismissesWarnings: true },
+      ])
     const tasks = call.flags.task ?? (call.flags.failed ? 'failed' : 'all')
     return applyChanges(call, [{ type: 'restartConnector', ...connectorOf(call), tasks }])
   },

@@ -114,21 +114,24 @@ export const connectorState = toHandler<ChangeOf<'connectorState'>>({
 })
 
 export const restartConnector = toHandler<ChangeOf<'restartConnector'>>({
-  outline: ({ tasks }) => ({
-    action: 'Restart connector',
+  outline: ({ tasks, dismissesWarnings }) => ({
+    action: dismissesWarnings ? 'Dismiss warnings and restart' : 'Restart connector',
     property: 'restart',
     after: typeof tasks === 'number' ? `task ${tasks}` : `${tasks} tasks`,
     consequence: 'The tasks continue at their committed offsets.',
   }),
-  request: ({ connector, tasks }) => ({
-    method: 'POST',
-    path: connectorPath(
-      connector,
-      typeof tasks === 'number'
-        ? `/tasks/${tasks}/restart`
-        : `/restart?includeTasks=true&onlyFailed=${tasks === 'failed'}`,
-    ),
-  }),
+  request: ({ connector, tasks, dismissesWarnings }) =>
+    dismissesWarnings
+      ? { method: 'DELETE', path: connectorPath(connector, '/warnings') }
+      : {
+          method: 'POST',
+          path: connectorPath(
+            connector,
+            typeof tasks === 'number'
+              ? `/tasks/${tasks}/restart`
+              : `/restart?includeTasks=true&onlyFailed=${tasks === 'failed'}`,
+          ),
+        },
   read: async () => ({}),
 })
 

@@ -107,7 +107,7 @@ function ConnectorView({ name }: { readonly name: string }) {
       <TabPanel id="connector" value={tab}>
         {tab === 'overview' && (
           <>
-            <FailureBand connector={connector} />
+            <FailureBand connector={connector} dismiss={actions.action('dismiss', connector)} />
             <OverviewTab connector={connector} topics={connector.topics} />
           </>
         )}

@@ -7,13 +7,20 @@ import { StateDot } from '../../ui/badge.tsx'
 import { LinkButton } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
+import { type MenuAction } from '../../ui/menu.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { useConnectCluster } from './connect-cluster.ts'
 import { RepairChoice } from './repair-choice.tsx'
 import { SaveDialog } from './save-dialog.tsx'
 
 /** Explains the first failure of a connector, or what it leaves out while it runs, and offers the fixes that work. */
-export function FailureBand({ connector }: { readonly connector: Connector }) {
+export function FailureBand({
+  connector,
+  dismiss,
+}: {
+  readonly connector: Connector
+  readonly dismiss: MenuAction
+}) {
   const { connectionId } = useConnectCluster()
   const [fix, setFix] = useState<ConfigFix | null>(null)
   const { failure, tasks } = connector
@@ -79,8 +86,13 @@ export function FailureBand({ connector }: { readonly connector: Connector }) {
       )}
       {warnings.length > 0 && (
         <div className="connector-warnings" role="group" aria-label="Warnings" tabIndex={0}>
-          {warnings.map((text) => (
-            <Notice key={text}>{text}</Notice>
+          {warnings.map((text, index) => (
+            <Notice key={text}>
+              {text}{' '}
+              {index === 0 && !dismiss.disabledReason && (
+                <LinkButton onClick={dismiss.onSelect}>{dismiss.label}</LinkButton>
+              )}
+            </Notice>
           ))}
         </div>
       )}

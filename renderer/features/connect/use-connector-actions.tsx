@@ -26,6 +26,11 @@ const ACTIONS = {
     'continues at its committed offsets.',
     { type: 'restartConnector', tasks: 'all' },
   ],
+  dismiss: [
+    'Dismiss warnings',
+    'restarts, and warns again if a cause remains. What it has left out stays missing.',
+    { type: 'restartConnector', tasks: 'all', dismissesWarnings: true },
+  ],
   delete: ['Delete', 'is removed. Its topics and offsets stay.', { type: 'deleteConnector' }],
 } as const
 

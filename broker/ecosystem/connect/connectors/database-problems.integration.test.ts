@@ -93,6 +93,12 @@ function testAnyServer(product: string): void {
     await connect.put(space, { ...captureConfig(), 'snapshot.mode': 'when_needed' })
     await expectWarnings('so the tables were read again')
     await expect.poll(async () => (await readValues()).map(({ after }) => after.id), SOON).toEqual([1, 1, 2])
+    for (const step of ['POST /restart?includeTasks=true', 'PUT /pause', 'PUT /resume'])
+      await connect.call(step.replace('/', `/connectors/${space}/`))
+    await expectWarnings('so the tables were read again')
+    expect((await connect.read('connect-status')).map(({ key }) => key).join()).toContain('were read again')
+    await connect.call(`DELETE /connectors/${space}/warnings`)
+    expect((await connect.call('GET /loupe/tasks')).body).toMatchObject([{ warnings: [] }])
   })
 
   it('reads the names of Debezium 1 with a note, and refuses a second reader of the same stream', async () => {
@@ -137,6 +143,9 @@ function testAnyServer(product: string): void {
       .poll(() => readValues(`${space}p`), SOON)
       .toEqual([{ id: 2, changed: Date.UTC(2024, 6, 1, 7, 0, 1), due: null }])
     await expectWarnings('@.p cannot be read. The column due', 'before 1970', 'in the future')
+    await expect.poll(async () => (await connect.call('GET /loupe/tasks')).body[0].skippedCount, SOON).toBe(1)
+    await connect.call(`POST /connectors/${space}/tasks/0/restart`)
+    await expectWarnings('An earlier run has skipped')
   })
 }
 

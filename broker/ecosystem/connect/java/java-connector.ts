@@ -6,6 +6,7 @@ import { describeError } from '../../../base/logger.ts'
 import { findServiceError, nullIfNotFound } from '../../../http/service-error.ts'
 import { ConnectError } from '../../../serde/model/data-error.ts'
 import { RetriableError } from '../errors.ts'
+import { keepWarning, SKIPPED_WARNING } from '../runtime/kept-warnings.ts'
 import {
   type ManagedConnector,
   publishStatus,
@@ -97,6 +98,7 @@ export class JavaConnector implements ManagedConnector {
 
   async stop(): Promise<void> {
     this.#stop.abort()
+    if (this.#skippedCount > 0) void keepWarning(this.#parts, { name: this.#name, text: SKIPPED_WARNING })
     const session = this.#session
     // Only the end of the JVM stops a plugin that hangs.
     const cancel = this.#parts.clock.after(

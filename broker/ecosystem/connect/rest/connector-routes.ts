@@ -86,6 +86,9 @@ export function connectorRoutes(worker: ConnectWorker): HttpRoute[] {
       return emptyReply(204)
     }),
     route('POST', '/restart', (name, { query }) => restartConnector(worker, name, query)),
+    route('DELETE', '/warnings', (name) =>
+      worker.restart(name, { dismissesWarnings: true }).then(() => emptyReply(204)),
+    ),
     setState('/pause', 'PAUSED', 202),
     setState('/resume', 'STARTED', 202),
     setState('/stop', 'STOPPED', 204),

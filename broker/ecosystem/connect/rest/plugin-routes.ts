@@ -8,6 +8,7 @@ import type { HttpRoute } from '../../../http/http-routes.ts'
 import { getJsonProperty, type JsonNode } from '../../../serde/json-text/json-node.ts'
 import { CONNECT_VERSION, findPlugin } from '../find-plugin.ts'
 import type { ConnectorPlugin, PluginContext } from '../plugin.ts'
+import { readWarnings } from '../runtime/kept-warnings.ts'
 import { superviseJob } from '../runtime/supervise-job.ts'
 import { type CheckedSetting, resolveConfig, toRestDefinition } from '../runtime/validate-config.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'
@@ -115,7 +116,7 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
           restartCount,
           failure: failure && { message: failure.message, record: failure.record },
           log,
-          warnings,
+          warnings: [...new Set([...readWarnings(worker.parts, connector), ...warnings])],
           isJava,
         })),
       ),

@@ -9,6 +9,7 @@ import { toFailure } from '../tasks/run-job.ts'
 import { isRetriable } from '../tasks/task-context.ts'
 import type { JobFailure, TaskJob } from '../tasks/task-messages.ts'
 import { readWorkerNames, toJobOptions } from '../worker-options.ts'
+import { keepWarning } from './kept-warnings.ts'
 import { type ManagedConnector, publishStatus, publishTopic } from './managed-connector.ts'
 import type { PluginSet } from './plugin-registry.ts'
 import { type SourceStore, withSourceStore } from './source-store.ts'
@@ -128,6 +129,7 @@ export class RunningConnector implements ManagedConnector {
       isLogged: (level) => this.#parts.logLevels.isEnabled(this.#plugin?.name ?? '', level),
       onStateChange: () => void this.publishStatus(),
       onTopic: (name) => publishTopic(this.#parts, { name, connector: this.#name, task: taskId }),
+      onWarning: (text) => keepWarning(this.#parts, { name: this.#name, text }),
       onLog: (level, text) => history?.add(this.#name, { level, text, taskId }),
       onCounts: (added) => history?.count(this.#name, added),
     })

@@ -5,6 +5,7 @@ import { delay } from '../../../base/clock.ts'
 import type { Random } from '../../../base/random.ts'
 import { toFailure } from '../tasks/run-job.ts'
 import type { JobFailure, JobMessage, TaskCounts, TaskJob } from '../tasks/task-messages.ts'
+import { SKIPPED_WARNING } from './kept-warnings.ts'
 import { type JobRunner, superviseJob } from './supervise-job.ts'
 
 const FIRST_RESTART_DELAY_MS = 500
@@ -31,6 +32,7 @@ interface TaskRunnerOptions extends JobRunner {
   readonly onStateChange: () => void
   readonly onLog: (level: 'ERROR' | 'INFO', text: string) => void
   readonly onCounts: (added: Pick<TaskCounts, 'writtenCount' | 'skippedCount'>) => void
+  readonly onWarning: (text: string) => Promise<void>
   readonly onTopic: (topic: string) => void
 }
 
@@ -99,7 +101,12 @@ export class TaskRunner {
     signal.addEventListener('abort', stop)
     const { failure } = await job.outcome
     signal.removeEventListener('abort', stop)
+    await this.#keepSkips()
     return failure
+  }
+
+  async #keepSkips(): Promise<void> {
+    if ((this.counts?.skippedCount ?? 0) > 0) await this.#options.onWarning(SKIPPED_WARNING)
   }
 
   #handleMessage(message: JobMessage): void {
@@ -127,6 +134,7 @@ export class TaskRunner {
   #addWarning(text: string): void {
     if (this.warnings.includes(text)) return
     this.#addLogEntry('ERROR', text)
+    void this.#options.onWarning(text)
     if (this.warnings.length < MAX_WARNINGS) this.warnings.push(text)
     else this.warnings[MAX_WARNINGS] = 'The log of the task has more warnings.'
   }

@@ -11,6 +11,7 @@ import type { Config } from '../settings.ts'
 import { markConnectorsRun } from '../system/marker-file.ts'
 import { readWorkerNames, type WorkerOptions } from '../worker-options.ts'
 import { findConflict } from './find-conflict.ts'
+import { dismissWarnings } from './kept-warnings.ts'
 import { type ManagedConnector } from './managed-connector.ts'
 import { RunningConnector } from './running-connector.ts'
 import { type CheckedSetting, validateConfig } from './validate-config.ts'
@@ -121,15 +122,21 @@ export class ConnectWorker {
       text: update.config ? 'The config was saved.' : `The connector was ${update.state?.toLowerCase()}.`,
     })
     await this.#reconcile()
-    if (update.config === null) history?.forget(name)
+    if (update.config !== null) return
+    history?.forget(name)
+    await dismissWarnings(this.parts, name)
   }
 
   /** Starts the connector and its tasks anew. Call it inside `change`. */
-  async restart(name: string): Promise<void> {
+  async restart(name: string, { dismissesWarnings = false } = {}): Promise<void> {
     this.parts.history?.add(name, { level: 'INFO', text: 'The connector was restarted.' })
     await this.running.get(name)?.stop()
     this.running.delete(name)
-    await this.#reconcile()
+    try {
+      if (dismissesWarnings) await dismissWarnings(this.parts, name)
+    } finally {
+      await this.#reconcile()
+    }
   }
 
   async stop(): Promise<void> {
