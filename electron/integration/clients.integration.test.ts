@@ -13,7 +13,10 @@ import type { HttpServer } from '#broker/http/http-server'
 import { listSeeds } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { consumerGroupHeartbeat } from '#broker/wire/generated/consumer-group-heartbeat'
+import { describeTopicPartitions } from '#broker/wire/generated/describe-topic-partitions'
 import { heartbeat } from '#broker/wire/generated/heartbeat'
+import { offsetFetch } from '#broker/wire/generated/offset-fetch'
 import { saslAuthenticate } from '#broker/wire/generated/sasl-authenticate'
 import { errorCode } from '#broker/wire/kafka-error'
 import { errors } from '#broker/wire/schema/errors'
@@ -294,6 +297,78 @@ it('keeps requests without their values, and derives the permissions', async () 
     { resourceType: 'TOPIC', resourceName: 'kept', operation: 'WRITE' },
   ])
   expect(formatPermissions(application, 'Role')).toMatch(/name: kept-write[^]*Write[^]*User:kept/)
+})
+
+it('derives the topics that a monitor of lag describes', async () => {
+  const { kafka } = await openApplication('monitor')
+  await own.admin.createTopics([{ name: 'described', partitionCount: 1, replicationFactor: 1 }])
+  const admin = kafka.admin()
+  onTestFinished(() => admin.disconnect())
+  await admin.setOffsets({
+    groupId: 'watched',
+    topic: 'monitor',
+    partitions: [{ partition: 0, offset: '0' }],
+  })
+  const client = openClient('lag')
+  onTestFinished(() => client.close())
+  for (const broker of [1, 2])
+    await client.send(offsetFetch, { groups: [{ groupId: 'watched', topics: null }] }, { broker })
+  await client.send(describeTopicPartitions, { topics: [{ name: 'described' }] }, { broker: 1 })
+  const { permissions } = await cluster.clients.describe('lag')
+  expect(permissions.map((each) => Object.values(each).join(' '))).toEqual([
+    'TOPIC described DESCRIBE',
+    'TOPIC monitor DESCRIBE',
+    'GROUP watched DESCRIBE',
+  ])
+})
+
+it('does not count aborted records as read by a read_committed consumer', async () => {
+  const { kafka, producer } = await openApplication('careful', {
+    transactionalId: 'careful',
+    idempotent: true,
+    maxInFlightRequests: 1,
+  })
+  for (const end of ['abort', 'commit'] as const) {
+    const transaction = await producer.transaction()
+    await transaction.send({ topic: 'careful', messages: MESSAGES })
+    await transaction[end]()
+  }
+  const consumer = kafka.consumer({ groupId: 'careful', maxWaitTimeInMs: 50 })
+  onTestFinished(() => consumer.disconnect())
+  await consumer.subscribe({ topic: 'careful', fromBeginning: true })
+  await new Promise((resolve) => consumer.run({ eachMessage: async (message) => resolve(message) }))
+  expect((await cluster.clients.describe('careful')).reads).toMatchObject([{ recordCount: 3 }])
+})
+
+it('clears idle members of a KIP-848 group when the topic grows', async () => {
+  const { kafka } = await openApplication('growing')
+  const members = ['a', 'b'].map((memberId) => ({ memberId, memberEpoch: 0, client: openClient('crowd') }))
+  const admin = kafka.admin()
+  onTestFinished(async () => {
+    await Promise.all([admin.disconnect(), ...members.map(({ client }) => client.close())])
+  })
+  await admin.describeGroups(['crowd'])
+  const beat = async () => {
+    for (const member of members)
+      for (const broker of [1, 2]) {
+        const { client, ...ids } = member
+        const join = ids.memberEpoch === 0 && {
+          subscribedTopicNames: ['growing'],
+          rebalanceTimeoutMs: 60_000,
+          topicPartitions: [],
+        }
+        const response = await client.send(
+          consumerGroupHeartbeat,
+          { groupId: 'crowd', ...ids, ...join },
+          { broker },
+        )
+        if (response.errorCode === 0) member.memberEpoch = response.memberEpoch
+      }
+    return (await cluster.clients.describe('crowd')).findings.map(({ kind }) => kind)
+  }
+  await expect.poll(beat, WAIT).toEqual(['idle-members'])
+  await admin.createPartitions({ topicPartitions: [{ topic: 'growing', count: 2 }] })
+  await expect.poll(beat, WAIT).toEqual([])
 })
 
 it('shows the bytes of a request that does not decode, but not those of a login', async () => {

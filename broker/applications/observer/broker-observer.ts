@@ -2,6 +2,8 @@
  * Observes the clients of one broker, and applies fault rules to their requests. It only counts and reports; the
  * supervisor draws the conclusions, so they outlive a broker. See docs/internals/applications.md.
  */
+
+import { BoundedCache } from '../../base/bounded-cache.ts'
 import type { Clock } from '../../base/clock.ts'
 import { toPlainIpv4 } from '../../base/ip-address.ts'
 import { fieldsOf } from '../../base/objects.ts'
@@ -21,6 +23,7 @@ import { KeptRequests } from './kept-requests.ts'
 import { type IncomingRequest, ObservedCall } from './observed-call.ts'
 import { ObservedClient, type ObservedConnection } from './observed-client.ts'
 import { Reporter } from './reporter.ts'
+import { resumeKeyBudget } from './sample-keys.ts'
 
 const NODE_CLIENT_ID = /^broker-\d+-(fetcher-\d+|share|verify|markers)$/
 /** These ids count only with Loupe's software name. An application can use Loupe's client with any other id. */
@@ -29,6 +32,7 @@ const OWN_CLIENT_ID =
 /** What Loupe's own clients do that matters to applications. */
 const OWN_APIS: ReadonlySet<string> = new Set(['Produce', 'LeaveGroup', 'InitProducerId'])
 const MAX_OPEN_TRANSACTIONS = 1_000
+const MAX_KEY_BUDGETS = 200
 
 /** The observer of one broker. */
 export class BrokerObserver {
@@ -41,6 +45,8 @@ export class BrokerObserver {
   /** Null before the first request. */
   #services: BrokerServices | null = null
   readonly #clients = new Map<string, ObservedClient>()
+  /** Of clients that have left. Otherwise, a program that runs in a loop would have all its keys read. */
+  readonly #keyBudgets = new BoundedCache<string, number>(MAX_KEY_BUDGETS)
   /** Null stands for another node. */
   readonly #connections = new WeakMap<Session, ObservedConnection | null>()
 
@@ -158,6 +164,8 @@ export class BrokerObserver {
     const client =
       this.#clients.get(key) ??
       new ObservedClient(identity, () => this.#clients.get(key)?.connectionCount ?? 0)
+    if (client.connectionCount === 0)
+      client.keyBudgetAtMs = resumeKeyBudget(this.#keyBudgets.get(key) ?? 0, this.clock.nowMs())
     this.#clients.set(key, client)
     this.reporter.include(client)
     client.connectionCount += 1
@@ -171,7 +179,10 @@ export class BrokerObserver {
     const tallies = this.talliesOf(client)
     if (connection.writtenCount === 1) tallies.count('singleWrite', connection.writtenTopic)
     client.connectionCount -= 1
-    if (client.connectionCount === 0) this.#clients.delete(JSON.stringify(client.identity))
+    if (client.connectionCount > 0) return
+    const key = JSON.stringify(client.identity)
+    this.#clients.delete(key)
+    this.#keyBudgets.set(key, client.keyBudgetAtMs)
   }
 
   #listOpenTransactions(): OpenTransaction[] {

@@ -4,6 +4,7 @@ import { isObject } from '../../base/objects.ts'
 import { KIB, MIB } from '../../base/units.ts'
 import type { BrokerServices } from '../../handlers/services.ts'
 import type { AnyApiCodec, MessageCodec } from '../../wire/codec.ts'
+import { type ProduceRequest } from '../../wire/generated/produce.ts'
 import { Reader } from '../../wire/reader.ts'
 import { BATCH_HEADER_BYTES } from '../../wire/record-batch.ts'
 import { Writer } from '../../wire/writer.ts'
@@ -45,6 +46,7 @@ export class KeptRequests {
   /** By application, the least recently active first. */
   readonly #queues = new Map<string, BoundedQueue<Entry>>()
   readonly #writer = new Writer()
+  #newestQueue: BoundedQueue<Entry> | null = null
   #keptCount = 0
   #keptBytes = 0
   #sequence = 0
@@ -57,9 +59,9 @@ export class KeptRequests {
     let request: string | null = null
     let response: string | null = null
     if (!APIS_WITH_SECRETS.test(api.name)) {
-      const isProduce = api.name === 'Produce'
+      const isProduce = api.name === 'Produce' // it justifies the cast
       request = isProduce
-        ? this.#encode(api.request, withoutRecords(messages.request), version)
+        ? this.#encode(api.request, withoutProducedRecords(messages.request as ProduceRequest), version)
         : toText(messages.requestBytes)
       if (messages.response !== null)
         response = this.#encode(
@@ -116,21 +118,27 @@ export class KeptRequests {
   #push(entry: Entry): void {
     const { name } = entry.summary.identity
     const queue = this.#queues.get(name) ?? new BoundedQueue<Entry>(MAX_KEPT_REQUESTS + 1)
-    this.#queues.delete(name)
-    this.#queues.set(name, queue)
+    if (queue !== this.#newestQueue) this.#activate(name, queue)
     queue.push(entry)
     this.#sequence += 1
     this.#keptCount += 1
     this.#keptBytes += keptBytesOf(entry)
-    for (const [idleName, idleQueue] of this.#queues) {
-      if (this.#queues.size <= MAX_APPLICATIONS) break
-      while (idleQueue.size > 0) this.#dropOldest(idleQueue)
-      this.#queues.delete(idleName)
-    }
+
     while (this.#keptCount > MAX_KEPT_REQUESTS || this.#keptBytes > MAX_KEPT_BYTES) {
       let longest = queue
       for (const other of this.#queues.values()) if (other.size > longest.size) longest = other
       this.#dropOldest(longest)
+    }
+  }
+
+  #activate(name: string, queue: BoundedQueue<Entry>): void {
+    this.#newestQueue = queue
+    this.#queues.delete(name)
+    this.#queues.set(name, queue)
+    for (const [idleName, idleQueue] of this.#queues) {
+      if (this.#queues.size <= MAX_APPLICATIONS) break
+      while (idleQueue.size > 0) this.#dropOldest(idleQueue)
+      this.#queues.delete(idleName)
     }
   }
 
@@ -193,6 +201,21 @@ function keptBytesOf(entry: Entry | undefined): number {
 
 function toText(bytes: Buffer): string | null {
   return bytes.length > MAX_MESSAGE_BYTES ? null : bytes.toString('latin1')
+}
+
+/** Like `withoutRecords`, and faster for the most frequent request. */
+function withoutProducedRecords(request: ProduceRequest): ProduceRequest {
+  return {
+    ...request,
+    topicData: request.topicData.map(({ name, topicId, partitionData }) => ({
+      name,
+      topicId,
+      partitionData: partitionData.map(({ index, records }) => ({
+        index,
+        records: records?.subarray(0, BATCH_HEADER_BYTES) ?? null,
+      })),
+    })),
+  }
 }
 
 /** Returns a copy in which the records of each partition end after the first batch header. */

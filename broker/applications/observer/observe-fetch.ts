@@ -2,6 +2,7 @@ import { BoundedCache } from '../../base/bounded-cache.ts'
 import { readClampedInt64 } from '../../base/int64.ts'
 import type { PartitionReadResult } from '../../handlers/fetch/read.ts'
 import type { Partition } from '../../replication/partition.ts'
+import { type AbortedTransaction, AbortedTransactionFilter } from '../../wire/aborted-transactions.ts'
 import { decodeMarker } from '../../wire/control-record.ts'
 import type { FetchRequest } from '../../wire/generated/fetch.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -44,6 +45,8 @@ export function observeFetch(
       recordCount: 0,
     }
     walkBatches(bytes, range, isolation === 'read_uncommitted' ? exchange : null)
+    if (partitionResponse.abortedTransactions?.length)
+      range.recordCount -= countAborted(bytes, range, partitionResponse.abortedTransactions)
     tally.amount += range.recordCount
     exchange.recordCount += range.recordCount
     if (range.recordCount > 0) exchange.records.push({ topic, partition: range.partition, offset })
@@ -66,6 +69,27 @@ function walkBatches(bytes: Buffer, range: ReadRange, uncommittedReader: Exchang
       followTransaction(uncommittedReader, range, { bytes, position, count })
     position += sizeBytes
   }
+}
+
+/** Counts the records that a read_committed consumer drops. */
+function countAborted(
+  bytes: Buffer,
+  { offset, endOffset }: ReadRange,
+  transactions: readonly AbortedTransaction[],
+): number {
+  const filter = new AbortedTransactionFilter(transactions)
+  let count = 0
+  try {
+    for (let position = 0, nextOffset = offset; nextOffset < endOffset; ) {
+      const header = readBatchHeader(bytes, position)
+      nextOffset = header.lastOffset + 1
+      if (filter.isAborted(bytes, header)) count += Math.min(header.recordCount, nextOffset - offset)
+      position += header.sizeBytes
+    }
+  } catch (error) {
+    if (!(error instanceof KafkaError)) throw error // the consumer reports a damaged batch
+  }
+  return count
 }
 
 /** Records count as aborted when the same connection receives the marker, which can be many fetches later. */

@@ -2,22 +2,26 @@
 import { BoundedCache } from '../../base/bounded-cache.ts'
 import type { AnyApiCodec, ApiCodec } from '../../wire/codec.ts'
 import { decodeSubscribedTopics } from '../../wire/consumer-protocol.ts'
+import { consumerGroupDescribe } from '../../wire/generated/consumer-group-describe.ts'
 import { consumerGroupHeartbeat } from '../../wire/generated/consumer-group-heartbeat.ts'
 import { createTopics } from '../../wire/generated/create-topics.ts'
+import { describeShareGroupOffsets } from '../../wire/generated/describe-share-group-offsets.ts'
+import { describeTopicPartitions } from '../../wire/generated/describe-topic-partitions.ts'
+import { describeTransactions } from '../../wire/generated/describe-transactions.ts'
 import { heartbeat } from '../../wire/generated/heartbeat.ts'
 import { initProducerId } from '../../wire/generated/init-producer-id.ts'
 import { type JoinGroupRequest, joinGroup } from '../../wire/generated/join-group.ts'
 import { leaveGroup } from '../../wire/generated/leave-group.ts'
 import { metadata } from '../../wire/generated/metadata.ts'
 import { type OffsetCommitRequest, offsetCommit } from '../../wire/generated/offset-commit.ts'
+import { offsetFetch } from '../../wire/generated/offset-fetch.ts'
 import { shareFetch } from '../../wire/generated/share-fetch.ts'
 import { syncGroup } from '../../wire/generated/sync-group.ts'
 import { txnOffsetCommit } from '../../wire/generated/txn-offset-commit.ts'
 import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
-import type { MemberJoin } from '../model/messages.ts'
 import { clip } from '../tallies.ts'
 import { findSimilarTopic } from './find-similar-topic.ts'
-import type { Exchange } from './observed-client.ts'
+import type { Exchange, ObservedJoin } from './observed-client.ts'
 
 const MAX_SUBSCRIBED_TOPICS = 200
 const MAX_COMMITTED_PARTITIONS = 1_000
@@ -88,15 +92,20 @@ const OBSERVERS = new Map([
     exchange.tallies.count('member', group)
     exchange.tallies.count('setting', 'groupProtocol', 'consumer')
     if (response.assignment?.topicPartitions.length) exchange.tallies.count('assigned', group)
-    if (memberEpoch === 0 || subscribedTopicNames !== null)
-      noteJoin(exchange, group, {
+    const { connection } = exchange
+    const subscribes = memberEpoch === 0 || subscribedTopicNames !== null
+    if (subscribes)
+      connection.join = {
         memberId,
         instanceId,
         generation: null,
         topics: request.subscribedTopicRegex ? [] : (subscribedTopicNames ?? []),
         rebalanceTimeoutMs,
         reason: '',
-      })
+      }
+    // When its topics grow, a member gets a new epoch without joining again.
+    if (connection.join?.memberId === memberId && (subscribes || response.memberEpoch !== memberEpoch))
+      noteJoin(exchange, group, connection.join)
   }),
   on(offsetCommit, (exchange, { request, isOk }) => {
     const tally = exchange.tallies.count('commit', request.groupId, isOk ? 'ok' : 'failed')
@@ -124,6 +133,29 @@ const OBSERVERS = new Map([
   on(initProducerId, ({ tallies, isAnswered }, { request, isOk }) => {
     if (isOk && isAnswered && request.transactionalId !== null)
       tallies.count('transaction', request.transactionalId).amount += request.producerId < 0 ? 1 : 0
+  }),
+  on(offsetFetch, (exchange, { response }) => {
+    for (const topic of [
+      ...(response.topics ?? []),
+      ...(response.groups ?? []).flatMap(({ topics }) => topics ?? []),
+    ])
+      noteDescribed(exchange, topic.name, topic.partitions?.[0]?.errorCode)
+  }),
+  on(describeShareGroupOffsets, (exchange, { response }) => {
+    for (const { topicName, partitions } of response.groups.flatMap(({ topics }) => topics))
+      noteDescribed(exchange, topicName, partitions[0]?.errorCode)
+  }),
+  on(describeTopicPartitions, (exchange, { request, response }) => {
+    if (request.topics.length > 0)
+      for (const topic of response.topics) noteDescribed(exchange, topic.name, topic.errorCode)
+  }),
+  on(describeTransactions, (exchange, { response }) => {
+    for (const { topic } of response.transactionStates.flatMap(({ topics }) => topics))
+      noteDescribed(exchange, topic)
+  }),
+  on(consumerGroupDescribe, (exchange, { response }) => {
+    for (const { assignment } of response.groups.flatMap(({ members }) => members))
+      for (const { topicName } of assignment.topicPartitions) noteDescribed(exchange, topicName)
   }),
   on(createTopics, ({ tallies, context }, { request }) => {
     // Without an authorizer, the handler checks nothing.
@@ -153,12 +185,20 @@ const OBSERVERS = new Map([
   }),
 ])
 
+/** The handlers filter these topics without a log entry, so the session does not report them. */
+function noteDescribed({ tallies }: Exchange, topic: string | null | undefined, code = 0): void {
+  if (topic)
+    tallies.count(
+      code === errorCode('TOPIC_AUTHORIZATION_FAILED') ? 'denied' : 'allowed',
+      topic,
+      'TOPIC DESCRIBE',
+    )
+}
+
 function noteJoin(
   { tallies, reporter, connection, context }: Exchange,
   group: string,
-  join: Omit<MemberJoin, 'type' | 'identity' | 'connection' | 'partitionCount'> & {
-    readonly memberId: string
-  },
+  join: ObservedJoin,
 ): void {
   const allTopics = [...new Set(join.topics)].sort()
   const topics = allTopics.slice(0, MAX_SUBSCRIBED_TOPICS).map(clip)

@@ -4,7 +4,7 @@ import type { RequestContext } from '../../handlers/handler.ts'
 import type { BrokerServices } from '../../handlers/services.ts'
 import type { ClientSoftware } from '../../handlers/session.ts'
 import type { RecordPlace } from '../model/application.ts'
-import type { ClientIdentity, ClientReport, KeySample, ReadRange } from '../model/messages.ts'
+import type { ClientIdentity, ClientReport, KeySample, MemberJoin, ReadRange } from '../model/messages.ts'
 import { Tallies } from '../tallies.ts'
 import type { Reporter } from './reporter.ts'
 
@@ -43,6 +43,11 @@ export class ObservedClient {
   }
 }
 
+/** What a request tells about a member. */
+export type ObservedJoin = Omit<MemberJoin, 'type' | 'identity' | 'connection' | 'partitionCount'> & {
+  readonly memberId: string
+}
+
 /** The state of one connection. */
 export interface ObservedConnection {
   readonly id: string
@@ -53,6 +58,8 @@ export interface ObservedConnection {
   writtenTopic: string
   /** Resolves when a delayed answer is due. Later answers wait behind it. */
   delay?: Promise<unknown> | undefined
+  /** The newest subscription of a KIP-848 member, which its heartbeats do not repeat. */
+  join?: ObservedJoin
   lastCommitAtMs?: number
   committedOffsets?: BoundedCache<string, number>
   /** The delivered records of open transactions, by partition and producer. */

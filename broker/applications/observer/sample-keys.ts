@@ -6,6 +6,8 @@ import { digestOf, visitRecords, type WrittenBatch } from './written-batch.ts'
 /** A client can have 1,000 keys read at once, and then 50 each second. */
 const KEY_COST_MS = 20
 const MAX_BUDGET_MS = 1_000 * KEY_COST_MS
+/** A client that comes back has at least 100 keys, enough to show a corrected partitioner. */
+const RETURN_BUDGET_MS = 100 * KEY_COST_MS
 /** Decompressing this many bytes costs as much as one key. */
 const BYTES_PER_KEY = 256
 const MAX_KEYS_PER_BATCH = 50
@@ -18,6 +20,11 @@ const PARTITIONERS = Object.entries<(key: Buffer, partitionCount: number) => num
   'FNV-1a': (key, count) =>
     Math.abs(key.reduce((hash, byte) => Math.imul(hash ^ byte, 0x0100_0193), 0x811c_9dc5) % count),
 })
+
+/** Returns the budget of a client that connects again, from the one with which it has left. */
+export function resumeKeyBudget(budgetAtMs: number, nowMs: number): number {
+  return Math.min(budgetAtMs, nowMs - RETURN_BUDGET_MS)
+}
 
 /** Notes the partition of the first keys of a batch, while the budget of the client lasts. */
 export function sampleKeys(
