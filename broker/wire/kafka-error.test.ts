@@ -3,9 +3,9 @@ import { errorCode, errorNameOf, KafkaError } from './kafka-error.ts'
 import { errors } from './schema/errors.ts'
 
 describe('errorCode and errorNameOf', () => {
-  it('support every code from -1 to 133', () => {
+  it('support every code from -1 to 136', () => {
     expect(Object.values(errors).map((errorDefinition) => errorDefinition.code)).toEqual(
-      Array.from({ length: 135 }, (_, index) => index - 1),
+      Array.from({ length: 138 }, (_, index) => index - 1),
     )
   })
 
@@ -16,7 +16,7 @@ describe('errorCode and errorNameOf', () => {
   })
 
   it('return UNKNOWN_SERVER_ERROR for unknown codes', () => {
-    expect(errorNameOf(134)).toBe('UNKNOWN_SERVER_ERROR')
+    expect(errorNameOf(137)).toBe('UNKNOWN_SERVER_ERROR')
     expect(errorNameOf(-2)).toBe('UNKNOWN_SERVER_ERROR')
   })
 })

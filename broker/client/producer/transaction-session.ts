@@ -39,6 +39,9 @@ const MAX_VERSIONS_FOR_TRANSACTION_V1 = {
   txnOffsetCommit: 4,
 } as const
 
+/** Later versions of TxnOffsetCommit need topic ids. */
+const LAST_COMMIT_VERSION_WITH_NAMES = 5
+
 /** Errors after which this producer can no longer use the transactional id. */
 const FATAL_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'PRODUCER_FENCED',
@@ -186,7 +189,9 @@ export class TransactionSession implements ProducerIdSource {
         const options = {
           broker,
           scope,
-          ...(this.#usesTransactionV2 ? {} : { maxVersion: MAX_VERSIONS_FOR_TRANSACTION_V1.txnOffsetCommit }),
+          maxVersion: this.#usesTransactionV2
+            ? LAST_COMMIT_VERSION_WITH_NAMES
+            : MAX_VERSIONS_FOR_TRANSACTION_V1.txnOffsetCommit,
         }
         const createRequest = (version: number) => ({
           transactionalId,

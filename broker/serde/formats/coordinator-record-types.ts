@@ -29,6 +29,18 @@ import { shareGroupTargetAssignmentMemberKey } from '../../wire/generated/share-
 import { shareGroupTargetAssignmentMemberValue } from '../../wire/generated/share-group-target-assignment-member-value.ts'
 import { shareGroupTargetAssignmentMetadataKey } from '../../wire/generated/share-group-target-assignment-metadata-key.ts'
 import { shareGroupTargetAssignmentMetadataValue } from '../../wire/generated/share-group-target-assignment-metadata-value.ts'
+import { streamsGroupCurrentMemberAssignmentKey } from '../../wire/generated/streams-group-current-member-assignment-key.ts'
+import { streamsGroupCurrentMemberAssignmentValue } from '../../wire/generated/streams-group-current-member-assignment-value.ts'
+import { streamsGroupMemberMetadataKey } from '../../wire/generated/streams-group-member-metadata-key.ts'
+import { streamsGroupMemberMetadataValue } from '../../wire/generated/streams-group-member-metadata-value.ts'
+import { streamsGroupMetadataKey } from '../../wire/generated/streams-group-metadata-key.ts'
+import { streamsGroupMetadataValue } from '../../wire/generated/streams-group-metadata-value.ts'
+import { streamsGroupTargetAssignmentMemberKey } from '../../wire/generated/streams-group-target-assignment-member-key.ts'
+import { streamsGroupTargetAssignmentMemberValue } from '../../wire/generated/streams-group-target-assignment-member-value.ts'
+import { streamsGroupTargetAssignmentMetadataKey } from '../../wire/generated/streams-group-target-assignment-metadata-key.ts'
+import { streamsGroupTargetAssignmentMetadataValue } from '../../wire/generated/streams-group-target-assignment-metadata-value.ts'
+import { streamsGroupTopologyKey } from '../../wire/generated/streams-group-topology-key.ts'
+import { streamsGroupTopologyValue } from '../../wire/generated/streams-group-topology-value.ts'
 import { transactionLogKey } from '../../wire/generated/transaction-log-key.ts'
 import { transactionLogValue } from '../../wire/generated/transaction-log-value.ts'
 
@@ -54,6 +66,12 @@ export const GROUP_RECORD_TYPES: readonly CoordinatorRecordType[] = [
   [shareGroupCurrentMemberAssignmentKey, shareGroupCurrentMemberAssignmentValue],
   [shareGroupStatePartitionMetadataKey, shareGroupStatePartitionMetadataValue],
   [consumerGroupRegularExpressionKey, consumerGroupRegularExpressionValue],
+  [streamsGroupMetadataKey, streamsGroupMetadataValue],
+  [streamsGroupMemberMetadataKey, streamsGroupMemberMetadataValue],
+  [streamsGroupTargetAssignmentMetadataKey, streamsGroupTargetAssignmentMetadataValue],
+  [streamsGroupTargetAssignmentMemberKey, streamsGroupTargetAssignmentMemberValue],
+  [streamsGroupCurrentMemberAssignmentKey, streamsGroupCurrentMemberAssignmentValue],
+  [streamsGroupTopologyKey, streamsGroupTopologyValue],
 ]
 
 /** The record types of `__transaction_state`. */

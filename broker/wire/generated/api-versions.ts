@@ -9,25 +9,25 @@ export const apiVersions: ApiCodec<ApiVersionsRequest, ApiVersionsRequestInput, 
   key: 18,
   name: 'ApiVersions',
   minVersion: 0,
-  maxVersion: 4,
+  maxVersion: 5,
   firstFlexibleVersion: 3,
   request: {
     encode(writer, message, version) {
-      checkVersion('ApiVersionsRequest', version, { min: 0, max: 4 })
+      checkVersion('ApiVersionsRequest', version, { min: 0, max: 5 })
       encodeApiVersionsRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('ApiVersionsRequest', version, { min: 0, max: 4 })
+      checkVersion('ApiVersionsRequest', version, { min: 0, max: 5 })
       return decodeApiVersionsRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('ApiVersionsResponse', version, { min: 0, max: 4 })
+      checkVersion('ApiVersionsResponse', version, { min: 0, max: 5 })
       encodeApiVersionsResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('ApiVersionsResponse', version, { min: 0, max: 4 })
+      checkVersion('ApiVersionsResponse', version, { min: 0, max: 5 })
       return decodeApiVersionsResponse(reader, version)
     },
   },
@@ -39,12 +39,18 @@ export interface ApiVersionsRequest {
   readonly clientSoftwareName: string
   /** Version of the client library. (v3+) */
   readonly clientSoftwareVersion: string
+  /** The expected cluster, or null. (v5+) */
+  readonly clusterId: string | null
+  /** The expected node, or -1. (v5+) */
+  readonly nodeId: number
 }
 
 /** Input of encode for ApiVersionsRequest. */
 export interface ApiVersionsRequestInput {
   readonly clientSoftwareName?: string | undefined
   readonly clientSoftwareVersion?: string | undefined
+  readonly clusterId?: string | null | undefined
+  readonly nodeId?: number | undefined
 }
 
 function encodeApiVersionsRequest(writer: Writer, message: ApiVersionsRequestInput, version: number): void {
@@ -56,14 +62,24 @@ function encodeApiVersionsRequest(writer: Writer, message: ApiVersionsRequestInp
     const clientSoftwareVersion: string = message.clientSoftwareVersion ?? ''
     writer.compactString(clientSoftwareVersion)
   }
+  if (version === 5) {
+    const clusterId: string | null = message.clusterId === undefined ? null : message.clusterId
+    writer.compactNullableString(clusterId)
+  }
+  if (version === 5) {
+    const nodeId: number = message.nodeId ?? -1
+    writer.int32(nodeId)
+  }
   if (version >= 3) writer.unsignedVarint(0)
 }
 
 function decodeApiVersionsRequest(reader: Reader, version: number): ApiVersionsRequest {
   const clientSoftwareName: string = version >= 3 ? reader.compactString() : ''
   const clientSoftwareVersion: string = version >= 3 ? reader.compactString() : ''
+  const clusterId: string | null = version === 5 ? reader.compactNullableString() : null
+  const nodeId: number = version === 5 ? reader.int32() : -1
   if (version >= 3) reader.skipTaggedFields()
-  return { clientSoftwareName, clientSoftwareVersion }
+  return { clientSoftwareName, clientSoftwareVersion, clusterId, nodeId }
 }
 
 /** The response to ApiVersions. */

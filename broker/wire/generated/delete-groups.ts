@@ -9,25 +9,25 @@ export const deleteGroups: ApiCodec<DeleteGroupsRequest, DeleteGroupsRequestInpu
   key: 42,
   name: 'DeleteGroups',
   minVersion: 0,
-  maxVersion: 2,
+  maxVersion: 3,
   firstFlexibleVersion: 2,
   request: {
     encode(writer, message, version) {
-      checkVersion('DeleteGroupsRequest', version, { min: 0, max: 2 })
+      checkVersion('DeleteGroupsRequest', version, { min: 0, max: 3 })
       encodeDeleteGroupsRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DeleteGroupsRequest', version, { min: 0, max: 2 })
+      checkVersion('DeleteGroupsRequest', version, { min: 0, max: 3 })
       return decodeDeleteGroupsRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('DeleteGroupsResponse', version, { min: 0, max: 2 })
+      checkVersion('DeleteGroupsResponse', version, { min: 0, max: 3 })
       encodeDeleteGroupsResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('DeleteGroupsResponse', version, { min: 0, max: 2 })
+      checkVersion('DeleteGroupsResponse', version, { min: 0, max: 3 })
       return decodeDeleteGroupsResponse(reader, version)
     },
   },
@@ -46,10 +46,10 @@ export interface DeleteGroupsRequestInput {
 
 function encodeDeleteGroupsRequest(writer: Writer, message: DeleteGroupsRequestInput, version: number): void {
   const groupsNames = message.groupsNames
-  if (version === 2) writer.compactArrayLength(groupsNames.length)
+  if (version >= 2) writer.compactArrayLength(groupsNames.length)
   else writer.arrayLength(groupsNames.length)
-  for (const item of groupsNames) { if (version === 2) writer.compactString(item); else writer.string(item) }
-  if (version === 2) writer.unsignedVarint(0)
+  for (const item of groupsNames) { if (version >= 2) writer.compactString(item); else writer.string(item) }
+  if (version >= 2) writer.unsignedVarint(0)
 }
 
 function decodeDeleteGroupsRequest(reader: Reader, version: number): DeleteGroupsRequest {
@@ -57,10 +57,10 @@ function decodeDeleteGroupsRequest(reader: Reader, version: number): DeleteGroup
   {
     const count = version >= 2 ? reader.compactArrayLength(1) : reader.arrayLength(1)
     const items: string[] = []
-    for (let index = 0; index < count; index++) items.push(version === 2 ? reader.compactString() : reader.string())
+    for (let index = 0; index < count; index++) items.push(version >= 2 ? reader.compactString() : reader.string())
     groupsNames = items
   }
-  if (version === 2) reader.skipTaggedFields()
+  if (version >= 2) reader.skipTaggedFields()
   return { groupsNames }
 }
 
@@ -84,38 +84,46 @@ export interface DeleteGroupsResponseResult {
   readonly groupId: string
   /** Error code for the group; 0 means success. (v0+) */
   readonly errorCode: number
+  /** The error message, or null. (v3+) */
+  readonly errorMessage: string | null
 }
 
 /** Input of encode for DeleteGroupsResponseResult. */
 export interface DeleteGroupsResponseResultInput {
   readonly groupId: string
   readonly errorCode: number
+  readonly errorMessage?: string | null | undefined
 }
 
 function encodeDeleteGroupsResponseResult(writer: Writer, message: DeleteGroupsResponseResultInput, version: number): void {
   const groupId = message.groupId
-  if (version === 2) writer.compactString(groupId)
+  if (version >= 2) writer.compactString(groupId)
   else writer.string(groupId)
   const errorCode = message.errorCode
   writer.int16(errorCode)
-  if (version === 2) writer.unsignedVarint(0)
+  if (version === 3) {
+    const errorMessage: string | null = message.errorMessage === undefined ? null : message.errorMessage
+    writer.compactNullableString(errorMessage)
+  }
+  if (version >= 2) writer.unsignedVarint(0)
 }
 
 function decodeDeleteGroupsResponseResult(reader: Reader, version: number): DeleteGroupsResponseResult {
   const groupId = (version >= 2 ? reader.compactString() : reader.string())
   const errorCode = reader.int16()
-  if (version === 2) reader.skipTaggedFields()
-  return { groupId, errorCode }
+  const errorMessage: string | null = version === 3 ? reader.compactNullableString() : null
+  if (version >= 2) reader.skipTaggedFields()
+  return { groupId, errorCode, errorMessage }
 }
 
 function encodeDeleteGroupsResponse(writer: Writer, message: DeleteGroupsResponseInput, version: number): void {
   const throttleTimeMs: number = message.throttleTimeMs ?? 0
   writer.int32(throttleTimeMs)
   const results = message.results
-  if (version === 2) writer.compactArrayLength(results.length)
+  if (version >= 2) writer.compactArrayLength(results.length)
   else writer.arrayLength(results.length)
   for (const item of results) encodeDeleteGroupsResponseResult(writer, item, version)
-  if (version === 2) writer.unsignedVarint(0)
+  if (version >= 2) writer.unsignedVarint(0)
 }
 
 function decodeDeleteGroupsResponse(reader: Reader, version: number): DeleteGroupsResponse {
@@ -127,6 +135,6 @@ function decodeDeleteGroupsResponse(reader: Reader, version: number): DeleteGrou
     for (let index = 0; index < count; index++) items.push(decodeDeleteGroupsResponseResult(reader, version))
     results = items
   }
-  if (version === 2) reader.skipTaggedFields()
+  if (version >= 2) reader.skipTaggedFields()
   return { throttleTimeMs, results }
 }

@@ -1,7 +1,7 @@
 // Generated from broker/wire/schema/89-streams-group-describe.ts by scripts/generate-protocol.ts; do not edit.
 import type { Int64 } from '../../base/int64.ts'
 import type { ApiCodec } from '../codec.ts'
-import { checkVersion } from '../codec-support.ts'
+import { unsupportedField, checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
@@ -10,25 +10,25 @@ export const streamsGroupDescribe: ApiCodec<StreamsGroupDescribeRequest, Streams
   key: 89,
   name: 'StreamsGroupDescribe',
   minVersion: 0,
-  maxVersion: 0,
+  maxVersion: 1,
   firstFlexibleVersion: 0,
   request: {
     encode(writer, message, version) {
-      checkVersion('StreamsGroupDescribeRequest', version, { min: 0, max: 0 })
+      checkVersion('StreamsGroupDescribeRequest', version, { min: 0, max: 1 })
       encodeStreamsGroupDescribeRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('StreamsGroupDescribeRequest', version, { min: 0, max: 0 })
+      checkVersion('StreamsGroupDescribeRequest', version, { min: 0, max: 1 })
       return decodeStreamsGroupDescribeRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('StreamsGroupDescribeResponse', version, { min: 0, max: 0 })
+      checkVersion('StreamsGroupDescribeResponse', version, { min: 0, max: 1 })
       encodeStreamsGroupDescribeResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('StreamsGroupDescribeResponse', version, { min: 0, max: 0 })
+      checkVersion('StreamsGroupDescribeResponse', version, { min: 0, max: 1 })
       return decodeStreamsGroupDescribeResponse(reader, version)
     },
   },
@@ -40,24 +40,31 @@ export interface StreamsGroupDescribeRequest {
   readonly groupIds: readonly string[]
   /** Whether to return the authorized operations. (v0+) */
   readonly includeAuthorizedOperations: boolean
+  /** Whether to return the steps of the topology. (v1+) */
+  readonly includeTopologyDescription: boolean
 }
 
 /** Input of encode for StreamsGroupDescribeRequest. */
 export interface StreamsGroupDescribeRequestInput {
   readonly groupIds: readonly string[]
   readonly includeAuthorizedOperations: boolean
+  readonly includeTopologyDescription?: boolean | undefined
 }
 
-function encodeStreamsGroupDescribeRequest(writer: Writer, message: StreamsGroupDescribeRequestInput, _version: number): void {
+function encodeStreamsGroupDescribeRequest(writer: Writer, message: StreamsGroupDescribeRequestInput, version: number): void {
   const groupIds = message.groupIds
   writer.compactArrayLength(groupIds.length)
   for (const item of groupIds) writer.compactString(item)
   const includeAuthorizedOperations = message.includeAuthorizedOperations
   writer.boolean(includeAuthorizedOperations)
+  if (version === 1) {
+    const includeTopologyDescription: boolean = message.includeTopologyDescription ?? false
+    writer.boolean(includeTopologyDescription)
+  }
   writer.unsignedVarint(0)
 }
 
-function decodeStreamsGroupDescribeRequest(reader: Reader, _version: number): StreamsGroupDescribeRequest {
+function decodeStreamsGroupDescribeRequest(reader: Reader, version: number): StreamsGroupDescribeRequest {
   let groupIds: readonly string[]
   {
     const count = reader.compactArrayLength(1)
@@ -66,8 +73,9 @@ function decodeStreamsGroupDescribeRequest(reader: Reader, _version: number): St
     groupIds = items
   }
   const includeAuthorizedOperations = reader.boolean()
+  const includeTopologyDescription: boolean = version === 1 ? reader.boolean() : false
   reader.skipTaggedFields()
-  return { groupIds, includeAuthorizedOperations }
+  return { groupIds, includeAuthorizedOperations, includeTopologyDescription }
 }
 
 /** The response to StreamsGroupDescribe. */
@@ -104,6 +112,12 @@ export interface StreamsGroupDescribeResponseGroup {
   readonly members: readonly StreamsGroupDescribeResponseMember[]
   /** The authorized operations as a bit field. (v0+) */
   readonly authorizedOperations: number
+  /** The steps of the topology, or null. (v1+) */
+  readonly topologyDescription: StreamsGroupDescribeResponseTopologyDescription | null
+  /** 0 if not requested, 1 if not stored, 2 after an error, 3 if returned. (v1+) */
+  readonly topologyDescriptionStatus: number
+  /** The task assignor, or null. (v1+) */
+  readonly assignorName: string | null
 }
 
 /** Input of encode for StreamsGroupDescribeResponseGroup. */
@@ -117,6 +131,9 @@ export interface StreamsGroupDescribeResponseGroupInput {
   readonly topology?: StreamsGroupDescribeResponseTopologyInput | null | undefined
   readonly members: readonly StreamsGroupDescribeResponseMemberInput[]
   readonly authorizedOperations?: number | undefined
+  readonly topologyDescription?: StreamsGroupDescribeResponseTopologyDescriptionInput | null | undefined
+  readonly topologyDescriptionStatus?: number | undefined
+  readonly assignorName?: string | null | undefined
 }
 
 /** The topology of the application, or null if an error occurred. */
@@ -303,6 +320,188 @@ export interface StreamsGroupDescribeResponseTaskIds {
 export interface StreamsGroupDescribeResponseTaskIdsInput {
   readonly subtopologyId: string
   readonly partitions: readonly number[]
+}
+
+/** The steps of the topology, or null. */
+export interface StreamsGroupDescribeResponseTopologyDescription {
+  /** The subtopologies. (v0+) */
+  readonly subtopologies: readonly StreamsGroupDescribeResponseDescribedSubtopology[]
+  /** The global stores. (v0+) */
+  readonly globalStores: readonly StreamsGroupDescribeResponseGlobalStore[]
+}
+
+/** Input of encode for StreamsGroupDescribeResponseTopologyDescription. */
+export interface StreamsGroupDescribeResponseTopologyDescriptionInput {
+  readonly subtopologies: readonly StreamsGroupDescribeResponseDescribedSubtopologyInput[]
+  readonly globalStores: readonly StreamsGroupDescribeResponseGlobalStoreInput[]
+}
+
+/** The subtopologies. */
+export interface StreamsGroupDescribeResponseDescribedSubtopology {
+  /** The subtopology id. (v0+) */
+  readonly subtopologyId: string
+  /** The steps. (v0+) */
+  readonly nodes: readonly StreamsGroupDescribeResponseNode[]
+}
+
+/** Input of encode for StreamsGroupDescribeResponseDescribedSubtopology. */
+export interface StreamsGroupDescribeResponseDescribedSubtopologyInput {
+  readonly subtopologyId: string
+  readonly nodes: readonly StreamsGroupDescribeResponseNodeInput[]
+}
+
+/** The steps. */
+export interface StreamsGroupDescribeResponseNode {
+  /** The name of the step. (v0+) */
+  readonly name: string
+  /** 1 for a source, 2 for a processor, 3 for a sink. (v0+) */
+  readonly nodeType: number
+  /** The topics that a source reads. (v0+) */
+  readonly sourceTopics: readonly string[]
+  /** The topic that a sink writes, or null if it is chosen for each record. (v0+) */
+  readonly sinkTopic: string | null
+  /** The state stores of a processor. (v0+) */
+  readonly stores: readonly string[]
+  /** Names of the next steps. (v0+) */
+  readonly successors: readonly string[]
+}
+
+/** Input of encode for StreamsGroupDescribeResponseNode. */
+export interface StreamsGroupDescribeResponseNodeInput {
+  readonly name: string
+  readonly nodeType: number
+  readonly sourceTopics: readonly string[]
+  readonly sinkTopic?: string | null | undefined
+  readonly stores: readonly string[]
+  readonly successors: readonly string[]
+}
+
+/** The global stores. */
+export interface StreamsGroupDescribeResponseGlobalStore {
+  /** The step that reads the topic. (v0+) */
+  readonly source: StreamsGroupDescribeResponseNode
+  /** The step that fills the store. (v0+) */
+  readonly processor: StreamsGroupDescribeResponseNode
+}
+
+/** Input of encode for StreamsGroupDescribeResponseGlobalStore. */
+export interface StreamsGroupDescribeResponseGlobalStoreInput {
+  readonly source: StreamsGroupDescribeResponseNodeInput
+  readonly processor: StreamsGroupDescribeResponseNodeInput
+}
+
+function encodeStreamsGroupDescribeResponseGlobalStore(writer: Writer, message: StreamsGroupDescribeResponseGlobalStoreInput, version: number): void {
+  const source = message.source
+  encodeStreamsGroupDescribeResponseNode(writer, source, version)
+  const processor = message.processor
+  encodeStreamsGroupDescribeResponseNode(writer, processor, version)
+  writer.unsignedVarint(0)
+}
+
+function decodeStreamsGroupDescribeResponseGlobalStore(reader: Reader, version: number): StreamsGroupDescribeResponseGlobalStore {
+  const source = decodeStreamsGroupDescribeResponseNode(reader, version)
+  const processor = decodeStreamsGroupDescribeResponseNode(reader, version)
+  reader.skipTaggedFields()
+  return { source, processor }
+}
+
+function encodeStreamsGroupDescribeResponseNode(writer: Writer, message: StreamsGroupDescribeResponseNodeInput, _version: number): void {
+  const name = message.name
+  writer.compactString(name)
+  const nodeType = message.nodeType
+  writer.int8(nodeType)
+  const sourceTopics = message.sourceTopics
+  writer.compactArrayLength(sourceTopics.length)
+  for (const item of sourceTopics) writer.compactString(item)
+  const sinkTopic: string | null = message.sinkTopic === undefined ? null : message.sinkTopic
+  writer.compactNullableString(sinkTopic)
+  const stores = message.stores
+  writer.compactArrayLength(stores.length)
+  for (const item of stores) writer.compactString(item)
+  const successors = message.successors
+  writer.compactArrayLength(successors.length)
+  for (const item of successors) writer.compactString(item)
+  writer.unsignedVarint(0)
+}
+
+function decodeStreamsGroupDescribeResponseNode(reader: Reader, _version: number): StreamsGroupDescribeResponseNode {
+  const name = reader.compactString()
+  const nodeType = reader.int8()
+  let sourceTopics: readonly string[]
+  {
+    const count = reader.compactArrayLength(1)
+    const items: string[] = []
+    for (let index = 0; index < count; index++) items.push(reader.compactString())
+    sourceTopics = items
+  }
+  const sinkTopic = reader.compactNullableString()
+  let stores: readonly string[]
+  {
+    const count = reader.compactArrayLength(1)
+    const items: string[] = []
+    for (let index = 0; index < count; index++) items.push(reader.compactString())
+    stores = items
+  }
+  let successors: readonly string[]
+  {
+    const count = reader.compactArrayLength(1)
+    const items: string[] = []
+    for (let index = 0; index < count; index++) items.push(reader.compactString())
+    successors = items
+  }
+  reader.skipTaggedFields()
+  return { name, nodeType, sourceTopics, sinkTopic, stores, successors }
+}
+
+function encodeStreamsGroupDescribeResponseDescribedSubtopology(writer: Writer, message: StreamsGroupDescribeResponseDescribedSubtopologyInput, version: number): void {
+  const subtopologyId = message.subtopologyId
+  writer.compactString(subtopologyId)
+  const nodes = message.nodes
+  writer.compactArrayLength(nodes.length)
+  for (const item of nodes) encodeStreamsGroupDescribeResponseNode(writer, item, version)
+  writer.unsignedVarint(0)
+}
+
+function decodeStreamsGroupDescribeResponseDescribedSubtopology(reader: Reader, version: number): StreamsGroupDescribeResponseDescribedSubtopology {
+  const subtopologyId = reader.compactString()
+  let nodes: readonly StreamsGroupDescribeResponseNode[]
+  {
+    const count = reader.compactArrayLength(7)
+    const items: StreamsGroupDescribeResponseNode[] = []
+    for (let index = 0; index < count; index++) items.push(decodeStreamsGroupDescribeResponseNode(reader, version))
+    nodes = items
+  }
+  reader.skipTaggedFields()
+  return { subtopologyId, nodes }
+}
+
+function encodeStreamsGroupDescribeResponseTopologyDescription(writer: Writer, message: StreamsGroupDescribeResponseTopologyDescriptionInput, version: number): void {
+  const subtopologies = message.subtopologies
+  writer.compactArrayLength(subtopologies.length)
+  for (const item of subtopologies) encodeStreamsGroupDescribeResponseDescribedSubtopology(writer, item, version)
+  const globalStores = message.globalStores
+  writer.compactArrayLength(globalStores.length)
+  for (const item of globalStores) encodeStreamsGroupDescribeResponseGlobalStore(writer, item, version)
+  writer.unsignedVarint(0)
+}
+
+function decodeStreamsGroupDescribeResponseTopologyDescription(reader: Reader, version: number): StreamsGroupDescribeResponseTopologyDescription {
+  let subtopologies: readonly StreamsGroupDescribeResponseDescribedSubtopology[]
+  {
+    const count = reader.compactArrayLength(3)
+    const items: StreamsGroupDescribeResponseDescribedSubtopology[] = []
+    for (let index = 0; index < count; index++) items.push(decodeStreamsGroupDescribeResponseDescribedSubtopology(reader, version))
+    subtopologies = items
+  }
+  let globalStores: readonly StreamsGroupDescribeResponseGlobalStore[]
+  {
+    const count = reader.compactArrayLength(15)
+    const items: StreamsGroupDescribeResponseGlobalStore[] = []
+    for (let index = 0; index < count; index++) items.push(decodeStreamsGroupDescribeResponseGlobalStore(reader, version))
+    globalStores = items
+  }
+  reader.skipTaggedFields()
+  return { subtopologies, globalStores }
 }
 
 function encodeStreamsGroupDescribeResponseTaskIds(writer: Writer, message: StreamsGroupDescribeResponseTaskIdsInput, _version: number): void {
@@ -613,6 +812,19 @@ function encodeStreamsGroupDescribeResponseGroup(writer: Writer, message: Stream
   for (const item of members) encodeStreamsGroupDescribeResponseMember(writer, item, version)
   const authorizedOperations: number = message.authorizedOperations ?? -2147483648
   writer.int32(authorizedOperations)
+  const topologyDescription: StreamsGroupDescribeResponseTopologyDescriptionInput | null = message.topologyDescription === undefined ? null : message.topologyDescription
+  if (version === 1) {
+    writer.structPresent(topologyDescription !== null)
+    if (topologyDescription !== null) encodeStreamsGroupDescribeResponseTopologyDescription(writer, topologyDescription, version)
+  } else if (topologyDescription !== null) throw unsupportedField('topologyDescription', version)
+  const topologyDescriptionStatus: number = message.topologyDescriptionStatus ?? 0
+  if (version === 1) {
+    writer.int8(topologyDescriptionStatus)
+  } else if (topologyDescriptionStatus !== 0) throw unsupportedField('topologyDescriptionStatus', version)
+  if (version === 1) {
+    const assignorName: string | null = message.assignorName === undefined ? null : message.assignorName
+    writer.compactNullableString(assignorName)
+  }
   writer.unsignedVarint(0)
 }
 
@@ -632,8 +844,11 @@ function decodeStreamsGroupDescribeResponseGroup(reader: Reader, version: number
     members = items
   }
   const authorizedOperations = reader.int32()
+  const topologyDescription: StreamsGroupDescribeResponseTopologyDescription | null = version === 1 ? (reader.structPresent() ? decodeStreamsGroupDescribeResponseTopologyDescription(reader, version) : null) : null
+  const topologyDescriptionStatus: number = version === 1 ? reader.int8() : 0
+  const assignorName: string | null = version === 1 ? reader.compactNullableString() : null
   reader.skipTaggedFields()
-  return { errorCode, errorMessage, groupId, groupState, groupEpoch, assignmentEpoch, topology, members, authorizedOperations }
+  return { errorCode, errorMessage, groupId, groupState, groupEpoch, assignmentEpoch, topology, members, authorizedOperations, topologyDescription, topologyDescriptionStatus, assignorName }
 }
 
 function encodeStreamsGroupDescribeResponse(writer: Writer, message: StreamsGroupDescribeResponseInput, version: number): void {

@@ -10,25 +10,25 @@ export const streamsGroupHeartbeat: ApiCodec<StreamsGroupHeartbeatRequest, Strea
   key: 88,
   name: 'StreamsGroupHeartbeat',
   minVersion: 0,
-  maxVersion: 0,
+  maxVersion: 1,
   firstFlexibleVersion: 0,
   request: {
     encode(writer, message, version) {
-      checkVersion('StreamsGroupHeartbeatRequest', version, { min: 0, max: 0 })
+      checkVersion('StreamsGroupHeartbeatRequest', version, { min: 0, max: 1 })
       encodeStreamsGroupHeartbeatRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('StreamsGroupHeartbeatRequest', version, { min: 0, max: 0 })
+      checkVersion('StreamsGroupHeartbeatRequest', version, { min: 0, max: 1 })
       return decodeStreamsGroupHeartbeatRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('StreamsGroupHeartbeatResponse', version, { min: 0, max: 0 })
+      checkVersion('StreamsGroupHeartbeatResponse', version, { min: 0, max: 1 })
       encodeStreamsGroupHeartbeatResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('StreamsGroupHeartbeatResponse', version, { min: 0, max: 0 })
+      checkVersion('StreamsGroupHeartbeatResponse', version, { min: 0, max: 1 })
       return decodeStreamsGroupHeartbeatResponse(reader, version)
     },
   },
@@ -581,10 +581,12 @@ export interface StreamsGroupHeartbeatResponse {
   readonly memberEpoch: number
   /** Interval between heartbeats, in ms. (v0+) */
   readonly heartbeatIntervalMs: number
-  /** A warm-up task has caught up when its lag is at most this number of records. (v0+) */
-  readonly acceptableRecoveryLag: number
+  /** The acceptable recovery lag in 32 bits. (v0) */
+  readonly acceptableRecoveryLagLegacy: number
   /** Interval between reports of task offsets, in ms. (v0+) */
   readonly taskOffsetIntervalMs: number
+  /** A warm-up task has caught up when its lag is at most this number of records. (v1+) */
+  readonly acceptableRecoveryLag: Int64
   /** Conditions that affect the group, such as missing source topics, or null if they have not changed. (v0+) */
   readonly status: readonly StreamsGroupHeartbeatResponseStatus[] | null
   /** The active tasks that the member must run, or null if they have not changed. (v0+) */
@@ -593,6 +595,8 @@ export interface StreamsGroupHeartbeatResponse {
   readonly standbyTasks: readonly StreamsGroupHeartbeatResponseTaskIds[] | null
   /** The warm-up tasks that the member must run, or null if they have not changed. (v0+) */
   readonly warmupTasks: readonly StreamsGroupHeartbeatResponseTaskIds[] | null
+  /** Whether the member should send the description of its topology. (v1+) */
+  readonly topologyDescriptionRequired: boolean
   /** The endpoint information epoch, which increases when the endpoints change. (v0+) */
   readonly endpointInformationEpoch: number
   /** The partitions that can be queried at each endpoint, or null if they have not changed. (v0+) */
@@ -607,12 +611,14 @@ export interface StreamsGroupHeartbeatResponseInput {
   readonly memberId: string
   readonly memberEpoch: number
   readonly heartbeatIntervalMs: number
-  readonly acceptableRecoveryLag: number
+  readonly acceptableRecoveryLagLegacy?: number | undefined
   readonly taskOffsetIntervalMs: number
+  readonly acceptableRecoveryLag?: Int64 | undefined
   readonly status?: readonly StreamsGroupHeartbeatResponseStatusInput[] | null | undefined
   readonly activeTasks?: readonly StreamsGroupHeartbeatResponseTaskIdsInput[] | null | undefined
   readonly standbyTasks?: readonly StreamsGroupHeartbeatResponseTaskIdsInput[] | null | undefined
   readonly warmupTasks?: readonly StreamsGroupHeartbeatResponseTaskIdsInput[] | null | undefined
+  readonly topologyDescriptionRequired?: boolean | undefined
   readonly endpointInformationEpoch: number
   readonly partitionsByUserEndpoint?: readonly StreamsGroupHeartbeatResponseEndpointToPartitionsInput[] | null | undefined
 }
@@ -809,10 +815,16 @@ function encodeStreamsGroupHeartbeatResponse(writer: Writer, message: StreamsGro
   writer.int32(memberEpoch)
   const heartbeatIntervalMs = message.heartbeatIntervalMs
   writer.int32(heartbeatIntervalMs)
-  const acceptableRecoveryLag = message.acceptableRecoveryLag
-  writer.int32(acceptableRecoveryLag)
+  if (version === 0) {
+    const acceptableRecoveryLagLegacy: number = message.acceptableRecoveryLagLegacy ?? 0
+    writer.int32(acceptableRecoveryLagLegacy)
+  }
   const taskOffsetIntervalMs = message.taskOffsetIntervalMs
   writer.int32(taskOffsetIntervalMs)
+  if (version === 1) {
+    const acceptableRecoveryLag: Int64 = message.acceptableRecoveryLag ?? -1
+    writer.int64(acceptableRecoveryLag)
+  }
   const status: readonly StreamsGroupHeartbeatResponseStatusInput[] | null = message.status === undefined ? null : message.status
   writer.compactArrayLength(status === null ? -1 : status.length)
   if (status !== null) for (const item of status) encodeStreamsGroupHeartbeatResponseStatus(writer, item, version)
@@ -825,6 +837,10 @@ function encodeStreamsGroupHeartbeatResponse(writer: Writer, message: StreamsGro
   const warmupTasks: readonly StreamsGroupHeartbeatResponseTaskIdsInput[] | null = message.warmupTasks === undefined ? null : message.warmupTasks
   writer.compactArrayLength(warmupTasks === null ? -1 : warmupTasks.length)
   if (warmupTasks !== null) for (const item of warmupTasks) encodeStreamsGroupHeartbeatResponseTaskIds(writer, item, version)
+  if (version === 1) {
+    const topologyDescriptionRequired: boolean = message.topologyDescriptionRequired ?? false
+    writer.boolean(topologyDescriptionRequired)
+  }
   const endpointInformationEpoch = message.endpointInformationEpoch
   writer.int32(endpointInformationEpoch)
   const partitionsByUserEndpoint: readonly StreamsGroupHeartbeatResponseEndpointToPartitionsInput[] | null = message.partitionsByUserEndpoint === undefined ? null : message.partitionsByUserEndpoint
@@ -840,8 +856,9 @@ function decodeStreamsGroupHeartbeatResponse(reader: Reader, version: number): S
   const memberId = reader.compactString()
   const memberEpoch = reader.int32()
   const heartbeatIntervalMs = reader.int32()
-  const acceptableRecoveryLag = reader.int32()
+  const acceptableRecoveryLagLegacy: number = version === 0 ? reader.int32() : 0
   const taskOffsetIntervalMs = reader.int32()
+  const acceptableRecoveryLag: Int64 = version === 1 ? reader.int64() : -1
   let status: readonly StreamsGroupHeartbeatResponseStatus[] | null
   {
     const count = reader.compactNullableArrayLength(3)
@@ -870,6 +887,7 @@ function decodeStreamsGroupHeartbeatResponse(reader: Reader, version: number): S
     for (let index = 0; index < count; index++) items.push(decodeStreamsGroupHeartbeatResponseTaskIds(reader, version))
     warmupTasks = count < 0 ? null : items
   }
+  const topologyDescriptionRequired: boolean = version === 1 ? reader.boolean() : false
   const endpointInformationEpoch = reader.int32()
   let partitionsByUserEndpoint: readonly StreamsGroupHeartbeatResponseEndpointToPartitions[] | null
   {
@@ -879,5 +897,5 @@ function decodeStreamsGroupHeartbeatResponse(reader: Reader, version: number): S
     partitionsByUserEndpoint = count < 0 ? null : items
   }
   reader.skipTaggedFields()
-  return { throttleTimeMs, errorCode, errorMessage, memberId, memberEpoch, heartbeatIntervalMs, acceptableRecoveryLag, taskOffsetIntervalMs, status, activeTasks, standbyTasks, warmupTasks, endpointInformationEpoch, partitionsByUserEndpoint }
+  return { throttleTimeMs, errorCode, errorMessage, memberId, memberEpoch, heartbeatIntervalMs, acceptableRecoveryLagLegacy, taskOffsetIntervalMs, acceptableRecoveryLag, status, activeTasks, standbyTasks, warmupTasks, topologyDescriptionRequired, endpointInformationEpoch, partitionsByUserEndpoint }
 }

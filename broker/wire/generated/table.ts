@@ -87,6 +87,8 @@ import { streamsGroupDescribe } from './streams-group-describe.ts'
 import { describeShareGroupOffsets } from './describe-share-group-offsets.ts'
 import { alterShareGroupOffsets } from './alter-share-group-offsets.ts'
 import { deleteShareGroupOffsets } from './delete-share-group-offsets.ts'
+import { streamsGroupTopologyDescriptionUpdate } from './streams-group-topology-description-update.ts'
+import { unregisterController } from './unregister-controller.ts'
 
 /** The codecs of all APIs, sorted by key. */
 export const apis: readonly AnyApiCodec[] = [
@@ -177,6 +179,8 @@ export const apis: readonly AnyApiCodec[] = [
   describeShareGroupOffsets,
   alterShareGroupOffsets,
   deleteShareGroupOffsets,
+  streamsGroupTopologyDescriptionUpdate,
+  unregisterController,
 ]
 
 /** The codec of each API by its key. */

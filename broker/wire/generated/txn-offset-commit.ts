@@ -2,7 +2,7 @@
 import type { Int64 } from '../../base/int64.ts'
 import type { ApiCodec } from '../codec.ts'
 import { unsupportedField, checkVersion } from '../codec-support.ts'
-import type { Reader } from '../reader.ts'
+import { type Reader, type Uuid, ZERO_UUID } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
 /** Commits offsets of a group in a transaction. */
@@ -10,25 +10,25 @@ export const txnOffsetCommit: ApiCodec<TxnOffsetCommitRequest, TxnOffsetCommitRe
   key: 28,
   name: 'TxnOffsetCommit',
   minVersion: 0,
-  maxVersion: 5,
+  maxVersion: 6,
   firstFlexibleVersion: 3,
   request: {
     encode(writer, message, version) {
-      checkVersion('TxnOffsetCommitRequest', version, { min: 0, max: 5 })
+      checkVersion('TxnOffsetCommitRequest', version, { min: 0, max: 6 })
       encodeTxnOffsetCommitRequest(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('TxnOffsetCommitRequest', version, { min: 0, max: 5 })
+      checkVersion('TxnOffsetCommitRequest', version, { min: 0, max: 6 })
       return decodeTxnOffsetCommitRequest(reader, version)
     },
   },
   response: {
     encode(writer, message, version) {
-      checkVersion('TxnOffsetCommitResponse', version, { min: 0, max: 5 })
+      checkVersion('TxnOffsetCommitResponse', version, { min: 0, max: 6 })
       encodeTxnOffsetCommitResponse(writer, message, version)
     },
     decode(reader, version) {
-      checkVersion('TxnOffsetCommitResponse', version, { min: 0, max: 5 })
+      checkVersion('TxnOffsetCommitResponse', version, { min: 0, max: 6 })
       return decodeTxnOffsetCommitResponse(reader, version)
     },
   },
@@ -68,15 +68,18 @@ export interface TxnOffsetCommitRequestInput {
 
 /** The offsets to commit for each topic. */
 export interface TxnOffsetCommitRequestTopic {
-  /** The topic name. (v0+) */
+  /** The topic name. (v0-5) */
   readonly name: string
+  /** The topic id. (v6+) */
+  readonly topicId: Uuid
   /** The partitions. (v0+) */
   readonly partitions: readonly TxnOffsetCommitRequestPartition[]
 }
 
 /** Input of encode for TxnOffsetCommitRequestTopic. */
 export interface TxnOffsetCommitRequestTopicInput {
-  readonly name: string
+  readonly name?: string | undefined
+  readonly topicId?: Uuid | undefined
   readonly partitions: readonly TxnOffsetCommitRequestPartitionInput[]
 }
 
@@ -125,9 +128,15 @@ function decodeTxnOffsetCommitRequestPartition(reader: Reader, version: number):
 }
 
 function encodeTxnOffsetCommitRequestTopic(writer: Writer, message: TxnOffsetCommitRequestTopicInput, version: number): void {
-  const name = message.name
-  if (version >= 3) writer.compactString(name)
-  else writer.string(name)
+  if (version <= 5) {
+    const name: string = message.name ?? ''
+    if (version >= 3) writer.compactString(name)
+    else writer.string(name)
+  }
+  if (version === 6) {
+    const topicId: Uuid = message.topicId ?? ZERO_UUID
+    writer.uuid(topicId)
+  }
   const partitions = message.partitions
   if (version >= 3) writer.compactArrayLength(partitions.length)
   else writer.arrayLength(partitions.length)
@@ -136,7 +145,8 @@ function encodeTxnOffsetCommitRequestTopic(writer: Writer, message: TxnOffsetCom
 }
 
 function decodeTxnOffsetCommitRequestTopic(reader: Reader, version: number): TxnOffsetCommitRequestTopic {
-  const name = (version >= 3 ? reader.compactString() : reader.string())
+  const name: string = version <= 5 ? (version >= 3 ? reader.compactString() : reader.string()) : ''
+  const topicId: Uuid = version === 6 ? reader.uuid() : ZERO_UUID
   let partitions: readonly TxnOffsetCommitRequestPartition[]
   {
     const count = version >= 3 ? reader.compactArrayLength(14) : reader.arrayLength(14)
@@ -145,7 +155,7 @@ function decodeTxnOffsetCommitRequestTopic(reader: Reader, version: number): Txn
     partitions = items
   }
   if (version >= 3) reader.skipTaggedFields()
-  return { name, partitions }
+  return { name, topicId, partitions }
 }
 
 function encodeTxnOffsetCommitRequest(writer: Writer, message: TxnOffsetCommitRequestInput, version: number): void {
@@ -213,15 +223,18 @@ export interface TxnOffsetCommitResponseInput {
 
 /** The result for each topic. */
 export interface TxnOffsetCommitResponseTopic {
-  /** The topic name. (v0+) */
+  /** The topic name. (v0-5) */
   readonly name: string
+  /** The topic id. (v6+) */
+  readonly topicId: Uuid
   /** The result for each partition. (v0+) */
   readonly partitions: readonly TxnOffsetCommitResponsePartition[]
 }
 
 /** Input of encode for TxnOffsetCommitResponseTopic. */
 export interface TxnOffsetCommitResponseTopicInput {
-  readonly name: string
+  readonly name?: string | undefined
+  readonly topicId?: Uuid | undefined
   readonly partitions: readonly TxnOffsetCommitResponsePartitionInput[]
 }
 
@@ -255,9 +268,15 @@ function decodeTxnOffsetCommitResponsePartition(reader: Reader, version: number)
 }
 
 function encodeTxnOffsetCommitResponseTopic(writer: Writer, message: TxnOffsetCommitResponseTopicInput, version: number): void {
-  const name = message.name
-  if (version >= 3) writer.compactString(name)
-  else writer.string(name)
+  if (version <= 5) {
+    const name: string = message.name ?? ''
+    if (version >= 3) writer.compactString(name)
+    else writer.string(name)
+  }
+  if (version === 6) {
+    const topicId: Uuid = message.topicId ?? ZERO_UUID
+    writer.uuid(topicId)
+  }
   const partitions = message.partitions
   if (version >= 3) writer.compactArrayLength(partitions.length)
   else writer.arrayLength(partitions.length)
@@ -266,7 +285,8 @@ function encodeTxnOffsetCommitResponseTopic(writer: Writer, message: TxnOffsetCo
 }
 
 function decodeTxnOffsetCommitResponseTopic(reader: Reader, version: number): TxnOffsetCommitResponseTopic {
-  const name = (version >= 3 ? reader.compactString() : reader.string())
+  const name: string = version <= 5 ? (version >= 3 ? reader.compactString() : reader.string()) : ''
+  const topicId: Uuid = version === 6 ? reader.uuid() : ZERO_UUID
   let partitions: readonly TxnOffsetCommitResponsePartition[]
   {
     const count = version >= 3 ? reader.compactArrayLength(6) : reader.arrayLength(6)
@@ -275,7 +295,7 @@ function decodeTxnOffsetCommitResponseTopic(reader: Reader, version: number): Tx
     partitions = items
   }
   if (version >= 3) reader.skipTaggedFields()
-  return { name, partitions }
+  return { name, topicId, partitions }
 }
 
 function encodeTxnOffsetCommitResponse(writer: Writer, message: TxnOffsetCommitResponseInput, version: number): void {

@@ -1,11 +1,11 @@
-import { api, array, int16, int32, int64, string, struct } from './schema-dsl.ts'
+import { api, array, int16, int32, int64, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
 export const txnOffsetCommit = api({
   key: 28,
   name: 'TxnOffsetCommit',
   doc: 'Commits offsets of a group in a transaction.',
-  versions: '0-5',
+  versions: '0-6',
   flexible: '3+',
   notes: {
     1: 'The response is sent before the client is throttled (KIP-219).',
@@ -13,6 +13,7 @@ export const txnOffsetCommit = api({
     3: 'Adds the member id and the generation id of the consumer (KIP-447).',
     4: 'Adds the error TRANSACTION_ABORTABLE (KIP-890).',
     5: 'The group coordinator adds the offsets to the transaction, so the client does not send AddOffsetsToTxn (KIP-890).',
+    6: 'Topic ids replace topic names (KIP-1319).',
   },
   errors: [
     'COORDINATOR_LOAD_IN_PROGRESS',
@@ -28,6 +29,9 @@ export const txnOffsetCommit = api({
     'GROUP_AUTHORIZATION_FAILED',
     'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
     'TRANSACTION_ABORTABLE',
+    'GROUP_ID_NOT_FOUND',
+    'STALE_MEMBER_EPOCH',
+    'UNKNOWN_TOPIC_ID',
   ],
   request: {
     transactionalId: string('0+', 'The transactional id.'),
@@ -42,7 +46,8 @@ export const txnOffsetCommit = api({
     }),
     topics: array(
       struct({
-        name: string('0+', 'The topic name.'),
+        name: string('0-5', 'The topic name.', { ignorable: true }),
+        topicId: uuid('6+', 'The topic id.', { ignorable: true }),
         partitions: array(
           struct({
             partitionIndex: int32('0+', 'The partition index.'),
@@ -71,7 +76,8 @@ export const txnOffsetCommit = api({
     throttleTimeMs: throttleTimeMs('0+'),
     topics: array(
       struct({
-        name: string('0+', 'The topic name.'),
+        name: string('0-5', 'The topic name.', { ignorable: true }),
+        topicId: uuid('6+', 'The topic id.', { ignorable: true }),
         partitions: array(
           struct({
             partitionIndex: int32('0+', 'The partition index.'),

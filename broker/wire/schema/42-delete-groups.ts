@@ -5,9 +5,12 @@ export const deleteGroups = api({
   key: 42,
   name: 'DeleteGroups',
   doc: 'Deletes groups without members.',
-  versions: '0-2',
+  versions: '0-3',
   flexible: '2+',
-  notes: { 1: 'The response is sent before the client is throttled (KIP-219).' },
+  notes: {
+    1: 'The response is sent before the client is throttled (KIP-219).',
+    3: 'Adds an error message for each group.',
+  },
   errors: [
     'COORDINATOR_LOAD_IN_PROGRESS',
     'COORDINATOR_NOT_AVAILABLE',
@@ -24,6 +27,11 @@ export const deleteGroups = api({
       struct({
         groupId: string('0+', 'The group id.'),
         errorCode: errorCode('0+', 'the group'),
+        errorMessage: string('3+', 'The error message, or null.', {
+          nullable: '3+',
+          default: null,
+          ignorable: true,
+        }),
       }),
       '0+',
       'The result for each group.',

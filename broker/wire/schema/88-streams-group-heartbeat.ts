@@ -1,4 +1,4 @@
-import { api, array, bool, int8, int16, int32, string, struct } from './schema-dsl.ts'
+import { api, array, bool, int8, int32, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 import {
   clientTags,
@@ -6,7 +6,7 @@ import {
   NULL_BY_DEFAULT,
   taskIds,
   taskOffsets,
-  topicInfos,
+  topologyFields,
 } from './streams-fields.ts'
 
 const topicPartitions = array(
@@ -23,8 +23,9 @@ export const streamsGroupHeartbeat = api({
   key: 88,
   name: 'StreamsGroupHeartbeat',
   doc: 'Joins or leaves a Streams group, or keeps a member of the group alive (KIP-1071).',
-  versions: '0',
+  versions: '0-1',
   flexible: '0+',
+  notes: { 1: 'The coordinator can ask for a description of the topology (KIP-1331).' },
   errors: [
     'UNSUPPORTED_VERSION',
     'GROUP_ID_NOT_FOUND',
@@ -59,38 +60,7 @@ export const streamsGroupHeartbeat = api({
       { default: -1 },
     ),
     topology: struct(
-      {
-        epoch: int32('0+', 'The topology epoch.'),
-        subtopologies: array(
-          struct({
-            subtopologyId: string('0+', 'The subtopology id.'),
-            sourceTopics: array(string(), '0+', 'Names of the source topics.'),
-            sourceTopicRegex: array(string(), '0+', 'Regular expressions for source topics.'),
-            stateChangelogTopics: topicInfos('Changelog topics of the state stores.'),
-            repartitionSinkTopics: array(
-              string(),
-              '0+',
-              'Names of the repartition topics that the subtopology writes to.',
-            ),
-            repartitionSourceTopics: topicInfos('Repartition topics that the subtopology reads.'),
-            copartitionGroups: array(
-              struct({
-                sourceTopics: array(int16(), '0+', 'Indexes in the list of source topics.'),
-                sourceTopicRegex: array(int16(), '0+', 'Indexes in the list of regular expressions.'),
-                repartitionSourceTopics: array(
-                  int16(),
-                  '0+',
-                  'Indexes in the list of repartition source topics.',
-                ),
-              }),
-              '0+',
-              'Groups of topics that must have the same number of partitions.',
-            ),
-          }),
-          '0+',
-          'The subtopologies.',
-        ),
-      },
+      topologyFields,
       '0+',
       'The topology of the application, or null. Members send the topology when they join.',
       NULL_BY_DEFAULT,
@@ -130,11 +100,13 @@ export const streamsGroupHeartbeat = api({
     memberId: string('0+', 'The member id.'),
     memberEpoch: int32('0+', 'The member epoch.'),
     heartbeatIntervalMs: int32('0+', 'Interval between heartbeats, in ms.'),
-    acceptableRecoveryLag: int32(
-      '0+',
-      'A warm-up task has caught up when its lag is at most this number of records.',
-    ),
+    acceptableRecoveryLagLegacy: int32('0', 'The acceptable recovery lag in 32 bits.', { ignorable: true }),
     taskOffsetIntervalMs: int32('0+', 'Interval between reports of task offsets, in ms.'),
+    acceptableRecoveryLag: int64(
+      '1+',
+      'A warm-up task has caught up when its lag is at most this number of records.',
+      { default: -1, ignorable: true },
+    ),
     status: array(
       struct({
         statusCode: int8('0+', 'The status code.'),
@@ -155,6 +127,11 @@ export const streamsGroupHeartbeat = api({
     warmupTasks: taskIds(
       'The warm-up tasks that the member must run, or null if they have not changed.',
       NULL_BY_DEFAULT,
+    ),
+    topologyDescriptionRequired: bool(
+      '1+',
+      'Whether the member should send the description of its topology.',
+      { default: false, ignorable: true },
     ),
     endpointInformationEpoch: int32(
       '0+',

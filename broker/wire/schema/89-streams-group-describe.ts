@@ -1,7 +1,8 @@
-import { api, array, bool, int32, string, struct } from './schema-dsl.ts'
+import { api, array, bool, int8, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 import {
   clientTags,
+  descriptionFields,
   endpointFields,
   NULL_BY_DEFAULT,
   taskIds,
@@ -19,8 +20,9 @@ export const streamsGroupDescribe = api({
   key: 89,
   name: 'StreamsGroupDescribe',
   doc: 'Describes Streams groups (KIP-1071).',
-  versions: '0',
+  versions: '0-1',
   flexible: '0+',
+  notes: { 1: 'Adds the description of the topology (KIP-1331) and the assignor (KIP-1357).' },
   errors: [
     'UNSUPPORTED_VERSION',
     'NOT_COORDINATOR',
@@ -33,6 +35,10 @@ export const streamsGroupDescribe = api({
   request: {
     groupIds: array(string(), '0+', 'The groups.'),
     includeAuthorizedOperations: bool('0+', 'Whether to return the authorized operations.'),
+    includeTopologyDescription: bool('1+', 'Whether to return the steps of the topology.', {
+      default: false,
+      ignorable: true,
+    }),
   },
   response: {
     throttleTimeMs: throttleTimeMs('0+'),
@@ -98,6 +104,20 @@ export const streamsGroupDescribe = api({
         ),
         authorizedOperations: int32('0+', 'The authorized operations as a bit field.', {
           default: -2_147_483_648,
+        }),
+        topologyDescription: struct(descriptionFields, '1+', 'The steps of the topology, or null.', {
+          nullable: '1+',
+          default: null,
+        }),
+        topologyDescriptionStatus: int8(
+          '1+',
+          '0 if not requested, 1 if not stored, 2 after an error, 3 if returned.',
+          { default: 0 },
+        ),
+        assignorName: string('1+', 'The task assignor, or null.', {
+          nullable: '1+',
+          default: null,
+          ignorable: true,
         }),
       }),
       '0+',

@@ -195,6 +195,12 @@ export const errors = {
   STREAMS_INVALID_TOPOLOGY_EPOCH: notRetriable(131, 'The topology epoch of the streams group is not valid.'),
   STREAMS_TOPOLOGY_FENCED: notRetriable(132, 'The topology epoch of the streams group is out of date.'),
   SHARE_SESSION_LIMIT_REACHED: retriable(133, 'The broker has reached the maximum number of share sessions.'),
+  GROUP_DELETION_FAILED: notRetriable(134, 'The group could not be deleted.'),
+  STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED: notRetriable(
+    135,
+    'The description of the topology was not stored.',
+  ),
+  CONTROLLER_ID_NOT_REGISTERED: notRetriable(136, 'No controller has registered with this id.'),
 } as const satisfies Readonly<Record<string, ErrorDefinition>>
 
 /** The name of an error, as Kafka spells it. */
