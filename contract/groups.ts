@@ -38,6 +38,26 @@ export type GroupSummary = z.infer<typeof GroupSummary>
 
 const Assignments = z.array(z.object({ topic: z.string(), partitions: z.array(PartitionIndex) }))
 
+const Names = z.array(z.string())
+
+/** The topics of a Streams group (KIP-1071). Output and global topics are known only if the coordinator has a description. */
+export const GroupTopology = z.object({
+  subtopologies: z.array(
+    z.object({
+      id: z.string(),
+      sourceTopics: Names,
+      repartitionSourceTopics: Names,
+      repartitionSinkTopics: Names,
+      changelogTopics: Names,
+      sinkTopics: Names.nullable(),
+    }),
+  ),
+  globalTopics: Names,
+  /** The source topics that do not exist. */
+  missingTopics: Names,
+})
+export type GroupTopology = z.infer<typeof GroupTopology>
+
 /** A member and its partitions. */
 export const GroupMember = z.object({
   memberId: z.string(),
@@ -45,6 +65,16 @@ export const GroupMember = z.object({
   clientId: z.string(),
   host: z.string(),
   assignments: Assignments,
+  /** Only in a Streams group. The task `1_0` is partition 0 of subtopology 1. */
+  tasks: z
+    .object({
+      processId: z.string(),
+      endpoint: z.string().nullable(),
+      active: Names,
+      standby: Names,
+      warmup: Names,
+    })
+    .optional(),
   /**
    * Additional member data for groups that use the `consumer` protocol (KIP-848) and for share groups. Null for classic
    * groups.
@@ -106,6 +136,7 @@ export const GroupDetail = z.object({
   /** The group epoch and the epoch of the target assignment; null for classic groups. */
   epochs: z.object({ groupEpoch: z.number().int(), assignmentEpoch: z.number().int() }).nullable(),
   members: z.array(GroupMember),
+  topology: GroupTopology.optional(),
   /** Sorted by topic, then partition. */
   partitions: z.array(GroupPartition),
   lagRecords: z.number().int().nullable(),

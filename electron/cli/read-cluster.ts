@@ -132,12 +132,22 @@ export async function describeGroup({ client, connectionId, options }: ClusterCo
         clients: rest.memberIds.map((id) => clientIds.get(id) ?? id),
       }),
     ),
-    members: group.members.map(({ memberId, clientId, host, assignments }) => ({
+    members: group.members.map(({ memberId, clientId, host, assignments, tasks }) => ({
       memberId,
       clientId,
       host,
       partitions: assignments.reduce((sum, { partitions }) => sum + partitions.length, 0),
+      ...(tasks && { activeTasks: tasks.active, standbyTasks: tasks.standby, warmupTasks: tasks.warmup }),
     })),
+    ...(group.topology && {
+      subtopologies: group.topology.subtopologies.map((each) => ({
+        subtopology: each.id,
+        reads: [...each.sourceTopics, ...each.repartitionSourceTopics],
+        repartitions: each.repartitionSinkTopics,
+        changelogs: each.changelogTopics,
+        outputs: each.sinkTopics,
+      })),
+    }),
     warnings: group.partitions.flatMap(({ topic, partition, error }) =>
       error === null ? [] : `${topic}-${partition}: ${error}`,
     ),

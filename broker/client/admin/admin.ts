@@ -23,6 +23,7 @@ import type {
   ThrottlePlan,
   ThrottleSetting,
 } from './storage-types.ts'
+import { type StreamsTasks, type StreamsTopology } from './streams-types.ts'
 
 /** The operations of the admin client. */
 export interface Admin {
@@ -471,7 +472,9 @@ export interface GroupDescription {
   readonly groupId: string
   readonly error: KafkaError | null
   /** The type of the group. Defaults to `classic` if the group could not be described. */
-  readonly kind: 'classic' | 'consumer' | 'share'
+  readonly kind: 'classic' | 'consumer' | 'share' | 'streams'
+  /** Only in Streams groups. */
+  readonly topology?: StreamsTopology
   readonly state: string
   readonly protocolType: string
   /** Name of the assignor. */
@@ -501,6 +504,8 @@ export interface GroupMemberDescription {
   readonly assignment: GroupAssignment
   /** Null in classic groups. */
   readonly modern: ModernMemberDescription | null
+  /** Only in Streams groups. `assignment` contains the partitions of the active tasks. */
+  readonly tasks?: StreamsTasks
 }
 
 /** Partitions by topic. */

@@ -20,6 +20,7 @@ import { withRetries } from '../retry.ts'
 import { coordinatorHandlers, sendItems } from '../send-items.ts'
 import type { GroupAssignment, GroupDescription, GroupListing, GroupMemberDescription } from './admin.ts'
 import { describeShareGroups } from './share-groups-admin.ts'
+import { describeStreamsGroups, removeStreamsMember } from './streams-groups-admin.ts'
 
 const CONSUMER_PROTOCOL = 'consumer'
 
@@ -80,7 +81,7 @@ export async function listGroups(core: ClientCore, scope: CallScope): Promise<Gr
   }
 }
 
-/** Describes classic, consumer and share groups. Returns one result per group, in the requested order. */
+/** Describes groups of any type. Returns one result per group, in the requested order. */
 export async function describeGroups(
   core: ClientCore,
   groupIds: readonly string[],
@@ -101,6 +102,7 @@ export async function describeGroups(
     for (const describeGroupType of [
       describeConsumerGroups,
       describeShareGroups,
+      describeStreamsGroups,
       errorsForUnsupportedGroups,
     ]) {
       const remainingIds = [...outcomeById]
@@ -220,13 +222,15 @@ export async function deleteGroups(
       broker,
       scope,
     })
-    return new Map(response.results.map((row) => [row.groupId, errorFromCode(row.errorCode, null, 'Delete')]))
+    return new Map(
+      response.results.map((row) => [row.groupId, errorFromCode(row.errorCode, row.errorMessage, 'Delete')]),
+    )
   })
   const outcomes = await sendItems(core, scope, { items: groupIds, handlers })
   return [...outcomes].map(([groupId, error]) => ({ groupId, error }))
 }
 
-/** Removes a member from a classic group. A static member is identified by its instance id. */
+/** Removes a member from a group. A static member is identified by its instance id. */
 export async function removeGroupMember(
   core: ClientCore,
   change: {
@@ -245,6 +249,14 @@ export async function removeGroupMember(
           : { groupId, members: [{ memberId: member.memberId, groupInstanceId: member.instanceId }] },
       { broker, scope },
     )
+    const isUnknown = [response, ...response.members].some(
+      ({ errorCode }) => errorFromCode(errorCode)?.errorName === 'UNKNOWN_MEMBER_ID',
+    )
+    if (
+      isUnknown &&
+      (await removeStreamsMember(core, { groupId, memberId: member.memberId }, { broker, scope }))
+    )
+      return
     throwIfError(response.errorCode, null, 'Read')
     for (const { errorCode } of response.members) throwIfError(errorCode)
   })

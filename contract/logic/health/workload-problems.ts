@@ -1,6 +1,7 @@
 /** The one judgement of a connector, a mirror and a query, for their pages, the map and the health check. */
 import type { Connector, ConnectorTask } from '../../connect.ts'
 import type { FlowProblem } from '../../flow.ts'
+import { type GroupDetail } from '../../groups.ts'
 import type { KsqlQuery } from '../../ksql.ts'
 import type { LocalClusterStatus } from '../../local-cluster.ts'
 import { formatInteger, plural } from '../format-number.ts'
@@ -78,6 +79,26 @@ export function findQueryProblem({
   return errorCount > 0
     ? { tone: 'notice', label: 'Has errors', text: `It has had ${plural(errorCount, 'error')} in records.` }
     : null
+}
+
+/** A Streams group is also not ready for a moment at its first start, while its internal topics are created. */
+export function findStreamsProblem({
+  state,
+  topology,
+}: Pick<GroupDetail, 'state' | 'topology'>): FlowProblem | null {
+  if (state !== 'NotReady') return null
+  const missingTopics = topology?.missingTopics ?? []
+  return missingTopics.length > 0
+    ? {
+        tone: 'bad',
+        label: 'Not ready',
+        text: `It processes nothing until its source topics exist: ${missingTopics.join(', ')}.`,
+      }
+    : {
+        tone: 'notice',
+        label: 'Not ready',
+        text: 'It processes nothing, because internal topics are missing or partition counts do not match. The log of the application names the topics.',
+      }
 }
 
 /** Returns the local source or target of a mirror if it is stopped. Such a cluster still reports its last address. */

@@ -21,7 +21,7 @@ export const groupOffsets: ChangeHandler<Change> = {
     const descriptions = []
     for (const change of changes) {
       const { groupId } = change
-      const { before, after, ...obstacles } = await readChange(change, context)
+      const { before, after, isStreamsGroup, ...obstacles } = await readChange(change, context)
       descriptions.push({
         action: 'Set offsets',
         objectName: groupId,
@@ -31,7 +31,7 @@ export const groupOffsets: ChangeHandler<Change> = {
         consequence: 'The consumers continue at the new offsets, so they skip records or read them again.',
         isPermanent: false,
         command: formatKafkaCommand(context.address, [
-          'kafka-consumer-groups.sh',
+          isStreamsGroup ? 'kafka-streams-groups.sh' : 'kafka-consumer-groups.sh',
           '--group',
           groupId,
           '--reset-offsets',
@@ -59,7 +59,11 @@ async function readChange(change: Change, { client, signal }: ChangeContext) {
       return describeError(error)
     }
   }
-  const values = { before: toSavedOffsets(groupState, offsets), after: toWantedOffsets(change) }
+  const values = {
+    before: toSavedOffsets(groupState, offsets),
+    after: toWantedOffsets(change),
+    isStreamsGroup: groupState.isStreamsGroup,
+  }
   const problem = findProblem(change)
   if (problem === null || change.reason !== undefined) return { ...values, problem }
   const forcedChange = toOffsetsChange(groupId, { from: values.before, to: values.after })

@@ -1,5 +1,6 @@
 /** The lowest `metadata.version` of each Kafka release. */
 const RELEASES_BY_METADATA_VERSION: readonly (readonly [number, string])[] = [
+  [31, '4.4'],
   [30, '4.3'],
   [28, '4.2'],
   [26, '4.1'],

@@ -59,3 +59,26 @@ it('marks a topic that a connector names, but that the cluster does not list', (
     { id: 'topic:secret', isMissing: true, problem: { label: 'Missing or hidden' } },
   ])
 })
+
+it('draws the topology of a Streams group that has no offsets and no transactions', () => {
+  const part = {
+    id: '0',
+    sourceTopics: ['lines'],
+    repartitionSourceTopics: [],
+    repartitionSinkTopics: [],
+    changelogTopics: ['state'],
+    sinkTopics: ['counts'],
+  }
+  const topology = { subtopologies: [part], globalTopics: ['names'], missingTopics: ['lines'] }
+  const { nodes, edges } = build(['counts', 'state', 'names'], [], {
+    streamsGroups: [{ groupId: 'app', state: 'NotReady', topology }],
+  })
+  expect(edges).toEqual([
+    'application:app > topic:counts',
+    'application:app > topic:state',
+    'topic:lines > application:app',
+    'topic:names > application:app',
+  ])
+  expect(nodes[0]?.problem?.tone).toBe('bad')
+  expect(nodes.filter(({ isInternal }) => isInternal).map(({ name }) => name)).toEqual(['state'])
+})

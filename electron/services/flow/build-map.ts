@@ -1,10 +1,15 @@
 /** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
 import type { Application } from '#broker/applications/model/application'
 import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/flow'
+import { type GroupDetail } from '#contract/groups'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 import { queryNameOf } from '#contract/ksql'
 import { groupBy } from '#contract/logic/group-by'
-import { findQueryProblem, type QueryHealth } from '#contract/logic/health/workload-problems'
+import {
+  findQueryProblem,
+  findStreamsProblem,
+  type QueryHealth,
+} from '#contract/logic/health/workload-problems'
 import type { GroupTraffic, Traffic } from '../shared/cluster/traffic.ts'
 import { findOwnerByName, listPrefixes, STREAMS_TOPIC } from '../shared/owners/owners.ts'
 import type { FlowConnector, FlowProducer } from './read-sources.ts'
@@ -18,9 +23,12 @@ export interface FlowFacts {
     readonly queries: readonly (QueryHealth & Pick<KsqlQuery, 'id' | 'sources' | 'sink' | 'recordsPerSec'>)[]
   }
   readonly producers: readonly FlowProducer[]
+  readonly streamsGroups?: readonly StreamsGroup[]
   /** Only Loupe's own brokers know them. */
   readonly applications?: readonly FlowApplication[] | undefined
 }
+
+type StreamsGroup = Pick<GroupDetail, 'groupId' | 'state' | 'topology'>
 
 type FlowApplication = Pick<Application, 'name' | 'isOwn' | 'software' | 'writes' | 'transactionalIds'>
 
@@ -43,6 +51,7 @@ export function buildMap(facts: FlowFacts): { nodes: FlowNode[]; edges: FlowEdge
   const graph = new Graph(facts)
   for (const connector of facts.connectors) addConnector(graph, connector)
   addQueries(graph, facts.catalog)
+  for (const group of facts.streamsGroups ?? []) addTopology(graph, group)
   addGroups(graph, facts.topics)
   const { applications = [] } = facts
   const observedIds = new Set(
@@ -199,6 +208,28 @@ function addQueries(graph: Graph, { sources, queries }: FlowFacts['catalog']): v
     const [groupId, otherGroupId] = groupsByQuery.get(query.id) ?? []
     if (groupId !== undefined && otherGroupId === undefined) graph.readAsGroup(node, groupId)
   }
+}
+
+/** A Streams group (KIP-1071) reports its topics, also before it has committed an offset. */
+function addTopology(graph: Graph, group: StreamsGroup): void {
+  const { groupId, state, topology } = group
+  if (topology === undefined) return
+  const node = graph.add({
+    kind: 'application',
+    name: groupId,
+    detail: state === 'Empty' ? 'Kafka Streams, no members' : 'Kafka Streams',
+    ...withProblem(findStreamsProblem(group)),
+  })
+  for (const topic of topology.globalTopics) graph.read(node, { topic })
+  for (const part of topology.subtopologies) {
+    for (const topic of [...part.sourceTopics, ...part.repartitionSourceTopics]) graph.read(node, { topic })
+    for (const topic of part.sinkTopics ?? []) graph.write(node, topic)
+    for (const name of [...part.repartitionSinkTopics, ...part.changelogTopics]) {
+      graph.write(node, name)
+      graph.add({ kind: 'topic', name, detail: '' }).isInternal = true
+    }
+  }
+  graph.readAsGroup(node, groupId)
 }
 
 /** Adds the groups that no connector or query has claimed, and gives the topics of Kafka Streams to their owners. */

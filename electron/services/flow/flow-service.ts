@@ -14,6 +14,7 @@ import { SlowSources } from '../shared/runtime/slow-sources.ts'
 import { buildMap, type FlowFacts } from './build-map.ts'
 import { markFindings } from './mark-findings.ts'
 import { type FlowConnector, type FlowProducer, readConnectors, readProducers } from './read-sources.ts'
+import { readStreamsGroups } from './read-streams-groups.ts'
 import { trace } from './trace.ts'
 
 const STATE_MAX_AGE_MS = 4_000
@@ -42,6 +43,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
   const options = { clock, signal: dependencies.signal, maxAgeMs: STATE_MAX_AGE_MS }
   const connectorSources = new SlowSources<FlowConnector[]>(options)
   const querySources = new SlowSources<FlowFacts['catalog']>(options)
+  const topologySources = new SlowSources<FlowFacts['streamsGroups']>(options)
   const producerSources = new SlowSources<FlowProducer[]>({ ...options, maxAgeMs: PRODUCERS_MAX_AGE_MS })
 
   async function readMap(connectionId: ConnectionId, callSignal: AbortSignal): Promise<FlowMap> {
@@ -49,10 +51,20 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
     const { bootstrapServers, masking } = access.address(connectionId)
     const key = `${connectionId} ${bootstrapServers.join()}`
     const { connect, mirror, ksql, transactions } = services()
-    const [observed, topics, traffic, producers, queries, connectors] = await Promise.all([
+    const [observed, topics, traffic, topologies, producers, queries, connectors] = await Promise.all([
       dependencies.findLab(connectionId)?.clients.list(),
       services().topics.list({ connectionId }, { signal: callSignal }),
       readTraffic(connectionId, callSignal),
+      topologySources.get({ key, what: 'Topologies' }, async (signal) => {
+        const groups = await readStreamsGroups(client, signal)
+        const failedGroup = groups.find(({ error }) => error !== null)
+        return {
+          value: groups,
+          gap: failedGroup
+            ? `The topology of ${failedGroup.groupId} cannot be read: ${failedGroup.error?.message}`
+            : null,
+        }
+      }),
       producerSources.get({ key, what: 'Producers' }, (signal) =>
         readProducers({ client, transactions }, connectionId, signal),
       ),
@@ -83,12 +95,13 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
       catalog: queries?.value ?? { sources: [], queries: [] },
       producers: producers.value ?? [],
       applications: observed?.clients,
+      streamsGroups: topologies.value ?? [],
     })
     // The cause of a failure can quote a record.
     const masker = masking === undefined ? null : new Masker(masking)
     for (const { problem } of nodes) if (problem && masker) problem.text = masker.mask(problem.text)
     markFindings(nodes, (await services().health.services({ connectionId }, { signal: callSignal })).items)
-    const readings = [...connectors, queries, producers]
+    const readings = [...connectors, queries, producers, topologies]
     return {
       nodes,
       edges,

@@ -85,12 +85,14 @@ export async function readGroup(
     protocolName: group.protocolName,
     coordinatorId: group.coordinatorId,
     epochs: group.epochs,
+    ...(group.topology && { topology: group.topology }),
     members: group.members.map((member) => ({
       memberId: member.memberId,
       instanceId: member.instanceId,
       clientId: member.clientId,
       host: member.clientHost.replace(/^\//, ''),
       assignments: copyAssignment(member.assignment),
+      ...(member.tasks && { tasks: member.tasks }),
       modern:
         member.modern === null
           ? null

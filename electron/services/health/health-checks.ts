@@ -21,6 +21,7 @@ import { listWorkloads } from '../shared/connect/list-workloads.ts'
 import { findRunningServices, type ServiceSources } from '../shared/owners/running-services.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { findMissingController, findUnwritablePartitions } from './cluster-checks.ts'
+import { findGroupProblems } from './group-checks.ts'
 
 export interface HealthSources extends ServiceSources {
   readonly services: () => AppServices
@@ -52,12 +53,8 @@ export const HEALTH_CHECKS: Readonly<
   Record<string, (call: CheckCall) => CheckResult | Promise<CheckResult>>
 > = {
   Controllers: checkControllers,
-  'In-sync replicas': async ({ access, connectionId, signal, listLocalClusters }) => {
-    const isStopped = listLocalClusters().some(
-      (each) => each.connectionId === connectionId && each.state !== 'running',
-    )
-    return { items: isStopped ? [] : await findUnwritablePartitions(access.client(connectionId), signal) }
-  },
+  'In-sync replicas': askCluster(findUnwritablePartitions),
+  'Streams and share groups': askCluster(findGroupProblems),
   Connectors: checkConnectors,
   Queries: checkQueries,
   'Dead letters': checkDeadLetters,
@@ -68,6 +65,15 @@ export const HEALTH_CHECKS: Readonly<
 }
 
 const NOUNS = { connector: 'Connector', mirror: 'Mirror', query: 'Query' }
+
+function askCluster(find: typeof findGroupProblems) {
+  return async ({ access, connectionId, signal, listLocalClusters }: CheckCall): Promise<CheckResult> => {
+    const isStopped = listLocalClusters().some(
+      (each) => each.connectionId === connectionId && each.state !== 'running',
+    )
+    return { items: isStopped ? [] : await find(access.client(connectionId), signal) }
+  }
+}
 
 /** The app knows the controllers of its own clusters without a request. */
 async function checkControllers({ access, connectionId, signal }: CheckCall): Promise<CheckResult> {

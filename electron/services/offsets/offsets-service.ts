@@ -145,10 +145,10 @@ async function createPlan(
   const partitions = groupState.positions.map((position) =>
     planOffset(position, targets.get(partitionKey(position))),
   )
-  const { isShareGroup } = groupState
+  const { isShareGroup, isStreamsGroup = false } = groupState
   const hasManualOffsets = manualOffsets.length > 0 || partitions.some(({ note }) => note === 'no-timestamps')
   const command = buildResetCommand(
-    { groupId, isShareGroup, strategy, partitions, hasManualOffsets, nowMs: clock.nowMs() },
+    { groupId, isShareGroup, isStreamsGroup, strategy, partitions, hasManualOffsets, nowMs: clock.nowMs() },
     access.address(connectionId),
   )
   return { groupState, partitions, ...command }

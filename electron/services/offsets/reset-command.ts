@@ -2,6 +2,7 @@
 import { groupBy } from '#contract/logic/group-by'
 import type { PlannedOffset, ResetStrategy } from '#contract/offsets'
 import { type ClusterAddress, formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { type GroupState } from '../shared/cluster/group-positions.ts'
 
 const SECOND_MS = 1_000
 
@@ -18,7 +19,11 @@ export interface ResetCommand {
 }
 
 /** Returns the Kafka command-line tool for the group type. */
-export function groupToolName({ isShareGroup }: { readonly isShareGroup: boolean }): string {
+export function groupToolName({
+  isShareGroup,
+  isStreamsGroup,
+}: Pick<GroupState, 'isShareGroup' | 'isStreamsGroup'>): string {
+  if (isStreamsGroup) return 'kafka-streams-groups.sh'
   return isShareGroup ? 'kafka-share-groups.sh' : 'kafka-consumer-groups.sh'
 }
 
@@ -26,6 +31,7 @@ export function buildResetCommand(
   plan: {
     readonly groupId: string
     readonly isShareGroup: boolean
+    readonly isStreamsGroup?: boolean
     readonly strategy: ResetStrategy
     readonly partitions: readonly PlannedOffset[]
     readonly hasManualOffsets: boolean
@@ -41,7 +47,9 @@ export function buildResetCommand(
       : strategyArguments(plan.strategy)
   if (strategyArgs === null && isShareGroup) return { command: null, file: null }
   const scope =
-    strategyArgs === null ? ['--from-file', OFFSETS_FILE] : [...scopeArguments(partitions), ...strategyArgs]
+    strategyArgs === null
+      ? ['--from-file', OFFSETS_FILE]
+      : [...scopeArguments(partitions, plan.isStreamsGroup ? '--input-topic' : '--topic'), ...strategyArgs]
   const options = ['--group', groupId, '--reset-offsets', ...scope, '--execute']
   return {
     command: formatKafkaCommand(address, [groupToolName(plan), ...options]),
@@ -89,14 +97,14 @@ function shareGroupArguments({
 }
 
 /** Returns `--topic orders` for a whole topic, or `--topic orders:0,2` for some of its partitions. */
-function scopeArguments(partitions: readonly PlannedOffset[]): readonly string[] {
+function scopeArguments(partitions: readonly PlannedOffset[], flag: string): readonly string[] {
   const byTopic = groupBy(partitions, ({ topic }) => topic)
   return [...byTopic].flatMap(([topic, topicPartitions]) => {
     const selectedPartitions = topicPartitions.filter(({ isSelected }) => isSelected)
     if (selectedPartitions.length === 0) return []
     const isWholeTopic = selectedPartitions.length === topicPartitions.length
     return [
-      '--topic',
+      flag,
       isWholeTopic ? topic : `${topic}:${selectedPartitions.map(({ partition }) => partition).join(',')}`,
     ]
   })

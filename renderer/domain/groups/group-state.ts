@@ -13,6 +13,8 @@ export function groupStateIndicator(state: string): { readonly tone: StateTone; 
       return { tone: 'notice', label: 'Preparing rebalance' }
     case 'CompletingRebalance':
       return { tone: 'notice', label: 'Completing rebalance' }
+    case 'NotReady':
+      return { tone: 'notice', label: 'Not ready' }
     case 'Assigning':
     case 'Reconciling':
       return { tone: 'notice', label: state }

@@ -45,12 +45,15 @@ import { StuckTab } from './stuck/stuck-tab.tsx'
 import { useGroupActions } from './use-group-actions.tsx'
 import './groups.css'
 import { partitionKey } from '#broker/base/partition-key'
+import { findStreamsProblem } from '#contract/logic/health/workload-problems'
 import { Notice } from '../../ui/notice.tsx'
+import { TopologyTab } from './topology-tab.tsx'
 
-const SearchParams = z.object({ tab: z.enum(['lag', 'stuck', 'access']).catch('lag') })
+const SearchParams = z.object({ tab: z.enum(['lag', 'stuck', 'topology', 'access']).catch('lag') })
 const TABS = [
   { value: 'lag', label: 'Lag' },
   { value: 'stuck', label: 'Why stuck?' },
+  { value: 'topology', label: 'Topology' },
   { value: 'access', label: 'Access' },
 ] as const
 
@@ -93,7 +96,9 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
   const pointInTimeMenu = usePointInTimeMenu(groupId)
   const inspector = useInspector()
   const actions = useGroupActions(() => openPage(routes.groups(connectionId), { replaces: true }))
-  const [{ tab }, setSearch] = useSearchState(SearchParams)
+  const [search, setSearch] = useSearchState(SearchParams)
+  const tabs = TABS.filter(({ value }) => value !== 'topology' || detail?.topology)
+  const tab = tabs.find(({ value }) => value === search.tab)?.value ?? 'lag'
   const isUnavailable =
     detailStream.error?.code === 'not-found' || (detailStream.error !== null && detail === undefined)
   return (
@@ -106,7 +111,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
           label={`Tabs of ${groupId}`}
           value={tab}
           onChange={(next) => setSearch({ tab: next })}
-          options={TABS}
+          options={tabs}
         />
       }
       summary={isUnavailable ? undefined : <GroupSummaryLine detail={detail} />}
@@ -140,14 +145,17 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
           <ResourceAccess type="GROUP" name={groupId} />
         ) : isUnavailable ? (
           <GroupFailure groupId={groupId} detailStream={detailStream} />
-        ) : tab === 'stuck' ? (
+        ) : tab !== 'lag' ? (
           <>
-            <OutdatedNotice detailStream={detailStream} />
-            {detail !== undefined && <StuckTab detail={detail} />}
+            <GroupNotice detailStream={detailStream} />
+            {detail && tab === 'stuck' && <StuckTab detail={detail} />}
+            {detail?.topology && tab === 'topology' && (
+              <TopologyTab topology={detail.topology} members={detail.members} />
+            )}
           </>
         ) : (
           <div className="group-fit">
-            <OutdatedNotice detailStream={detailStream} />
+            <GroupNotice detailStream={detailStream} />
             <UnsavedSamplesBanner />
             {detail === undefined && (
               <MissingGroupsBanner brokerIds={groupsQuery.data?.unreachable ?? NO_BROKER_IDS} />
@@ -248,11 +256,13 @@ function GroupSummaryLine({ detail }: { readonly detail: GroupDetail | undefined
   )
 }
 
-/** Warns that the data is out of date, and shows the reason. */
-function OutdatedNotice({ detailStream }: { readonly detailStream: StreamView<GroupDetail> }) {
+/** Warns that the data is out of date, or that a Streams group cannot work, and shows the reason. */
+function GroupNotice({ detailStream }: { readonly detailStream: StreamView<GroupDetail> }) {
   const readAtMs = detailStream.latest?.sampledAtMs ?? null
   const isStale = useIsOutdated(readAtMs, STALE_AFTER_MS)
-  if (readAtMs === null || (detailStream.error === null && !isStale)) return null
+  const problem = detailStream.latest && findStreamsProblem(detailStream.latest)
+  if (readAtMs === null || (detailStream.error === null && !isStale))
+    return problem && <Notice role="status">{problem.text}</Notice>
   return (
     <Notice role="status">
       <span>

@@ -25,7 +25,7 @@ export function kindHint(kind: GroupListing['kind']): string {
     case 'share':
       return 'Share group (KIP-932): members share partitions and receive records as from a queue'
     case 'streams':
-      return 'Kafka Streams application with the streams protocol'
+      return 'Streams group (KIP-1071): the coordinator knows the topology and assigns the tasks'
     case 'unknown':
       return 'The brokers do not report the kind of the group'
   }

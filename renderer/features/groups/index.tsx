@@ -25,7 +25,7 @@ export const groupsFeature: Feature = {
   ],
   navItem: {
     label: 'Consumer groups',
-    keywords: 'lag offsets consumers',
+    keywords: 'lag offsets consumers topology standby',
     icon: <Users />,
     order: 30,
     section: 'cluster',

@@ -26,6 +26,7 @@ export interface GroupPosition extends TopicPartition {
 
 export interface GroupState {
   readonly isShareGroup: boolean
+  readonly isStreamsGroup?: boolean
   /** Empty for a group that does not exist. */
   readonly members: GroupDescription['members']
   /** Sorted by topic, then partition. */
@@ -61,10 +62,11 @@ export async function readPositions(
   if (groupResult === undefined) throw new KafkaError('UNKNOWN_SERVER_ERROR')
   if (groupResult.error !== null && groupResult.error.errorName !== MISSING_GROUP_ERROR)
     throw groupResult.error
-  const { members, kind } = groupResult.group
+  const { members, kind, topology } = groupResult.group
   const offsetByKey = new Map(groupResult.offsets.map((offset) => [partitionKey(offset), offset]))
   const allTopics = new Set([
     ...topics,
+    ...(topology?.subtopologies.flatMap(({ sourceTopics }) => sourceTopics) ?? []),
     ...groupResult.offsets.map(({ topic }) => topic),
     ...members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)),
     ...additionalPartitions.map(({ topic }) => topic),
@@ -88,7 +90,7 @@ export async function readPositions(
       error,
     }
   })
-  return { isShareGroup: kind === 'share', members, positions }
+  return { isShareGroup: kind === 'share', isStreamsGroup: kind === 'streams', members, positions }
 }
 
 /** Returns all partitions of the topics, plus `knownPartitions`, which can belong to deleted topics. */

@@ -1,0 +1,57 @@
+/** Groups that have members and little lag, but do not work: Streams groups that wait, and share groups that drop dead letters. */
+import type { KafkaClient } from '#broker'
+import type { AttentionItem } from '#contract/health'
+import { findStreamsProblem } from '#contract/logic/health/workload-problems'
+import { COORDINATOR_TIMEOUT_MS } from '../shared/cluster/group-offsets.ts'
+
+type Problem = Omit<AttentionItem, 'since'>
+type Resource = Parameters<KafkaClient['admin']['describeConfigs']>[0][number]
+
+export async function findGroupProblems({ admin }: KafkaClient, signal: AbortSignal): Promise<Problem[]> {
+  const options = { signal, timeoutMs: COORDINATOR_TIMEOUT_MS }
+  // The check of the brokers reports those that do not answer.
+  const { groups } = await admin.listGroups(options).catch(() => ({ groups: [] }))
+  const problems: Problem[] = []
+  const add = (groupId: string, problem: Pick<Problem, 'tone' | 'title' | 'reason'>) =>
+    problems.push({ ...problem, id: `setup-${groupId}`, destination: { page: 'group', groupId } })
+
+  const waitingIds = groups.filter(({ state }) => state === 'NotReady').map(({ groupId }) => groupId)
+  for (const group of await admin.describeGroups(waitingIds, options)) {
+    if (group.error !== null) throw group.error
+    const problem = findStreamsProblem(group)
+    if (problem !== null)
+      add(group.groupId, { tone: problem.tone, title: `${group.groupId} is not ready`, reason: problem.text })
+  }
+
+  const readSettings = async (resources: readonly Resource[]) =>
+    (resources.length === 0 ? [] : await admin.describeConfigs(resources, options)).map(
+      ({ configs, error }) => ({
+        isMissing: error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION',
+        get: (suffix: string) =>
+          configs.find(({ name }) => name === `errors.deadletterqueue.${suffix}`)?.value,
+      }),
+    )
+  const shareGroups = groups.filter(({ groupType }) => groupType.toLowerCase() === 'share')
+  const groupSettings = await readSettings(
+    shareGroups.map(({ groupId }) => ({ type: 'group', name: groupId })),
+  )
+  for (const [index, { groupId, coordinatorId }] of shareGroups.entries()) {
+    const name = groupSettings[index]?.get('topic.name')
+    if (!name) continue
+    const [topic, broker] = await readSettings([
+      { type: 'topic', name },
+      { type: 'broker', name: String(coordinatorId) },
+    ])
+    const prefix = broker?.get('topic.name.prefix') ?? ''
+    const reason = [
+      !name.startsWith(prefix) && `The name of the topic ${name} must start with "${prefix}".`,
+      topic?.isMissing &&
+        broker?.get('auto.create.topics.enable') === 'false' &&
+        `The topic ${name} does not exist.`,
+      topic?.get('group.enable') === 'false' &&
+        `The topic ${name} needs errors.deadletterqueue.group.enable=true.`,
+    ].find(Boolean)
+    if (reason) add(groupId, { tone: 'bad', title: `${groupId} drops its dead letters`, reason })
+  }
+  return problems
+}
