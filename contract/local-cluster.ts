@@ -36,6 +36,7 @@ export const KafkaVersion = z.enum([
   '4.1',
   '4.2',
   '4.3',
+  '4.4',
 ])
 export type KafkaVersion = z.infer<typeof KafkaVersion>
 

@@ -49,7 +49,7 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --log-dirs N      number of log directories per broker, 1 to 8 (default: 1)
   --racks A,B,C     racks, assigned to the brokers round-robin
   --otlp URL        push the metrics of each node to this OTLP/HTTP address
-  --kafka-version V advertise the API versions and features of this Kafka release, 2.8 to 4.3 (default: 4.3)
+  --kafka-version V advertise the API versions and features of this Kafka release, 2.8 to 4.4 (default: 4.4)
   --security HOW    ssl, sasl_plaintext or sasl_ssl: clients need a certificate or a password; the JSON line contains
                     "clientProperties", a file with the settings for Kafka's tools
   --listener L      add a listener: NAME:PROTOCOL[:PORT[:ADVERTISED_HOST]]; repeat the flag for more. Without --security, the

@@ -21,13 +21,14 @@ export const KAFKA_RELEASES = [
   '4.1',
   '4.2',
   '4.3',
+  '4.4',
 ] as const
 
 /** A release of Apache Kafka, as major and minor version. */
 export type KafkaRelease = (typeof KAFKA_RELEASES)[number]
 
 /** The default release. With this release, the cluster advertises all API versions that Loupe supports. */
-export const NEWEST_RELEASE: KafkaRelease = '4.3'
+export const NEWEST_RELEASE: KafkaRelease = '4.4'
 
 /** Used in place of a version number for a release that does not advertise the API. */
 const NOT_ADVERTISED = -1
@@ -70,7 +71,7 @@ export const API_HISTORY: readonly ApiHistory[] = [
   api(15, 'DescribeGroups', { '2.8': 5, '4.0': 6 }),
   api(16, 'ListGroups', { '2.8': 4, '3.8': 5 }),
   api(17, 'SaslHandshake', { '2.8': 1 }),
-  api(18, 'ApiVersions', { '2.8': 3, '3.9': 4 }),
+  api(18, 'ApiVersions', { '2.8': 3, '3.9': 4, '4.4': 5 }),
   api(19, 'CreateTopics', { '2.8': 7 }),
   api(20, 'DeleteTopics', { '2.8': 6 }),
   api(21, 'DeleteRecords', { '2.8': 2 }),
@@ -80,7 +81,7 @@ export const API_HISTORY: readonly ApiHistory[] = [
   api(25, 'AddOffsetsToTxn', { '2.8': 3, '3.8': 4 }),
   api(26, 'EndTxn', { '2.8': 3, '3.8': 4, '4.0': 5 }),
   api(27, 'WriteTxnMarkers', { '2.8': 1, '4.2': 2 }),
-  api(28, 'TxnOffsetCommit', { '2.8': 3, '3.8': 4, '4.0': 5 }),
+  api(28, 'TxnOffsetCommit', { '2.8': 3, '3.8': 4, '4.0': 5, '4.4': 6 }),
   api(29, 'DescribeAcls', { '2.8': 2, '3.3': 3 }),
   api(30, 'CreateAcls', { '2.8': 2, '3.3': 3 }),
   api(31, 'DeleteAcls', { '2.8': 2, '3.3': 3 }),
@@ -94,7 +95,7 @@ export const API_HISTORY: readonly ApiHistory[] = [
   api(39, 'RenewDelegationToken', { '2.8': 2, '3.3': NOT_ADVERTISED, '3.6': 2 }),
   api(40, 'ExpireDelegationToken', { '2.8': 2, '3.3': NOT_ADVERTISED, '3.6': 2 }),
   api(41, 'DescribeDelegationToken', { '2.8': 2, '3.3': NOT_ADVERTISED, '3.6': 3 }),
-  api(42, 'DeleteGroups', { '2.8': 2 }),
+  api(42, 'DeleteGroups', { '2.8': 2, '4.4': 3 }),
   api(43, 'ElectLeaders', { '2.8': 2 }),
   api(44, 'IncrementalAlterConfigs', { '2.8': 1 }),
   api(45, 'AlterPartitionReassignments', { '2.8': 0, '4.1': 1 }),
@@ -128,11 +129,13 @@ export const API_HISTORY: readonly ApiHistory[] = [
   api(85, 'WriteShareGroupState', { '4.1': 0, '4.2': 1 }),
   api(86, 'DeleteShareGroupState', { '4.1': 0 }),
   api(87, 'ReadShareGroupStateSummary', { '4.1': 0, '4.2': 1 }),
-  api(88, 'StreamsGroupHeartbeat', { '4.2': 0 }),
-  api(89, 'StreamsGroupDescribe', { '4.2': 0 }),
+  api(88, 'StreamsGroupHeartbeat', { '4.2': 0, '4.4': 1 }),
+  api(89, 'StreamsGroupDescribe', { '4.2': 0, '4.4': 1 }),
   api(90, 'DescribeShareGroupOffsets', { '4.1': 0, '4.2': 1 }),
   api(91, 'AlterShareGroupOffsets', { '4.1': 0 }),
   api(92, 'DeleteShareGroupOffsets', { '4.1': 0 }),
+  api(93, 'StreamsGroupTopologyDescriptionUpdate', { '4.4': 0 }),
+  api(94, 'UnregisterController', { '4.4': 0 }),
 ]
 
 const HISTORY_BY_API_KEY: ReadonlyMap<number, ApiHistory> = new Map(API_HISTORY.map((api) => [api.key, api]))
@@ -191,6 +194,7 @@ const FEATURE_HISTORY: Readonly<Record<string, FeatureHistory>> = {
       '4.1': 27,
       '4.2': 29,
       '4.3': 30,
+      '4.4': 33,
     },
   },
   'kraft.version': { maxLevelByRelease: { '3.9': 1 } },
@@ -200,7 +204,11 @@ const FEATURE_HISTORY: Readonly<Record<string, FeatureHistory>> = {
     maxLevelByRelease: { '4.0': 1 },
     initialLevelByRelease: { '4.0': 0, '4.1': 1 },
   },
-  'share.version': { maxLevelByRelease: { '4.1': 1 }, initialLevelByRelease: { '4.1': 0, '4.2': 1 } },
+  'share.version': {
+    maxLevelByRelease: { '4.1': 1, '4.4': 2 },
+    initialLevelByRelease: { '4.1': 0, '4.2': 1, '4.4': 2 },
+  },
+  'streams.version': { maxLevelByRelease: { '4.2': 1 } },
 }
 
 /** Returns the highest feature level that the release supports, or null if the release does not have the feature. */

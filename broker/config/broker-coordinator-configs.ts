@@ -216,6 +216,56 @@ export const brokerCoordinatorConfigs = [
     firstRelease: '4.1',
   }),
   int(
+    'group.streams.initial.rebalance.delay.ms',
+    3_000,
+    'Default of the group config streams.initial.rebalance.delay.ms.',
+    { min: 0, firstRelease: '4.2' },
+  ),
+  int('group.streams.max.size', MAX_INT32, 'Maximum number of members of a streams group.', {
+    min: 1,
+    firstRelease: '4.1',
+  }),
+  int('group.streams.max.standby.replicas', 2, 'Maximum of the group config streams.num.standby.replicas.', {
+    min: 0,
+    firstRelease: '4.1',
+  }),
+  int(
+    'group.streams.min.heartbeat.interval.ms',
+    5_000,
+    'Minimum of the group config streams.heartbeat.interval.ms.',
+    { min: 1, firstRelease: '4.1' },
+  ),
+  int(
+    'group.streams.max.heartbeat.interval.ms',
+    15_000,
+    'Maximum of the group config streams.heartbeat.interval.ms.',
+    { min: 1, firstRelease: '4.1' },
+  ),
+  int(
+    'group.streams.min.session.timeout.ms',
+    45_000,
+    'Minimum of the group config streams.session.timeout.ms.',
+    { min: 1, firstRelease: '4.1' },
+  ),
+  int(
+    'group.streams.max.session.timeout.ms',
+    60_000,
+    'Maximum of the group config streams.session.timeout.ms.',
+    { min: 1, firstRelease: '4.1' },
+  ),
+  boolean(
+    'errors.deadletterqueue.auto.create.topics.enable',
+    false,
+    'Whether the broker creates the dead letter topic of a share group.',
+    { updateMode: 'cluster-wide', firstRelease: '4.4' },
+  ),
+  string(
+    'errors.deadletterqueue.topic.name.prefix',
+    'dlq.',
+    'The start of the name of each dead letter topic of a share group.',
+    { updateMode: 'cluster-wide', firstRelease: '4.4' },
+  ),
+  int(
     'offset.metadata.max.bytes',
     4_096,
     'Maximum size in bytes of the metadata that a client stores with a committed offset.',

@@ -111,6 +111,7 @@ export interface BrokerGroupSettings {
   readonly maxSize: number
   readonly consumer: ConsumerGroupLimits
   readonly share: ShareGroupLimits
+  readonly streamsMaxSize: number
   readonly offsetMetadataMaxBytes: number
   readonly offsetsRetentionMs: number
   readonly offsetsRetentionCheckIntervalMs: number
@@ -239,6 +240,7 @@ export function brokerSettingsFrom(sources: BrokerConfigSources): BrokerSettings
         maxSize: readNumber('group.share.max.size'),
         initializeRetryMs: readNumber('group.share.initialize.retry.interval.ms'),
       },
+      streamsMaxSize: readNumber('group.streams.max.size'),
       offsetMetadataMaxBytes: readNumber('offset.metadata.max.bytes'),
       offsetsRetentionMs: readNumber('offsets.retention.minutes') * MINUTE_MS,
       offsetsRetentionCheckIntervalMs: readNumber('offsets.retention.check.interval.ms'),

@@ -1,4 +1,4 @@
-import { createCatalogue, type DefinitionOptions, int, string } from './definition.ts'
+import { boolean, createCatalogue, type DefinitionOptions, int, string } from './definition.ts'
 
 /** Configs of a group (resource type GROUP), with the broker configs that provide their defaults. */
 
@@ -28,6 +28,25 @@ export const groupConfigs = createCatalogue([
     'Milliseconds without a heartbeat after which a member is removed from a consumer group.',
     withBrokerDefault('group.consumer.session.timeout.ms', { min: 1, firstRelease: '4.0' }),
   ),
+  boolean(
+    'errors.deadletterqueue.copy.record.enable',
+    false,
+    'Whether a dead letter of a share group contains the key and the value of the record.',
+    { updateMode: 'cluster-wide', firstRelease: '4.4' },
+  ),
+  string(
+    'errors.deadletterqueue.topic.name',
+    '',
+    'The topic for the records that a share group has rejected or given up on. Empty for none.',
+    {
+      updateMode: 'cluster-wide',
+      firstRelease: '4.4',
+      rule: {
+        validValues: 'a name that does not start with __',
+        findProblem: (value) => (value.trim().startsWith('__') ? 'it must not start with __' : null),
+      },
+    },
+  ),
   string(
     'share.auto.offset.reset',
     'latest',
@@ -37,6 +56,12 @@ export const groupConfigs = createCatalogue([
       rule: AUTO_OFFSET_RESET_RULE,
       firstRelease: '4.0',
     },
+  ),
+  int(
+    'share.delivery.count.limit',
+    5,
+    'Maximum number of deliveries of a record to a share group.',
+    withBrokerDefault('group.share.delivery.count.limit', { min: 2, max: 10, firstRelease: '4.3' }),
   ),
   int(
     'share.heartbeat.interval.ms',
@@ -67,6 +92,12 @@ export const groupConfigs = createCatalogue([
     5_000,
     'Milliseconds between heartbeats of members of a streams group.',
     withBrokerDefault('group.streams.heartbeat.interval.ms', { min: 1, firstRelease: '4.1' }),
+  ),
+  int(
+    'streams.initial.rebalance.delay.ms',
+    3_000,
+    'Milliseconds that an empty streams group waits for more members before it assigns tasks.',
+    withBrokerDefault('group.streams.initial.rebalance.delay.ms', { min: 0, firstRelease: '4.2' }),
   ),
   int(
     'streams.num.standby.replicas',

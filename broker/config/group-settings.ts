@@ -13,6 +13,10 @@ export interface GroupSettings {
   readonly consumerHeartbeatIntervalMs: number
   readonly shareSessionTimeoutMs: number
   readonly shareHeartbeatIntervalMs: number
+  readonly streamsSessionTimeoutMs: number
+  readonly streamsHeartbeatIntervalMs: number
+  readonly streamsInitialDelayMs: number
+  readonly streamsStandbyCount: number
 }
 
 /**
@@ -30,13 +34,17 @@ export function groupSettingsFrom(
     consumerHeartbeatIntervalMs: resolveNumber('consumer.heartbeat.interval.ms'),
     shareSessionTimeoutMs: resolveNumber('share.session.timeout.ms'),
     shareHeartbeatIntervalMs: resolveNumber('share.heartbeat.interval.ms'),
+    streamsSessionTimeoutMs: resolveNumber('streams.session.timeout.ms'),
+    streamsHeartbeatIntervalMs: resolveNumber('streams.heartbeat.interval.ms'),
+    streamsInitialDelayMs: resolveNumber('streams.initial.rebalance.delay.ms'),
+    streamsStandbyCount: resolveNumber('streams.num.standby.replicas'),
   }
 }
 
 /** Group configs that have an allowed range. Two broker configs define the minimum and the maximum of each range. */
 const BOUNDED_CONFIGS: readonly {
   readonly name: string
-  readonly minConfigName: string
+  readonly minConfigName?: string
   readonly maxConfigName: string
 }[] = [
   {
@@ -64,6 +72,17 @@ const BOUNDED_CONFIGS: readonly {
     minConfigName: 'group.share.min.record.lock.duration.ms',
     maxConfigName: 'group.share.max.record.lock.duration.ms',
   },
+  {
+    name: 'streams.heartbeat.interval.ms',
+    minConfigName: 'group.streams.min.heartbeat.interval.ms',
+    maxConfigName: 'group.streams.max.heartbeat.interval.ms',
+  },
+  {
+    name: 'streams.session.timeout.ms',
+    minConfigName: 'group.streams.min.session.timeout.ms',
+    maxConfigName: 'group.streams.max.session.timeout.ms',
+  },
+  { name: 'streams.num.standby.replicas', maxConfigName: 'group.streams.max.standby.replicas' },
 ]
 
 /**
@@ -78,7 +97,7 @@ export function findGroupConfigProblem(
     const text = overrides.get(name)
     if (text === undefined) continue
     const value = parseNumericValue(text)
-    if (value < readNumericBrokerConfig(minConfigName, brokerSources))
+    if (minConfigName !== undefined && value < readNumericBrokerConfig(minConfigName, brokerSources))
       return `${name} must be greater than or equal to ${minConfigName}`
     if (value > readNumericBrokerConfig(maxConfigName, brokerSources))
       return `${name} must be less than or equal to ${maxConfigName}`
@@ -89,6 +108,9 @@ export function findGroupConfigProblem(
   }
   if (settings.shareSessionTimeoutMs <= settings.shareHeartbeatIntervalMs) {
     return 'share.session.timeout.ms must be greater than share.heartbeat.interval.ms'
+  }
+  if (settings.streamsSessionTimeoutMs <= settings.streamsHeartbeatIntervalMs) {
+    return 'streams.session.timeout.ms must be greater than streams.heartbeat.interval.ms'
   }
   return null
 }

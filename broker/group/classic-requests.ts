@@ -31,10 +31,13 @@ export async function join(
   if (consumerGroup !== undefined && consumerGroup.members.size > 0) {
     return shard.classicMembers.join(consumerGroup, request, client)
   }
-  if (consumerGroup !== undefined && memberId !== '') return joinError('UNKNOWN_MEMBER_ID', memberId)
-  if (consumerGroup !== undefined) {
-    shard.removeEmptyConsumerGroup(groupId)
-    if (consumer.has(groupId)) throw new KafkaError('COORDINATOR_NOT_AVAILABLE')
+  const replacedGroups = [consumer, shard.streams].find(
+    (groups) => groups.has(groupId) && groups.isEmpty(groupId),
+  )
+  if (replacedGroups !== undefined) {
+    if (memberId !== '') return joinError('UNKNOWN_MEMBER_ID', memberId)
+    shard.removeEmptyGroup(replacedGroups, groupId)
+    if (replacedGroups.has(groupId)) throw new KafkaError('COORDINATOR_NOT_AVAILABLE')
   }
   const groupsOfExistingType = shard.groupsContaining(groupId)
   if (groupsOfExistingType !== undefined && groupsOfExistingType !== classic)

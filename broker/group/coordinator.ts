@@ -28,6 +28,7 @@ import type {
   ShareGroupHeartbeatRequest,
   ShareGroupHeartbeatResponseInput,
 } from '../wire/generated/share-group-heartbeat.ts'
+import { type StreamsGroupHeartbeatRequest } from '../wire/generated/streams-group-heartbeat.ts'
 import type { SyncGroupRequest } from '../wire/generated/sync-group.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
@@ -55,6 +56,7 @@ import { OFFSETS_TOPIC } from './offsets-topic.ts'
 import type { TransactionalProducer } from './records.ts'
 import { GroupShard } from './shard.ts'
 import type { ShareRequestHandler } from './share/share-requests.ts'
+import { type HeartbeatResult } from './streams/streams-requests.ts'
 
 /** The dependencies of `GroupCoordinator`. */
 export interface GroupCoordinatorOptions {
@@ -223,6 +225,16 @@ export class GroupCoordinator implements LeadershipListener {
     return shard.shareRequests.heartbeat(request, client)
   }
 
+  /** Handles a validated heartbeat of a Streams group (KIP-1071). On failure, rejects with a KafkaError. */
+  async streamsHeartbeat(
+    request: StreamsGroupHeartbeatRequest,
+    client: GroupClient,
+  ): Promise<HeartbeatResult> {
+    const shard = this.shardOf(request.groupId, 'named')
+    if (request.memberEpoch === JOIN_EPOCH) this.#checkGroupLimit(shard, request.groupId)
+    return shard.streamsRequests.heartbeat(request, client)
+  }
+
   /** Describes a share group and its members. Rejects with KafkaError GROUP_ID_NOT_FOUND and others. */
   async describeShareGroup(groupId: string): Promise<ShareGroupDescribeResponseDescribedGroupInput> {
     const shard = this.shardOf(groupId, 'named')
@@ -238,7 +250,7 @@ export class GroupCoordinator implements LeadershipListener {
     offsets: readonly OffsetToCommit[],
   ): Promise<readonly ErrorName[]> {
     const shard = this.shardOf(request.groupId)
-    checkCommit(shard, request)
+    checkCommit(shard, request, offsets)
     this.#removeOffsetsOfDeletedTopics(new Set(offsets.map(({ topic }) => topic)))
     const { records, outcomes } = this.#decideCommit(shard, request, offsets)
     await shard.write(records)
@@ -256,7 +268,7 @@ export class GroupCoordinator implements LeadershipListener {
     offsets: readonly OffsetToCommit[],
   ): Promise<readonly ErrorName[]> {
     const shard = this.shardOf(request.groupId)
-    checkCommit(shard, request)
+    checkCommit(shard, request, offsets)
     const { records, outcomes } = this.#decideCommit(shard, request, offsets)
     await shard.writeInTransaction(producer, records)
     return outcomes
@@ -368,7 +380,13 @@ export class GroupCoordinator implements LeadershipListener {
 
   /** @throws KafkaError COORDINATOR_NOT_AVAILABLE when a new group would exceed `MAX_GROUPS`. */
   #checkGroupLimit(shard: GroupShard, groupId: string): void {
-    if (shard.consumer.has(groupId) || shard.share.has(groupId) || shard.classic.isInMemory(groupId)) return
+    if (
+      shard.consumer.has(groupId) ||
+      shard.share.has(groupId) ||
+      shard.streams.has(groupId) ||
+      shard.classic.isInMemory(groupId)
+    )
+      return
     let groupCount = 0
     for (const shard of this.#shards.all()) groupCount += shard.groupCount
     if (groupCount < MAX_GROUPS) return
@@ -439,9 +457,9 @@ export class GroupCoordinator implements LeadershipListener {
  * Checks that the client may commit offsets for the group. If the group does not exist, only commits
  * without a generation are valid. @throws KafkaError.
  */
-function checkCommit(shard: GroupShard, request: CommitRequest): void {
+function checkCommit(shard: GroupShard, request: CommitRequest, offsets: readonly OffsetToCommit[]): void {
   const owningGroups = shard.groupsContaining(request.groupId)
-  if (owningGroups !== undefined) owningGroups.checkCommit(request.groupId, request)
+  if (owningGroups !== undefined) owningGroups.checkCommit(request.groupId, request, offsets)
   else if (request.generationId >= 0) {
     throw new KafkaError(request.supportsGroupErrorCodes ? 'GROUP_ID_NOT_FOUND' : 'ILLEGAL_GENERATION')
   }

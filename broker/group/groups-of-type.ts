@@ -1,5 +1,5 @@
 /**
- * The interface between a shard and the groups of each type: classic, consumer and share. Each type has
+ * The interface between a shard and the groups of each type: classic, consumer, share and streams. Each type has
  * different state, records and requests. A group id belongs to one type at a time.
  */
 import type { Clock } from '../base/clock.ts'
@@ -7,11 +7,11 @@ import type { Logger } from '../base/logger.ts'
 import type { BrokerGroupSettings } from '../config/broker-settings.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
-import type { ExpiryRule } from './offsets.ts'
-import type { ConsumerOrShareRecord, CoordinatorRecord } from './records.ts'
+import type { ExpiryRule, OffsetToCommit } from './offsets.ts'
+import type { CoordinatorRecord, ModernGroupRecord } from './records.ts'
 
 /** The group types, as in ListGroups responses. */
-export type GroupType = 'classic' | 'consumer' | 'share'
+export type GroupType = 'classic' | 'consumer' | 'share' | 'streams'
 
 /** A group in a ListGroups response. */
 export interface ListedGroup {
@@ -43,7 +43,7 @@ export interface GroupsContext {
    */
   readonly write: (records: readonly CoordinatorRecord[]) => Promise<void>
   /**
-   * Returns the `GroupsOfType` (consumer, share or classic) that contains this group. Returns undefined if
+   * Returns the `GroupsOfType` that contains this group. Returns undefined if
    * the group does not exist.
    */
   readonly groupsContaining: (groupId: string) => GroupsOfType | undefined
@@ -85,7 +85,7 @@ export interface GroupsOfType {
    * Replays a record. Returns false if the record belongs to another group type. Only this function changes the
    * stored state.
    */
-  replay(record: ConsumerOrShareRecord): boolean
+  replay(record: ModernGroupRecord): boolean
   /** Called after all records were replayed, to start timers. */
   onLoaded(): void
   list(groupId: string): ListedGroup
@@ -106,7 +106,7 @@ export interface GroupsOfType {
    */
   isSubscribedTo(groupId: string, topic: string): boolean
   /** @throws KafkaError if the client is not allowed to commit offsets now. */
-  checkCommit(groupId: string, committer: Committer): void
+  checkCommit(groupId: string, committer: Committer, offsets: readonly OffsetToCommit[]): void
   /** Validates an OffsetFetch request. @throws KafkaError if the member is unknown or its epoch is stale. */
   checkOffsetFetch(groupId: string, fetcher: OffsetFetcher): void
   /** The rule for the expiry of committed offsets, or null if they do not expire. */

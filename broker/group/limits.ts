@@ -78,3 +78,6 @@ export const REGEX_MIN_REFRESH_INTERVAL_MS = 10 * SECOND_MS
 
 /** Retry backoff after the coordinator has failed to append the records that remove a member. */
 export const FENCE_RETRY_BACKOFF_MS = 500
+
+/** Maximum number of source and internal topics of a Streams group. */
+export const MAX_TOPOLOGY_TOPICS = 2_000

@@ -83,7 +83,7 @@ describe('records', () => {
   })
 
   it('are ignored if their type is unknown', () => {
-    expect(decodeRecord(Buffer.from([0, 17, 0, 1, 65]), null)).toBeNull()
+    expect(decodeRecord(Buffer.from([0, 99, 0, 1, 65]), null)).toBeNull()
   })
 
   it('are rejected if they are truncated', () => {

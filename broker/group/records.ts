@@ -24,6 +24,7 @@ import {
   type RecordTypes,
 } from './record-type.ts'
 import { type ShareRecord, shareRecordTypes } from './share/share-records.ts'
+import { type StreamsRecord, streamsRecordTypes } from './streams/streams-records.ts'
 
 /** The stored form of a classic group: its last completed generation. */
 export type StoredGroup = GroupMetadataValue
@@ -31,13 +32,17 @@ export type StoredGroup = GroupMetadataValue
 /** The stored form of a committed offset. */
 export type StoredOffset = OffsetCommitValue
 
-/** Records of consumer and share groups. A new group type must be added here and to `RECORD_TYPES`. */
-export type ConsumerOrShareRecord = ConsumerRecord | ShareRecord
+/** Records of consumer, share and Streams groups. A new group type must be added here and to `RECORD_TYPES`. */
+export type ModernGroupRecord = ConsumerRecord | ShareRecord | StreamsRecord
 
-const RECORD_TYPES: RecordTypes<ConsumerOrShareRecord> = { ...consumerRecordTypes, ...shareRecordTypes }
+const RECORD_TYPES: RecordTypes<ModernGroupRecord> = {
+  ...consumerRecordTypes,
+  ...shareRecordTypes,
+  ...streamsRecordTypes,
+}
 
 /** Any record of `__consumer_offsets`. A null value is a tombstone. */
-export type CoordinatorRecord = ClassicGroupOrOffsetRecord | ConsumerOrShareRecord
+export type CoordinatorRecord = ClassicGroupOrOffsetRecord | ModernGroupRecord
 
 /** A GroupMetadata record or an OffsetCommit record. */
 export type ClassicGroupOrOffsetRecord =
@@ -100,7 +105,7 @@ export function encodeRecords(
  */
 export function decodeRecord(key: Buffer, value: Buffer | null): CoordinatorRecord | null {
   const decodedKey = decodeCoordinatorKey(key)
-  if (decodedKey === null) return decodeConsumerOrShareRecord(key, value)
+  if (decodedKey === null) return decodeModernGroupRecord(key, value)
   if (decodedKey.type === 'offset')
     return { ...decodedKey, value: value === null ? null : decodeOffsetCommitValue(value) }
   return { ...decodedKey, value: value === null ? null : copyBuffers(decodeGroupMetadataValue(value)) }
@@ -119,24 +124,24 @@ function encodeRecord(record: CoordinatorRecord): { readonly key: Buffer; readon
   return encodeGroupRecord(recordCodecsOf(record.type), record)
 }
 
-function decodeConsumerOrShareRecord(key: Buffer, value: Buffer | null): ConsumerOrShareRecord | null {
+function decodeModernGroupRecord(key: Buffer, value: Buffer | null): ModernGroupRecord | null {
   const type = TYPE_BY_KEY_VERSION.get(new Reader(key).int16())
   if (type === undefined) return null
   // The cast is safe, because the codecs of this type have decoded the key and the value.
-  return { type, ...decodeGroupRecord(recordCodecsOf(type), { key, value }) } as ConsumerOrShareRecord
+  return { type, ...decodeGroupRecord(recordCodecsOf(type), { key, value }) } as ModernGroupRecord
 }
 
 /**
  * Returns the codecs of a record type. The cast is safe, because the compiler checks each entry where `RECORD_TYPES` is
  * declared.
  */
-function recordCodecsOf(type: ConsumerOrShareRecord['type']): RecordType<AnyGroupRecord['key'], unknown> {
+function recordCodecsOf(type: ModernGroupRecord['type']): RecordType<AnyGroupRecord['key'], unknown> {
   return RECORD_TYPES[type] as RecordType<AnyGroupRecord['key'], unknown>
 }
 
-const TYPE_BY_KEY_VERSION: ReadonlyMap<number, ConsumerOrShareRecord['type']> = new Map(
+const TYPE_BY_KEY_VERSION: ReadonlyMap<number, ModernGroupRecord['type']> = new Map(
   // The cast is safe, because every key of `RECORD_TYPES` is a record type.
-  (Object.keys(RECORD_TYPES) as ConsumerOrShareRecord['type'][]).map((type) => [
+  (Object.keys(RECORD_TYPES) as ModernGroupRecord['type'][]).map((type) => [
     RECORD_TYPES[type].keyVersion,
     type,
   ]),

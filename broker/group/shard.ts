@@ -34,6 +34,8 @@ import {
 import { endTransaction, replay, replayInTransaction, ShardState } from './replay.ts'
 import { ShareGroups } from './share/share-groups.ts'
 import { ShareRequestHandler } from './share/share-requests.ts'
+import { StreamsGroups } from './streams/streams-groups.ts'
+import { StreamsRequestHandler } from './streams/streams-requests.ts'
 
 /** Dependencies of a shard. */
 export interface GroupShardOptions {
@@ -62,6 +64,8 @@ export class GroupShard implements CoordinatorShard {
   readonly share: ShareGroups
   /** Handles requests to share groups. */
   readonly shareRequests: ShareRequestHandler
+  readonly streams: StreamsGroups
+  readonly streamsRequests: StreamsRequestHandler
   /**
    * The groups of each type, in lookup order. `classic` must be last, because its `has` returns true for every group id
    * with committed offsets.
@@ -90,7 +94,9 @@ export class GroupShard implements CoordinatorShard {
     this.classicMembers = new ClassicMembers(this.consumer)
     this.share = new ShareGroups(context, options.shareStates)
     this.shareRequests = new ShareRequestHandler(this.share)
-    this.groupsByType = [this.consumer, this.share, this.classic]
+    this.streams = new StreamsGroups(context)
+    this.streamsRequests = new StreamsRequestHandler(this.streams, this.classic)
+    this.groupsByType = [this.consumer, this.share, this.streams, this.classic]
   }
 
   replayRecord(key: Buffer, value: Buffer | null, header: BatchHeader): void {
@@ -134,7 +140,7 @@ export class GroupShard implements CoordinatorShard {
   }
 
   /**
-   * Returns the `GroupsOfType` (consumer, share or classic) that contains this group. Returns undefined if
+   * Returns the `GroupsOfType` that contains this group. Returns undefined if
    * the group does not exist.
    */
   groupsContaining(groupId: string): GroupsOfType | undefined {
@@ -181,11 +187,11 @@ export class GroupShard implements CoordinatorShard {
   }
 
   /**
-   * Removes an empty consumer group, so that a classic group can use its id. The committed offsets remain.
+   * Removes an empty group, so that a classic group can use its id. The committed offsets remain.
    */
-  removeEmptyConsumerGroup(groupId: string): void {
-    assert(this.consumer.isEmpty(groupId), 'the consumer group has no members')
-    this.#options.runInBackground(this.write(this.consumer.decideRemoval(groupId)))
+  removeEmptyGroup(groups: GroupsOfType, groupId: string): void {
+    assert(groups.isEmpty(groupId), 'the group has no members')
+    this.#options.runInBackground(this.write(groups.decideRemoval(groupId)))
   }
 
   /** Deletes an empty group and its committed offsets. @throws KafkaError GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP. */

@@ -18,7 +18,7 @@ describe('ApiVersions', () => {
   const sendApiVersions = (version: number, request: object = {}, broker = 1) =>
     cluster.call(apiVersions, { ...(version >= 3 ? clientSoftware : {}), ...request }, { version, broker })
 
-  it.each([0, 1, 2, 3, 4])(
+  it.each([0, 1, 2, 3, 4, 5])(
     'returns exactly the versions that the listener supports in v%i',
     async (version) => {
       const { errorCode, apiKeys } = await sendApiVersions(version)
@@ -31,6 +31,15 @@ describe('ApiVersions', () => {
       }
     },
   )
+
+  it.each([
+    ['NONE', 'memory-cluster-000000A', 1],
+    ['REBOOTSTRAP_REQUIRED', 'memory-cluster-000000A', 2],
+    ['REBOOTSTRAP_REQUIRED', 'other', 1],
+    ['INVALID_REQUEST', null, 1],
+  ])('answers %s to a client that expects the cluster %s and node %i', async (name, clusterId, nodeId) => {
+    expect(errorNameOf((await sendApiVersions(5, { clusterId, nodeId })).errorCode)).toBe(name)
+  })
 
   it('advertises Produce v0 as the minimum version, because librdkafka requires it', async () => {
     const { apiKeys } = await sendApiVersions(0)

@@ -8,7 +8,7 @@ import {
 } from '../wire/generated/api-versions.ts'
 import { errorCode } from '../wire/kafka-error.ts'
 import type { HandlerTable, RequestContext, VersionRange } from './handler.ts'
-import { brokerHandler } from './services.ts'
+import { type BrokerServices, brokerHandler } from './services.ts'
 
 /** First version in which the client sends the name of its software. */
 const FIRST_VERSION_WITH_CLIENT_SOFTWARE = 3
@@ -16,13 +16,13 @@ const FIRST_VERSION_WITH_CLIENT_SOFTWARE = 3
 const SOFTWARE_NAME_OR_VERSION_PATTERN = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/
 
 /** The versions of ApiVersions that the broker supports. */
-export const API_VERSIONS_RANGE: VersionRange = { min: 0, max: 4 }
+export const API_VERSIONS_RANGE: VersionRange = { min: 0, max: 5 }
 
 /** First version whose clients support features with minimum level 0 (KAFKA-17011). */
 const FIRST_VERSION_WITH_LEVEL_ZERO = 4
 
 /**
- * ApiVersions (key 18), v0-v4. The response is built from the listener's handler table, so it lists only the API
+ * ApiVersions (key 18), v0-v5. The response is built from the listener's handler table, so it lists only the API
  * versions that the broker implements. If the cluster emulates an older Kafka release (`--kafka-version`), clients see
  * fewer versions, but brokers and controllers can still use all versions with each other. If the ApiVersions request
  * itself has an unknown version, the broker responds in version 0 with error 35 (UNSUPPORTED_VERSION).
@@ -31,12 +31,24 @@ export const apiVersionsHandler = brokerHandler({
   api: apiVersions,
   versions: API_VERSIONS_RANGE,
   handle: (request, context) =>
+    refuseMisroutedClient(request, context.services) ??
     apiVersionsResponse(request, context, {
       handlers: context.services.handlers(),
       image: context.services.image,
       release: context.services.release,
     }),
 })
+
+/** A client with old metadata can reach another broker or cluster at the same address (KIP-1242). */
+function refuseMisroutedClient(
+  { clusterId, nodeId }: ApiVersionsRequest,
+  services: BrokerServices,
+): ApiVersionsResponseInput | null {
+  if ((clusterId === null) !== (nodeId === -1))
+    return { errorCode: errorCode('INVALID_REQUEST'), apiKeys: [] }
+  if (clusterId === null || (clusterId === services.clusterId && nodeId === services.brokerId)) return null
+  return { errorCode: errorCode('REBOOTSTRAP_REQUIRED'), apiKeys: [] }
+}
 
 /** Builds the ApiVersions response from the handler table of a listener. */
 export function apiVersionsResponse(

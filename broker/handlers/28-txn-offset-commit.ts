@@ -16,6 +16,9 @@ const FIRST_VERSION_THAT_ADDS_PARTITION = 5
 /** First request version that supports the TRANSACTION_ABORTABLE error. */
 const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 4
 
+/** First version with topic ids, and with the errors GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH (KIP-1319). */
+const FIRST_VERSION_WITH_TOPIC_IDS = 6
+
 const USE_DEFAULT_RETENTION_MS = -1
 
 /**
@@ -36,23 +39,37 @@ const RETRIABLE_ERRORS: ReadonlySet<ErrorName> = new Set([
 ])
 
 /**
- * TxnOffsetCommit (key 28), v0-v5: stores offsets that are committed together with the transaction. From v5 onwards,
+ * TxnOffsetCommit (key 28), v0-v6: stores offsets that are committed together with the transaction. From v5 onwards,
  * the request also adds the group's offsets partition to the transaction (KIP-890).
  */
 export const txnOffsetCommitHandler = brokerHandler({
   api: txnOffsetCommit,
-  versions: { min: 0, max: 5 },
+  versions: { min: 0, max: 6 },
   async handle(request, { services, session, version }) {
     const authorizationError = findAuthorizationError(request, session)
+    const hasTopicIds = version >= FIRST_VERSION_WITH_TOPIC_IDS
     const errorOf = (topic: string, partitionIndex: number): ErrorName | null => {
       if (authorizationError !== null) return authorizationError
+      if (hasTopicIds && topic === '') return 'UNKNOWN_TOPIC_ID'
       if (!session.authorizeAndLog('READ', 'TOPIC', topic)) return 'TOPIC_AUTHORIZATION_FAILED'
       const partitionExists = services.image.topics.get(topic)?.partitions[partitionIndex] !== undefined
       return partitionExists ? null : 'UNKNOWN_TOPIC_OR_PARTITION'
     }
-    const offsets = request.topics.flatMap(({ name, partitions }) =>
+    // The metadata can change during the commit, so each partition is checked only once.
+    const topics = request.topics.map(({ topicId, partitions, ...topic }) => {
+      const name = hasTopicIds ? (services.image.topics.getById(topicId)?.name ?? '') : topic.name
+      return {
+        name,
+        topicId,
+        partitions: partitions.map((partition) => ({
+          ...partition,
+          error: errorOf(name, partition.partitionIndex),
+        })),
+      }
+    })
+    const offsets = topics.flatMap(({ name, partitions }) =>
       partitions
-        .filter(({ partitionIndex }) => errorOf(name, partitionIndex) === null)
+        .filter(({ error }) => error === null)
         .map((partition) => ({
           topic: name,
           partition: partition.partitionIndex,
@@ -64,11 +81,12 @@ export const txnOffsetCommitHandler = brokerHandler({
     const outcomes = authorizationError === null ? await commit(services, request, { offsets, version }) : []
     let outcomeIndex = 0
     return {
-      topics: request.topics.map(({ name, partitions }) => ({
+      topics: topics.map(({ name, topicId, partitions }) => ({
         name,
-        partitions: partitions.map(({ partitionIndex }) => ({
+        topicId,
+        partitions: partitions.map(({ partitionIndex, error }) => ({
           partitionIndex,
-          errorCode: errorCode(errorOf(name, partitionIndex) ?? outcomes[outcomeIndex++] ?? 'NONE'),
+          errorCode: errorCode(error ?? outcomes[outcomeIndex++] ?? 'NONE'),
         })),
       })),
     }
@@ -107,14 +125,16 @@ async function commit(
         generationId: request.generationId,
         retentionTimeMs: USE_DEFAULT_RETENTION_MS,
         isTransactional: true,
-        supportsGroupErrorCodes: false,
+        supportsGroupErrorCodes: input.version >= FIRST_VERSION_WITH_TOPIC_IDS,
       },
       producer,
       input.offsets,
     )
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
-    return input.offsets.map(() => error.errorName)
+    const isUnknownToClient =
+      error.errorName === 'STALE_MEMBER_EPOCH' && input.version < FIRST_VERSION_WITH_TOPIC_IDS
+    return input.offsets.map(() => (isUnknownToClient ? 'ILLEGAL_GENERATION' : error.errorName))
   }
 }
 

@@ -3,10 +3,10 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 
-/** DeleteGroups (key 42), v0-v2: deletes empty groups and their offsets. */
+/** DeleteGroups (key 42), v0-v3: deletes empty groups and their offsets. */
 export const deleteGroupsHandler = brokerHandler({
   api: deleteGroups,
-  versions: { min: 0, max: 2 },
+  versions: { min: 0, max: 3 },
   handle: async (request, { services, session }) => ({
     results: await Promise.all(request.groupsNames.map((groupId) => deleteGroup(services, session, groupId))),
   }),

@@ -184,7 +184,7 @@ describe('share group offset APIs', () => {
     expect(await deleteTopicOffsets('nowhere')).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
     expect((await describeOffsets(groupId))?.topics).toEqual([])
     const { results } = await cluster.call(deleteGroups, { groupsNames: [groupId] }, { version: 2 })
-    expect(results).toEqual([{ groupId, errorCode: 0 }])
+    expect(results).toEqual([{ groupId, errorCode: 0, errorMessage: null }])
     expect(errorNameOf((await describeGroup(groupId))?.errorCode ?? 0)).toBe('GROUP_ID_NOT_FOUND')
   })
 

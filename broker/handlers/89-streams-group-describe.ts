@@ -1,23 +1,60 @@
+import { topicsOf } from '../group/streams/topology.ts'
 import { streamsGroupDescribe } from '../wire/generated/streams-group-describe.ts'
-import { errorCode } from '../wire/kafka-error.ts'
+import { KafkaError } from '../wire/kafka-error.ts'
+import { authorizedOperations } from './authorized-operations.ts'
+import { requireFeature } from './feature-check.ts'
 import { brokerHandler } from './services.ts'
 
-/**
- * StreamsGroupDescribe (key 89), v0. The broker rejects the request, as Kafka does when Streams groups are
- * disabled.
- */
+const DESCRIPTION_STATUS = { notStored: 1, available: 3 }
+
+/** StreamsGroupDescribe (key 89), v0-v1: returns the topology, members and tasks of Streams groups (KIP-1071). */
 export const streamsGroupDescribeHandler = brokerHandler({
   api: streamsGroupDescribe,
-  versions: { min: 0, max: 0 },
-  handle: ({ groupIds }) => ({
-    groups: groupIds.map((groupId) => ({
-      errorCode: errorCode('UNSUPPORTED_VERSION'),
-      errorMessage: 'This cluster does not support Streams groups',
-      groupId,
-      groupState: '',
-      groupEpoch: 0,
-      assignmentEpoch: 0,
-      members: [],
-    })),
-  }),
+  versions: { min: 0, max: 1 },
+  async handle(request, { services, session }) {
+    const describe = async (groupId: string) => {
+      requireFeature(services.image, 'streams.version')
+      session.require('DESCRIBE', 'GROUP', groupId)
+      const shard = services.groups.shardOf(groupId, 'named')
+      const { topologyDescription, ...group } = await shard.read(() =>
+        shard.streamsRequests.describe(groupId),
+      )
+      if (
+        ![...topicsOf(group.topology.subtopologies)].every((topic) =>
+          session.authorizeAndLog('DESCRIBE', 'TOPIC', topic),
+        )
+      )
+        throw new KafkaError('TOPIC_AUTHORIZATION_FAILED', 'The group uses topics that you may not describe.')
+      return {
+        ...group,
+        ...(request.includeAuthorizedOperations && {
+          authorizedOperations: authorizedOperations(session, 'GROUP', groupId),
+        }),
+        ...(request.includeTopologyDescription && {
+          topologyDescription,
+          topologyDescriptionStatus: DESCRIPTION_STATUS[topologyDescription ? 'available' : 'notStored'],
+        }),
+      }
+    }
+    return {
+      groups: await Promise.all(
+        request.groupIds.map((groupId) =>
+          describe(groupId).catch((error: unknown) => toFailure(groupId, error)),
+        ),
+      ),
+    }
+  },
 })
+
+function toFailure(groupId: string, error: unknown) {
+  if (!(error instanceof KafkaError)) throw error
+  return {
+    errorCode: error.code,
+    errorMessage: error.message,
+    groupId,
+    groupState: '',
+    groupEpoch: 0,
+    assignmentEpoch: 0,
+    members: [],
+  }
+}

@@ -15,6 +15,7 @@ import {
   toAllowAcl,
 } from '../testing/access-table.ts'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
+import { internalTopic, STREAMS_JOIN, topologyOf } from '../testing/streams-topology.ts'
 import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import type { AnyApiCodec } from '../wire/codec.ts'
 import { createAcls } from '../wire/generated/create-acls.ts'
@@ -22,7 +23,10 @@ import { deleteAcls } from '../wire/generated/delete-acls.ts'
 import { describeAcls } from '../wire/generated/describe-acls.ts'
 import { describeGroups } from '../wire/generated/describe-groups.ts'
 import { describeShareGroupOffsets } from '../wire/generated/describe-share-group-offsets.ts'
+import { findCoordinator } from '../wire/generated/find-coordinator.ts'
 import { saslAuthenticate } from '../wire/generated/sasl-authenticate.ts'
+import { streamsGroupDescribe } from '../wire/generated/streams-group-describe.ts'
+import { streamsGroupHeartbeat } from '../wire/generated/streams-group-heartbeat.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import { brokerHandlerTable } from './table.ts'
@@ -32,7 +36,7 @@ import { brokerHandlerTable } from './table.ts'
  * permission.
  */
 const APIS_WITHOUT_AUTHORIZATION_ERROR: ReadonlySet<number> = new Set([
-  16, 17, 18, 36, 38, 39, 40, 41, 60, 66, 71, 72, 88, 89,
+  16, 17, 18, 36, 38, 39, 40, 41, 60, 66, 71, 72,
 ])
 
 /** A secured cluster. The tests act as the user `alice`, who initially has no permissions. */
@@ -121,6 +125,32 @@ describe('access to every API', () => {
     expect(await sendAndGetAuthorizationErrors(accessCase)).toContain(accessCase.deniedError)
     await setPermissions(accessCase.requiredPermissions)
     expect([...(await sendAndGetAuthorizationErrors(accessCase))]).toEqual([])
+  })
+
+  it('creates the internal topics of a Streams group only with the permissions of its member', async () => {
+    await fixture.topic('input')
+    const topology = topologyOf({ sourceTopics: ['input'], stateChangelogTopics: [internalTopic('state')] })
+    const options = { version: 0, user: 'alice' }
+    const join = () =>
+      fixture.call(streamsGroupHeartbeat, { ...STREAMS_JOIN, groupId: 'app', topology }, options)
+    const group: Permission = ['READ', 'GROUP', 'app']
+    const topics = ['input', 'state'].map((name): Permission => ['DESCRIBE', 'TOPIC', name])
+    await setPermissions([group, ...topics])
+    await fixture.call(findCoordinator, { keyType: 0, coordinatorKeys: ['app'] }, { version: 6 })
+    await fixture.until(async () => (await join()).errorCode === 0)
+    expect((await join()).status?.[0]?.statusDetail).toContain('needs the ACL Create')
+    await setPermissions([group, ...topics, ['CREATE', 'TOPIC', 'state']])
+    await fixture.until(
+      async () => (await join()).status?.every(({ statusCode }) => statusCode !== 3) === true,
+    )
+    await setPermissions([group])
+    const description = await fixture.call(
+      streamsGroupDescribe,
+      { groupIds: ['app'], includeAuthorizedOperations: false },
+      options,
+    )
+    for (const response of [await join(), description])
+      expect(authorizationErrorsIn(response)).toContain('TOPIC_AUTHORIZATION_FAILED')
   })
 
   it('hides topics that the client is not authorized to describe', async () => {

@@ -108,11 +108,24 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: 88,
-    text: 'Streams groups are not supported. The broker returns UNSUPPORTED_VERSION, as Kafka does with streams.version 0.',
+    text: 'The assignor ignores racks and client tags, and assigns no warm-up tasks. The endpoint information epoch is a checksum, not a counter. A topology cannot read topics by pattern, and has at most 2,000 topics.',
   },
   {
     apiKey: 90,
     text: 'The response for a partition that does not exist is the same as for a partition without share state. Kafka 4.2 does not respond.',
+  },
+  {
+    apiKey: 93,
+    text: 'The coordinator always keeps the description, in memory, and asks each member that joins for it. Kafka needs a plugin for this.',
+  },
+  { apiKey: 94, text: 'Controllers do not register, so the answer is always CONTROLLER_ID_NOT_REGISTERED.' },
+  {
+    apiKey: null,
+    text: 'The highest `metadata.version` is 4.2-IV1, so the features that Kafka ties to later levels are missing. So are the topic configs `remote.copy.lag.ms` and `remote.copy.lag.bytes`.',
+  },
+  {
+    apiKey: null,
+    text: 'A share group archives a record only after its dead letter is written, so an acknowledgement fails while the dead letter topic is unavailable. Kafka archives the record anyway. Dead letters also work at `share.version` 1, which a cluster from an older Loupe has.',
   },
   {
     apiKey: null,
@@ -124,7 +137,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: null,
-    text: 'The local cluster uses `group.initial.rebalance.delay.ms=0`, 4 MiB segments for `__consumer_offsets`, and a replication factor of up to three for internal topics, limited by the number of brokers.',
+    text: 'The local cluster uses `group.initial.rebalance.delay.ms=0`, `group.streams.initial.rebalance.delay.ms=0`, 4 MiB segments for `__consumer_offsets`, and a replication factor of up to three for internal topics, limited by the number of brokers.',
   },
   {
     apiKey: null,

@@ -76,6 +76,8 @@ import { streamsGroupDescribeHandler } from './89-streams-group-describe.ts'
 import { describeShareGroupOffsetsHandler } from './90-describe-share-group-offsets.ts'
 import { alterShareGroupOffsetsHandler } from './91-alter-share-group-offsets.ts'
 import { deleteShareGroupOffsetsHandler } from './92-delete-share-group-offsets.ts'
+import { streamsGroupTopologyDescriptionUpdateHandler } from './93-streams-group-topology-description-update.ts'
+import { unregisterControllerHandler } from './94-unregister-controller.ts'
 import { controllerFetchHandler } from './controller/01-fetch.ts'
 import { controllerApiVersionsHandler } from './controller/18-api-versions.ts'
 import { controllerCreateTopicsHandler } from './controller/19-create-topics.ts'
@@ -193,6 +195,8 @@ export const brokerHandlerTable: HandlerTable<BrokerServices> = createHandlerTab
   describeShareGroupOffsetsHandler,
   alterShareGroupOffsetsHandler,
   deleteShareGroupOffsetsHandler,
+  streamsGroupTopologyDescriptionUpdateHandler,
+  unregisterControllerHandler,
 ])
 
 /** The handlers for requests to a controller's listener, which brokers and other controllers use. */

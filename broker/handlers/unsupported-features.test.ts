@@ -2,8 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { addRaftVoter } from '../wire/generated/add-raft-voter.ts'
 import { removeRaftVoter } from '../wire/generated/remove-raft-voter.ts'
-import { streamsGroupDescribe } from '../wire/generated/streams-group-describe.ts'
-import { streamsGroupHeartbeat } from '../wire/generated/streams-group-heartbeat.ts'
+import { unregisterController } from '../wire/generated/unregister-controller.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 
@@ -28,32 +27,8 @@ describe('a broker with disabled features', () => {
     }
   })
 
-  it('rejects StreamsGroupHeartbeat and StreamsGroupDescribe', async () => {
-    const heartbeatResponse = await cluster.call(
-      streamsGroupHeartbeat,
-      {
-        groupId: 'app',
-        memberId: 'm',
-        memberEpoch: 0,
-        endpointInformationEpoch: 0,
-        topology: { epoch: 0, subtopologies: [] },
-        activeTasks: [],
-        userEndpoint: { host: 'h', port: 65_535 },
-      },
-      { version: 0 },
-    )
-    expect([errorNameOf(heartbeatResponse.errorCode), heartbeatResponse.memberId]).toEqual([
-      'UNSUPPORTED_VERSION',
-      '',
-    ])
-    const { groups } = await cluster.call(
-      streamsGroupDescribe,
-      { groupIds: ['app', 'other'], includeAuthorizedOperations: false },
-      { version: 0 },
-    )
-    expect(groups.map(({ groupId, errorCode }) => [groupId, errorNameOf(errorCode)])).toEqual([
-      ['app', 'UNSUPPORTED_VERSION'],
-      ['other', 'UNSUPPORTED_VERSION'],
-    ])
+  it('has no controller to unregister', async () => {
+    const { errorCode } = await cluster.call(unregisterController, { controllerId: 101 }, { version: 0 })
+    expect(errorNameOf(errorCode)).toBe('CONTROLLER_ID_NOT_REGISTERED')
   })
 })

@@ -83,7 +83,7 @@ export interface StartClusterOptions {
    * (default), the cluster uses Kafka's default timeouts.
    */
   readonly profile?: TimerProfile
-  /** The Kafka release that the cluster emulates, `2.8` to `4.3`. Default: the newest release. */
+  /** The Kafka release that the cluster emulates, `2.8` to `4.4`. Default: the newest release. */
   readonly kafkaVersion?: string
   /** Racks, assigned to the brokers round-robin, for example `['a', 'b', 'c']`. Default: none. */
   readonly racks?: readonly string[]
@@ -189,6 +189,7 @@ function localClusterConfigs(brokerCount: number): Readonly<Record<string, strin
     // By default, Kafka delays the first rebalance of a group by three seconds to wait for more members. A local
     // cluster does not need this delay.
     'group.initial.rebalance.delay.ms': '0',
+    'group.streams.initial.rebalance.delay.ms': '0',
   }
 }
 

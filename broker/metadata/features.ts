@@ -21,6 +21,7 @@ export type FeatureName =
   | 'kraft.version'
   | 'metadata.version'
   | 'share.version'
+  | 'streams.version'
   | 'transaction.version'
 
 /**
@@ -37,7 +38,8 @@ export const FEATURES: readonly (Feature & { readonly name: FeatureName })[] = [
   { name: 'group.version', min: 0, max: 1 },
   { name: 'kraft.version', min: 0, max: 0 },
   { name: 'metadata.version', min: 7, max: 29 },
-  { name: 'share.version', min: 0, max: 1 },
+  { name: 'share.version', min: 0, max: 2 },
+  { name: 'streams.version', min: 0, max: 1 },
   { name: 'transaction.version', min: 0, max: 2 },
 ]
 

@@ -373,6 +373,7 @@ class BrokerNode implements RunningNode {
 
   #createShareGroupComponents(): ShareGroupComponents {
     const shareGroups = createShareGroupComponents({
+      release: this.#options.release,
       brokerId: this.#options.nodeId,
       runtime: this.#runtime,
       logger: this.#logger.child('share'),

@@ -2,6 +2,7 @@
 
 import { BoundedCache } from '../base/bounded-cache.ts'
 import type { Clock } from '../base/clock.ts'
+import { type KafkaRelease, maxFeatureLevel } from '../base/kafka-releases.ts'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { SECOND_MS } from '../base/units.ts'
@@ -12,6 +13,7 @@ import { NO_LEADER } from '../metadata/topics.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
 import { partitionForKey } from '../replication/partition-for-key.ts'
 import type { LeadershipListener, ReplicaManager } from '../replication/replica-manager.ts'
+import { DeadLetterWriter } from '../share/dead-letter-writer.ts'
 import { resolveShareGroupConfig, type ShareGroupConfig } from '../share/group-config.ts'
 import { HighWatermarkLookup } from '../share/high-watermark-lookup.ts'
 import { ShareCoordinator } from '../share/share-coordinator.ts'
@@ -31,6 +33,7 @@ export interface ShareGroupComponents {
 /** Creates the share group components. They use no resources until the first share group request arrives. */
 export function createShareGroupComponents(options: {
   readonly brokerId: number
+  readonly release: KafkaRelease
   readonly runtime: Pick<Runtime, 'clock'>
   readonly logger: Logger
   readonly image: ClusterImage
@@ -75,6 +78,10 @@ export function createShareGroupComponents(options: {
     replicas,
     store: stateClient,
     getGroupConfig,
+    deadLetters:
+      (maxFeatureLevel(options.release, 'share.version') ?? 0) < 2
+        ? { write: () => Promise.resolve() }
+        : new DeadLetterWriter({ ...options, clock }),
     maxSessions: () => configs.broker.share.maxSessions,
     onFatal,
   })

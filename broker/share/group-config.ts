@@ -1,7 +1,7 @@
 /** Configs of share groups as typed values. */
 import { unreachable } from '../base/assert.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../base/units.ts'
-import { parseNumericValue } from '../config/definition.ts'
+import { isTrue, parseNumericValue } from '../config/definition.ts'
 import {
   type BrokerConfigSources,
   type ConfigValues,
@@ -21,6 +21,9 @@ export interface ShareGroupConfig extends InFlightLimits {
   readonly autoOffsetReset: AutoOffsetReset
   readonly isReadCommitted: boolean
   readonly recordLockDurationMs: number
+  /** Empty if the group has no dead letter topic (KIP-1191). */
+  readonly deadLetterTopic: string
+  readonly copiesDeadLetters: boolean
 }
 
 /**
@@ -41,7 +44,9 @@ export function resolveShareGroupConfig(
     autoOffsetReset: parseAutoOffsetReset(groupConfig('share.auto.offset.reset')),
     isReadCommitted: groupConfig('share.isolation.level') === 'read_committed',
     recordLockDurationMs: parseNumericValue(groupConfig('share.record.lock.duration.ms')),
-    maxDeliveryCount: numericBrokerConfig('group.share.delivery.count.limit'),
+    maxDeliveryCount: parseNumericValue(groupConfig('share.delivery.count.limit')),
+    deadLetterTopic: groupConfig('errors.deadletterqueue.topic.name').trim(),
+    copiesDeadLetters: isTrue(groupConfig('errors.deadletterqueue.copy.record.enable')),
     maxRecordLocks: numericBrokerConfig('group.share.partition.max.record.locks'),
   }
 }

@@ -21,6 +21,7 @@ import {
   addAcquiredRange,
   type BatchSpan,
   canMerge,
+  type FailedRange,
   type InFlightRange,
   isAvailable,
   isFinal,
@@ -63,6 +64,7 @@ export interface Transition {
   readonly id: number
   /** The states to store; may be empty. */
   readonly changes: readonly StateBatch[]
+  readonly failures: readonly FailedRange[]
 }
 
 /** The in-flight records of one share partition. */
@@ -183,13 +185,13 @@ export class InFlightRecords {
     renewedLockUntilMs: number,
   ): Transition {
     const changes: { readonly range: InFlightRange; readonly state: RecordState | 'renewed' }[] = []
+    const failures: FailedRange[] = []
     for (const { first, last, type } of toAcknowledgementRanges(batches)) {
       if (last < this.#startOffset) continue
       for (const range of this.#acquiredRangesBetween(Math.max(first, this.#startOffset), last, memberId)) {
-        changes.push({
-          range,
-          state: type === 'renew' ? 'renewed' : this.#stateAfterAcknowledgement(type, range),
-        })
+        const state = type === 'renew' ? 'renewed' : this.#stateAfterAcknowledgement(type, range)
+        changes.push({ range, state })
+        if (state === 'archived' && type !== 'gap') failures.push({ ...range, isRejected: type === 'reject' })
       }
     }
     const id = this.#nextTransitionId()
@@ -198,19 +200,35 @@ export class InFlightRecords {
       else this.#replaceRange({ ...range, pendingTransition: { transitionId: id, state } })
     }
     this.#mergeAdjacentRanges()
-    return this.#buildTransition(id)
+    return this.#buildTransition(id, failures)
   }
 
   /** Releases all records of a member that has left the group. As in Kafka, this counts as a delivery attempt. */
   releaseMemberRecords(memberId: string): Transition {
+    return this.#release((range) => range.memberId === memberId)
+  }
+
+  /** Starts to archive the records whose last lock has expired. Unlike `expireLocks`, it leaves time for dead letters. */
+  expireLastLocks(nowMs: number): Transition {
+    return this.#release(
+      ({ state, lockUntilMs, deliveryCount }) =>
+        state === 'acquired' &&
+        lockUntilMs <= nowMs &&
+        this.#availableOrArchived(deliveryCount) === 'archived',
+    )
+  }
+
+  #release(isSelected: (range: InFlightRange) => boolean): Transition {
+    const failures: FailedRange[] = []
     const id = this.#nextTransitionId()
     for (const range of this.#ranges.slice()) {
-      if (range.memberId !== memberId || range.pendingTransition !== null) continue
+      if (!isSelected(range) || range.pendingTransition !== null) continue
       const state = this.#availableOrArchived(range.deliveryCount)
+      if (state === 'archived') failures.push({ ...range, isRejected: false })
       this.#replaceRange({ ...range, pendingTransition: { transitionId: id, state } })
     }
     this.#mergeAdjacentRanges()
-    return this.#buildTransition(id)
+    return this.#buildTransition(id, failures)
   }
 
   /** Applies a pending change after the share coordinator has stored it. */
@@ -362,13 +380,13 @@ export class InFlightRecords {
     return availableRanges
   }
 
-  #buildTransition(id: number): Transition {
+  #buildTransition(id: number, failures: readonly FailedRange[]): Transition {
     const changes: StateBatch[] = []
     for (const range of this.#ranges) {
       if (range.pendingTransition?.transitionId !== id) continue
       changes.push(toStateBatch({ ...range, state: range.pendingTransition.state }))
     }
-    return { id, changes }
+    return { id, changes, failures }
   }
 
   #finishTransition(

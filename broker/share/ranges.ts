@@ -33,6 +33,11 @@ export interface AcquiredRange {
   readonly deliveryCount: number
 }
 
+/** Records that are archived without having been processed: a member has rejected them, or they have no delivery left. */
+export interface FailedRange extends AcquiredRange {
+  readonly isRejected: boolean
+}
+
 /** The offset range of a batch in the log, including any gap that compaction has left before it. */
 export interface BatchSpan {
   readonly first: number

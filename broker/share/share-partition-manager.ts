@@ -7,6 +7,7 @@ import type { Logger } from '../base/logger.ts'
 import type { Partition } from '../replication/partition.ts'
 import type { LeadershipListener, ReplicaManager } from '../replication/replica-manager.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
+import { type DeadLetterWriter } from './dead-letter-writer.ts'
 import type { ShareGroupConfig } from './group-config.ts'
 import { MAX_SHARE_PARTITIONS } from './limits.ts'
 import { SharePartition } from './share-partition.ts'
@@ -19,6 +20,7 @@ export interface SharePartitionManagerOptions {
   readonly logger: Logger
   readonly replicas: Pick<ReplicaManager, 'get' | 'find' | 'topicName' | 'wake'>
   readonly store: ShareStateStore
+  readonly deadLetters: Pick<DeadLetterWriter, 'write'>
   readonly getGroupConfig: (groupId: string) => ShareGroupConfig
   /** group.share.max.share.sessions */
   readonly maxSessions: () => number
@@ -75,11 +77,12 @@ export class SharePartitionManager implements LeadershipListener {
       return existingPartition
     existingPartition?.close()
     if (this.#isStopped || this.#count >= MAX_SHARE_PARTITIONS) throw new KafkaError('NOT_LEADER_OR_FOLLOWER')
-    const { clock, logger, store, getGroupConfig, replicas, onFatal } = this.#options
+    const { clock, logger, store, deadLetters, getGroupConfig, replicas, onFatal } = this.#options
     const sharePartition = new SharePartition({
       key,
       partition,
       store,
+      deadLetters,
       clock,
       logger,
       config: () => getGroupConfig(key.groupId),

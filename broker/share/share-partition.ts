@@ -14,6 +14,7 @@ import type { ErrorName } from '../wire/schema/errors.ts'
 import { findAbortedRanges } from './aborted-batches.ts'
 import type { AcknowledgementBatch } from './acknowledgements.ts'
 import { findBatchSpans, sliceAcquiredBatches, subtractSpans } from './acquired-batches.ts'
+import { type DeadLetterWriter } from './dead-letter-writer.ts'
 import type { ShareGroupConfig } from './group-config.ts'
 import { InFlightRecords, type Transition } from './in-flight.ts'
 import { asLeaderError } from './leader-errors.ts'
@@ -28,6 +29,7 @@ export interface SharePartitionOptions {
   readonly key: SharePartitionKey
   readonly partition: Partition
   readonly store: ShareStateStore
+  readonly deadLetters: Pick<DeadLetterWriter, 'write'>
   readonly clock: Clock
   readonly logger: Logger
   readonly config: () => ShareGroupConfig
@@ -189,6 +191,10 @@ export class SharePartition {
     this.#options.onChange()
   }
 
+  get #hasDeadLetterTopic(): boolean {
+    return this.#options.config().deadLetterTopic !== ''
+  }
+
   get #isolation(): 'readCommitted' | 'readUncommitted' {
     return this.#options.config().isReadCommitted ? 'readCommitted' : 'readUncommitted'
   }
@@ -281,6 +287,7 @@ export class SharePartition {
       return
     }
     try {
+      if (transition.failures.length > 0 && this.#hasDeadLetterTopic) await this.#writeDeadLetters(transition)
       await this.#store(transition.changes)
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
@@ -357,7 +364,35 @@ export class SharePartition {
   #expireLocks(): void {
     this.#lockExpiryAtMs = null
     if (this.#phase !== 'active') return
-    const changes = this.#activeInFlight.expireLocks(this.#options.clock.monotonicMs())
+    const nowMs = this.#options.clock.monotonicMs()
+    if (this.#hasDeadLetterTopic)
+      this.#archiveExpired(this.#activeInFlight.expireLastLocks(nowMs)).catch(this.#options.onFatal)
+    this.#storeExpiry(this.#activeInFlight.expireLocks(nowMs))
+  }
+
+  async #archiveExpired(transition: Transition): Promise<void> {
+    if (transition.failures.length === 0) return
+    try {
+      await this.#writeDeadLetters(transition)
+      this.#activeInFlight.commit(transition.id)
+      this.#storeExpiry(transition.changes)
+    } catch (error) {
+      if (!(error instanceof KafkaError)) throw error
+      // The locks are still expired, so the timer tries again.
+      this.#inFlight?.rollBack(transition.id)
+      this.#scheduleLockExpiry()
+    }
+  }
+
+  #writeDeadLetters({ failures }: Transition): Promise<void> {
+    const { deadLetters, key, partition, config } = this.#options
+    return deadLetters.write(
+      { groupId: key.groupId, partition, config: config(), isClosed: () => this.#phase === 'closed' },
+      failures,
+    )
+  }
+
+  #storeExpiry(changes: readonly StateBatch[]): void {
     this.#scheduleLockExpiry()
     if (changes.length === 0) return
     this.#options.onChange()

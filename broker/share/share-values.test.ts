@@ -39,6 +39,8 @@ describe('configs of share groups', () => {
     expect(resolveShareGroupConfig(overrides, brokerConfigs)).toEqual({
       autoOffsetReset: { kind: 'earliest' },
       isReadCommitted: true,
+      deadLetterTopic: '',
+      copiesDeadLetters: false,
       recordLockDurationMs: 15_000,
       maxDeliveryCount: 5,
       maxRecordLocks: 2_000,

@@ -209,17 +209,20 @@ export const ACCESS_CASES: readonly AccessCase[] = [
       },
     ],
   }),
-  transactionCase(
-    28,
-    'WRITE',
-    {
-      groupId: GROUP,
-      topics: [
-        { name: TOPIC, partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }] },
-      ],
-    },
-    [groupPermission('READ'), topicPermission('READ')],
-  ),
+  {
+    ...transactionCase(
+      28,
+      'WRITE',
+      {
+        groupId: GROUP,
+        topics: [
+          { name: TOPIC, partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }] },
+        ],
+      },
+      [groupPermission('READ'), topicPermission('READ')],
+    ),
+    version: 5,
+  },
   clusterCase(29, 'DESCRIBE', {
     resourceTypeFilter: 1,
     resourceNameFilter: null,
@@ -329,8 +332,16 @@ export const ACCESS_CASES: readonly AccessCase[] = [
     () => ({ groups: [{ groupId: GROUP, topics: [{ topicName: TOPIC, partitions: [0] }] }] }),
     [topicPermission('DESCRIBE')],
   ),
+  groupCase(88, 'READ', () => ({ ...groupRequest(), memberEpoch: 1, endpointInformationEpoch: 0 })),
+  groupCase(89, 'DESCRIBE', () => ({ groupIds: [GROUP], includeAuthorizedOperations: true })),
   groupCase(91, 'READ', () => ({ groupId: GROUP, topics: [] })),
   groupCase(92, 'DELETE', () => ({ groupId: GROUP, topics: [] })),
+  groupCase(93, 'READ', () => ({
+    ...groupRequest(),
+    topologyEpoch: 0,
+    topologyDescription: { subtopologies: [], globalStores: [] },
+  })),
+  clusterCase(94, 'ALTER', { controllerId: 99 }),
 ]
 
 /** Returns the ALLOW ACL that grants a permission to a principal. */

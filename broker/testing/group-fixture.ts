@@ -63,6 +63,7 @@ export const COORDINATOR_SETTINGS: BrokerGroupSettings = {
     regexRefreshIntervalMs: 600_000,
   },
   share: { maxSize: 200, initializeRetryMs: 30_000 },
+  streamsMaxSize: 100,
   offsetMetadataMaxBytes: 4_096,
   offsetsRetentionMs: 7 * 24 * 3_600_000,
   offsetsRetentionCheckIntervalMs: 600_000,
@@ -124,6 +125,10 @@ export class GroupFixture {
     consumerHeartbeatIntervalMs: 5_000,
     shareSessionTimeoutMs: 45_000,
     shareHeartbeatIntervalMs: 5_000,
+    streamsSessionTimeoutMs: 45_000,
+    streamsHeartbeatIntervalMs: 5_000,
+    streamsInitialDelayMs: 0,
+    streamsStandbyCount: 0,
   }
 
   constructor(

@@ -205,13 +205,13 @@ describe('a transaction', () => {
     expect((await fetchGroupOffset(true))?.committedOffset).toBe(11)
   })
 
-  it('rejects TxnOffsetCommit without a prior AddOffsetsToTxn, except in v5', async () => {
+  it('rejects TxnOffsetCommit without a prior AddOffsetsToTxn, except from v5', async () => {
     const fixture = await startCluster()
-    await fixture.topic('orders')
+    const topicId = await fixture.topic('orders')
     const producer = await initProducer(fixture)
     const { producerId, producerEpoch } = producer
     const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: null }]
-    const topics = [{ name: 'orders', partitions }]
+    const topics = [{ name: 'orders', topicId, partitions }]
     const body = { transactionalId: TRANSACTIONAL_ID, groupId: GROUP, producerId, producerEpoch, topics }
     const sendTxnOffsetCommit = async (version: number) => {
       const call = { api: txnOffsetCommit, body, version }
@@ -226,6 +226,9 @@ describe('a transaction', () => {
     expect(await sendTxnOffsetCommit(3)).toBe('INVALID_TXN_STATE')
     expect(await sendTxnOffsetCommit(4)).toBe('TRANSACTION_ABORTABLE')
     expect(await sendTxnOffsetCommit(5)).toBe('NONE')
+    expect(await sendTxnOffsetCommit(6)).toBe('NONE')
+    topics[0] = { name: 'orders', topicId: 'unknownTopicId0000000A', partitions }
+    expect(await sendTxnOffsetCommit(6)).toBe('UNKNOWN_TOPIC_ID')
   })
 
   it('is returned by DescribeTransactions, ListTransactions and DescribeProducers', async () => {

@@ -84,6 +84,10 @@ export const FAULT_APIS: ReadonlyMap<string, FaultApi> = new Map(
       scopes: ['group'],
       errors: [...GROUP, 'UNKNOWN_MEMBER_ID', 'FENCED_MEMBER_EPOCH'],
     },
+    StreamsGroupHeartbeat: {
+      scopes: ['group'],
+      errors: [...GROUP, 'UNKNOWN_MEMBER_ID', 'FENCED_MEMBER_EPOCH'],
+    },
     ShareGroupHeartbeat: { scopes: ['group'], errors: [...GROUP, 'UNKNOWN_MEMBER_ID'] },
     ShareFetch: { scopes: ['group'], errors: ['GROUP_AUTHORIZATION_FAILED'] },
     ShareAcknowledge: { scopes: ['group'], errors: ['GROUP_AUTHORIZATION_FAILED'] },

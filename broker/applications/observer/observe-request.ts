@@ -16,6 +16,7 @@ import { metadata } from '../../wire/generated/metadata.ts'
 import { type OffsetCommitRequest, offsetCommit } from '../../wire/generated/offset-commit.ts'
 import { offsetFetch } from '../../wire/generated/offset-fetch.ts'
 import { shareFetch } from '../../wire/generated/share-fetch.ts'
+import { streamsGroupHeartbeat } from '../../wire/generated/streams-group-heartbeat.ts'
 import { syncGroup } from '../../wire/generated/sync-group.ts'
 import { txnOffsetCommit } from '../../wire/generated/txn-offset-commit.ts'
 import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
@@ -106,6 +107,24 @@ const OBSERVERS = new Map([
     // When its topics grow, a member gets a new epoch without joining again.
     if (connection.join?.memberId === memberId && (subscribes || response.memberEpoch !== memberEpoch))
       noteJoin(exchange, group, connection.join)
+  }),
+  on(streamsGroupHeartbeat, (exchange, { request, response, isOk }) => {
+    if (!isOk) return
+    const { groupId: group, memberId, memberEpoch, topology, instanceId, rebalanceTimeoutMs } = request
+    if (memberEpoch < 0) return exchange.reporter.observe({ type: 'left', group, memberId, reason: '' })
+    exchange.tallies.count('member', group)
+    exchange.tallies.count('setting', 'groupProtocol', 'streams')
+    if (response.activeTasks?.length) exchange.tallies.count('assigned', group)
+    const topics = topology?.subtopologies.flatMap(({ sourceTopics }) => sourceTopics)
+    if (topics !== undefined)
+      noteJoin(exchange, group, {
+        memberId,
+        instanceId,
+        generation: null,
+        topics,
+        rebalanceTimeoutMs,
+        reason: '',
+      })
   }),
   on(offsetCommit, (exchange, { request, isOk }) => {
     const tally = exchange.tallies.count('commit', request.groupId, isOk ? 'ok' : 'failed')

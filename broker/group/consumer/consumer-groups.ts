@@ -14,7 +14,7 @@ import type { Committer, GroupsContext, GroupsOfType, ListedGroup, OffsetFetcher
 import { FENCE_RETRY_BACKOFF_MS, REGEX_MIN_REFRESH_INTERVAL_MS } from '../limits.ts'
 import { MemberTimers } from '../modern/member-timers.ts'
 import type { ExpiryRule } from '../offsets.ts'
-import type { ConsumerOrShareRecord, CoordinatorRecord } from '../records.ts'
+import type { CoordinatorRecord, ModernGroupRecord } from '../records.ts'
 import { ConsumerGroup } from './consumer-group.ts'
 import { isConsumerRecord } from './consumer-records.ts'
 import type { ChangeContext } from './group-change.ts'
@@ -90,7 +90,7 @@ export class ConsumerGroups implements GroupsOfType {
     if (this.has(groupId)) this.#transientStateOf(groupId).lastCheckedMetadataOffset = metadataOffset
   }
 
-  replay(record: ConsumerOrShareRecord): boolean {
+  replay(record: ModernGroupRecord): boolean {
     if (!isConsumerRecord(record)) return false
     const { groupId } = record.key
     const existingGroup = this.#groups.get(groupId)

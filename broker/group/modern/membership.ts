@@ -18,7 +18,7 @@ export interface GroupClient {
 export function checkGroupSize(
   members: ReadonlyMap<string, unknown>,
   memberId: string,
-  group: { readonly kind: 'consumer' | 'share'; readonly maxSize: number },
+  group: { readonly kind: 'consumer' | 'share' | 'streams'; readonly maxSize: number },
 ): void {
   const maxMemberCount = Math.min(group.maxSize, MAX_GROUP_MEMBERS)
   if (members.size < maxMemberCount || members.has(memberId)) return

@@ -19,7 +19,7 @@ import {
   union,
 } from '../modern/assignment.ts'
 import { MemberTimers } from '../modern/member-timers.ts'
-import type { ConsumerOrShareRecord, CoordinatorRecord } from '../records.ts'
+import type { CoordinatorRecord, ModernGroupRecord } from '../records.ts'
 import { decideShareMemberRemoval, shareGroupRemovalRecords, subscribedPartitions } from './heartbeat.ts'
 import { ShareGroup } from './share-group.ts'
 import { isShareRecord } from './share-records.ts'
@@ -75,7 +75,7 @@ export class ShareGroups implements GroupsOfType {
     return this.#groups.get(groupId)
   }
 
-  replay(record: ConsumerOrShareRecord): boolean {
+  replay(record: ModernGroupRecord): boolean {
     if (!isShareRecord(record)) return false
     const { groupId } = record.key
     const existingGroup = this.#groups.get(groupId)

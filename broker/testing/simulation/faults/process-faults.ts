@@ -43,7 +43,8 @@ export const PROCESS_FAULTS: Readonly<Record<string, Fault>> = {
   'rolling-restart': async ({ cluster, dice, durationMs }) => {
     for (const node of dice.sample(cluster.nodes, 3)) {
       // Brokers of these releases have the same features, but offer different versions of the APIs.
-      if (node.plan.role === 'broker' && node.release !== '3.9') node.release = dice.pick(['4.2', '4.3'])
+      if (node.plan.role === 'broker' && node.release !== '3.9')
+        node.release = dice.pick(['4.2', '4.3', '4.4'])
       await restart(cluster, node)
       await cluster.world.director.sleep(durationMs / 3)
     }
