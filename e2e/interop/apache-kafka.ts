@@ -78,7 +78,7 @@ export async function startKafkaNodes(
       JAVA_TOOL_OPTIONS: `-Djava.security.krb5.conf=${path.join(run.folder, 'krb5.conf')}`,
       ...(node.id === 1 ? firstNodeEnv : {}),
     }
-    nodeCommands.push({ ...javaCommand('kafka.Kafka', [configPath]), env })
+    nodeCommands.push({ ...(run.java ?? javaCommand)('kafka.Kafka', [configPath]), env })
   }
   const startedNodes = nodeCommands.map((command) => run.commands.start(command))
   const bootstrap = nodes.map(({ port }) => `127.0.0.1:${port}`).join(',')
@@ -94,7 +94,7 @@ export async function startKafkaNodes(
 
 /** Writes the config of a node and formats its log directory. Returns the path of the config. */
 export async function formatKafkaNode(
-  run: Pick<RunContext, 'brokerCount' | 'folder' | 'commands'>,
+  run: Pick<RunContext, 'brokerCount' | 'folder' | 'commands' | 'java'>,
   node: Parameters<typeof buildServerConfig>[1],
   customizeConfig = (config: ServerConfig) => config,
 ): Promise<string> {
@@ -104,7 +104,7 @@ export async function formatKafkaNode(
     customizeConfig(buildServerConfig(run, node)),
   )
   const formatArgs = ['format', '--cluster-id', CLUSTER_ID, '--config', configPath]
-  await run.commands.run(javaCommand('kafka.tools.StorageTool', formatArgs))
+  await run.commands.run((run.java ?? javaCommand)('kafka.tools.StorageTool', formatArgs))
   return configPath
 }
 

@@ -2,7 +2,7 @@
 import type { FindingKind } from '../../broker/applications/model/application.ts'
 import type { RunningCluster } from '../../broker/launch/start-cluster.ts'
 import type { CommandRunner } from './commands.ts'
-import type { ToolchainName } from './toolchains.ts'
+import type { javaCommand, ToolchainName } from './toolchains.ts'
 
 /** The cluster and the environment of one run. */
 export interface RunContext {
@@ -14,6 +14,8 @@ export interface RunContext {
   readonly folder: string
   /** Starts child processes, and stops them at the end of the run. */
   readonly commands: CommandRunner
+  /** Runs Kafka's brokers and tools from other jars than those of `javaCommand`. */
+  readonly java?: typeof javaCommand
   /** Starts another cluster with the same number of brokers. It is stopped at the end of the run. */
   readonly startCluster: () => Promise<RunningCluster>
 }

@@ -20,6 +20,7 @@ import { killedCopyProgram } from './killed-copy.ts'
 import { metricsPrograms } from './metrics.ts'
 import { metricsAgentPrograms } from './metrics-agents.ts'
 import { mixedGroupPrograms } from './mixed-group.ts'
+import { newKafkaPrograms } from './new-kafka/new-kafka-programs.ts'
 import { offsetResetProgram } from './offset-resets.ts'
 import { oldKafkaProgram } from './old-kafka.ts'
 import { plansOnKafkaProgram } from './plans-on-kafka.ts'
@@ -161,6 +162,7 @@ export const programs: readonly Program[] = [
   ...recordTools,
   ...clusterTools,
   ...javaPrograms,
+  ...newKafkaPrograms,
   ...findingPrograms,
   manageJavaWorkerProgram,
   takeoverProgram,

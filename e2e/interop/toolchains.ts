@@ -8,7 +8,15 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Command, CommandRunner } from './commands.ts'
 
-export type ToolchainName = 'java' | 'old-kafka' | 'debezium' | 'flink' | 'go' | 'python' | 'rust'
+export type ToolchainName =
+  | 'java'
+  | 'old-kafka'
+  | 'new-kafka'
+  | 'debezium'
+  | 'flink'
+  | 'go'
+  | 'python'
+  | 'rust'
 
 export interface Toolchain {
   /** The required commands, each with the argument that prints its version. */
@@ -36,11 +44,9 @@ const sourcePath = (...parts: string[]) => path.join(SOURCE_FOLDER, ...parts)
 export const DEBEZIUM_PLUGIN_PATH = cachePath('debezium')
 
 const MAVEN_COPY_GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies'
-const JAVA_CLASS_PATH = [
-  cachePath('java', 'classes'),
-  sourcePath('java'),
-  cachePath('java', 'jars', '*'),
-].join(path.delimiter)
+const classPathOf = (name: ToolchainName) =>
+  [cachePath(name, 'classes'), sourcePath('java'), cachePath(name, 'jars', '*')].join(path.delimiter)
+const JAVA_CLASS_PATH = classPathOf('java')
 /** The programs are short-lived, so they use only the JVM's fast C1 compiler. */
 const JVM_OPTIONS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx1g']
 const GO_ENVIRONMENT = { GOMODCACHE: cachePath('go', 'modules'), GOFLAGS: '-modcacherw -buildvcs=false' }
@@ -57,6 +63,17 @@ export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
   },
   // Its jars need their own class path.
   'old-kafka': { ...mavenPackages('old-kafka'), build: () => Promise.resolve() },
+  'new-kafka': {
+    ...mavenPackages('new-kafka'),
+    build: async (commands) => {
+      const sources = ['Check.java', 'WordCount.java', 'RejectRecords.java']
+      await commands.run({
+        file: 'javac',
+        args: ['-cp', classPathOf('new-kafka'), '-d', cachePath('new-kafka', 'classes'), ...sources],
+        folder: sourcePath('java'),
+      })
+    },
+  },
   debezium: { ...mavenPackages('debezium'), build: () => Promise.resolve() },
   flink: { ...mavenPackages('flink'), build: () => Promise.resolve() },
   go: {
@@ -197,6 +214,11 @@ export function oldKafkaCommand(mainClass: string, args: readonly string[]): Pic
     file: 'java',
     args: [...JVM_OPTIONS, '-cp', cachePath('old-kafka', 'jars', '*'), mainClass, ...args],
   }
+}
+
+/** Like `javaCommand`, with the jars of the newest Apache Kafka. */
+export function newKafkaCommand(mainClass: string, args: readonly string[]): Pick<Command, 'file' | 'args'> {
+  return { file: 'java', args: [...JVM_OPTIONS, '-cp', classPathOf('new-kafka'), mainClass, ...args] }
 }
 
 /** Returns the command that runs a main class of Apache Flink. */

@@ -27,6 +27,7 @@ const MAIN_CLASSES = {
   'kafka-producer-perf-test': 'org.apache.kafka.tools.ProducerPerformance',
   'kafka-reassign-partitions': 'org.apache.kafka.tools.reassign.ReassignPartitionsCommand',
   'kafka-share-groups': 'org.apache.kafka.tools.consumer.group.ShareGroupCommand',
+  'kafka-streams-groups': 'org.apache.kafka.tools.streams.StreamsGroupCommand',
   'kafka-topics': 'org.apache.kafka.tools.TopicCommand',
   'kafka-transactions': 'org.apache.kafka.tools.TransactionsCommand',
   'kafka-verifiable-consumer': 'org.apache.kafka.tools.VerifiableConsumer',
@@ -64,13 +65,17 @@ export function toolProgram(
 }
 
 /** Builds the command line for a tool, including `--bootstrap-server`. */
-export function toolCommand({ bootstrap }: RunContext, name: ToolName, argsText: string): Command {
+export function toolCommand(
+  { bootstrap, java = javaCommand }: RunContext,
+  name: ToolName,
+  argsText: string,
+): Command {
   const args = argsText.split(' ').filter((arg) => arg !== '')
   const bootstrapArgs = ['--bootstrap-server', bootstrap]
   // kafka-dump-log reads files, so it takes no `--bootstrap-server`. For kafka-cluster, the action must be the first
   // argument.
-  if (name === 'kafka-dump-log') return javaCommand(MAIN_CLASSES[name], args)
-  return javaCommand(
+  if (name === 'kafka-dump-log') return java(MAIN_CLASSES[name], args)
+  return java(
     MAIN_CLASSES[name],
     name === 'kafka-cluster' ? [...args, ...bootstrapArgs] : [...bootstrapArgs, ...args],
   )

@@ -88,16 +88,6 @@ const OTHER_REQUESTS: readonly ApiCase[] = [
     }),
     requiredPermissions: [],
   },
-  {
-    key: 88,
-    request: () => ({ groupId: 'shop', memberId: 'm', memberEpoch: 1, endpointInformationEpoch: 0 }),
-    requiredPermissions: [['READ', 'GROUP', 'shop']],
-  },
-  {
-    key: 89,
-    request: () => ({ groupIds: ['shop'], includeAuthorizedOperations: true }),
-    requiredPermissions: [['DESCRIBE', 'GROUP', 'shop']],
-  },
 ]
 
 const saslHandshakeCase = (mechanism: string): ApiCase => ({

@@ -13,11 +13,15 @@ export const KNOWN_DIFFERENCES: readonly (readonly [field: RegExp, reason: strin
     /^DescribeQuorum.*(leaderId|replicaId|nodeId|highWatermark|logEndOffset|observers)/,
     'In this test, Loupe has a separate controller, and Kafka has a combined node.',
   ],
+  [/configs\.confluent\./, 'Loupe has additional topic configs for schema validation.'],
   [
-    /configs\.(confluent|errors\.deadletterqueue)\./,
-    'Loupe has additional topic configs for schema validation and dead-letter queues.',
+    /configs\.(max\.decompressed\.message\.bytes|remote\.copy\.lag)\./,
+    'Loupe does not have these topic configs.',
   ],
-  [/configs\.max\.decompressed\.message\.bytes\./, 'Loupe does not have this topic config.'],
+  [
+    /^StreamsGroupTopologyDescriptionUpdate v0, 1 ACLs: \.errorCode$/,
+    'Kafka accepts descriptions only with a plugin.',
+  ],
   [
     /min\.insync\.replicas\.configSource$/,
     'Kafka stores the default value as a cluster-wide dynamic config, so only the config source differs.',
@@ -34,7 +38,7 @@ export const KNOWN_DIFFERENCES: readonly (readonly [field: RegExp, reason: strin
     /^ApiVersions.*apiKeys\.7[12]\./,
     'Kafka advertises the telemetry APIs only if a telemetry plugin is configured.',
   ],
-  [/^ApiVersions.*Features\.(kraft|streams)\.version/, 'Loupe has no dynamic quorum and no Streams groups.'],
+  [/^ApiVersions.*Features\.kraft\.version/, 'Loupe has no dynamic quorum.'],
   [
     /^ApiVersions.*Features\.metadata\.version\.(maxVersion|minVersionLevel)/,
     'Loupe reports the metadata version of Kafka 4.2, because later versions require support for cordoning log directories.',

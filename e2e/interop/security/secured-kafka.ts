@@ -10,6 +10,7 @@ import { findFreePort, runUiTests, startApacheKafka } from '../apache-kafka.ts'
 import { CheckFailure } from '../checks.ts'
 import { withLoupeClient } from '../kafka-tools/tool.ts'
 import type { Program, RunContext } from '../program.ts'
+import { newKafkaCommand } from '../toolchains.ts'
 import { checkThrottling } from './check-throttling.ts'
 import { addUser, compareAccess, USER } from './compare-access.ts'
 import { startRealm } from './kerberos-realm.ts'
@@ -28,7 +29,7 @@ interface Clusters {
 export const securedKafkaPrograms: readonly Program[] = [
   {
     name: 'Secured Apache Kafka: ACLs',
-    toolchain: 'java',
+    toolchain: 'new-kafka',
     package: 'kafka',
     timeoutMs: 600_000,
     isSingleBroker: true,
@@ -43,7 +44,7 @@ export const securedKafkaPrograms: readonly Program[] = [
       )
       for (const difference of differences) process.stderr.write(`${difference}\n`)
       if (differences.length > 0) throw new CheckFailure(`${differences.length} fields differ`)
-    }),
+    }, newKafkaCommand),
   },
   {
     name: 'Secured Apache Kafka: quotas',
@@ -71,10 +72,15 @@ export const securedKafkaPrograms: readonly Program[] = [
   },
 ]
 
-function withClusters(check: (run: RunContext, clusters: Clusters) => Promise<void>): Program['run'] {
-  return async (run) => {
+function withClusters(
+  check: (run: RunContext, clusters: Clusters) => Promise<void>,
+  java?: RunContext['java'],
+): Program['run'] {
+  return async (context) => {
+    const run = { ...context, ...(java && { java }) }
     const loupe = await startCluster({
       brokers: 1,
+
       security: 'sasl_ssl',
       listeners: [{ name: 'OPEN', protocol: 'PLAINTEXT' }],
       configs: {
@@ -126,7 +132,7 @@ async function startSecuredKafka(
         `${jaasConfig};`,
       ]),
     ),
-    'group.coordinator.rebalance.protocols': 'classic,consumer', // Loupe has no Streams groups
+
     'sasl.kerberos.service.name': 'kafka',
     'sasl.kerberos.principal.to.local.rules': 'RULE:[1:$1]',
     'ssl.client.auth': 'required',
