@@ -455,7 +455,7 @@ describe('quirk 21: error codes', () => {
     for (const name of Object.keys(errors)) {
       // The cast is safe, because `name` is a key of `errors`.
       const code = errorCode(name as keyof typeof errors)
-      expect(code).toBeLessThanOrEqual(133)
+      expect(code).toBeLessThanOrEqual(136)
       expect(errorNameOf(code)).toBe(name)
     }
   })

@@ -69,7 +69,7 @@ describe('ApiVersions', () => {
     expect(reader.remaining).toBe(0)
   })
 
-  it.each([5, 99, 32_767])(
+  it.each([6, 99, 32_767])(
     'responds to the unknown version %i with a v0 response that contains UNSUPPORTED_VERSION and the supported versions',
     async (version) => {
       const header = Buffer.alloc(10)
@@ -81,7 +81,7 @@ describe('ApiVersions', () => {
       const response = apiVersions.response.decode(new Reader(await client.waitForFrame(77), 4), 0)
       expect(responseErrorName(response)).toBe('UNSUPPORTED_VERSION')
       expect(response.apiKeys.length).toBeGreaterThan(20)
-      expect(response.apiKeys.find(({ apiKey }) => apiKey === 18)).toMatchObject({ maxVersion: 4 })
+      expect(response.apiKeys.find(({ apiKey }) => apiKey === 18)).toMatchObject({ maxVersion: 5 })
       expect((await client.call(apiVersions, {}, 0)).errorCode).toBe(0)
     },
   )

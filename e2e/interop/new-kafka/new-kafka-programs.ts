@@ -16,7 +16,7 @@ export const newKafkaPrograms: readonly Program[] = [
     configs: STREAMS_CONFIGS,
     intendedFindings: [],
     checksDescription:
-      'word count with `group.protocol=streams` and standbys scales out, and stays exact when its coordinator and an instance are killed; kafka-streams-groups lists, describes, resets and deletes it',
+      'word count with group.protocol=streams and standbys scales out, and stays exact when its coordinator and an instance are killed; kafka-streams-groups lists, describes, resets and deletes it',
     run: (run) =>
       runStreamsGroup({ ...run, java }, async ({ coordinatorId }) => {
         await run.cluster.supervisor.act(coordinatorId, 'kill')

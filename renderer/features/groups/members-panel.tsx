@@ -82,7 +82,7 @@ export function MembersPanel({ detail, selectedId, onSelect, onPreview }: Member
         {detail.members.length > 0 && detail.kind !== 'share' && <span>Lag</span>}
       </h2>
       <UnassignedPartitions detail={detail} />
-      <MembersWithoutPartitions detail={detail} />
+      {detail.state !== 'NotReady' && <MembersWithoutPartitions detail={detail} />}
       {detail.members.length === 0 && <p className="members-none">{noMembersText(detail.kind)}</p>}
       <ul ref={listRef} role="listbox" aria-label="Members" onKeyDown={onKeyDown}>
         {visibleMembers.map(({ member, name }) => (

@@ -56,9 +56,15 @@ export function TopologyTab({
                 <td data-wraps title={`Process ${tasks?.processId}`}>
                   {name}
                 </td>
-                <td data-wraps>{tasks?.active.join(', ')}</td>
-                <td data-wraps>{tasks?.standby.join(', ')}</td>
-                <td data-wraps>{tasks?.warmup.join(', ')}</td>
+                <td data-wraps className="mono">
+                  {tasks?.active.join(', ')}
+                </td>
+                <td data-wraps className="mono">
+                  {tasks?.standby.join(', ')}
+                </td>
+                <td data-wraps className="mono">
+                  {tasks?.warmup.join(', ')}
+                </td>
                 <td>{tasks?.endpoint}</td>
               </tr>
             ))}
