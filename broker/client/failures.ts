@@ -91,3 +91,11 @@ export const MISSING_TOPIC_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'UNKNOWN_TOPIC_OR_PARTITION',
   'UNKNOWN_TOPIC_ID',
 ])
+
+/** Returns the results of an admin call if none has an error. */
+export function throwFirstError<Result extends { readonly error: Error | null }>(
+  results: readonly Result[],
+): readonly Result[] {
+  for (const { error } of results) if (error !== null) throw error
+  return results
+}

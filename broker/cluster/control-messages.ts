@@ -103,8 +103,38 @@ export interface ObserverMessage {
   readonly command: ObserverCommand
 }
 
+/** What a test can ask of a broker. */
+export type BrokerTask =
+  | { readonly name: 'list-readers' }
+  | { readonly name: 'compact' | 'apply-retention'; readonly topic: string }
+
+/** The answer to a `BrokerTask`. */
+export interface TaskResult {
+  /** Why a part of the task was not done. */
+  readonly problems: readonly string[]
+  readonly readers: readonly {
+    readonly topic: string
+    readonly partition: number
+    readonly clientId: string
+    readonly isOwn: boolean
+  }[]
+}
+
+/** The broker answers with `task-done` and the same id. */
+export interface TaskMessage {
+  readonly type: 'task'
+  readonly id: number
+  readonly task: BrokerTask
+}
+
 /** Messages from the supervisor to a node. */
-export type SupervisorMessage = StartMessage | StopMessage | FreezeMessage | FaultsMessage | ObserverMessage
+export type SupervisorMessage =
+  | StartMessage
+  | StopMessage
+  | FreezeMessage
+  | FaultsMessage
+  | ObserverMessage
+  | TaskMessage
 
 /** The quorum state, as reported by its leader. */
 export interface QuorumLeadership {
@@ -150,6 +180,7 @@ export type WorkerMessage =
   | { readonly type: 'metrics'; readonly metrics: NodeMetrics }
   | { readonly type: 'log'; readonly record: LogRecord }
   | { readonly type: 'observed'; readonly report: ObserverReport }
+  | { readonly type: 'task-done'; readonly id: number; readonly result: TaskResult }
   | { readonly type: 'frozen' }
   | { readonly type: 'stopped' }
 
@@ -161,6 +192,7 @@ export function asSupervisorMessage(value: unknown): SupervisorMessage {
     return { type: 'stop', isControllerUp: message['isControllerUp'] }
   }
   if (message['type'] === 'observer') return value as ObserverMessage // the sender runs the same Loupe version
+  if (message['type'] === 'task') return value as TaskMessage // as above
   if (message['type'] === 'freeze') return { type: 'freeze' }
   if (message['type'] === 'faults') {
     const { unreachablePorts, distantPorts, rackDelayMs, diskLatencyMs } = message
@@ -198,6 +230,7 @@ const WORKER_MESSAGE_TYPES: ReadonlySet<unknown> = new Set([
   'log',
   'observed',
   'frozen',
+  'task-done',
   'stopped',
 ])
 

@@ -31,7 +31,12 @@ export const SECURITY_FOLDER = 'security'
 const CLUSTER_FILES: readonly string[] = [DESCRIPTION_FILE, PORTS_FILE, BROKERS_FILE, SECURITY_FOLDER]
 
 /** What the services beside the brokers and the demo store (`start-services.ts`). It has no meaning without the topics. */
-const SERVICE_FILES: readonly string[] = ['connect.json', 'connect-approvals.json', 'demo.json', 'ksql']
+export const SERVICE_FILES: readonly string[] = [
+  'connect.json',
+  'connect-approvals.json',
+  'demo.json',
+  'ksql',
+]
 
 /**
  * The stages of `replaceState`. The folder with the new state takes these names in turn, and each rename is atomic.

@@ -10,10 +10,12 @@ import { describeError, type LogRecord } from '../base/logger.ts'
 import { SECOND_MS } from '../base/units.ts'
 import {
   asWorkerMessage,
+  type BrokerTask,
   type FaultsMessage,
   type NodeMetrics,
   type NodeRole,
   type StartMessage,
+  type TaskResult,
   type WorkerMessage,
 } from './control-messages.ts'
 import { type Isolation, type NodeHost, spawnHost } from './node-host.ts'
@@ -96,6 +98,8 @@ export class NodeHandle {
   /** The thread or process that is shutting down, or null. */
   #stoppingHost: NodeHost | null = null
   #observerLink: ObserverLink | undefined
+  readonly #tasks = new Map<number, Deferred<TaskResult>>()
+  #taskCount = 0
   #whenReady: Deferred<void> | null = null
   #whenExited: Deferred<void> = deferred()
   #consecutiveFailureCount = 0
@@ -231,6 +235,16 @@ export class NodeHandle {
       this.#cancelUnfreeze = this.#options.clock.after(durationMs, () => this.unfreeze())
   }
 
+  /** Resolves when the broker has done the task, or has ended. */
+  runTask(task: BrokerTask): Promise<TaskResult> {
+    assert(this.state === 'running', 'only a running broker takes a task')
+    const result = deferred<TaskResult>()
+    this.#taskCount += 1
+    this.#tasks.set(this.#taskCount, result)
+    this.#host?.send({ type: 'task', id: this.#taskCount, task })
+    return result.promise
+  }
+
   /** Applies the current simulated faults. A stopped node receives them when it starts. */
   applyFaults(): void {
     this.#host?.applyFaults({ type: 'faults', ...this.#options.getFaults() })
@@ -320,6 +334,10 @@ export class NodeHandle {
       case 'metrics':
         this.metrics = message.metrics
         return
+      case 'task-done':
+        this.#tasks.get(message.id)?.resolve(message.result)
+        this.#tasks.delete(message.id)
+        return
       case 'observed':
         return this.#observerLink?.receive(message.report)
       case 'log':
@@ -341,6 +359,9 @@ export class NodeHandle {
 
   #onExit(code: number): void {
     this.#observerLink?.close()
+    for (const task of this.#tasks.values())
+      task.resolve({ problems: [`Broker ${this.nodeId} has stopped.`], readers: [] })
+    this.#tasks.clear()
     this.metrics = null
     this.#cancelUnfreeze()
     if (this.state === 'stopping') return this.#setState('stopped')

@@ -13,6 +13,7 @@ import {
   SHARED_MEMORY_BYTES,
   type StartMessage,
   type StopMessage,
+  type TaskMessage,
 } from './control-messages.ts'
 import { launchNodeThread, launchProcess } from './launch.ts'
 import { CLUSTER_WORKERS } from './worker-entries.ts'
@@ -38,7 +39,7 @@ export interface NodeHost {
   readonly pid: number
   start(message: Omit<StartMessage, 'sharedMemory'>): void
   stop(message: StopMessage): void
-  send(message: ObserverMessage): void
+  send(message: ObserverMessage | TaskMessage): void
   /** Sends the current simulated faults to the node. */
   applyFaults(message: FaultsMessage): void
   /** Freezes the node. Connections stay open, but the node does not respond. */
@@ -73,7 +74,7 @@ class ThreadHost implements NodeHost {
     this.#worker.postMessage(message)
   }
 
-  send(message: ObserverMessage): void {
+  send(message: ObserverMessage | TaskMessage): void {
     this.#worker.postMessage(message)
   }
 
@@ -130,7 +131,7 @@ class ProcessHost implements NodeHost {
     this.#child.send(message)
   }
 
-  send(message: ObserverMessage): void {
+  send(message: ObserverMessage | TaskMessage): void {
     this.#child.send(message, () => {}) // `onExit` reports a process that has gone
   }
 

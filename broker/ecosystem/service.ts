@@ -6,6 +6,7 @@
  * of its own, and this thread relays the bytes. TLS and client certificates therefore work from end to end.
  */
 import { once } from 'node:events'
+import { deferred } from '../base/deferred.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { KafkaClientOptions } from '../client/index.ts'
 import { type RunningWorker, startWorker } from '../cluster/start-worker.ts'
@@ -83,6 +84,8 @@ export interface HostedService {
   /** The URL to use in a container; undefined if containers have no access. */
   readonly containerUrl: string | undefined
   readonly isThreadRunning: boolean
+  /** Ends the thread and runs `work`, which may change what the service has stored. The port stays the same. */
+  whileSuspended<Result>(work: () => Promise<Result>): Promise<Result>
   stop(): Promise<void>
 }
 
@@ -121,6 +124,7 @@ export async function hostService<Settings extends ServiceSettings>(
     get isThreadRunning() {
       return host.isThreadRunning
     },
+    whileSuspended: (work) => host.whileSuspended(work),
     stop: async () => {
       await containerRelay?.stop()
       await host.stop()
@@ -137,6 +141,7 @@ class ServiceHost<Settings extends ServiceSettings> {
   #relay: Promise<OpenService> | null = null
   #unattendedRestartCount = 0
   #isStopped = false
+  #suspension: Promise<void> | null = null
 
   constructor(definition: ServiceDefinition<Settings>, settings: Settings, options: HostOptions) {
     this.#definition = definition
@@ -167,6 +172,21 @@ class ServiceHost<Settings extends ServiceSettings> {
     await (await this.#thread?.catch(() => null))?.worker.stop()
   }
 
+  async whileSuspended<Result>(work: () => Promise<Result>): Promise<Result> {
+    const resumed = deferred<void>()
+    this.#suspension = resumed.promise
+    const thread = await this.#thread?.catch(() => null) // a failed start has been reported
+    try {
+      await thread?.worker.stop()
+      await thread?.worker.whenEnded
+      return await work()
+    } finally {
+      this.#suspension = null
+      resumed.resolve()
+      if (thread && this.#relay === null) await this.#startThread(thread.port)
+    }
+  }
+
   #openRelay(port: number): Promise<OpenService> {
     this.#relay = openPortRelay(port, () => this.#ensureThread())
     return this.#relay
@@ -174,6 +194,7 @@ class ServiceHost<Settings extends ServiceSettings> {
 
   /** Returns the port of the thread, or null if the thread cannot start. */
   async #ensureThread(): Promise<number | null> {
+    await this.#suspension
     if (this.#isStopped) return null
     try {
       return (await (this.#thread ?? this.#startThread(0))).port
@@ -202,7 +223,7 @@ class ServiceHost<Settings extends ServiceSettings> {
 
   async #handleExit(error: unknown, threadPort: number): Promise<void> {
     this.#thread = null
-    if (this.#isStopped) return
+    if (this.#isStopped || this.#suspension !== null) return
     this.#report('crashed', error)
     if (this.#relay === null)
       await this.#openRelay(threadPort).catch((cause: unknown) => this.#report('lost its port', cause))

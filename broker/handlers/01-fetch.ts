@@ -1,6 +1,7 @@
 import type { BufferLease } from '../base/buffer-pool.ts'
 import { MIB } from '../base/units.ts'
 import type { IsolationLevel, Partition } from '../replication/partition.ts'
+import { PartitionReaders } from '../replication/partition-readers.ts'
 import { type FetchRequest, type FetchResponseInput, fetch } from '../wire/generated/fetch.ts'
 import { errorCode } from '../wire/kafka-error.ts'
 import {
@@ -54,6 +55,7 @@ export const fetchHandler = brokerHandler({
     if (quotaResponse !== null) return quotaResponse
     const plan = context.services.fetchSessions.plan(request, context.version)
     const firstAttempt = attemptFetch(request, plan, context, { isFirst: true })
+    if (firstAttempt.followerId === null) addReader(firstAttempt, context)
     if (canRespond(request, plan, firstAttempt)) return respond(plan, firstAttempt, context)
     const watchedPartitions = firstAttempt.results.flatMap(({ partition }) =>
       partition === null ? [] : [partition],
@@ -167,6 +169,15 @@ function attemptFetch(
     hasPostponed,
     lease,
     followerId: follower?.brokerId ?? null,
+  }
+}
+
+function addReader({ results }: FetchAttempt, { session, clientId }: RequestContext<BrokerServices>): void {
+  const reader = { clientId: clientId ?? '', softwareName: session.software.name }
+  for (const { partition } of results) {
+    if (partition === null) continue
+    partition.readers ??= new PartitionReaders()
+    partition.readers.add(session.closed, reader)
   }
 }
 

@@ -114,7 +114,7 @@ export class LogCleaner {
       attemptedLogs.add(dirtiestCandidate.log)
       this.#currentLog = dirtiestCandidate.log
       try {
-        await this.#clean(dirtiestCandidate.log)
+        await this.clean(dirtiestCandidate.log)
       } finally {
         this.#currentLog = null
       }
@@ -151,7 +151,9 @@ export class LogCleaner {
     })
   }
 
-  async #clean(log: PartitionLog): Promise<void> {
+  /** Compacts a log whatever its dirty ratio is, unless a pass is running on it. */
+  async clean(log: PartitionLog): Promise<void> {
+    if (log.compaction.isRunning) return
     const { clock, logger, settings, randomBytes, onCleaned } = this.#options
     const startedAtMs = clock.monotonicMs()
     try {

@@ -383,8 +383,9 @@ export class PartitionLog {
     })
   }
 
-  /** Closes the active segment, which must contain records. @throws KafkaError KAFKA_STORAGE_ERROR. */
+  /** Closes the active segment, if it contains records. @throws KafkaError KAFKA_STORAGE_ERROR. */
   roll(): void {
+    if (this.#segmentStore.isActiveSegmentEmpty) return
     wrapDiskErrors(`Rolling ${this.#name}`, () => this.#roll([]))
   }
 

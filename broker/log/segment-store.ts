@@ -82,6 +82,10 @@ export class SegmentStore {
     return this.#segmentList.sizeBytes
   }
 
+  get isActiveSegmentEmpty(): boolean {
+    return this.#segmentList.activeSegment.sizeBytes === 0
+  }
+
   get count(): number {
     return this.#segmentList.count
   }

@@ -177,7 +177,12 @@ class BrokerNode implements RunningNode {
     this.#resources.defer(() => this.#schemaCache.stop())
     this.#accessControl = this.#createAccessControl()
     this.#listeners = this.#createListeners()
-    options.onCreated?.({ replicas: this.#replicas, image, responsePools: this.#listeners.responsePools })
+    options.onCreated?.({
+      logs: this.#logs,
+      replicas: this.#replicas,
+      image,
+      responsePools: this.#listeners.responsePools,
+    })
   }
 
   get port(): number {

@@ -6,6 +6,7 @@ import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
 import type { ListenerSettings, NodeSecurity } from '../cluster/node-security.ts'
 import type { Controller } from '../controller/controller.ts'
+import { type LogDirectories } from '../log/log-directories.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
@@ -22,6 +23,7 @@ export interface ControllerAddress {
 export interface NodeParts {
   readonly controller?: Controller
   readonly replicas?: ReplicaManager
+  readonly logs?: LogDirectories
   readonly image?: ClusterImage
   readonly responsePools?: readonly BufferPool[]
 }
@@ -51,7 +53,7 @@ export interface NodeOptions {
   readonly unsecuredListeners?: readonly ListenerSettings[] | undefined
   /** Static configs by name. */
   readonly configs: ReadonlyMap<string, string>
-  /** Receives the components of each role before they start, so that the simulation can check their state. */
+  /** Receives the components of each role before they start, for the simulation and the tasks of tests. */
   readonly onCreated?: (parts: NodeParts) => void
   /** Called after an unexpected error (a bug). The node cannot continue. */
   readonly onFatal: (error: unknown) => void

@@ -13,7 +13,8 @@ import type { SchemaIdOrGuid } from '../serde/schema-frame.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { parseSchemaChange, recordNameOf } from './schema-records.ts'
 
-const SCHEMAS_TOPIC = '_schemas'
+/** The topic of the built-in registry. */
+export const SCHEMAS_TOPIC = '_schemas'
 
 /** Timeout for reading new schemas. After the timeout, the produced batch fails with a retriable error. */
 const READ_TIMEOUT_MS = 5_000

@@ -32,8 +32,9 @@ import { reportMetrics } from './metrics-reporter.ts'
 import { createNodeDisk } from './node-disk.ts'
 import { NodeMBeans } from './node-mbeans.ts'
 import { tcpNetwork } from './node-network.ts'
-import type { RunningNode } from './node-options.ts'
+import type { NodeParts, RunningNode } from './node-options.ts'
 import { releaseStartupMemory } from './release-startup-memory.ts'
+import { runBrokerTask } from './run-broker-task.ts'
 import { createSharedTickClock } from './shared-tick-clock.ts'
 import { createSlowDisk } from './slow-disk.ts'
 import { processChannel, threadChannel } from './supervisor-channel.ts'
@@ -70,6 +71,7 @@ const observer = new BrokerObserver({
   openCounter: (file) => openMatchCounter(file, nodeId),
 })
 let node: RunningNode | null = null
+let parts: NodeParts = {}
 let stopMetricsReporter: () => void = () => {}
 
 channel.receive((value) => {
@@ -78,6 +80,10 @@ channel.receive((value) => {
   else if (message.type === 'freeze') freeze()
   else if (message.type === 'faults') applyFaults(message)
   else if (message.type === 'observer') observer.receive(message.command)
+  else if (message.type === 'task')
+    void runBrokerTask(message.task, parts, clock).then((result) =>
+      send({ type: 'task-done', id: message.id, result }),
+    )
   else void stop(message)
 })
 
@@ -124,6 +130,9 @@ async function start(message: StartMessage): Promise<void> {
         unsecuredListeners: message.unsecuredListeners,
         mbeans,
         observer,
+        onCreated: (created) => {
+          parts = { ...parts, ...created }
+        },
         onStorageLost: (error) =>
           channel.sendAndExit({ type: 'failed', code: 'STORAGE', message: error.message }, 1),
         onFatal: (error) => {

@@ -18,6 +18,7 @@ import type { PartitionImage } from '../metadata/topics.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
 import { type FollowerFetch, Followers } from './followers.ts'
+import { type PartitionReaders } from './partition-readers.ts'
 import { WatchList } from './purgatory.ts'
 import type { ReplicaMetrics } from './replica-metrics.ts'
 
@@ -91,6 +92,8 @@ export class Partition {
   readonly topicId: Uuid
   readonly partition: number
   readonly watchers = new WatchList()
+  /** Null until a consumer fetches. */
+  readers: PartitionReaders | null = null
   readonly #brokerId: number
   readonly #services: PartitionServices
   readonly #followers = new Followers()

@@ -1,5 +1,6 @@
 /** The faults that happen once. They use the admin API, so a client sees exactly what Kafka would show it. */
 import { type Clock, delay } from '../../base/clock.ts'
+import { throwFirstError } from '../../client/failures.ts'
 import type { KafkaClient } from '../../client/index.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { toApplicationName } from '../model/client-name.ts'
@@ -34,7 +35,7 @@ export async function runAction(
       const { transactions } = await admin.listTransactions()
       if (!transactions.some(({ transactionalId }) => transactionalId === action.transactionalId))
         throw new FaultError('not-found', `No producer has the transactional id ${action.transactionalId}.`)
-      requireSuccess(await admin.fenceProducers([action.transactionalId]))
+      throwFirstError(await admin.fenceProducers([action.transactionalId]))
       return `Fenced the producer of ${action.transactionalId}.`
     }
     case 'redeliver':
@@ -45,7 +46,7 @@ export async function runAction(
 }
 
 async function listMembers({ admin }: KafkaClient, groupId: string) {
-  const [group] = requireSuccess(await admin.describeGroups([groupId]))
+  const [group] = throwFirstError(await admin.describeGroups([groupId]))
   if (group?.kind === 'share')
     throw new FaultError('invalid-input', `${groupId} is a share group, whose members cannot be removed.`)
   return group?.members ?? []
@@ -56,10 +57,10 @@ async function redeliver(
   { group, records }: { readonly group: string; readonly records: number },
 ): Promise<string> {
   const { admin } = client
-  const committed = requireSuccess(await admin.listGroupOffsets([group]))
+  const committed = throwFirstError(await admin.listGroupOffsets([group]))
     .flatMap(({ partitions }) => partitions)
     .filter(({ offset }) => offset >= 0)
-  const starts = requireSuccess(
+  const starts = throwFirstError(
     await admin.listOffsets(
       committed.map(({ topic, partition }) => ({ topic, partition, timestampMs: EARLIEST_TIMESTAMP })),
     ),
@@ -76,7 +77,7 @@ async function redeliver(
   for (let attempt = 1; ; attempt += 1) {
     try {
       for (const member of await listMembers(client, group)) await admin.removeGroupMember(group, member)
-      requireSuccess(await admin.alterGroupOffsets(group, offsets))
+      throwFirstError(await admin.alterGroupOffsets(group, offsets))
       return `Moved the offsets of ${group} back by ${offsets.reduce((sum, { distance }) => sum + distance, 0)}.`
     } catch (error) {
       if (!(error instanceof KafkaError) || attempt === MAX_REWIND_ATTEMPTS) throw error
@@ -99,8 +100,8 @@ async function moveLeaders(client: KafkaClient, topic: string, clock: Clock): Pr
   })
   if (moves.length === 0)
     throw new FaultError('cluster-error', `${topic} has no second replica in sync that could lead.`)
-  requireSuccess(await client.admin.alterReassignments(moves))
-  requireSuccess(await client.admin.electPreferredLeaders(moves))
+  throwFirstError(await client.admin.alterReassignments(moves))
+  throwFirstError(await client.admin.electPreferredLeaders(moves))
   for (let check = 0; check < MAX_LEADER_CHECKS; check += 1) {
     const current = await readPartitions()
     if (moves.every(({ partition, replicas }) => current?.[partition]?.leaderId === replicas[0]))
@@ -108,11 +109,4 @@ async function moveLeaders(client: KafkaClient, topic: string, clock: Clock): Pr
     await delay(clock, LEADER_CHECK_INTERVAL_MS)
   }
   throw new FaultError('cluster-error', `The leaders of ${topic} did not move in time.`)
-}
-
-function requireSuccess<Result extends { readonly error: KafkaError | null }>(
-  results: readonly Result[],
-): readonly Result[] {
-  for (const { error } of results) if (error !== null) throw error
-  return results
 }

@@ -12,3 +12,12 @@ export function toApplicationName(clientId: string): string {
     id.replace(UUID, '').replace(STREAMS_SUFFIX, '').replace(INSTANCE_NUMBERS, '') || id || '(no client id)'
   )
 }
+
+/** These ids count only with Loupe's software name. An application can use Loupe's client with any other id. */
+const OWN_CLIENT_ID =
+  /^(loupe-|connector-|(connect-worker|ksql-server|schema-registry|rest-proxy|audit-log|schema-validation)$)/
+
+/** True for the clients of the app and of the built-in services. */
+export function isOwnClient(clientId: string, softwareName: string): boolean {
+  return clientId === 'loupe' || (softwareName === 'loupe' && OWN_CLIENT_ID.test(clientId))
+}

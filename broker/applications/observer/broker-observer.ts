@@ -14,7 +14,7 @@ import { apiVersions } from '../../wire/generated/api-versions.ts'
 import { apiByKey } from '../../wire/generated/table.ts'
 import type { RequestHeader } from '../../wire/header.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { toApplicationName } from '../model/client-name.ts'
+import { isOwnClient, toApplicationName } from '../model/client-name.ts'
 import type { ObserverCommand, ObserverReport, OpenTransaction } from '../model/messages.ts'
 import { clip } from '../tallies.ts'
 import { ArmedRules, type MatchCounter } from './armed-rules.ts'
@@ -26,9 +26,6 @@ import { Reporter } from './reporter.ts'
 import { resumeKeyBudget } from './sample-keys.ts'
 
 const NODE_CLIENT_ID = /^broker-\d+-(fetcher-\d+|share|verify|markers)$/
-/** These ids count only with Loupe's software name. An application can use Loupe's client with any other id. */
-const OWN_CLIENT_ID =
-  /^(loupe-|connector-|(connect-worker|ksql-server|schema-registry|rest-proxy|audit-log|schema-validation)$)/
 /** What Loupe's own clients do that matters to applications. */
 const OWN_APIS: ReadonlySet<string> = new Set(['Produce', 'LeaveGroup', 'InitProducerId'])
 const MAX_OPEN_TRANSACTIONS = 1_000
@@ -158,7 +155,7 @@ export class BrokerObserver {
       clientId,
       host: toPlainIpv4(session.clientAddress),
       software: name === 'unknown' ? '' : clip(`${name} ${version}`),
-      isOwn: clientId === 'loupe' || (name === 'loupe' && OWN_CLIENT_ID.test(clientId)),
+      isOwn: isOwnClient(clientId, name),
     }
     const key = JSON.stringify(identity)
     const client =

@@ -1,5 +1,6 @@
 /** Lookups that v2 and v3 share. Each rejects with an HttpError or a KafkaError. */
 import { delay } from '../../base/clock.ts'
+import { throwFirstError } from '../../client/failures.ts'
 import type {
   ConfigDescription,
   PartitionMetadata,
@@ -85,14 +86,6 @@ export async function readOffsets(
     timestampMs: end === 'end' ? -1 : -2,
   }))
   return throwFirstError(await caller.client.admin.listOffsets(queries)).map(({ offset }) => offset)
-}
-
-/** Returns the results of an admin call if none has an error. */
-export function throwFirstError<Result extends { readonly error: Error | null }>(
-  results: readonly Result[],
-): readonly Result[] {
-  for (const { error } of results) if (error !== null) throw error
-  return results
 }
 
 function checkTopicName(name: string): string {

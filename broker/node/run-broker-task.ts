@@ -1,0 +1,67 @@
+/** What a broker does for tests, beside the Kafka protocol. */
+
+import { isOwnClient } from '../applications/model/client-name.ts'
+import { assert } from '../base/assert.ts'
+import { type Clock, delay } from '../base/clock.ts'
+import type { BrokerTask, TaskResult } from '../cluster/control-messages.ts'
+import type { LogManager } from '../log/log-manager.ts'
+import type { PartitionLog } from '../log/partition-log.ts'
+import { KafkaError } from '../wire/kafka-error.ts'
+import type { NodeParts } from './node-options.ts'
+
+const CLEANER_CHECK_INTERVAL_MS = 5
+
+/** Runs the task on all replicas of the broker. Only leaders report a problem, because a follower can be behind. */
+export async function runBrokerTask(
+  task: BrokerTask,
+  { replicas, logs }: NodeParts,
+  clock: Clock,
+): Promise<TaskResult> {
+  assert(replicas !== undefined, 'the node is a broker')
+  const partitions = [...replicas.partitions()]
+  if (task.name === 'list-readers')
+    return {
+      problems: [],
+      readers: partitions.flatMap(({ topic, partition, readers }) =>
+        (readers?.list() ?? []).map(({ clientId, softwareName }) => ({
+          topic,
+          partition,
+          clientId,
+          isOwn: isOwnClient(clientId, softwareName),
+        })),
+      ),
+    }
+  const problems: string[] = []
+  for (const { topic, partition, log, isLeader } of partitions.filter((each) => each.topic === task.topic)) {
+    while (log.compaction.isRunning) await delay(clock, CLEANER_CHECK_INTERVAL_MS)
+    const manager = logs?.directoryOf(log)?.manager
+    let problem: string | null = 'Its log is offline.'
+    try {
+      if (manager !== undefined)
+        problem = task.name === 'compact' ? await compact(log, manager) : applyRetention(log, clock)
+    } catch (error) {
+      if (!(error instanceof KafkaError)) throw error
+      problem = error.message
+    }
+    if (problem !== null && isLeader) problems.push(`${topic}-${partition}: ${problem}`)
+  }
+  return { problems, readers: [] }
+}
+
+async function compact(log: PartitionLog, { cleaner }: LogManager): Promise<string | null> {
+  if (!log.config.cleanupPolicy.isCompact) return 'Its cleanup.policy does not contain compact.'
+  const endOffset = log.logEndOffset
+  log.roll()
+  await cleaner.clean(log)
+  const cleanedOffset = Math.max(log.compaction.cleanedOffset, log.logStartOffset)
+  return cleanedOffset >= endOffset
+    ? null
+    : `The records from offset ${cleanedOffset} were not compacted. Check min.compaction.lag.ms and open transactions.`
+}
+
+function applyRetention(log: PartitionLog, clock: Clock): string | null {
+  if (!log.config.cleanupPolicy.isDelete) return 'Its cleanup.policy does not contain delete.'
+  log.roll()
+  log.applyRetention(clock.nowMs())
+  return null
+}
