@@ -1,8 +1,10 @@
 /** Turns requests of commands and of assistants into changes. */
+
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
+import { findNearestName } from '#contract/logic/nearest-name'
 import type { ResetStrategy } from '#contract/offsets'
-import type { ClusterContext } from './read-cluster.ts'
+import { type ClusterContext, listGroups } from './read-cluster.ts'
 
 /** A config with the value null is reset to its default. @throws AppError if nothing would change. */
 export function planTopicChanges(
@@ -67,6 +69,7 @@ export async function planReset({ client, connectionId, options }: ClusterContex
       (new Set(selection.partitions).size || 1)
     )
       throw new AppError('not-found', `${request.topics[index]} does not exist. Nothing was changed.`)
+
   const rows = plan.partitions.filter(
     (row) => selections.length === 0 || selections.some((selection) => matches(row, selection)),
   )
@@ -86,7 +89,10 @@ export async function planReset({ client, connectionId, options }: ClusterContex
       'not-found',
       `Group ${groupId} has no offsets to reset. To create offsets, name a topic and a position.`,
     )
+  const isNew =
+    plan.members.length === 0 && plan.partitions.every(({ committedOffset }) => committedOffset === null)
   return {
+    notes: isNew ? [await describeNewGroup({ client, connectionId, options }, groupId)] : [],
     offsets,
     memberCount: plan.members.length,
     rows: rows.map(
@@ -101,4 +107,11 @@ export async function planReset({ client, connectionId, options }: ClusterContex
       }),
     ),
   }
+}
+
+async function describeNewGroup(context: ClusterContext, groupId: string): Promise<string> {
+  const ids = (await listGroups(context)).groups.map(({ group }) => group)
+  if (ids.includes(groupId)) return `The group ${groupId} has no offsets yet.`
+  const nearestId = findNearestName(groupId, ids)
+  return `The group ${groupId} does not exist, so this creates it.${nearestId === null ? '' : ` Did you mean ${nearestId}?`}`
 }

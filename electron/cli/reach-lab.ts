@@ -55,18 +55,24 @@ export function reachLab(
   }
 }
 
-function reachControlPort(
-  { port, token }: { readonly port: number; readonly token: string | undefined },
-  options: LabAddress['options'],
-): ReachedLab {
+interface ControlPort {
+  readonly port: number
+  readonly token: string | undefined
+}
+
+export function openControlClient({ port, token }: ControlPort): ServiceClient {
   const endpoint = { url: `http://127.0.0.1:${port}`, authorization: token ? `Bearer ${token}` : null }
   const toError = (cause: ServiceError) =>
     new AppError('cluster-error', z.string().catch(cause.message).parse(cause.reply['error']), { cause })
-  const http = new ServiceClient(systemRuntime, endpoint, {
+  return new ServiceClient(systemRuntime, endpoint, {
     name: 'The control port',
     toError,
     triesOnce: true,
   })
+}
+
+function reachControlPort(controlPort: ControlPort, options: LabAddress['options']): ReachedLab {
+  const http = openControlClient(controlPort)
   const call = <Reply>(path: string, request: Partial<ServiceRequest> = {}) =>
     http.request(z.custom<Reply>(isObject), { ...options, ...request, path })
   const pathOf = (client: string) => `clients/${encodeURIComponent(client)}`

@@ -429,6 +429,8 @@ it('shows no canary in any reading command', async () => {
   const others = [
     'app',
     'cluster',
+    'run',
+    'local-clusters create',
     'mcp',
     'completion',
     'ksql test',
@@ -510,13 +512,13 @@ it('changes nothing through a read-only connection', async () => {
   })
   for (const { name } of TOOLS.filter(({ effect, name }) => effect !== 'read' && name !== 'start_cluster'))
     results[name] = await callTool(name, { connection: 'Frozen' })
-  // The commands that run a service are in `unattended-work.integration.test.ts`. Those for ACLs, roles and the balancer
-  // have no plan on one broker without an authorizer; the mutations that they send are tried above.
+  // The commands that run a service are in `unattended-work.integration.test.ts`. The others that are left out have no
+  // plan on this cluster; the mutations that they send are tried above.
   const commands = ALL_COMMANDS.filter(
     ({ name, flags }) =>
       'confirm' in flags &&
       ('connection' in flags || name === 'promote') &&
-      !/^(acls|roles|balancer) /.test(name),
+      !/^(acls|roles|balancer|transactions|local-clusters|snapshots) |^users delete/.test(name),
   )
   Object.assign(
     results,
@@ -524,6 +526,10 @@ it('changes nothing through a read-only connection', async () => {
       commands,
       {
         'topics create': ['fresh'],
+        'brokers alter': ['1', '--config', 'message.max.bytes=5000000'],
+        'users set-password': ['fresh', '--password-file', '-'],
+        'quotas alter': ['--user', 'fresh', '--set', 'producer_byte_rate=1'],
+        'dead-letters send-back': ['cards', '--to', 'cards'],
         'topics alter': ['cards', '--partitions', '2'],
         copy: ['cards', 'fresh'],
         import: ['a.csv', 'cards'],

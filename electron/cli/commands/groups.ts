@@ -1,6 +1,7 @@
 /** `loupe groups` */
 
 import { AppError } from '#contract/errors'
+import { parseOffsetsFile } from '#contract/logic/offsets-file'
 import { requireResetResult, toResetInput } from '#contract/logic/single-change'
 import type { ResetStrategy } from '#contract/offsets'
 import { UsageError } from '../../options.ts'
@@ -10,6 +11,8 @@ import { listFlag, parseAsUsage, textFlag } from '../flags.ts'
 import { countText, listOwnerField, printObject, printRows, reportWarnings } from '../output.ts'
 import { planReset } from '../plan-changes.ts'
 import { describeGroup, listGroups, parseResetTarget } from '../read-cluster.ts'
+import { readUserFile } from '../read-input.ts'
+import { type Terminal } from '../terminal.ts'
 
 const list = readCommand({
   usage: 'list',
@@ -53,23 +56,38 @@ const reset = changeCommand({
       'earliest, latest, an offset, a time, or group:ID for the offsets of another group',
     ),
     'shift-by': textFlag('N', 'move each offset by this number, which can be negative'),
+    'from-file': textFlag(
+      'FILE',
+      'a table or JSON with topic, partition and offset, as kafka-consumer-groups.sh exports it',
+    ),
     topic: listFlag('TOPIC[:0,1]', 'reset only this topic, or these partitions of it'),
   },
   run: async (call) => {
     const { client, connectionId, flags, terminal } = call
     const [groupId = ''] = call.args
-    const strategy = parseStrategy(flags.to, flags['shift-by'])
-    const { rows, offsets, memberCount } = await planReset(call, { groupId, strategy, topics: flags.topic })
+    const file = flags['from-file']
+    if ([flags.to, flags['shift-by'], file].filter((text) => text !== undefined).length !== 1)
+      throw new UsageError('Pass either --to or --shift-by, or --from-file.')
+    const strategy =
+      file === undefined ? parseStrategy(flags.to, flags['shift-by']) : await readStrategy(file, terminal)
+    const { rows, offsets, memberCount, notes } = await planReset(call, {
+      groupId,
+      strategy,
+      topics: flags.topic,
+    })
     const membersText = `Group ${groupId} has ${countText(memberCount, 'member')}. Kafka accepts new offsets only after its consumers have stopped.`
     if (memberCount > 0 && !flags['dry-run'])
       throw new AppError('broker-error', `${membersText} Nothing was changed.`)
     const confirmation = await confirmPlan(call, {
       rows,
-      notes: memberCount > 0 ? [membersText] : [],
+      notes: memberCount > 0 ? [membersText] : notes,
       objectName: groupId,
     })
     if (confirmation === null) return 0
-    const reason = flags.to === undefined ? `Shift by ${flags['shift-by']}` : `To ${flags.to}`
+    const reason =
+      strategy.type === 'shift'
+        ? `Shift by ${flags['shift-by']}`
+        : `To ${flags.to ?? 'the offsets of a file'}`
     const { partitions } = await terminal.withoutInterruption(() =>
       client.changes
         .apply(toResetInput({ connectionId, groupId, offsets, reason, confirmation }))
@@ -112,9 +130,15 @@ export const groups: CommandGroup = {
   commands: [list, describe, reset, remove],
 }
 
-function parseStrategy(position: string | undefined, shift: string | undefined): ResetStrategy {
-  if (position !== undefined && shift === undefined) return parseAsUsage(() => parseResetTarget(position))
-  if (position !== undefined || shift === undefined) throw new UsageError('Pass either --to or --shift-by.')
+async function readStrategy(file: string, terminal: Terminal): Promise<ResetStrategy> {
+  const parsed = parseOffsetsFile(await readUserFile(file, terminal))
+  if ('problem' in parsed) throw new AppError('invalid-input', `${file}: ${parsed.problem}`)
+  for (const note of parsed.notes) terminal.note(note)
+  return { type: 'file', offsets: [...parsed.offsets] }
+}
+
+function parseStrategy(position: string | undefined, shift = ''): ResetStrategy {
+  if (position !== undefined) return parseAsUsage(() => parseResetTarget(position))
   if (!/^[+-]?\d{1,15}$/.test(shift))
     throw new UsageError(`--shift-by expects a whole number, not "${shift}".`)
   return { type: 'shift', by: Number(shift) }

@@ -9,6 +9,7 @@ import { integerFlag, listFlag, pairsFlag, parseAsUsage, switchFlag } from '../f
 import { listOwnerField, printObject, printRows, reportWarnings } from '../output.ts'
 import { planTopicChanges } from '../plan-changes.ts'
 import { describeTopic, listTopics } from '../read-cluster.ts'
+import { deleteRecords, statistics } from './topic-records.ts'
 
 const PARTITION_LIMITS = { min: 1, max: 10_000 }
 
@@ -129,5 +130,5 @@ const remove = changeCommand({
 export const topics: CommandGroup = {
   usage: 'topics',
   summary: 'list, describe, create, alter and delete topics',
-  commands: [list, describe, create, alter, remove],
+  commands: [list, describe, create, alter, remove, deleteRecords, statistics],
 }

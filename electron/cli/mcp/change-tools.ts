@@ -1,15 +1,14 @@
 /** The tools that change a cluster. On a remote cluster they only stage the change, and the user applies it in the app. */
-import { randomUUID } from 'node:crypto'
+
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange } from '#contract/logic/change-batches'
-import type { PayloadInput } from '#contract/producing'
+
 import { TopicName } from '#contract/values'
-import { asSentence } from '../../services/shared/runtime/sentence.ts'
-import { findTopicEncoding, type TopicEncoding, toPayloadInput } from '../encode-records.ts'
 import { planReset, planTopicChanges } from '../plan-changes.ts'
 import { parseResetTarget } from '../read-cluster.ts'
+import { produceTextRecords, RecordInput } from '../text-records.ts'
 import { DRAFT_INPUT, toDraft } from './read-tools.ts'
 import { clusterTool, type Target, type Tool } from './tool.ts'
 
@@ -18,28 +17,6 @@ const MAX_PRODUCED_RECORDS = 1_000
 export const STAGING_TEXT = 'On a remote cluster, this only stages the change for the user.'
 export const dryRun = z.boolean().default(false).describe('Only return the plan')
 const PartitionCount = z.int().min(1).max(10_000).optional()
-
-const RecordInput = z.strictObject({
-  key: z.string().nullable().default(null),
-  value: z.string().nullable().describe('Text or JSON text; null is a tombstone'),
-  headers: z
-    .record(z.string(), z.string())
-    .or(
-      z.array(
-        z
-          .array(z.string().nullable())
-          .length(2)
-          .refine(([name]) => name !== null, 'A header needs a name'),
-      ),
-    )
-    .default({})
-    .describe('An object, or pairs of name and value as get_record returns them'),
-  binaryParts: z
-    .array(z.string().regex(/^(key|value|headers\.\d+)$/))
-    .default([])
-    .describe('The parts that are bytes, written as "base64:…": key, value, headers.0'),
-  partition: z.int().min(0).nullable().default(null),
-})
 
 export const CHANGE_TOOLS: readonly Tool[] = [
   clusterTool({
@@ -94,7 +71,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
       dryRun,
     },
     run: async ({ group: groupId, to, topics, ...input }, target) => {
-      const { offsets, rows, memberCount } = await planReset(target, {
+      const { offsets, rows, memberCount, notes } = await planReset(target, {
         groupId,
         strategy: parseResetTarget(to),
         topics,
@@ -103,6 +80,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
       return {
         ...(await submitChanges(target, [{ type: 'groupOffsets', groupId, offsets }], options)),
         partitions: rows,
+        ...(notes.length > 0 && { notes }),
       }
     },
   }),
@@ -128,30 +106,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
           'read-only',
           `Assistants cannot produce to ${target.name}, because records cannot be staged.`,
         )
-      const encoding = await findTopicEncoding(target, topic)
-      const batch = {
-        connectionId: target.writableId,
-        topic,
-        records: records.map((record) => toBatchRecord(record, encoding)),
-      }
-      const { producing } = target.client
-      const invalid = await producing.checkBatch(batch, target.options)
-      const { writtenCount, problem } =
-        invalid === null
-          ? await producing.sendBatch({ ...batch, feedId: randomUUID(), isLast: true, compression: 'none' })
-          : { writtenCount: 0, problem: invalid }
-      const hasBase64Text = batch.records
-        .flatMap(({ key, value, headers }) => [key, value, ...headers.map((header) => header.value)])
-        .some((part) => part.type === 'text' && part.text.startsWith('base64:'))
-      const warnings = [
-        'Text that starts with base64: was written as text. To write bytes, list the part in binaryParts.',
-      ]
-      if (problem === null)
-        return { writtenCount, valueEncoding: encoding.value.description, ...(hasBase64Text && { warnings }) }
-      throw new AppError(
-        'invalid-input',
-        `records[${problem.index}]: ${asSentence(problem.message)} Records written: ${writtenCount}.`,
-      )
+      return produceTextRecords({ ...target, connectionId: target.writableId }, topic, records)
     },
   }),
 ]
@@ -189,34 +144,4 @@ export async function submitChanges(
     'broker-error',
     `${errors.length} of ${results.length} changes failed; the others were applied. ${errors.join(' ')}`,
   )
-}
-
-function toBatchRecord(
-  { key, value, headers, binaryParts, partition }: z.output<typeof RecordInput>,
-  encoding: TopicEncoding,
-) {
-  const toInput = (part: string, text: string | null): PayloadInput => {
-    if (text === null) return { type: 'null' }
-    if (!binaryParts.includes(part))
-      return part === 'key' || part === 'value'
-        ? toPayloadInput(text, encoding[part])
-        : { type: 'text', text }
-    const base64 = text.replace(/^base64:/, '')
-    if (z.base64().safeParse(base64).success) return { type: 'base64', base64 }
-    throw new AppError(
-      'invalid-input',
-      `binaryParts lists ${part}, which is not base64. Nothing was written.`,
-    )
-  }
-  const pairs = Array.isArray(headers) ? headers : Object.entries(headers)
-  return {
-    key: toInput('key', key),
-    value: toInput('value', value),
-    headers: pairs.map(([name, text = null], index) => ({
-      key: name ?? '',
-      value: toInput(`headers.${index}`, text),
-    })),
-    partition,
-    timestampMs: null,
-  }
 }

@@ -4,19 +4,11 @@ import os from 'node:os'
 import path from 'node:path'
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
-import type { ScanInput, WholeRecord } from '#contract/messages'
-import {
-  chooseFormats,
-  describeGaps,
-  describeUndecoded,
-  parseEnd,
-  parseFilters,
-  parseStart,
-  type ReadProgress,
-  withTopicSuggestion,
-} from '../read-records.ts'
+import { parseEnd, parseFilters, parseStart } from '../read-records.ts'
 import { runSql } from '../run-sql.ts'
-import { clusterTool, type Target, type Tool } from './tool.ts'
+import { readRecords, toTextRecord } from '../text-records.ts'
+import { traceValue } from '../trace-value.ts'
+import { clusterTool, type Tool } from './tool.ts'
 
 const MAX_RECORDS = 200
 const MAX_SQL_ROWS = 1_000
@@ -57,7 +49,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
         ...range,
         filters: parseFilters(filters, false),
       })
-      return { ...outcome, records: records.map((record) => toResult(record, LISTED_CHARACTERS)) }
+      return { ...outcome, records: records.map((record) => toTextRecord(record, LISTED_CHARACTERS)) }
     },
   }),
   clusterTool({
@@ -78,12 +70,24 @@ export const RECORD_TOOLS: readonly Tool[] = [
       }
       const { records, warnings } = await readRecords(target, input)
       const [record] = records
-      if (record !== undefined) return { ...toResult(record, Number.POSITIVE_INFINITY), warnings }
+      if (record !== undefined) return { ...toTextRecord(record, Number.POSITIVE_INFINITY), warnings }
       throw new AppError(
         'not-found',
         warnings[0] ?? `${topic}-${partition} has no committed record at offset ${offset}.`,
       )
     },
+  }),
+  clusterTool({
+    name: 'trace_key',
+    description:
+      'Follows one id through the topics: the records whose key, header or field equals it, oldest first, and the groups that have passed each.',
+    effect: 'read',
+    input: {
+      value: z.string(),
+      topics: z.array(z.string()).default([]).describe('Default: all topics'),
+      from: z.string().optional().describe('A time ("2h ago", ISO 8601)'),
+    },
+    run: ({ value, topics, from }, target) => traceValue(target, { value, topics, from, allowsLarge: false }),
   }),
   clusterTool({
     name: 'run_sql',
@@ -113,57 +117,3 @@ export const RECORD_TOOLS: readonly Tool[] = [
     },
   }),
 ]
-
-async function readRecords(
-  target: Target,
-  input: Omit<ScanInput, 'connectionId' | 'predicate' | 'isolation'>,
-) {
-  const { client, connectionId, options } = target
-  const context = { ...target, topic: input.topic }
-  const formats = await chooseFormats(context)
-  const records: WholeRecord[] = []
-  let progress: ReadProgress | null = null
-  let isComplete = false
-  await withTopicSuggestion(context, async () => {
-    // No JavaScript condition: it sees unmasked records, and its error message could reveal them.
-    const scan = { ...input, connectionId, formats, predicate: '', isolation: 'readCommitted' } as const
-    for await (const event of client.messages.read(scan, options)) {
-      if (event.type === 'records') records.push(...event.records)
-      else if (event.type === 'progress') progress = event
-      else isComplete = event.reason === 'end' && event.rest.length === 0
-    }
-  })
-  const describe = (last: ReadProgress | null) => ({
-    examinedCount: last?.scannedRecords ?? 0,
-    warnings: last === null ? [] : [...describeGaps(last), ...describeUndecoded(last)],
-  })
-  return { ...describe(progress), isComplete, records }
-}
-
-function toResult(
-  { partition, offset, timestampMs, key, value, headers }: WholeRecord,
-  maxCharacters: number,
-) {
-  const toText = ({ kind, text }: WholeRecord['key']) => {
-    if (kind === 'null') return null
-    const cutNote = text.length > maxCharacters ? `… (cut: ${text.length} characters in all)` : ''
-    return `${kind === 'binary' ? 'base64:' : ''}${text.slice(0, maxCharacters)}${cutNote}`
-  }
-  const headerTexts = headers.map((header) => [header.key, toText(header.value)])
-  const parts = {
-    key,
-    value,
-    ...Object.fromEntries(headers.map((header, index) => [`headers.${index}`, header.value])),
-  }
-  // A text can start with `base64:` too.
-  const binaryParts = Object.entries(parts).flatMap(([name, { kind }]) => (kind === 'binary' ? name : []))
-  return {
-    partition,
-    offset,
-    timestampMs,
-    ...(binaryParts.length > 0 && { binaryParts }),
-    key: toText(key),
-    headers: headerTexts,
-    value: toText(value),
-  }
-}

@@ -3,6 +3,7 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { FolderOpen, Save } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { plural } from '#contract/logic/format-number'
+import { parseOffsetsFile } from '#contract/logic/offsets-file'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -13,7 +14,6 @@ import { formatDateTime } from '../../lib/format-time.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import type { ResetDraft } from './draft.ts'
-import { parseOffsetsFile } from './offsets-file.ts'
 
 export interface SourceFieldProps {
   readonly groupId: string

@@ -1,8 +1,10 @@
 /** Reads offsets from a file: a table with topic, partition and offset, or JSON with the same fields. */
 import { z } from 'zod'
-import { AppError } from '#contract/errors'
-import { plural } from '#contract/logic/format-number'
-import { parseJsonFile, unwrapText } from '#contract/logic/text-file'
+import { AppError } from '../errors.ts'
+import { MAX_RESET_PARTITIONS, PartitionOffset } from '../offsets.ts'
+import { TopicName } from '../values.ts'
+import { plural } from './format-number.ts'
+import { parseJsonFile, unwrapText } from './text-file.ts'
 import {
   cellText,
   checkRowWidth,
@@ -13,9 +15,7 @@ import {
   readTable,
   SEPARATORS,
   type TableRow,
-} from '#contract/logic/text-table'
-import { MAX_RESET_PARTITIONS, PartitionOffset } from '#contract/offsets'
-import { TopicName } from '#contract/values'
+} from './text-table.ts'
 
 type PartitionOffset = z.infer<typeof PartitionOffset>
 
@@ -50,6 +50,7 @@ const GROUPED_DIGITS = /^[1-9]\d{0,2}([,.'’\s])\d{3}(\1\d{3})*$/
 /** Number of offsets with thousands separators that a note names. */
 const MAX_NAMED_OFFSETS = 3
 
+/** Returns the offsets, or why the text has none. */
 export function parseOffsetsFile(text: string): ParsedOffsets | { readonly problem: string } {
   try {
     return /^\s*[[{]/.test(unwrapText(text)) ? toOffsets(readJsonEntries(text), []) : readTableOffsets(text)

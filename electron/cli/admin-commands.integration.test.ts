@@ -1,0 +1,78 @@
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { App } from '../compose.ts'
+import { createCommandFixture } from '../testing/command-fixture.ts'
+
+const loupe = createCommandFixture()
+let app: App
+const run = (line: string, input?: string) => loupe.run(line.split(' '), input)
+async function runJson(line: string, input?: string) {
+  const { status, stdout, stderr } = await run(`${line} --format json`, input)
+  expect(status, stderr).toBe(0)
+  return JSON.parse(stdout || 'null')
+}
+
+beforeAll(async () => {
+  app = await loupe.startApp()
+  await app.startLocalCluster()
+  for (const topic of ['orders', 'orders-dlt']) await runJson(`topics create ${topic} --partitions 1 --yes`)
+  await runJson('produce orders -K | --yes', 'a|{"n":1}\nb|{"n":2}\na|{"n":3}')
+})
+afterAll(async () => {
+  await app.dispose()
+  loupe.remove()
+})
+
+it('changes broker configs, users and quotas', async () => {
+  await runJson('brokers alter default --config message.max.bytes=5000000 --yes')
+  await runJson('users set-password billing --password-file - --yes', 'secret\r\n')
+  await runJson('quotas alter --default user --client-id web --set producer_byte_rate=1024 --yes')
+  expect(await runJson('brokers configs 1')).toContainEqual(
+    expect.objectContaining({ value: '5000000', source: 'brokerDefault' }),
+  )
+  expect(await runJson('users list')).toEqual([{ name: 'billing', mechanisms: ['SCRAM-SHA-512'] }])
+  expect(await runJson('quotas list')).toEqual([
+    { entity: 'default user, client id web', quota: 'producer_byte_rate', value: 1_024 },
+  ])
+})
+
+it('takes offsets from a file, names a mistyped group, and traces a key', async () => {
+  await runJson('groups reset billing --from-file - --yes', '\ufeffTopic;Partition;Offset\r\norders;0;1\r\n')
+  expect((await run('groups reset billing --from-file - --yes', 'orders,7,1')).stderr).toContain(
+    'orders-7: The topic or partition does not exist',
+  )
+  expect((await run('groups reset biling --topic orders --to 0 --dry-run')).stderr).toContain(
+    'creates it. Did you mean billing?',
+  )
+  expect(await runJson('trace a')).toMatchObject([
+    { offset: 0, passedBy: ['billing'] },
+    { offset: 2, awaitedBy: ['billing'] },
+  ])
+  expect(await runJson('topics statistics orders')).toMatchObject({
+    recordCount: 3,
+    keyCount: 2,
+    fields: [{ field: 'n', count: 3 }],
+  })
+})
+
+it('sends a dead letter back once', async () => {
+  await runJson('produce orders-dlt --header kafka_dlt-original-topic=orders --yes', 'late')
+  for (const sentCount of [1, 0])
+    expect(await runJson('dead-letters send-back orders-dlt --yes')).toEqual({ sentCount })
+  expect(await runJson('dead-letters list orders-dlt')).toMatchObject([{ sentTo: 'orders' }])
+})
+
+it('deletes records, and gets them back from a snapshot', async () => {
+  await runJson('snapshots save before --yes')
+  expect(await runJson('topics delete-records orders --before 2 --yes')).toEqual([
+    { partition: 0, startOffset: 2, error: null },
+  ])
+  await runJson('snapshots restore before --yes')
+  expect(await runJson('consume orders --limit 1')).toMatchObject({ offset: 0 })
+})
+
+it('creates, stops and deletes a local cluster', async () => {
+  await runJson('local-clusters create standby --port 0')
+  expect(await runJson('local-clusters stop -c standby --yes')).toMatchObject([{ state: 'stopped' }])
+  await runJson('local-clusters delete -c standby --yes')
+  expect(await runJson('local-clusters list')).toHaveLength(1)
+})

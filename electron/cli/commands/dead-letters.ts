@@ -1,0 +1,141 @@
+/** `loupe dead-letters` */
+
+import { AppError } from '#contract/errors'
+import type { ScanRange } from '#contract/messages'
+import { type DeadLetter, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
+import type { ClusterCall } from '../call.ts'
+import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
+import { confirmPlan } from '../confirm-plan.ts'
+import { listFlag, switchFlag, textFlag } from '../flags.ts'
+import { countText, printObject, printRows, reportWarnings } from '../output.ts'
+
+const MAX_LETTERS = 100_000
+const SELECTION_FLAGS = {
+  cause: textFlag('TEXT', 'only letters whose cause or message contains this text'),
+  record: listFlag('PARTITION:OFFSET', 'only this letter'),
+}
+
+export const deadLetters: CommandGroup = {
+  usage: 'dead-letters',
+  summary: 'list dead letters, and send them back',
+  commands: [
+    readCommand({
+      usage: 'list <topic>',
+      summary: 'list the dead letters of a topic with their causes, newest first',
+      examples: ['dead-letters list orders-dlt'],
+      flags: SELECTION_FLAGS,
+      run: async (call) => {
+        const { letters, gaps } = await readLetters(call)
+        await printRows(
+          call,
+          ['partition', 'offset', 'key', 'originalTopic', 'cause', 'message', 'sentTo'],
+          letters.map((letter) => ({
+            ...letter,
+            key: letter.key.kind === 'null' ? null : letter.key.text,
+            sentTo: letter.sent?.topic ?? null,
+          })),
+        )
+        return reportWarnings(call, gaps)
+      },
+    }),
+    changeCommand({
+      usage: 'send-back <topic>',
+      summary: 'produce dead letters to their original topics, each only once',
+      examples: ['dead-letters send-back orders-dlt --cause Timeout --dry-run'],
+      flags: {
+        ...SELECTION_FLAGS,
+        to: textFlag('TOPIC', 'send to this topic instead'),
+        again: switchFlag('include letters that were sent back before'),
+        'keep-timestamps': switchFlag('keep the timestamps of the letters'),
+      },
+      run: async (call) => {
+        const { client, connectionId, flags, terminal } = call
+        const [topic = ''] = call.args
+        const { letters, gaps } = await readLetters(call)
+        const records = letters
+          .filter(({ sent }) => sent === null || flags.again)
+          .toSorted((a, b) => a.partition - b.partition || a.offset - b.offset)
+          .map(({ partition, offset, originalTopic }) => {
+            const targetTopic = flags.to ?? originalTopic
+            if (targetTopic !== null) return { partition, offset, targetTopic }
+            throw new AppError(
+              'invalid-input',
+              `The letter ${partition}:${offset} does not name its topic. Pass --to.`,
+            )
+          })
+        const rows = [...new Set(records.map(({ targetTopic }) => targetTopic))].map((target) => ({
+          action: 'Send back',
+          target,
+          letters: records.filter(({ targetTopic }) => targetTopic === target).length,
+        }))
+        if (letters.length > records.length)
+          terminal.note(
+            `Left out, because sent back before: ${letters.length - records.length}. --again includes them.`,
+          )
+        const confirmation =
+          rows.length === 0 ? '' : await confirmPlan(call, { rows, notes: gaps, objectName: topic })
+        if (confirmation === null) return 0
+        let sentCount = 0
+        for (
+          let start = 0;
+          start < records.length && !terminal.signal.aborted;
+          start += MAX_SEND_BACK_RECORDS
+        ) {
+          const result = await terminal.withoutInterruption(() =>
+            client.recovery.sendBack({
+              connectionId,
+              topic,
+              topicId: letters[0]?.topicId ?? null,
+              headerNames: null,
+              records: records.slice(start, start + MAX_SEND_BACK_RECORDS),
+              keepsTimestamps: flags['keep-timestamps'],
+              confirmation,
+            }),
+          )
+          sentCount += result.sentCount
+          gaps.push(
+            ...result.failures.map(({ partition, offset, message }) => `${partition}:${offset}: ${message}`),
+          )
+          if (result.storageProblem !== null) gaps.push(result.storageProblem)
+        }
+        await printObject(call, { sentCount }, {})
+        return reportWarnings(call, gaps)
+      },
+    }),
+  ],
+}
+
+async function readLetters({
+  client,
+  connectionId,
+  options,
+  args: [topic = ''],
+  flags,
+}: ClusterCall<typeof SELECTION_FLAGS>) {
+  const letters: DeadLetter[] = []
+  const gaps = new Set<string>()
+  const placeOf = ({ partition, offset }: DeadLetter) => `${partition}:${offset}`
+  let ranges: ScanRange[] | undefined
+  let readCount = 0
+  do {
+    const page = await client.recovery.deadLetters(
+      { connectionId, topic, headerNames: null, ranges },
+      options,
+    )
+    letters.push(
+      ...page.letters.filter(
+        (letter) =>
+          [letter.cause, letter.message].join(' ').includes(flags.cause ?? '') &&
+          (flags.record.length === 0 || flags.record.includes(placeOf(letter))),
+      ),
+    )
+    for (const note of page.notes) gaps.add(note)
+    ranges = page.rest
+    readCount += page.letters.length
+    if (page.letters.length === 0) break
+  } while (ranges.length > 0 && readCount < MAX_LETTERS)
+  if (ranges.length > 0) gaps.add(`Only the newest ${countText(readCount, 'letter')} were read.`)
+  const missing = flags.record.find((place) => !letters.some((letter) => placeOf(letter) === place))
+  if (missing !== undefined) throw new AppError('not-found', `${topic} has no such letter at ${missing}.`)
+  return { letters, gaps: [...gaps] }
+}

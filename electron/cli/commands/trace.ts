@@ -1,0 +1,32 @@
+/** `loupe trace` */
+
+import { readCommand } from '../command.ts'
+import { listFlag, switchFlag, textFlag } from '../flags.ts'
+import { printRows, reportWarnings } from '../output.ts'
+import { traceValue } from '../trace-value.ts'
+
+export const trace = readCommand({
+  usage: 'trace <value>',
+  summary: 'follow a key, header or field value through the topics, and see which groups have passed it',
+  examples: ['trace order-1042 --from "2h ago"'],
+  flags: {
+    topic: listFlag('TOPIC', 'search only this topic'),
+    from: textFlag('TIME', 'search only newer records'),
+    'allow-large': switchFlag('search however many records there are'),
+  },
+  run: async (call) => {
+    const { topic: topics, from, 'allow-large': allowsLarge } = call.flags
+    const { records, warnings } = await traceValue(call, {
+      value: call.args[0] ?? '',
+      topics,
+      from,
+      allowsLarge,
+    })
+    await printRows(
+      call,
+      ['timestampMs', 'topic', 'partition', 'offset', 'place', 'passedBy', 'awaitedBy', 'key', 'value'],
+      records,
+    )
+    return reportWarnings(call, warnings)
+  },
+})

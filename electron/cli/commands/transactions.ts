@@ -1,0 +1,84 @@
+/** `loupe transactions` */
+
+import { AppError } from '#contract/errors'
+import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
+import { confirmPlan } from '../confirm-plan.ts'
+import { countText, printObject, printRows, reportWarnings } from '../output.ts'
+
+export const transactions: CommandGroup = {
+  usage: 'transactions',
+  summary: 'list transactions, and abort hanging ones',
+  commands: [
+    readCommand({
+      usage: 'list',
+      summary: 'list the transactional ids, and the partitions with an open transaction',
+      examples: ['transactions list'],
+      flags: {},
+      run: async (call) => {
+        const overview = await call.client.transactions.overview(
+          { connectionId: call.connectionId },
+          call.options,
+        )
+        const open = overview.producers.filter(({ openSinceOffset }) => openSinceOffset !== null)
+        await printObject(
+          call,
+          { hangingCount: open.filter(({ isHanging }) => isHanging).length },
+          {
+            transactions: overview.transactions.map(
+              ({ transactionalId, state, producerId, isOverdue, partitions }) => ({
+                transactionalId,
+                state,
+                producerId,
+                isOverdue,
+                partitions: partitions.map(({ topic, partition }) => `${topic}-${partition}`),
+              }),
+            ),
+            open: open.map(({ topic, partition, producerId, openSinceOffset, isHanging }) => ({
+              topic,
+              partition,
+              producerId,
+              openSinceOffset,
+              isHanging,
+            })),
+          },
+        )
+        return reportWarnings(call, [
+          ...overview.unreachable.map((id) => `Broker ${id} did not list its transactions.`),
+          ...(overview.unreadCount > 0
+            ? [`The producers of ${countText(overview.unreadCount, 'partition')} were not read.`]
+            : []),
+        ])
+      },
+    }),
+    changeCommand({
+      usage: 'abort <topic> <partition> <producer-id>',
+      summary: 'abort a hanging transaction, which holds up read_committed consumers',
+      examples: ['transactions abort orders 3 1007'],
+      flags: {},
+      run: async (call) => {
+        const { client, connectionId, terminal } = call
+        const { producers } = await client.transactions.overview({ connectionId }, call.options)
+        const found = producers.find(
+          (each) =>
+            each.isHanging && [each.topic, each.partition, each.producerId].join() === call.args.join(),
+        )
+        if (found === undefined)
+          throw new AppError(
+            'not-found',
+            'This producer has no hanging transaction there. See loupe transactions list.',
+          )
+        const { topic, partition, producerId, openSinceOffset } = found
+        const confirmation = await confirmPlan(call, {
+          rows: [{ action: 'Abort transaction', topic, partition, producerId, openSinceOffset }],
+          notes: ['There is no undo.'],
+          objectName: `${topic}-${partition}`,
+        })
+        if (confirmation === null) return
+        await terminal.withoutInterruption(() =>
+          client.transactions.abort({ connectionId, topic, partition, producerId, confirmation }),
+        )
+        await printRows(call, ['topic', 'partition', 'result'], [{ topic, partition, result: 'done' }])
+      },
+    }),
+  ],
+}

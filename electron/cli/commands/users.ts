@@ -1,0 +1,49 @@
+/** `loupe users` */
+import { AppError } from '#contract/errors'
+import { UsageError } from '../../options.ts'
+import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
+import { applyChanges } from '../confirm-plan.ts'
+import { choiceFlag, textFlag } from '../flags.ts'
+import { printRows } from '../output.ts'
+import { readUserFile } from '../read-input.ts'
+
+export const users: CommandGroup = {
+  usage: 'users',
+  summary: 'list, create and delete SCRAM users',
+  commands: [
+    readCommand({
+      usage: 'list',
+      summary: 'list the users and their mechanisms',
+      examples: ['users list'],
+      flags: {},
+      run: async (call) => {
+        const rows = await call.client.users.list({ connectionId: call.connectionId }, call.options)
+        if (rows === null) throw new AppError('unsupported', 'This cluster does not list its SCRAM users.')
+        await printRows(call, ['name', 'mechanisms'], rows)
+      },
+    }),
+    changeCommand({
+      usage: 'set-password <user>',
+      summary: 'create a user, or change a password',
+      examples: ['users set-password billing --password-file secret.txt'],
+      flags: {
+        'password-file': textFlag('FILE', 'the file with the password, or - for stdin'),
+        mechanism: choiceFlag('the mechanism', ['SCRAM-SHA-512', 'SCRAM-SHA-256'], 'SCRAM-SHA-512'),
+      },
+      run: async (call) => {
+        const { 'password-file': file, mechanism } = call.flags
+        if (file === undefined) throw new UsageError('Pass --password-file.')
+        const password = (await readUserFile(file, call.terminal)).replace(/[\r\n]+$/, '')
+        if (!/^.+$/.test(password)) throw new UsageError(`${file} must have one line, with the password.`)
+        return applyChanges(call, [{ type: 'setPassword', user: call.args[0] ?? '', mechanism, password }])
+      },
+    }),
+    changeCommand({
+      usage: 'delete <user>',
+      summary: 'delete the passwords of a user',
+      examples: ['users delete billing'],
+      flags: {},
+      run: (call) => applyChanges(call, [{ type: 'deleteUser', user: call.args[0] ?? '' }]),
+    }),
+  ],
+}

@@ -1,0 +1,49 @@
+import { AppError } from '#contract/errors'
+import { countText } from './output.ts'
+import { type ClusterContext, listTopics } from './read-cluster.ts'
+import { parseTimeText } from './read-records.ts'
+
+interface TraceRequest {
+  readonly value: string
+  /** Empty for all topics. */
+  readonly topics: readonly string[]
+  readonly from?: string | undefined
+  readonly allowsLarge: boolean
+}
+
+/** Finds a key, header or field value across topics, oldest first, for the command and for assistants. */
+export async function traceValue(
+  { client, connectionId, options }: ClusterContext,
+  { from, topics, ...request }: TraceRequest,
+) {
+  const fromMs = from === undefined ? null : Number(parseTimeText(from))
+  const names =
+    topics.length > 0
+      ? [...topics]
+      : (await listTopics({ client, connectionId, options }, false))
+          .filter(({ isServiceState }) => !isServiceState)
+          .map(({ name }) => name)
+  const records = []
+  const warnings: string[] = []
+  for await (const event of client.flow.trace({ connectionId, ...request, topics: names, fromMs }, options)) {
+    if (event.type === 'plan' && event.isTooLarge)
+      throw new AppError(
+        'invalid-input',
+        `The trace would read ${countText(event.recordCount, 'record')}. Name topics or a start time.`,
+      )
+    if (event.type !== 'topic') continue
+    const { topic, gap, readers } = event
+    if (gap !== null) warnings.push(`${topic}: ${gap.reason}`)
+    for (const [index, record] of event.records.entries()) {
+      const groupsWith = (test: (aheadCount: unknown) => boolean) =>
+        readers.filter(({ aheadCounts }) => test(aheadCounts[index])).map(({ groupId }) => groupId)
+      records.push({
+        topic,
+        ...record,
+        passedBy: groupsWith((count) => count === null),
+        awaitedBy: groupsWith((count) => typeof count === 'number'),
+      })
+    }
+  }
+  return { warnings, records: records.toSorted((a, b) => Number(a.timestampMs) - Number(b.timestampMs)) }
+}
