@@ -34,6 +34,16 @@ import { defaultDataDirectory } from './platform/data-directory.ts'
 import type { ServerSettings } from './services/config-files/server-resources.ts'
 
 const MAX_CONTROLLERS = 5
+/** What `--for-tests` stands for. The first group of a test would otherwise wait for 50 new partitions. */
+const TEST_FLAGS = [
+  '--ephemeral',
+  '--brokers=1',
+  '--port=0',
+  '--control-port=0',
+  '--config=offsets.topic.num.partitions=3',
+  '--config=transaction.state.log.num.partitions=3',
+  '--config=share.coordinator.state.topic.num.partitions=3',
+]
 
 export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm run cluster -- [options])
 
@@ -44,6 +54,7 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --port PORT       port of broker 1; the other brokers use the next ports; 0 picks free ports (default: 9092)
   --data-dir DIR    data directory; the cluster is stored in its subfolder "cluster" (default: the app's data directory)
   --ephemeral       use a temporary directory and delete it at the end
+  --for-tests       an ephemeral cluster that stops when stdin ends; by default with one broker, a control port and free ports
   --profile NAME    "kafka" (default): Kafka's default timeouts; "fast": a failed broker’s partitions have new leaders in about two seconds
   --isolation HOW   "thread" (default): all nodes run in one process; "process": one process for each node
   --log-dirs N      number of log directories per broker, 1 to 8 (default: 1)
@@ -130,6 +141,7 @@ export interface ClusterSettings {
   readonly restProxy: RestProxyOptions | null
   /** Null without `--apply`. `brokerCount` is set only by `--brokers`. */
   readonly apply: { readonly paths: readonly string[]; readonly brokerCount: number | undefined } | null
+  readonly isForTests: boolean
   readonly demo: boolean
   readonly keepRequests: boolean | undefined
   readonly verbose: boolean
@@ -141,7 +153,9 @@ export function parseClusterFlags(
   environment: NodeJS.ProcessEnv = {},
   project?: ServerSettings,
 ): ClusterSettings | 'help' | 'version' {
-  const values = parseOptions(repeatApplyFlag(argv), {
+  const defaults = argv.includes('--for-tests') ? TEST_FLAGS : []
+  const values = parseOptions([...defaults, ...repeatApplyFlag(argv)], {
+    'for-tests': { type: 'boolean', default: false },
     apply: { type: 'string', multiple: true },
     brokers: { type: 'string' },
     controllers: { type: 'string' },
@@ -231,6 +245,7 @@ export function parseClusterFlags(
     restProxy: values['no-rest-proxy']
       ? null
       : { dialect: parseChoiceOption(values['rest-proxy-dialect'], 'rest-proxy-dialect', DIALECTS) },
+    isForTests: values['for-tests'],
     demo: values.demo,
     keepRequests: values['keep-requests'],
     verbose: values.verbose,

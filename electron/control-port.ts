@@ -61,9 +61,12 @@ export type ControlledCluster = Pick<
 export function openControlPort(
   cluster: ControlledCluster,
   port: number,
-  token?: string,
+  {
+    token,
+    routes = [],
+  }: { readonly token?: string | undefined; readonly routes?: readonly HttpRoute[] } = {},
 ): Promise<HttpServer> {
-  return serve([...createRoutes(cluster), ...createClientRoutes(labOf(cluster))], port, token)
+  return serve([...createRoutes(cluster), ...createClientRoutes(labOf(cluster)), ...routes], port, token)
 }
 
 /** Serves only clients and faults, to the commands that can read the address file with the token. */

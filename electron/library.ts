@@ -1,34 +1,48 @@
 /**
- * The entry of the package: `broker/library.ts`, which also gives the types, and the option `apply`. This option needs
- * the services of the app, which `broker/` must not import.
+ * The entry of the package: `broker/library.ts`, with the option `apply` and the test control. Both need the services of
+ * the app, which `broker/` must not import. `broker/package-types.ts` gives the types.
  */
 
 import { describeError } from '#broker/base/logger'
+import { launchCluster } from '#broker/launch/start-cluster'
 import { checkStartOptions } from '#broker/launch/start-options'
-import {
-  KafkaError,
-  type RunningCluster,
-  type StartClusterOptions,
-  startCluster as startEmptyCluster,
-} from '#broker/library'
+import { KafkaError, type StartClusterOptions } from '#broker/library'
+import type { RunningCluster } from '#broker/package-types'
+import { openTestControl } from './test-control/open-test-control.ts'
 
 export * from '#broker/library'
 
 export async function startCluster(allOptions: StartClusterOptions = {}): Promise<RunningCluster> {
   checkStartOptions(allOptions)
   const { apply, ...options } = allOptions
-  if (apply === undefined) return startEmptyCluster(options)
-  const { openProject } = await import('./project.ts')
-  const project = await openProject([apply].flat(), options.brokers).catch(refuse)
-  const cluster = await startEmptyCluster({
-    ...project.services,
-    ...(project.release && { kafkaVersion: project.release }),
-    ...options,
-    brokers: project.brokers,
-    configs: { ...project.configs, ...options.configs },
-  })
+  const project =
+    apply === undefined
+      ? undefined
+      : await (await import('./project.ts')).openProject([apply].flat(), options.brokers).catch(refuse)
+  const { cluster, services } = await launchCluster(
+    project === undefined
+      ? options
+      : {
+          ...project.services,
+          ...(project.release && { kafkaVersion: project.release }),
+          ...options,
+          brokers: project.brokers,
+          configs: { ...project.configs, ...options.configs },
+        },
+  )
   try {
-    return { ...cluster, passwordsFile: await project.applyTo(cluster.supervisor, cluster) }
+    const applyFiles = async () => project?.applyTo(cluster.supervisor, services.urls)
+    const passwordsFile = await applyFiles()
+    const control = await openTestControl(
+      { cluster: cluster.supervisor, services, applyFiles },
+      { hasFiles: project !== undefined },
+    )
+    return {
+      ...cluster,
+      ...control.methods,
+      passwordsFile,
+      stop: () => control.close().finally(() => cluster.stop()),
+    }
   } catch (error) {
     await cluster.stop()
     return refuse(error)

@@ -18,3 +18,10 @@ export function onParentExit(stop: () => void): void {
   process.once('disconnect', stop)
   process.channel.unref() // the open channel must not prevent this process from exiting
 }
+
+/** Calls `stop` when stdin ends. The system closes a pipe from the parent however the parent ends, in any language. */
+export function onInputEnd(stop: () => void): void {
+  process.stdin.once('end', stop).once('error', stop).resume()
+  // The parent may have taken the other pipes with it, and a failed write must not end the clean-up.
+  for (const output of [process.stdout, process.stderr]) output.on('error', () => {})
+}

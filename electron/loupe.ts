@@ -6,9 +6,11 @@ import { useCompileCache } from './platform/compile-cache.ts'
 useCompileCache()
 
 const args = process.argv.slice(2)
-// The app and the cluster print their own help.
-const isLaunchedHelp = args[0] === 'help' && (args[1] === 'app' || args[1] === 'cluster')
+// These commands print their own help.
+const isLaunchedHelp = args[0] === 'help' && ['app', 'cluster', 'run'].includes(args[1] ?? '')
 const [name = 'app', ...flags] = isLaunchedHelp ? [...args.slice(1, 2), '--help'] : args
+
+const clusterScript = path.join(import.meta.dirname, `cluster${path.extname(import.meta.filename)}`)
 
 if (name === 'app') {
   const { launchApp } = await import('./launcher/launch-app.ts')
@@ -16,14 +18,17 @@ if (name === 'app') {
 } else if (name === 'cluster') {
   // A process of its own, because V8 accepts the memory flags only at its start.
   const { LONG_RUNNING_NODE_FLAGS, runProgram } = await import('./launcher/run-program.mjs')
-  const script = path.join(import.meta.dirname, `cluster${path.extname(import.meta.filename)}`)
-  runProgram(process.execPath, [...LONG_RUNNING_NODE_FLAGS, script, ...flags], {
+
+  runProgram(process.execPath, [...LONG_RUNNING_NODE_FLAGS, clusterScript, ...flags], {
     cwd: process.cwd(),
     onError: (error) => {
       process.stderr.write(`loupe: The cluster could not be started: ${error.message}\n`)
       process.exit(1)
     },
   })
+} else if (name === 'run') {
+  const { runWithCluster } = await import('./test-control/run-with-cluster.ts')
+  process.exitCode = await runWithCluster(clusterScript, flags)
 } else {
   const { runCommandLine } = await import('./cli/program.ts')
   process.exit(await runCommandLine(args))

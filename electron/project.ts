@@ -1,13 +1,12 @@
 /** The configuration files with which a local cluster starts: `loupe cluster --apply`, and the library's option `apply`. */
 import fs from 'node:fs'
-import os from 'node:os'
+
 import path from 'node:path'
-import type { LocalCluster, RunningCluster } from '#broker'
+import type { LocalCluster } from '#broker'
 import { AppError } from '#contract/errors'
+import { attachServices, type ServiceUrls } from './attach-services.ts'
 import { applySteps } from './cli/apply-steps.ts'
 import { fillSecrets, savePasswords } from './cli/fill-secrets.ts'
-import { startOwnServices } from './cli/own-services.ts'
-import { toLocalSettings } from './cli/select-connection.ts'
 import { listConfigFiles, readDiskFiles } from './services/config-files/disk-files.ts'
 import { ConfigFiles } from './services/config-files/read-files.ts'
 import { readServerSettings, type ServerSettings } from './services/config-files/server-resources.ts'
@@ -18,10 +17,7 @@ export interface Project extends ServerSettings {
   /** The services that the files need. */
   readonly services: Readonly<Record<ServiceName, boolean>>
   /** Returns the file with the generated passwords, if there is one. @throws AppError. */
-  applyTo(
-    cluster: LocalCluster,
-    urls: Partial<Pick<RunningCluster, ServiceName>>,
-  ): Promise<string | undefined>
+  applyTo(cluster: LocalCluster, urls: ServiceUrls): Promise<string | undefined>
 }
 
 /** Reads and checks the files before anything starts. Warnings go to stderr. @throws AppError with a line for each problem. */
@@ -50,20 +46,8 @@ export async function openProject(
           .map((name) => `The files need the service ${name}, which does not run.`),
       )
       const passwordsFile = path.resolve(cluster.options.dataDirectory, 'user-passwords.env')
-      // The services get a folder of their own, so that a test leaves nothing in the user's data directory.
-      const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-apply-'))
-      const backend = await startOwnServices(folder, 'read')
+      const { client, connection, connectionId, close } = await attachServices(cluster, urls)
       try {
-        const { client } = backend
-        const connection = await client.connections.attach(
-          toLocalSettings({
-            ...urls,
-            schemaRegistry: urls.schemaRegistry ?? null,
-            bootstrapServers: cluster.bootstrapServers,
-            propertiesFile: cluster.options.client?.propertiesFile,
-          }),
-        )
-        const connectionId = connection.id
         const plan = await client.configFiles.plan({
           connectionId,
           files,
@@ -80,8 +64,7 @@ export async function openProject(
         )
         return fs.existsSync(passwordsFile) ? passwordsFile : undefined
       } finally {
-        await backend.close()
-        fs.rmSync(folder, { recursive: true, force: true })
+        await close()
       }
     },
   }

@@ -18,17 +18,20 @@ import {
   printServiceError,
   startServices,
 } from '#broker'
+import { deferred } from '#broker/base/deferred'
 import { describeError } from '#broker/base/logger'
 import type { HttpServer } from '#broker/http/http-server'
 import type { Demo } from '../resources/demo/demo.ts'
 import { CLUSTER_HELP, type ClusterSettings, evenQuorumHint, parseClusterFlags } from './cluster-flags.ts'
 import { openControlPort, openLabPort } from './control-port.ts'
-import { onStopRequest } from './lifetime.ts'
+import { onInputEnd, onStopRequest } from './lifetime.ts'
 import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './options.ts'
 import { lockDataDirectory, resolveClusterDirectory } from './platform/data-directory.ts'
 import { createLocalAddressWriter } from './platform/local-address.ts'
 import { readVersion } from './platform/version.ts'
 import { withSavedRemoteTier } from './saved-remote-tier.ts'
+import { type OpenTestControl, openTestControl } from './test-control/open-test-control.ts'
+import { createTestRoutes } from './test-control/test-routes.ts'
 
 async function main(): Promise<void> {
   const flags = parseClusterFlags(process.argv.slice(2), process.env)
@@ -56,11 +59,14 @@ async function main(): Promise<void> {
   let controlServer: HttpServer | null = null
   let services: ClusterServices | null = null
   let isStopping = false
+  let control: OpenTestControl | null = null
+  const whenReady = deferred<OpenTestControl>()
   const stop = async (exitCode: number) => {
     if (isStopping) return
     isStopping = true
     writeAddress?.(null)
     await controlServer?.close()
+    await control?.close()
     await demo?.stop()
     await services?.stop()
     await cluster.dispose()
@@ -68,6 +74,7 @@ async function main(): Promise<void> {
     process.exit(exitCode)
   }
   onStopRequest(() => void stop(0))
+  if (settings.isForTests) onInputEnd(() => void stop(0))
   try {
     await cluster.start()
   } catch (error) {
@@ -80,7 +87,10 @@ async function main(): Promise<void> {
   }
   if (settings.controlPort !== null) {
     try {
-      controlServer = await openControlPort(cluster, settings.controlPort, settings.controlToken)
+      controlServer = await openControlPort(cluster, settings.controlPort, {
+        token: settings.controlToken,
+        routes: createTestRoutes(async () => (await whenReady.promise).load()),
+      })
     } catch (error) {
       process.stderr.write(
         `loupe: The control port ${settings.controlPort} cannot be opened: ${describeError(error)}. Choose another port with --control-port; 0 selects a free port.\n`,
@@ -95,7 +105,7 @@ async function main(): Promise<void> {
     ksql: settings.ksql ?? undefined,
     restProxy: settings.restProxy ?? undefined,
     connect: settings.connect ?? undefined,
-    port: null,
+    port: settings.isForTests ? 0 : null,
     onError: printServiceError,
   }).catch((error: unknown) => {
     printProblems(error)
@@ -104,7 +114,13 @@ async function main(): Promise<void> {
   if (services === null) return stop(1)
   let passwordsFile: string | undefined
   try {
-    passwordsFile = await project?.applyTo(cluster, services.urls)
+    const { urls } = services
+    const applyFiles = async () => project?.applyTo(cluster, urls)
+    passwordsFile = await applyFiles()
+    if (controlServer !== null) {
+      control = await openTestControl({ cluster, services, applyFiles }, { hasFiles: project !== undefined })
+      whenReady.resolve(control)
+    }
   } catch (error) {
     if (!isStopping) printProblems(error)
     return stop(1)

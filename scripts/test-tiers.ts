@@ -20,6 +20,7 @@ export const FILE_GROUPS = {
     pattern: '{broker,electron}/**/*.integration.test.ts',
     defaultTier: 'fast',
     exceptions: [
+      'admin-commands',
       'balancer',
       'canary',
       'clients',
@@ -51,6 +52,7 @@ export const FILE_GROUPS = {
       'remote-tier',
       'rest-proxy',
       'storage-servers',
+      'test-control',
       'unattended-work',
       'web-and-files',
     ],

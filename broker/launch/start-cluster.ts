@@ -337,6 +337,13 @@ function createRemovalSteps(bootstrapServers: readonly string[], { options }: Lo
  * are deleted.
  */
 export async function startCluster(options: StartClusterOptions = {}): Promise<RunningCluster> {
+  return (await launchCluster(options)).cluster
+}
+
+/** Like `startCluster`, and also returns the services. */
+export async function launchCluster(
+  options: StartClusterOptions,
+): Promise<{ cluster: RunningCluster; services: ClusterServices }> {
   checkStartOptions(options)
   assert(options.apply === undefined, 'electron/library.ts has handled the option apply')
   checkEphemeral(options)
@@ -382,7 +389,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     await supervisor.dispose()
     throw error
   }
-  return {
+  const cluster: RunningCluster = {
     ...labOf(supervisor),
     schemaRegistry: services.urls.schemaRegistry,
     connect: services.urls.connect,
@@ -400,4 +407,5 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
       await supervisor.dispose()
     },
   }
+  return { cluster, services }
 }

@@ -1,0 +1,164 @@
+/**
+ * Resets a cluster through the admin API, while its brokers run. That is quicker than a restart, and clients keep
+ * their connections, as an application does that Spring shares between tests.
+ */
+import fs from 'node:fs'
+import path from 'node:path'
+import { labOf } from '#broker'
+import { type Finding } from '#broker/applications/model/application'
+import { BoundedCache } from '#broker/base/bounded-cache'
+import { throwFirstError } from '#broker/client/failures'
+import { SERVICE_FILES } from '#broker/cluster/data-directory'
+import type { ResetResult } from '#broker/launch/test-control'
+import { AppError } from '#contract/errors'
+import { EMPTY_STATE, readState, restoreSettings } from './cluster-state.ts'
+import { resetTopics } from './reset-topics.ts'
+import { SchemaBaseline } from './schema-baseline.ts'
+import { runOnBrokers, type TestCluster, waitFor } from './test-cluster.ts'
+
+/** After a broker has started again, its consumers can need this long to return. */
+const RECONNECT_MS = 10_000
+
+const MAX_FINDINGS = 1_000
+
+export class Baseline {
+  readonly #test: TestCluster
+  readonly #readyAtMs: number
+  readonly #schemas: SchemaBaseline
+  #state = EMPTY_STATE
+  readonly #findings = new BoundedCache<string, Finding>(MAX_FINDINGS)
+
+  constructor(test: TestCluster, readyAtMs: number) {
+    this.#test = test
+    this.#readyAtMs = readyAtMs
+    this.#schemas = new SchemaBaseline(test)
+  }
+
+  async save(): Promise<void> {
+    this.#state = await readState(this.#test.kafka)
+    await this.#schemas.save()
+  }
+
+  /** The present findings, and the serious ones from before a reset, so that a reset hides nothing from `--check`. */
+  async listFindings() {
+    const { findings, gaps } = await labOf(this.#test.cluster).clients.list()
+    return { findings: [...this.#findings.values(), ...findings], gaps }
+  }
+
+  async restore(): Promise<ResetResult> {
+    const { cluster, services, applyFiles } = this.#test
+    if (!cluster.options.isEphemeral)
+      throw new AppError(
+        'read-only',
+        'A reset deletes all data, so it needs an ephemeral cluster. Start it without a data directory, or with --ephemeral.',
+      )
+    const { clients, faults } = labOf(cluster)
+    clients.stopRun()
+    await faults.remove()
+    await this.#heal()
+    // These services keep their state in topics and in memory.
+    const running = [services.restProxy, services.ksql, services.connect].flatMap((service) =>
+      service?.isThreadRunning ? service : [],
+    )
+    const clear = ([service, ...others]: typeof running): Promise<ResetResult> =>
+      service === undefined ? this.#clear() : service.whileSuspended(() => clear(others))
+    const result = await clear(running)
+    if (running.length > 0) await applyFiles()
+    await clients.forget()
+    return result
+  }
+
+  async #heal(): Promise<void> {
+    const { cluster, kafka } = this.#test
+    const { brokerCount } = cluster.options
+    const wasBroken = cluster.state !== 'running' || cluster.faults.groups.length > 0
+    if (cluster.faults.groups.length > 0) cluster.cutOff([])
+    if (cluster.faults.rackDelayMs > 0) cluster.delayRacks(0)
+    for (const { nodeId } of cluster.nodes)
+      if (cluster.faults.getDiskLatencyMs(nodeId) > 0) cluster.slowDisk(nodeId, 0)
+    if (wasBroken) {
+      await cluster.start()
+      await waitFor('the brokers', {}, async (signal) =>
+        (await kafka.metadata({ topics: [], fresh: true, signal })).brokers.length === cluster.brokers.length
+          ? null
+          : 'One is still fenced.',
+      )
+    }
+    for (const { nodeId } of cluster.brokers)
+      if (nodeId > brokerCount) await (await cluster.removeBroker(nodeId)).ended
+    if (cluster.brokers.length !== brokerCount)
+      throw new AppError(
+        'cluster-error',
+        `The cluster began with ${brokerCount} brokers and has ${cluster.brokers.length}, which a reset cannot undo.`,
+      )
+  }
+
+  async #clear(): Promise<ResetResult> {
+    const { cluster, kafka } = this.#test
+    const [now, { usedTopics, keptGroups }, { clients, findings }] = await Promise.all([
+      readState(kafka),
+      this.#deleteGroups(),
+      labOf(cluster).clients.list(),
+      this.#abortTransactions(),
+    ])
+    for (const finding of findings)
+      if (finding.severity === 'serious')
+        this.#findings.set(`${finding.kind} ${finding.client} ${finding.subject}`, finding)
+    const states = { now, baseline: this.#state }
+    const keptNames = await resetTopics(this.#test, states, usedTopics)
+    await restoreSettings(
+      kafka,
+      states,
+      new Set(this.#state.topics.map(({ name }) => name).filter((name) => keptNames.has(name))),
+    )
+    await this.#schemas.restore({
+      keepsIds:
+        usedTopics.size > 0 || clients.some(({ isOwn, connectionCount }) => !isOwn && connectionCount > 0),
+    })
+    for (const name of SERVICE_FILES)
+      fs.rmSync(path.join(cluster.directory.path, name), { recursive: true, force: true })
+    return { emptiedTopics: [...keptNames].filter((name) => usedTopics.has(name)).toSorted(), keptGroups }
+  }
+
+  /** A member that fetches nothing has ended without leaving, or has no position to lose and joins again. */
+  async #deleteGroups() {
+    const {
+      cluster,
+      kafka: { admin },
+    } = this.#test
+    // This request comes first, so that each broker has seen the connections that closed before the reset.
+    const { groups, failedBrokers } = await admin.listGroups()
+    throwFirstError(failedBrokers)
+    const readers = (await runOnBrokers(cluster, { name: 'list-readers' })).readers.filter(
+      ({ isOwn }) => !isOwn,
+    )
+    const mayReturn = cluster.brokers.some(
+      ({ stateChangedAtMs }) => stateChangedAtMs > Math.max(this.#readyAtMs, Date.now() - RECONNECT_MS),
+    )
+
+    const groupIds = groups.map(({ groupId }) => groupId)
+    const usedTopics = new Set(readers.map(({ topic }) => topic))
+    for (const { groupId, kind, members } of await admin.describeGroups(groupIds))
+      for (const member of members) {
+        if (kind === 'share' || mayReturn || readers.some(({ clientId }) => clientId === member.clientId))
+          for (const { topic } of member.assignment) usedTopics.add(topic)
+        // If the member has not left by itself, its group is reported as kept.
+        else await admin.removeGroupMember(groupId, member).catch(() => {})
+      }
+    const failures = (await admin.deleteGroups(groupIds)).filter(
+      ({ error }) => error !== null && error.errorName !== 'GROUP_ID_NOT_FOUND',
+    )
+    throwFirstError(failures.filter(({ error }) => error?.errorName !== 'NON_EMPTY_GROUP'))
+    return { usedTopics, keptGroups: failures.map(({ groupId }) => groupId).toSorted() }
+  }
+
+  async #abortTransactions(): Promise<void> {
+    const { admin } = this.#test.kafka
+    const { transactions } = await admin.listTransactions()
+    throwFirstError(
+      await admin.fenceProducers(
+        transactions.filter(({ state }) => state === 'Ongoing').map(({ transactionalId }) => transactionalId),
+      ),
+    )
+  }
+}

@@ -1,0 +1,104 @@
+/** Reads and restores what a cluster stores beside topics and groups: configs, ACLs, quotas and users. */
+
+import { throwFirstError } from '#broker/client/failures'
+import type { ConfigResource, KafkaClient } from '#broker/client/index'
+import { CONFIG_RESOURCE } from '#broker/metadata/configs'
+import { SCHEMAS_TOPIC } from '#broker/node/schema-cache'
+import { listConfigResources } from '#broker/wire/generated/list-config-resources'
+import { KafkaError } from '#broker/wire/kafka-error'
+import { AppError } from '#contract/errors'
+
+/** The `ConfigSource` of a value that was set on the resource itself. */
+const OWN_SOURCES = { topic: 1, broker: 2, allBrokers: 3, group: 8 }
+
+export type ClusterState = Awaited<ReturnType<typeof readState>>
+
+export const EMPTY_STATE: ClusterState = { topics: [], configs: [], acls: [], quotas: [], users: [] }
+
+export async function readState(kafka: KafkaClient) {
+  const { admin } = kafka
+  const [metadata, groups, acls, quotas, users] = await Promise.all([
+    kafka.metadata({ fresh: true }),
+    kafka
+      .send(
+        listConfigResources,
+        (version) => (version > 0 ? { resourceTypes: [CONFIG_RESOURCE.GROUP] } : {}),
+        { broker: 'any' },
+      )
+      .then(
+        ({ configResources }) =>
+          configResources.filter(({ resourceType }) => resourceType === CONFIG_RESOURCE.GROUP),
+        emptyIfUnavailable,
+      ),
+    admin.describeAcls().catch(emptyIfUnavailable),
+    admin.listQuotas(),
+    admin.listScramUsers().catch(emptyIfUnavailable),
+  ])
+  const topics = [...metadata.topics.values()].filter(
+    ({ name, isInternal }) => !isInternal && name !== SCHEMAS_TOPIC,
+  )
+  const resources: ConfigResource[] = [
+    ...topics.map(({ name }) => ({ type: 'topic', name }) as const),
+    ...groups.map(({ resourceName }) => ({ type: 'group', name: resourceName }) as const),
+    ...['', ...metadata.brokers.map(({ brokerId }) => String(brokerId))].map(
+      (name) => ({ type: 'broker', name }) as const,
+    ),
+  ]
+  const described = throwFirstError(
+    await admin.describeConfigs(resources.map((each) => ({ ...each, omitsDetails: true }))),
+  )
+  return {
+    topics,
+    configs: described.flatMap(({ type, name, configs }) =>
+      configs
+        .filter(({ sourceId }) => sourceId === OWN_SOURCES[name === '' ? 'allBrokers' : type])
+        .map((config) => ({ resource: { type, name }, name: config.name, value: config.value })),
+    ),
+    acls,
+    quotas: quotas.flatMap(({ entity, values }) => values.map(({ key, value }) => ({ entity, key, value }))),
+    users: users.flatMap(({ name, mechanisms }) =>
+      mechanisms.map((mechanism) => ({ user: name, mechanism })),
+    ),
+  }
+}
+
+/** Restores the configs only of `keptTopics`, because the other topics are deleted. */
+export async function restoreSettings(
+  { admin }: KafkaClient,
+  { now, baseline }: Readonly<Record<'now' | 'baseline', ClusterState>>,
+  keptTopics: ReadonlySet<string>,
+): Promise<void> {
+  const configChanges = [
+    ...without(now.configs, baseline.configs).map((config) => ({ ...config, operation: 'delete' }) as const),
+    ...without(baseline.configs, now.configs).map((config) => ({ ...config, operation: 'set' }) as const),
+  ]
+  for (const { resource, ...change } of configChanges)
+    if (resource.type !== 'topic' || keptTopics.has(resource.name))
+      await admin.alterConfigs(resource, [change])
+  for (const quota of without(now.quotas, baseline.quotas)) await admin.alterQuota({ ...quota, value: null })
+  for (const quota of without(baseline.quotas, now.quotas)) await admin.alterQuota(quota)
+  const [addedAcls, removedAcls] = [without(now.acls, baseline.acls), without(baseline.acls, now.acls)]
+  const aclErrors = [
+    ...(addedAcls.length > 0 ? await admin.deleteAcls(addedAcls) : []),
+    ...(removedAcls.length > 0 ? await admin.createAcls(removedAcls) : []),
+  ]
+  throwFirstError(aclErrors.map((error) => ({ error })))
+  for (const credential of without(now.users, baseline.users)) await admin.deleteScramCredential(credential)
+  const [lost] = without(baseline.users, now.users)
+  if (lost !== undefined)
+    throw new AppError(
+      'cluster-error',
+      `The user ${lost.user} was deleted, and a reset cannot restore a password.`,
+    )
+}
+
+function without<Item>(items: readonly Item[], others: readonly Item[]): Item[] {
+  const texts = new Set(others.map((other) => JSON.stringify(other)))
+  return items.filter((item) => !texts.has(JSON.stringify(item)))
+}
+
+function emptyIfUnavailable(error: unknown): never[] {
+  if (error instanceof KafkaError && ['SECURITY_DISABLED', 'UNSUPPORTED_VERSION'].includes(error.errorName))
+    return []
+  throw error
+}

@@ -1,0 +1,37 @@
+import type { TestControl } from '#broker/launch/test-control'
+import type { ControlledParts, TestActions } from './test-actions.ts'
+
+export interface OpenTestControl {
+  readonly methods: TestControl
+  readonly load: () => Promise<TestActions>
+  close(): Promise<void>
+}
+
+/** Loads its code at the first use, unless the cluster begins with a state that a reset must know. */
+export async function openTestControl(
+  parts: ControlledParts,
+  { hasFiles }: { readonly hasFiles: boolean },
+): Promise<OpenTestControl> {
+  const readyAtMs = Date.now()
+  let actions: Promise<TestActions> | undefined
+  const load = () =>
+    (actions ??= import('./test-actions.ts').then(({ createTestActions }) =>
+      createTestActions(parts, readyAtMs),
+    ))
+  const methods: TestControl = {
+    waitUntilAssigned: async (group, options) => (await load()).waitUntilAssigned({ ...options, group }),
+    waitUntilCaughtUp: async (group, options) => (await load()).waitUntilCaughtUp({ ...options, group }),
+    waitForRecords: async (topic, options) => (await load()).waitForRecords({ ...options, topic }),
+    records: async (topic, query) => (await load()).records({ ...query, topic }),
+    produce: async (topic, records) => (await load()).produce({ topic, records }),
+    createTopic: async (topic, options) => (await load()).createTopic({ ...options, topic }),
+    compact: async (topic) => (await load()).compact({ topic }),
+    applyRetention: async (topic) => (await load()).applyRetention({ topic }),
+    reset: async () => (await load()).reset({}),
+    saveBaseline: async () => (await load()).saveBaseline({}),
+    keepData: async (folder) => (await load()).keepData({ folder }),
+  }
+  const { isEphemeral, security } = parts.cluster.options
+  if (isEphemeral && (hasFiles || security !== null)) await methods.saveBaseline()
+  return { methods, load, close: async () => (await actions)?.close() }
+}

@@ -1,0 +1,135 @@
+/** `loupe run`: starts a cluster, runs a command, and exits with the command's code. */
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import os from 'node:os'
+import path from 'node:path'
+import spawn from 'cross-spawn'
+import { z } from 'zod'
+import { describeError } from '#broker/base/logger'
+import { readLines } from '#broker/http/read-lines'
+import { toPrintableText } from '../cli/terminal.ts'
+import { LONG_RUNNING_NODE_FLAGS } from '../launcher/run-program.mjs'
+import { USAGE_EXIT_CODE } from '../options.ts'
+
+const HELP = `loupe run [options] -- COMMAND [ARGUMENTS]
+
+Starts a throw-away cluster with one broker on free ports, runs the command, and exits with its code.
+
+  --apply FILES     start with the topics, schemas, users and connectors of these YAML files or folders
+  --check           exit with 1 if the command succeeds, but a client has a serious finding
+  --keep-failed DIR after a failure, keep the data in a new folder in DIR, for "loupe app"
+Other options are those of "loupe cluster", such as --brokers and --config.
+
+The command gets KAFKA_BOOTSTRAP_SERVERS, SCHEMA_REGISTRY_URL, KAFKA_CONNECT_URL, KSQL_URL, KAFKA_REST_URL,
+LOUPE_CONTROL_URL and LOUPE_CONTROL_TOKEN; with --security, also KAFKA_CLIENT_PROPERTIES.
+
+Examples:
+  loupe run --apply kafka.yaml --check -- go test ./...
+`
+/** The variable for each field of the cluster's JSON line. */
+const VARIABLES = {
+  bootstrap: 'KAFKA_BOOTSTRAP_SERVERS',
+  schemaRegistry: 'SCHEMA_REGISTRY_URL',
+  connect: 'KAFKA_CONNECT_URL',
+  ksql: 'KSQL_URL',
+  restProxy: 'KAFKA_REST_URL',
+  clientProperties: 'KAFKA_CLIENT_PROPERTIES',
+  passwordsFile: 'LOUPE_PASSWORDS_FILE',
+}
+const MAX_LINE_BYTES = 1_000_000
+/** As in a shell. */
+const NOT_FOUND_EXIT_CODE = 127
+
+const Report = z.object({
+  findings: z.array(
+    z.object({ severity: z.string(), client: z.string(), message: z.string(), evidence: z.string() }),
+  ),
+  gaps: z.array(z.string()),
+})
+
+export async function runWithCluster(clusterScript: string, args: readonly string[]): Promise<number> {
+  const end = args.includes('--') ? args.indexOf('--') : args.length
+  const flags = args.slice(0, end).flatMap((arg) => /^(--keep-failed)=(.*)/s.exec(arg)?.slice(1) ?? arg)
+  const command = args.slice(end + 1)
+  if (flags.includes('--help') || flags.includes('-h')) {
+    process.stdout.write(HELP)
+    return 0
+  }
+  const [keepFlag, keepFolder = '-'] = flags.includes('--keep-failed')
+    ? flags.splice(flags.indexOf('--keep-failed'), 2)
+    : []
+  if (command.length === 0 || (keepFlag !== undefined && keepFolder.startsWith('-'))) {
+    note(
+      command.length === 0
+        ? 'Put the command after --, as in: loupe run -- go test'
+        : '--keep-failed needs a folder.',
+    )
+    return USAGE_EXIT_CODE
+  }
+  const token = randomUUID()
+  const env: NodeJS.ProcessEnv = { ...process.env, LOUPE_CONTROL_TOKEN: token }
+  // In a process group of its own, the cluster outlasts Ctrl-C until the command has ended, and cleans up after a kill.
+  const cluster = spawn(
+    process.execPath,
+    [...LONG_RUNNING_NODE_FLAGS, clusterScript, '--for-tests', ...flags.filter((flag) => flag !== '--check')],
+    { env, detached: true, windowsHide: true, stdio: ['pipe', 'pipe', 'inherit'] },
+  )
+  const whenEnded = once(cluster, 'exit')
+  try {
+    const line = cluster.stdout && (await readLines(cluster.stdout, MAX_LINE_BYTES).next()).value
+    if (!line) return (await whenEnded)[0] || 1
+    const addresses = JSON.parse(line)
+    for (const [field, name] of Object.entries(VARIABLES)) env[name] = addresses[field]
+    const exitCode = await runCommand(command, {
+      ...env,
+      LOUPE_CONTROL_URL: `http://127.0.0.1:${addresses.controlPort}`,
+    })
+    const call = async <Reply>(schema: z.ZodType<Reply>, request: { path: string; body?: object }) =>
+      (await import('../cli/reach-lab.ts'))
+        .openControlClient({ port: addresses.controlPort, token })
+        .request(schema, request)
+    const isFlagged = flags.includes('--check') && printFindings(await call(Report, { path: 'findings' }))
+    if (keepFlag !== undefined && (exitCode !== 0 || isFlagged)) {
+      const body = { folder: path.resolve(keepFolder, `run-${randomUUID().slice(0, 8)}`) }
+      note(
+        `To see the data: ${(await call(z.object({ command: z.string() }), { path: 'keep', body })).command}`,
+      )
+    }
+    return exitCode || Number(isFlagged)
+  } catch (error) {
+    note(describeError(error))
+    return 1
+  } finally {
+    cluster.stdin?.destroy()
+    await whenEnded
+  }
+}
+
+async function runCommand(
+  [program = '', ...args]: readonly string[],
+  env: NodeJS.ProcessEnv,
+): Promise<number> {
+  const child = spawn(program, args, { env, stdio: 'inherit' })
+  // A terminal sends Ctrl-C to the command itself.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
+    process.on(signal, () => (signal === 'SIGINT' && process.stdin.isTTY) || child.kill(signal))
+  try {
+    await once(child, 'exit')
+    return child.exitCode ?? 128 + os.constants.signals[child.signalCode ?? 'SIGTERM']
+  } catch (error) {
+    note(`${program} cannot be started: ${describeError(error).replace(/.*ENOENT/, 'it was not found.')}`)
+    return NOT_FOUND_EXIT_CODE
+  }
+}
+
+/** Returns true if a finding is serious, or if findings can be missing. */
+function printFindings({ findings, gaps }: z.output<typeof Report>): boolean {
+  for (const { severity, client, message, evidence } of findings)
+    note(`${severity}: ${client}: ${message} ${evidence}`)
+  gaps.forEach(note)
+  return gaps.length > 0 || findings.some(({ severity }) => severity === 'serious')
+}
+
+function note(line: string): void {
+  process.stderr.write(`loupe: ${toPrintableText(line)}\n`)
+}

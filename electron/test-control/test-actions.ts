@@ -1,0 +1,129 @@
+/** The actions of the test control. Each checks its input, which comes from the library or from a route. */
+import { z } from 'zod'
+import { createClientRuntime, internalAccessOf } from '#broker'
+import { HOUR_MS } from '#broker/base/units'
+import { throwFirstError } from '#broker/client/failures'
+import { KafkaClient } from '#broker/client/index'
+import { AppError } from '#contract/errors'
+import { TopicName } from '#contract/values'
+import type { attachServices } from '../attach-services.ts'
+import { Baseline } from './baseline.ts'
+import { keepData } from './keep-data.ts'
+import { waitForMetadata } from './reset-topics.ts'
+import { runOnBrokers, type TestCluster } from './test-cluster.ts'
+import { listRecords, MAX_RECORDS, NewRecords, produce, waitForRecords } from './test-records.ts'
+import { waitUntilAssigned, waitUntilCaughtUp } from './wait-for-group.ts'
+
+const WAIT = {
+  timeoutMs: z.int().min(0).max(HOUR_MS).optional(),
+  signal: z.instanceof(AbortSignal).optional(),
+}
+const QUERY = { topic: TopicName, filter: z.string().optional() }
+const Configs = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]).transform(String))
+
+export type ControlledParts = Pick<TestCluster, 'cluster' | 'services' | 'applyFiles'>
+export type TestActions = ReturnType<typeof createTestActions>
+
+export function createTestActions(parts: ControlledParts, readyAtMs: number) {
+  const { cluster, services } = parts
+  const { bootstrapServers, credentials } = internalAccessOf(cluster)
+  const kafka = new KafkaClient({
+    bootstrapServers,
+    clientId: 'loupe',
+    runtime: createClientRuntime(credentials),
+  })
+  let app: ReturnType<typeof attachServices> | undefined
+  const test: TestCluster = {
+    ...parts,
+    kafka,
+    reachApp: async (signal = new AbortController().signal) => {
+      app ??= import('../attach-services.ts').then((module) => module.attachServices(cluster, services.urls))
+      return { ...(await app), options: { signal } }
+    },
+  }
+  const baseline = new Baseline(test, readyAtMs)
+  let isBusy = false
+  const exclusively = <Result>(work: () => Promise<Result>) => {
+    if (isBusy)
+      throw new AppError(
+        'cluster-error',
+        'The cluster is being reset or saved. Give each parallel test its own cluster.',
+      )
+    isBusy = true
+    return work().finally(() => {
+      isBusy = false
+    })
+  }
+  const maintain = (name: 'compact' | 'apply-retention') =>
+    action({ topic: TopicName }, async ({ topic }) => {
+      const found = (await kafka.metadata({ fresh: true })).topics.get(topic)
+      if (found === undefined) throw new AppError('not-found', `The topic ${topic} does not exist.`)
+      const offline = found.partitions.find(
+        ({ leaderId }) => cluster.brokers.find(({ nodeId }) => nodeId === leaderId)?.state !== 'running',
+      )
+      if (offline !== undefined)
+        throw new AppError('cluster-error', `${topic}-${offline.partition} has no running leader.`)
+      const [problem] = (await runOnBrokers(cluster, { name, topic })).problems
+      if (problem !== undefined) throw new AppError('cluster-error', problem)
+    })
+  return {
+    waitUntilAssigned: action({ ...WAIT, group: z.string(), members: z.int().min(1).optional() }, (input) =>
+      waitUntilAssigned(test, input.group, input),
+    ),
+    waitUntilCaughtUp: action(
+      { ...WAIT, group: z.string(), topics: z.array(TopicName).min(1).optional() },
+      (input) => waitUntilCaughtUp(test, input.group, input),
+    ),
+    waitForRecords: action(
+      { ...WAIT, ...QUERY, count: z.int().min(1).max(MAX_RECORDS).optional() },
+      (input) => waitForRecords(test, input.topic, input),
+    ),
+    records: action(QUERY, (input) => listRecords(test, input.topic, input)),
+    produce: action({ topic: TopicName, records: NewRecords }, ({ topic, records }) =>
+      produce(test, topic, records),
+    ),
+    createTopic: action(
+      { topic: TopicName, partitions: z.int().min(1).default(-1), configs: Configs.default({}) },
+      async ({ topic, partitions, configs }) => {
+        throwFirstError(
+          await kafka.admin.createTopics([
+            {
+              name: topic,
+              partitionCount: partitions,
+              replicationFactor: -1,
+              configs: new Map(Object.entries(configs)),
+            },
+          ]),
+        )
+        await waitForMetadata(test, [topic])
+      },
+    ),
+    compact: maintain('compact'),
+    applyRetention: maintain('apply-retention'),
+    reset: action({}, () => exclusively(() => baseline.restore())),
+    findings: action({}, () => baseline.listFindings()),
+    saveBaseline: action({}, () => exclusively(() => baseline.save())),
+    keepData: action({ folder: z.string().min(1) }, ({ folder }) =>
+      exclusively(() => keepData(cluster, folder)),
+    ),
+    close: async () => {
+      await (await app?.catch(() => null))?.close() // the caller has seen a failed start
+      await kafka.close()
+    },
+  }
+}
+
+function action<Shape extends z.ZodRawShape, Result>(
+  shape: Shape,
+  run: (input: z.output<z.ZodObject<Shape, z.core.$strict>>) => Promise<Result>,
+) {
+  const Input = z.strictObject(shape)
+  return async (input: unknown): Promise<Result> => {
+    const { data, error } = Input.safeParse(input)
+    if (error === undefined) return run(data)
+    const problems = error.issues
+      .slice(0, 1)
+      .map(({ path, message }) => (path.length > 0 ? `${path.join('.')}: ${message}` : message))
+    throw new AppError('invalid-input', problems.join())
+  }
+}

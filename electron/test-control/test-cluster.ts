@@ -1,0 +1,85 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { ClusterServices, LocalCluster } from '#broker'
+import { describeError } from '#broker/base/logger'
+import { throwFirstError } from '#broker/client/failures'
+import type { KafkaClient, TopicMetadata, TopicPartition } from '#broker/client/index'
+import type { BrokerTask, TaskResult } from '#broker/cluster/control-messages'
+import type { WaitOptions } from '#broker/launch/test-control'
+import { KafkaError } from '#broker/wire/kafka-error'
+import { AppError } from '#contract/errors'
+import type { ClusterContext } from '../cli/read-cluster.ts'
+
+const DEFAULT_TIMEOUT_MS = 30_000
+/** How long a check can run beyond the timeout.  */
+const CHECK_GRACE_MS = 5_000
+const MIN_PAUSE_MS = 5
+const MAX_PAUSE_MS = 100
+
+/** A cluster as the test control reaches it. */
+export interface TestCluster {
+  readonly cluster: LocalCluster
+  readonly services: ClusterServices
+  /** Applies the configuration files again. */
+  readonly applyFiles: () => Promise<unknown>
+  readonly kafka: KafkaClient
+  /** The app's services, which decode and encode. They start at the first call. */
+  readonly reachApp: (signal?: AbortSignal) => Promise<ClusterContext>
+}
+
+/** Repeats `check` until it returns null instead of a sentence about what it sees. @throws AppError with code `timeout`. */
+export async function waitFor(
+  goal: string,
+  { timeoutMs = DEFAULT_TIMEOUT_MS, signal }: WaitOptions,
+  check: (signal: AbortSignal) => Promise<string | null>,
+): Promise<void> {
+  const startedAtMs = performance.now()
+  const limit = AbortSignal.timeout(timeoutMs + CHECK_GRACE_MS)
+  const checkSignal = signal === undefined ? limit : AbortSignal.any([signal, limit])
+  for (;;) {
+    const sight = await check(checkSignal).catch((error: unknown) => {
+      signal?.throwIfAborted()
+      if (limit.aborted) return 'The cluster does not answer.'
+      if (error instanceof KafkaError || (error instanceof AppError && error.code !== 'invalid-input'))
+        return describeError(error)
+      throw error
+    })
+    if (sight === null) return
+    const elapsedMs = performance.now() - startedAtMs
+    if (elapsedMs >= timeoutMs) throw new AppError('timeout', `Waited ${timeoutMs} ms for ${goal}. ${sight}`)
+    await sleep(Math.min(MAX_PAUSE_MS, MIN_PAUSE_MS + elapsedMs / 20), null, { signal })
+  }
+}
+
+/** Runs a task on the brokers that run. */
+export async function runOnBrokers({ brokers }: LocalCluster, task: BrokerTask): Promise<TaskResult> {
+  const results = await Promise.all(
+    brokers.filter(({ state }) => state === 'running').map((broker) => broker.runTask(task)),
+  )
+  return {
+    problems: results.flatMap(({ problems }) => problems),
+    readers: results.flatMap(({ readers }) => readers),
+  }
+}
+
+export async function readOffsets(
+  { admin }: KafkaClient,
+  partitions: readonly TopicPartition[],
+  {
+    end,
+    ...options
+  }: { readonly end: 'first' | 'last' } & NonNullable<Parameters<KafkaClient['admin']['listOffsets']>[1]>,
+) {
+  const timestampMs = end === 'first' ? -2 : -1
+  return throwFirstError(
+    await admin.listOffsets(
+      partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs })),
+      options,
+    ),
+  )
+}
+
+export function listPartitions(topics: readonly TopicMetadata[]): TopicPartition[] {
+  return topics.flatMap(({ name, partitions }) =>
+    partitions.map(({ partition }) => ({ topic: name, partition })),
+  )
+}

@@ -1,0 +1,222 @@
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import fc from 'fast-check'
+import kafkajs from 'kafkajs'
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest'
+import type { RunningCluster } from '#broker/package-types'
+import '../attach-services.ts' // Vitest needs longer to load it than a test may take
+import { KafkaClient, startCluster, systemRuntime } from '../library.ts'
+
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-test-control-'))
+const SCHEMA = '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}'
+let cluster: RunningCluster
+let kafka: kafkajs.Kafka
+let client: KafkaClient
+
+const callRegistry = async (method: string, route: string, body?: object) =>
+  (
+    await fetch(`${cluster.schemaRegistry}/${route}`, {
+      method,
+      headers: { 'content-type': 'application/json', connection: 'close' },
+      body: JSON.stringify(body),
+    })
+  ).json()
+const readValues = async (topic: string) => (await cluster.records(topic)).map(({ value }) => value)
+
+async function startConsumer(topic: string) {
+  const values: string[] = []
+  const consumer = kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 100 })
+  onTestFinished(async () => {
+    await consumer.disconnect()
+    await cluster.reset()
+  })
+  await consumer.subscribe({ topic })
+  await consumer.run({ eachMessage: async ({ message }) => void values.push(String(message.value)) })
+  await cluster.waitUntilAssigned('billing')
+  return values
+}
+
+beforeAll(async () => {
+  cluster = await startCluster({
+    brokers: 2,
+    schemaRegistry: true,
+    configs: { 'offsets.topic.num.partitions': 2, 'transaction.state.log.num.partitions': 2 },
+  })
+  const brokers = cluster.bootstrap.split(',')
+  kafka = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING })
+  client = new KafkaClient({ bootstrapServers: brokers, clientId: 'loupe', runtime: systemRuntime })
+  await cluster.createTopic('orders', { partitions: 2 })
+  await cluster.createTopic('prices', { configs: { 'cleanup.policy': 'compact' } })
+  await callRegistry('POST', 'subjects/orders-value/versions', { schema: SCHEMA })
+  await cluster.saveBaseline()
+})
+afterEach(() => cluster.reset())
+afterAll(async () => {
+  await client.close()
+  await cluster.stop()
+  fs.rmSync(folder, { recursive: true })
+})
+
+it('writes with the schema, reads exact values and bytes, and says what a wait saw', async () => {
+  const waiting = cluster.waitForRecords('orders', { filter: 'id > 5' })
+  await cluster.produce('orders', [
+    { key: 'a', value: { id: 1 } },
+    { key: 'a', value: '{"id":9007199254740993}' },
+  ])
+  expect(await waiting).toMatchObject([{ offset: 1, value: '{"id":9007199254740993}' }])
+  await expect(cluster.produce('orders', [{ value: { id: 2 } }, { value: { id: 'x' } }])).rejects.toThrow(
+    /records.1.*written: 0/,
+  )
+  await expect(cluster.waitForRecords('orders', { count: 3, timeoutMs: 0 })).rejects.toThrow(
+    /Found 2.*9007199254740993/,
+  )
+  await expect(cluster.waitForRecords('order', { timeoutMs: 0 })).rejects.toThrow('Did you mean orders?')
+  await expect(cluster.waitUntilAssigned('nobody', { timeoutMs: 0 })).rejects.toThrow('It does not exist')
+  await cluster.produce('prices', [{ key: Uint8Array.of(255), value: null }])
+  expect(await cluster.records('prices')).toMatchObject([
+    { key: 'base64:/w==', value: null, binaryParts: ['key'] },
+  ])
+})
+
+it('loses no record of a consumer that stays connected through resets', async () => {
+  const values = await startConsumer('prices')
+  for (const value of ['a', 'b', 'c']) {
+    await cluster.produce('prices', [{ key: 'k', value }])
+    await cluster.waitUntilCaughtUp('billing')
+    expect(values.splice(0)).toEqual([value])
+    expect(await cluster.reset()).toEqual({ emptiedTopics: ['prices'], keptGroups: ['billing'] })
+    expect(await readValues('prices')).toEqual([])
+  }
+})
+
+it('counts an open transaction as lag, and its marker not', async () => {
+  await cluster.createTopic('bills')
+  const producer = kafka.producer({ transactionalId: 't' })
+  await producer.connect()
+  onTestFinished(() => producer.disconnect())
+  const transaction = await producer.transaction()
+  await transaction.send({ topic: 'bills', messages: [{ key: 'k', value: 'v' }] })
+  const commit = (offset: number) =>
+    client.admin.alterGroupOffsets('g', [{ topic: 'bills', partition: 0, offset }])
+  await commit(0)
+  await expect(cluster.waitUntilCaughtUp('g', { timeoutMs: 0 })).rejects.toThrow(
+    'bills-0 has an open transaction',
+  )
+  await transaction.commit()
+  await cluster.waitForRecords('bills')
+  await expect(cluster.waitUntilCaughtUp('g', { timeoutMs: 0 })).rejects.toThrow(
+    'ends at offset 2, and the group has committed 0',
+  )
+  await commit(1)
+  await cluster.waitUntilCaughtUp('g')
+})
+
+it('compacts and applies retention at once, or says why not', async () => {
+  await cluster.produce(
+    'prices',
+    ['a1', 'b1', 'a2'].map((value) => ({ key: value.charAt(0), value })),
+  )
+  await cluster.compact('prices')
+  expect(await readValues('prices')).toEqual(['b1', 'a2'])
+  await expect(cluster.compact('orders')).rejects.toThrow('cleanup.policy')
+  await cluster.createTopic('clicks')
+  for (const timestampMs of [1, Date.now()]) {
+    await cluster.produce('clicks', [{ value: timestampMs === 1 ? 'old' : 'new', timestampMs }])
+    await cluster.applyRetention('clicks')
+  }
+  expect(await readValues('clicks')).toEqual(['new'])
+})
+
+it('undoes any sequence of changes, as kafkajs and the registry see it', async () => {
+  const { admin } = client
+  const observe = async () => {
+    const other = kafka.admin()
+    const topics = (await other.listTopics()).filter((name) => !name.startsWith('_')).toSorted()
+    const state: unknown[] = [
+      topics,
+      await other.listGroups(),
+      await admin.listQuotas(),
+      await admin.listScramUsers(),
+      await cluster.faults.list(),
+    ]
+    for (const name of topics)
+      state.push(
+        new Set(await other.fetchTopicOffsets(name)),
+        await other.describeConfigs({ resources: [{ type: 2, name }], includeSynonyms: false }),
+      )
+    await other.disconnect()
+    return [
+      ...state,
+      await admin.describeConfigs([{ type: 'group', name: 'g' }]),
+      await callRegistry('GET', 'schemas'),
+      await callRegistry('GET', 'config'),
+    ]
+  }
+  const set = (name: string, value: string) => [{ name, value, operation: 'set' as const }]
+  const steps = [
+    () => cluster.createTopic('extra'),
+    () => cluster.produce('prices', [{ key: 'k', value: 'v' }]),
+    () => admin.createPartitions('prices', 3),
+    () => admin.alterConfigs({ type: 'topic', name: 'orders' }, set('retention.ms', '5')),
+    () => admin.deleteTopics(['orders']),
+    () => admin.alterConfigs({ type: 'broker', name: '' }, set('message.max.bytes', '5000')),
+    () => admin.alterConfigs({ type: 'group', name: 'g' }, set('share.auto.offset.reset', 'earliest')),
+    () => admin.alterGroupOffsets('g', [{ topic: 'prices', partition: 0, offset: 0 }]),
+    () =>
+      admin.alterQuota({
+        entity: [{ entityType: 'user', entityName: 'u' }],
+        key: 'producer_byte_rate',
+        value: 9,
+      }),
+    () => admin.setScramPassword({ user: 'u', mechanism: 'SCRAM-SHA-256', password: 'p' }),
+    () => callRegistry('DELETE', 'subjects/orders-value'),
+    () => callRegistry('PUT', 'config', { compatibility: 'NONE' }),
+    () => callRegistry('POST', 'subjects/orders-value/versions', { schema: '"string"' }),
+    () => cluster.faults.add({ match: { api: 'Metadata' }, effect: 'disconnect' }),
+    () => cluster.supervisor.act(2, 'stop'),
+  ]
+  const before = await observe()
+  for (const chosen of [steps, ...fc.sample(fc.subarray(steps), { seed: 1, numRuns: 4 })]) {
+    for (const step of chosen) await step()
+    await cluster.reset()
+    expect(await observe()).toEqual(before)
+  }
+})
+
+it('keeps the data in a folder, which a reset refuses to delete', async () => {
+  await cluster.produce('orders', [{ value: { id: 7 } }])
+  expect(await cluster.keepData(path.join(folder, 'kept'))).toMatch(
+    /^loupe app --data-dir .*kept.* --brokers 2/,
+  )
+  const copy = await startCluster({
+    brokers: 2,
+    dataDir: path.join(folder, 'kept', 'cluster'),
+    schemaRegistry: true,
+  })
+  onTestFinished(() => copy.stop())
+  await expect(copy.reset()).rejects.toThrow('ephemeral')
+  expect(await copy.waitForRecords('orders')).toMatchObject([{ value: '{"id":7}' }])
+})
+
+it('starts the queries of the files again, without their state, on a secured cluster', async () => {
+  const apply = path.join(folder, 'queries.yaml')
+  fs.writeFileSync(
+    apply,
+    `apiVersion: loupe/v1
+kind: StreamingSql
+metadata: { name: totals }
+spec:
+  sql: |
+    CREATE STREAM clicks (k STRING KEY, n INT) WITH (KAFKA_TOPIC='clicks', VALUE_FORMAT='JSON', PARTITIONS=1);
+    CREATE TABLE totals AS SELECT k, SUM(n) AS total FROM clicks GROUP BY k;
+`,
+  )
+  const other = await startCluster({ brokers: 1, apply, security: 'sasl_plaintext' })
+  onTestFinished(() => other.stop())
+  for (const n of [1, 2]) {
+    await other.produce('clicks', [{ key: 'a', value: { n } }])
+    expect(await other.waitForRecords('TOTALS')).toMatchObject([{ offset: 0, value: `{"TOTAL":${n}}` }])
+    await other.reset()
+  }
+})

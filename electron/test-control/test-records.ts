@@ -1,0 +1,102 @@
+import { z } from 'zod'
+import { fieldsOf } from '#broker/base/objects'
+import type { TopicPartition } from '#broker/client/index'
+import type { RecordQuery, TestRecord, WaitOptions } from '#broker/launch/test-control'
+import { AppError } from '#contract/errors'
+import { plural } from '#contract/logic/format-number'
+import { MAX_BATCH_RECORDS } from '#contract/producing'
+import { parseFilters } from '../cli/read-records.ts'
+import { produceTextRecords, RecordInput, readRecords, toTextRecord } from '../cli/text-records.ts'
+import { type TestCluster, waitFor } from './test-cluster.ts'
+
+export const MAX_RECORDS = 10_000
+const SAMPLE_CHARACTERS = 200
+const WHOLE_TOPIC: Omit<Parameters<typeof readRecords>[1], 'topic'> = {
+  from: { type: 'earliest' },
+  to: { type: 'latest' },
+  order: 'oldest',
+  partitions: [],
+  filters: [],
+  limit: MAX_RECORDS + 1,
+  readLimit: null,
+}
+
+export const NewRecords = z.array(z.preprocess(toTextParts, RecordInput)).max(MAX_BATCH_RECORDS)
+
+export async function listRecords(
+  test: TestCluster,
+  topic: string,
+  { filter, signal }: RecordQuery & WaitOptions,
+): Promise<TestRecord[]> {
+  const filters = parseFilters(filter ? [filter] : [], true)
+  const { records, isComplete, warnings } = await readRecords(await test.reachApp(signal), {
+    ...WHOLE_TOPIC,
+    topic,
+    filters,
+  })
+  if (records.length > MAX_RECORDS)
+    throw new AppError('invalid-input', `More than ${MAX_RECORDS} records of ${topic} match. Use a filter.`)
+  // Without a filter, a record that cannot be decoded comes as its bytes, as a test of dead letters needs.
+  if (!isComplete || (filters.some(({ target }) => /field/i.test(target.type)) && warnings.length > 0))
+    throw new AppError('cluster-error', `The result would be incomplete. ${warnings.join(' ')}`)
+  return records.map((record) => toTextRecord(record, Number.POSITIVE_INFINITY))
+}
+
+export async function waitForRecords(
+  test: TestCluster,
+  topic: string,
+  { count = 1, filter, ...options }: RecordQuery & WaitOptions & { readonly count?: number | undefined },
+): Promise<TestRecord[]> {
+  await test.reachApp() // its start is not part of the wait
+  let matches: TestRecord[] = []
+  await waitFor(
+    `${plural(count, 'record')} in ${topic}${filter ? ` with "${filter}"` : ''}`,
+    options,
+    async (signal) => {
+      matches = await listRecords(test, topic, { filter, signal })
+      if (matches.length >= count) return null
+      const {
+        records: [newest],
+      } = await readRecords(await test.reachApp(signal), { ...WHOLE_TOPIC, topic, order: 'newest', limit: 1 })
+      if (newest === undefined) return 'The topic has no committed record.'
+      const { key, value } = toTextRecord(newest, SAMPLE_CHARACTERS)
+      return `Found ${matches.length}. The newest record of the topic has the key ${key} and the value ${value}`
+    },
+  )
+  return matches
+}
+
+export async function hasRecordFrom(
+  test: TestCluster,
+  { topic, partition, offset }: TopicPartition & { readonly offset: number },
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { records, isComplete } = await readRecords(await test.reachApp(signal), {
+    ...WHOLE_TOPIC,
+    topic,
+    partitions: [partition],
+    from: { type: 'offset', offset },
+    limit: 1,
+  })
+  return records.length > 0 || !isComplete
+}
+
+export async function produce(
+  test: TestCluster,
+  topic: string,
+  records: z.output<typeof NewRecords>,
+): Promise<void> {
+  await produceTextRecords(await test.reachApp(), topic, records)
+}
+
+function toTextParts(record: unknown): unknown {
+  const fields = { ...fieldsOf(record) }
+  for (const part of ['key', 'value']) {
+    const data = fields[part]
+    if (data instanceof Uint8Array) {
+      fields[part] = Buffer.from(data).toString('base64')
+      fields['binaryParts'] = [fields['binaryParts'] ?? [], part].flat()
+    } else if (typeof data !== 'string' && data !== null) fields[part] = JSON.stringify(data)
+  }
+  return fields
+}
