@@ -29,6 +29,7 @@ const COMMANDS = {
   interop: { script: 'scripts/interop.ts' },
   'ksql-cases': { script: 'scripts/ksql-cases.ts' },
   bench: { script: 'scripts/bench.ts', needsBuild: true },
+  archives: { script: 'scripts/archives.ts', needsBuild: true },
   package: { script: 'scripts/package.ts', needsBuild: true },
 }
 

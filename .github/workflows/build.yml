@@ -106,8 +106,26 @@ jobs:
             out/installers/[Ll]oupe-*
             out/installers/latest*.yml
 
+  archives:
+    if: github.ref_type == 'tag'
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm run archives -- all
+      - uses: actions/upload-artifact@v4
+        with:
+          name: archives
+          if-no-files-found: error
+          path: out/archives/*
+
   release:
-    needs: installers
+    needs: [installers, archives]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

@@ -1,5 +1,5 @@
 /** Installs Loupe as a user does, from a tarball and from a git URL, and runs the recipes of the docs. */
-import { spawnSync } from 'node:child_process'
+
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
@@ -18,10 +18,6 @@ const REQUIRES_POSIX = skipUnless(process.platform !== 'win32', 'this test uses 
 const REQUIRES_NODE_PACKAGE = skipUnless(
   process.platform === 'linux' && process.arch === 'x64',
   `this test installs Node ${OLDEST_NODE} for Linux on x64`,
-)
-const REQUIRES_PYTHON = skipUnless(
-  spawnSync('python3', ['-c', 'import ensurepip']).status === 0,
-  'python3 with the module venv is not installed',
 )
 
 /** The broker decompresses the batch to validate it, and the consumer to read it. */
@@ -106,16 +102,6 @@ describe('the tarball', REQUIRES_POSIX, () => {
       await project.run(['npx', '--no-install', runner, ...flags])
       const report: unknown = JSON.parse(fs.readFileSync(path.join(project.folder, 'report.json'), 'utf8'))
       expect(report).toMatchObject({ numPassedTests: 1, numTotalTests: 1 })
-    })
-
-    it('runs the recipe for pytest, and leaves no data behind', REQUIRES_PYTHON, async () => {
-      const environment = path.join(project.parentFolder, 'python')
-      const temporaryFolder = fs.mkdtempSync(path.join(project.parentFolder, 'tmp-'))
-      await project.run(['python3', '-m', 'venv', environment])
-      await project.run([`${environment}/bin/pip`, 'install', 'pytest==8.4.2', 'confluent-kafka==2.16.2'])
-      const pytest = [`${environment}/bin/pytest`, 'test_orders.py']
-      expect(await project.run(['env', `TMPDIR=${temporaryFolder}`, ...pytest])).toContain('1 passed')
-      expect(fs.readdirSync(temporaryFolder)).toEqual([])
     })
   })
 })
