@@ -29,9 +29,12 @@ export function readSchemaFrame(bytes: Buffer): SchemaFrame | null {
     return id > 0 ? { key: id, sizeBytes: ID_FRAME_BYTES } : null
   }
   if (bytes[0] !== 1 || bytes.length < GUID_FRAME_BYTES) return null
-  const hex = bytes.toString('hex', 1, GUID_FRAME_BYTES)
-  const guid = hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
-  return { key: guid, sizeBytes: GUID_FRAME_BYTES }
+  return { key: formatGuid(bytes.subarray(1, GUID_FRAME_BYTES)), sizeBytes: GUID_FRAME_BYTES }
+}
+
+/** Returns 16 bytes as the text of a UUID. */
+export function formatGuid(bytes: Buffer): string {
+  return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
 }
 
 /** Adds the frame to an encoded payload. */

@@ -6,6 +6,8 @@ import { openHttpServer } from '../../http/http-server.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { OpenService, ServiceContext } from '../service.ts'
 import { ServiceGuard } from '../service-guard.ts'
+import { associationRoutes } from './association-routes.ts'
+import { keyRoutes } from './key-routes.ts'
 import { Registry } from './registry.ts'
 import { errorBody, RegistryError } from './registry-error.ts'
 import { registryRoutes } from './registry-routes.ts'
@@ -28,7 +30,12 @@ export async function openRegistry(
   const schemaLog = new SchemaLog({ ...options, logger })
   const guard =
     security && new ServiceGuard(security, { readAcls: () => schemaLog.acls(), clock: options.runtime.clock })
-  const routes = registryRoutes(new Registry(schemaLog)).map(
+  const registry = new Registry(schemaLog)
+  const routes = [
+    ...registryRoutes(registry),
+    ...associationRoutes(registry, schemaLog),
+    ...keyRoutes(schemaLog, options.runtime.clock),
+  ].map(
     (route): HttpRoute => ({
       ...route,
       handle: async (request) => {

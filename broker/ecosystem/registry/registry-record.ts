@@ -3,6 +3,7 @@
  * records that this registry writes, and vice versa.
  */
 import { z } from 'zod'
+import { RegistryEntry } from './registry-entries.ts'
 import { MODES, RegistryConfig, type RegistryMode, StoredSchema } from './registry-types.ts'
 
 const SubjectKey = z.object({ subject: z.string().nullish() })
@@ -14,11 +15,13 @@ const RecordKey = z.discriminatedUnion('keytype', [
   z.object({ keytype: z.literal('DELETE_SUBJECT'), subject: z.string() }),
   z.object({ keytype: z.literal('CLEAR_SUBJECT'), subject: z.string() }),
   z.object({ keytype: z.literal('CONTEXT'), context: z.string() }),
-  z.object({ keytype: z.literal('NOOP'), subject: z.string().regex(/^:.+:$/) }),
+  z.object({ keytype: z.literal('NOOP'), subject: z.string().regex(/^(:.+:|\[.+\])$/s) }),
 ])
 
 /** The value of a `highestId` record. Other registries skip the key type NOOP. */
 const HighestIdValue = z.object({ loupeFormat: z.literal(1), highestId: z.number().int() })
+
+const EntryValue = z.object({ loupeFormat: z.literal(1), entry: RegistryEntry })
 
 /** A change to the registry state. `subject` is null for global settings. A null `value` removes the entry. */
 export type RegistryChange =
@@ -35,6 +38,8 @@ export type RegistryChange =
   | { readonly type: 'context'; readonly context: string; readonly exists: boolean }
   /** Keeps the highest schema id of a context when compaction removes the schema that had this id. */
   | { readonly type: 'highestId'; readonly context: string; readonly id: number }
+  /** `key` is a JSON array. */
+  | { readonly type: 'entry'; readonly key: string; readonly value: RegistryEntry | null }
 
 /** The bytes of a record in `_schemas`. A null value is a tombstone. */
 export interface EncodedRecord {
@@ -63,6 +68,11 @@ export function encodeChange(change: RegistryChange): EncodedRecord {
       highestId: change.id,
     } satisfies z.infer<typeof HighestIdValue>)
   }
+  if (change.type === 'entry')
+    return encodeJsonRecord(
+      { keytype: 'NOOP', subject: change.key, magic: 0 },
+      change.value && { loupeFormat: 1, entry: change.value },
+    )
   const { subject } = change
   switch (change.type) {
     case 'schema': {
@@ -112,6 +122,12 @@ export function decodeChange(key: Buffer | null, value: Buffer | null): Registry
     case 'CONTEXT':
       return { type: 'context', context: parsedKey.context, exists: value !== null }
     case 'NOOP': {
+      if (parsedKey.subject.startsWith('['))
+        return {
+          type: 'entry',
+          key: parsedKey.subject,
+          value: EntryValue.safeParse(parsedValue).data?.entry ?? null,
+        }
       const id = HighestIdValue.safeParse(parsedValue).data?.highestId
       return id === undefined ? null : { type: 'highestId', context: parsedKey.subject.slice(1, -1), id }
     }

@@ -1,6 +1,7 @@
 /** The in-memory state of the registry, replayed from the `_schemas` topic. */
 
 import { DEFAULT_CONTEXT, normalizeSubject, parseSubject } from '../../registry-client/subject-name.ts'
+import { type RegistryEntry } from './registry-entries.ts'
 import type { RegistryChange } from './registry-record.ts'
 import type { CompatibilityLevel, RegistryConfig, RegistryMode, StoredSchema } from './registry-types.ts'
 
@@ -24,12 +25,24 @@ export class RegistryState {
   readonly #maxIdByContext = new Map<string, number>()
   /** All created contexts, including empty ones. */
   readonly #contexts = new Set<string>()
+  readonly #entries = new Map<string, RegistryEntry>()
+
+  entry(key: string): RegistryEntry | undefined {
+    return this.#entries.get(key)
+  }
+
+  entries<Kind extends keyof RegistryEntry>(kind: Kind): NonNullable<RegistryEntry[Kind]>[] {
+    return [...this.#entries.values()].map((entry) => entry[kind] ?? null).filter((value) => value !== null)
+  }
 
   apply(change: RegistryChange): void {
     switch (change.type) {
       case 'context':
         if (change.exists) this.#contexts.add(change.context)
         else this.#contexts.delete(change.context)
+        return
+      case 'entry':
+        setOrDelete(this.#entries, change.key, change.value)
         return
       case 'highestId':
         this.#raiseMaxId(change.context, change.id)

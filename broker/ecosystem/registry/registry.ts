@@ -87,6 +87,14 @@ export class Registry {
       if (existingVersion !== undefined && (input.id === null || input.id === existingVersion.id))
         return { result: existingVersion, changes: [] }
       checkWritable(subject, mode)
+      if (
+        versions.length > 0 &&
+        state.entries('association').some((entry) => entry.subject === subject && entry.frozen)
+      )
+        throw new RegistryError(
+          42205,
+          `Subject ${subject} has a frozen association, so it takes no other schema.`,
+        )
       if (existingVersion !== undefined && mode !== 'IMPORT')
         throw new RegistryError(
           42207,
@@ -342,6 +350,12 @@ export class Registry {
         throw new RegistryError(40405, message)
       }
       checkWritable(subject, state.effectiveMode(subject))
+      const association = state.entries('association').find((entry) => entry.subject === subject)
+      if (association !== undefined)
+        throw new RegistryError(
+          409,
+          `Subject ${subject} is associated with the topic ${association.resourceName}. Delete the association first.`,
+        )
       const versionsToDelete = isPermanent ? allVersions : activeVersions
       this.#checkUnreferenced(subject, versionsToDelete)
       const changes: readonly RegistryChange[] = isPermanent
