@@ -74,6 +74,42 @@ async function sendAll(
 }
 
 describe('dead letters', () => {
+  it('recognises Quarkus, and reads the record that the dead letter of a share group only names', async () => {
+    await Promise.all([app.createTopic('jobs'), app.createTopic('dlq.jobs')])
+    const job = {
+      key: bytes('k'),
+      value: bytes('v'),
+      headers: toHeaders({ own: '1' }),
+      timestampMs: 1_700_000_000_000,
+    }
+    await app.produce('jobs', [job])
+    await app.produce('dlq.jobs', [
+      ...['0', '99'].map((offset) => ({
+        headers: toHeaders({
+          '__dlq.errors.topic': 'jobs',
+          '__dlq.errors.partition': '0',
+          '__dlq.errors.offset': offset,
+          '__dlq.errors.message': 'Rejected',
+        }),
+      })),
+      {
+        ...job,
+        headers: toHeaders({
+          own: '1',
+          'dead-letter-topic': 'jobs',
+          'dead-letter-offset': '0',
+          'dead-letter-exception-class-name': 'Npe',
+        }),
+      },
+    ])
+    expect((await list('dlq.jobs')).map(({ cause }) => cause)).toEqual(['Rejected', 'Rejected', 'Npe'])
+    expect(await sendAll('dlq.jobs')).toMatchObject({
+      sentCount: 2,
+      failures: [{ offset: 1, message: expect.stringContaining('no copy of jobs-0@99') }],
+    })
+    expect([await read('jobs', 0, 1), await read('jobs', 0, 2)]).toEqual([job, job])
+  })
+
   it('recognises each framework, and sends the bytes back to the original partition while masking is on', async () => {
     await Promise.all([app.createTopic('a', 4), app.createTopic('a.dlq')])
     const ownHeaders = toHeaders({

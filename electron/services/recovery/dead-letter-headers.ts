@@ -8,6 +8,8 @@ interface Convention {
   readonly topic: string
   readonly partition?: string
   readonly timestamp?: string
+  /** Only if the dead letter can lack the key and the value, which are then read at this offset. */
+  readonly offset?: string
   /** The first of these headers that exists is used. */
   readonly causes: readonly string[]
   readonly messages: readonly string[]
@@ -55,6 +57,23 @@ const CONVENTIONS: readonly Convention[] = [
   springConvention('kafka_', SPRING_HEADERS),
   springConvention('kafka_dlt-', SPRING_HEADERS),
   springConvention('x-', /^x-(original-(topic|partition|offset|timestamp)|exception-)/),
+  // Quarkus and SmallRye Reactive Messaging
+  {
+    pattern: /^dead-letter-(topic|partition|offset|reason|cause|(exception|cause)-class-name)$/,
+    topic: 'dead-letter-topic',
+    partition: 'dead-letter-partition',
+    causes: ['dead-letter-cause-class-name', 'dead-letter-exception-class-name'],
+    messages: ['dead-letter-cause', 'dead-letter-reason'],
+  },
+  // Share groups (KIP-1191)
+  {
+    pattern: /^__dlq\.errors\./,
+    topic: '__dlq.errors.topic',
+    partition: '__dlq.errors.partition',
+    offset: '__dlq.errors.offset',
+    causes: ['__dlq.errors.message'],
+    messages: [],
+  },
   // Loupe's copy of a skipped record
   {
     pattern: /^(original\.(topic|partition|offset|timestamp)|error\.(class|message))$/,
@@ -98,6 +117,7 @@ export function restoreOriginal(headers: readonly Header<Buffer | null>[], names
     ),
     topic: read(convention?.topic)?.toString() ?? null,
     partition: readNumber(convention?.partition),
+    offset: readNumber(convention?.offset),
     timestampMs: readNumber(convention?.timestamp),
   }
 }

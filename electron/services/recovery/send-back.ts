@@ -7,6 +7,7 @@ import { runLoggedChange, withAppErrors } from '../shared/cluster/cluster-access
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
 import { restoreOriginal } from './dead-letter-headers.ts'
+import { readSources, type SourceRows, withSource } from './read-sources.ts'
 import {
   type InputOf,
   listProblems,
@@ -70,16 +71,16 @@ async function sendRecords(
   const failures: (Request & { message: string })[] = []
   const sent: Request[] = []
   const producer = context.access.client(connectionId).producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
-  const send = async (row: HeaderRow) => {
+  const send = async (row: HeaderRow, sources: SourceRows) => {
     const request = unread.get(positionKey(row))
     if (request === undefined || row.topicId !== topicId) return
     unread.delete(positionKey(row))
     const { targetTopic } = request
-    const record = toOriginalRecord(row, input, {
-      topic: targetTopic,
-      partitionCount: partitionCounts.get(targetTopic) ?? 0,
-    })
     try {
+      const record = toOriginalRecord(withSource(row, sources), input, {
+        topic: targetTopic,
+        partitionCount: partitionCounts.get(targetTopic) ?? 0,
+      })
       if (editedValue === undefined) await producer.send(record)
       else await sendEdited(context, record, { ...input, editedValue })
       sent.push(request)
@@ -97,8 +98,11 @@ async function sendRecords(
       content: 'bytes',
     } as const
     for await (const event of scanRows(context, selection, signal)) {
-      if (event.type === 'records') await Promise.all(event.records.map(send))
-      else if (event.type === 'progress') [readProblem] = listProblems(event)
+      if (event.type === 'records') {
+        const rows = event.records.filter((row) => unread.has(positionKey(row)))
+        const sources = await readSources(context, connectionId, rows)
+        await Promise.all(rows.map((row) => send(row, sources)))
+      } else if (event.type === 'progress') [readProblem] = listProblems(event)
     }
   } catch (error) {
     readProblem = describeError(error)
