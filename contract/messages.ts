@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { query, stream } from './define.ts'
+import { DecoderPlugin, DirectSchema } from './direct-schema.ts'
 import { ProtoSchema } from './proto-schema.ts'
 import { SchemaType } from './schemas.ts'
 import { ConnectionId, GroupId, Int64, Offset, PartitionIndex, RecordTimestamp, SizeBytes } from './values.ts'
@@ -50,6 +51,10 @@ export const FormatName = z.enum([
   'uuid',
   'messagepack',
   'cbor',
+  /** Protobuf without a schema: the fields have numbers instead of names. */
+  'protobuf-raw',
+  /** Text inside gzip. */
+  'gzip',
   // The keys of Kafka Streams.
   'time-window',
   'session-window',
@@ -77,8 +82,8 @@ export const FormatName = z.enum([
 ])
 export type FormatName = z.infer<typeof FormatName>
 
-/** How the bytes of a key or value are decoded and encoded: a named format, or `.proto` files. */
-export const PayloadFormat = FormatName.or(ProtoSchema)
+/** How the bytes of a key or value are decoded and encoded: a named format, `.proto` files, or a decoder. */
+export const PayloadFormat = z.union([FormatName, ProtoSchema, DecoderPlugin])
 export type PayloadFormat = z.infer<typeof PayloadFormat>
 
 /** The formats in which keys and values are decoded. */
@@ -157,10 +162,10 @@ export const Payload = z.object({
   schema: PayloadSchema.optional(),
   /** The selected or detected format. Absent for UTF-8 text, raw bytes, and payloads that need only a schema. */
   format: DecodedFormat.optional(),
-  /** True if encoding `text` in `format` results in the same bytes. */
+  /** True if encoding `text` in `format` results in the same bytes, apart from their compression. */
   isReversible: z.boolean().optional(),
-  /** The `.proto` files that were used to decode the payload into `text`. */
-  protoSchema: ProtoSchema.optional(),
+  /** What has decoded the payload into `text`, and encodes it again. */
+  directSchema: DirectSchema.optional(),
   /** True if `text` and `base64` contain only the beginning of a large value. `readValue` returns the whole value. */
   isPartial: z.boolean().optional(),
 })

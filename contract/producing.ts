@@ -2,8 +2,8 @@
 
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
+import { DirectSchema } from './direct-schema.ts'
 import { FormatName } from './messages.ts'
-import { ProtoSchema } from './proto-schema.ts'
 import {
   Confirmation,
   ConnectionId,
@@ -28,7 +28,7 @@ export const EncodingSchema = z
     message: z.string().max(4_096).nullable(),
     ignoreRules: IgnoredRules,
   })
-  .or(ProtoSchema)
+  .or(DirectSchema)
 export type EncodingSchema = z.infer<typeof EncodingSchema>
 
 /** The key, value or header to produce: null, empty, text, or bytes. Without a schema or format, text is sent as UTF-8. */
@@ -240,7 +240,7 @@ export const producing = {
       textSchema: z.string(),
       /** An example of a value. */
       sample: z.string(),
-      /** The names of the write rules, which Loupe does not execute. */
+      /** The names of the write rules. */
       writeRules: z.array(z.string()).optional(),
     }),
     errors: ['not-found', 'not-connected', 'timeout', 'broker-error', 'invalid-input', 'unsupported'],

@@ -242,6 +242,12 @@ export const schemas = {
     output: z.array(z.object({ subject: SubjectName, match: z.string() })),
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],
   }),
+  subjectOf: query({
+    doc: 'The subject with which the keys or values of a topic are written: that of its association, or else the default. It need not exist.',
+    input: z.object({ connectionId: ConnectionId, topic: z.string(), part: z.enum(['key', 'value']) }),
+    output: z.string(),
+    errors: ['unsupported', 'not-found', 'not-connected', 'timeout', 'broker-error', 'invalid-input'],
+  }),
   versions: query({
     doc: 'All versions of a subject, newest first, including soft-deleted versions.',
     input: SubjectInput,

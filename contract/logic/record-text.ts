@@ -3,6 +3,7 @@
 import type { PayloadKind, RecordPreview } from '../messages.ts'
 import { JSON_NUMBER_PATTERN } from './compare-values.ts'
 import { type CsvForm, formatCsvText } from './csv-text.ts'
+import { readHeaderNumber } from './header-number.ts'
 
 /** A complete key, value or header. */
 export interface TextPayload {
@@ -74,7 +75,12 @@ export function recordAsCsv(
 
 /** Returns the headers as a JSON array. An object would lose headers that have the same key. */
 function headersAsJson(headers: TextRecord['headers']): string {
-  return `[${headers.map(({ key, value }) => `{"key":${JSON.stringify(key)},"value":${payloadAsJson(value)}${formatEncodingField('value', value)}}`).join(',')}]`
+  return `[${headers.map(({ key, value }) => `{"key":${JSON.stringify(key)},"value":${payloadAsJson(value)}${formatEncodingField('value', value)}${formatNumberField(key, value)}}`).join(',')}]`
+}
+
+function formatNumberField(name: string, { kind, text }: TextPayload): string {
+  const number = kind === 'binary' ? readHeaderNumber(name, text) : null
+  return number === null ? '' : `,"number":${number}`
 }
 
 function payloadAsJson({ kind, text }: TextPayload): string {

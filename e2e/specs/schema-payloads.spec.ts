@@ -137,3 +137,36 @@ test('produces one and many records in the selected and the detected format', as
     .click()
   await expect(page.getByText('MessagePack, why')).toBeVisible()
 })
+
+test('previews a decoder, and then decodes and produces with it', async ({ loupe: { page } }) => {
+  await withKafkaClient(bootstrap, (client) =>
+    createTopic(client, { name: 'meters', values: [Buffer.of(2, 21), Buffer.of(7, 0)] }),
+  )
+  await goToRoute(page, '#/c/local/topics/meters?tab=messages')
+  await page.getByRole('button', { name: 'Options' }).click()
+  await selectOption(page, 'Decode values as', 'Your decoder (JavaScript)')
+  const dialog = page.getByRole('dialog', { name: 'Decode values with JavaScript' })
+  const preview = dialog.getByRole('region', { name: 'Preview' })
+  await expect(preview).toContainText('{"version":2,"body":[21]}')
+  const source = `export function decode([version, watts]) {
+  if (version !== 2) throw new Error('Unknown version ' + version)
+  return { watts }
+}
+export const encode = ({ watts }) => Uint8Array.of(2, watts)`
+  await dialog
+    .getByLabel('Decoder file')
+    .setInputFiles({ name: 'meter.js', mimeType: 'text/plain', buffer: Buffer.from(source) })
+  await expect(preview).toContainText('decode of meter.js failed in line 2: Unknown version 7.')
+  await saveScreenshotVariants(page, 'decoder')
+  await expectAccessible(page)
+  await dialog.getByRole('button', { name: 'Decode', exact: true }).click()
+  const grid = page.getByRole('grid', { name: 'Records of meters' })
+  await expect(grid).toContainText('07 00')
+  await grid.getByRole('row', { name: /watts.*21/ }).click()
+  await page.getByRole('button', { name: 'Edit as new' }).click()
+  const panel = page.getByRole('region', { name: 'Produce to meters' })
+  await expect(panel).toContainText('meter.js')
+  await panel.getByRole('button', { name: /^Send/ }).first().click()
+  await expect(grid.getByRole('row', { name: /watts.*21/ })).toHaveCount(2)
+  await saveScreenshotVariants(page, 'decoder-produce')
+})

@@ -1,5 +1,5 @@
 /** Chooses how the text of commands and assistants becomes the bytes of a topic. */
-import type { FormatName } from '#contract/messages'
+import type { PayloadFormat } from '#contract/messages'
 import type { PayloadInput } from '#contract/producing'
 import type { PartEncoding } from '../services/shared/payloads/produce-target.ts'
 import type { ClusterContext } from './read-cluster.ts'
@@ -11,7 +11,7 @@ export type TopicEncoding = Readonly<Record<'key' | 'value', PartEncoding>>
 export async function findTopicEncoding(
   { client, connectionId, options }: ClusterContext,
   topic: string,
-  choices?: Readonly<Record<'key' | 'value', FormatName | undefined>> & { readonly ignoreRules: string[] },
+  choices?: Readonly<Record<'key' | 'value', PayloadFormat | undefined>> & { readonly ignoreRules: string[] },
 ): Promise<TopicEncoding> {
   const context = { client, connectionId, topic, ...options }
   // Imported here, because it loads all codecs.

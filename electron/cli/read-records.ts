@@ -7,7 +7,7 @@ import { parseExpression } from '#contract/logic/filter/parse-expression'
 import { findNearestName } from '#contract/logic/nearest-name'
 import { parseTime } from '#contract/logic/parse-time'
 import type {
-  FormatName,
+  PayloadFormat,
   PayloadFormats,
   ReadEvent,
   RecordFilter,
@@ -67,7 +67,7 @@ interface TopicContext extends CallContext {
 /** Returns the given formats, and for the others those that the user has selected in the message browser. */
 export async function chooseFormats(
   { client, signal, ...topic }: TopicContext,
-  chosen: Readonly<Partial<Record<'key' | 'value', FormatName | undefined>>> = {},
+  chosen: Readonly<Partial<Record<'key' | 'value', PayloadFormat | undefined>>> = {},
 ): Promise<PayloadFormats> {
   const saved = await readTopicFormats({ read: (name) => client.workspace.read({ name }, { signal }) }, topic)
   return { key: chosen.key ?? saved.key, value: chosen.value ?? saved.value }

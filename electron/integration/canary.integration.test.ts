@@ -359,6 +359,7 @@ it('shows no canary in any query or stream', async () => {
     'copy.plan': { ...copy, target: { type: 'topic', connectionId: 'local', topic: 'fresh' } },
     'copy.get': { id: readField(exported, 'id') },
     'metrics.names': { metric: 'event_loop_delay' },
+    'schemas.subjectOf': { part: 'value' },
     'schemas.compare': { from: 1, to: 1 },
     'copy.schema': { id: 1 },
     'flow.trace': { value: 'k' },

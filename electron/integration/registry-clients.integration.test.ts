@@ -10,6 +10,13 @@ import { createTestClient, readPartitions } from '../testing/copy-fixture.ts'
 
 const SCHEMA = JSON.stringify({ type: 'record', name: 'Buyer', fields: [{ name: 'card', type: 'string' }] })
 const RULE = { name: 'hideCard', kind: 'TRANSFORM', mode: 'WRITEREAD', type: 'ENCRYPT', tags: ['PII'] }
+const CONDITION = {
+  name: 'short',
+  kind: 'CONDITION',
+  mode: 'WRITE',
+  type: 'CEL',
+  expr: 'size(message.card) < 4',
+}
 const VALUE = '{"card":"4111"}'
 const REFUSAL = 'hideCard (ENCRYPT)'
 
@@ -116,7 +123,7 @@ it('waits for a registry that is away, says so, and skips nothing', async () => 
   }
 })
 
-describe('a schema with an ENCRYPT rule', () => {
+describe('a schema with a write rule', () => {
   const WRITERS: Record<string, (topic: string, rule: string, id: number) => Promise<string>> = {
     produce: async (topic, rule) =>
       (await start(['produce', topic, '--yes', '--ignore-rule', rule], VALUE).result).stderr,
@@ -133,7 +140,7 @@ describe('a schema with an ENCRYPT rule', () => {
       ),
     ksql: (topic, rule) =>
       post(`${cluster.ksql}/ksql`, {
-        ksql: `CREATE STREAM IF NOT EXISTS s WITH (KAFKA_TOPIC='${topic}', VALUE_FORMAT='AVRO'); SET 'loupe.ignore.rules' = '${rule}'; INSERT INTO s VALUES ('4111');`,
+        ksql: `CREATE STREAM IF NOT EXISTS s_${topic} WITH (KAFKA_TOPIC='${topic}', VALUE_FORMAT='AVRO'); SET 'loupe.ignore.rules' = '${rule}'; INSERT INTO s_${topic} VALUES ('4111');`,
       }),
   }
 
@@ -147,6 +154,68 @@ describe('a schema with an ENCRYPT rule', () => {
       expect(await countRecords(topic)).toBe(1)
     },
   )
+
+  it.each(Object.entries(WRITERS).filter(([name]) => name !== 'copy'))(
+    'has its conditions evaluated by %s',
+    async (name, write) => {
+      const topic = `${name}_cel`
+      const id = await createTopic(topic, [
+        { ...CONDITION, name: 'visa', expr: 'message.card.startsWith("4")' },
+        CONDITION,
+      ])
+      expect(await write(topic, 'other', id)).toContain('breaks the rule short')
+      await write(topic, 'short', id)
+      expect(await countRecords(topic)).toBe(1)
+    },
+  )
+
+  it('has its conditions evaluated by the rules of a copy', async () => {
+    const { stderr } = await start(['copy', 'produce_cel', 'import_cel', '--set', 'card="5"', '--yes']).result
+    expect(stderr).toContain('breaks the rule visa')
+  })
+
+  it('is found by the association of a topic in this cluster', async () => {
+    const { clusterId } = await client.admin.describeCluster()
+    await createTopic('contract', [{ ...CONDITION, expr: 'false' }], '"string"')
+    for (const [resourceName, resourceNamespace] of [
+      ['linked', clusterId],
+      ['foreign', 'other'],
+    ] as const) {
+      await createTopic(resourceName)
+      await post(`${cluster.schemaRegistry}/associations`, {
+        resourceName,
+        resourceNamespace,
+        resourceId: resourceName,
+        associations: [{ subject: 'contract-value' }],
+      })
+    }
+    expect((await start(['produce', 'linked', '--yes'], '"a"').result).stderr).toContain('breaks the rule')
+    expect(await start(['produce', 'foreign', '--yes'], VALUE).result).toMatchObject({ status: 0 })
+    expect(await start(['import', 'buyers.ndjson', 'foreign', '--yes']).result).toMatchObject({ status: 0 })
+    expect((await start(['import', 'buyers.ndjson', 'linked', '--yes']).result).stderr).toContain(
+      'contract-value',
+    )
+    expect(
+      await post(`${cluster.restProxy}/v3/clusters/${clusterId}/topics/linked/records`, {
+        value: { type: 'AVRO', data: 'a' },
+      }),
+    ).toContain('breaks the rule')
+    const serde = registrySerde({ url: gateUrl })
+    await serde.open?.({ topic: 'linked', isKey: false, isWritten: true })
+    expect(() => serde.serialize('a')).toThrow('breaks the rule')
+    await post(`${cluster.connect}/connectors`, {
+      name: 'linked',
+      config: {
+        'connector.class': 'FileStreamSourceConnector',
+        file: path.join(loupe.dataDirectory, 'buyers.ndjson'),
+        topic: 'linked',
+        'value.converter': 'AvroConverter',
+      },
+    })
+    await expect
+      .poll(async () => (await fetch(`${cluster.connect}/connectors/linked/status`)).text())
+      .toContain('breaks the rule')
+  })
 
   it('is not given to exported records that were written without the rule', async () => {
     // An empty rule set, as in `createTopic`, would inherit no rules.

@@ -4,8 +4,9 @@ import { BoundedCache } from '../../base/bounded-cache.ts'
 import type { Clock } from '../../base/clock.ts'
 import { SECOND_MS } from '../../base/units.ts'
 import { ServiceError } from '../../http/service-error.ts'
+import { findSubject } from '../../registry-client/find-subject.ts'
 import type { RegistryClient, SubjectSchema } from '../../registry-client/registry-client.ts'
-import { findRuleRefusal } from '../../registry-client/write-rules.ts'
+import { type ConditionCheck, findRuleRefusal, loadConditions } from '../../registry-client/write-rules.ts'
 import { openSchemaCodec } from '../../serde/open-schema-codec.ts'
 import { PayloadError } from '../../serde/payload-error.ts'
 import type { SchemaCodec, SchemaText } from '../../serde/schema-codec.ts'
@@ -28,6 +29,7 @@ export interface FoundSchema {
   readonly version: number | undefined
   readonly codec: SchemaCodec
   readonly ruleSet: unknown
+  readonly check: ConditionCheck | null
 }
 
 /** The schemas that one caller uses. Each method rejects with an HttpError. */
@@ -35,12 +37,25 @@ export class SchemaStore {
   readonly #registry: RegistryClient | null
   readonly #clock: Clock
   readonly #cache = new BoundedCache<string, Promise<FoundSchema>>(MAX_CACHED_SCHEMAS)
+  readonly #subjects = new BoundedCache<string, Promise<string>>(MAX_CACHED_SCHEMAS)
   #cachedUntilMs = 0
   #limiter: TimeLimiter | null = null
 
   constructor(registry: RegistryClient | null, clock: Clock) {
     this.#registry = registry
     this.#clock = clock
+  }
+
+  async subjectOf(topic: string, part: 'key' | 'value'): Promise<string> {
+    const registry = this.#registry
+    const name = `${topic}-${part}`
+    if (registry === null) return name
+    this.#expire()
+    return this.#subjects
+      .getOrCreate(name, () => findSubject(registry, { topic, part }))
+      .catch((error: unknown) => {
+        throw toProxyError(error, `the topic ${topic}`)
+      })
   }
 
   byId(id: SchemaIdOrGuid): Promise<FoundSchema> {
@@ -91,22 +106,33 @@ export class SchemaStore {
     return (await this.byId(frame.key)).codec.decode(bytes.subarray(frame.sizeBytes))
   }
 
+  #expire(): void {
+    const nowMs = this.#clock.monotonicMs()
+    if (nowMs <= this.#cachedUntilMs) return
+    this.#cache.clear()
+    this.#subjects.clear()
+    this.#cachedUntilMs = nowMs + CACHE_MS
+  }
+
   #find(
     key: string,
     description: string,
     read: (registry: RegistryClient) => Promise<SubjectSchema>,
   ): Promise<FoundSchema> {
-    const nowMs = this.#clock.monotonicMs()
-    if (nowMs > this.#cachedUntilMs) {
-      this.#cache.clear()
-      this.#cachedUntilMs = nowMs + CACHE_MS
-    }
+    this.#expire()
     return this.#cache.getOrCreate(key, async () => {
       if (this.#registry === null)
         throw new ProxyError('badSchema', 'This format needs a schema registry, and the proxy has none.')
       try {
         const { id, version, schema } = await read(this.#registry)
-        return { id, version, type: schema.type, ruleSet: schema.ruleSet, codec: openCodec(schema) }
+        return {
+          id,
+          version,
+          type: schema.type,
+          ruleSet: schema.ruleSet,
+          codec: openCodec(schema),
+          check: await loadConditions(schema),
+        }
       } catch (error) {
         throw toProxyError(error, description)
       }
@@ -114,15 +140,20 @@ export class SchemaStore {
   }
 }
 
-/** Refuses a schema with a write rule, unless the query parameter `ignore_rule` names it. */
-export function checkWriteRules(schema: FoundSchema, query: URLSearchParams): void {
-  if (schema.ruleSet === undefined) return
+/** Refuses a schema with a write rule, or adds its conditions to the codec, unless the query parameter `ignore_rule` names them. */
+export function applyWriteRules(schema: FoundSchema, query: URLSearchParams): FoundSchema {
+  if (schema.ruleSet === undefined) return schema
+  const { codec, check } = schema
+  const ignoredNames = query.getAll('ignore_rule')
   const refusal = findRuleRefusal(schema, {
-    ignoredNames: query.getAll('ignore_rule'),
+    ignoredNames,
     advise: (names) =>
       `add ?${names.map((name) => `ignore_rule=${encodeURIComponent(name)}`).join('&')} to the URL`,
   })
   if (refusal !== null) throw new ProxyError('badSchema', refusal)
+  return check === null
+    ? schema
+    : { ...schema, codec: { ...codec, encode: (text) => check(codec.encode(text), ignoredNames) } }
 }
 
 function toProxyError(error: unknown, description: string): unknown {

@@ -16,6 +16,7 @@ import {
   switchFlag,
   textFlag,
 } from '../flags.ts'
+import { DECODER_FLAGS, readFormatFlags } from '../format-flags.ts'
 import { createJsonFormatter } from '../json-lines.ts'
 import { countText, createLineFormatter, reportWarnings } from '../output.ts'
 import {
@@ -53,6 +54,7 @@ export const CONSUME_FLAGS = {
   'read-uncommitted': switchFlag('include records of open and aborted transactions'),
   'key-format': choiceFlag('how to decode keys', FormatName.options, undefined),
   'value-format': { ...choiceFlag('', FormatName.options, undefined), description: 'the same for values' },
+  ...DECODER_FLAGS,
   format: choiceFlag(
     'the output, where json has one record per line and raw only the values',
     ['table', 'json', 'csv', 'raw'],
@@ -111,10 +113,7 @@ export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string):
     filters: parseAsUsage(() => parseFilters(flags.filter, flags['case-sensitive'])),
     predicate: flags.where ?? '',
     isolation: flags['read-uncommitted'] ? 'readUncommitted' : 'readCommitted',
-    formats: await chooseFormats(
-      { ...call, ...call.options, topic },
-      { key: flags['key-format'], value: flags['value-format'] },
-    ),
+    formats: await chooseFormats({ ...call, ...call.options, topic }, readFormatFlags(flags)),
   }
 }
 

@@ -43,7 +43,16 @@ const pick = <Name extends keyof typeof CONSUME_FLAGS>(...names: readonly Name[]
   // The cast is safe, because the entries have exactly these names.
   Object.fromEntries(names.map((name) => [name, CONSUME_FLAGS[name]])) as Pick<typeof CONSUME_FLAGS, Name>
 
-const RANGE_FLAGS = pick('from', 'to', 'partition', 'read-uncommitted', 'key-format', 'value-format')
+const RANGE_FLAGS = pick(
+  'from',
+  'to',
+  'partition',
+  'read-uncommitted',
+  'key-format',
+  'value-format',
+  'key-decoder',
+  'value-decoder',
+)
 
 const PIPELINE_FLAGS = {
   ...pick('filter', 'where', 'case-sensitive'),

@@ -13,6 +13,7 @@ import { changeCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { findTopicEncoding, type TopicEncoding, toPayloadInput } from '../encode-records.ts'
 import { choiceFlag, IGNORE_RULE_FLAG, integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
+import { DECODER_FLAGS, readFormatFlags } from '../format-flags.ts'
 import { countText, printRows } from '../output.ts'
 import { readLines } from '../read-input.ts'
 import { EXIT_CODES } from '../terminal.ts'
@@ -37,6 +38,7 @@ const FLAGS = {
     undefined,
   ),
   'value-format': { ...choiceFlag('', FormatName.options, undefined), description: 'the same for values' },
+  ...DECODER_FLAGS,
   'ignore-rule': IGNORE_RULE_FLAG,
 }
 
@@ -62,8 +64,7 @@ export const produce = changeCommand({
       throw new UsageError('Use either --key, or --key-separator with at least one character.')
     const encoding = await waitForRegistry(terminal, () =>
       findTopicEncoding(call, topic, {
-        key: flags['key-format'],
-        value: flags['value-format'],
+        ...readFormatFlags(flags),
         ignoreRules: [...flags['ignore-rule']],
       }),
     )

@@ -44,6 +44,7 @@ import {
 } from './client-access.ts'
 import { createConnectionTransfer } from './connection-transfer.ts'
 import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'
+import { withGlue } from './glue-endpoint.ts'
 import { deriveKafkaVersion } from './kafka-version.ts'
 import { separateSecrets } from './separate-secrets.ts'
 import { TemporaryConnections } from './temporary-connections.ts'
@@ -204,7 +205,7 @@ export class Connections implements ClusterAccess {
     const connectionId = fromAssistantId(id) ?? id
     this.client(connectionId) // this also starts the periodic health checks of the connection
     const profile = this.profileOf(connectionId)
-    return {
+    return withGlue({
       bootstrapServers: splitBootstrapServers(profile),
       access: this.#openClients.get(connectionId)?.access ?? null,
       schemaRegistry: this.#getRegistryEndpoint(profile),
@@ -212,7 +213,7 @@ export class Connections implements ClusterAccess {
       securityFolder: getClientConfigFolder(profile),
       masking: this.maskingFor(id),
       isAssistant: connectionId !== id,
-    }
+    })
   }
 
   connect(id: ConnectionId): ConnectAccess {

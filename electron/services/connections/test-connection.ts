@@ -35,6 +35,7 @@ import {
   testConnect,
 } from './connection-steps.ts'
 import { findProtocolMismatch } from './detect-protocol.ts'
+import { isGlueUrl } from './glue-endpoint.ts'
 import { checkClock, checkPermissions, findBrokerAddress } from './inspect-cluster.ts'
 import { deriveKafkaVersion } from './kafka-version.ts'
 
@@ -69,7 +70,8 @@ export async function* testConnection(input: TestSettings & StepContext): AsyncG
   const context: TestContext = { runtime, signal, settings, servers, access }
   const reachableServers = yield* testServers(context)
   if (reachableServers.length > 0 && !signal.aborted) yield* testCluster(context, reachableServers)
-  if (settings.schemaRegistry !== null && !signal.aborted) yield await testRegistry(context)
+  if (settings.schemaRegistry !== null && !isGlueUrl(settings.schemaRegistry) && !signal.aborted)
+    yield await testRegistry(context)
   for (const endpoint of buildConnectEndpoints(settings.security, settings.secrets))
     yield await runStep(context, { step: 'connectCluster', target: endpoint.url }, async () => {
       const rest = new ConnectClient(endpoint, signal)

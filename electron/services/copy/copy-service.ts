@@ -96,9 +96,8 @@ export class CopyService {
       schema: async ({ connectionId, topic, id }) => {
         // Imported here, because it loads all codecs.
         const { openRegistrySchemas } = await import('./source-schemas.ts')
-        const registry = this.#options.access.address(connectionId).schemaRegistry
-        if (registry === null) throw new AppError('not-found', 'The connection has no schema registry.')
-        const schemas = openRegistrySchemas(registry, topic)
+        const schemas = openRegistrySchemas(this.#options.access.address(connectionId), topic)
+        if (schemas === null) throw new AppError('not-found', 'The connection has no schema registry.')
         await schemas.load(id)
         return schemas.loadPortable(id)
       },

@@ -68,8 +68,7 @@ export async function openSource(
       payloads: new PayloadReader(reader.schemas, { topic: reader.schemas.topic }, ignoreRules),
     }
   }
-  const registry = sourceAddress?.schemaRegistry ?? null
-  const schemas = registry && openRegistrySchemas(registry, source.topic)
+  const schemas = openRegistrySchemas(sourceAddress, source.topic)
   const reader = new TopicReader({ ...options, source, client: options.clients.of(sourceAddress) })
   return { reader, payloads: new PayloadReader(schemas, source, ignoreRules) }
 }

@@ -1,12 +1,11 @@
 /** Decodes the keys and values of a source as the message browser does, and encodes changed text in the same way. */
 import type { RecordView } from '#broker'
-import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readText } from '#broker/serde/text-decoder'
+import { isVendorKey } from '#broker/serde/vendor-frame'
 import { AppError } from '#contract/errors'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/messages'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
-import { isUtf8 } from '../shared/payloads/payload-format.ts'
+import { isUtf8, openOwnCodec } from '../shared/payloads/payload-format.ts'
 import type { DecodedPayload, PayloadPart, SchemaPayload } from '../shared/payloads/schema-payload.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
 import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
@@ -18,7 +17,7 @@ export class PayloadReader {
   readonly formats: PayloadFormats
   readonly #ignoreRules: readonly string[]
   readonly #decoded: DecodedRecord
-  readonly #protoCodecs = new Map<PayloadPart, SchemaCodec>()
+
   #record: RecordView | null = null
 
   constructor(
@@ -77,6 +76,7 @@ export class PayloadReader {
     const schema = this.#decoded.schemaOf(part)
     if (schema === null) return null
     const { payload, decoder, isCertain } = schema
+    if (isVendorKey(payload.key)) return payload // a copy keeps such an id, so it needs no schema
     if (!('reason' in decoder)) return isCertain || this.decode(part)?.key !== undefined ? payload : null
     if (decoder.cause === 'missing' && !this.schemas?.expectsSchema(payload.key, part)) return null
     throw new BadRecordError(decoder.reason)
@@ -91,16 +91,12 @@ export class PayloadReader {
       if (decoded.format === undefined) return encodeLike(schema, text, this.#ignoreRules)
       throw new BadRecordError('A rule cannot change a windowed key that has a schema.')
     }
-    const result = tryEncodeText(text, { format: decoded.format, schema: this.#protoSchema(part) })
+    const format = this.formats[part]
+    const result = tryEncodeText(text, {
+      format: decoded.format,
+      schema: typeof format === 'object' ? { codec: openOwnCodec(format), id: null } : undefined,
+    })
     if (Buffer.isBuffer(result)) return result
     throw new BadRecordError(`The changed ${part} does not match its format. ${result.message}`)
-  }
-
-  #protoSchema(part: PayloadPart) {
-    const format = this.formats[part]
-    if (typeof format !== 'object') return undefined
-    const codec = this.#protoCodecs.get(part) ?? openPlainProtobufCodec(format.files, format.message)
-    this.#protoCodecs.set(part, codec)
-    return { codec, id: null }
   }
 }

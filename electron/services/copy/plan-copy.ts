@@ -56,6 +56,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     target.type === 'topic' && topicPlan !== null
       ? new RecordConverter({
           ...describeRegistries(call),
+          findClusterId: () => context.clients.readClusterId(call.targetAddress, context.signal),
           ...topicPlan.decisions,
           topic: topicPlan.topic,
           target,
@@ -126,6 +127,8 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       ...spec.rules.flatMap((rule, index) =>
         written.length === 0 || pipeline.appliedRules.has(index) ? [] : describeUnusedRule(rule),
       ),
+      converter?.hasVendorIds === true &&
+        'Schema ids of AWS Glue and Apicurio stay as they are, so readers of the target need the registry of the source.',
       converter?.hasUnmappedSchemas === true &&
         'The target has no schema registry, so the schema ids stay as they are. You can write plain JSON instead.',
       masker !== null &&

@@ -61,6 +61,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
   const converter = new RecordConverter({
     ...decisions,
     ...describeRegistries(call),
+    findClusterId: async () => decisions.targetClusterId,
     target,
     topic,
     payloads,

@@ -1,17 +1,20 @@
 /** Converts records for a topic: their schema ids, partitions and timestamps. Refuses records that the broker would. */
 import { type BatchRecord, partitionForKey, systemRuntime } from '#broker'
+import { findSubject } from '#broker/registry-client/find-subject'
 import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
-import { listWriteRules } from '#broker/registry-client/write-rules'
+import { listWriteRules, withConditions } from '#broker/registry-client/write-rules'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readSchemaFrame, SCHEMA_HEADERS, withSchemaFrame } from '#broker/serde/schema-frame'
 import { isJson } from '#broker/serde/text-decoder'
+import { isVendorKey } from '#broker/serde/vendor-frame'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import type { RecordHeader } from '#broker/wire/record'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { SchemaMapping, TopicTarget } from '#contract/copy'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
+import { isDecoder } from '../shared/payloads/decoder-plugin.ts'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
@@ -37,6 +40,8 @@ export interface ConverterOptions {
   readonly registry: RegistryEndpoint | null
   /** If true, schema ids need no mapping. */
   readonly isSameRegistry: boolean
+  /** Of the target, for its associations. */
+  readonly findClusterId: () => Promise<string | null | undefined>
   readonly isDryRun: boolean
 }
 
@@ -51,6 +56,8 @@ type Encoding = { readonly subject: string; readonly id: number; readonly codec:
 export class RecordConverter {
   /** True if a record had a schema that the target's registry cannot get, because the target has none. */
   hasUnmappedSchemas = false
+  /** True if a record has kept an id of AWS Glue or Apicurio. */
+  hasVendorIds = false
   readonly #options: ConverterOptions
   readonly #targetSchemas: SchemaDecoders | null
   readonly #mapper: SchemaMapper | null
@@ -71,13 +78,14 @@ export class RecordConverter {
             registry,
             topic: target.topic,
             valueSubject: target.subject,
+            findClusterId: options.findClusterId,
             ignoreRules: target.ignoreRules ?? [],
             isDryRun,
           })
         : null
     const warnsOfSchemas = isDryRun && target.schemas === 'map' && registry === null
     this.#readsSchemas =
-      source !== null && (this.#mapper !== null || target.schemas === 'json' || warnsOfSchemas)
+      target.schemas === 'json' || (source !== null && (this.#mapper !== null || warnsOfSchemas))
     const checksTime = topic.configs['message.timestamp.type'] !== 'LogAppendTime'
     const limitOf = (name: string) => Number(topic.configs[name] ?? Number.POSITIVE_INFINITY)
     const timeLimitOf = (side: string) =>
@@ -162,13 +170,19 @@ export class RecordConverter {
     if (!this.#readsSchemas) return
     payloads.open(record)
     const payload = payloads.schemaPayload(part)
-    if (payload === null) return
     const headerName = SCHEMA_HEADERS[part]
-    if (target.schemas === 'json') {
+    if (target.schemas === 'json' && (payload !== null || isDecoder(payloads.formats[part]))) {
       const text = payloads.text(part, bytes)
       if (typeof text !== 'string') throw new BadRecordError(text.reason)
       content[part] = Buffer.from(text)
-      content.headers = content.headers.filter(({ key }) => key !== headerName)
+      content.headers = content.headers.filter(
+        ({ key }) => key !== headerName && !key.startsWith(`apicurio.${part}.`),
+      )
+      return
+    }
+    if (payload === null) return
+    if (isVendorKey(payload.key)) {
+      this.hasVendorIds = true
       return
     }
     const id = this.#mapper?.targetId(payload.key, part)
@@ -212,13 +226,20 @@ export class RecordConverter {
 
   async #loadEncoding(part: PayloadPart): Promise<Encoding> {
     const { target } = this.#options
-    const subject = (part === 'value' ? target.subject : undefined) ?? `${target.topic}-${part}`
     const schemas = this.#targetSchemas
-    const id = (await schemas?.findLatestId(subject)) ?? null
-    if (id === null || schemas === null) return null
+    if (schemas === null) return null
+    const subject =
+      (part === 'value' ? target.subject : undefined) ??
+      (await findSubject(schemas.registry, {
+        topic: target.topic,
+        part,
+        findClusterId: this.#options.findClusterId,
+      }))
+    const id = await schemas.findLatestId(subject)
+    if (id === null) return null
     const schema = await schemas.registry.schema(id)
     checkWriteRules(schema, target.ignoreRules)
-    return { subject, id, codec: openSchemaCodec(schema) }
+    return { subject, id, codec: await withConditions(openSchemaCodec(schema), schema, target.ignoreRules) }
   }
 
   #choosePartition({ partition, details }: SourceRecord, key: Buffer | null): number | null {

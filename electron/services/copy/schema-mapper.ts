@@ -1,6 +1,7 @@
 /** Finds the id of each source schema in the target's registry, and registers the schemas that it lacks. */
 import { z } from 'zod'
 import { nullIfNotFound, nullIfStatus } from '#broker/http/service-error'
+import { findSubject } from '#broker/registry-client/find-subject'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
 import { subjectPath } from '#broker/registry-client/registry-client'
 import { listWriteRules } from '#broker/registry-client/write-rules'
@@ -22,6 +23,7 @@ interface SchemaMapperOptions {
   readonly source: SourceSchemas
   readonly registry: RegistryClient
   readonly topic: string
+  readonly findClusterId: () => Promise<string | null | undefined>
   readonly valueSubject: string | undefined
   readonly ignoreRules: readonly string[]
   /** If true, nothing is registered. */
@@ -65,7 +67,7 @@ export class SchemaMapper {
   }
 
   async #map(sourceId: SchemaIdOrGuid, schema: PortableSchema, part: PayloadPart): Promise<SchemaMapping> {
-    const targetSubject = this.#chooseSubject(schema.subject, part)
+    const targetSubject = await this.#chooseSubject(schema.subject, part)
     const mapping = { sourceId, sourceSubject: schema.subject, targetSubject, reason: null }
     try {
       const references: Reference[] = []
@@ -100,14 +102,18 @@ export class SchemaMapper {
         registry.request(Version, { path: `${subjectPath(subject)}/versions/latest` }),
       ))
     if (target !== null)
-      checkWriteRules(target, [...ignoreRules, ...listWriteRules(schema).map(({ name }) => name)])
+      checkWriteRules(target, [...ignoreRules, ...listWriteRules(schema).map(({ name }) => name)], {
+        keepsBytes: true,
+      })
   }
 
   /** A subject that is named after a record, and not after a topic, keeps its name. */
-  #chooseSubject(sourceSubject: string | null, part: PayloadPart): string {
-    const { topic, valueSubject, source } = this.#options
+  async #chooseSubject(sourceSubject: string | null, part: PayloadPart): Promise<string> {
+    const { registry, topic, valueSubject, source, findClusterId } = this.#options
     if (part === 'value' && valueSubject !== undefined) return valueSubject
-    if (sourceSubject === null || /-(key|value)$/.test(sourceSubject)) return `${topic}-${part}`
+    const subject = await findSubject(registry, { topic, part, findClusterId })
+    if (subject !== `${topic}-${part}` || sourceSubject === null || /-(key|value)$/.test(sourceSubject))
+      return subject
     return sourceSubject.startsWith(`${source.topic}-`)
       ? topic + sourceSubject.slice(source.topic.length)
       : sourceSubject

@@ -1,15 +1,16 @@
 /** The schemas of a source: those of its registry, or those that a file carries. */
 import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
-import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import { compileConditions } from '#broker/registry-client/cel-conditions'
+import { listConditions } from '#broker/registry-client/write-rules'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { openCodecOfKey } from '#broker/serde/vendor-codec'
+import { isVendorKey } from '#broker/serde/vendor-frame'
 import { AppError } from '#contract/errors'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
-import { openRegistry } from '../shared/payloads/open-registry.ts'
-import { type SchemaDecoder, SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import { type Registries, type SchemaDecoder, SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PayloadWithDecoder, Schemas } from '../shared/payloads/schema-matcher.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { PortableSchema } from './portable-schema.ts'
@@ -32,8 +33,13 @@ export interface SourceSchemas extends Schemas {
   expectsSchema(id: SchemaIdOrGuid, part: PayloadPart): boolean
 }
 
-export function openRegistrySchemas(registry: RegistryEndpoint, topic: string): RegistrySchemas {
-  return new RegistrySchemas(new SchemaDecoders(openRegistry(registry), systemRuntime.clock), topic)
+export function openRegistrySchemas(
+  registries: Registries | null | undefined,
+  topic: string,
+): RegistrySchemas | null {
+  return registries?.schemaRegistry || registries?.glue
+    ? new RegistrySchemas(SchemaDecoders.open(registries, systemRuntime.clock), topic)
+    : null
 }
 
 class RegistrySchemas implements SourceSchemas {
@@ -57,6 +63,8 @@ class RegistrySchemas implements SourceSchemas {
     }
   }
 
+  serves = (id: SchemaIdOrGuid) => this.#decoders.serves(id)
+
   findSubjects = (id: SchemaIdOrGuid) => this.#decoders.findSubjects(id)
 
   async load(id: SchemaIdOrGuid): Promise<void> {
@@ -75,7 +83,7 @@ class RegistrySchemas implements SourceSchemas {
   loadPortable(id: SchemaIdOrGuid): Promise<PortableSchema> {
     const names = this.findSubjects(id)?.names ?? []
     const subject = names.find((name) => name.startsWith(`${this.topic}-`)) ?? names[0] ?? null
-    return this.#decoders.registry.schema(id).then((schema) => ({ ...schema, subject }))
+    return this.#decoders.fetch(id).then((schema) => ({ ...schema, subject }))
   }
 
   expectsSchema(_id: SchemaIdOrGuid, part: PayloadPart): boolean {
@@ -108,7 +116,7 @@ export class FileSchemas implements SourceSchemas {
       )
     checkSchemaCount(this.#schemas.size)
     try {
-      this.#schemas.set(id, { schema, decoder: { schema, codec: openSchemaCodec(schema) } })
+      this.#schemas.set(id, { schema, decoder: { schema, codec: openCodecOfKey(id, schema) } })
     } catch (error) {
       throw new BadRecordError(`Schema ${id} in the file is not valid: ${describeError(error)}`)
     }
@@ -132,6 +140,8 @@ export class FileSchemas implements SourceSchemas {
 
   load = async () => {}
 
+  serves = (id: SchemaIdOrGuid) => !isVendorKey(id) || this.#schemas.has(id)
+
   portable(id: SchemaIdOrGuid): PortableSchema {
     const schema = this.#schemas.get(id)?.schema
     if (schema === undefined) throw new BadRecordError(`The file lacks schema ${id}.`)
@@ -147,7 +157,7 @@ export class FileSchemas implements SourceSchemas {
     text: string,
     { id, originalBytes }: { readonly id: SchemaIdOrGuid; readonly originalBytes: Buffer },
   ): Buffer {
-    const frame = readSchemaFrame(originalBytes)
+    const frame = isVendorKey(id) ? { key: id, sizeBytes: 0 } : readSchemaFrame(originalBytes)
     if (frame?.key !== id)
       throw new BadRecordError('The text was edited, but its schema id is in a header. Use a rule instead.')
     const payload = {
@@ -176,10 +186,17 @@ export function encodeLike(
   if (message !== undefined) {
     const codecs = messageCodecs.get(codec) ?? new Map<string, SchemaCodec>()
     messageCodecs.set(codec, codecs)
-    codec = codecs.get(message) ?? openSchemaCodec(decoder.schema, { message })
+    codec = codecs.get(message) ?? openCodecOfKey(payload.key, decoder.schema, message)
     codecs.set(message, codec)
   }
-  const bytes = tryEncodeText(text, { schema: { codec, id: null } })
+  const rules = listConditions(decoder.schema)
+  const check = rules.length === 0 ? null : compileConditions(decoder.schema, rules)
+  const bytes = tryEncodeText(text, {
+    schema: {
+      codec: check === null ? codec : { ...codec, encode: (json) => check(codec.encode(json), ignoreRules) },
+      id: null,
+    },
+  })
   if (!Buffer.isBuffer(bytes))
     throw new BadRecordError(`The changed text does not match schema ${payload.key}. ${bytes.message}`)
   // With the id in a header, the header has the message indexes of Protobuf, so the difference is negative.

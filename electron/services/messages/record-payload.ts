@@ -1,6 +1,7 @@
 /** Reads the complete key and value of one record for the record inspector panel. */
 
 import { PayloadError } from '#broker/serde/payload-error'
+import { isVendorKey } from '#broker/serde/vendor-frame'
 import type { RecordView } from '#broker/wire/record'
 import {
   MAX_UNTRUNCATED_VALUE_BYTES,
@@ -13,8 +14,11 @@ import { encodeAs } from '../shared/payloads/payload-format.ts'
 import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PayloadWithDecoder } from '../shared/payloads/schema-matcher.ts'
-import { findSchemaPayload, type PayloadPart } from '../shared/payloads/schema-payload.ts'
+import { findSchemaPayload, findVendorPayload, type PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { decodeValuePrefix, toPayload } from './payload.ts'
+
+/** A few compressed bytes can have a very long text. */
+const MAX_WHOLE_TEXT_CHARACTERS = 8 * MAX_UNTRUNCATED_VALUE_BYTES
 
 export interface PayloadReader {
   /** Returns the complete payload. */
@@ -45,23 +49,43 @@ export async function createPayloadReader(
     const decoded = decoder.decode(part)
     const decodable = decoder.schemaOf(part)
     const payload = toPayload(getPayloadBytes(part), format, decoded)
-    if (decodable !== null && decoded?.key !== undefined)
-      return { ...payload, schema: await describeSchema(decodable, { part, topic, schemas }) }
-    if (typeof format === 'object') return { ...payload, protoSchema: format }
+    if (decodable !== null && decoded?.key !== undefined) {
+      const schema = await describeSchema(decodable, { part, topic, schemas })
+      return {
+        ...payload,
+        schema,
+        ...(isVendorKey(schema.key) && { directSchema: { vendorKey: schema.key, message: schema.message } }),
+      }
+    }
+    if (typeof format === 'object') return { ...payload, directSchema: format }
     if (payload.format !== undefined) return { ...payload, isReversible: isReversible(payload) }
+    const vendorKey =
+      format === 'auto' && payload.kind === 'binary' ? findVendorPayload(record, part)?.key : undefined
+    if (isVendorKey(vendorKey)) {
+      const url = vendorKey.startsWith('glue')
+        ? 'https://glue.REGION.amazonaws.com'
+        : 'https://HOST/apis/registry/v2'
+      return {
+        ...payload,
+        undecodedReason: `The record may have the schema id ${vendorKey}. To decode it, give the connection a registry URL such as ${url}.`,
+      }
+    }
     const id =
       format === 'auto' && payload.kind === 'binary' ? findSchemaPayload(record, part)?.key : undefined
     if (id === undefined) return payload
     const explanation =
-      schemas === null
+      schemas?.serves(id) !== true
         ? 'the connection has no schema registry.'
         : 'no schema of this topic has that id. To use it anyway, select the format “Schema registry”.'
     return { ...payload, undecodedReason: `The bytes start like the schema id ${id}, but ${explanation}` }
   }
   const readPrefix = async (part: PayloadPart): Promise<Payload> => {
     const bytes = getPayloadBytes(part)
-    if (bytes === null || bytes.length <= MAX_UNTRUNCATED_VALUE_BYTES) return readWhole(part)
-    if (decoder.decode(part) === null) return decodeValuePrefix(bytes, formats[part])
+    const decoded = decoder.decode(part)
+    const isLongText =
+      decoded !== null && 'text' in decoded && decoded.text.length > MAX_WHOLE_TEXT_CHARACTERS
+    if (bytes === null || (bytes.length <= MAX_UNTRUNCATED_VALUE_BYTES && !isLongText)) return readWhole(part)
+    if (decoded === null) return decodeValuePrefix(bytes, formats[part])
     const payload = await readWhole(part)
     return {
       ...payload,
@@ -75,6 +99,8 @@ export async function createPayloadReader(
 
 function isReversible({ format, text, base64, sizeBytes }: Payload): boolean {
   if (format === undefined || format === 'connect' || text === null) return false
+  // Each compressor writes other bytes for the same text, and every reader takes them all.
+  if (format === 'gzip') return text.length <= MAX_UNTRUNCATED_VALUE_BYTES
   try {
     return sizeBytes <= MAX_UNTRUNCATED_VALUE_BYTES && encodeAs(text, format).toString('base64') === base64
   } catch (error) {
@@ -95,7 +121,7 @@ async function describeSchema(
   const unknownSchema = { key, isInHeader, type: null, subject: null, version: null, message: null }
   if ('reason' in decoder) return unknownSchema
   // Ignore a failed subject lookup, because the payload is useful without a subject.
-  const versions = await schemas?.registry.listSubjectVersions(key).catch(() => [])
+  const versions = isVendorKey(key) ? [] : await schemas?.registry.listSubjectVersions(key).catch(() => [])
   const subjectVersion = versions?.findLast(({ subject }) => subject === `${topic}-${part}`) ?? versions?.[0]
   return {
     ...unknownSchema,

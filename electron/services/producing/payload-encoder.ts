@@ -1,15 +1,12 @@
 /** Encodes the payloads from the UI as bytes. */
 
 import { jsonPathAtRange, parseJsonNode } from '#broker/serde/json-text/json-node'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
-import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { InvalidSchemaError } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
-import type { EncodingSchema, PayloadInput } from '#contract/producing'
+import type { PayloadInput } from '#contract/producing'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { type EncodingProblem, type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
+import { openEncoding } from '../shared/payloads/open-encoding.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 
 /**
@@ -30,7 +27,7 @@ export async function createPayloadEncoder(
   for (const input of inputs) {
     const schema = input.type === 'text' ? input.schema : undefined
     if (schema === undefined || encodings.has(JSON.stringify(schema))) continue
-    encodings.set(JSON.stringify(schema), await openSchema(schema, schemas))
+    encodings.set(JSON.stringify(schema), await openEncoding(schema, schemas))
     if ('id' in schema && schemas !== null)
       checkWriteRules(await schemas.registry.schema(schema.id), schema.ignoreRules)
   }
@@ -50,32 +47,6 @@ export async function createPayloadEncoder(
       }
     }
   }
-}
-
-/** @throws AppError with code `unsupported`, `not-found` or `invalid-input`; any error of `RegistryClient.schema`. */
-export async function openCodec(
-  encodingSchema: EncodingSchema,
-  schemas: SchemaDecoders | null,
-): Promise<SchemaCodec> {
-  const { message } = encodingSchema
-  try {
-    if ('files' in encodingSchema) return openPlainProtobufCodec(encodingSchema.files, message)
-    if (schemas === null) throw new AppError('unsupported', 'The connection has no schema registry.')
-    const schema = await schemas.registry.schema(encodingSchema.id)
-    return openSchemaCodec(schema, message === null ? {} : { message })
-  } catch (error) {
-    if (!(error instanceof InvalidSchemaError || error instanceof PayloadError)) throw error
-    const name = 'id' in encodingSchema ? `Schema ${encodingSchema.id}` : 'The .proto files'
-    throw new AppError('invalid-input', `${name} cannot be used. ${error.message}`, { cause: error })
-  }
-}
-
-/** @throws The same errors as `openCodec`. */
-export async function openSchema(
-  schema: EncodingSchema,
-  schemas: SchemaDecoders | null,
-): Promise<TextEncoding['schema']> {
-  return { codec: await openCodec(schema, schemas), id: 'id' in schema ? schema.id : null }
 }
 
 /** Maximum length of a text that an error message quotes, so that the user sees whether the key or the value failed. */

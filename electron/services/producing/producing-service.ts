@@ -13,12 +13,13 @@ import {
   withAppErrors,
 } from '../shared/cluster/cluster-access.ts'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
+import { openEncoding } from '../shared/payloads/open-encoding.ts'
 import {
   createSchemaCache,
   type SchemaCache,
   type SchemaDecoders,
 } from '../shared/payloads/schema-decoders.ts'
-import { createPayloadEncoder, openCodec, openSchema } from './payload-encoder.ts'
+import { createPayloadEncoder } from './payload-encoder.ts'
 import { DELIVERY_TIMEOUT_MS, produceRecord, readTopicMetadata } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { encodeBatch, RecordFeeds } from './record-feed.ts'
@@ -137,7 +138,7 @@ export class ProducingService implements ProduceService {
 
   readonly describeSchema: ProduceService['describeSchema'] = async ({ connectionId, schema }) => {
     const schemas = this.#schemaDecodersFor(connectionId)
-    const codec = await openCodec(schema, schemas)
+    const { codec } = await openEncoding(schema, schemas)
     const rules =
       'id' in schema && schemas !== null ? listWriteRules(await schemas.registry.schema(schema.id)) : []
     const textSchema = codec.describeText()
@@ -152,7 +153,7 @@ export class ProducingService implements ProduceService {
   readonly checkText: ProduceService['checkText'] = async ({ connectionId, schema, format, text }) => {
     const result = tryEncodeText(text, {
       format,
-      schema: schema && (await openSchema(schema, this.#schemaDecodersFor(connectionId))),
+      schema: schema && (await openEncoding(schema, this.#schemaDecodersFor(connectionId))),
     })
     return Buffer.isBuffer(result)
       ? { sizeBytes: result.length, problem: null }

@@ -3,9 +3,12 @@
  * the app.
  */
 
+import { ServiceError } from '#broker/http/service-error'
+import { findSubject } from '#broker/registry-client/find-subject'
 import type { AppServices } from '#contract'
+import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ServiceThread } from '../shared/runtime/service-thread.ts'
 import { createReaderCache } from './reader-cache.ts'
 import type { schemasContract } from './schemas-contract.ts'
@@ -33,6 +36,17 @@ export function createSchemasService(
       ])
       return { subjects, compatibility, url: address.schemaRegistry?.url ?? '' }
     },
+    subjectOf: async ({ connectionId, ...topicPart }, { signal }) =>
+      findSubject(readerFor(access.address(connectionId)).client, {
+        ...topicPart,
+        findClusterId: () =>
+          withAppErrors(
+            'Reading the cluster id',
+            async () => (await access.client(connectionId).metadata({ topics: [], signal })).clusterId,
+          ),
+      }).catch((cause: unknown) => {
+        throw cause instanceof ServiceError ? new AppError('invalid-input', cause.message, { cause }) : cause
+      }),
     details: async (input, context) =>
       (await getWorkerClient()).details(withConnectionSettings(input), context),
     search: async (input, context) =>

@@ -1,10 +1,9 @@
 /** Encodes the text of a result cell or row as a key or value of the target topic. */
 import { isInternalFormat } from '#broker/serde/formats/internal-records'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
 import { AppError } from '#contract/errors'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
+import { openEncoding } from '../shared/payloads/open-encoding.ts'
 import { decodeAs, isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { PartEncoding } from '../shared/payloads/produce-target.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
@@ -35,12 +34,9 @@ export class PartEncoder {
     const create = (codec?: TextEncoding['schema']) =>
       new PartEncoder(part, description, { format, schema: codec })
     if (schema === null) return create()
-    const { message } = schema
-    if ('files' in schema) return create({ id: null, codec: openPlainProtobufCodec(schema.files, message) })
-    if (schemas === null) throw new AppError('unsupported', 'The connection has no schema registry.')
-    const schemaText = await schemas.registry.schema(schema.id)
-    checkWriteRules(schemaText, schema.ignoreRules)
-    return create({ id: schema.id, codec: openSchemaCodec(schemaText, message === null ? {} : { message }) })
+    if ('id' in schema && schemas !== null)
+      checkWriteRules(await schemas.registry.schema(schema.id), schema.ignoreRules)
+    return create(await openEncoding(schema, schemas))
   }
 
   /** True if the topic takes any bytes, because it has neither a schema nor a binary format. */

@@ -51,7 +51,8 @@ export class RecordLineWriter {
     this.#scanner = new JsonScanner(options.content.shape)
     this.#decoder = new RecordDecoder({ ...options.formats, topic: options.topic }, options.schemas)
     const format = options.formats.value
-    if (options.needsValues && typeof format === 'object') addProtoFileFields(options.content.shape, format)
+    if (options.needsValues && typeof format === 'object' && 'files' in format)
+      addProtoFileFields(options.content.shape, format)
   }
 
   /**

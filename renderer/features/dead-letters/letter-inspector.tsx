@@ -87,14 +87,14 @@ function toEditedValue({
   kind,
   text,
   schema,
-  protoSchema,
+  directSchema,
   format,
   isReversible,
   isPartial,
 }: Payload): EditedValue | null {
   if (kind === 'binary' || isPartial === true) return null
   const edit = { type: 'text', text: text ?? '' } as const
-  if (protoSchema !== undefined) return { ...edit, schema: protoSchema }
+  if (directSchema !== undefined) return { ...edit, schema: directSchema }
   if (schema !== undefined)
     return typeof schema.key === 'number' && !schema.isInHeader
       ? { ...edit, schema: { id: schema.key, message: schema.message } }

@@ -7,6 +7,7 @@ import { PopoverButton } from '../../ui/popover-button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { Switch } from '../../ui/text-field.tsx'
+import { DecoderDialog } from './decoder-dialog.tsx'
 import { listFormatOptions, type TopicFormats } from './payload-formats.ts'
 import { ProtoDialog } from './proto-dialog.tsx'
 import { DEFAULT_VIEW, type MessagesView } from './view.ts'
@@ -17,6 +18,8 @@ type Options = Pick<MessagesView, (typeof OPTION_NAMES)[number]>
 const RECORD_PARTS = ['key', 'value'] as const
 type RecordPart = (typeof RECORD_PARTS)[number]
 
+type FileKind = 'protobuf' | 'decoder'
+
 const PARTITIONERS = [
   { value: 'auto', label: 'Detect from the records' },
   { value: 'murmur2', label: 'Java clients (murmur2)' },
@@ -25,6 +28,7 @@ const PARTITIONERS = [
 ] as const
 
 export interface OptionsButtonProps extends TopicFormats {
+  readonly topic: string
   readonly view: MessagesView
   readonly partitionCount: number
   readonly onChange: (change: Partial<Options>) => void
@@ -40,7 +44,8 @@ export function OptionsButton(props: OptionsButtonProps) {
   const changedOptions = OPTION_NAMES.filter((name) => view[name] !== DEFAULT_VIEW[name])
   const changedCount = changedOptions.length + changedFormats.length
   const label = changedCount === 0 ? 'Options' : `Options ${changedCount}`
-  const [protoDialogPart, setProtoDialogPart] = useState<RecordPart | null>(null)
+  const [dialog, setDialog] = useState<{ part: RecordPart; kind: FileKind } | null>(null)
+  const FileDialog = dialog?.kind === 'decoder' ? DecoderDialog : ProtoDialog
   return (
     <>
       <PopoverButton label={label} panelLabel="Options" width={300}>
@@ -70,9 +75,9 @@ export function OptionsButton(props: OptionsButtonProps) {
                 part={part}
                 format={formats[part]}
                 onChange={(format) => setFormats({ ...formats, [part]: format })}
-                onChooseFiles={() => {
+                onChooseFiles={(kind) => {
                   close()
-                  setProtoDialogPart(part)
+                  setDialog({ part, kind })
                 }}
               />
             ))}
@@ -104,12 +109,13 @@ export function OptionsButton(props: OptionsButtonProps) {
           </div>
         )}
       </PopoverButton>
-      {protoDialogPart !== null && (
-        <ProtoDialog
-          part={protoDialogPart}
-          format={formats[protoDialogPart]}
-          onChange={(format) => setFormats({ ...formats, [protoDialogPart]: format })}
-          onClose={() => setProtoDialogPart(null)}
+      {dialog !== null && (
+        <FileDialog
+          topic={props.topic}
+          part={dialog.part}
+          format={formats[dialog.part]}
+          onChange={(format: PayloadFormat) => setFormats({ ...formats, [dialog.part]: format })}
+          onClose={() => setDialog(null)}
         />
       )}
     </>
@@ -120,29 +126,32 @@ interface FormatFieldProps {
   readonly part: RecordPart
   readonly format: PayloadFormat
   readonly onChange: (format: PayloadFormat) => void
-  readonly onChooseFiles: () => void
+  readonly onChooseFiles: (kind: FileKind) => void
 }
 
 function FormatField({ part, format, onChange, onChooseFiles }: FormatFieldProps) {
-  const isProtobuf = typeof format === 'object'
+  const selected = typeof format === 'string' ? format : 'files' in format ? 'protobuf' : 'decoder'
   const namedOptions = listFormatOptions(part)
   const protobufIndex = namedOptions.findIndex(({ value }) => value === 'messagepack')
   const options = [
     ...namedOptions.slice(0, protobufIndex),
     { value: 'protobuf', label: 'Protobuf (.proto)' } as const,
+    { value: 'decoder', label: 'Your decoder (JavaScript)' } as const,
     ...namedOptions.slice(protobufIndex),
   ]
   return (
     <div>
       <SelectField
         label={`Decode ${part}s as`}
-        value={isProtobuf ? 'protobuf' : format}
+        value={selected}
         options={options}
-        onChange={(next) => (next === 'protobuf' ? onChooseFiles() : onChange(next))}
+        onChange={(next) =>
+          next === 'protobuf' || next === 'decoder' ? onChooseFiles(next) : onChange(next)
+        }
       />
-      {isProtobuf && (
-        <Button isSmall variant="quiet" onClick={onChooseFiles}>
-          Change files…
+      {(selected === 'protobuf' || selected === 'decoder') && (
+        <Button isSmall variant="quiet" onClick={() => onChooseFiles(selected)}>
+          {selected === 'decoder' ? 'Edit decoder…' : 'Change files…'}
         </Button>
       )}
     </div>

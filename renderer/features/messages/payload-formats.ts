@@ -24,6 +24,8 @@ const FORMAT_LABELS: Readonly<Record<DecodedFormat, string>> = {
   uuid: 'UUID (16 bytes)',
   messagepack: 'MessagePack',
   cbor: 'CBOR',
+  'protobuf-raw': 'Protobuf without a schema',
+  gzip: 'Text in gzip',
   'time-window': 'Time window',
   'session-window': 'Session window',
   'window-store': 'Window store changelog',
@@ -63,7 +65,8 @@ export function listFormatOptions(
 }
 
 export function formatLabel(format: PayloadFormat | DecodedFormat): string {
-  return typeof format === 'object' ? `Protobuf, ${format.message}` : FORMAT_LABELS[format]
+  if (typeof format === 'string') return FORMAT_LABELS[format]
+  return 'files' in format ? `Protobuf, ${format.message}` : format.name
 }
 
 export interface TopicFormats {

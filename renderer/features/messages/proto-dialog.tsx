@@ -21,7 +21,7 @@ const TOO_LARGE_MESSAGE = `The limit is ${MAX_PROTO_FILES} files and ${formatByt
 
 /** Lets the user choose the `.proto` files and the message type for a topic that does not use a schema registry. */
 export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProps) {
-  const savedSchema = typeof format === 'object' ? format : null
+  const savedSchema = typeof format === 'object' && 'files' in format ? format : null
   const [files, setFiles] = useState(savedSchema?.files ?? [])
   const [selectedMessageType, setSelectedMessageType] = useState(savedSchema?.message)
   const [fileProblem, setFileProblem] = useState<string | null>(null)

@@ -38,7 +38,7 @@ export interface CodeEditorProps {
   readonly value: string
   /** Omit this prop to make the editor read-only. */
   readonly onChange?: (value: string) => void
-  readonly language: 'json' | 'protobuf' | 'sql' | 'yaml' | 'plaintext'
+  readonly language: 'json' | 'javascript' | 'protobuf' | 'sql' | 'yaml' | 'plaintext'
   /** The accessible name of the editor. */
   readonly label: string
   /** Height in px. By default, the editor fills its parent element. */

@@ -1,5 +1,5 @@
 /**
- * Monaco with all editor features, but only four languages: JSON, Protobuf, SQL and YAML. `code-editor.tsx` imports this
+ * Monaco with all editor features, but only five languages: JSON, JavaScript, Protobuf, SQL and YAML. `code-editor.tsx` imports this
  * file lazily, so that the main bundle does not contain Monaco.
  */
 import * as monaco from 'monaco-editor/editor/editor.api'
@@ -14,6 +14,7 @@ import 'monaco-editor/features/codicon/register'
 // Monaco collects services only when it creates the first editor. If the mode were loaded later, its services would be
 // missing in all editors.
 import 'monaco-editor/languages/features/json/jsonMode'
+import 'monaco-editor/languages/definitions/javascript/register'
 import 'monaco-editor/languages/definitions/protobuf/register'
 import 'monaco-editor/languages/definitions/sql/register'
 import 'monaco-editor/languages/definitions/yaml/register'

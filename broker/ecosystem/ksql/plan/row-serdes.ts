@@ -1,6 +1,8 @@
 /** Connects the formats to the serdes of the streams library. */
 import { assert } from '../../../base/assert.ts'
-import { findRuleRefusal } from '../../../registry-client/write-rules.ts'
+import { describeError } from '../../../base/logger.ts'
+import { findRuleRefusal, loadConditions } from '../../../registry-client/write-rules.ts'
+import { readSchemaFrame } from '../../../serde/schema-frame.ts'
 import { type Serde, serdes, type Windowed } from '../../streams/index.ts'
 import type { FormatSpec, RegisteredSchema, RowReader, RowWriter } from '../formats/format.ts'
 import { createRowReader, createRowWriter, createSchema, FORMATS, inferColumns } from '../formats/formats.ts'
@@ -59,8 +61,18 @@ export function createSourceSerde(
     async open({ isWritten }) {
       if (!isWritten || write !== undefined) return
       const registered = await findWriterSchema(source, part, registry)
-      checkWriteRules(registered.schema, properties)
-      write = createRowWriter(spec, registered)
+      const ignoredNames = checkWriteRules(registered.schema, properties)
+      const check = await loadConditions(registered.schema)
+      const writeRow = createRowWriter(spec, registered)
+      write = (row) => {
+        const bytes = writeRow(row)
+        try {
+          if (bytes !== null) check?.(bytes.subarray(readSchemaFrame(bytes)?.sizeBytes), ignoredNames)
+        } catch (error) {
+          throw new KsqlError(describeError(error))
+        }
+        return bytes
+      }
     },
     serialize(row) {
       assert(write !== undefined, 'a serde is opened before it writes')
@@ -144,13 +156,16 @@ async function findWriterSchema(
   return { id, schema: { ...schema, ruleSet: (await registry.findById(id))?.ruleSet } }
 }
 
-function checkWriteRules(schema: RegisteredSchema['schema'], properties: Properties): void {
+/** Returns the names of the rules that the user ignores. */
+function checkWriteRules(schema: RegisteredSchema['schema'], properties: Properties): string[] {
   const setting = properties[IGNORE_RULES_SETTING]
+  const ignoredNames = typeof setting === 'string' ? setting.split(',').map((name) => name.trim()) : []
   const refusal = findRuleRefusal(schema, {
-    ignoredNames: typeof setting === 'string' ? setting.split(',').map((name) => name.trim()) : [],
+    ignoredNames,
     advise: (names) => `first run SET '${IGNORE_RULES_SETTING}' = '${names.join(',')}'`,
   })
   if (refusal !== null) throw new KsqlError(refusal)
+  return ignoredNames
 }
 
 function fitsSchema(spec: FormatSpec, { schema }: RegisteredSchema): boolean {

@@ -17,7 +17,7 @@ import type { JsonBody } from '../json-body.ts'
 import { ProxyError, recordErrorBody } from '../proxy-error.ts'
 import { findTopicToWrite } from '../read-cluster.ts'
 import type { FoundSchema } from '../schema-store.ts'
-import { checkWriteRules } from '../schema-store.ts'
+import { applyWriteRules } from '../schema-store.ts'
 import { FORMATS, type Format, typeOfFormat } from './formats.ts'
 
 const SCHEMA_TYPES = { avro: 'AVRO', jsonschema: 'JSON', protobuf: 'PROTOBUF' } as const
@@ -81,7 +81,10 @@ async function produce(
     key: await findSchema(context, body, { format, part: 'key' }),
     value: await findSchema(context, body, { format, part: 'value' }),
   }
-  for (const schema of Object.values(schemas)) if (schema !== null) checkWriteRules(schema, request.query)
+  for (const part of ['key', 'value'] as const) {
+    const schema = schemas[part]
+    schemas[part] = schema && applyWriteRules(schema, request.query)
+  }
   const encode = (data: unknown, index: number, part: Part) => {
     if (data === null || data === undefined) return null
     const place = () => `records.${index}.${part}`
@@ -165,7 +168,11 @@ async function findSchema(
   const [id, text] = [body[`${part}_schema_id`], body[`${part}_schema`]]
   if (typeof id === 'number') return caller.schemas.byId(id)
   if (typeof text === 'string')
-    return caller.schemas.register(`${request.param('topic')}-${part}`, SCHEMA_TYPES[format], text)
+    return caller.schemas.register(
+      await caller.schemas.subjectOf(request.param('topic'), part),
+      SCHEMA_TYPES[format],
+      text,
+    )
   if (body.records.every((record) => (record[part] ?? null) === null)) return null
   throw new ProxyError(
     part === 'key' ? 'noKeySchema' : 'noValueSchema',

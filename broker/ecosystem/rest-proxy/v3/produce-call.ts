@@ -21,7 +21,7 @@ import { JsonBody } from '../json-body.ts'
 import { ProxyError, recordErrorBody } from '../proxy-error.ts'
 import { findTopicToWrite } from '../read-cluster.ts'
 import type { FoundSchema } from '../schema-store.ts'
-import { checkWriteRules } from '../schema-store.ts'
+import { applyWriteRules } from '../schema-store.ts'
 import { CLUSTER, findCluster } from './resource.ts'
 import { splitJson } from './split-json.ts'
 
@@ -173,9 +173,12 @@ async function encode(
     return { bytes: Buffer.from(data), facts: { type } }
   }
   const { schema, subject } = await findSchema(context, { ...item, type }, part)
-  checkWriteRules(schema, context.request.query)
   return {
-    bytes: context.caller.schemas.encode(schema, body.textAt(part, 'data'), place),
+    bytes: context.caller.schemas.encode(
+      applyWriteRules(schema, context.request.query),
+      body.textAt(part, 'data'),
+      place,
+    ),
     facts: {
       type: schema.type === 'JSON' ? 'JSONSCHEMA' : schema.type,
       subject,
@@ -194,7 +197,8 @@ async function findSchema(
   const topic = request.param('topic')
   const strategy = item.subject_name_strategy ?? 'TOPIC_NAME'
   const namedSubject =
-    item.subject?.toWellFormed() ?? (strategy === 'TOPIC_NAME' ? `${topic}-${part}` : undefined)
+    item.subject?.toWellFormed() ??
+    (strategy === 'TOPIC_NAME' ? await caller.schemas.subjectOf(topic, part) : undefined)
   if (item.schema_id) return { schema: await caller.schemas.byId(item.schema_id), subject: namedSubject }
   if (typeof item.schema !== 'string') {
     if (namedSubject === undefined)

@@ -1,8 +1,9 @@
 /** Avro, Protobuf and JSON Schema in Confluent's wire format. Values have the shape of the JSON that the app shows for them. */
 
 import { nullIfNotFound } from '../../../http/service-error.ts'
+import { findSubject } from '../../../registry-client/find-subject.ts'
 import type { RegistryClient, SubjectSchema } from '../../../registry-client/registry-client.ts'
-import { findRuleRefusal } from '../../../registry-client/write-rules.ts'
+import { findRuleRefusal, withConditions } from '../../../registry-client/write-rules.ts'
 import { parseExactly, stringifyExactly } from '../../../serde/json-text/exact-json.ts'
 import { PayloadError } from '../../../serde/payload-error.ts'
 import type { SchemaCodec, SchemaText } from '../../../serde/schema-codec.ts'
@@ -30,7 +31,10 @@ export class RegistrySerde<T> implements Serde<T> {
 
   async open({ topic, isKey, isWritten }: SerdeUse): Promise<void> {
     const { schema, type = 'AVRO', references = [] } = this.#options
-    const subject = this.#options.subject ?? `${topic}-${isKey ? 'key' : 'value'}`
+    const part = isKey ? 'key' : 'value'
+    const subject =
+      this.#options.subject ??
+      (isWritten ? await findSubject(this.#registry, { topic, part }) : `${topic}-${part}`)
     if (!isWritten) this.#sourceSubject ??= subject
     else if (schema !== undefined) {
       await this.#setWriter(await this.#registry.register(subject, { type, text: schema, references }))
@@ -90,7 +94,10 @@ export class RegistrySerde<T> implements Serde<T> {
       advise: (names) => `pass the option ignoreRules: ${JSON.stringify(names)}`,
     })
     if (refusal !== null) throw invalid(refusal)
-    this.#writer = { id, codec: await this.#openCodec(schema) }
+    this.#writer = {
+      id,
+      codec: await withConditions(await this.#openCodec(schema), schema, this.#options.ignoreRules),
+    }
     this.#codecs.set(id, this.#writer.codec)
   }
 

@@ -7,6 +7,7 @@ import { type ClientAccess, type KafkaClient, KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { NetworkError } from '#broker/base/network'
 import type { HttpEndpoint } from '#broker/http/http-client'
+import { type GlueEndpoint } from '#broker/registry-client/glue-client'
 import type { ClusterChange } from '#contract/changes'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell-command'
@@ -21,6 +22,8 @@ export interface ClusterAddress {
   readonly access: ClientAccess | null
   /** Null if the connection has no schema registry. */
   readonly schemaRegistry: HttpEndpoint | null
+  /** Set if the connection can read schemas from AWS Glue. */
+  readonly glue?: GlueEndpoint | undefined
   /** Changes when a local cluster returns to a snapshot. Its offsets can then hold other records. */
   readonly restoreId?: string | undefined
   /**

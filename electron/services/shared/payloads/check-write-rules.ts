@@ -6,9 +6,11 @@ import { AppError } from '#contract/errors'
 export function checkWriteRules(
   schema: Pick<SchemaText, 'ruleSet'>,
   ignoredNames: readonly string[] = [],
+  { keepsBytes = false } = {},
 ): void {
   const refusal = findRuleRefusal(schema, {
     ignoredNames,
+    keepsBytes,
     advise: (names) =>
       `select “Ignore the rule” in the app, or pass ${names.map((name) => `--ignore-rule ${name}`).join(' ')}`,
   })

@@ -2,6 +2,7 @@
 import { systemRuntime } from '#broker'
 import type { ServiceOptions } from '#broker/http/service-client'
 import type { ServiceError } from '#broker/http/service-error'
+import { toConfluentUrl } from '#broker/registry-client/apicurio-client'
 import { RegistryClient, type RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { asSentence } from '../runtime/sentence.ts'
@@ -29,7 +30,11 @@ export function openRegistry(
   endpoint: RegistryEndpoint,
   options: Pick<ServiceOptions, 'timeoutMs' | 'firstRetryDelayMs'> = {},
 ): RegistryClient {
-  return new RegistryClient(systemRuntime, endpoint, { ...options, toError })
+  return new RegistryClient(
+    systemRuntime,
+    { ...endpoint, url: toConfluentUrl(endpoint.url) },
+    { ...options, toError },
+  )
 }
 
 function toError(cause: ServiceError): AppError {

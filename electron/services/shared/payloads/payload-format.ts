@@ -4,8 +4,10 @@ import { cborCodec } from '#broker/serde/formats/cbor'
 import { CHARACTER_SET_CODECS, startsWithUtf16Mark } from '#broker/serde/formats/character-sets'
 import { FIXED_SIZE_CODECS } from '#broker/serde/formats/fixed-size'
 import type { FormatCodec } from '#broker/serde/formats/format-codec'
+import { gzipCodec } from '#broker/serde/formats/gzip'
 import { type InternalFormat, isInternalFormat } from '#broker/serde/formats/internal-records'
 import { messagePackCodec } from '#broker/serde/formats/message-pack'
+import { rawProtobufCodec } from '#broker/serde/formats/raw-protobuf'
 import {
   decodeWindowedKey,
   detectWindowFormat,
@@ -20,10 +22,12 @@ import { InvalidSchemaError } from '#broker/serde/schema-source'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { FormatName, PayloadFormat } from '#contract/messages'
 import type { ProtoSchema } from '#contract/proto-schema'
+import { type DecoderContext, isDecoder, openDecoder } from './decoder-plugin.ts'
 import type { DecodedPayload } from './schema-payload.ts'
 
-const JSON_CODECS = { messagepack: messagePackCodec, cbor: cborCodec }
-const CODECS = { ...FIXED_SIZE_CODECS, ...CHARACTER_SET_CODECS, ...JSON_CODECS }
+const JSON_CODECS = { messagepack: messagePackCodec, cbor: cborCodec, 'protobuf-raw': rawProtobufCodec }
+const TEXT_CODECS = { ...CHARACTER_SET_CODECS, gzip: gzipCodec }
+const CODECS = { ...FIXED_SIZE_CODECS, ...TEXT_CODECS, ...JSON_CODECS }
 
 /** The formats that show the bytes as they are, unless they detect something else. */
 type RawFormat = 'auto' | 'registry' | 'text' | 'hex'
@@ -37,13 +41,18 @@ export function isUtf8(format: PayloadFormat): format is Exclude<RawFormat, 'hex
 export function decodeAs(
   bytes: Buffer,
   format: Exclude<PayloadFormat, RawFormat | InternalFormat>,
+  context?: DecoderContext,
 ): DecodedPayload {
+  if (isDecoder(format)) {
+    const decoded = tryDecode(() => openDecoder(format).decode(bytes, context))
+    return 'text' in decoded && !isJson(decoded.text) ? { ...decoded, kind: 'text' } : decoded
+  }
   if (typeof format === 'object') return tryDecode(() => openProtoFiles(format).decode(bytes))
   if (isWindowFormat(format)) return { format, ...tryDecode(() => decodeWindowedKey(bytes, format, null)) }
   const codec: FormatCodec = CODECS[format]
   const result = tryDecode(() => codec.decode(bytes))
   if ('reason' in result || format in JSON_CODECS) return { format, ...result }
-  return { ...result, format, kind: format in CHARACTER_SET_CODECS && isJson(result.text) ? 'json' : 'text' }
+  return { ...result, format, kind: format in TEXT_CODECS && isJson(result.text) ? 'json' : 'text' }
 }
 
 /** Runs a function that returns JSON text. If the payload or its schema is invalid, the result contains the reason. */
@@ -79,6 +88,7 @@ export function decodeDetectedValue(bytes: Buffer): DecodedPayload | null {
 }
 
 function decodeMarkedText(bytes: Buffer): DecodedPayload | null {
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b && bytes[2] === 8) return decodeAs(bytes, 'gzip')
   const result = startsWithUtf16Mark(bytes) ? decodeAs(bytes, 'utf-16') : null
   // One random payload in 32,768 starts like the mark. Unlike most text, it rarely contains an ASCII letter or digit.
   return result !== null &&
@@ -116,6 +126,11 @@ export function encodeAs(
 /** Formats bytes as lower-case hex pairs, separated by spaces. */
 export function formatHex(bytes: Buffer): string {
   return bytes.toString('hex').replace(/(..)(?=.)/g, '$1 ')
+}
+
+/** Returns the codec of the user's `.proto` files or decoder. @throws PayloadError; InvalidSchemaError. */
+export function openOwnCodec(format: Exclude<PayloadFormat, string>): SchemaCodec {
+  return isDecoder(format) ? openDecoder(format) : openProtoFiles(format)
 }
 
 /** Caches the codec or the error by `ProtoSchema` instance, so that a scan parses its `.proto` files once. */

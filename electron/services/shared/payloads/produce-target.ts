@@ -1,6 +1,9 @@
 /** Finds out how a topic encodes its keys and values, and which records it accepts. */
+
+import { isVendorKey } from '#broker/serde/vendor-frame'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
+import { HEADER_ID_REFUSAL } from '#contract/direct-schema'
 import { AppError } from '#contract/errors'
 import type { FormatName, PayloadFormats, RecordDetail, RecordPreview } from '#contract/messages'
 import type { EncodingSchema } from '#contract/producing'
@@ -24,6 +27,8 @@ const FORMAT_NAMES: Partial<Record<FormatName, string>> = {
   float32: 'Float',
   float64: 'Double',
   messagepack: 'MessagePack',
+  gzip: 'text in gzip',
+  'protobuf-raw': 'Protobuf without a schema',
   'time-window': 'a time window',
   'session-window': 'a session window',
   'window-store': 'a window store key',
@@ -98,7 +103,10 @@ async function findEncoding(
     return {
       format: 'auto',
       schema: selectedFormat,
-      description: `Protobuf ${selectedFormat.message ?? 'message'} of the .proto files`,
+      description:
+        'source' in selectedFormat
+          ? `the decoder ${selectedFormat.name}`
+          : `Protobuf ${selectedFormat.message ?? 'message'} of the .proto files`,
     }
   const record = sample.find((candidate) => !['null', 'empty'].includes(candidate[part].kind))
   const detectedFormat = record?.[part].format === 'connect' ? undefined : record?.[part].format
@@ -110,15 +118,25 @@ async function findEncoding(
     description: FORMAT_NAMES[format] ?? format.toUpperCase(),
   }
   if (!isAutomatic && !format.includes('window')) return withoutSchema
-  const subject = `${topic}-${part}`
+  const usedSchema =
+    record?.[part].schemaKey === undefined ? undefined : (await readDetail(record, context))[part].schema
+  const message = usedSchema?.message ?? null
+  if (usedSchema !== undefined && isVendorKey(usedSchema.key)) {
+    if (usedSchema.isInHeader) throw new AppError('unsupported', HEADER_ID_REFUSAL)
+    return {
+      format,
+      schema: { vendorKey: usedSchema.key, message },
+      description: `the schema ${usedSchema.key}, as in the newest record`,
+    }
+  }
+  const subject = await services.schemas
+    .subjectOf({ connectionId, topic, part }, context)
+    .catch(ifCode(['unsupported'], `${topic}-${part}`))
   // Any other registry error stops the job, because plain text would break the consumers of a topic with a schema.
   const versions = await services.schemas
     .versions({ connectionId, subject }, context)
     .catch(ifCode(['not-found', 'unsupported'], []))
   const latest = versions.find(({ isDeleted }) => !isDeleted)
-  const usedSchema =
-    record?.[part].schemaKey === undefined ? undefined : (await readDetail(record, context))[part].schema
-  const message = usedSchema?.message ?? null
   const suffix = `${message === null ? '' : `, message ${message}`}${isAutomatic ? '' : `, in a ${format} key`}`
   if (latest !== undefined)
     return {

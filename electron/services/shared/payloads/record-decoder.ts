@@ -21,15 +21,10 @@ import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { readText } from '#broker/serde/text-decoder'
 import { RecordCursor, RecordView, readRecord } from '#broker/wire/record'
 import type { PayloadFormat, PayloadFormats } from '#contract/messages'
+import { type DecoderContext, isDecoder } from './decoder-plugin.ts'
 import { decodeAs, decodeDetectedKey, decodeDetectedValue, isUtf8, tryDecode } from './payload-format.ts'
 import { type PayloadWithDecoder, SchemaMatcher, type Schemas } from './schema-matcher.ts'
-import {
-  type DecodedPayload,
-  decodeWithSchema,
-  findSchemaPayload,
-  hasSchemaHeader,
-  type PayloadPart,
-} from './schema-payload.ts'
+import { type DecodedPayload, decodeWithSchema, hasSchemaHeader, type PayloadPart } from './schema-payload.ts'
 
 /** The selected formats, and the name of the topic. Automatic detection needs the name to be exact. */
 export interface TopicFormats extends PayloadFormats {
@@ -45,6 +40,8 @@ interface PartState {
   schema: PayloadWithDecoder | null
   /** Undefined until the payload is decoded. */
   decoded: DecodedPayload | null | undefined
+  /** Only for a decoder plug-in. */
+  context?: DecoderContext
 }
 
 const NO_BYTES = Buffer.alloc(0)
@@ -53,6 +50,7 @@ export class RecordDecoder {
   /** True if the key and the value of the current record are shown as they are. */
   isPlain = true
   readonly #formats: PayloadFormats
+  readonly #topic: string
   readonly #topicFormat: InternalFormat | null
   /** True if only records that `mayBeEncoded` accepts need decoding. */
   readonly #isAutomatic: boolean
@@ -61,6 +59,7 @@ export class RecordDecoder {
 
   constructor({ topic, ...formats }: TopicFormats, schemas: Schemas | null) {
     this.#formats = formats
+    this.#topic = topic ?? ''
     this.#topicFormat = topic === undefined ? null : internalFormatOfTopic(topic)
     this.#isAutomatic = this.#topicFormat === null && isUtf8(formats.key) && isUtf8(formats.value)
     const createPart = (part: PayloadPart): PartState => {
@@ -143,10 +142,12 @@ export class RecordDecoder {
     state.bytes = bytes
     state.schema = null
     state.decoded = undefined
+    if (isDecoder(format))
+      state.context = { topic: this.#topic, isKey: part === 'key', headers: record.headers() }
     state.window = isWindowFormat(format) ? format : null
     if (bytes === null || !(format === 'auto' || format === 'registry' || state.window !== null)) return null
     if (part === 'key') state.window ??= detectWindowFormat(bytes, 0, bytes.length)
-    const payload = state.matcher && findSchemaPayload(record, part)
+    const payload = state.matcher?.findPayload(record, state.window !== null) ?? null
     if (payload === null) return null
     const schema = state.matcher?.match(
       payload,
@@ -164,7 +165,7 @@ export class RecordDecoder {
       const result = decodeSchemaPart(schema, state)
       if ('text' in result || schema.isCertain) return result
     }
-    if (typeof format === 'object') return decodeAs(bytes, format)
+    if (typeof format === 'object') return decodeAs(bytes, format, state.context)
     if (bytes.length === 0 || format === 'text' || format === 'hex' || format === 'registry') return null
     if (isInternalFormat(format)) {
       const key = this.#parts.key.bytes ?? NO_BYTES
@@ -217,7 +218,8 @@ function mayBeEncoded(record: RecordView): boolean {
 function startsLikeEncoded(bytes: Buffer, start: number, end: number): boolean {
   if (start < 0 || start >= end) return false
   const first = bytes[start] ?? 0
-  return first <= 1 || first > 0x80 || startsLikeEnvelope(bytes, start, end)
+  // The frames of schema ids start with 0, 1 or 3, and gzip with 0x1f.
+  return first <= 3 || first === 0x1f || first > 0x80 || startsLikeEnvelope(bytes, start, end)
 }
 
 const ENVELOPE_KEYS = [Buffer.from('"schema"'), Buffer.from('"payload"')]

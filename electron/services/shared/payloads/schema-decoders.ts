@@ -4,15 +4,19 @@
  * request, and an unreachable registry causes only one timeout.
  */
 import { z } from 'zod'
+import { systemRuntime } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { findServiceError, nullIfNotFound, ServiceError } from '#broker/http/service-error'
-import type { RegistryClient } from '#broker/registry-client/registry-client'
+import { fetchApicurioSchema, isApicurioUrl } from '#broker/registry-client/apicurio-client'
+import { fetchGlueSchema } from '#broker/registry-client/glue-client'
+import type { RegistryClient, ResolvedSchema } from '#broker/registry-client/registry-client'
 import { subjectPath } from '#broker/registry-client/registry-client'
-import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { openCodecOfKey } from '#broker/serde/vendor-codec'
+import { isVendorKey, parseVendorKey } from '#broker/serde/vendor-frame'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from '../cluster/cluster-access.ts'
 import { asSentence } from '../runtime/sentence.ts'
@@ -44,17 +48,20 @@ const SUBJECTS_FRESH_MS = 2_000
 
 type MonotonicClock = Pick<Clock, 'monotonicMs'>
 
+/** Where the schemas of a cluster are. */
+export type Registries = Pick<ClusterAddress, 'schemaRegistry' | 'glue'>
+
 /** Returns the cached decoders for the registry of a cluster, or null if the cluster has no registry. */
-export type SchemaCache = (address: Pick<ClusterAddress, 'schemaRegistry'>) => SchemaDecoders | null
+export type SchemaCache = (address: Registries) => SchemaDecoders | null
 
 export function createSchemaCache(clock: MonotonicClock): SchemaCache {
   const cache = new BoundedCache<string, SchemaDecoders>(MAX_REGISTRIES)
-  return ({ schemaRegistry }) =>
-    schemaRegistry &&
-    cache.getOrCreate(
-      JSON.stringify(schemaRegistry),
-      () => new SchemaDecoders(openRegistry(schemaRegistry), clock, PATIENCE_MS),
-    )
+  return ({ schemaRegistry, glue }) =>
+    schemaRegistry || glue
+      ? cache.getOrCreate(JSON.stringify([schemaRegistry, glue]), () =>
+          SchemaDecoders.open({ schemaRegistry, glue }, clock, PATIENCE_MS),
+        )
+      : null
 }
 
 export type SchemaDecoder =
@@ -82,7 +89,9 @@ interface Failure {
 }
 
 export class SchemaDecoders {
-  readonly registry: RegistryClient
+  readonly #registry: RegistryClient | null
+  #glue: Registries['glue']
+  #apicurio: Registries['schemaRegistry'] = null
   readonly #clock: MonotonicClock
   readonly #decoders = new BoundedCache<SchemaIdOrGuid, SchemaDecoder>(MAX_DECODERS)
   readonly #failures = new Map<SchemaIdOrGuid, Failure>()
@@ -95,10 +104,44 @@ export class SchemaDecoders {
   readonly #patienceMs: number | null
   #outage: Failure | null = null
 
-  constructor(registry: RegistryClient, clock: MonotonicClock, patienceMs: number | null = null) {
+  constructor(registry: RegistryClient | null, clock: MonotonicClock, patienceMs: number | null = null) {
     this.#patienceMs = patienceMs
-    this.registry = registry
+    this.#registry = registry
     this.#clock = clock
+  }
+
+  /** Unlike the constructor, it also serves the ids of AWS Glue and Apicurio. */
+  static open(
+    { schemaRegistry, glue }: Registries,
+    clock: MonotonicClock,
+    patienceMs: number | null = null,
+  ): SchemaDecoders {
+    const decoders = new SchemaDecoders(schemaRegistry && openRegistry(schemaRegistry), clock, patienceMs)
+    decoders.#glue = glue
+    if (isApicurioUrl(schemaRegistry?.url ?? '')) decoders.#apicurio = schemaRegistry
+    return decoders
+  }
+
+  /** @throws AppError with code `unsupported` if the connection has only AWS Glue. */
+  get registry(): RegistryClient {
+    if (this.#registry === null) throw new AppError('unsupported', 'The connection has no schema registry.')
+    return this.#registry
+  }
+
+  /** True if the connection has a registry for this kind of id. */
+  serves(key: SchemaIdOrGuid): boolean {
+    if (!isVendorKey(key)) return this.#registry !== null
+    return Boolean(key.startsWith('glue:') ? this.#glue : this.#apicurio)
+  }
+
+  /** Returns the schema of any kind of id. Only Confluent's are cached. */
+  async fetch(key: SchemaIdOrGuid): Promise<ResolvedSchema> {
+    if (!isVendorKey(key)) return this.registry.schema(key)
+    const frame = parseVendorKey(key)
+    if (frame.kind === 'glue' && this.#glue) return fetchGlueSchema(systemRuntime, this.#glue, frame.id)
+    if (frame.kind !== 'glue' && this.#apicurio)
+      return fetchApicurioSchema(systemRuntime, this.#apicurio, frame)
+    throw new AppError('unsupported', `The connection has no registry for the schema ${key}.`)
   }
 
   /** Returns the cached decoder or failure for a schema, or undefined if the schema must be loaded first. */
@@ -131,6 +174,7 @@ export class SchemaDecoders {
 
   /** Returns the id of the latest version of a subject, or null if there is none. @throws AppError. */
   async findLatestId(subject: string): Promise<number | null> {
+    if (this.#registry === null) return null
     const path = `${subjectPath(subject)}/versions/latest`
     return (await nullIfNotFound(this.registry.request(z.object({ id: z.int() }), { path })))?.id ?? null
   }
@@ -152,7 +196,10 @@ export class SchemaDecoders {
     if (decoder === undefined)
       return this.#cacheFailure(
         key,
-        new ServiceError('timeout', `${this.registry.label} gave no answer in ${waitedMs / 1_000} s.`),
+        new ServiceError(
+          'timeout',
+          `${isVendorKey(key) ? `The registry of ${key}` : this.#registry?.label} gave no answer in ${waitedMs / 1_000} s.`,
+        ),
       )
     this.#subjects.set(key, {
       names: this.#subjects.get(key)?.names ?? null,
@@ -165,7 +212,7 @@ export class SchemaDecoders {
     const decoder = this.find(key) ?? (await this.#loadDecoder(key))
     if ('reason' in decoder || this.findSubjects(key)?.isStale === false) return decoder
     // The subjects are optional: not every registry lists them, and not every user may read them.
-    const versions = await this.registry.listSubjectVersions(key).catch(() => null)
+    const versions = isVendorKey(key) ? null : await this.registry.listSubjectVersions(key).catch(() => null)
     const names = versions?.map(({ subject }) => subject) ?? this.#subjects.get(key)?.names ?? null
     if (this.#decoders.has(key)) this.#subjects.set(key, { names, loadedAtMs: this.#clock.monotonicMs() })
     return decoder
@@ -173,8 +220,8 @@ export class SchemaDecoders {
 
   async #loadDecoder(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     try {
-      const schema = await this.registry.schema(key)
-      const decoder = { schema, codec: openSchemaCodec(schema) }
+      const schema = await this.fetch(key)
+      const decoder = { schema, codec: openCodecOfKey(key, schema) }
       this.#decoders.set(key, decoder)
       this.#outage = null
       return decoder
@@ -199,7 +246,7 @@ export class SchemaDecoders {
     }
     const expiresAtMs = nowMs + FAILURE_CACHE_TTL_MS
     const failure: Failure =
-      code === 'not-found'
+      code === 'not-found' || failedCall?.status === 404
         ? { reason: `The schema registry has no schema with the id ${key}.`, cause: 'missing', expiresAtMs }
         : { reason: `Schema ${key} cannot be used: ${describeError(error)}`, cause: 'invalid', expiresAtMs }
     this.#failures.set(key, failure)

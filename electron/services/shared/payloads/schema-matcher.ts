@@ -6,11 +6,18 @@
 
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { isVendorKey } from '#broker/serde/vendor-frame'
+import { type RecordView } from '#broker/wire/record'
 import type { SchemaDecoder, SchemaDecoders } from './schema-decoders.ts'
-import type { PayloadPart, SchemaPayload } from './schema-payload.ts'
+import {
+  findSchemaPayload,
+  findVendorPayload,
+  type PayloadPart,
+  type SchemaPayload,
+} from './schema-payload.ts'
 
 /** Without `findSubjects`, the subjects of all schemas are unknown. */
-export type Schemas = Pick<SchemaDecoders, 'find'> & Partial<Pick<SchemaDecoders, 'findSubjects'>>
+export type Schemas = Pick<SchemaDecoders, 'find'> & Partial<Pick<SchemaDecoders, 'findSubjects' | 'serves'>>
 
 /** A payload with a schema, and the decoder of this schema. */
 export interface PayloadWithDecoder {
@@ -52,6 +59,17 @@ export class SchemaMatcher {
     this.#topic = topic
   }
 
+  /** Returns the payload if it starts like an id that the connection can look up, or has one in a header. */
+  findPayload(record: RecordView, isWindowed: boolean): SchemaPayload | null {
+    const payload = findSchemaPayload(record, this.#part)
+    const vendorPayload = payload?.isInHeader ? null : findVendorPayload(record, this.#part)
+    // A small Long with a window starts like an id of eight bytes.
+    const mayBeLong = isWindowed && vendorPayload?.isInHeader === false && vendorPayload.bytes[0] === 0
+    if (vendorPayload !== null && !mayBeLong && this.#schemas.serves?.(vendorPayload.key))
+      return vendorPayload
+    return payload === null || this.#schemas.serves?.(payload.key) === false ? null : payload
+  }
+
   /**
    * Returns null if the payload has no schema, or undefined if the schema must be loaded first. `sizeBytes` is the size
    * of the payload without the window of a windowed key.
@@ -59,7 +77,8 @@ export class SchemaMatcher {
   match(payload: SchemaPayload, sizeBytes: number): PayloadWithDecoder | null | undefined {
     const { key } = payload
     const decoder = this.#schemas.find(key)
-    if (this.#topic === null || payload.isInHeader) return decoder && { payload, decoder, isCertain: true }
+    if (this.#topic === null || payload.isInHeader || isVendorKey(key))
+      return decoder && { payload, decoder, isCertain: true }
     const mayBeLong = sizeBytes === LONG_BYTES
     const isDoubtful = mayBeLong || typeof key === 'string' || key > MAX_PLAUSIBLE_ID
     if (decoder === undefined)

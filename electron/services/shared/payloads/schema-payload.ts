@@ -2,6 +2,7 @@
 import { describeError } from '#broker/base/logger'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import { readSchemaFrame, SCHEMA_HEADERS, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { readHeaderKey, readVendorKey } from '#broker/serde/vendor-frame'
 import type { RecordView } from '#broker/wire/record'
 import type { DecodedFormat } from '#contract/messages'
 import type { SchemaDecoder } from './schema-decoders.ts'
@@ -33,6 +34,7 @@ export type DecodedPayload = {
 
 /** The name suffix of the headers that contain a schema id. */
 const SCHEMA_HEADER_SUFFIX = Buffer.from('_schema_id')
+const APICURIO_HEADER_PREFIX = Buffer.from('apicurio.')
 
 /**
  * Splits a key or value into its schema id and its encoded bytes. Returns null if the payload has no schema id. As in
@@ -47,6 +49,15 @@ export function findSchemaPayload(record: RecordView, part: PayloadPart): Schema
   const frame = (bytes[0] ?? 0) > 1 ? null : readSchemaFrame(bytes)
   if (frame === null) return null
   return { key: frame.key, bytes: bytes.subarray(frame.sizeBytes), rawBytes: bytes, isInHeader: false }
+}
+
+/** Finds the id of AWS Glue or Apicurio. The codecs of these take the payload with its frame. */
+export function findVendorPayload(record: RecordView, part: PayloadPart): SchemaPayload | null {
+  const bytes = part === 'key' ? record.key() : record.value()
+  if (bytes === null) return null
+  const headerKey = hasSchemaHeader(record) ? readHeaderKey(record.headers(), part) : null
+  const key = headerKey ?? readVendorKey(bytes)
+  return key === null ? null : { key, bytes, rawBytes: bytes, isInHeader: headerKey !== null }
 }
 
 function findByHeader(record: RecordView, part: PayloadPart, bytes: Buffer): SchemaPayload | null {
@@ -65,7 +76,9 @@ function findByHeader(record: RecordView, part: PayloadPart, bytes: Buffer): Sch
 
 /** Returns true if a header of the record may contain a schema id. */
 export function hasSchemaHeader({ headerCount, bytes, headersStart, end }: RecordView): boolean {
-  return headerCount > 0 && bytes.subarray(headersStart, end).includes(SCHEMA_HEADER_SUFFIX)
+  if (headerCount === 0) return false
+  const headerBytes = bytes.subarray(headersStart, end)
+  return headerBytes.includes(SCHEMA_HEADER_SUFFIX) || headerBytes.includes(APICURIO_HEADER_PREFIX)
 }
 
 /**

@@ -5,7 +5,8 @@ import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { SchemaDecoder, SchemaDecoders } from './schema-decoders.ts'
 
 /** What a read needs of `SchemaDecoders`. */
-export type SchemaLoader = Pick<SchemaDecoders, 'find' | 'findSubjects' | 'findLatestId' | 'load'>
+export type SchemaLoader = Pick<SchemaDecoders, 'find' | 'findSubjects' | 'findLatestId' | 'load'> &
+  Partial<Pick<SchemaDecoders, 'serves'>>
 
 /** After the longest wait, the read continues and reports the records that it could not decode. */
 export function waitForSchemas(
@@ -22,6 +23,7 @@ export function waitForSchemas(
     return decoder
   }
   return {
+    serves: (key) => decoders.serves(key),
     findSubjects: (key) => decoders.findSubjects(key),
     findLatestId: (subject) => decoders.findLatestId(subject),
     find(key) {

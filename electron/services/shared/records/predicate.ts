@@ -1,6 +1,7 @@
 /** Runs record filter conditions that a user writes in JavaScript. */
 import type { RecordView } from '#broker'
 import { AppError } from '#contract/errors'
+import { readHeaderNumber } from '#contract/logic/header-number'
 import { selectJsonFields } from './json-fields.ts'
 import type { RecordTest } from './record-filter.ts'
 import { compileInSandbox, getErrorMessage } from './sandbox.ts'
@@ -122,7 +123,9 @@ function readValueText(record: RecordView, fields: readonly Buffer[] | null): st
 
 /** Returns the headers as a JSON object. If a key repeats, its last value is used. */
 function headersAsJson(record: RecordView): string {
-  const entries = record.headers().map(({ key, value }) => [key, value?.toString('utf8') ?? null] as const)
+  const entries = record
+    .headers()
+    .map(({ key, value }) => [key, readHeaderNumber(key, value) ?? value?.toString('utf8') ?? null] as const)
   return JSON.stringify(Object.fromEntries(entries))
 }
 

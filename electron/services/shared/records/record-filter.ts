@@ -4,6 +4,7 @@
  */
 import type { RecordView } from '#broker'
 import { ANY_CHILD, compileFieldPredicate, isIndex } from '#contract/logic/field-path'
+import { readHeaderNumber } from '#contract/logic/header-number'
 import { compileTextPredicate } from '#contract/logic/text-predicate'
 import type { FilterOperator, FilterTarget, RecordFilter } from '#contract/messages'
 import { compileByteSearch } from './byte-search.ts'
@@ -131,7 +132,11 @@ function readTarget(
         ...record.headers().flatMap(({ value }) => toTextList(value)),
       ]
     case 'header':
-      return record.headers().flatMap(({ key, value }) => (key === target.name ? toTextList(value) : []))
+      return record
+        .headers()
+        .flatMap(({ key, value }) =>
+          key === target.name ? (readHeaderNumber(key, value) ?? toTextList(value)) : [],
+        )
   }
 }
 

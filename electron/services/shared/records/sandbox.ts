@@ -18,7 +18,10 @@ type SandboxFunction = (...args: readonly (string | number | null)[]) => unknown
  * Evaluates an expression whose value is a function. `name` is what error messages call the code.
  * @throws AppError with code `invalid-input` if the code is not valid JavaScript.
  */
-export function compileInSandbox(expression: string, name: 'condition' | 'function'): SandboxFunction {
+export function compileInSandbox(
+  expression: string,
+  name: 'condition' | 'function' | 'decoder',
+): SandboxFunction {
   if (IMPORT_KEYWORD.test(expression)) throw new AppError('invalid-input', `A ${name} cannot use import.`)
   const context = vm.createContext(Object.create(null), { codeGeneration: { strings: false, wasm: false } })
   const code = `'use strict'; delete globalThis.console; ${expression}`

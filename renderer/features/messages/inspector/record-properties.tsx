@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { formatInteger } from '#contract/logic/format-number'
+import { readHeaderNumber } from '#contract/logic/header-number'
 import type { DecodedFormat, Payload, RecordDetail } from '#contract/messages'
 import { PayloadText } from '../../../domain/records/payload-text.tsx'
 import { Bytes, Timestamp } from '../../../domain/values/values.tsx'
@@ -140,6 +141,7 @@ function decodingName({ schema, format, text }: Payload): string | null {
 function formatExplanation(format: DecodedFormat): string {
   if (format === 'connect')
     return 'The JSON contains a schema of Kafka Connect. Its decimals and times are converted. Select the format “Text” to see the original.'
+  if (format === 'gzip') return 'The bytes start with the mark of gzip.'
   if (format === 'utf-16') return 'The bytes start with the byte order mark of UTF-16.'
   return format === 'messagepack' || format === 'cbor'
     ? `The bytes are one complete ${formatLabel(format)} value.`
@@ -195,6 +197,7 @@ interface PayloadRowProps {
 
 /** Shows the beginning of a key or header. A click shows the complete text, with buttons to copy and save it. */
 function PayloadRow({ label, name, payload, partLabel, fileName, children }: PayloadRowProps) {
+  const number = payload.kind === 'binary' ? readHeaderNumber(name ?? '', payload.base64) : null
   const [isOpen, setOpen] = useState(false)
   return (
     <PropertyRow label={label}>
@@ -206,7 +209,7 @@ function PayloadRow({ label, name, payload, partLabel, fileName, children }: Pay
         onClick={() => setOpen(!isOpen)}
       >
         {name !== undefined && <span className="json-key mono">{name}: </span>}
-        <CollapsedPayload payload={payload} />
+        {number === null ? <CollapsedPayload payload={payload} /> : <PayloadText kind="json" text={number} />}
       </button>
       {children}
       {isOpen && <PayloadView payload={payload} partLabel={partLabel} fileName={fileName} />}

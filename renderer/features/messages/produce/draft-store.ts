@@ -4,9 +4,9 @@
 
 import { useCallback } from 'react'
 import { z } from 'zod'
+import { DirectSchema } from '#contract/direct-schema'
 import { FormatName } from '#contract/messages'
 import { Compression, RunKeys } from '#contract/producing'
-import { ProtoSchema } from '#contract/proto-schema'
 import type { ConnectionId } from '#contract/values'
 import { createStore, useStore } from '../../../lib/create-store.ts'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
@@ -35,7 +35,7 @@ const StoredPayload = z.object({
   file: z.object({ name: z.string(), sizeBytes: z.number(), base64: z.string() }).nullable(),
   schema: z
     .object({ id: z.number(), message: z.string().nullable(), subject: z.string(), version: z.number() })
-    .or(ProtoSchema)
+    .or(DirectSchema)
     .nullable()
     .optional(),
 })

@@ -1,9 +1,9 @@
 /** The draft: the record that the user is editing in the Produce panel. */
 
+import type { DirectSchema } from '#contract/direct-schema'
 import { hasTemplateExpression } from '#contract/logic/template'
 import type { FormatName, Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
-import type { ProtoSchema } from '#contract/proto-schema'
 import { bytesToHex, decodeUtf8 } from '../../../lib/bytes.ts'
 
 /** How a key, value or header is entered. `empty` and `null` are separate modes, because Kafka distinguishes them. */
@@ -16,13 +16,13 @@ export interface FileContent {
   readonly base64: string
 }
 
-/** The schema that serializes a key or value: either a version from the schema registry, or local `.proto` files. */
+/** The schema that serializes a key or value: either a version from the schema registry, or a direct one. */
 export type DraftSchema =
-  | (Exclude<EncodingSchema, ProtoSchema> & { readonly subject: string; readonly version: number })
-  | ProtoSchema
+  | (Exclude<EncodingSchema, DirectSchema> & { readonly subject: string; readonly version: number })
+  | DirectSchema
 
 export function toEncodingSchema(schema: DraftSchema): EncodingSchema {
-  if ('files' in schema) return schema
+  if (!('id' in schema)) return schema
   const { id, message, ignoreRules } = schema
   return { id, message, ...(ignoreRules && { ignoreRules }) }
 }
@@ -154,7 +154,7 @@ function isSamePayload(left: PayloadDraft, right: PayloadDraft): boolean {
 
 function schemaKeyOf({ schema }: PayloadDraft): number | string | null {
   if (schema === null || schema === undefined) return null
-  return 'id' in schema ? schema.id : schema.message
+  return 'id' in schema ? schema.id : JSON.stringify(schema)
 }
 
 /** Creates a draft from a record. Sending the draft unchanged produces the same bytes as the record. */
@@ -197,8 +197,8 @@ function toPayloadDraft(payload: Payload, name: string): PayloadDraft {
 }
 
 /** Returns null if the payload has no schema, or if its schema cannot be selected in the Produce panel. */
-function draftSchemaOf({ schema, protoSchema }: Payload): DraftSchema | null {
-  if (protoSchema !== undefined) return protoSchema
+function draftSchemaOf({ schema, directSchema }: Payload): DraftSchema | null {
+  if (directSchema !== undefined) return directSchema
   if (schema === undefined || schema.isInHeader || typeof schema.key !== 'number') return null
   const { key, subject, version, message } = schema
   return subject === null || version === null ? null : { id: key, subject, version, message }

@@ -9,6 +9,7 @@ import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { useFilterActions } from '../filter-actions.ts'
 import { formatLabel } from '../payload-formats.ts'
+import { readNewestRecords } from '../read-newest-records.ts'
 
 /** Number of newest records in which the format is detected. Some of them may be tombstones or raw bytes. */
 const SAMPLE_RECORD_COUNT = 10
@@ -45,36 +46,32 @@ export function usePayloadFormat(
   return { format: namedFormat, loadFormat: async () => namedFormat }
 }
 
-function detectedFormatsQuery(client: AppClient, connectionId: ConnectionId, topic: string) {
+export function detectedFormatsQuery(client: AppClient, connectionId: ConnectionId, topic: string) {
   return {
     queryKey: [...connectionKey(connectionId), 'detected-formats', topic],
     staleTime: CACHE_TTL_MS,
     queryFn: async () => {
-      const records: RecordPreview[] = []
-      try {
-        const events = client.messages.scan(
-          {
-            connectionId,
-            topic,
-            from: { type: 'earliest' },
-            to: { type: 'latest' },
-            order: 'newest',
-            partitions: [],
-            limit: SAMPLE_RECORD_COUNT,
-            readLimit: null,
-            filters: [],
-            predicate: '',
-            isolation: 'readCommitted',
-          },
-          { signal: AbortSignal.timeout(DETECTION_TIMEOUT_MS) },
-        )
-        for await (const event of events) if (event.type === 'records') records.push(...event.records)
-      } catch {
-        // A user may write to a topic without the permission to read it.
+      const selection = { connectionId, topic, limit: SAMPLE_RECORD_COUNT }
+      // A user may write to a topic without the permission to read it.
+      const records = await readNewestRecords(
+        client,
+        selection,
+        AbortSignal.timeout(DETECTION_TIMEOUT_MS),
+      ).catch(() => [])
+      return {
+        vendorRecords: { key: findVendorRecord(records, 'key'), value: findVendorRecord(records, 'value') },
+        key: findFormat(records, 'key'),
+        value: findFormat(records, 'value'),
       }
-      return { key: findFormat(records, 'key'), value: findFormat(records, 'value') }
     },
   }
+}
+
+/** Returns the position of the newest record with a schema, if that is one of AWS Glue or Apicurio. */
+function findVendorRecord(records: readonly RecordPreview[], part: 'key' | 'value') {
+  const record = records.find((candidate) => candidate[part].schemaKey !== undefined)
+  if (record === undefined || !String(record[part].schemaKey).includes(':')) return null
+  return { topicId: record.topicId, partition: record.partition, offset: record.offset }
 }
 
 function findFormat(records: readonly RecordPreview[], part: 'key' | 'value'): FormatName | undefined {

@@ -3,9 +3,9 @@
 import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import type { AppClient } from '#contract'
+import { type DirectSchema, HEADER_ID_REFUSAL } from '#contract/direct-schema'
 import { AppError } from '#contract/errors'
 import type { FormatName } from '#contract/messages'
-import type { ProtoSchema } from '#contract/proto-schema'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
@@ -13,7 +13,7 @@ import { schemaQueries } from '../../../domain/requests/queries.ts'
 import { useFilterActions } from '../filter-actions.ts'
 import { isWindowFormat } from '../payload-formats.ts'
 import type { DraftEncoding, DraftSchema, PayloadDraft } from './draft.ts'
-import { usePayloadFormat } from './payload-format.ts'
+import { detectedFormatsQuery, usePayloadFormat } from './payload-format.ts'
 
 export type SchemaPart = 'key' | 'value'
 
@@ -33,9 +33,9 @@ export interface PayloadEncodingState {
 }
 
 /**
- * Returns the `.proto` files that the message browser uses to decode the key or value, if the user has selected any.
+ * Returns the `.proto` files or the decoder that the message browser uses to decode the key or value, if the user has selected any.
  */
-export function useProtoSchema(part: SchemaPart): ProtoSchema | undefined {
+export function useDirectSchema(part: SchemaPart): DirectSchema | undefined {
   const format = useFilterActions().formats[part]
   return typeof format === 'object' ? format : undefined
 }
@@ -52,16 +52,16 @@ export function usePayloadEncoding(
   const client = useClient()
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
-  const protoSchema = useProtoSchema(part)
+  const directSchema = useDirectSchema(part)
   const { format, loadFormat } = usePayloadFormat(topic, part, payload.format)
   /** Undefined stands for the latest version of the default subject. */
   const selectSchema = (selectedFormat: FormatName | undefined) => {
     if (payload.mode !== 'text') return null
     if (payload.schema !== undefined) return payload.schema
-    return selectedFormat === undefined || isWindowFormat(selectedFormat) ? protoSchema : null
+    return selectedFormat === undefined || isWindowFormat(selectedFormat) ? directSchema : null
   }
   const selectedSchema = selectSchema(format)
-  const latestQuery = latestSchemaQuery(client, connectionId, queryClient, defaultSubject(topic, part))
+  const latestQuery = latestSchemaQuery(client, connectionId, queryClient, { topic, part })
   const latest = useQuery({ ...latestQuery, enabled: selectedSchema === undefined })
   const schema = selectedSchema === undefined ? (latest.data ?? null) : selectedSchema
   return {
@@ -81,13 +81,22 @@ function latestSchemaQuery(
   client: AppClient,
   connectionId: ConnectionId,
   queryClient: QueryClient,
-  subject: string,
+  { topic, part }: { readonly topic: string; readonly part: SchemaPart },
 ) {
   return {
-    queryKey: [...schemaQueries.all(connectionId), 'latest', subject],
+    queryKey: [...schemaQueries.all(connectionId), 'latest', topic, part],
     staleTime: CACHE_TTL_MS,
     retry: false,
     queryFn: async (): Promise<DraftSchema | null> => {
+      const position = (await queryClient.ensureQueryData(detectedFormatsQuery(client, connectionId, topic)))
+        .vendorRecords[part]
+      if (position !== null) {
+        const { schema, directSchema = null } = (
+          await client.messages.get({ connectionId, topic, ...position })
+        )[part]
+        if (schema?.isInHeader) throw new AppError('unsupported', HEADER_ID_REFUSAL)
+        return directSchema
+      }
       const { subjects } = await queryClient
         .fetchQuery({ ...schemaQueries.list(client, connectionId), staleTime: CACHE_TTL_MS, retry: false })
         .catch((error: unknown) => {
@@ -95,6 +104,8 @@ function latestSchemaQuery(
             return { subjects: Array.of<string>() }
           throw error
         })
+      if (subjects.length === 0) return null
+      const subject = await client.schemas.subjectOf({ connectionId, topic, part })
       if (!subjects.includes(subject)) return null
       const versions = await queryClient.fetchQuery(schemaQueries.versions(client, connectionId, subject))
       const latest = versions.find(({ isDeleted }) => !isDeleted)
@@ -106,5 +117,7 @@ function latestSchemaQuery(
 /** Infers the subject name strategy from the name of a subject. */
 export function inferSubjectNameStrategy(subject: string, topic: string, part: SchemaPart): string {
   if (subject === defaultSubject(topic, part)) return 'TopicNameStrategy'
-  return subject.startsWith(`${topic}-`) ? 'TopicRecordNameStrategy' : 'RecordNameStrategy'
+  return subject.startsWith(`${topic}-`)
+    ? 'TopicRecordNameStrategy'
+    : 'RecordNameStrategy, or by an association'
 }

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { type DirectSchema } from '#contract/direct-schema'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { IgnoreRules } from '../../../domain/records/ignore-rules.tsx'
@@ -12,7 +13,7 @@ import {
   defaultSubject,
   inferSubjectNameStrategy,
   type SchemaPart,
-  useProtoSchema,
+  useDirectSchema,
 } from './payload-schema.ts'
 import { useSchemaDescription } from './schema-text.ts'
 
@@ -33,16 +34,16 @@ export function SchemaPicker(props: SchemaPickerProps) {
   const { part, schema } = props
   const subjectsQuery = useQuery(schemaQueries.list(useClient(), useConnectionId()))
   const subjects = subjectsQuery.data?.subjects ?? []
-  const protoSchema = useProtoSchema(part)
-  if (subjects.length === 0 && schema === null && protoSchema === undefined) return null
+  const directSchema = useDirectSchema(part)
+  if (subjects.length === 0 && schema === null && directSchema === undefined) return null
   return (
     <PopoverButton
       label={
         schema === null
           ? 'No schema'
-          : 'files' in schema
-            ? schema.message
-            : `${schema.subject} v${schema.version}`
+          : 'id' in schema
+            ? `${schema.subject} v${schema.version}`
+            : describeDirect(schema).name
       }
       panelLabel={`Schema of the ${part}`}
       title={`Schema of the ${part}`}
@@ -53,12 +54,25 @@ export function SchemaPicker(props: SchemaPickerProps) {
   )
 }
 
+function describeDirect(schema: DirectSchema) {
+  if ('files' in schema)
+    return {
+      name: schema.message,
+      option: 'Your .proto files',
+      help: 'The Protobuf message is sent without a schema id.',
+    }
+  if ('source' in schema)
+    return { name: schema.name, option: 'Your decoder', help: 'Its function encode makes the bytes.' }
+  const name = schema.vendorKey.startsWith('glue') ? 'AWS Glue' : 'Apicurio'
+  return { name, option: name, help: `The schema is ${schema.vendorKey}.` }
+}
+
 const NO_SUBJECT = ''
 /**
- * The option value for the `.proto` files. It starts with a tab, so it cannot collide with a subject: subject names
+ * The option value for a direct schema. It starts with a tab, so it cannot collide with a subject: subject names
  * contain no control characters.
  */
-const PROTO_FILES_OPTION = '\tfiles'
+const DIRECT_OPTION = '\tfiles'
 
 function SchemaForm(
   props: SchemaPickerProps & { readonly subjects: readonly string[]; readonly onClose: () => void },
@@ -66,10 +80,10 @@ function SchemaForm(
   const { topic, part, schema, subjects, onChange, onInsertSample, onClose } = props
   const client = useClient()
   const connectionId = useConnectionId()
-  const topicProtoSchema = useProtoSchema(part)
-  const usesProtoFiles = schema !== null && 'files' in schema
-  const protoSchema = usesProtoFiles ? schema : topicProtoSchema
-  const registrySchema = usesProtoFiles ? null : schema
+  const topicDirectSchema = useDirectSchema(part)
+  const isDirect = schema !== null && !('id' in schema)
+  const directSchema = isDirect ? schema : topicDirectSchema
+  const registrySchema = isDirect ? null : schema
   const subject = registrySchema?.subject ?? NO_SUBJECT
   const versionsQuery = useQuery({
     ...schemaQueries.versions(client, connectionId, subject),
@@ -78,7 +92,7 @@ function SchemaForm(
   const schemaDescription = useSchemaDescription(schema)
   const selectSubject = async (selectedOption: string) => {
     if (selectedOption === NO_SUBJECT) return onChange(null)
-    if (selectedOption === PROTO_FILES_OPTION) return onChange(protoSchema ?? null)
+    if (selectedOption === DIRECT_OPTION) return onChange(directSchema ?? null)
     const [latest] = await client.schemas.versions({ connectionId, subject: selectedOption })
     if (latest !== undefined)
       onChange({ subject: selectedOption, version: latest.version, id: latest.id, message: null })
@@ -93,17 +107,19 @@ function SchemaForm(
       <SelectField
         label="Subject"
         isSearchable
-        value={usesProtoFiles ? PROTO_FILES_OPTION : subject}
+        value={isDirect ? DIRECT_OPTION : subject}
         help={
           schema === null
             ? 'The text is sent unchanged.'
-            : usesProtoFiles
-              ? 'The Protobuf message is sent without a schema id.'
+            : isDirect
+              ? describeDirect(schema).help
               : `Serializers find this subject with ${inferSubjectNameStrategy(subject, topic, part)}.`
         }
         options={[
           { value: NO_SUBJECT, label: 'Without a schema' },
-          ...(protoSchema === undefined ? [] : [{ value: PROTO_FILES_OPTION, label: 'Your .proto files' }]),
+          ...(directSchema === undefined
+            ? []
+            : [{ value: DIRECT_OPTION, label: describeDirect(directSchema).option }]),
           ...sortedSubjects.map((value) => ({ value, label: value })),
         ]}
         onChange={(next) => void selectSubject(next)}
@@ -123,7 +139,7 @@ function SchemaForm(
           }}
         />
       )}
-      {schema !== null && (schemaDescription.data?.messages.length ?? 0) > 1 && (
+      {schema !== null && 'message' in schema && (schemaDescription.data?.messages.length ?? 0) > 1 && (
         <SelectField
           label="Message"
           value={schema.message ?? schemaDescription.data?.messages[0] ?? ''}
@@ -141,7 +157,7 @@ function SchemaForm(
       {schemaDescription.error !== null && (
         <p className="payload-file-problem">{errorMessage(schemaDescription.error)}</p>
       )}
-      {schema !== null && (
+      {schema !== null && 'message' in schema && (
         <Button
           isSmall
           disabledReason={schemaDescription.data === undefined ? 'The schema is not loaded.' : null}

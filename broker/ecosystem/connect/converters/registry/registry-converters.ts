@@ -4,8 +4,9 @@ import { BoundedCache } from '../../../../base/bounded-cache.ts'
 import { describeError } from '../../../../base/logger.ts'
 import type { HttpEndpoint } from '../../../../http/http-client.ts'
 import { nullIfNotFound } from '../../../../http/service-error.ts'
+import { findSubject } from '../../../../registry-client/find-subject.ts'
 import { RegistryClient } from '../../../../registry-client/registry-client.ts'
-import { findRuleRefusal } from '../../../../registry-client/write-rules.ts'
+import { findRuleRefusal, loadConditions } from '../../../../registry-client/write-rules.ts'
 import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import { type Data, NULL_DATA, type Schema, type Value } from '../../../../serde/model/schema.ts'
 import type { SchemaFormat } from '../../../../serde/model/schema-format.ts'
@@ -90,13 +91,14 @@ export const REGISTRY_CONVERTERS: readonly ConverterPlugin[] = FORMATS.map(([nam
 class RegistryConverter implements Converter {
   readonly #format: { readonly type: SchemaType; readonly load: () => Promise<SchemaFormat> }
   readonly #settings: Settings
-  readonly #part: string
+  readonly #part: 'key' | 'value'
+  readonly #subjects = new BoundedCache<string, Promise<string>>(MAX_CACHED_SCHEMAS)
   readonly #registry: RegistryClient
   readonly #readers = new BoundedCache<SchemaIdOrGuid, (payload: Buffer) => Data>(MAX_CACHED_SCHEMAS)
   /** By schema, and then by topic. */
   readonly #writers = new WeakMap<Schema, Map<string, (value: Value) => Buffer>>()
   /** By subject and text, because a source can create an equal schema for each record. */
-  readonly #ids = new BoundedCache<string, Promise<number>>(MAX_CACHED_SCHEMAS)
+  readonly #framers = new BoundedCache<string, Promise<(payload: Uint8Array) => Buffer>>(MAX_CACHED_SCHEMAS)
 
   constructor(
     format: { readonly type: SchemaType; readonly load: () => Promise<SchemaFormat> },
@@ -139,20 +141,19 @@ class RegistryConverter implements Converter {
     const strategy = this.#settings.text(`${this.#part}.subject.name.strategy`).slice(STRATEGY_PACKAGE.length)
     if (strategy.includes('Record') && schema.name === undefined)
       throw new DataError('The subject is named after the record, but its schema has no name.')
-    const subject = [
-      strategy.includes('Topic') ? topic : [],
-      strategy.includes('Record') ? schema.name : this.#part,
-    ]
-      .flat()
-      .join('-')
-    const id = await this.#ids.getOrCreate(`${subject} ${text}`, () => this.#requestId(subject, text))
+    const subject = strategy.includes('Record')
+      ? `${strategy.includes('Topic') ? `${topic}-` : ''}${schema.name}`
+      : await this.#subjects.getOrCreate(topic, () =>
+          findSubject(this.#registry, { topic, part: this.#part }),
+        )
+    const frame = await this.#framers.getOrCreate(`${subject} ${text}`, () => this.#openFramer(subject, text))
     const writers = this.#writers.get(schema) ?? new BoundedCache(MAX_CACHED_SCHEMAS)
-    const writeFramed = (value: Value) => withSchemaFrame(id, write(value))
+    const writeFramed = (value: Value) => frame(write(value))
     this.#writers.set(schema, writers.set(topic, writeFramed))
     return writeFramed
   }
 
-  async #requestId(subject: string, text: string): Promise<number> {
+  async #openFramer(subject: string, text: string): Promise<(payload: Uint8Array) => Buffer> {
     const mustExist = !this.#settings.flag('auto.register.schemas')
     const { id, schema } = await this.#registry
       .register(subject, { type: this.#format.type, text }, { mustExist })
@@ -160,13 +161,22 @@ class RegistryConverter implements Converter {
         if (cause instanceof RetriableError) throw cause
         throw new ConnectError(`The schema for ${subject} is refused. ${describeError(cause)}`, { cause })
       })
+    const ignoredNames = this.#settings.list(IGNORE_RULES_SETTING)
     const refusal = findRuleRefusal(schema, {
-      ignoredNames: this.#settings.list(IGNORE_RULES_SETTING),
+      ignoredNames,
       advise: (names) => `set ${this.#part}.converter.${IGNORE_RULES_SETTING}=${names.join(',')}`,
     })
     if (refusal !== null)
       throw new ConfigError(IGNORE_RULES_SETTING, `Nothing is written for ${subject}. ${refusal}`)
-    return id
+    const check = await loadConditions(schema)
+    return (payload) => {
+      try {
+        check?.(Buffer.from(payload), ignoredNames)
+      } catch (cause) {
+        throw new DataError(describeError(cause), { cause })
+      }
+      return withSchemaFrame(id, payload)
+    }
   }
 
   async #fetch(key: SchemaIdOrGuid): Promise<(payload: Buffer) => Data> {

@@ -1,0 +1,71 @@
+/** Reads schemas from the registry of AWS Glue, with `GetSchemaVersion`. */
+import { z } from 'zod'
+import type { HttpEndpoint } from '../http/http-client.ts'
+import { ServiceClient, type ServiceRuntime } from '../http/service-client.ts'
+import { ServiceError } from '../http/service-error.ts'
+import { type AwsCredentialSource, resolveAwsCredentials } from '../net/aws-credentials.ts'
+import type { AwsCredentials } from '../net/aws-token.ts'
+import type { ResolvedSchema } from './registry-client.ts'
+
+const SchemaVersion = z.object({
+  SchemaDefinition: z.string(),
+  DataFormat: z.enum(['AVRO', 'JSON', 'PROTOBUF']),
+})
+const Refusal = z.object({ __type: z.string(), Message: z.string(), message: z.string() }).partial()
+
+/** Glue answers with 400, and names the kind of the error in the body. */
+const STATUS_BY_TYPE: Readonly<Record<string, number>> = {
+  EntityNotFoundException: 404,
+  ThrottlingException: 429,
+}
+
+/** Plain data, so it can be sent to a worker thread. */
+export interface GlueEndpoint extends HttpEndpoint {
+  readonly region: string
+  readonly credentials: AwsCredentials | AwsCredentialSource
+}
+
+/** Returns the schema version with this id. @throws ServiceError; NetworkError without credentials. */
+export async function fetchGlueSchema(
+  runtime: ServiceRuntime,
+  endpoint: GlueEndpoint,
+  id: string,
+): Promise<ResolvedSchema> {
+  const { credentials, region, url } = endpoint
+  const { accessKeyId, secretAccessKey, sessionToken } =
+    'identity' in credentials
+      ? await resolveAwsCredentials(credentials, { nowMs: runtime.clock.nowMs() })
+      : credentials
+  const { AwsV4Signer } = await import('aws4fetch')
+  const body = JSON.stringify({ SchemaVersionId: id })
+  const { headers } = await new AwsV4Signer({
+    method: 'POST',
+    url: url.replace(/\/*$/, '/'),
+    body,
+    service: 'glue',
+    region,
+    accessKeyId,
+    secretAccessKey,
+    ...(sessionToken && { sessionToken }),
+    headers: { 'content-type': 'application/x-amz-json-1.1', 'x-amz-target': 'AWSGlue.GetSchemaVersion' },
+  }).sign()
+  const client = new ServiceClient(runtime, endpoint, { name: 'AWS Glue', followsRedirects: false })
+  const { isOk, text } = await client.send({
+    path: '',
+    body,
+    headers: Object.fromEntries(headers),
+    isRepeatable: true,
+    expectedStatuses: [400, 403],
+  })
+  if (isOk) {
+    const version = client.parse(SchemaVersion, text)
+    return { type: version.DataFormat, text: version.SchemaDefinition, imports: [], references: [] }
+  }
+  const refusal = client.parse(Refusal, text)
+  const type = refusal['__type']?.split('#').at(-1) ?? ''
+  // After a wrong signature, further lines quote the request with its session token.
+  const [reason] = (refusal.Message ?? refusal.message ?? '').split('\n')
+  throw new ServiceError('refused', `${client.label} refused glue:GetSchemaVersion (${type}): ${reason}`, {
+    status: STATUS_BY_TYPE[type] ?? 403,
+  })
+}

@@ -1,0 +1,108 @@
+/** Runs a user's decoder as a codec, in a sandbox and with limits. */
+import { describeError } from '#broker/base/logger'
+import { fieldsOf } from '#broker/base/objects'
+import { MIB } from '#broker/base/units'
+import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
+import { stringifyExactly, toJsonValue } from '#broker/serde/json-text/exact-json'
+import { parseJsonNode } from '#broker/serde/json-text/json-node'
+import { PayloadError } from '#broker/serde/payload-error'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
+import { isJson } from '#broker/serde/text-decoder'
+import type { RecordHeader } from '#broker/wire/record'
+import type { DecoderPlugin } from '#contract/direct-schema'
+import type { PayloadFormat } from '#contract/messages'
+import { compileInSandbox, getErrorMessage } from '../records/sandbox.ts'
+import { NUMBER_MARK, wrapDecoder } from './decoder-runtime.ts'
+
+const CALL_TIMEOUT_MS = 1_000
+const MAX_RESULT_MIB = 16
+/** The errors of JavaScript that decoders often meet, and that quote no data. */
+const HARMLESS_MESSAGES =
+  /^([\w$.]+ is not defined|Offset is outside the bounds of the DataView|Maximum call stack size exceeded|Invalid string length)$/
+
+export interface DecoderContext {
+  readonly topic: string
+  readonly isKey: boolean
+  readonly headers: readonly RecordHeader[]
+}
+
+/** By instance, so each read starts with a fresh decoder. */
+const decoders = new WeakMap<DecoderPlugin, Decoder>()
+
+export function isDecoder(format: PayloadFormat): format is DecoderPlugin {
+  return typeof format === 'object' && 'source' in format
+}
+
+/** The methods of the result throw PayloadError, also if the code is invalid. */
+export function openDecoder(plugin: DecoderPlugin): Decoder {
+  const decoder = decoders.get(plugin) ?? new Decoder(plugin)
+  decoders.set(plugin, decoder)
+  return decoder
+}
+
+class Decoder implements SchemaCodec {
+  readonly messageNames = []
+  readonly describeText = () => ({})
+  readonly possibleNames = () => null
+  readonly #plugin: DecoderPlugin
+  readonly #code: string
+  readonly #limiter = new TimeLimiter()
+  /** An error once the decoder is stopped. A loop would otherwise cost the time limit for each record. */
+  #run: ReturnType<typeof compileInSandbox> | PayloadError
+
+  constructor(plugin: DecoderPlugin) {
+    this.#plugin = plugin
+    this.#code = wrapDecoder(plugin.source)
+    try {
+      this.#run = compileInSandbox(this.#code, 'decoder')
+    } catch (error) {
+      this.#run = new PayloadError(describeError(error))
+    }
+  }
+
+  decode(bytes: Buffer, context?: DecoderContext): string {
+    const headers = context?.headers.map(({ key, value }) => [key, value?.toString('latin1') ?? null]) ?? []
+    return this.#call('decode', bytes.toString('latin1'), JSON.stringify({ ...context, headers }))
+  }
+
+  encode(text: string): Buffer {
+    const value = isJson(text) ? toJsonValue(parseJsonNode(text), readNumber) : text
+    return Buffer.from(this.#call('encode', stringifyExactly(value, true), text), 'latin1')
+  }
+
+  #call(name: 'decode' | 'encode', input: string, extra: string): string {
+    const run = this.#run
+    if (run instanceof PayloadError) throw run
+    const subject = `${name} of ${this.#plugin.name}`
+    let result = ''
+    try {
+      this.#limiter.run(CALL_TIMEOUT_MS, () => {
+        result = String(run(name, input, extra))
+      })
+    } catch (error) {
+      if (!(error instanceof TimeLimitError))
+        throw new PayloadError(`${subject} failed${this.#explain(error)}`)
+      this.#run = new PayloadError(
+        `${subject} took more than ${CALL_TIMEOUT_MS / 1_000} s for one record, so the decoder was stopped.`,
+      )
+      throw this.#run
+    }
+    if (result.length <= MAX_RESULT_MIB * MIB) return result
+    throw new PayloadError(`${subject} returned more than ${MAX_RESULT_MIB} MiB.`)
+  }
+
+  /** Reasons reach assistants and logs without masking, so they contain no message that can quote the payload. */
+  #explain(error: unknown): string {
+    const { source, showsErrors } = this.#plugin
+    const message = getErrorMessage(error)
+    const line = [...String(fieldsOf(error)['stack']).matchAll(/decoder\.js:(\d+)/g)]
+      .map((match) => Number(match[1]))
+      .find((number) => number <= source.split('\n').length)
+    const isShown = showsErrors === true || HARMLESS_MESSAGES.test(message) || this.#code.includes(message)
+    return `${line === undefined ? '' : ` in line ${line}`}${isShown ? `: ${message}.` : '. The message can quote the record, so only the preview of the decoder shows it.'}`
+  }
+}
+
+function readNumber(text: string): number | string {
+  return /^-?\d+$/.test(text) && !Number.isSafeInteger(Number(text)) ? NUMBER_MARK + text : Number(text)
+}
