@@ -48,7 +48,7 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
           isLive={view.isLive}
           onChange={(range) => change({ range, isLive: false })}
         />
-        <OptionsButton {...messages} partitionCount={partitionCount} onChange={change} />
+        <OptionsButton {...messages} topic={topic} partitionCount={partitionCount} onChange={change} />
         <span className="button-pair">
           <Button aria-label="Refresh" title="Refresh" onClick={props.onRefresh}>
             <RefreshCw size={13} aria-hidden="true" />

@@ -46,6 +46,13 @@ it('stops a decoder that loops', () => {
   for (const bytes of [BYTES, Buffer.of(1)]) expect(() => decoder.decode(bytes)).toThrow('was stopped')
 })
 
+it('is not harmed by the promises of a decoder, and answers each call with its own result', () => {
+  const decoder = open(
+    'Promise.reject(1); Promise.resolve().then(() => { for (;;); }); const decode = (bytes) => bytes[0]',
+  )
+  for (let byte = 0; byte < 256; byte += 1) expect(decoder.decode(Buffer.of(byte))).toBe(String(byte))
+})
+
 it('quotes the payload in an error only for the preview', () => {
   const source = 'const decode = (bytes) => JSON.parse(new TextDecoder().decode(bytes))'
   expect(() => open(source).decode(BYTES)).toThrow(/^(?!.*sécret).*line 1/)

@@ -2,7 +2,6 @@
 import { describeError } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import { MIB } from '#broker/base/units'
-import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import { stringifyExactly, toJsonValue } from '#broker/serde/json-text/exact-json'
 import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import { PayloadError } from '#broker/serde/payload-error'
@@ -13,8 +12,8 @@ import type { DecoderPlugin } from '#contract/direct-schema'
 import type { PayloadFormat } from '#contract/messages'
 import { compileInSandbox, getErrorMessage } from '../records/sandbox.ts'
 import { NUMBER_MARK, wrapDecoder } from './decoder-runtime.ts'
+import { CALL_TIMEOUT_MS, callDecoder, MAX_HEAP_MIB } from './decoder-thread.ts'
 
-const CALL_TIMEOUT_MS = 1_000
 const MAX_RESULT_MIB = 16
 /** The errors of JavaScript that decoders often meet, and that quote no data. */
 const HARMLESS_MESSAGES =
@@ -26,7 +25,7 @@ export interface DecoderContext {
   readonly headers: readonly RecordHeader[]
 }
 
-/** By instance, so each read starts with a fresh decoder. */
+/** By instance, so the next read tries a stopped decoder again. */
 const decoders = new WeakMap<DecoderPlugin, Decoder>()
 
 export function isDecoder(format: PayloadFormat): format is DecoderPlugin {
@@ -46,17 +45,17 @@ class Decoder implements SchemaCodec {
   readonly possibleNames = () => null
   readonly #plugin: DecoderPlugin
   readonly #code: string
-  readonly #limiter = new TimeLimiter()
+
   /** An error once the decoder is stopped. A loop would otherwise cost the time limit for each record. */
-  #run: ReturnType<typeof compileInSandbox> | PayloadError
+  #failure: PayloadError | null = null
 
   constructor(plugin: DecoderPlugin) {
     this.#plugin = plugin
     this.#code = wrapDecoder(plugin.source)
     try {
-      this.#run = compileInSandbox(this.#code, 'decoder')
+      compileInSandbox(`() => ${this.#code}`, 'decoder') // checks the code without running it
     } catch (error) {
-      this.#run = new PayloadError(describeError(error))
+      this.#failure = new PayloadError(describeError(error))
     }
   }
 
@@ -71,22 +70,16 @@ class Decoder implements SchemaCodec {
   }
 
   #call(name: 'decode' | 'encode', input: string, extra: string): string {
-    const run = this.#run
-    if (run instanceof PayloadError) throw run
+    if (this.#failure !== null) throw this.#failure
     const subject = `${name} of ${this.#plugin.name}`
-    let result = ''
-    try {
-      this.#limiter.run(CALL_TIMEOUT_MS, () => {
-        result = String(run(name, input, extra))
-      })
-    } catch (error) {
-      if (!(error instanceof TimeLimitError))
-        throw new PayloadError(`${subject} failed${this.#explain(error)}`)
-      this.#run = new PayloadError(
-        `${subject} took more than ${CALL_TIMEOUT_MS / 1_000} s for one record, so the decoder was stopped.`,
+    const result = callDecoder(this.#code, [name, input, extra])
+    if (result === null) {
+      this.#failure = new PayloadError(
+        `${subject} needed more than ${CALL_TIMEOUT_MS / 1_000} s or ${MAX_HEAP_MIB} MiB for one record, so the decoder was stopped.`,
       )
-      throw this.#run
+      throw this.#failure
     }
+    if (typeof result !== 'string') throw new PayloadError(`${subject} failed${this.#explain(result)}`)
     if (result.length <= MAX_RESULT_MIB * MIB) return result
     throw new PayloadError(`${subject} returned more than ${MAX_RESULT_MIB} MiB.`)
   }

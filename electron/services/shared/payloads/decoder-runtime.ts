@@ -36,9 +36,8 @@ const RUNTIME = String.raw`(load) => {
   const plugin = { ...load(module, module.exports), ...module.exports }
   const call = (name, ...args) => {
     if (typeof plugin[name] !== 'function') throw new TypeError('The file does not have this function')
-    if (plugin[name].constructor.name === 'AsyncFunction') throw new TypeError('The function must not be async')
     const result = plugin[name](...args)
-    if (result instanceof Promise && result.catch(() => {})) throw new TypeError('The function must not be async')
+    if (result instanceof Promise) throw new TypeError('The function must not be async')
     if (result === undefined) throw new TypeError('The function returned nothing')
     return result
   }
