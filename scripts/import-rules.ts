@@ -196,7 +196,7 @@ export const importRules: readonly ImportRule[] = [
   }),
   forbid('serde-has-no-io', 'serde/ converts payloads to text, without I/O. Callers pass in the schemas.', {
     from: /^broker\/serde\//,
-    to: /^broker\/(?!base\/|serde\/|wire\/)|^node:/,
+    to: /^broker\/(?!base\/|serde\/|wire\/)|^node:(?!zlib$|buffer$)/,
     allowedSources: TEST_FILE,
   }),
   forbid(

@@ -149,7 +149,7 @@ test('previews a decoder, and then decodes and produces with it', async ({ loupe
   const preview = dialog.getByRole('region', { name: 'Preview' })
   await expect(preview).toContainText('{"version":2,"body":[21]}')
   const source = `export function decode([version, watts]) {
-  if (version !== 2) throw new Error('Unknown version ' + version)
+  if (version !== 2) throw new RangeError('Unknown version ' + version)
   return { watts }
 }
 export const encode = ({ watts }) => Uint8Array.of(2, watts)`

@@ -7,12 +7,12 @@ import { type ClientAccess, type KafkaClient, KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { NetworkError } from '#broker/base/network'
 import type { HttpEndpoint } from '#broker/http/http-client'
-import { type GlueEndpoint } from '#broker/registry-client/glue-client'
 import type { ClusterChange } from '#contract/changes'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell-command'
 import { type MaskingRules } from '#contract/settings'
 import type { ConnectionId } from '#contract/values'
+import { type GlueEndpoint } from '../payloads/glue-client.ts'
 import { asSentence } from '../runtime/sentence.ts'
 
 /** Everything that a worker thread needs to connect to a cluster. */

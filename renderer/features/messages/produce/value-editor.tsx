@@ -34,7 +34,9 @@ export interface ValueEditorProps {
 /** The editor for the value, or the preview of the complete record. */
 export function ValueEditor(props: ValueEditorProps) {
   const { draft, encoding, isPreview, onPreviewChange, onChange } = props
-  const sample = useSchemaDescription(encoding.schema).data?.sample
+  const sample = useSchemaDescription(
+    encoding.schema && 'message' in encoding.schema ? encoding.schema : null,
+  ).data?.sample
   const check = useEncodingCheck(encoding, draft.mode === 'text' ? draft.text : '', props.fillsTemplates)
   const sizeBytes = check?.sizeBytes ?? props.sizeBytes
   const isPlainText = (encoding.format ?? 'text') === 'text'

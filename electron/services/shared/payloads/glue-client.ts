@@ -1,11 +1,11 @@
 /** Reads schemas from the registry of AWS Glue, with `GetSchemaVersion`. */
 import { z } from 'zod'
-import type { HttpEndpoint } from '../http/http-client.ts'
-import { ServiceClient, type ServiceRuntime } from '../http/service-client.ts'
-import { ServiceError } from '../http/service-error.ts'
-import { type AwsCredentialSource, resolveAwsCredentials } from '../net/aws-credentials.ts'
-import type { AwsCredentials } from '../net/aws-token.ts'
-import type { ResolvedSchema } from './registry-client.ts'
+import type { HttpEndpoint } from '#broker/http/http-client'
+import { ServiceClient, type ServiceRuntime } from '#broker/http/service-client'
+import { ServiceError } from '#broker/http/service-error'
+import { type AwsCredentialSource, resolveAwsCredentials } from '#broker/net/aws-credentials'
+import type { AwsCredentials } from '#broker/net/aws-token'
+import type { ResolvedSchema } from '#broker/registry-client/registry-client'
 
 const SchemaVersion = z.object({
   SchemaDefinition: z.string(),
