@@ -1,6 +1,7 @@
 /** Saved connections: `local` for the built-in cluster, and connections to remote clusters. */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
+import { KubernetesListing, KubernetesScope, KubernetesSettings } from './kubernetes.ts'
 import { BrokerId, ConnectionId, TimestampMs } from './values.ts'
 
 /**
@@ -104,6 +105,21 @@ const ServiceUrl = z
   )
   .optional()
 
+const HeaderValue = z
+  .string()
+  .regex(/^[!-~]{0,200}$/, 'Enter an id without spaces.')
+  .optional()
+
+/** OAuth for an HTTP service. With `client`, its user name and password are the client id and the client secret. */
+const ServiceOauth = z.object({
+  source: z.enum(['brokers', 'client']),
+  tokenUrl: ServiceUrl,
+  scope: z.string().max(1_000).optional(),
+  /** For Confluent Cloud. */
+  logicalCluster: HeaderValue,
+  identityPool: HeaderValue,
+})
+
 /** The security and network settings of a connection. The passwords are stored separately, in `ConnectionSecrets`. */
 export const ConnectionSecurity = z.object({
   protocol: SecurityProtocol,
@@ -118,6 +134,25 @@ export const ConnectionSecurity = z.object({
   ]),
   /** Scopes for OAUTHBEARER, separated by spaces. */
   scope: z.string().max(1_000),
+  /** Where OAUTHBEARER gets its token. `google` is a command whose token gets Google's wrapping. Default: `client`. */
+  tokenSource: z.enum(['client', 'jwt-bearer', 'command', 'google']).optional(),
+  /** A program and its arguments. Quotes group words; no shell runs it. */
+  tokenCommand: z
+    .string()
+    .max(4_096)
+    .regex(/^\P{C}*$/u, 'Enter one line, without invisible characters.')
+    .optional(),
+  /** For jwt-bearer: the path of a signed assertion, or of a private key. */
+  assertionFile: z.string().max(4_096).optional(),
+  assertionTemplate: z.string().max(4_096).optional(),
+  assertionIssuer: z.string().max(1_000).optional(),
+  assertionSubject: z.string().max(1_000).optional(),
+  assertionAudience: z.string().max(1_000).optional(),
+  kubernetes: KubernetesSettings.optional(),
+  registryOauth: ServiceOauth.optional(),
+  connectOauth: ServiceOauth.optional(),
+  /** True for pasted or imported settings until the user accepts what they do on this machine (`listLocalActions`). */
+  needsAcceptance: z.boolean().optional(),
   /** SASL extensions for OAUTHBEARER (KIP-342), for example `logicalCluster=lkc-1,identityPoolId=pool-1`. */
   extensions: z
     .string()
@@ -241,6 +276,7 @@ export const ConnectionSecrets = z.object({
   keyPassword: Secret,
   /** The client's private key and certificate in PEM format. This is an alternative to a key store. */
   clientKey: Secret,
+  assertionPassphrase: Secret,
   proxyPassword: Secret,
   registryPassword: Secret,
   connectPassword: Secret,
@@ -339,6 +375,8 @@ export type ConnectionState = z.infer<typeof ConnectionState>
 /** One step of a connection test. */
 export const TestStep = z.object({
   step: z.enum([
+    'kubernetes',
+    'token',
     'resolve',
     'connect',
     'tls',
@@ -472,6 +510,12 @@ export const connections = {
     }),
     item: TestStep,
     errors: ['invalid-input'],
+  }),
+  discover: query({
+    doc: 'Lists the contexts of kubectl, and the Kafka clusters of one context. It reads no secret.',
+    input: KubernetesScope,
+    output: KubernetesListing,
+    errors: [],
   }),
   diagnose: stream({
     doc: 'Checks the connectivity to all brokers of a connection, in parallel. After each step, the stream sends the current results for all brokers.',

@@ -115,14 +115,17 @@ export interface TlsClientOptions extends TlsIdentity {
 
 /** A proxy server for outgoing connections. */
 export interface ProxyServer {
-  readonly type: 'socks5' | 'http' | 'ssh'
+  readonly type: 'socks5' | 'http' | 'ssh' | 'kubernetes'
+  /** For Kubernetes, the context of `kubectl`. */
   readonly host: string
+  /** For Kubernetes, the namespace of names that have none. */
+  readonly namespace?: string
   /** For SSH, port 0 selects the port from the OpenSSH config. */
   readonly port: number
   /** Null for a proxy without authentication. */
   readonly login: { readonly username: string; readonly password: string } | null
   /**
-   * Environment variables for `ssh`, for example SSH_AUTH_SOCK. The caller must pass the variables explicitly, because
+   * Environment variables for `ssh` or `kubectl`, for example SSH_AUTH_SOCK. The caller must pass the variables explicitly, because
    * worker threads do not inherit them.
    */
   readonly environment?: Readonly<Record<string, string | undefined>>

@@ -6,6 +6,7 @@ import type http from 'node:http'
 import { Duplex } from 'node:stream'
 import tls from 'node:tls'
 import type { Clock } from '../base/clock.ts'
+import { parseKubernetesHost } from '../base/kubernetes-host.ts'
 import {
   type Network,
   type NetworkConnection,
@@ -13,9 +14,12 @@ import {
   type ProxyServer,
   type TlsIdentity,
 } from '../base/network.ts'
+import { raceAbort } from '../base/race-abort.ts'
 import { MIB, SECOND_MS } from '../base/units.ts'
+import { getAccessToken } from './access-token.ts'
 import { nodeHttp } from './node-http.ts'
 import { readLines } from './read-lines.ts'
+import { type AccessToken, type TokenSource } from './token-source.ts'
 
 /** OpenSSL's errors for a server that answers the handshake in plain text. */
 const PLAIN_SERVER_CODES = /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/
@@ -31,12 +35,17 @@ const MAX_PROXY_CONNECTIONS = 4
 const MAX_CONNECTIONS = 64
 const MAX_RESPONSE_BYTES = 64 * MIB
 const MAX_REDIRECTS = 5
+const TOKEN_TIMEOUT_MS = 10 * SECOND_MS
 
 /** The connection settings for an HTTP service. They are plain data, so they can be sent to a worker thread. */
 export interface HttpEndpoint {
   readonly url: string
   /** The value of the `Authorization` header; null without authentication. */
   readonly authorization: string | null
+  /** Gives a bearer token, unless `authorization` is set. */
+  readonly oauth?: TokenSource | undefined
+  /** Further headers that go with the `Authorization` header. */
+  readonly loginHeaders?: Readonly<Record<string, string>>
   /** The client certificate, and certificates to trust in addition to the public CAs. */
   readonly tls?: TlsIdentity | undefined
   readonly proxy?: ProxyServer | undefined
@@ -44,7 +53,7 @@ export interface HttpEndpoint {
 
 interface HttpRuntime {
   readonly network: Network
-  readonly clock: Pick<Clock, 'after'>
+  readonly clock: Pick<Clock, 'after' | 'nowMs'>
 }
 
 /** A request of `HttpClient`. */
@@ -74,6 +83,35 @@ export interface HttpResponse {
 /** Returns the value of the `Authorization` header for HTTP Basic authentication (RFC 7617). */
 export function basicAuthorization(username: string, password: string): string {
   return `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`
+}
+
+/** Returns a valid token. Rejects with TokenError, or with NetworkError if the token endpoint is away. */
+export function requestAccessToken(
+  source: TokenSource,
+  route: HttpRuntime & Pick<HttpEndpoint, 'tls' | 'proxy'>,
+): Promise<AccessToken> {
+  const { clock, proxy } = route
+  return getAccessToken(source, {
+    clock,
+    proxy,
+    post: (url, form, login) =>
+      new HttpClient(route, {
+        url,
+        proxy,
+        tls: route.tls,
+        authorization: login && basicAuthorization(...login),
+      }).send({
+        method: 'POST',
+        headers: {
+          accept: 'application/json',
+          connection: 'close',
+          'content-type': 'application/x-www-form-urlencoded',
+        },
+        body: String(form),
+        followsRedirects: login !== null, // a redirect would pass an assertion on
+        signal: AbortSignal.timeout(TOKEN_TIMEOUT_MS),
+      }),
+  })
 }
 
 /** Sends requests to one endpoint. Idle connections close after a few seconds, so the client needs no `close`. */
@@ -145,9 +183,23 @@ export class HttpClient {
     return new URL(path === undefined ? baseUrl : `${baseUrl.replace(/\/+$/, '')}/${path}`)
   }
 
-  #sendOnce(url: URL, { method, headers, body, signal }: OutgoingRequest): Promise<http.IncomingMessage> {
+  async #getLoginHeaders(signal: AbortSignal): Promise<Record<string, string>> {
+    const { authorization, oauth, loginHeaders } = this.#endpoint
+    if (authorization !== null) return { ...loginHeaders, authorization }
+    if (oauth === undefined) return {}
+    const { token } = await raceAbort(
+      requestAccessToken(oauth, { ...this.#runtime, ...this.#endpoint }),
+      signal,
+    )
+    return { ...loginHeaders, authorization: `Bearer ${token}` }
+  }
+
+  async #sendOnce(
+    url: URL,
+    { method, headers, body, signal }: OutgoingRequest,
+  ): Promise<http.IncomingMessage> {
     const isSameOrigin = url.origin === new URL(this.#endpoint.url).origin
-    const authorization = isSameOrigin ? this.#endpoint.authorization : null
+    const loginHeaders = isSameOrigin ? await this.#getLoginHeaders(signal) : {}
     return new Promise((resolve, reject) => {
       signal.throwIfAborted()
       const options = {
@@ -160,7 +212,7 @@ export class HttpClient {
           ...headers,
           host: url.host,
           'user-agent': 'loupe',
-          ...(authorization === null ? {} : { authorization }),
+          ...loginHeaders,
         },
         signal,
       }
@@ -242,12 +294,14 @@ async function connect(network: Network, { url, proxy, tls: identity = {} }: Htt
   const trustOptions = needsPublicCas
     ? { trustedCertificates: [identity.trustedCertificates, ...tls.rootCertificates].join('\n') }
     : {}
+  const isOutside =
+    proxy?.type === 'kubernetes' && parseKubernetesHost(hostname, proxy.namespace ?? '') === null
   return network.connect({
     host: hostname.replace(/^\[|\]$/g, ''),
     port: Number(port) || (hasTls ? 443 : 80),
     timeoutMs: CONNECT_TIMEOUT_MS,
     tls: hasTls ? { ...identity, ...trustOptions, checksHostName: true } : undefined,
-    proxy,
+    proxy: isOutside ? undefined : proxy,
   })
 }
 

@@ -130,8 +130,10 @@ describe('OAUTHBEARER', () => {
 
   it('requests a new token shortly before the cached token expires', async () => {
     reply = { status: 200, body: JSON.stringify({ access_token: 'abc', expires_in: 60 }) }
-    await startExchange(login('s:2'), CONTEXT).next()
-    await startExchange(login('s:2'), { ...CONTEXT, nowMs: CONTEXT.nowMs + 50_000 }).next()
+    let nowMs = 0
+    const clock = { ...CONTEXT.route.clock, nowMs: () => nowMs }
+    for (nowMs of [0, 40_000, 50_000])
+      await startExchange(login('s:2'), { ...CONTEXT, route: { ...CONTEXT.route, clock } }).next()
     expect(requests).toHaveLength(2)
   })
 

@@ -8,7 +8,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { type AwsCredentialSource, resolveAwsCredentials } from './aws-credentials.ts'
 import { type AwsCredentials, signAwsToken } from './aws-token.ts'
 import { kerberosExchange } from './kerberos.ts'
-import { type OauthClientSettings, requestOauthToken, type TokenEndpointAccess } from './oauth-token.ts'
+import { type OauthLogin, requestOauthToken, type TokenEndpointAccess } from './oauth-token.ts'
 
 /** The hash functions of the SCRAM mechanisms. */
 const SCRAM_HASHES = { 'SCRAM-SHA-256': 'sha256', 'SCRAM-SHA-512': 'sha512' } as const
@@ -34,13 +34,11 @@ export type SaslLogin =
       readonly isDelegationToken?: boolean
     }
   | { readonly mechanism: 'GSSAPI'; readonly serviceName: string }
-  | {
+  | (OauthLogin & {
       readonly mechanism: 'OAUTHBEARER'
-      /** The client that requests a token, or a token that somebody else has requested. */
-      readonly client: OauthClientSettings | { readonly token: string }
       /** SASL extensions as `name=value` (KIP-342). */
       readonly extensions?: readonly string[]
-    }
+    })
   | { readonly mechanism: 'AWS_MSK_IAM'; readonly credentials: AwsCredentials | AwsCredentialSource }
 
 /**
@@ -77,13 +75,8 @@ export function startExchange(
       return scramExchange(login)
     case 'GSSAPI':
       return kerberosExchange({ ...login, host: context.host })
-    case 'OAUTHBEARER': {
-      const { client } = login
-      return oauthBearerExchange(
-        async () => ('token' in client ? client.token : requestOauthToken(client, context)),
-        login.extensions,
-      )
-    }
+    case 'OAUTHBEARER':
+      return oauthBearerExchange(() => requestOauthToken(login, context), login.extensions)
     case 'AWS_MSK_IAM':
       return oauthBearerExchange(async () => {
         const { credentials } = login

@@ -12,6 +12,7 @@ import {
   type ServerCertificate,
   type TlsClientOptions,
 } from '../base/network.ts'
+import { TokenError } from '../http/token-source.ts'
 import { saslAuthenticate } from '../wire/generated/sasl-authenticate.ts'
 import { saslHandshake } from '../wire/generated/sasl-handshake.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
@@ -105,7 +106,8 @@ function createNetworkWithLogin(
 }
 
 /** Describes a failed authentication. The caller puts the broker's address in front of the text. */
-function describeAuthenticationFailure({ errorName, message }: KafkaError, sasl: SaslLogin): string {
+function describeAuthenticationFailure({ errorName, message, cause }: KafkaError, sasl: SaslLogin): string {
+  if (cause instanceof TokenError) return `needs a token. ${message}`
   switch (errorName) {
     case 'SASL_AUTHENTICATION_FAILED':
       return `did not accept the credentials: ${message}`

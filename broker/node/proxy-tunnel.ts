@@ -1,9 +1,10 @@
-/** Opens connections through a SOCKS5 proxy, an SSH server, or an HTTP proxy (CONNECT). */
+/** Opens connections through a SOCKS5 proxy, an SSH server, kubectl, or an HTTP proxy (CONNECT). */
 
 import type net from 'node:net'
 import { type Duplex } from 'node:stream'
 import { NetworkError, type ProxyServer } from '../base/network.ts'
 import { nodeHttp } from '../http/node-http.ts'
+import { openKubernetesTunnel } from './kubernetes-tunnel.ts'
 import { openSshTunnel } from './ssh-tunnel.ts'
 
 interface Target {
@@ -19,16 +20,24 @@ interface Target {
  */
 export async function openTunnel(proxy: ProxyServer, target: Target): Promise<Duplex> {
   try {
-    const socket = await { socks5: openSocksTunnel, http: openHttpTunnel, ssh: openSshTunnel }[proxy.type](
-      proxy,
-      target,
-    )
+    const socket = await {
+      socks5: openSocksTunnel,
+      http: openHttpTunnel,
+      ssh: openSshTunnel,
+      kubernetes: openKubernetesTunnel,
+    }[proxy.type](proxy, target)
     if (!target.signal?.aborted) return socket
     socket.destroy()
   } catch (error) {
     target.signal?.throwIfAborted()
     const reason = error instanceof Error ? error.message : String(error)
-    const server = proxy.type === 'ssh' ? `SSH server ${proxy.host}` : `proxy ${proxy.host}:${proxy.port}`
+    const address = `proxy ${proxy.host}:${proxy.port}`
+    const server = {
+      socks5: address,
+      http: address,
+      ssh: `SSH server ${proxy.host}`,
+      kubernetes: `Kubernetes context ${proxy.host}`,
+    }[proxy.type]
     throw new NetworkError(
       'PROXY',
       `The ${server} could not connect to ${target.host}:${target.port}: ${reason}`,

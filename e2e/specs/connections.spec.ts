@@ -126,3 +126,21 @@ function readSavedRoute(dataDirectory: string): string {
     .find((entry) => Reflect.get(Object(entry), 'name') === 'address.last')
   return JSON.parse(String(Reflect.get(Object(lastRouteEntry), 'value') ?? '""'))
 }
+
+test('shows the command of a pasted config instead of testing it', async ({ loupe: { page } }) => {
+  await page.reload()
+  await page.getByRole('button', { name: /^Connection:/ }).click()
+  await page.getByRole('menuitem', { name: 'Add connection' }).click()
+  await page
+    .getByLabel('Paste any client configuration')
+    .fill(
+      'bootstrap.servers=127.0.0.1:1\nsasl.login.callback.handler.class=com.google.cloud.hosted.kafka.auth.GcpLoginCallbackHandler',
+    )
+  await expect(page.getByRole('region', { name: 'Accept the settings' })).toContainText('run gcloud config')
+  await expectAccessible(page)
+  await page.getByRole('textbox', { name: 'Token command' }).fill('no-such-program')
+  await page.getByRole('button', { name: 'Accept and test' }).click()
+  await expect(page.getByRole('region', { name: 'Connection test' })).toContainText(
+    'no-such-program was not found',
+  )
+})

@@ -103,10 +103,35 @@ export const DATA_DIRECTORY_FLAGS = {
   'data-dir': textFlag('DIR', 'the data directory of the app (default: $LOUPE_HOME, or that of your user)'),
 }
 
+export const KUBERNETES_FLAGS = {
+  'kube-context': textFlag('NAME', 'reach the cluster with kubectl, in this context'),
+  'kube-namespace': textFlag('NAME', 'the namespace in that context'),
+}
+
+/** The login of one cluster must not reach a second cluster of the same command. */
+export const NO_LOGIN_FLAGS: FlagValues<typeof LOGIN_FLAGS> = {
+  'accept-config': false,
+  'kube-context': undefined,
+  'kube-namespace': undefined,
+  strimzi: undefined,
+  'strimzi-user': undefined,
+  'token-command': undefined,
+}
+
+/** They add to an address. */
+export const LOGIN_FLAGS = {
+  ...KUBERNETES_FLAGS,
+  strimzi: textFlag('NAME', 'a Strimzi cluster of that context, or CLUSTER/LISTENER'),
+  'strimzi-user': textFlag('NAME', 'log in as this KafkaUser'),
+  'token-command': textFlag('COMMAND', 'log in with the token that it prints; az and gcloud are presets'),
+  'accept-config': switchFlag('let --command-config run its token command or use its assertion'),
+}
+
 export const ADDRESS_FLAGS = {
   bootstrap: { ...textFlag('HOST:PORT', 'the address of a cluster'), short: 'b' },
   'command-config': textFlag('FILE', 'a client.properties or kcat file with the address and credentials'),
   'schema-registry': textFlag('URL', 'the schema registry to use with --bootstrap or --command-config'),
+  ...LOGIN_FLAGS,
 }
 
 export const CONNECTION_FLAGS = {

@@ -14,12 +14,16 @@ import {
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { listServers } from '#contract/logic/list-servers'
+import { listLocalActions } from '#contract/logic/local-actions'
 import { findNearestName } from '#contract/logic/nearest-name'
+import { GOOGLE_LOGIN, toAzureLogin } from '#contract/logic/token-presets'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../options.ts'
 import type { LocalAddress } from '../platform/local-address.ts'
+import { addStrimziCredentials } from '../services/connections/kubernetes/add-strimzi-credentials.ts'
 import type { Backend, BackendCall, Call } from './call.ts'
 import type { ADDRESS_FLAGS, CONNECTION_FLAGS } from './flags.ts'
+import { readKubernetesFlags } from './kubernetes-flags.ts'
 import { readUserFile } from './read-input.ts'
 
 export type Address = Omit<z.infer<typeof AttachInput>, 'isLocal' | 'isScratch'>
@@ -37,7 +41,10 @@ export async function selectConnection(
   call: BackendCall<typeof CONNECTION_FLAGS>,
 ): Promise<ConnectionProfile> {
   const { backend, flags, terminal } = call
-  if (flags.connection !== undefined && (flags.bootstrap ?? flags['command-config']) !== undefined)
+  if (
+    flags.connection !== undefined &&
+    (flags.bootstrap ?? flags['command-config'] ?? flags.strimzi) !== undefined
+  )
     throw new UsageError('Use either --connection, or --bootstrap and --command-config.')
   const address = await readAddress(call)
   const ksqlUrl: unknown = Reflect.get(flags, 'ksql-url') // only `loupe ksql` has this flag
@@ -48,7 +55,10 @@ export async function selectConnection(
     if (typeof ksqlUrl === 'string') return backend.client.connections.attach({ ...address, ksqlUrl })
     if (address.security.connectUrls) return backend.client.connections.attach(address)
     const isLocal =
-      (flags['command-config'] ?? flags['schema-registry']) === undefined &&
+      (flags['command-config'] ??
+        flags['schema-registry'] ??
+        flags['kube-context'] ??
+        flags['token-command']) === undefined &&
       listServers(address.bootstrapServers).every((server) => localServers.includes(server)) &&
       !(await isProtectedElsewhere(backend, address.bootstrapServers))
     if (!isLocal) return backend.client.connections.attach(address)
@@ -131,7 +141,7 @@ export async function readAddress(call: Call<typeof ADDRESS_FLAGS>): Promise<Add
   const bootstrap = call.flags.bootstrap?.replace(/\bPLAINTEXT:\/\//gi, '')
   if (
     registry !== undefined &&
-    ((bootstrap ?? file) === undefined || !RegistryUrl.safeParse(registry).success)
+    ((bootstrap ?? file ?? call.flags.strimzi) === undefined || !RegistryUrl.safeParse(registry).success)
   )
     throw new UsageError(
       '--schema-registry must be an HTTP URL, and requires --bootstrap or --command-config.',
@@ -139,12 +149,27 @@ export async function readAddress(call: Call<typeof ADDRESS_FLAGS>): Promise<Add
   if (bootstrap !== undefined && !BootstrapServers.safeParse(bootstrap).success)
     throw new UsageError(`--bootstrap must be HOST:PORT, not "${bootstrap}".`)
   const settings = file === undefined ? null : await readCommandConfig(file, call)
-  const bootstrapServers = bootstrap ?? settings?.bootstrapServers
-  if (bootstrapServers === undefined) return null
+  const route = await readKubernetesFlags(call.flags)
+  const command = call.flags['token-command']
+  const bootstrapServers = bootstrap ?? route?.bootstrapServers ?? settings?.bootstrapServers
+  if (bootstrapServers === undefined) {
+    if (route === null && command === undefined) return null
+    throw new UsageError(
+      '--kube-context and --token-command need --bootstrap, --command-config or --strimzi.',
+    )
+  }
   if (bootstrapServers === null) throw new UsageError(`${file} has no bootstrap.servers. Add --bootstrap.`)
-  const security = { ...NO_CONNECTION_SECURITY, ...settings?.security }
+  const given: Partial<Address['security']> = { ...route?.security, ...settings?.security }
+  const security = { ...NO_CONNECTION_SECURITY, ...given }
+  delete security.needsAcceptance // readCommandConfig has checked it
+  if (command !== undefined)
+    Object.assign(
+      security,
+      toCommandLogin(command, bootstrapServers),
+      given.protocol === 'SASL_PLAINTEXT' && { protocol: given.protocol },
+    )
   // The app has another working directory.
-  for (const field of ['trustStore', 'keyStore', 'keyFile'] as const) {
+  for (const field of ['trustStore', 'keyStore', 'keyFile', 'assertionFile', 'assertionTemplate'] as const) {
     const value = security[field]
     if (value && !value.includes('-----BEGIN')) security[field] = path.resolve(value)
   }
@@ -157,11 +182,23 @@ export async function readAddress(call: Call<typeof ADDRESS_FLAGS>): Promise<Add
     security.connectUrls = connectUrls
     if (username) security.connectUsername = username
     if (password) secrets.connectPassword = password
+    const { LOUPE_CONNECT_OAUTH: tokenUrl, LOUPE_CONNECT_SCOPE: scope } = process.env
+    if (tokenUrl)
+      security.connectOauth =
+        tokenUrl === 'brokers' ? { source: tokenUrl } : { source: 'client', tokenUrl, scope }
   }
-  return { bootstrapServers, schemaRegistry, security, secrets }
+  return addStrimziCredentials({ bootstrapServers, schemaRegistry, security, secrets })
 }
 
-async function readCommandConfig(file: string, { terminal }: Pick<Call<never>, 'terminal'>) {
+function toCommandLogin(command: string, bootstrapServers: string): Partial<Address['security']> {
+  if (command === 'gcloud') return GOOGLE_LOGIN
+  if (command === 'az') return toAzureLogin(bootstrapServers)
+  // The app has another working directory.
+  const tokenCommand = command.replace(/^\.\.?[\\/]\S+/, (file) => `"${path.resolve(file)}"`)
+  return { protocol: 'SASL_SSL', mechanism: 'OAUTHBEARER', tokenSource: 'command', tokenCommand }
+}
+
+async function readCommandConfig(file: string, { terminal, flags }: Call<typeof ADDRESS_FLAGS>) {
   const { readSettings } = await import('#contract/logic/client-config/read-settings')
   const settings = readSettings(await readUserFile(file, terminal))
   if (settings === null) return { bootstrapServers: null, schemaRegistry: null, security: {}, secrets: {} }
@@ -170,6 +207,10 @@ async function readCommandConfig(file: string, { terminal }: Pick<Call<never>, '
     throw new AppError(
       'invalid-input',
       `${file} describes several clusters. Keep only one of them in the file.`,
+    )
+  if (settings.security.needsAcceptance && !flags['accept-config'] && flags['token-command'] === undefined)
+    throw new UsageError(
+      `${file} wants to ${listLocalActions(settings.security).join(', and ')}. To allow that, add --accept-config.`,
     )
   for (const { name, reason } of settings.unused)
     if (/sasl|ssl|security|bootstrap|auth/.test(name))

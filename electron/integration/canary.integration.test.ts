@@ -356,6 +356,7 @@ it('shows no canary in any query or stream', async () => {
       ['describe', 'status', 'verify', 'drill'].map((name) => [`mirror.${name}`, mirror]),
     ),
     'connections.test': { id: frozenId },
+    'connections.discover': { kubeconfig: inFolder('no-kubeconfig'), context: '', namespace: '' },
     'copy.plan': { ...copy, target: { type: 'topic', connectionId: 'local', topic: 'fresh' } },
     'copy.get': { id: readField(exported, 'id') },
     'metrics.names': { metric: 'event_loop_delay' },

@@ -22,7 +22,8 @@ export function createLoginFinder(
   return async (authorization) => {
     // The registry of a local cluster checks the same users as its brokers.
     const registryEndpoint =
-      endpoint && (security ? { ...endpoint, authorization: authorization ?? null } : endpoint)
+      endpoint &&
+      (security ? { ...endpoint, authorization: authorization ?? null, oauth: undefined } : endpoint)
     const schemaRegistry = registryEndpoint
       ? new RegistryClient(createClientRuntime(null), registryEndpoint)
       : null

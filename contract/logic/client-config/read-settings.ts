@@ -1,6 +1,8 @@
 /** Extracts connection settings from a Kafka client configuration that the user has pasted. */
 import { groupBy } from '../group-by.ts'
+import { markForAcceptance } from '../local-actions.ts'
 import { unwrapText } from '../text-file.ts'
+import { GOOGLE_LOGIN, toAzureLogin } from '../token-presets.ts'
 import { clientSectionsFromBrokerConfigs } from './broker-entries.ts'
 import type { ConfigEntries, ConfigSection } from './config-entries.ts'
 import { readSections } from './read-sections.ts'
@@ -116,7 +118,8 @@ function toSettings({ label, entries }: ConfigSection): PastedSettings {
     if (reason !== undefined) unused.push({ name, reason })
   }
   addImpliedSettings(settings, entries)
-  return { ...settings, label, unused }
+  addCloudLogin(settings)
+  return { ...settings, security: markForAcceptance(settings.security), label, unused }
 }
 
 /**
@@ -129,6 +132,18 @@ function addImpliedSettings({ bootstrapServers, security }: CollectedSettings, e
   if (region !== undefined) security.region ??= region
   // Default to TLS, so that the password is not sent in plain text.
   if (security.mechanism !== undefined) security.protocol ??= 'SASL_SSL'
+}
+
+/** Applications log in to Google and Azure with a library. A person uses the command of that cloud. */
+function addCloudLogin({ bootstrapServers, security }: CollectedSettings): void {
+  const servers = bootstrapServers ?? ''
+  // Google's examples for librdkafka name a helper on localhost as the token endpoint.
+  const lacksSource =
+    security.mechanism === 'OAUTHBEARER' &&
+    (security.tokenUrl === undefined || security.tokenUrl.startsWith('localhost:'))
+  if (security.tokenSource === 'google' || (lacksSource && /\.managedkafka\..*\.goog:/.test(servers)))
+    Object.assign(security, GOOGLE_LOGIN, { tokenUrl: '', username: '' })
+  else if (lacksSource && servers.includes('.servicebus.')) Object.assign(security, toAzureLogin(servers))
 }
 
 /**

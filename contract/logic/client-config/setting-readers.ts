@@ -38,7 +38,7 @@ export function applySetting(
   const reason = READERS[settingName]?.(restorePemLineBreaks(value), settings)
   if (!value.includes(UNRESOLVED)) return reason
   // The rest of a value with a placeholder is a wrong value, so its field stays empty.
-  for (const fields of [settings, settings.security, settings.secrets])
+  for (const fields of [settings, settings.security, settings.secrets, settings.security.registryOauth ?? {}])
     for (const [field, text] of Object.entries(fields))
       if (typeof text === 'string' && text.includes(UNRESOLVED))
         Reflect.set(fields, field, fields === settings ? null : '')
@@ -81,7 +81,9 @@ const securityFieldReader =
       | 'keyFile'
       | 'region'
       | 'extensions'
-      | 'serviceName',
+      | 'serviceName'
+      | Extract<keyof ConnectionSecurity, `assertion${string}`>
+      | 'registryUsername',
   ): SettingReader =>
   (value, { security }) => {
     security[name] = value.replace(/^file:(\/\/)?/, '') // Spring configs use `file:` URLs for paths
@@ -127,6 +129,9 @@ const SECURITY_FIELD_BY_JAAS_OPTION = new Map(
   Object.entries({
     username: 'username',
     clientId: 'username',
+    'oauth.client.id': 'username',
+    'oauth.scope': 'scope',
+    'oauth.token.endpoint.uri': 'tokenUrl',
     scope: 'scope',
     serviceName: 'serviceName',
     awsProfileName: 'awsProfile',
@@ -146,7 +151,7 @@ const readJaasConfig: SettingReader = (value, { security, secrets }) => {
   for (const [option, text] of options) {
     const field = SECURITY_FIELD_BY_JAAS_OPTION.get(option)
     if (field !== undefined) security[field] = text
-    if (option === 'password' || option === 'clientSecret') secrets.password = text
+    if (['password', 'clientSecret', 'oauth.client.secret'].includes(option)) secrets.password = text
   }
   const extensions = [...options].flatMap(([option, text]) =>
     option.startsWith('extension_') ? `${option.replace('extension_', '')}=${text}` : [],
@@ -165,6 +170,26 @@ const readRegistryUserInfo: SettingReader = (value, { security, secrets }) => {
   if (separatorIndex < 0) return 'has no user:password'
   security.registryUsername = value.slice(0, separatorIndex)
   secrets.registryPassword = value.slice(separatorIndex + 1)
+  return undefined
+}
+
+const registryOauthReader =
+  (name: 'tokenUrl' | 'scope' | 'logicalCluster' | 'identityPool'): SettingReader =>
+  (value, { security }) => {
+    security.registryOauth = { source: 'client', ...security.registryOauth, [name]: value }
+    return undefined
+  }
+
+const readRegistryTokenSource: SettingReader = (value, { security }) => {
+  if (/INHERIT|GcpBearerAuth/i.test(value))
+    security.registryOauth = { ...security.registryOauth, source: 'brokers' }
+  else if (!/^(OAUTHBEARER|STATIC_TOKEN|CUSTOM)$/i.test(value)) return 'only for Java'
+  return undefined
+}
+
+const readGrant: SettingReader = (value, { security }) => {
+  if (/jwt-?bearer/i.test(value)) security.tokenSource = 'jwt-bearer'
+  else if (!/client_?credentials|DefaultJwt/i.test(value)) return 'only for Java'
   return undefined
 }
 
@@ -194,6 +219,29 @@ const READERS: Readonly<Record<string, SettingReader>> = {
   'sasl.oauthbearer.client.secret': secretReader('password'),
   'sasl.oauthbearer.client.credentials.client.secret': secretReader('password'),
   'sasl.oauthbearer.scope': securityFieldReader('scope'),
+  'sasl.login.callback.handler.class': (value, { security }) => {
+    if (value.endsWith('.GcpLoginCallbackHandler')) security.tokenSource = 'google'
+    else if (!/^(com\.azure|io\.strimzi)\./.test(value)) return 'only for Java'
+    return undefined
+  },
+  'sasl.oauthbearer.jwt.retriever.class': readGrant,
+  'sasl.oauthbearer.grant.type': readGrant,
+  'sasl.oauthbearer.assertion.file': securityFieldReader('assertionFile'),
+  'sasl.oauthbearer.assertion.private.key.file': securityFieldReader('assertionFile'),
+  'sasl.oauthbearer.assertion.template.file': securityFieldReader('assertionTemplate'),
+  'sasl.oauthbearer.assertion.jwt.template.file': securityFieldReader('assertionTemplate'),
+  'sasl.oauthbearer.assertion.claim.iss': securityFieldReader('assertionIssuer'),
+  'sasl.oauthbearer.assertion.claim.sub': securityFieldReader('assertionSubject'),
+  'sasl.oauthbearer.assertion.claim.aud': securityFieldReader('assertionAudience'),
+  'sasl.oauthbearer.assertion.private.key.passphrase': secretReader('assertionPassphrase'),
+  'bearer.auth.credentials.source': readRegistryTokenSource,
+  'bearer.auth.custom.provider.class': readRegistryTokenSource,
+  'bearer.auth.client.id': securityFieldReader('registryUsername'),
+  'bearer.auth.client.secret': secretReader('registryPassword'),
+  'bearer.auth.issuer.endpoint.url': registryOauthReader('tokenUrl'),
+  'bearer.auth.scope': registryOauthReader('scope'),
+  'bearer.auth.logical.cluster': registryOauthReader('logicalCluster'),
+  'bearer.auth.identity.pool.id': registryOauthReader('identityPool'),
   'sasl.kerberos.service.name': securityFieldReader('serviceName'),
   'aws.region': securityFieldReader('region'),
   'ssl.truststore.location': securityFieldReader('trustStore'),
@@ -242,7 +290,8 @@ const SETTING_NAMES = Object.keys(READERS).sort((a, b) => b.length - a.length)
 const SECURITY_OR_NETWORK_SETTINGS = /(^|\.)(sasl|ssl|tls|bearer|security|socks|proxy)\./
 
 /** Settings that need no warning, because Loupe detects their values automatically. */
-const AUTO_DETECTED_SETTINGS = /(store\.type|oauthbearer\.method|tls\.enabled|credentials\.source)$/
+const AUTO_DETECTED_SETTINGS =
+  /(store\.type|assertion\.algorithm|jti\.include|oauthbearer\.method|tls\.enabled|credentials\.source)$/
 
 function unusedReasonFor(name: string): string {
   if (/interceptor|(^|\.)(de)?serializer|callback\.handler/.test(name)) return 'only for Java'

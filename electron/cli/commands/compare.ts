@@ -7,7 +7,7 @@ import { UsageError } from '../../options.ts'
 import type { BackendCall } from '../call.ts'
 import { backendCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
-import { CHANGE_FLAGS, FORMAT_FLAGS, integerFlag, switchFlag } from '../flags.ts'
+import { CHANGE_FLAGS, FORMAT_FLAGS, integerFlag, NO_LOGIN_FLAGS, switchFlag } from '../flags.ts'
 import { countText, printRows } from '../output.ts'
 import { planPromotion } from '../plan-promotion.ts'
 import { selectConnection } from '../select-connection.ts'
@@ -157,6 +157,7 @@ async function selectSides(call: BackendCall<typeof FLAGS>) {
       ...call,
       flags: {
         ...call.flags,
+        ...NO_LOGIN_FLAGS,
         connection,
         bootstrap,
         'command-config': undefined,

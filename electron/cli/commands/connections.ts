@@ -5,7 +5,15 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../options.ts'
 import { backendCommand, type CommandGroup } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
-import { ADDRESS_FLAGS, CHANGE_FLAGS, choiceFlag, FORMAT_FLAGS, textFlag } from '../flags.ts'
+import {
+  ADDRESS_FLAGS,
+  CHANGE_FLAGS,
+  choiceFlag,
+  FORMAT_FLAGS,
+  KUBERNETES_FLAGS,
+  textFlag,
+} from '../flags.ts'
+import { readKubernetesScope } from '../kubernetes-flags.ts'
 import { printRows, reportWarnings } from '../output.ts'
 import { findConnection, findSavedConnection, readAddress } from '../select-connection.ts'
 
@@ -99,6 +107,38 @@ const test = backendCommand({
   },
 })
 
+const discover = backendCommand({
+  usage: 'discover',
+  summary: 'list the Kafka clusters in a context of Kubernetes',
+  examples: ['connections discover --kube-context staging'],
+  flags: { ...KUBERNETES_FLAGS, ...FORMAT_FLAGS },
+  run: async (call) => {
+    const scope = readKubernetesScope(call.flags)
+    const { contexts, clusters, problems } = await call.client.connections.discover(scope, call.options)
+    if (scope.context === '' && contexts.length > 0)
+      throw new UsageError(`Pass --kube-context with one of: ${contexts.join(', ')}.`)
+    const rows = clusters.flatMap(({ name: cluster, namespace, listeners, users, connectUrls }) =>
+      listeners.map(({ name, bootstrapServers, authentication }) => ({
+        namespace,
+        cluster,
+        listener: name,
+        bootstrap: bootstrapServers,
+        authentication,
+        users: users.filter((user) => user.authentication === authentication).map((user) => user.name),
+        connect: connectUrls,
+      })),
+    )
+    await printRows(
+      call,
+      ['namespace', 'cluster', 'listener', 'bootstrap', 'authentication', 'users', 'connect'],
+      rows,
+    )
+    for (const { name, listeners } of clusters)
+      if (listeners.length === 0) call.terminal.note(`${name} has no listener that is ready.`)
+    return reportWarnings(call, problems)
+  },
+})
+
 const remove = backendCommand({
   usage: 'remove <name>',
   summary: 'remove a saved connection and its passwords; the cluster does not change',
@@ -125,5 +165,5 @@ const remove = backendCommand({
 export const connections: CommandGroup = {
   usage: 'connections',
   summary: 'list, add, test and remove saved connections',
-  commands: [list, add, test, remove],
+  commands: [list, add, test, discover, remove],
 }

@@ -27,6 +27,7 @@ import {
   IGNORE_RULE_FLAG,
   integerFlag,
   listFlag,
+  NO_LOGIN_FLAGS,
   pairsFlag,
   parseChoice,
   switchFlag,
@@ -107,7 +108,15 @@ export const copy = changeCommand({
     }
     const hasOwnTarget = Object.values(address).some((text) => text !== undefined)
     const connection = hasOwnTarget
-      ? await selectConnection({ ...call, flags: { ...flags, ...address } })
+      ? await selectConnection({
+          ...call,
+          flags: {
+            ...flags,
+            ...NO_LOGIN_FLAGS,
+            'accept-config': Reflect.get(flags, 'accept-config') === true,
+            ...address,
+          },
+        })
       : call.connection
     const source = await toTopicSource(call, topic)
     return withTopicSuggestion({ ...call, ...call.options, topic }, () =>

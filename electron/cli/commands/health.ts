@@ -17,7 +17,7 @@ export const health = readCommand({
   run: async (call) => {
     if (
       call.flags['connect-url'] !== undefined &&
-      !['bootstrap', 'command-config'].some((name) => Reflect.get(call.flags, name))
+      !['bootstrap', 'command-config', 'strimzi'].some((name) => Reflect.get(call.flags, name))
     )
       throw new UsageError('--connect-url requires --bootstrap or --command-config.')
     const { problems, notes } = await checkHealth(call)

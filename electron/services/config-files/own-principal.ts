@@ -51,11 +51,7 @@ async function readLogin(
   if (sasl.mechanism !== 'OAUTHBEARER') return { names: [], doubt: `it logs in with ${sasl.mechanism}` }
   const { clock, network } = systemRuntime
   const route = { clock, network, tls: identity ?? undefined, proxy: proxy ?? undefined }
-  const claims = decodeJwt(
-    'token' in sasl.client
-      ? sasl.client.token
-      : await requestOauthToken(sasl.client, { nowMs: clock.nowMs(), route }),
-  )
+  const claims = decodeJwt(await requestOauthToken(sasl, { nowMs: clock.nowMs(), route }))
   const names = listValues(configs, 'sasl.oauthbearer.sub.claim.name', 'sub')
     .map((claim) => claims[claim])
     .filter((name) => typeof name === 'string')

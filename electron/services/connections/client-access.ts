@@ -2,9 +2,11 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import type { ClientAccess, SaslLogin } from '#broker'
+import { parseKubernetesHost } from '#broker/base/kubernetes-host'
 import type { ProxyServer, TlsClientOptions } from '#broker/base/network'
 import { MIB } from '#broker/base/units'
 import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
+import { type TokenSource } from '#broker/http/token-source'
 import type { AwsCredentialSource } from '#broker/net/aws-credentials'
 import type { AwsCredentials } from '#broker/net/aws-token'
 import { KeyStoreError, type KeyStoreFile, readKeyStore, readTrustStore } from '#broker/security/key-store'
@@ -15,7 +17,10 @@ import {
   splitConnectUrls,
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
+import { type KubernetesSettings } from '#contract/kubernetes'
+import { listLocalActions } from '#contract/logic/local-actions'
 import type { EngineService } from '../shared/engines/engine-client.ts'
+import { toKubectlEnvironment } from './kubernetes/kubectl.ts'
 
 const MAX_STORE_BYTES = 16 * MIB
 
@@ -27,10 +32,14 @@ export function buildClientAccess(
   security: ConnectionSecurity,
   secrets: ConnectionSecrets,
 ): ClientAccess | null {
+  requireAcceptance(security)
   const { protocol, addresses: addressOverrides } = security
   const sasl = protocol.startsWith('SASL') ? buildSaslLogin(security, secrets) : null
   const tls = protocol.endsWith('SSL') ? loadTlsOptions(security, secrets) : null
-  const proxy = parseProxy(security, secrets)
+  const proxy =
+    security.kubernetes?.isDirect === false
+      ? toForwarding(security.kubernetes)
+      : parseProxy(security, secrets)
   if (sasl === null && tls === null && proxy === null && Object.keys(addressOverrides).length === 0)
     return null
   return { sasl, tls, proxy, addressOverrides }
@@ -56,12 +65,28 @@ export function buildRegistryEndpoint(
   security: ConnectionSecurity,
   secrets: ConnectionSecrets,
 ): HttpEndpoint {
+  requireAcceptance(security)
+  const { kubernetes, registryOauth } = security
+  const isInKubernetes =
+    kubernetes && URL.canParse(url) && parseKubernetesHost(new URL(url).hostname, kubernetes.namespace)
+  // A fixed token can come with the ids of Confluent Cloud, but without a client.
+  const hasOauth =
+    registryOauth &&
+    (registryOauth.source === 'brokers' || registryOauth.tokenUrl || security.registryUsername)
   const endpoint = {
     url,
-    authorization: buildRegistryAuthorization(security, secrets),
-    proxy: parseProxy(security, secrets) ?? undefined,
+    authorization: hasOauth ? null : buildRegistryAuthorization(security, secrets),
+    ...(hasOauth && { oauth: buildServiceTokenSource(security, secrets) }),
+    ...(registryOauth && {
+      loginHeaders: {
+        ...(registryOauth.logicalCluster && { 'target-sr-cluster': registryOauth.logicalCluster }),
+        ...(registryOauth.identityPool && { 'confluent-identity-pool-id': registryOauth.identityPool }),
+      },
+    }),
+    proxy: isInKubernetes ? toForwarding(kubernetes) : (parseProxy(security, secrets) ?? undefined),
   }
-  return hasRegistryTls(url, security, secrets)
+  return hasRegistryTls(url, security, secrets) ||
+    (hasOauth && hasRegistryTls(registryOauth.tokenUrl || security.tokenUrl, security, secrets))
     ? { ...endpoint, tls: loadTlsOptions(security, secrets) }
     : endpoint
 }
@@ -74,7 +99,7 @@ export function buildConnectEndpoints(
   return splitConnectUrls(security.connectUrls).map((url) =>
     buildRegistryEndpoint(
       url,
-      { ...security, registryUsername: security.connectUsername ?? '' },
+      { ...security, registryUsername: security.connectUsername ?? '', registryOauth: security.connectOauth },
       { ...secrets, registryPassword: secrets.connectPassword },
     ),
   )
@@ -91,7 +116,7 @@ export function buildEngineEndpoint(
   const login = service === 'flinkWeb' ? 'flink' : service
   return buildRegistryEndpoint(
     url,
-    { ...security, registryUsername: security[`${login}Username`] ?? '' },
+    { ...security, registryUsername: security[`${login}Username`] ?? '', registryOauth: undefined },
     { ...secrets, registryPassword: secrets[`${login}Password`] },
   )
 }
@@ -105,31 +130,115 @@ function buildRegistryAuthorization(
   return registryPassword === '' ? null : `Bearer ${registryPassword}`
 }
 
+/** @throws AppError with code `invalid-input` if the user has not accepted what pasted or imported settings do. */
+export function requireAcceptance(security: ConnectionSecurity): void {
+  const actions = security.needsAcceptance ? listLocalActions(security) : []
+  if (actions.length > 0)
+    throw new AppError(
+      'invalid-input',
+      `These settings want to ${actions.join(', and ')}. Accept that in the settings of the connection first.`,
+    )
+}
+
+function toForwarding(kubernetes: KubernetesSettings): ProxyServer {
+  return {
+    type: 'kubernetes',
+    host: kubernetes.context,
+    namespace: kubernetes.namespace || 'default',
+    port: 0,
+    login: null,
+    environment: toKubectlEnvironment(kubernetes),
+  }
+}
+
 function buildSaslLogin(security: ConnectionSecurity, secrets: ConnectionSecrets): SaslLogin {
-  const { mechanism, username, tokenUrl, scope } = security
-  const { password = '' } = secrets
+  const { mechanism, username } = security
   if (mechanism === 'GSSAPI') return { mechanism, serviceName: security.serviceName || 'kafka' }
   if (mechanism === 'AWS_MSK_IAM') return { mechanism, credentials: buildAwsCredentials(security, secrets) }
+  if (mechanism === 'OAUTHBEARER')
+    return {
+      mechanism,
+      client: buildTokenSource(security, secrets),
+      ...(security.tokenSource === 'google' && { googleAccount: username }),
+      extensions:
+        security.extensions
+          ?.split(',')
+          .map((pair) => pair.trim())
+          .filter(Boolean) ?? [],
+    }
   const [userLabel, passwordLabel] = LOGIN_LABELS[mechanism]
-  if (username === '') throw missingSettingError(userLabel, 'username')
-  if (password === '') throw missingSettingError(passwordLabel, 'password')
-  switch (mechanism) {
-    case 'PLAIN':
-    case 'SCRAM-SHA-256':
-    case 'SCRAM-SHA-512':
-      return { mechanism, username, password }
-    case 'OAUTHBEARER':
-      if (tokenUrl === '') throw missingSettingError('Token endpoint URL', 'tokenUrl')
-      return {
-        mechanism,
-        client: { tokenUrl, clientId: username, clientSecret: password, scope },
-        extensions:
-          security.extensions
-            ?.split(',')
-            .map((pair) => pair.trim())
-            .filter(Boolean) ?? [],
-      }
+  return {
+    mechanism,
+    username: requireSetting(username, userLabel, 'username'),
+    password: requireSetting(secrets.password, passwordLabel, 'password'),
   }
+}
+
+function buildTokenSource(security: ConnectionSecurity, secrets: ConnectionSecrets): TokenSource {
+  const { tokenSource = 'client', scope } = security
+  if (tokenSource === 'command' || tokenSource === 'google')
+    return {
+      command: splitCommand(requireSetting(security.tokenCommand?.trim(), 'Token command', 'tokenCommand')),
+      environment: { ...process.env },
+    }
+  const claims = {
+    iss: security.assertionIssuer,
+    sub: security.assertionSubject,
+    aud: security.assertionAudience,
+  }
+  const grant =
+    tokenSource === 'client'
+      ? {
+          clientId: requireSetting(security.username, LOGIN_LABELS.OAUTHBEARER[0], 'username'),
+          clientSecret: requireSetting(secrets.password, LOGIN_LABELS.OAUTHBEARER[1], 'password'),
+        }
+      : {
+          assertionFile: expandHome(
+            requireSetting(security.assertionFile, 'Private key or assertion', 'assertionFile'),
+          ),
+          templateFile: expandHome(security.assertionTemplate ?? ''),
+          passphrase: secrets.assertionPassphrase ?? '',
+          claims: Object.fromEntries(
+            Object.entries(claims).flatMap(([name, value]) => (value ? [[name, value]] : [])),
+          ),
+        }
+  return { tokenUrl: requireSetting(security.tokenUrl, 'Token endpoint URL', 'tokenUrl'), ...grant, scope }
+}
+
+function buildServiceTokenSource(security: ConnectionSecurity, secrets: ConnectionSecrets): TokenSource {
+  const { source, tokenUrl = '', scope = '' } = security.registryOauth ?? {}
+  if (source === 'client')
+    return buildTokenSource(
+      { ...security, tokenSource: source, tokenUrl, scope, username: security.registryUsername },
+      { password: secrets.registryPassword },
+    )
+  if (security.mechanism === 'OAUTHBEARER') return buildTokenSource(security, secrets)
+  throw new AppError(
+    'invalid-input',
+    'The brokers do not use OAUTHBEARER, so the registry and Connect cannot use their token. Choose another login.',
+  )
+}
+
+/** A backslash is no escape, because it separates folders on Windows. */
+function splitCommand(line: string): string[] {
+  const quoted = /"([^"]*)"|'([^']*)'/g
+  if (/["'|;<>`$&]/.test(line.replaceAll(quoted, '')))
+    throw new AppError(
+      'invalid-input',
+      'The token command has an open quote, or needs a shell. Put pipes and variables in a script.',
+    )
+  return (line.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []).map((word) =>
+    expandHome(word).replaceAll(quoted, '$1$2'),
+  )
+}
+
+function expandHome(file: string): string {
+  return file.trim().replace(/^~(?=[\\/])/, os.homedir())
+}
+
+function requireSetting(value: string | undefined, label: string, fieldName: string): string {
+  if (!value) throw missingSettingError(label, fieldName)
+  return value
 }
 
 /** An access key without a role needs no provider, so it does not load the AWS SDK. */
@@ -199,7 +308,7 @@ function loadStore<Result>(
 }
 
 function readStoreFile(source: string): Buffer {
-  const file = source.trim().replace(/^~(?=[\\/])/, os.homedir())
+  const file = expandHome(source)
   const stats = fs.statSync(file)
   // Accept only regular files, because reading a device or a pipe could block the app.
   if (!stats.isFile() || stats.size > MAX_STORE_BYTES)

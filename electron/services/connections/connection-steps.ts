@@ -40,8 +40,8 @@ export async function runStep(
     return typeof result === 'string' ? toTestStep('ok', result) : toTestStep('warning', result.warning)
   } catch (error) {
     const reason = asSentence(describeError(error))
-    const mentionsSslConfig = reason.includes('(ssl.')
-    return toTestStep('failed', mentionsSslConfig ? reason : `${reason} ${ADVICE[description.step]}`.trim())
+    const namesCause = reason.includes('(ssl.') || reason.startsWith('The Kubernetes context')
+    return toTestStep('failed', namesCause ? reason : `${reason} ${ADVICE[description.step]}`.trim())
   }
 }
 
@@ -50,6 +50,8 @@ export async function runStep(
  * to change.
  */
 const ADVICE: Readonly<Record<TestStep['step'], string>> = {
+  kubernetes: '',
+  token: '',
   resolve: 'Check the spelling. The name might resolve only inside a VPN.',
   connect: 'Check the port, and whether a firewall or VPN blocks the connection.',
   tls: '',
@@ -70,6 +72,7 @@ const ADVICE: Readonly<Record<TestStep['step'], string>> = {
 /** Resolves the host of a `host:port` in DNS, after applying the connection's address overrides. */
 export async function resolveHost(server: string, access: ClientAccess | null): Promise<string> {
   const { host } = parseAddress(access?.addressOverrides?.[server] ?? server)
+  if (access?.proxy?.type === 'kubernetes') return `kubectl finds ${host}`
   if (access?.proxy) return `The ${access.proxy.type === 'ssh' ? 'SSH server' : 'proxy'} resolves ${host}`
   if (isIP(host) !== 0) return `${host} needs no lookup`
   const addresses = await dns.lookup(host, { all: true }).catch((cause: unknown) => {

@@ -5,6 +5,7 @@ import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { ConnectionProfile, ConnectionSecrets, ImportedConnection } from '#contract/connections'
 import { AppError } from '#contract/errors'
+import { markForAcceptance } from '#contract/logic/local-actions'
 import type { ConnectionId } from '#contract/values'
 import { buildExportFilePath } from '../shared/runtime/export-file.ts'
 import {
@@ -56,8 +57,8 @@ export function createConnectionTransfer({
       return { filePath }
     },
     import: async ({ text, passphrase, isPreview }) => {
-      const connections = await decodeConnections(text, passphrase)
-      const savedConnections = remoteProfiles().map(toPortable)
+      const connections = (await decodeConnections(text, passphrase)).map(markConnection)
+      const savedConnections = remoteProfiles().map(toPortable).map(markConnection)
       const usedNames = profileNames()
       const results: ImportedConnection[] = []
       for (const connection of connections) {
@@ -76,6 +77,10 @@ export function createConnectionTransfer({
       return results
     },
   }
+}
+
+function markConnection(connection: PortableConnection): PortableConnection {
+  return { ...connection, security: markForAcceptance(connection.security) }
 }
 
 function isSameConnection(

@@ -4,6 +4,7 @@
  * cluster over TCP, like any other client.
  */
 import { randomUUID } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
 import {
   type ClientAccess,
   createSecuredNetwork,
@@ -13,6 +14,7 @@ import {
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
+import { forgetAccessTokens } from '#broker/http/access-token'
 import type { HttpEndpoint } from '#broker/http/http-client'
 import type { AppServices } from '#contract'
 import {
@@ -46,6 +48,8 @@ import { createConnectionTransfer } from './connection-transfer.ts'
 import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'
 import { withGlue } from './glue-endpoint.ts'
 import { deriveKafkaVersion } from './kafka-version.ts'
+import { addStrimziCredentials } from './kubernetes/add-strimzi-credentials.ts'
+import { discoverClusters } from './kubernetes/discover-clusters.ts'
 import { separateSecrets } from './separate-secrets.ts'
 import { TemporaryConnections } from './temporary-connections.ts'
 import { testConnection } from './test-connection.ts'
@@ -140,6 +144,7 @@ export class Connections implements ClusterAccess {
         const { runtime } = this.#options
         return testConnection({ ...settings, secrets: mergeSecrets(savedSecrets, secrets), runtime, signal })
       },
+      discover: (scope, { signal }) => discoverClusters({ ...scope, signal }),
       diagnose: ({ connectionId }, { signal }) => {
         const { access } = this.address(connectionId)
         return diagnoseBrokers(
@@ -149,6 +154,8 @@ export class Connections implements ClusterAccess {
         )
       },
       retry: async ({ connectionId }) => {
+        forgetAccessTokens()
+        await this.#renewCredentials(connectionId)
         const openClient = this.#openClients.get(connectionId)
         if (openClient !== undefined) openClient.areCredentialsRejected = false
         this.client(connectionId)
@@ -351,8 +358,36 @@ export class Connections implements ClusterAccess {
     return access === null ? runtime : { ...runtime, network: createSecuredNetwork(runtime, access) }
   }
 
-  async #save(inputWithSecrets: ConnectionInput): Promise<ConnectionProfile> {
-    const { secrets, ...input } = separateSecrets(inputWithSecrets)
+  /** Strimzi renews certificates and passwords. */
+  async #renewCredentials(id: ConnectionId): Promise<void> {
+    const profile = this.#options.profiles.get(id)
+    if (!profile?.security.kubernetes?.cluster) return
+    const secrets = this.#secretsOf(id)
+    const renewed = await this.#addCredentials({ ...profile, secrets })
+    const isSame = isDeepStrictEqual(
+      [renewed.security, mergeSecrets({}, renewed.secrets)],
+      [profile.security, secrets],
+    )
+    if (!isSame && isDeepStrictEqual(this.#options.profiles.get(id), profile)) await this.#store(renewed)
+  }
+
+  async #addCredentials(input: ConnectionInput): Promise<ConnectionInput> {
+    try {
+      return await addStrimziCredentials(input)
+    } catch (error) {
+      // While Kubernetes is away, a saved connection keeps the credentials that it has.
+      const saved = input.id && this.#options.profiles.get(input.id)?.security
+      if (saved && !saved.needsAcceptance && isDeepStrictEqual(saved.kubernetes, input.security.kubernetes))
+        return input
+      throw error
+    }
+  }
+
+  async #save(input: ConnectionInput): Promise<ConnectionProfile> {
+    return this.#store(await this.#addCredentials(separateSecrets(input)))
+  }
+
+  async #store({ secrets, ...input }: ConnectionInput): Promise<ConnectionProfile> {
     const { profiles } = this.#options
     if (input.id !== undefined && isLocalId(input.id))
       throw new AppError(

@@ -15,6 +15,7 @@ const MAX_CONNECTIONS = 100
 
 /** Leaves room for the hash and the mark of an assistant in an id of 64 characters. */
 const MAX_LABEL_CHARACTERS = 52
+const MAX_CONTEXT_CHARACTERS = 24
 
 interface TemporaryConnection {
   readonly profile: ConnectionProfile
@@ -37,14 +38,33 @@ export class TemporaryConnections {
   attach(input: AttachInput, savedProfiles: readonly ConnectionProfile[]) {
     const { secrets, isLocal, isScratch, ksqlUrl, ...settings } = separateSecrets(input)
     const servers = listServers(settings.bootstrapServers)
-    const saved = isLocal
+    const strictest = isLocal
       ? savedProfiles.find(({ id }) => id === LOCAL_CONNECTION_ID)
       : findStrictestProfile(savedProfiles, settings.bootstrapServers)
+    // Clusters in two contexts of Kubernetes often have the same address. They share only the protection.
+    const placeOf = ({ security: { kubernetes } }: Pick<ConnectionProfile, 'security'>) =>
+      kubernetes
+        ? `${kubernetes.context.slice(-MAX_CONTEXT_CHARACTERS)}.${kubernetes.namespace}.`.replaceAll(
+            /[^\w.-]/g,
+            '-',
+          )
+        : ''
+    const saved =
+      strictest &&
+      ['context', 'namespace', 'kubeconfig'].every(
+        (name) =>
+          Reflect.get(strictest.security.kubernetes ?? {}, name) ===
+          Reflect.get(settings.security.kubernetes ?? {}, name),
+      )
+        ? strictest
+        : undefined
     const workers = listWorkers(settings)
     const workerOwners = savedProfiles.filter((each) =>
       listWorkers(each).some((url) => workers.includes(url)),
     )
-    const label = (saved?.id ?? servers[0] ?? '').replaceAll('#', '').slice(0, MAX_LABEL_CHARACTERS)
+    const label = (saved?.id ?? `${placeOf(settings)}${servers[0] ?? ''}`)
+      .replaceAll('#', '')
+      .slice(0, MAX_LABEL_CHARACTERS)
     const hash = createHash('sha256')
       .update(JSON.stringify([settings, isScratch, ksqlUrl]))
       .digest('hex')
@@ -59,7 +79,7 @@ export class TemporaryConnections {
       environment: saved?.environment ?? 'development',
       guard:
         GuardMode.options.findLast((guard) =>
-          [saved, ...workerOwners].some((each) => each?.guard === guard),
+          [strictest, ...workerOwners].some((each) => each?.guard === guard),
         ) ?? 'open',
       savedSecrets: [],
     }

@@ -7,7 +7,9 @@ import { z } from 'zod'
 import { type ClientAccess, createSecuredNetwork, KafkaClient, KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { NetworkError } from '#broker/base/network'
-import { DAY_MS } from '#broker/base/units'
+import { DAY_MS, MINUTE_MS } from '#broker/base/units'
+import { forgetAccessTokens } from '#broker/http/access-token'
+import { requestAccessToken } from '#broker/http/http-client'
 import { describeAwsSource } from '#broker/net/aws-credentials'
 import {
   type ConnectionSecrets,
@@ -25,6 +27,7 @@ import {
   buildConnectEndpoints,
   buildEngineEndpoint,
   buildRegistryEndpoint,
+  requireAcceptance,
 } from './client-access.ts'
 import {
   openAndClose,
@@ -38,6 +41,8 @@ import { findProtocolMismatch } from './detect-protocol.ts'
 import { isGlueUrl } from './glue-endpoint.ts'
 import { checkClock, checkPermissions, findBrokerAddress } from './inspect-cluster.ts'
 import { deriveKafkaVersion } from './kafka-version.ts'
+import { addStrimziCredentials } from './kubernetes/add-strimzi-credentials.ts'
+import { readWithKubectl } from './kubernetes/kubectl.ts'
 
 /** Maximum number of advertised addresses to test. */
 const MAX_ADVERTISED_ADDRESSES = 20
@@ -64,11 +69,15 @@ interface TestContext extends StepContext {
  * AppError with code `invalid-input` if the settings are invalid.
  */
 export async function* testConnection(input: TestSettings & StepContext): AsyncGenerator<TestStep> {
-  const { runtime, signal, ...settings } = input
+  const { runtime, signal } = input
+  requireAcceptance(input.security)
+  forgetAccessTokens()
+  const settings = yield* testKubernetes(input)
+  if (settings === null) return
   const access = buildClientAccess(settings.security, settings.secrets)
   const servers = settings.bootstrapServers.split(',').map((server) => server.trim())
   const context: TestContext = { runtime, signal, settings, servers, access }
-  const reachableServers = yield* testServers(context)
+  const reachableServers = (yield* testToken(context)) ? yield* testServers(context) : []
   if (reachableServers.length > 0 && !signal.aborted) yield* testCluster(context, reachableServers)
   if (settings.schemaRegistry !== null && !isGlueUrl(settings.schemaRegistry) && !signal.aborted)
     yield await testRegistry(context)
@@ -86,6 +95,50 @@ export async function* testConnection(input: TestSettings & StepContext): AsyncG
         new EngineClient(step, endpoint).describe({ signal, timeoutMs: STEP_TIMEOUT_MS }),
       )
   }
+}
+
+/** Returns the settings with the credentials from Strimzi, or null after a failure. */
+async function* testKubernetes(
+  input: TestSettings & StepContext,
+): AsyncGenerator<TestStep, TestSettings | null> {
+  const {
+    signal,
+    security: { kubernetes },
+  } = input
+  if (kubernetes === undefined) return input
+  let settings: TestSettings | null = null
+  yield await runStep(input, { step: 'kubernetes', target: kubernetes.context }, async () => {
+    const { serverVersion } = await readWithKubectl(
+      { ...kubernetes, signal },
+      ['version'],
+      z.object({ serverVersion: z.object({ gitVersion: z.string() }) }),
+    )
+    settings = await addStrimziCredentials(input, signal)
+    return `${kubernetes.context}, ${serverVersion.gitVersion}${kubernetes.user && `, with the secret of ${kubernetes.user}`}`
+  })
+  return settings
+}
+
+/** Returns false if the login needs a token, and gets none. */
+async function* testToken(context: TestContext): AsyncGenerator<TestStep, boolean> {
+  const { access, runtime } = context
+  const source = access?.sasl?.mechanism === 'OAUTHBEARER' ? access.sasl.client : null
+  if (source === null || 'token' in source) return true
+  const target = 'command' in source ? (source.command[0] ?? '') : source.tokenUrl
+  const step = await runStep(context, { step: 'token', target }, async () => {
+    const { account, expiresAtMs } = await requestAccessToken(source, {
+      ...runtime,
+      tls: access?.tls ?? undefined,
+      proxy: access?.proxy ?? undefined,
+    })
+    const validity =
+      expiresAtMs === null
+        ? ''
+        : `, valid for ${formatCount(Math.round((expiresAtMs - runtime.clock.nowMs()) / MINUTE_MS), 'minute')}`
+    return `From ${target}${account === null ? '' : ` for ${account}`}${validity}`
+  })
+  yield step
+  return step.outcome !== 'failed'
 }
 
 /** Tests DNS, TCP, TLS and SASL for each bootstrap server. Returns the servers for which no step failed. */
@@ -152,7 +205,8 @@ async function testTls(context: StepContext, server: string) {
 }
 
 async function testSasl(context: TestContext, server: string) {
-  const { mechanism, username } = context.settings.security
+  const { mechanism, username, tokenSource = 'client' } = context.settings.security
+  const hasOnlyToken = mechanism === 'OAUTHBEARER' && tokenSource !== 'client'
   const login = context.access?.sasl
   const awsSource =
     login?.mechanism === 'AWS_MSK_IAM' && 'identity' in login.credentials ? login.credentials : null
@@ -160,10 +214,14 @@ async function testSasl(context: TestContext, server: string) {
     await openAndClose(withAccessOverrides(context, {}), server)
   } catch (error) {
     const cause = error instanceof NetworkError ? error.cause : null
-    const advice = cause instanceof KafkaError && awsSource === null ? getLoginAdvice(cause, mechanism) : null
+    const advice =
+      cause instanceof KafkaError && awsSource === null && !hasOnlyToken
+        ? getLoginAdvice(cause, mechanism)
+        : null
     if (advice === null) throw error
     throw new NetworkError('SASL', `${asSentence(describeError(error))} ${advice}`, { cause })
   }
+  if (hasOnlyToken) return `${mechanism} with this token`
   if (awsSource !== null) return `${mechanism} with ${describeAwsSource(awsSource)}`
   return mechanism === 'GSSAPI' ? 'GSSAPI with your Kerberos ticket' : `${mechanism} as ${username}`
 }

@@ -19,6 +19,8 @@ export function toClientProperties({ bootstrapServers, access }: ClusterAddress)
   const lacking: { setting: string; what: string }[] = []
   if (sasl?.mechanism === 'AWS_MSK_IAM')
     lacking.push({ setting: 'sasl.jaas.config', what: 'AWS credentials' })
+  if (sasl?.mechanism === 'OAUTHBEARER' && !('clientId' in sasl.client))
+    lacking.push({ setting: 'sasl.jaas.config', what: 'token command or assertion' })
   if (tls?.pkcs12 !== undefined)
     lacking.push({ setting: 'ssl.keystore.location', what: 'PKCS #12 key store' })
   return { properties, lacking }
@@ -35,7 +37,7 @@ function toLogin(login: NonNullable<ClientAccess['sasl']>): ConnectorConfig {
     const { username, password } = login
     return toJaas(login.mechanism === 'PLAIN' ? 'plain.Plain' : 'scram.Scram', { username, password })
   }
-  if ('token' in login.client) return {} // no connection has a fixed token
+  if (!('clientId' in login.client)) return {}
   const { tokenUrl, clientId, clientSecret, scope } = login.client
   const extensions = (login.extensions ?? []).map((pair) => `extension_${pair}`.split(/=(.*)/s, 2))
   return {

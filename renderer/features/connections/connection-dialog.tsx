@@ -18,9 +18,11 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
+import { AcceptanceRequest } from './acceptance-request.tsx'
 import { ColorPicker } from './color-picker.tsx'
 import {
   type ConnectionDraft,
+  changeDraft,
   createDraft,
   type LastAction,
   mergePastedSettings,
@@ -29,6 +31,7 @@ import {
   visibleProblems,
 } from './connection-form.ts'
 import { type TestedSettings, TestResult, useConnectionTest } from './connection-test.tsx'
+import { KubernetesFields } from './kubernetes-fields.tsx'
 import { NetworkFields } from './network-fields.tsx'
 import { PasteField } from './paste-field.tsx'
 import { Presets } from './presets.tsx'
@@ -62,12 +65,16 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   const problems = visibleProblems(draft, lastAction)
   const updateDraft = (changedFields: Partial<ConnectionDraft>) => {
     if (changedFields.guard !== undefined) setIsGuardChosen(true)
-    setDraft((current) => ({ ...current, ...changedFields }))
+    setDraft((current) => changeDraft(current, changedFields))
   }
   const startTest = (newDraft: ConnectionDraft) => {
     if (lastAction === 'nothing') setLastAction('test')
     const isValid = Object.keys(visibleProblems(newDraft, 'test')).length === 0
-    setTestedSettings(isValid ? { ...newDraft, ...(profile === null ? {} : { id: profile.id }) } : null)
+    setTestedSettings(
+      isValid && !newDraft.security.needsAcceptance
+        ? { ...newDraft, ...(profile === null ? {} : { id: profile.id }) }
+        : null,
+    )
   }
   const submit = () => {
     flushSync(() => setLastAction('save'))
@@ -94,9 +101,8 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
     setDraft(newDraft)
     startTest(newDraft)
   }
-  const overrideAddressAndRetest = (advertised: string, address: string) => {
-    const addresses = { ...draft.security.addresses, [advertised]: address }
-    const newDraft = { ...draft, security: { ...draft.security, addresses } }
+  const changeAndTest = (change: Partial<ConnectionDraft['security']>) => {
+    const newDraft = { ...draft, security: { ...draft.security, ...change } }
     setDraft(newDraft)
     startTest(newDraft)
   }
@@ -131,7 +137,11 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
     >
       <div className="connection-columns">
         <div className="connection-form" ref={formRef}>
-          {profile === null && <PasteField onSettingsPasted={onSettingsPasted} />}
+          {draft.security.kubernetes ? (
+            <KubernetesFields {...fieldProps} settings={draft.security.kubernetes} />
+          ) : (
+            profile === null && <PasteField onSettingsPasted={onSettingsPasted} />
+          )}
           <TextField
             label="Bootstrap servers"
             value={draft.bootstrapServers}
@@ -155,12 +165,20 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
           <SecurityFields {...fieldProps} />
           <NetworkFields {...fieldProps} />
         </div>
-        {testedSettings === null ? (
+        {draft.security.needsAcceptance ? (
+          <AcceptanceRequest draft={draft} onAccept={() => changeAndTest({ needsAcceptance: false })} />
+        ) : testedSettings === null ? (
           <Presets
             onSelect={(security) => updateDraft({ security: { ...NO_CONNECTION_SECURITY, ...security } })}
           />
         ) : (
-          <TestResult test={testView} settings={testedSettings} onUseAddress={overrideAddressAndRetest} />
+          <TestResult
+            test={testView}
+            settings={testedSettings}
+            onUseAddress={(advertised, address) =>
+              changeAndTest({ addresses: { ...draft.security.addresses, [advertised]: address } })
+            }
+          />
         )}
       </div>
     </Dialog>

@@ -1,6 +1,8 @@
 import { ConnectionInput, type ConnectionProfile, NO_CONNECTION_SECURITY } from '#contract/connections'
-
+import { type KubernetesSettings } from '#contract/kubernetes'
 import type { PastedSettings } from '#contract/logic/client-config/read-settings'
+import { markForAcceptance } from '#contract/logic/local-actions'
+import { toAzureLogin } from '#contract/logic/token-presets'
 
 /** The values of the connection dialog. */
 export type ConnectionDraft = Omit<ConnectionInput, 'id'>
@@ -8,6 +10,30 @@ export type ConnectionDraft = Omit<ConnectionInput, 'id'>
 export type DraftProblems = Readonly<
   Partial<Record<keyof ConnectionDraft | keyof ConnectionDraft['security'], string>>
 >
+
+export const NEW_KUBERNETES_SETTINGS: KubernetesSettings = {
+  kubeconfig: '',
+  context: '',
+  namespace: '',
+  cluster: '',
+  listener: '',
+  user: '',
+  isDirect: false,
+}
+
+/** Applies a change. The command for Azure follows the bootstrap servers until the user edits it. */
+export function changeDraft(draft: ConnectionDraft, change: Partial<ConnectionDraft>): ConnectionDraft {
+  const next = { ...draft, ...change }
+  const isAzurePreset = ['', draft.bootstrapServers].some(
+    (servers) => toAzureLogin(servers).tokenCommand === next.security.tokenCommand,
+  )
+  return isAzurePreset
+    ? {
+        ...next,
+        security: { ...next.security, tokenCommand: toAzureLogin(next.bootstrapServers).tokenCommand },
+      }
+    : next
+}
 
 export function createDraft(profile: ConnectionProfile | null): ConnectionDraft {
   return {
@@ -31,7 +57,9 @@ export function suggestGuard({
   if (environment === 'production') return 'typed'
   const isLocal = (server: string) => /^(localhost|127(\.\d+){3}|\[::1\]):\d+$/i.test(server.trim())
   // Through a tunnel, `localhost` is another machine.
-  return !security.proxy && bootstrapServers.split(',').every(isLocal) ? 'open' : 'ask'
+  return !security.proxy && !security.kubernetes && bootstrapServers.split(',').every(isLocal)
+    ? 'open'
+    : 'ask'
 }
 
 /** Returns the validation error of each invalid field. The result is empty if all values are valid. */
@@ -55,7 +83,7 @@ export function mergePastedSettings(draft: ConnectionDraft, pastedSettings: Past
     ...draft,
     bootstrapServers: pastedSettings.bootstrapServers ?? draft.bootstrapServers,
     schemaRegistry: pastedSettings.schemaRegistry ?? draft.schemaRegistry,
-    security: { ...draft.security, ...pastedSettings.security },
+    security: markForAcceptance({ ...draft.security, ...pastedSettings.security }),
     secrets: { ...draft.secrets, ...pastedSettings.secrets },
   }
 }

@@ -14,11 +14,15 @@ export interface TestPlan {
   readonly hasRegistry: boolean
   /** A service has a row only if its URL is set here. */
   readonly urls?: Pick<ConnectionSecurity, 'connectUrls' | 'ksqlDbUrl' | 'flinkUrl' | 'flinkWebUrl'>
+  readonly hasKubernetes?: boolean
+  readonly hasToken?: boolean
   readonly isRunning: boolean
 }
 
 /** The label of each step, in the order in which the steps run. */
 export const STEP_LABELS: ReadonlyMap<StepName, string> = new Map([
+  ['kubernetes', 'Kubernetes'],
+  ['token', 'Token'],
   ['resolve', 'DNS'],
   ['connect', 'TCP'],
   ['tls', 'TLS'],
@@ -48,7 +52,12 @@ export function buildTestRows(steps: readonly TestStep[], plan: TestPlan): reado
     flink: flinkUrl,
     flinkWeb: flinkWebUrl,
   }
-  const stepNames = [...STEP_LABELS.keys()].filter((name) => urls[name]?.trim() !== '')
+  const stepNames = [...STEP_LABELS.keys()].filter(
+    (name) =>
+      urls[name]?.trim() !== '' &&
+      (name !== 'kubernetes' || plan.hasKubernetes) &&
+      (name !== 'token' || plan.hasToken),
+  )
   const lastFinishedIndex = Math.max(-1, ...steps.map(({ step }) => stepNames.indexOf(step)))
   const runningStep = stepNames.find(
     (name, index) => index > lastFinishedIndex && skipReason(name, plan) === null,
@@ -85,6 +94,8 @@ export interface TestSummary {
 }
 
 const FAILURE_MESSAGES: Readonly<Partial<Record<StepName, string>>> = {
+  kubernetes: 'Loupe cannot read from Kubernetes',
+  token: 'Loupe did not get a token',
   tls: 'The port is open, but TLS failed',
   sasl: 'The port is open, but the login failed',
   apiVersions: 'The port is open, but the first request failed',

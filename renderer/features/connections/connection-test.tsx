@@ -68,6 +68,8 @@ export function TestResult({ test, settings, onUseAddress }: TestResultProps) {
     isRunning,
     hasRegistry: settings.schemaRegistry !== null,
     urls: settings.security,
+    hasKubernetes: settings.security.kubernetes !== undefined,
+    hasToken: protocol.startsWith('SASL') && settings.security.mechanism === 'OAUTHBEARER',
   })
   return (
     <section className="test-result" aria-label="Connection test">

@@ -1,8 +1,10 @@
 import { useState } from 'react'
 import { Button } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
+import { NEW_KUBERNETES_SETTINGS } from './connection-form.ts'
 import { EngineFields } from './engine-fields.tsx'
 import { SecretField, type SecurityFieldsProps } from './secret-field.tsx'
+import { ServiceLoginFields } from './service-login-fields.tsx'
 
 /**
  * The fields for the schema registry, Kafka Connect, the proxy and address overrides. Rarely used fields are hidden until the user
@@ -23,18 +25,7 @@ export function NetworkFields(props: SecurityFieldsProps) {
         error={problems.schemaRegistry}
         isData
       />
-      {schemaRegistry !== null && (
-        <div className="form-columns">
-          <TextField
-            label="Registry user name"
-            value={security.registryUsername}
-            onChange={(registryUsername) => onChange({ security: { ...security, registryUsername } })}
-            placeholder="None"
-            isData
-          />
-          <SecretField {...props} name="registryPassword" label="Registry password or token" />
-        </div>
-      )}
+      {schemaRegistry !== null && <ServiceLoginFields {...props} service="registry" />}
       <TextField
         label="Kafka Connect (optional)"
         value={security.connectUrls ?? ''}
@@ -43,18 +34,7 @@ export function NetworkFields(props: SecurityFieldsProps) {
         error={problems.connectUrls}
         isData
       />
-      {Boolean(security.connectUrls) && (
-        <div className="form-columns">
-          <TextField
-            label="Connect user name"
-            value={security.connectUsername ?? ''}
-            onChange={(connectUsername) => onChange({ security: { ...security, connectUsername } })}
-            placeholder="None"
-            isData
-          />
-          <SecretField {...props} name="connectPassword" label="Connect password or token" />
-        </div>
-      )}
+      {Boolean(security.connectUrls) && <ServiceLoginFields {...props} service="connect" />}
       <EngineFields {...props} />
       {isExpanded || hasProxyOrOverrides ? (
         <>
@@ -84,6 +64,14 @@ export function NetworkFields(props: SecurityFieldsProps) {
           <Button variant="quiet" onClick={() => setIsExpanded(true)}>
             Use a proxy or an SSH tunnel
           </Button>
+          {!security.kubernetes && (
+            <Button
+              variant="quiet"
+              onClick={() => onChange({ security: { ...security, kubernetes: NEW_KUBERNETES_SETTINGS } })}
+            >
+              Use kubectl
+            </Button>
+          )}
         </div>
       )}
     </>

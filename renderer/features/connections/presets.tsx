@@ -1,4 +1,6 @@
 import type { ConnectionSecurity } from '#contract/connections'
+import { GOOGLE_LOGIN, toAzureLogin } from '#contract/logic/token-presets'
+import { NEW_KUBERNETES_SETTINGS } from './connection-form.ts'
 
 interface Preset {
   readonly name: string
@@ -8,6 +10,11 @@ interface Preset {
 
 /** Default settings for managed Kafka services. Source: the documentation of each service. */
 const PRESETS: readonly Preset[] = [
+  {
+    name: 'Kubernetes',
+    description: 'Strimzi or any service, with your kubectl',
+    security: { kubernetes: NEW_KUBERNETES_SETTINGS },
+  },
   {
     name: 'Confluent Cloud',
     description: 'API key and secret',
@@ -23,6 +30,8 @@ const PRESETS: readonly Preset[] = [
     description: 'Paste the connection string',
     security: { protocol: 'SASL_SSL', mechanism: 'PLAIN', username: '$ConnectionString' },
   },
+  { name: 'Azure with your login', description: 'Event Hubs, after az login', security: toAzureLogin('') },
+  { name: 'Google Cloud', description: 'Managed Kafka, after gcloud auth login', security: GOOGLE_LOGIN },
   {
     name: 'Aiven',
     description: 'Client certificate, key and ca.pem',

@@ -19,6 +19,8 @@ export function recognizedSettingNames({
     security.username && `user ${security.username}`,
     secrets.password && 'password',
     security.tokenUrl && 'token endpoint',
+    security.tokenCommand && 'token command',
+    security.assertionFile && 'assertion',
     security.region && `region ${security.region}`,
     security.awsProfile && `AWS profile ${security.awsProfile}`,
     security.awsRoleArn && 'AWS role',
@@ -26,6 +28,6 @@ export function recognizedSettingNames({
     (security.keyStore || secrets.clientKey) && 'client certificate',
     security.checksHostName === false && 'no host name check',
     schemaRegistry && 'schema registry',
-    secrets.registryPassword && 'registry login',
+    (secrets.registryPassword || security.registryOauth) && 'registry login',
   ].flatMap((name) => name || [])
 }

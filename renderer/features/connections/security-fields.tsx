@@ -2,6 +2,7 @@ import { type ConnectionSecurity, LOGIN_LABELS, SaslMechanism, SecurityProtocol 
 import { SelectField } from '../../ui/select-field.tsx'
 import { Switch, TextField } from '../../ui/text-field.tsx'
 import { AwsFields } from './aws-fields.tsx'
+import { OauthFields } from './oauth-fields.tsx'
 import { type FieldGroupProps, SecretField, type SecurityFieldsProps } from './secret-field.tsx'
 
 const PROTOCOL_LABELS: Readonly<Record<SecurityProtocol, string>> = {
@@ -34,7 +35,7 @@ export function SecurityFields(props: SecurityFieldsProps) {
 
 function SaslFields(props: FieldGroupProps) {
   const { draft, problems, onSecurityChange } = props
-  const { mechanism, username, tokenUrl, scope } = draft.security
+  const { mechanism, username } = draft.security
   return (
     <>
       <SelectField<SaslMechanism>
@@ -43,35 +44,7 @@ function SaslFields(props: FieldGroupProps) {
         options={SaslMechanism.options.map((value) => ({ value, label: value }))}
         onChange={(next) => onSecurityChange({ mechanism: next })}
       />
-      {mechanism === 'OAUTHBEARER' && (
-        <>
-          <TextField
-            label="Token endpoint URL"
-            value={tokenUrl}
-            onChange={(value) => onSecurityChange({ tokenUrl: value.trim() })}
-            placeholder="https://login.example.org/token"
-            error={problems.tokenUrl}
-            isData
-          />
-          <div className="form-columns">
-            <TextField
-              label="Scope"
-              placeholder="None"
-              value={scope}
-              onChange={(value) => onSecurityChange({ scope: value })}
-              isData
-            />
-            <TextField
-              label="Extensions"
-              placeholder="name=value"
-              value={draft.security.extensions ?? ''}
-              onChange={(extensions) => onSecurityChange({ extensions })}
-              error={problems.extensions}
-              isData
-            />
-          </div>
-        </>
-      )}
+      {mechanism === 'OAUTHBEARER' && <OauthFields {...props} />}
       {mechanism === 'AWS_MSK_IAM' && <AwsFields {...props} />}
       {mechanism === 'GSSAPI' && (
         <TextField
@@ -83,18 +56,21 @@ function SaslFields(props: FieldGroupProps) {
           isData
         />
       )}
-      {mechanism !== 'GSSAPI' && mechanism !== 'AWS_MSK_IAM' && (
-        <div className="form-columns">
-          <TextField
-            label={LOGIN_LABELS[mechanism][0]}
-            value={username}
-            onChange={(value) => onSecurityChange({ username: value })}
-            error={problems.username}
-            isData
-          />
-          <SecretField {...props} name="password" label={LOGIN_LABELS[mechanism][1]} />
-        </div>
-      )}
+      {mechanism !== 'GSSAPI' &&
+        mechanism !== 'AWS_MSK_IAM' &&
+        mechanism !== 'OAUTHBEARER' &&
+        !draft.security.kubernetes?.user && (
+          <div className="form-columns">
+            <TextField
+              label={LOGIN_LABELS[mechanism][0]}
+              value={username}
+              onChange={(value) => onSecurityChange({ username: value })}
+              error={problems.username}
+              isData
+            />
+            <SecretField {...props} name="password" label={LOGIN_LABELS[mechanism][1]} />
+          </div>
+        )}
     </>
   )
 }
@@ -102,7 +78,8 @@ function SaslFields(props: FieldGroupProps) {
 function TlsFields(props: FieldGroupProps) {
   const { draft, problems, onSecurityChange } = props
   const { trustStore, keyStore, keyFile = '', checksHostName } = draft.security
-  const hasPastedKey = 'clientKey' in draft.secrets || props.savedSecrets.includes('clientKey')
+  const hasPastedKey = Boolean(draft.secrets.clientKey ?? props.savedSecrets.includes('clientKey'))
+  const hasStrimziKey = draft.security.protocol === 'SSL' && draft.security.kubernetes?.user
   return (
     <>
       <div className="form-columns">
@@ -110,7 +87,7 @@ function TlsFields(props: FieldGroupProps) {
           label="Trusted certificates"
           value={trustStore}
           onChange={(value) => onSecurityChange({ trustStore: value })}
-          placeholder="Public authorities"
+          placeholder={draft.security.kubernetes?.cluster ? 'From Strimzi' : 'Public authorities'}
           help="Path of a PEM, PKCS #12 or JKS file"
           error={problems.trustStore}
           isData
@@ -122,7 +99,7 @@ function TlsFields(props: FieldGroupProps) {
           label="Client certificate"
           value={keyStore}
           onChange={(value) => onSecurityChange({ keyStore: value })}
-          placeholder={hasPastedKey ? 'Pasted certificate' : 'None'}
+          placeholder={hasStrimziKey ? 'From Strimzi' : hasPastedKey ? 'Pasted certificate' : 'None'}
           help="Path of a PEM, PKCS #12 or JKS file"
           error={problems.keyStore}
           isData

@@ -33,6 +33,10 @@ export class FlinkLogin {
         `${client.sasl ? 'SASL_' : ''}${client.tls ? 'SSL' : 'PLAINTEXT'}`
     if (client?.sasl) Object.assign(kafka, this.#saslOptions(client.sasl))
     if (client?.tls) Object.assign(kafka, this.#tlsOptions(client.tls))
+    if (schemaRegistry?.oauth)
+      this.warnings.push(
+        'Loupe cannot pass the OAuth login of the registry on to Flink. Open the SQL in the editor, and add the options that your Flink uses.',
+      )
     this.target = {
       kafka,
       registry: schemaRegistry && {

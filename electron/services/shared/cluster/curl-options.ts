@@ -10,7 +10,7 @@ export function buildCurlSecurityOptions({ schemaRegistry, securityFolder = '.' 
   const { trustedCertificates, pem, pkcs12 } = schemaRegistry?.tls ?? {}
   return [
     ...(scheme === 'Basic' ? ['--user', username] : []),
-    ...(scheme === 'Bearer' ? ['--oauth2-bearer', 'TOKEN'] : []),
+    ...(scheme === 'Bearer' || schemaRegistry?.oauth ? ['--oauth2-bearer', 'TOKEN'] : []),
     ...(trustedCertificates === undefined ? [] : ['--cacert', `${securityFolder}/ca.pem`]),
     ...((pem ?? pkcs12) === undefined ? [] : ['--cert', `${securityFolder}/client.pem`]),
   ]

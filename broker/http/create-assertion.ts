@@ -1,0 +1,61 @@
+import { createPrivateKey, type KeyObject, randomUUID } from 'node:crypto'
+import fs from 'node:fs/promises'
+import { describeError } from '../base/logger.ts'
+import { fieldsOf } from '../base/objects.ts'
+import { MIB, SECOND_MS } from '../base/units.ts'
+import { parseFields } from './read-token.ts'
+import { type AssertionSettings, TokenError } from './token-source.ts'
+
+/** Kafka's defaults. */
+const LIFETIME_SECONDS = 300
+const NOT_BEFORE_SECONDS = 60
+const MAX_FILE_BYTES = MIB
+
+/** Returns the assertion for the jwt-bearer grant. The key selects RS256 or ES256. @throws TokenError. */
+export async function createAssertion(
+  { assertionFile, passphrase, templateFile, claims }: AssertionSettings,
+  nowMs: number,
+): Promise<string> {
+  const text = await readSmallFile(assertionFile)
+  if (/^ey[\w-]+\.[\w-]+\.[\w-]*$/.test(text)) return text
+  let key: KeyObject
+  try {
+    key = createPrivateKey({ key: text, passphrase })
+  } catch (cause) {
+    throw new TokenError(
+      `${assertionFile} contains neither a JWT nor a private key in PEM format, or its passphrase is wrong`,
+      { cause },
+    )
+  }
+  const { header, payload } = templateFile === '' ? {} : parseFields(await readSmallFile(templateFile))
+  if (templateFile !== '' && (header ?? payload) === undefined)
+    throw new TokenError(`${templateFile} is not JSON with a header or a payload`)
+  const { SignJWT } = await import('jose')
+  const iat = Math.floor(nowMs / SECOND_MS)
+  return new SignJWT({
+    ...claims,
+    ...fieldsOf(payload),
+    iat,
+    nbf: iat - NOT_BEFORE_SECONDS,
+    exp: iat + LIFETIME_SECONDS,
+    jti: randomUUID(),
+  })
+    .setProtectedHeader({
+      ...fieldsOf(header),
+      typ: 'JWT',
+      alg: key.asymmetricKeyType === 'ec' ? 'ES256' : 'RS256',
+    })
+    .sign(key)
+    .catch((cause: unknown) => {
+      throw new TokenError(`The key in ${assertionFile} cannot sign: ${describeError(cause)}`, { cause })
+    })
+}
+
+async function readSmallFile(file: string): Promise<string> {
+  try {
+    const stats = await fs.stat(file)
+    return stats.isFile() && stats.size <= MAX_FILE_BYTES ? (await fs.readFile(file, 'utf8')).trim() : ''
+  } catch (cause) {
+    throw new TokenError(`${file} cannot be read. Enter its full path`, { cause })
+  }
+}

@@ -1,0 +1,36 @@
+import { listLocalActions } from '#contract/logic/local-actions'
+import { Button } from '../../ui/button.tsx'
+import type { ConnectionDraft } from './connection-form.ts'
+
+/** Shows in full what pasted or imported settings do on this machine, and who receives the result. */
+export function AcceptanceRequest({
+  draft: { security, bootstrapServers, schemaRegistry },
+  onAccept,
+}: {
+  readonly draft: ConnectionDraft
+  readonly onAccept: () => void
+}) {
+  const receivers = [
+    bootstrapServers,
+    ...Object.values(security.addresses),
+    security.proxy,
+    security.tokenUrl,
+    schemaRegistry,
+    security.connectUrls,
+  ]
+  return (
+    <section className="presets acceptance" aria-label="Accept the settings">
+      <h3>These settings want to act on your machine</h3>
+      {listLocalActions(security).map((action) => (
+        <p key={action} className="mono">
+          {action}
+        </p>
+      ))}
+      <p>Your login then goes to {receivers.filter(Boolean).join(', ') || 'the brokers'}.</p>
+      <p className="muted">Accept only if you trust the source of these settings.</p>
+      <div className="row">
+        <Button onClick={onAccept}>Accept and test</Button>
+      </div>
+    </section>
+  )
+}
