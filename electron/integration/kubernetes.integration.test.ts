@@ -30,7 +30,7 @@ describe('Kubernetes', skipUnless(BIN !== '', 'set LOUPE_KUBERNETES_BIN'), () =>
   let kubernetes: Awaited<ReturnType<typeof startKubernetes>>
   let cluster: RunningCluster
   const connect = http.createServer(({ url }, response) =>
-    response.end(url === '/connectors' ? '[]' : '{"version":"4.3.0"}'),
+    response.end(url === '/connectors' ? '[]' : '{"version":"4.3.0","commit":"a","kafka_cluster_id":"b"}'),
   )
   const portOf = (listener: string) => Number(cluster.listeners?.[listener]?.split(':').at(-1))
   const scopeOf = (context: string, namespace = '') => ({

@@ -31,7 +31,7 @@ const server = http.createServer(async (request, response) => {
   const replies: Record<string, object> = {
     '/token': { access_token: TOKEN },
     '/own': { access_token: 'own' },
-    '/': { version: '4.3.0' },
+    '/': { version: '4.3.0', commit: 'a', kafka_cluster_id: 'b' },
   }
   response.end(JSON.stringify(replies[request.url ?? ''] ?? []))
 })

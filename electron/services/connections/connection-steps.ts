@@ -72,7 +72,7 @@ const ADVICE: Readonly<Record<TestStep['step'], string>> = {
 /** Resolves the host of a `host:port` in DNS, after applying the connection's address overrides. */
 export async function resolveHost(server: string, access: ClientAccess | null): Promise<string> {
   const { host } = parseAddress(access?.addressOverrides?.[server] ?? server)
-  if (access?.proxy?.type === 'kubernetes') return `kubectl finds ${host}`
+  if (access?.proxy?.type === 'kubernetes') return `${host} needs no lookup with kubectl`
   if (access?.proxy) return `The ${access.proxy.type === 'ssh' ? 'SSH server' : 'proxy'} resolves ${host}`
   if (isIP(host) !== 0) return `${host} needs no lookup`
   const addresses = await dns.lookup(host, { all: true }).catch((cause: unknown) => {

@@ -108,7 +108,7 @@ export function summarizeTest(steps: readonly TestStep[]): TestSummary {
     return {
       tone: 'bad',
       text: reason ?? 'The cluster is not reachable from this machine',
-      explanation: 'Change the settings and test again. You can also save the connection as it is.',
+      explanation: `Change the settings and test again.${failedSteps[0]?.step === 'kubernetes' ? '' : ' You can also save the connection as it is.'}`,
     }
   }
   const unreachableBrokers = failedSteps.flatMap(({ broker }) => broker ?? [])

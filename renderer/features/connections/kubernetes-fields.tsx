@@ -43,8 +43,14 @@ export function KubernetesFields(props: Props) {
             label: value || 'Choose one',
           }))}
           onChange={(next) => {
-            move({ context: next, namespace: scope.namespace })
-            setScope({ ...scope, kubeconfig, context: next })
+            // The namespace of a chosen listener is no filter.
+            const nextScope = {
+              kubeconfig,
+              context: next,
+              namespace: settings.listener === '' ? namespace : scope.namespace,
+            }
+            move(nextScope)
+            setScope(nextScope)
           }}
         />
         <TextField
