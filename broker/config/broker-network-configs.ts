@@ -233,8 +233,14 @@ export const brokerNetworkConfigs = [
   password(
     'sasl.jaas.config',
     null,
-    'JAAS login module of a SASL listener, with its options.',
+    'JAAS login module of a SASL listener, with its options. Loupe reads only keyTab and principal, for GSSAPI.',
     perBroker({ firstRelease: '1.1' }),
+  ),
+  list(
+    'sasl.kerberos.principal.to.local.rules',
+    'DEFAULT',
+    'Rules that map a Kerberos principal to a user name.',
+    perBroker({ firstRelease: '0.9' }),
   ),
   int(
     'sasl.server.max.receive.size',

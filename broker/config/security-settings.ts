@@ -17,6 +17,7 @@ export interface BrokerSecuritySettings {
   readonly clientAuth: 'none' | 'requested' | 'required'
   readonly tls: TlsStoreSettings
   readonly oauth: OAuthSettings
+  readonly kerberos: { readonly jaasConfig: string; readonly nameRules: readonly string[] }
   readonly delegationTokens: DelegationTokenSettings
 }
 
@@ -79,6 +80,10 @@ export function securitySettingsFrom(sources: BrokerConfigSources): BrokerSecuri
       secretKey: readStringOrNull('delegation.token.secret.key'),
       maxLifetimeMs: parseNumericValue(readString('delegation.token.max.lifetime.ms')),
       renewalPeriodMs: parseNumericValue(readString('delegation.token.expiry.time.ms')),
+    },
+    kerberos: {
+      jaasConfig: readString('sasl.jaas.config'),
+      nameRules: listItems(readString('sasl.kerberos.principal.to.local.rules')),
     },
     oauth: {
       jwksUrl: readStringOrNull('sasl.oauthbearer.jwks.endpoint.url'),

@@ -57,7 +57,6 @@ export const CONFIGS_WITHOUT_EFFECT: ReadonlySet<string> = new Set([
   'replica.socket.receive.buffer.bytes',
   'replica.socket.timeout.ms',
   'request.timeout.ms',
-  'sasl.jaas.config',
   'sasl.mechanism.controller.protocol',
   'sasl.server.callback.handler.class',
   'server.max.startup.time.ms',

@@ -36,7 +36,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: 17,
-    text: 'The broker does not support v0, in which the client sends raw SASL tokens instead of SaslAuthenticate requests. It returns UNSUPPORTED_VERSION. GSSAPI (Kerberos) is not supported.',
+    text: 'The broker does not support v0, in which the client sends raw SASL tokens instead of SaslAuthenticate requests. It returns UNSUPPORTED_VERSION.',
   },
   {
     apiKey: 24,

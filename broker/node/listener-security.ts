@@ -15,13 +15,15 @@ import { NO_SECURITY, type SessionSecurity } from '../handlers/session.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { AccessControl, type AuditListener } from '../security/access-control.ts'
 import { scramUserForToken } from '../security/delegation-tokens.ts'
+import { parseNameRules } from '../security/kerberos/name-rules.ts'
 import { parsePrincipalMapping } from '../security/principal-mapping.ts'
+import { gssapiMechanism } from '../security/sasl/gssapi.ts'
 import type { SaslMechanism, SaslMechanisms } from '../security/sasl/mechanism.ts'
 import { oauthBearerMechanism } from '../security/sasl/oauthbearer.ts'
 import { plainMechanism } from '../security/sasl/plain.ts'
 import { type FindScramUser, SCRAM_MECHANISMS, scramMechanism } from '../security/sasl/scram.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { readTlsIdentity, tokenKeysFrom } from './security-files.ts'
+import { readServiceKeys, readTlsIdentity, tokenKeysFrom } from './security-files.ts'
 
 interface SecurityContext {
   readonly clock: Clock
@@ -132,12 +134,18 @@ function createSaslMechanisms(
       case 'SCRAM-SHA-256':
       case 'SCRAM-SHA-512':
         return scramMechanism(name, findScramUser)
+      case 'GSSAPI':
+        return gssapiMechanism({
+          clock,
+          keys: readServiceKeys(settings.kerberos.jaasConfig),
+          toUsername: parseNameRules(settings.kerberos.nameRules),
+        })
       case 'OAUTHBEARER':
         return oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth.jwksUrl) })
       default:
         throw new KafkaError(
           'INVALID_CONFIG',
-          `sasl.enabled.mechanisms contains ${name}; Loupe supports PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 and OAUTHBEARER`,
+          `sasl.enabled.mechanisms contains ${name}; Loupe supports PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER and GSSAPI`,
         )
     }
   }

@@ -3,6 +3,7 @@ import fs from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { TlsIdentity } from '../base/network.ts'
 import type { BrokerSecuritySettings } from '../config/security-settings.ts'
+import { readKeytab, type ServiceKey } from '../security/kerberos/read-keytab.ts'
 import { KeyStoreError, readKeyStore, readTrustStore } from '../security/key-store.ts'
 import type { TokenKeys } from '../security/sasl/oauthbearer.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -41,6 +42,24 @@ export function tokenKeysFrom(url: string | null): TokenKeys {
     if (!(error instanceof SyntaxError)) throw error
     throw new KafkaError('INVALID_CONFIG', `${JWKS_CONFIG}: the file is not valid JSON`, { cause: error })
   }
+}
+
+/** Returns the keys of the keytab and the principal in a JAAS config. @throws KafkaError INVALID_CONFIG. */
+export function readServiceKeys(jaasConfig: string): ServiceKey[] {
+  const readOption = (name: string) =>
+    new RegExp(`\\b${name}\\s*=\\s*(["']?)(.+?)\\1(?=[\\s;]|$)`).exec(jaasConfig)?.[2]
+  const [file, principal = '*'] = [readOption('keyTab'), readOption('principal')]
+  if (file === undefined)
+    throw new KafkaError('INVALID_CONFIG', 'GSSAPI requires keyTab="FILE" in sasl.jaas.config')
+  const keys = readKeytab(readConfiguredFile('sasl.jaas.config', file)).filter((key) =>
+    ['*', key.principal, key.principal.split('@')[0]].includes(principal),
+  )
+  if (keys.length === 0)
+    throw new KafkaError(
+      'INVALID_CONFIG',
+      `sasl.jaas.config: ${file} is no keytab with an AES key for the principal ${principal}`,
+    )
+  return keys
 }
 
 const JWKS_CONFIG = 'sasl.oauthbearer.jwks.endpoint.url'

@@ -266,7 +266,7 @@ function flattenResponse(value: unknown, fieldPath: string): readonly (readonly 
   if (typeof value !== 'object' || value === null) return [[fieldPath, String(value)]]
   if (Buffer.isBuffer(value)) return [[fieldPath, value.toString('hex')]]
   if (Array.isArray(value) && value.length === 0) return [[fieldPath, 'empty']]
-  // Ignore GSSAPI in the list of mechanisms, because Loupe's brokers do not support Kerberos.
+  // Ignore GSSAPI in the list of mechanisms, because only Apache Kafka gets a keytab here.
   if (Array.isArray(value) && typeof value[0] === 'string')
     return [
       [
