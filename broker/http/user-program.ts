@@ -57,7 +57,7 @@ export function runProgram(
     let sizeBytes = 0
     let log = ''
     const end = (problem: string | null) => {
-      clearTimeout(timer)
+      timeout.removeEventListener('abort', expire)
       signal?.removeEventListener('abort', cancel)
       child.kill('SIGKILL')
       for (const stream of child.stdio) stream?.destroy()
@@ -71,7 +71,9 @@ export function runProgram(
         )
     }
     const cancel = () => end('was cancelled')
-    const timer = setTimeout(() => end(`did not finish in ${timeoutMs / SECOND_MS} s`), timeoutMs)
+    const expire = () => end(`did not finish in ${timeoutMs / SECOND_MS} s`)
+    const timeout = AbortSignal.timeout(timeoutMs)
+    timeout.addEventListener('abort', expire)
     signal?.addEventListener('abort', cancel)
     child.stdout.on('data', (chunk: Buffer) => {
       chunks.push(chunk)

@@ -101,13 +101,22 @@ export class KerberosKey {
 
 /** The n-fold of 5 bytes: 16 copies, each rotated by 13 more bits, are added in blocks with end-around carry. */
 function foldToBlock(label: Buffer): Buffer {
-  let copy = BigInt(label.readUIntBE(0, 5))
-  let copies = 0n
+  const copy = Buffer.from(label)
+  const block = Buffer.alloc(BLOCK_BYTES)
   for (let index = 0; index < BLOCK_BYTES; index += 1) {
-    copies = (copies << 40n) | copy
-    copy = BigInt.asUintN(40, (copy >> 13n) | (copy << 27n))
+    for (const [offset, byte] of copy.entries())
+      for (
+        let carry = byte, position = index * copy.length + offset;
+        carry > 0;
+        carry >>= 8, position += BLOCK_BYTES - 1
+      ) {
+        carry += block.readUInt8(position % BLOCK_BYTES)
+        block[position % BLOCK_BYTES] = carry & 0xff
+      }
+    const value = copy.readUIntBE(0, copy.length)
+    copy.writeUIntBE(Math.floor(value / 2 ** 13) + (value % 2 ** 13) * 2 ** 27, 0, copy.length)
   }
-  return Buffer.from((copies % (2n ** 128n - 1n)).toString(16).padStart(2 * BLOCK_BYTES, '0'), 'hex')
+  return block
 }
 
 function encryptBlocks(key: Buffer, blocks: Buffer): Buffer {
