@@ -463,6 +463,7 @@ it('shows no canary in any reading command', async () => {
   expectNoCanary(results)
   expectOnly(results, /^FAILED/, {
     'acls list': 'no authorizer',
+    'connections discover': 'Pass --kube-context',
     'balancer check-stop': 'not safe',
     health: 'broken',
   })

@@ -114,9 +114,10 @@ const discover = backendCommand({
   flags: { ...KUBERNETES_FLAGS, ...FORMAT_FLAGS },
   run: async (call) => {
     const scope = readKubernetesScope(call.flags)
-    const { contexts, clusters, problems } = await call.client.connections.discover(scope, call.options)
-    if (scope.context === '' && contexts.length > 0)
-      throw new UsageError(`Pass --kube-context with one of: ${contexts.join(', ')}.`)
+    if (scope.context === '')
+      throw new UsageError('Pass --kube-context. `kubectl config get-contexts` lists the contexts.')
+    const { clusters, problems } = await call.client.connections.discover(scope, call.options)
+
     const rows = clusters.flatMap(({ name: cluster, namespace, listeners, users, connectUrls }) =>
       listeners.map(({ name, bootstrapServers, authentication }) => ({
         namespace,
