@@ -58,10 +58,14 @@ export function runStreamsGroup(
       waitForGroup(client, ({ state, members }) => state === 'Stable' && members.length === count, sendLines)
 
     await createTopicWithValues(run, { topic: 'counts', values: [] })
-    const first = start(1)
+    // Kafka Streams gives up on a missing topic after two heartbeats, so this instance only shows the state.
+    const early = start(0)
     const waiting = await waitForGroup(client, ({ state }) => state === 'NotReady')
     expectEqual('missing topics', waiting.topology?.missingTopics, ['lines'])
+    early.signal('SIGKILL')
+    await waitForGroup(client, ({ state }) => state === 'Empty')
     await createTopicWithValues(run, { topic: 'lines', partitionCount: 4, values: [] })
+    const first = start(1)
     const reader = run.commands.start(
       toolCommand(
         run,
