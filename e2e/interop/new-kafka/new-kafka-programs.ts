@@ -14,7 +14,7 @@ export const newKafkaPrograms: readonly Program[] = [
     ...COMMON,
     name: 'Streams group',
     configs: STREAMS_CONFIGS,
-    intendedFindings: [],
+    intendedFindings: ['open-transaction'],
     checksDescription:
       'word count with group.protocol=streams and standbys scales out, and stays exact when its coordinator and an instance are killed; kafka-streams-groups lists, describes, resets and deletes it',
     run: (run) =>
