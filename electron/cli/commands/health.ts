@@ -24,6 +24,8 @@ export const health = readCommand({
     if (problems.length === 0) call.terminal.note('Nothing needs attention.')
     if (problems.length > 0 || call.flags.format !== 'table')
       await printRows(call, ['level', 'problem', 'reason'], problems)
+    if (call.flags['connect-url'] !== undefined)
+      call.terminal.note('With --connect-url, persistent queries are not checked.')
     for (const note of notes) call.terminal.note(note)
     return problems.every(({ level }) => level === 'notice') ? 0 : EXIT_CODES.failed
   },
