@@ -44,7 +44,7 @@ it('takes offsets from a file, names a mistyped group, and traces a key', async 
     'creates it. Did you mean billing?',
   )
   expect(await runJson('trace a')).toMatchObject([
-    { offset: 0, passedBy: ['billing'] },
+    { offset: 0, key: 'a', passedBy: ['billing'] },
     { offset: 2, awaitedBy: ['billing'] },
   ])
   expect(await runJson('topics statistics orders')).toMatchObject({

@@ -40,6 +40,8 @@ export async function traceValue(
       records.push({
         topic,
         ...record,
+        // The service leaves out a key that is the traced value, which here would read as a null key.
+        key: record.place === 'As the key' ? request.value : record.key,
         passedBy: groupsWith((count) => count === null),
         awaitedBy: groupsWith((count) => typeof count === 'number'),
       })
