@@ -78,6 +78,7 @@ async function main(): Promise<void> {
   try {
     await cluster.start()
   } catch (error) {
+    if (isStopping) return
     if (!(error instanceof NodeStartError)) throw error
     const portFlags = settings.containers === undefined ? '--port' : '--port or --container-port'
     const hint =

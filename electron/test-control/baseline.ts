@@ -95,7 +95,7 @@ export class Baseline {
 
   async #clear(): Promise<ResetResult> {
     const { cluster, kafka } = this.#test
-    const [now, { usedTopics, keptGroups }, { clients, findings }] = await Promise.all([
+    const [now, { usedTopics, keptGroups }, { findings }] = await Promise.all([
       readState(kafka),
       this.#deleteGroups(),
       labOf(cluster).clients.list(),
@@ -111,10 +111,7 @@ export class Baseline {
       states,
       new Set(this.#state.topics.map(({ name }) => name).filter((name) => keptNames.has(name))),
     )
-    await this.#schemas.restore({
-      keepsIds:
-        usedTopics.size > 0 || clients.some(({ isOwn, connectionCount }) => !isOwn && connectionCount > 0),
-    })
+    await this.#schemas.restore()
     for (const name of SERVICE_FILES)
       fs.rmSync(path.join(cluster.directory.path, name), { recursive: true, force: true })
     return { emptiedTopics: [...keptNames].filter((name) => usedTopics.has(name)).toSorted(), keptGroups }

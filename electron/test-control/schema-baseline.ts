@@ -10,7 +10,6 @@ export class SchemaBaseline {
   #records: readonly StoredRecord[] = []
   /** The end of the topic when it last equalled the baseline. */
   #cleanOffset = 0
-  #hasHiddenSchemas = false
 
   constructor(test: TestCluster) {
     this.#test = test
@@ -21,12 +20,12 @@ export class SchemaBaseline {
     this.#records = this.#cleanOffset === 0 ? [] : await this.#read()
   }
 
-  /** A running application caches the ids of its schemas. With `keepsIds`, they are soft-deleted, and stay readable. */
-  async restore({ keepsIds }: { readonly keepsIds: boolean }): Promise<void> {
-    if ((await this.#readEnd()) === this.#cleanOffset && (keepsIds || !this.#hasHiddenSchemas)) return
+  /** New schemas are soft-deleted and stay readable, because a serializer caches their ids and can outlive its producer. */
+  async restore(): Promise<void> {
+    if ((await this.#readEnd()) === this.#cleanOffset) return
     await this.#test.services.schemaRegistry?.whileSuspended(async () => {
       const removals = (await this.#read()).map(({ key, value }) => {
-        const isHidden = keepsIds && fieldsOf(JSON.parse(key ?? '{}'))['keytype'] === 'SCHEMA'
+        const isHidden = fieldsOf(JSON.parse(key ?? '{}'))['keytype'] === 'SCHEMA'
         return {
           key,
           value: isHidden ? JSON.stringify({ ...JSON.parse(value ?? '{}'), deleted: true }) : null,
@@ -44,7 +43,6 @@ export class SchemaBaseline {
         )
         .finally(() => producer.close())
       this.#cleanOffset = await this.#readEnd()
-      this.#hasHiddenSchemas = keepsIds
     })
   }
 

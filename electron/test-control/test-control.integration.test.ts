@@ -6,6 +6,7 @@ import kafkajs from 'kafkajs'
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { RunningCluster } from '#broker/package-types'
 import '../attach-services.ts' // Vitest needs longer to load it than a test may take
+import { fieldsOf } from '#broker/base/objects'
 import { KafkaClient, startCluster, systemRuntime } from '../library.ts'
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-test-control-'))
@@ -90,6 +91,29 @@ it('loses no record of a consumer that stays connected through resets', async ()
   }
 })
 
+it('does not take the fetch of another group with the same client id for a position', async () => {
+  await startConsumer('prices')
+  const consumer = kafka.consumer({ groupId: 'audit', maxWaitTimeInMs: 100 })
+  onTestFinished(() => consumer.disconnect())
+  consumer.on(consumer.events.GROUP_JOIN, () => consumer.pause([{ topic: 'prices' }]))
+  await consumer.subscribe({ topic: 'prices' })
+  await consumer.run({ eachMessage: async () => {} })
+  await expect(cluster.waitUntilAssigned('audit', { timeoutMs: 0 })).rejects.toThrow(
+    'prices-0 is fetched by 1 of the 2 consumers with the client id kafkajs',
+  )
+  consumer.resume([{ topic: 'prices' }])
+  await cluster.waitUntilAssigned('audit')
+})
+
+it('keeps the id that a serializer has cached, also while no client is connected', async () => {
+  const { id } = fieldsOf(await callRegistry('POST', 'subjects/a-value/versions', { schema: '"int"' }))
+  await cluster.reset()
+  await callRegistry('POST', 'subjects/b-value/versions', { schema: '"double"' })
+  expect(await callRegistry('GET', `schemas/ids/${Number(id)}`)).toMatchObject({ schema: '"int"' })
+  expect(await callRegistry('GET', 'subjects')).toEqual(['b-value', 'orders-value'])
+  expect(await callRegistry('POST', 'subjects/a-value/versions', { schema: '"int"' })).toMatchObject({ id })
+})
+
 it('counts an open transaction as lag, and its marker not', async () => {
   await cluster.createTopic('bills')
   const producer = kafka.producer({ transactionalId: 't' })
@@ -110,6 +134,20 @@ it('counts an open transaction as lag, and its marker not', async () => {
   )
   await commit(1)
   await cluster.waitUntilCaughtUp('g')
+})
+
+it('aborts an open transaction, which would hide the later records of an emptied topic', async () => {
+  await startConsumer('prices')
+  const producer = kafka.producer({ transactionalId: 'forgotten' })
+  await producer.connect()
+  onTestFinished(() => producer.disconnect())
+  await (await producer.transaction()).send({ topic: 'prices', messages: [{ key: 'k', value: 'old' }] })
+  await cluster.reset()
+  expect((await client.admin.listTransactions()).transactions.map(({ state }) => state)).not.toContain(
+    'Ongoing',
+  )
+  await cluster.produce('prices', [{ key: 'k', value: 'new' }])
+  expect(await cluster.waitForRecords('prices')).toMatchObject([{ value: 'new' }])
 })
 
 it('compacts and applies retention at once, or says why not', async () => {

@@ -1,6 +1,6 @@
 import { partitionKey } from '#broker/base/partition-key'
 import { throwFirstError } from '#broker/client/failures'
-import type { GroupDescription, KafkaClient } from '#broker/client/index'
+import type { GroupDescription, KafkaClient, TopicPartition } from '#broker/client/index'
 import type { WaitOptions } from '#broker/launch/test-control'
 import { AppError } from '#contract/errors'
 import { plural } from '#contract/logic/format-number'
@@ -8,6 +8,8 @@ import { listPartitions, readOffsets, runOnBrokers, type TestCluster, waitFor } 
 import { hasRecordFrom } from './test-records.ts'
 
 const MAX_NAMED_ITEMS = 10
+
+type Place = TopicPartition & { readonly clientId: string }
 
 /**
  * An assignment alone is not enough: with `auto.offset.reset=latest`, a consumer misses what is written before it has
@@ -24,26 +26,36 @@ export function waitUntilAssigned(
     async (signal) => {
       const group = await describeGroup(kafka, groupId, signal)
       if (group.state !== 'Stable' || group.members.length < memberCount) return describeState(group)
-      const assigned = group.members.flatMap(({ clientId, assignment }) =>
-        assignment.flatMap(({ topic, partitions }) =>
-          partitions.map((partition) => ({ topic, partition, clientId })),
-        ),
-      )
+      const assigned = listAssigned(group)
       if (assigned.length === 0) return 'Its members have no partitions. Do their topics exist?'
-      const positions =
-        group.kind === 'share'
-          ? (await listShareOffsets(kafka, groupId, signal)).filter(({ startOffset }) => startOffset !== null)
-          : (await runOnBrokers(cluster, { name: 'list-readers' })).readers
-      const unread = assigned.filter(
-        (place) =>
-          !positions.some(
-            (each) =>
-              partitionKey(each) === partitionKey(place) &&
-              (!('clientId' in each) || each.clientId === place.clientId),
-          ),
-      )
+      if (group.kind === 'share') {
+        const started = (await listShareOffsets(kafka, groupId, signal))
+          .filter(({ startOffset }) => startOffset !== null)
+          .map(partitionKey)
+        return joinSentences(
+          assigned.filter((place) => !started.includes(partitionKey(place))).map(describeUnread),
+        )
+      }
+      // A fetch names no group, and many clients have one default id. So all consumers with that id must fetch.
+      const otherIds = (await kafka.admin.listGroups({ signal })).groups
+        .map((each) => each.groupId)
+        .filter((id) => id !== groupId)
+      const others = (await kafka.admin.describeGroups(otherIds, { signal }))
+        .filter(({ kind }) => kind !== 'share')
+        .flatMap(listAssigned)
+      const { readers } = await runOnBrokers(cluster, { name: 'list-readers' })
       return joinSentences(
-        unread.map(({ topic, partition, clientId }) => `${clientId} does not fetch ${topic}-${partition}.`),
+        assigned.flatMap((place) => {
+          const { topic, partition, clientId } = place
+          const isSame = (each: Place) =>
+            each.topic === topic && each.partition === partition && each.clientId === clientId
+          const readerCount = readers.filter(isSame).length
+          const consumerCount = others.filter(isSame).length + 1
+          if (readerCount >= consumerCount) return []
+          return readerCount === 0
+            ? describeUnread(place)
+            : `${topic}-${partition} is fetched by ${readerCount} of the ${consumerCount} consumers with the client id ${clientId}; give each its own id.`
+        }),
       )
     },
   )
@@ -122,6 +134,18 @@ async function listShareOffsets({ admin }: KafkaClient, groupId: string, signal:
   return throwFirstError(await admin.listShareGroupOffsets([groupId], { signal })).flatMap(
     ({ partitions }) => partitions,
   )
+}
+
+function listAssigned({ members }: GroupDescription): Place[] {
+  return members.flatMap(({ clientId, assignment }) =>
+    assignment.flatMap(({ topic, partitions }) =>
+      partitions.map((partition) => ({ topic, partition, clientId })),
+    ),
+  )
+}
+
+function describeUnread({ topic, partition, clientId }: Place): string {
+  return `${clientId} does not fetch ${topic}-${partition}.`
 }
 
 function describeState({ state, members }: GroupDescription): string {
