@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { openSchemaCodec } from '../serde/open-schema-codec.ts'
 import { withConditions } from './write-rules.ts'
 
@@ -64,3 +64,30 @@ it.each(['message.', 'message.other > 1', 'unknown(1)', 'message.n', 'int(messag
     await expect(write('JSON', expression)).rejects.toThrow(/^(?!.*a;b).*cannot be evaluated/s)
   },
 )
+
+it.each([
+  'int("")',
+  'uint(" ")',
+  'uint("-1")',
+  'int("9223372036854775808")',
+  'double("")',
+  'double("abc")',
+  'timestamp("2026-02-30T00:00:00Z")',
+])('has no value for %s', async (call) => {
+  await expect(write('JSON', `string(${call}) != "x"`)).rejects.toThrow('cannot be evaluated')
+})
+
+it.each([
+  'int("-9007199254740993") == -9007199254740993 && uint("7") == 7u && double("-1.5e1") == -15.0',
+  'timestamp(1) == timestamp("1970-01-01T00:00:01Z")',
+  'timestamp("2026-03-08T02:30:00Z").getHours() == 2',
+  'timestamp("2026-07-01T00:30:00Z").getDayOfYear() == 181',
+  'timestamp("2026-12-31T23:59:59.9999Z").getFullYear("UTC") == 2026',
+  'timestamp("2026-06-30T22:30:00Z").getDate("Europe/Berlin") == 1',
+  'timestamp(0).getHours("America/St_Johns") == 20 && timestamp(0).getMinutes("-00:15") == 45',
+  'duration("2h").getHours() == 2',
+])('%s holds on a machine with daylight saving time', async (expression) => {
+  vi.stubEnv('TZ', 'America/New_York')
+  onTestFinished(() => void vi.unstubAllEnvs())
+  await expect(write('JSON', expression)).resolves.toBeDefined()
+})

@@ -6,6 +6,7 @@ import { z } from 'zod'
 import { describeError } from '../base/logger.ts'
 import { PayloadError } from '../serde/payload-error.ts'
 import type { SchemaText } from '../serde/schema-codec.ts'
+import { CEL_CORRECTIONS } from './cel-corrections.ts'
 import { createMessageReader } from './cel-message.ts'
 
 /** Confluent's additions to CEL. */
@@ -56,7 +57,7 @@ function compile(expression: string): (message: CelInput) => boolean | string {
     /^((?:[^;'"]|'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")*);(.*)$/s.exec(expression) ?? []
   try {
     const evaluate = plan(
-      celEnv({ funcs: [...strings, ...methods] }),
+      celEnv({ funcs: [...strings, ...CEL_CORRECTIONS, ...methods] }),
       parse(guard.trim() === '' ? condition : `(${guard}\n) ? (${condition}\n) : true`),
     )
     return (message) => {
