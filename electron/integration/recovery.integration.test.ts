@@ -110,6 +110,31 @@ describe('dead letters', () => {
     expect([await read('jobs', 0, 1), await read('jobs', 0, 2)]).toEqual([job, job])
   })
 
+  it('restores the headers that the copy of a share group lacks, but only from the same record', async () => {
+    await Promise.all([app.createTopic('tasks'), app.createTopic('dlq.tasks')])
+    const task = {
+      key: bytes('k'),
+      value: bytes('v'),
+      headers: toHeaders({ own: '1' }),
+      timestampMs: 1_700_000_000_000,
+    }
+    await app.produce('tasks', [task, { ...task, value: bytes('other') }])
+    await app.produce(
+      'dlq.tasks',
+      ['0', '1', '99'].map((offset) => ({
+        ...task,
+        headers: toHeaders({
+          '__dlq.errors.topic': 'tasks',
+          '__dlq.errors.partition': '0',
+          '__dlq.errors.offset': offset,
+        }),
+      })),
+    )
+    expect(await sendAll('dlq.tasks')).toMatchObject({ sentCount: 3 })
+    const copy = { ...task, headers: [] }
+    expect(await Promise.all([2, 3, 4].map((offset) => read('tasks', 0, offset)))).toEqual([task, copy, copy])
+  })
+
   it('recognises each framework, and sends the bytes back to the original partition while masking is on', async () => {
     await Promise.all([app.createTopic('a', 4), app.createTopic('a.dlq')])
     const ownHeaders = toHeaders({

@@ -1,4 +1,5 @@
-/** By default, the dead letter of a share group has only the position of its record. Sent back as it is, it would be a tombstone. */
+/** The dead letter of a share group lacks the headers of its record, and by default also the key and the value. */
+import { isDeepStrictEqual } from 'node:util'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
@@ -18,8 +19,7 @@ export async function readSources(
   letters: readonly HeaderRow[],
 ): Promise<SourceRows> {
   const sources = new Map<HeaderRow, HeaderRow | string>()
-  const emptyLetters = letters.filter(({ key, value }) => key.kind === 'null' && value.kind === 'null')
-  await inParallel(emptyLetters, MAX_PARALLEL_READS, async (letter) => {
+  await inParallel(letters, MAX_PARALLEL_READS, async (letter) => {
     const { topic, partition, offset } = restoreOriginal(
       letter.headers.map(({ key, value }) => ({ key, value: toBytes(value) })),
       null,
@@ -31,9 +31,16 @@ export async function readSources(
       { connectionId, topic, ranges, limit: 1, content: 'bytes' },
       new AbortController().signal,
     ).catch((error: unknown) => ({ rows: [], problems: [describeError(error)] }))
+    const source = rows.find((row) => row.offset === Number(offset))
+    if (letter.key.kind !== 'null' || letter.value.kind !== 'null') {
+      // A topic that was created again has another record at this offset.
+      if (source !== undefined && isDeepStrictEqual(toContent(source), toContent(letter)))
+        sources.set(letter, source)
+      return
+    }
     sources.set(
       letter,
-      rows.find((row) => row.offset === Number(offset)) ??
+      source ??
         `The dead letter has no copy of ${topic}-${partition}@${offset}. ${problems[0] ?? 'That record no longer exists.'}`,
     )
   })
@@ -49,4 +56,8 @@ export function withSource(letter: HeaderRow, sources: SourceRows): HeaderRow {
     ...source,
     headers: [...letter.headers.filter(({ key }) => key.startsWith('__dlq.errors.')), ...source.headers],
   }
+}
+
+function toContent({ key, value }: HeaderRow) {
+  return [toBytes(key), toBytes(value)]
 }
