@@ -1,6 +1,8 @@
 /** Text that the application has compressed itself, apart from the compression of the batch. */
+import assert from 'node:assert'
 import zlib from 'node:zlib'
 import { describeError } from '../../base/logger.ts'
+import { fieldsOf } from '../../base/objects.ts'
 import { MIB } from '../../base/units.ts'
 import { PayloadError } from '../payload-error.ts'
 import { readText } from '../text-decoder.ts'
@@ -11,7 +13,14 @@ const MAX_INFLATED_MIB = 16
 /** Decompresses gzip or zlib. @throws PayloadError. */
 export function inflatePayload(bytes: Buffer): Buffer {
   try {
-    return zlib.unzipSync(bytes, { maxOutputLength: MAX_INFLATED_MIB * MIB })
+    // With `info`, the result has this shape, which Node's types omit. zlib ignores some bytes after the end.
+    const { buffer, engine } = fieldsOf(
+      zlib.unzipSync(bytes, { maxOutputLength: MAX_INFLATED_MIB * MIB, info: true }),
+    )
+    assert(Buffer.isBuffer(buffer))
+    if (bytes.subarray(Number(fieldsOf(engine)['bytesWritten'])).some((byte) => byte !== 0))
+      throw new Error('other bytes follow the compressed data')
+    return buffer
   } catch (error) {
     throw new PayloadError(
       error instanceof RangeError

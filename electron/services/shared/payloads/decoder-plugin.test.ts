@@ -1,5 +1,6 @@
 import zlib from 'node:zlib'
 import { expect, it } from 'vitest'
+import { gzipCodec } from '#broker/serde/formats/gzip'
 import { openDecoder } from './decoder-plugin.ts'
 import { decodeDetectedValue } from './payload-format.ts'
 
@@ -68,10 +69,25 @@ it('says why gzip gives no text', () => {
       zlib.gzipSync(Buffer.alloc(2e7)),
       zlib.gzipSync(BYTES).subarray(0, 14),
       zlib.gzipSync(Buffer.of(255)),
+      Buffer.concat([zlib.gzipSync(BYTES), Buffer.of(0, 1)]),
     ].map(decodeDetectedValue),
   ).toMatchObject(
-    ['16 MiB', 'cannot be decompressed', 'not text'].map((text) => ({
+    ['16 MiB', 'cannot be decompressed', 'not text', 'other bytes follow'].map((text) => ({
       reason: expect.stringContaining(text),
     })),
   )
+})
+
+it('reads all members of a large gzip payload with padding', () => {
+  const text = 'ab'.repeat(100_000)
+  expect(gzipCodec.decode(Buffer.concat([zlib.gzipSync(text), zlib.gzipSync('c'), Buffer.alloc(3)]))).toBe(
+    `${text}c`,
+  )
+})
+
+it('shows no buffer or promise as an empty object', () => {
+  expect(
+    open('const decode = ({ buffer }) => [buffer, new DataView(buffer, 1)]').decode(Buffer.of(1, 2)),
+  ).toBe('[[1,2],[2]]')
+  expect(() => open('const decode = () => [Promise.resolve(1)]').decode(BYTES)).toThrow('async')
 })

@@ -28,6 +28,8 @@ const RUNTIME = String.raw`(load) => {
   const replace = (_, value) => {
     if (typeof value === 'bigint') return mark + value
     if (typeof value === 'number') return Object.is(value, -0) ? mark + '-0' : Number.isFinite(value) ? value : String(value)
+    if (value instanceof ArrayBuffer || value instanceof DataView) return [...toBytes(toText(value))]
+    if (value instanceof Promise) throw new TypeError('The function must not be async')
     if (value instanceof Map) return Object.fromEntries(value)
     return value instanceof Set || ArrayBuffer.isView(value) ? [...value] : value
   }
