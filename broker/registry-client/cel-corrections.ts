@@ -27,6 +27,7 @@ const TIME_PARTS: Record<string, (date: Date) => number> = {
   getMilliseconds: (date) => date.getUTCMilliseconds(),
 }
 
+/** Each replaces the function with the same signature. */
 export const CEL_CORRECTIONS = [
   celFunc('int', [STRING], INT, (text) => parseInteger(text, 'asIntN')),
   celFunc('uint', [STRING], UINT, (text) => celUint(parseInteger(text, 'asUintN'))),

@@ -1,6 +1,6 @@
 /** Text that the application has compressed itself, apart from the compression of the batch. */
-import assert from 'node:assert'
 import zlib from 'node:zlib'
+import { assert } from '../../base/assert.ts'
 import { describeError } from '../../base/logger.ts'
 import { fieldsOf } from '../../base/objects.ts'
 import { MIB } from '../../base/units.ts'
@@ -17,9 +17,9 @@ export function inflatePayload(bytes: Buffer): Buffer {
     const { buffer, engine } = fieldsOf(
       zlib.unzipSync(bytes, { maxOutputLength: MAX_INFLATED_MIB * MIB, info: true }),
     )
-    assert(Buffer.isBuffer(buffer))
+    assert(Buffer.isBuffer(buffer), 'zlib returns a buffer')
     if (bytes.subarray(Number(fieldsOf(engine)['bytesWritten'])).some((byte) => byte !== 0))
-      throw new Error('other bytes follow the compressed data')
+      throw new PayloadError('other bytes follow the compressed data')
     return buffer
   } catch (error) {
     throw new PayloadError(
