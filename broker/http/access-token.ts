@@ -18,6 +18,8 @@ const UNKNOWN_LIFETIME_MS = MINUTE_MS
 const REFUSAL_PAUSE_MS = 5 * SECOND_MS
 const MAX_CACHED_TOKENS = 100
 const MAX_OUTPUT_BYTES = MIB
+/** Less than the 30 s of a call, so that its error names a command that hangs. */
+const COMMAND_TIMEOUT_MS = 20 * SECOND_MS
 const MIN_SERVER_ERROR_STATUS = 500
 
 interface TokenRoute {
@@ -69,7 +71,10 @@ export function forgetAccessTokens(): void {
 }
 
 async function runTokenCommand(program: UserProgram, { clock }: TokenRoute): Promise<AccessToken> {
-  const output = await runProgram(program, { maxBytes: MAX_OUTPUT_BYTES }).catch((cause: unknown) => {
+  const output = await runProgram(program, {
+    maxBytes: MAX_OUTPUT_BYTES,
+    timeoutMs: COMMAND_TIMEOUT_MS,
+  }).catch((cause: unknown) => {
     throw new TokenError(`The token command ${describeError(cause)}`, { cause })
   })
   const token = readToken(output, clock.nowMs())
