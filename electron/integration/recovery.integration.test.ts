@@ -135,6 +135,21 @@ describe('dead letters', () => {
     expect(await Promise.all([2, 3, 4].map((offset) => read('tasks', 0, offset)))).toEqual([task, copy, copy])
   })
 
+  it('does not send back a record that is newer than the dead letter that names it', async () => {
+    await Promise.all([app.createTopic('renewed'), app.createTopic('dlq.renewed')])
+    await app.produce('renewed', [{ value: bytes('v'), timestampMs: 1_700_000_060_000 }])
+    const headers = toHeaders({
+      '__dlq.errors.topic': 'renewed',
+      '__dlq.errors.partition': '0',
+      '__dlq.errors.offset': '0',
+    })
+    await app.produce('dlq.renewed', [{ headers, timestampMs: 1_700_000_000_000 }])
+    expect(await sendAll('dlq.renewed')).toMatchObject({
+      sentCount: 0,
+      failures: [{ message: expect.stringContaining('created again') }],
+    })
+  })
+
   it('recognises each framework, and sends the bytes back to the original partition while masking is on', async () => {
     await Promise.all([app.createTopic('a', 4), app.createTopic('a.dlq')])
     const ownHeaders = toHeaders({

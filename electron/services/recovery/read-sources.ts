@@ -9,6 +9,8 @@ import { restoreOriginal } from './dead-letter-headers.ts'
 import { collectRows, type RecoveryContext, toBytes } from './recovery-context.ts'
 
 const MAX_PARALLEL_READS = 4
+/** How far the clock of a producer can be ahead of the broker's. */
+const MAX_CLOCK_SKEW_MS = 5_000
 
 /** For each such dead letter, its record, or why that cannot be read. */
 export type SourceRows = ReadonlyMap<HeaderRow, HeaderRow | string>
@@ -36,6 +38,13 @@ export async function readSources(
       // A topic that was created again has another record at this offset.
       if (source !== undefined && isDeepStrictEqual(toContent(source), toContent(letter)))
         sources.set(letter, source)
+      return
+    }
+    if (source !== undefined && Number(source.timestampMs) > Number(letter.timestampMs) + MAX_CLOCK_SKEW_MS) {
+      sources.set(
+        letter,
+        `${topic}-${partition}@${offset} is newer than its dead letter, so the topic may have been created again.`,
+      )
       return
     }
     sources.set(
