@@ -3,6 +3,7 @@
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { findNearestName } from '#contract/logic/nearest-name'
+import { warnOfRepartitions } from '#contract/logic/repartition-warning'
 import type { ResetStrategy } from '#contract/offsets'
 import { type ClusterContext, listGroups } from './read-cluster.ts'
 
@@ -92,7 +93,9 @@ export async function planReset({ client, connectionId, options }: ClusterContex
   const isNew =
     plan.members.length === 0 && plan.partitions.every(({ committedOffset }) => committedOffset === null)
   return {
-    notes: isNew ? [await describeNewGroup({ client, connectionId, options }, groupId)] : [],
+    notes: isNew
+      ? [await describeNewGroup({ client, connectionId, options }, groupId)]
+      : warnOfRepartitions(rows),
     offsets,
     memberCount: plan.members.length,
     rows: rows.map(

@@ -49,6 +49,13 @@ describe('describeResetScope', () => {
 })
 
 describe('planNotices', () => {
+  it('warns of moving back in a repartition topic', () => {
+    const rows = ['words', 'count-by-word-repartition'].map((topic) =>
+      createPlannedOffset(topic, 0, { readAgainCount: 1 }),
+    )
+    expect(planNotices(rows, false)).toEqual([expect.stringMatching(/^count-by-word-repartition.*twice/)])
+  })
+
   it('reports how many records were deleted if the new offset falls back to the log start', () => {
     const rows = [createPlannedOffset('orders', 4, { note: 'log-start', deletedCount: 5_083 })]
     expect(planNotices(rows, false)).toEqual([

@@ -1,6 +1,7 @@
 /** Builds the sentences that describe a planned offset reset. */
 
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { warnOfRepartitions } from '#contract/logic/repartition-warning'
 import type { PlannedOffset } from '#contract/offsets'
 import { type PartitionId, partitionKey } from './draft.ts'
 
@@ -46,7 +47,7 @@ export function planNotices(
   isTimeBased: boolean,
   hasChosenTime = false,
 ): readonly string[] {
-  const notices: string[] = []
+  const notices = warnOfRepartitions(partitions)
   const partitionsWithNote = (note: PlannedOffset['note']) =>
     partitions.filter((plannedOffset) => plannedOffset.isSelected && plannedOffset.note === note)
   const failedPartitions = partitions.filter(({ isSelected, error }) => isSelected && error !== null)
