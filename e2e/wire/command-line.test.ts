@@ -183,7 +183,7 @@ it(
     try top; try topics de; try topics list --form; try consume x --format r; try topics list -c Loc`
     const env = { ...loupe.env, NODE: process.execPath, SCRIPT: commandScript('loupe') }
     expect(spawnSync('bash', ['-c', script], { env, encoding: 'utf8' }).stdout).toBe(
-      'topics\ndescribe delete\n--format\nraw\nLocal\\ cluster\n',
+      'topics\ndescribe delete delete-records\n--format\nraw\nLocal\\ cluster\n',
     )
   },
 )

@@ -413,8 +413,13 @@ it('shows no canary to an assistant, and lets no filter find one', async () => {
   onTestFinished(async () => void (await prepare('settings.update', { isMasking: true })))
   expect(await call('messages.get')).toContain('canary_masked_field')
   const results: Record<string, string> = {}
+  const inputs: Record<string, object> = {
+    preview_connector: { settings: RENAME },
+    trace_key: { value: 'visible', topics: ['cards'] },
+  }
   for (const { name } of TOOLS.filter(({ effect }) => effect === 'read'))
-    results[name] = await callTool(name, name === 'preview_connector' ? { settings: RENAME } : {})
+    results[name] = await callTool(name, inputs[name])
+  expect(results['trace_key']).toContain('cards')
   expectNoCanary(results)
   expectOnly(results, /^FAILED/, { list_acls: 'no authorizer' })
   const search = (filter: string) => callTool('search_records', { filters: [filter] })
