@@ -4,6 +4,7 @@
  * read, so they disappear with their topic.
  */
 import { assert } from '../base/assert.ts'
+import { BoundedCache } from '../base/bounded-cache.ts'
 import { type Clock, delay } from '../base/clock.ts'
 import {
   matchesName,
@@ -33,10 +34,13 @@ export const ALL_MBEANS: NamePattern = { domain: '*', properties: {}, isProperty
 
 /** `visit` yields to the event loop after this many MBeans, so that the node can serve requests. */
 const MBEANS_PER_YIELD = 250
+const MAX_CACHED_PATTERNS = 500
 
 /** Lists and reads MBeans. */
 export class MBeanRegistry {
   readonly #families: MBeanFamily[] = []
+  /** The app reads the same patterns for as long as it runs. Matching each with every family keeps an idle node busy. */
+  readonly #familiesByPattern = new BoundedCache<string, readonly MBeanFamily[]>(MAX_CACHED_PATTERNS)
   readonly #clock: Clock
   #visitedCount = 0
 
@@ -62,6 +66,7 @@ export class MBeanRegistry {
   ): void {
     const name = parseObjectName(prefix)
     assert(name !== null, 'the MBean name must be valid', { prefix })
+    this.#familiesByPattern.clear()
     this.#families.push({
       name,
       *mbeans() {
@@ -77,8 +82,10 @@ export class MBeanRegistry {
 
   /** Passes each matching MBean to the callback. If `signal` is aborted, rejects with the abort reason. */
   async visit(pattern: NamePattern, signal: AbortSignal, visit: (mbean: MBean) => void): Promise<void> {
-    for (const family of this.#families) {
-      if (!matchesPartialName(pattern, family.name)) continue
+    const families = this.#familiesByPattern.getOrCreate(JSON.stringify(pattern), () =>
+      this.#families.filter(({ name }) => matchesPartialName(pattern, name)),
+    )
+    for (const family of families) {
       for (const mbean of family.mbeans()) {
         if (matchesName(pattern, mbean)) visit(mbean)
         if (++this.#visitedCount % MBEANS_PER_YIELD === 0) await delay(this.#clock, 0, signal)
