@@ -2,9 +2,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { ConnectOptions } from '#broker'
-import { type ConnectionId } from '#contract/values'
+import type { ConnectionId } from '#contract/values'
 import { UsageError } from './options.ts'
-import { type SecretStore } from './store/secret-store.ts'
+import type { SecretStore } from './store/secret-store.ts'
 
 interface ConnectFlags {
   readonly javaPlugins?: readonly string[] | undefined

@@ -27,7 +27,7 @@ import { openControlPort, openLabPort } from './control-port.ts'
 import { onInputEnd, onStopRequest } from './lifetime.ts'
 import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './options.ts'
 import { lockDataDirectory, resolveClusterDirectory } from './platform/data-directory.ts'
-import { createLocalAddressWriter } from './platform/local-address.ts'
+import type { LocalAddress } from './platform/local-address.ts'
 import { readVersion } from './platform/version.ts'
 import { withSavedRemoteTier } from './saved-remote-tier.ts'
 import { type OpenTestControl, openTestControl } from './test-control/open-test-control.ts'
@@ -49,7 +49,7 @@ async function main(): Promise<void> {
       ? settings.configs
       : await withSavedRemoteTier(resolveClusterDirectory(dataDir), settings.configs)
   const releaseDataDirectory = dataDir === null ? () => {} : lockDataDirectory(dataDir)
-  const writeAddress = dataDir === null ? null : createLocalAddressWriter(dataDir)
+  let writeAddress: ((address: LocalAddress | null) => void) | null = null
   const cluster = openCluster({ ...settings, configs })
   const hint = evenQuorumHint(cluster.options.controllerCount)
   if (hint !== null) process.stderr.write(`loupe: ${hint}\n`)
@@ -76,7 +76,12 @@ async function main(): Promise<void> {
   onStopRequest(() => void stop(0))
   if (settings.isForTests) onInputEnd(() => void stop(0))
   try {
-    await cluster.start()
+    // The schema of the address file loads while the nodes start.
+    const [, { createLocalAddressWriter }] = await Promise.all([
+      cluster.start(),
+      import('./platform/local-address.ts'),
+    ])
+    if (dataDir !== null) writeAddress = createLocalAddressWriter(dataDir)
   } catch (error) {
     if (isStopping) return
     if (!(error instanceof NodeStartError)) throw error
