@@ -33,7 +33,6 @@ export {
 export { CLUSTER_PROTOCOLS, type ClusterProtocol, checkConfigs } from './launch/start-options.ts'
 export {
   type ClusterServices,
-  hasUsedConnect,
   printServiceError,
   type ServiceName,
   startConnect,

@@ -162,6 +162,18 @@ export const DemoState = z.object({
 })
 export type DemoState = z.infer<typeof DemoState>
 
+/** A part of the demo that needs a service: its two connectors, or its streaming query. */
+export const DemoService = z.enum(['connect', 'ksql'])
+export type DemoService = z.infer<typeof DemoService>
+
+/** What the demo has written since it started. */
+export const DemoPreview = z.object({
+  /** The newest first. */
+  largeOrders: z.array(z.object({ atMs: TimestampMs, customer: z.string(), totalCents: z.int() })),
+  paymentCountByMethod: z.record(z.string(), z.int()),
+})
+export type DemoPreview = z.infer<typeof DemoPreview>
+
 /** The state of a rolling restart. The next broker restarts only when no partition is under-replicated. */
 export const RollingRestart = z.object({
   state: z.enum(['running', 'done', 'cancelled', 'failed']),
@@ -499,6 +511,26 @@ export const localCluster = {
     input: OfCluster.extend({ isEnabled: z.boolean() }),
     output: LocalClusterStatus,
     errors: ['cluster-error', 'not-found'],
+  }),
+  startDemoServices: mutation({
+    doc: 'Lets a running demo add its connectors or its query in the background, unless it has added them before.',
+    effect: 'cluster-change',
+    input: OfCluster.extend({ services: z.array(DemoService) }),
+    output: LocalClusterStatus,
+    errors: ['not-found'],
+  }),
+  removeDemo: mutation({
+    doc: 'Turns the demo off, and deletes what it created. `kept` names what stays, because the user has built on it.',
+    effect: 'destroys-data',
+    input: OfCluster,
+    output: z.object({ kept: z.array(z.string()) }),
+    errors: ['cluster-error', 'not-found'],
+  }),
+  demoPreview: query({
+    doc: 'Samples for the welcome page. Null while the demo is off or masking is on.',
+    input: OfCluster,
+    output: DemoPreview.nullable(),
+    errors: ['not-found'],
   }),
   traffic: query({
     doc: 'Splits a time range into short intervals and returns the number of records that the cluster received in each interval. The UI uses these counts to show how a failure affects throughput.',

@@ -16,6 +16,12 @@ export const workspace = {
     item: StoredValues,
     errors: [],
   }),
+  watchWhileVisible: stream({
+    doc: 'A window keeps this stream open while it is visible. Without such a window, the demo slows down. Sends one item.',
+    input: z.object({}),
+    item: z.object({}),
+    errors: [],
+  }),
   read: query({
     doc: 'One stored value, or null.',
     input: z.object({ name: z.string() }),

@@ -9,6 +9,7 @@ import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { type ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { startDemo } from '../resources/demo/demo.ts'
+import { removeDemo } from '../resources/demo/remove-demo.ts'
 import { createMonitors, createOverviews, listConnectUrls } from './compose-monitors.ts'
 import { javaFolderOf, toAppConnectOptions } from './connect-flags.ts'
 import { toKsqlOptions } from './ksql-flags.ts'
@@ -40,6 +41,7 @@ import { createKsqlService } from './services/ksql/ksql-service.ts'
 import { createRemoteEngines } from './services/ksql/remote/remote-engines.ts'
 import { ClusterHost } from './services/local-cluster/cluster-host.ts'
 import { openDefaultSettings } from './services/local-cluster/cluster-settings.ts'
+import { type InternalAccess } from './services/local-cluster/hosted-demo.ts'
 import { createLocalClusterService } from './services/local-cluster/local-cluster-service.ts'
 import { type HostPlace, LocalClusters } from './services/local-cluster/local-clusters.ts'
 import { logActions } from './services/local-cluster/log-actions.ts'
@@ -233,6 +235,20 @@ function createClusterHost(
   { id, ...place }: HostPlace & { readonly id: ConnectionId },
 ): ClusterHost {
   const { platform, logger, clock } = context
+  const connect = toAppConnectOptions(platform.dataDirectory, secrets, id)
+  const reachDemo = ({ bootstrapServers, credentials }: InternalAccess) => ({
+    bootstrap: bootstrapServers.join(','),
+    runtime: createClientRuntime(credentials),
+    schemaRegistry: clusterHost.registryEndpoint,
+    services: clusterHost.services.running,
+    // All local clusters share the folder of Connect.
+    folder: path.join(
+      platform.dataDirectory,
+      'connect',
+      'files',
+      id === LOCAL_CONNECTION_ID ? 'demo' : `demo-${id}`,
+    ),
+  })
   const clusterHost: ClusterHost = new ClusterHost({
     ...place,
     clock,
@@ -244,17 +260,19 @@ function createClusterHost(
     isDemoEnabled: id === LOCAL_CONNECTION_ID && context.isDemoAllowed && settings.value.demoData,
     serviceNames: ['schemaRegistry', 'connect', 'ksql', 'restProxy'],
     ksql: toKsqlOptions(undefined, platform.dataDirectory),
-    connect: toAppConnectOptions(platform.dataDirectory, secrets, id),
-    startDemo: ({ bootstrapServers, credentials }, start) =>
+    connect,
+    startDemo: (access, start) =>
       startDemo({
         ...start,
-        bootstrap: bootstrapServers.join(','),
-        runtime: createClientRuntime(credentials),
-        schemaRegistry: clusterHost.registryEndpoint,
-        isWatched: () => workspace.windowCount > 0,
-        findUnusedConnectWorker: () => clusterHost.services.unusedConnectWorker,
+        ...reachDemo(access),
+        isWatched: () => workspace.visibleWindowCount > 0,
+        isMasking: () => settings.value.isMasking,
         onError: (message) => logger.warn('demo', { message }),
       }),
+    removeDemo: (access, removal) => {
+      if (id === LOCAL_CONNECTION_ID) settings.update({ demoData: false })
+      return removeDemo({ ...removal, ...reachDemo(access) })
+    },
   })
   return clusterHost
 }

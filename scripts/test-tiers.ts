@@ -33,6 +33,7 @@ export const FILE_GROUPS = {
       'database-copies',
       'database-problems',
       'databases',
+      'demo-services',
       'development-security',
       'experiments',
       'flow',

@@ -108,11 +108,6 @@ export async function startServices(
   return { ...Object.fromEntries(services), urls, stop }
 }
 
-/** True once the Connect worker of this cluster has had a connector. */
-export function hasUsedConnect(cluster: LocalCluster): boolean {
-  return hasRunConnectors(connectMarkerFileOf(cluster))
-}
-
 function connectMarkerFileOf(cluster: LocalCluster): string {
   return path.join(cluster.directory.path, 'connect.json')
 }

@@ -41,8 +41,7 @@ export class WorkspaceStore {
   #version = 0
   #loadPromise: Promise<void> | null = null
   #lastWrite: Promise<void> = Promise.resolve()
-  /** The number of windows that watch the workspace. */
-  windowCount = 0
+  visibleWindowCount = 0
 
   constructor(dataDirectory: string, logger: Logger) {
     this.#directory = path.join(dataDirectory, 'workspace')

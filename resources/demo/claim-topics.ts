@@ -1,14 +1,22 @@
 /** Creates the topics of the demo, and remembers their ids. A topic or subject that the demo did not create is the user's. */
-import path from 'node:path'
+
 import { z } from 'zod'
-import { type KafkaClient, systemRuntime } from '#broker'
-import { silentLogger } from '#broker/base/logger'
-import { MIB } from '#broker/base/units'
+import { type ClusterServices, type KafkaClient, systemRuntime } from '#broker'
+
+import { MIB, MINUTE_MS } from '#broker/base/units'
 import type { HttpEndpoint } from '#broker/http/http-client'
 import { RegistryClient } from '#broker/registry-client/registry-client'
-import { JsonStore } from '../../electron/store/json-store.ts'
+import { DEMO_RETENTION_MINUTES } from '#contract/logic/demo-shop'
+import { readDemoFile, updateDemoFile } from './demo-store.ts'
+
+/** Retention deletes whole segments, and runs every 5 minutes, so a topic stops growing after half an hour. */
+const AGE_LIMITS = {
+  'retention.ms': String(DEMO_RETENTION_MINUTES * MINUTE_MS),
+  'segment.ms': String(5 * MINUTE_MS),
+}
 
 const limitedRetention = (bytes: number) => ({
+  ...AGE_LIMITS,
   'retention.bytes': String(bytes),
   'segment.bytes': String(Math.max(MIB, bytes / 4)),
 })
@@ -38,9 +46,6 @@ const MAX_REPLICATION_FACTOR = 3
 
 const SERVICE_TOPIC = /^(__|_schemas$|_loupe-|connect-(configs|offsets|status)$)|ksql_processing_log$/
 
-/** The id of each topic. It is null from just before the topic is created, so that a crash loses no topic. */
-const TopicIds = z.record(z.string(), z.string().nullable())
-
 export interface ClaimOptions {
   /** The data directory of the cluster, so that a snapshot contains the ids. */
   readonly directory: string
@@ -48,6 +53,15 @@ export interface ClaimOptions {
   readonly schemaRegistry: HttpEndpoint | null
   /** False if the demo starts by itself. */
   readonly isRequested: boolean
+}
+
+/** What the connectors and the query of the demo need. */
+export interface ServiceContext extends Omit<ClaimOptions, 'isRequested'> {
+  readonly client: KafkaClient
+  readonly services: Pick<ClusterServices, 'connect' | 'ksql'> | null
+  /** The folder for the demo's files, directly inside Connect's first allowed folder. */
+  readonly folder: string
+  readonly signal: AbortSignal
 }
 
 /**
@@ -59,23 +73,7 @@ export async function claimTopics(
   { directory, schemaRegistry, isRequested }: ClaimOptions,
   signal: AbortSignal,
 ) {
-  const file = path.join(directory, 'demo.json')
-  const store = new JsonStore({
-    file,
-    schema: TopicIds.nullable(),
-    initialValue: null,
-    migrations: [],
-    logger: silentLogger,
-  })
-  const { topics, brokers } = await client.metadata({ fresh: true, signal })
-  const ids = { ...store.value }
-  const unrecorded = TOPICS.filter(
-    ({ name }) => topics.has(name) && (store.value === null || ids[name] === null),
-  )
-  const lookalikes = await findLookalikes(client, unrecorded, signal)
-  // Earlier releases stored no ids. Their demo is known by the configs of most of its topics.
-  if (store.value !== null || lookalikes.length > TOPICS.length / 2)
-    for (const name of lookalikes) ids[name] = topics.get(name)?.topicId ?? null
+  const { topics, brokers, ids } = await readClaims(client, directory, signal)
   const existing = TOPICS.filter(({ name }) => topics.has(name) && topics.get(name)?.topicId === ids[name])
   const hasUserTopics = [...topics.keys()].some((name) => !SERVICE_TOPIC.test(name))
   if (!isRequested && existing.length === 0 && hasUserTopics) return null
@@ -86,7 +84,9 @@ export async function claimTopics(
   const ownTopics = new Set(existing.map(({ name }) => name))
   for (const { name } of TOPICS) if (topics.has(name) && !ownTopics.has(name)) delete ids[name]
   if (missing.length > 0) {
-    store.save({ ...ids, ...Object.fromEntries(missing.map(({ name }) => [name, null])) })
+    updateDemoFile(directory, {
+      topicIds: { ...ids, ...Object.fromEntries(missing.map(({ name }) => [name, null])) },
+    })
     const replicationFactor = Math.min(MAX_REPLICATION_FACTOR, brokers.length)
     const results = await client.admin.createTopics(
       missing.map((topic) => ({
@@ -102,18 +102,59 @@ export async function claimTopics(
       ownTopics.add(name)
     }
   }
-  if (JSON.stringify(ids) !== JSON.stringify(store.value)) store.save(ids)
+  if (JSON.stringify(ids) !== JSON.stringify(readDemoFile(directory).topicIds))
+    updateDemoFile(directory, { topicIds: ids })
   return { ownTopics, isNewShop: existing.length === 0 }
 }
 
-/** True if neither the topic nor its subject exists. */
-export async function isNameFree(
-  client: KafkaClient,
-  { topic, schemaRegistry }: Pick<ClaimOptions, 'schemaRegistry'> & { readonly topic: string },
-  signal: AbortSignal,
+/** Returns the metadata, the topic ids of the demo, and the names of its topics that exist. */
+export async function readClaims(client: KafkaClient, directory: string, signal: AbortSignal) {
+  const { topics, brokers } = await client.metadata({ fresh: true, signal })
+  const { topicIds } = readDemoFile(directory)
+  const ids = { ...topicIds }
+  const unrecorded = TOPICS.filter(
+    ({ name }) => topics.has(name) && (topicIds === null || ids[name] === null),
+  )
+  const lookalikes = await findLookalikes(client, unrecorded, signal)
+  // Earlier releases stored no ids. Their demo is known by the configs of most of its topics.
+  if (topicIds !== null || lookalikes.length > TOPICS.length / 2)
+    for (const name of lookalikes) ids[name] = topics.get(name)?.topicId ?? null
+  return {
+    topics,
+    brokers,
+    ids,
+    ownNames: Object.keys(ids).filter((name) => topics.get(name)?.topicId === ids[name]),
+  }
+}
+
+/** Creates the topic of a connector or query. Returns false if the user has the name. */
+export async function claimOutputTopic(
+  { client, directory, schemaRegistry, signal }: ServiceContext,
+  name: string,
 ): Promise<boolean> {
-  const { topics } = await client.metadata({ fresh: true, signal })
-  return !topics.has(topic) && !(await listSubjects(schemaRegistry, signal)).includes(`${topic}-value`)
+  const { topics, brokers, ids, ownNames } = await readClaims(client, directory, signal)
+  if (topics.has(name)) return ownNames.includes(name)
+  if (!(name in ids) && (await listSubjects(schemaRegistry, signal)).includes(`${name}-value`)) return false
+  const replicationFactor = Math.min(MAX_REPLICATION_FACTOR, brokers.length)
+  const configs = new Map(Object.entries(AGE_LIMITS))
+  // Without the signal, so that a stop does not lose the id.
+  for (const { topicId, error } of await client.admin.createTopics([
+    { name, partitionCount: 1, replicationFactor, configs },
+  ])) {
+    if (error !== null) throw error
+    updateDemoFile(directory, { topicIds: { ...ids, [name]: topicId } })
+  }
+  return true
+}
+
+/** Limits a topic that a service has created for the demo. */
+export function limitAge({ client, signal }: ServiceContext, topic: string): Promise<void> {
+  const changes = Object.entries(AGE_LIMITS).map(([name, value]) => ({
+    name,
+    value,
+    operation: 'set' as const,
+  }))
+  return client.admin.alterConfigs({ type: 'topic', name: topic }, changes, { signal })
 }
 
 async function findLookalikes(

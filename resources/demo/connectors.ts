@@ -1,72 +1,100 @@
 /** The connectors of the demo shop: a SQLite table goes to a topic, and from there to Parquet files. */
-import fs from 'node:fs'
 import path from 'node:path'
+import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import type { HttpEndpoint } from '#broker/http/http-client'
 import { ServiceClient } from '#broker/http/service-client'
-import { PRODUCTS } from './shop.ts'
+import { claimOutputTopic, limitAge, readClaims, type ServiceContext } from './claim-topics.ts'
+import { updateDemoFile } from './demo-store.ts'
+import { addDeliveries, DATABASE_FILE, DELIVERIES_TOPIC, deleteWarehouse } from './warehouse.ts'
 
-export const CONNECTOR_TOPIC = 'warehouse.deliveries'
-const DATABASE_FILE = 'demo/warehouse.db'
-const WAREHOUSES = ['Hamburg', 'Lyon', 'Porto', 'Gdańsk']
+const SOURCE = 'warehouse-deliveries'
+const SINK = 'deliveries-to-parquet'
+export const SINK_GROUP = `connect-${SINK}`
 const CONVERTERS = {
   'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
   'value.converter': 'io.confluent.connect.avro.AvroConverter',
 }
+/** A connector that differs in one of these settings is the user's, whatever its name. */
+const IDENTITY_KEYS = ['connection.url', 'topic.prefix', 'topics', 'folder']
+const Connectors = z.record(
+  z.string(),
+  z.object({ info: z.object({ config: z.record(z.string(), z.string()) }) }),
+)
 
-/** The table does not grow by itself, so neither do the files. */
-const CONNECTORS = {
-  'warehouse-deliveries': {
-    'connector.class': 'io.confluent.connect.jdbc.JdbcSourceConnector',
-    'connection.url': `jdbc:sqlite:${DATABASE_FILE}`,
-    'table.whitelist': 'deliveries',
-    mode: 'incrementing',
-    'incrementing.column.name': 'id',
-    'topic.prefix': 'warehouse.',
-    ...CONVERTERS,
-  },
-  'deliveries-to-parquet': {
-    'connector.class': 'loupe.connect.FolderSinkConnector',
-    topics: CONNECTOR_TOPIC,
-    folder: 'demo',
-    'format.class': 'io.confluent.connect.s3.format.parquet.ParquetFormat',
-    'flush.size': '1000',
-    'rotate.schedule.interval.ms': '5000',
-    ...CONVERTERS,
-  },
+/** Returns false if the user has one of the names, or Node has no SQLite. */
+export async function addDemoConnectors(context: ServiceContext, endpoint: HttpEndpoint): Promise<boolean> {
+  const { folder, signal } = context
+  const { worker, ownNames, userConfigs } = await findConnectors(context, endpoint)
+  if (userConfigs.has(SOURCE) || userConfigs.has(SINK) || !addDeliveries(folder, systemRuntime.random))
+    return false
+  if (!(await claimOutputTopic(context, DELIVERIES_TOPIC))) return false
+  for (const [name, body] of Object.entries(configsOf(folder)))
+    if (!ownNames.includes(name))
+      await worker.send({ method: 'PUT', path: `connectors/${name}/config`, body, signal })
+  return true
 }
 
-/** A Connect worker that has started and has never had a connector. */
-export interface UnusedWorker {
-  readonly endpoint: HttpEndpoint
-  /** The first of its allowed folders. */
-  readonly folder: string
-}
-
-/** Does nothing on a Node without SQLite. Rejects if the worker refuses a connector. */
-export async function addDemoConnectors(
-  { endpoint, folder }: UnusedWorker,
-  signal: AbortSignal,
-): Promise<void> {
-  const sqlite = process.getBuiltinModule?.('node:sqlite')
-  if (sqlite === undefined) return
-  const file = path.join(folder, DATABASE_FILE)
-  if (!fs.existsSync(file)) {
-    fs.mkdirSync(path.dirname(file), { recursive: true })
-    const database = new sqlite.DatabaseSync(file)
-    try {
-      database.exec(`BEGIN; CREATE TABLE deliveries (
-        id INTEGER PRIMARY KEY, warehouse TEXT NOT NULL, sku TEXT NOT NULL, quantity INTEGER NOT NULL,
-        received_at TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP)`)
-      const insert = database.prepare('INSERT INTO deliveries (warehouse, sku, quantity) VALUES (?, ?, ?)')
-      for (const warehouse of WAREHOUSES)
-        for (const [sku] of PRODUCTS) insert.run(warehouse, sku, 10 * (warehouse.length + sku.length))
-      database.exec('COMMIT')
-    } finally {
-      database.close()
-    }
+/** Returns the folder if it stays, because a connector of the user names it. */
+export async function removeDemoConnectors(
+  context: ServiceContext,
+  endpoint: HttpEndpoint,
+): Promise<string[]> {
+  const { folder, signal } = context
+  const { worker, ownNames, userConfigs } = await findConnectors(context, endpoint)
+  for (const name of ownNames) {
+    await worker.send({ method: 'PUT', path: `connectors/${name}/stop`, signal })
+    // With its old offset, the source of the next demo would skip the rows of its new table.
+    if (name === SOURCE) await worker.send({ method: 'DELETE', path: `connectors/${name}/offsets`, signal })
+    await worker.send({ method: 'DELETE', path: `connectors/${name}`, signal })
   }
-  const client = new ServiceClient(systemRuntime, endpoint, { name: 'Kafka Connect' })
-  for (const [name, config] of Object.entries(CONNECTORS))
-    await client.send({ method: 'PUT', path: `connectors/${name}/config`, body: config, signal })
+  const values = [...userConfigs.values()].flatMap((config) => Object.values(config))
+  if (values.some((value) => value.split(/[:/\\]/).includes(path.basename(folder))))
+    return [`the folder ${folder}`]
+  deleteWarehouse(folder)
+  return []
+}
+
+/** Also claims the topic that the source of an earlier release has created. */
+async function findConnectors(context: ServiceContext, endpoint: HttpEndpoint) {
+  const { client, directory, folder, signal } = context
+  const worker = new ServiceClient(systemRuntime, endpoint, { name: 'Kafka Connect' })
+  const connectors = await worker.request(Connectors, { path: 'connectors?expand=info', signal })
+  const ownNames = Object.entries(configsOf(folder))
+    .filter(([name, config]) =>
+      IDENTITY_KEYS.every((key) => connectors[name]?.info.config[key] === config[key]),
+    )
+    .map(([name]) => name)
+  const { topics, ids } = await readClaims(client, directory, signal)
+  const topicId = topics.get(DELIVERIES_TOPIC)?.topicId
+  if (ownNames.includes(SOURCE) && topicId !== undefined && !(DELIVERIES_TOPIC in ids)) {
+    await limitAge(context, DELIVERIES_TOPIC)
+    updateDemoFile(directory, { topicIds: { ...ids, [DELIVERIES_TOPIC]: topicId } })
+  }
+  const others = Object.entries(connectors).filter(([name]) => !ownNames.includes(name))
+  return { worker, ownNames, userConfigs: new Map(others.map(([name, { info }]) => [name, info.config])) }
+}
+
+function configsOf(folder: string): Record<string, Record<string, string>> {
+  return {
+    [SOURCE]: {
+      'connector.class': 'io.confluent.connect.jdbc.JdbcSourceConnector',
+      'connection.url': `jdbc:sqlite:${path.basename(folder)}/${DATABASE_FILE}`,
+      'table.whitelist': 'deliveries',
+      mode: 'incrementing',
+      'incrementing.column.name': 'id',
+      'topic.prefix': 'warehouse.',
+      'poll.interval.ms': '1000',
+      ...CONVERTERS,
+    },
+    [SINK]: {
+      'connector.class': 'loupe.connect.FolderSinkConnector',
+      topics: DELIVERIES_TOPIC,
+      folder: path.basename(folder),
+      'format.class': 'io.confluent.connect.s3.format.parquet.ParquetFormat',
+      'flush.size': '1000',
+      'rotate.schedule.interval.ms': '5000',
+      ...CONVERTERS,
+    },
+  }
 }

@@ -1,6 +1,8 @@
-/** The two consumer groups of the demo. One group has no lag; the lag of the other group increases and decreases. */
-import { type Consumer, type KafkaClient, systemRuntime } from '#broker'
+/** The consumer groups of the demo: one keeps up, one falls behind and catches up, and one commits each record. */
+import { type Consumer, systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
+import { DEMO_GROUPS } from '#contract/logic/demo-shop'
+import { type Applications } from './applications.ts'
 
 /** Minimum time between two offset commits. */
 const COMMIT_INTERVAL_MS = 2_000
@@ -10,27 +12,32 @@ const SLOW_RECORDS_PER_SEC = 90
 const SLOW_PHASE_MS = 90_000
 const CATCH_UP_PHASE_MS = 15_000
 
-/** Runs both groups until `signal` aborts. Rejects if a consumer fails with an unrecoverable error. */
+/** Runs the groups until `signal` aborts. Rejects if a consumer fails with an unrecoverable error. */
 export async function runConsumers(
-  client: KafkaClient,
+  applications: Applications,
   ownTopics: ReadonlySet<string>,
   signal: AbortSignal,
 ): Promise<void> {
-  const createConsumer = (groupId: string) =>
-    client.consumer({
-      groupId,
-      autoOffsetReset: 'earliest',
+  const createConsumer = (name: keyof typeof DEMO_GROUPS) =>
+    applications[name].consumer({
+      groupId: DEMO_GROUPS[name],
+      autoOffsetReset: name === 'payments' ? 'latest' : 'earliest',
       sessionTimeoutMs: 10_000,
-      maxPollRecords: 200,
+      maxPollRecords: name === 'payments' ? 1 : 200,
       fetchMaxWaitMs: COMMIT_INTERVAL_MS,
     })
   const isOwn = (topic: string) => ownTopics.has(topic)
   await Promise.all([
-    consume(createConsumer('order-fulfilment'), ['orders', 'payments'].filter(isOwn), {
+    consume(createConsumer('fulfilment'), ['orders', 'payments'].filter(isOwn), {
       signal,
       getPauseMs: () => 0,
     }),
-    consume(createConsumer('click-analytics'), ['clicks'].filter(isOwn), {
+    consume(createConsumer('payments'), ['shipments'].filter(isOwn), {
+      signal,
+      getPauseMs: () => 0,
+      commitIntervalMs: 0,
+    }),
+    consume(createConsumer('analytics'), ['clicks'].filter(isOwn), {
       signal,
       getPauseMs: createSlowPauseCalculator(),
     }),
@@ -51,7 +58,15 @@ function createSlowPauseCalculator(): PauseCalculator {
 async function consume(
   consumer: Consumer,
   topics: readonly string[],
-  { signal, getPauseMs }: { readonly signal: AbortSignal; readonly getPauseMs: PauseCalculator },
+  {
+    signal,
+    getPauseMs,
+    commitIntervalMs = COMMIT_INTERVAL_MS,
+  }: {
+    readonly commitIntervalMs?: number
+    readonly signal: AbortSignal
+    readonly getPauseMs: PauseCalculator
+  },
 ): Promise<void> {
   const { clock } = systemRuntime
   try {
@@ -62,7 +77,7 @@ async function consume(
     while (!signal.aborted) {
       const records = await consumer.poll({ maxWaitMs: COMMIT_INTERVAL_MS, signal })
       hasUncommittedOffsets ||= records.length > 0
-      if (hasUncommittedOffsets && clock.monotonicMs() - committedAtMs >= COMMIT_INTERVAL_MS) {
+      if (hasUncommittedOffsets && clock.monotonicMs() - committedAtMs >= commitIntervalMs) {
         await consumer.commit()
         committedAtMs = clock.monotonicMs()
         hasUncommittedOffsets = false

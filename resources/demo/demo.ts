@@ -1,17 +1,25 @@
 /**
- * Demo data: topics of a small shop, a continuous stream of records, and two consumer groups. The demo uses only the
+ * Demo data: topics of a small shop, a continuous stream of records, and their applications. The demo uses only the
  * public API of the Kafka client. The retention config of each topic limits the disk usage.
  */
-import { KafkaClient, type KafkaClientOptions, type Producer, systemRuntime } from '#broker'
+import { systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { SeededRandom } from '#broker/base/random'
-import { HOUR_MS } from '#broker/base/units'
+import { MINUTE_MS } from '#broker/base/units'
 import { AppError } from '#contract/errors'
-import { DEMO_CLIENT_ID } from '#contract/logic/demo-client-id'
-import { type ClaimOptions, claimTopics, isNameFree } from './claim-topics.ts'
-import { addDemoConnectors, CONNECTOR_TOPIC, type UnusedWorker } from './connectors.ts'
+import type { DemoPreview, DemoService } from '#contract/local-cluster'
+import {
+  ADMIN_CLIENT_ID,
+  type ClusterAddress,
+  openApplications,
+  openClient,
+  openShopProducer,
+  type ShopProducer,
+} from './applications.ts'
+import { type ClaimOptions, claimTopics, type ServiceContext } from './claim-topics.ts'
 import { runConsumers } from './consumers.ts'
+import { runServices } from './run-services.ts'
 import { CUSTOMER_COUNT, Shop, type ShopRecord } from './shop.ts'
 import { openShopEncoder, type ShopEncoder } from './shop-schemas.ts'
 
@@ -19,11 +27,13 @@ import { openShopEncoder, type ShopEncoder } from './shop-schemas.ts'
 const EVENTS_PER_SECOND = { clicks: 250, purchases: 5, customers: 0.5 } as const
 
 /** An empty shop starts with this much history, at a lower rate, so that searches and resets by time have an effect. */
-const PAST = { spanMs: HOUR_MS, clickIntervalMs: 2_000, clicksPerPurchase: 3 } as const
+const PAST = { spanMs: 15 * MINUTE_MS, clickIntervalMs: 500, clicksPerPurchase: 3 } as const
 
 /** Each tick costs a round of produce and fetch requests. The failure chart needs two ticks per step. */
 const TICK_MS = 150
 const UNWATCHED_TICK_MS = 1_000
+/** The share of the events that happen while no window is visible. */
+const UNWATCHED_PACE = 0.1
 const RATE_SECONDS = 3
 
 /** With a fixed seed, every run generates the same data, except for timestamps and order ids. */
@@ -48,23 +58,24 @@ export interface Demo {
     readonly waitingCount: number
     readonly lostCount: number
   }
+  readonly preview: () => DemoPreview | null
+  /** Adds the connectors or the query in the background, which starts their service. */
+  readonly startServices: (services: readonly DemoService[]) => void
   stop(): Promise<void>
 }
 
 /** Starts the demo. If the cluster is not available, the demo retries until `stop()`. */
 export function startDemo(
-  options: ClaimOptions & {
-    readonly bootstrap: string
-    /** The runtime of the Kafka client. The default runtime does not authenticate. */
-    readonly runtime?: KafkaClientOptions['runtime']
-    /** Called if the demo does not start, because nobody asked for it and the cluster is in use. */
-    readonly onDeclined?: () => void
-    /** Asked each second. The demo does not start Connect, but adds its connectors when something else has. */
-    readonly findUnusedConnectWorker?: () => UnusedWorker | null
-    /** While this returns false, the demo sends the same records in fewer, larger batches. Default: true. */
-    readonly isWatched?: () => boolean
-    readonly onError: (message: string) => void
-  },
+  options: ClaimOptions &
+    ClusterAddress &
+    Partial<Pick<ServiceContext, 'services' | 'folder'>> & {
+      /** Called if the demo does not start, because nobody asked for it and the cluster is in use. */
+      readonly onDeclined?: () => void
+      readonly isMasking?: () => boolean
+      /** While this returns false, the demo slows down. Default: true. */
+      readonly isWatched?: () => boolean
+      readonly onError: (message: string) => void
+    },
 ): Demo {
   const stopController = new AbortController()
   const status: DemoStatus = {
@@ -72,20 +83,16 @@ export function startDemo(
     recordsPerSec: 0,
     error: null,
     delayedCount: 0,
-    client: null,
+    preview: null,
+    serviceError: null,
+    pendingServices: new Set(),
     lostCount: 0,
     sentAtMsByRecord: new Map<ShopRecord, number>(),
   }
   const { clock } = systemRuntime
   let recentCounts: readonly number[] = []
-  let addingConnectors: Promise<void> | null = null
+
   const stopRateTimer = clock.every(1_000, () => {
-    const worker = addingConnectors === null ? options.findUnusedConnectWorker?.() : null
-    const { signal } = stopController
-    if (worker && status.client !== null)
-      addingConnectors = isNameFree(status.client, { ...options, topic: CONNECTOR_TOPIC }, signal)
-        .then((isFree) => (isFree ? addDemoConnectors(worker, signal) : undefined))
-        .catch((error: unknown) => options.onError(describeError(error)))
     // An average, because the number of ticks differs from second to second.
     recentCounts = [...recentCounts, status.ackedThisSecond].slice(-RATE_SECONDS)
     status.recordsPerSec = recentCounts.reduce((sum, count) => sum + count) / recentCounts.length
@@ -106,7 +113,11 @@ export function startDemo(
   const runPromise = runWithRetries()
   return {
     recordsPerSec: () => status.recordsPerSec,
-    error: () => status.error,
+    error: () => status.error ?? status.serviceError,
+    preview: () => (options.isMasking?.() ? null : status.preview),
+    startServices: (services) => {
+      for (const name of services) status.pendingServices.add(name)
+    },
     delays: () => {
       const { delayedCount, lostCount, sentAtMsByRecord } = status
       const nowMs = clock.monotonicMs()
@@ -118,14 +129,15 @@ export function startDemo(
     stop: async () => {
       stopRateTimer()
       stopController.abort()
-      await Promise.all([runPromise, addingConnectors])
+      await runPromise
     },
   }
 }
 
 interface DemoStatus {
-  /** Null unless the demo writes. */
-  client: KafkaClient | null
+  preview: DemoPreview | null
+  serviceError: string | null
+  readonly pendingServices: Set<DemoService>
   recordsPerSec: number
   ackedThisSecond: number
   error: string | null
@@ -140,12 +152,10 @@ async function runUntilError(
   status: DemoStatus,
   signal: AbortSignal,
 ): Promise<void> {
-  const { bootstrap, schemaRegistry, runtime = systemRuntime, isWatched = () => true } = options
-  const client = new KafkaClient({
-    bootstrapServers: bootstrap.split(','),
-    clientId: DEMO_CLIENT_ID,
-    runtime,
-  })
+  const { schemaRegistry, services = null, folder, isWatched = () => true } = options
+  const client = openClient(options, ADMIN_CLIENT_ID)
+  const applications = openApplications(options)
+  const tasks: Promise<void>[] = []
   // If the producer or a consumer fails, all of them stop, and the demo starts again.
   const attemptController = new AbortController()
   const abortAttempt = () => attemptController.abort(signal.reason)
@@ -159,31 +169,34 @@ async function runUntilError(
         'Your own topics have all the names of the demo, so it writes nothing.',
       )
     const encode = await openShopEncoder(schemaRegistry, claim.ownTopics, signal)
-    status.client = client
     status.error = null
-    await Promise.all([
-      produceShopRecords(client, { status, encode, ...claim, isWatched, signal: attemptController.signal }),
-      runConsumers(client, claim.ownTopics, attemptController.signal),
-    ]).catch((error: unknown) => {
-      attemptController.abort(error)
-      throw error
-    })
+    const attempt = { signal: attemptController.signal }
+    const onResult = (error: string | null) => {
+      if (error !== null && error !== status.serviceError) options.onError(error)
+      status.serviceError = error
+    }
+    tasks.push(
+      produceShopRecords(openShopProducer(applications), { status, encode, ...claim, isWatched, ...attempt }),
+      runConsumers(applications, claim.ownTopics, attempt.signal),
+    )
+    if (folder !== undefined)
+      tasks.push(
+        runServices(
+          { ...options, client, services, folder, ...attempt },
+          { pendingServices: status.pendingServices, isWatched, onResult },
+        ),
+      )
+    await Promise.all(tasks)
   } finally {
-    status.client = null
     signal.removeEventListener('abort', abortAttempt)
     attemptController.abort()
-    await client.close()
+    await Promise.all([client, ...Object.values(applications)].map((each) => each.close()))
+    await Promise.allSettled(tasks)
   }
 }
 
-/**
- * If a record is not acknowledged within this time, the demo restarts. This happens, for example, if a topic was
- * deleted.
- */
-const DELIVERY_TIMEOUT_MS = 10_000
-
 async function produceShopRecords(
-  client: KafkaClient,
+  producer: ShopProducer,
   options: {
     readonly status: DemoStatus
     readonly encode: ShopEncoder
@@ -197,11 +210,7 @@ async function produceShopRecords(
   const { clock } = systemRuntime
   const random = new SeededRandom(SEED)
   const shop = new Shop(random, clock.nowMs())
-  const producer = client.producer({
-    compression: 'lz4',
-    lingerMs: 0,
-    deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
-  })
+  if (ownTopics.has('orders') && ownTopics.has('payments')) status.preview = shop.preview
   let failure: { readonly error: unknown } | null = null
   const send = (record: ShopRecord, nowMs = clock.nowMs()) => {
     if (!ownTopics.has(record.topic)) return
@@ -230,7 +239,7 @@ async function produceShopRecords(
     const dueEventCounts = { clicks: 0, purchases: 0, customers: 0 }
     while (!signal.aborted) {
       const tickMs = options.isWatched() ? TICK_MS : UNWATCHED_TICK_MS
-      const tickSeconds = tickMs / 1_000
+      const tickSeconds = (tickMs / 1_000) * (options.isWatched() ? 1 : UNWATCHED_PACE)
       const nowMs = clock.nowMs()
       for (
         dueEventCounts.clicks += EVENTS_PER_SECOND.clicks * tickSeconds;
@@ -261,7 +270,7 @@ async function produceShopRecords(
 }
 
 async function producePast(
-  producer: Producer,
+  producer: ShopProducer,
   {
     shop,
     encode,
@@ -285,7 +294,7 @@ async function producePast(
 }
 
 async function sendRecord(
-  producer: Producer,
+  producer: ShopProducer,
   { topic, key, value, headers, schema }: ShopRecord,
   { encode, nowMs }: { readonly encode: ShopEncoder; readonly nowMs: number },
 ): Promise<void> {

@@ -3,6 +3,8 @@
  * same records.
  */
 import type { Random } from '#broker/base/random'
+import { type DemoPreview } from '#contract/local-cluster'
+import { LARGE_ORDER_CENTS } from '#contract/logic/demo-shop'
 import type { ShopSchemaName } from './shop-schemas.ts'
 
 /** A record before it is produced. */
@@ -54,9 +56,12 @@ export const PRODUCTS = [
   ['headphones', 18_900],
   ['seed-box', 990],
 ] as const
-const PAYMENT_METHODS = ['card', 'invoice', 'transfer', 'wallet'] as const
+/** A repeated method is chosen more often. */
+const PAYMENT_METHODS = ['card', 'card', 'card', 'card', 'wallet', 'invoice', 'transfer', 'wallet'] as const
 const CARRIERS = ['CARRIER_POST', 'CARRIER_EXPRESS', 'CARRIER_PICKUP'] as const
 const DECLINE_REASONS = ['expired', 'insufficient funds', 'suspected fraud'] as const
+
+const PREVIEW_ORDER_COUNT = 3
 
 /** Number of customers of the shop. */
 export const CUSTOMER_COUNT = 400
@@ -77,6 +82,7 @@ interface Order {
 }
 
 export class Shop {
+  readonly preview: DemoPreview = { largeOrders: [], paymentCountByMethod: {} }
   readonly #random: Random
   #nextOrderId: bigint
 
@@ -124,6 +130,11 @@ export class Shop {
       return { sku, quantity: 1 + this.#random.below(3), cents }
     })
     const totalCents = lines.reduce((sum, line) => sum + line.quantity * line.cents, 0)
+    if (totalCents > LARGE_ORDER_CENTS)
+      this.preview.largeOrders = [{ atMs: nowMs, customer, totalCents }, ...this.preview.largeOrders].slice(
+        0,
+        PREVIEW_ORDER_COUNT,
+      )
     const headers = { source: 'web-shop', trace: this.#randomHex(16) }
     // The order id is too large for a JavaScript number, so its digits are inserted into the JSON text.
     const order = JSON.stringify({
@@ -153,6 +164,7 @@ export class Shop {
   ): Omit<ShopRecord, 'headers'>[] {
     const key = String(orderId)
     const method = this.#pick(PAYMENT_METHODS)
+    this.preview.paymentCountByMethod[method] = (this.preview.paymentCountByMethod[method] ?? 0) + 1
     const isApproved = this.#random.below(20) > 0
     const isoTime = new Date(nowMs).toISOString()
     const amount = (totalCents / 100).toFixed(2)

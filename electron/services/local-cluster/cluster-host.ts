@@ -322,6 +322,16 @@ export class ClusterHost {
     this.#notify()
   }
 
+  /** Returns what was kept. @throws AppError with code `cluster-error`. */
+  async removeDemo(usedTopics: readonly string[]): Promise<string[]> {
+    let result = Promise.resolve<string[]>([])
+    await this.#enqueue(async () => {
+      result = this.demo.remove(usedTopics)
+      await result.catch(() => {}) // returned below, because it is no failure of the cluster
+    })
+    return result
+  }
+
   async dispose(): Promise<void> {
     this.#isDisposed = true
     await this.#lastOperation.catch(() => {}) // the caller of the earlier operation handles the error

@@ -1,5 +1,8 @@
 /** Runs the demo data generator while it is enabled and its local cluster runs. */
 import { internalAccessOf, type LocalCluster } from '#broker'
+import { describeError } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import { type DemoPreview, type DemoService } from '#contract/local-cluster'
 import type { HostStatus } from './cluster-status.ts'
 import type { DemoDelays } from './traffic.ts'
 
@@ -8,16 +11,22 @@ interface RunningDemo {
   readonly recordsPerSec: () => number
   readonly error: () => string | null
   readonly delays: () => DemoDelays
+  readonly preview?: () => DemoPreview | null
+  readonly startServices?: (services: readonly DemoService[]) => void
   stop(): Promise<void>
 }
 
-type InternalAccess = ReturnType<typeof internalAccessOf>
+export type InternalAccess = ReturnType<typeof internalAccessOf>
 
 export interface HostedDemoOptions {
   readonly startDemo: (
     access: InternalAccess,
     start: { readonly directory: string; readonly isRequested: boolean; readonly onDeclined: () => void },
   ) => RunningDemo
+  readonly removeDemo?: (
+    access: InternalAccess,
+    removal: { readonly directory: string; readonly usedTopics: readonly string[] },
+  ) => Promise<string[]>
   readonly isDemoEnabled: boolean
 }
 
@@ -27,6 +36,8 @@ export class HostedDemo {
   #demo: RunningDemo | null = null
   #isEnabled: boolean
   #isRequested = false
+  #isRemoving = false
+  #stopped: Promise<unknown> = Promise.resolve()
   readonly #onDeclined: () => void
 
   constructor(options: HostedDemoOptions, cluster: () => LocalCluster | null, onDeclined: () => void) {
@@ -54,7 +65,40 @@ export class HostedDemo {
     return this.#demo?.delays() ?? null
   }
 
+  preview(): DemoPreview | null {
+    return this.#demo?.preview?.() ?? null
+  }
+
+  startServices(services: readonly DemoService[]): void {
+    this.#demo?.startServices?.(services)
+  }
+
+  async remove(usedTopics: readonly string[]): Promise<string[]> {
+    const cluster = this.#cluster()
+    if (cluster?.state !== 'running')
+      throw new AppError('cluster-error', 'Start all nodes of the cluster to remove the demo.')
+    this.#isRemoving = true
+    try {
+      await this.setEnabled(false)
+      return (
+        (await this.#options.removeDemo?.(internalAccessOf(cluster), {
+          directory: cluster.directory.path,
+          usedTopics,
+        })) ?? []
+      )
+    } catch (cause) {
+      throw new AppError(
+        'cluster-error',
+        `The demo is only partly removed. Try again. ${describeError(cause)}`,
+        { cause },
+      )
+    } finally {
+      this.#isRemoving = false
+    }
+  }
+
   async setEnabled(isEnabled: boolean): Promise<void> {
+    if (isEnabled && this.#isRemoving) throw new AppError('cluster-error', 'The demo is being removed.')
     this.#isEnabled = isEnabled
     this.#isRequested = isEnabled
     if (isEnabled) this.start()
@@ -74,6 +118,7 @@ export class HostedDemo {
   async stop(): Promise<void> {
     const demo = this.#demo
     this.#demo = null
-    await demo?.stop()
+    if (demo !== null) this.#stopped = demo.stop()
+    await this.#stopped
   }
 }

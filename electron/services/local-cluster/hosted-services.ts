@@ -3,14 +3,12 @@ import {
   type ClusterServices,
   type ConnectOptions,
   containerAddressesOf,
-  hasUsedConnect,
   type KsqlOptions,
   type LocalCluster,
   type ServiceName,
   startServices,
 } from '#broker'
 import { describeError, type Logger } from '#broker/base/logger'
-import type { HttpEndpoint } from '#broker/http/http-client'
 
 export interface HostedServicesOptions {
   readonly logger: Logger
@@ -24,7 +22,7 @@ export interface HostedServicesOptions {
 
 export class HostedServices {
   readonly #options: HostedServicesOptions
-  #cluster: LocalCluster | null = null
+
   #services: ClusterServices | null = null
 
   constructor(options: HostedServicesOptions) {
@@ -39,14 +37,6 @@ export class HostedServices {
   /** True if a request to the service would not start its thread. */
   isThreadRunning(name: 'connect' | 'ksql'): boolean {
     return this.#services?.[name]?.isThreadRunning === true
-  }
-
-  /** Kafka Connect, if its thread runs and it has never had a connector. */
-  get unusedConnectWorker(): { readonly endpoint: HttpEndpoint; readonly folder: string } | null {
-    const connect = this.#services?.connect
-    const folder = this.#options.connect?.allowedFolders?.[0]
-    if (connect?.isThreadRunning !== true || folder === undefined || this.#cluster === null) return null
-    return hasUsedConnect(this.#cluster) ? null : { endpoint: connect.endpoint, folder }
   }
 
   /** The addresses for the status of the cluster. */
@@ -65,7 +55,7 @@ export class HostedServices {
   async start(cluster: LocalCluster): Promise<void> {
     const { serviceNames: names = [], connect, ksql, logger, servicePortOffset: portOffset } = this.#options
     const onError = (error: string) => logger.error('a service of the local cluster failed', { error })
-    this.#cluster = cluster
+
     try {
       this.#services ??= await startServices(cluster, {
         names,
@@ -81,7 +71,6 @@ export class HostedServices {
   }
 
   async stop(): Promise<void> {
-    this.#cluster = null
     const services = this.#services
     this.#services = null
     await services?.stop()

@@ -4,6 +4,7 @@ import type { LocalCluster } from '#broker'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { type LogLine, MAX_TRAFFIC_RANGE_MS } from '#contract/local-cluster'
+import { isDemoClient } from '#contract/logic/demo-shop'
 import type { ConnectionId } from '#contract/values'
 import { watchEvents, watchValue } from '../shared/runtime/watch.ts'
 import type { ClusterHost } from './cluster-host.ts'
@@ -80,6 +81,16 @@ export function createLocalClusterService(
       return { password }
     },
     demo: onCluster(({ host }, { isEnabled }) => host.setDemo(isEnabled)),
+    startDemoServices: onCluster(({ host }, { services }) => host.demo.startServices(services)),
+    demoPreview: async ({ connectionId }) => clusters.get(connectionId).host.demo.preview(),
+    removeDemo: async ({ connectionId }) => {
+      const { id, host } = clusters.get(connectionId)
+      const applications = (await clusters.findLab(id)?.clients.list())?.clients ?? []
+      const usedTopics = applications
+        .filter(({ name, isOwn }) => !isOwn && !isDemoClient(name))
+        .flatMap(({ writes }) => writes.map(({ topic }) => topic))
+      return { kept: await host.removeDemo(usedTopics) }
+    },
     traffic: async ({ connectionId, fromMs, toMs }) => {
       const { recordCounts, demo } = clusters
         .get(connectionId)

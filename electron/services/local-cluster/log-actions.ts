@@ -94,6 +94,7 @@ export function logActions(
       action === 'lose' ? 'Lose rack' : 'Restore rack',
       rack,
     ]),
+    removeDemo: logged(service.removeDemo, () => ['Remove the demo', CLUSTER]),
     reset: logged(service.reset, () => ['Delete all data', CLUSTER]),
     secure: logged(service.secure, ({ isSecured }) => ['Secure cluster', CLUSTER, isSecured ? 'on' : 'off']),
   }

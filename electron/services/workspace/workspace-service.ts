@@ -1,4 +1,6 @@
 /** The `workspace` service: stores UI state and sends changes to all windows. */
+
+import { once } from 'node:events'
 import type { AppServices } from '#contract'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
@@ -18,11 +20,15 @@ export function createWorkspaceService(
         sentVersion = store.version
         return changes
       }
-      store.windowCount += 1
+      yield* watchValue(readChanges, (listener) => store.onChange(listener), signal)
+    },
+    watchWhileVisible: async function* (_input, { signal }) {
+      store.visibleWindowCount += 1
       try {
-        yield* watchValue(readChanges, (listener) => store.onChange(listener), signal)
+        yield {}
+        if (!signal.aborted) await once(signal, 'abort')
       } finally {
-        store.windowCount -= 1
+        store.visibleWindowCount -= 1
       }
     },
     read: ({ name }) => store.read(name),

@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { TriangleAlert, Users } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { DEMO_CLIENT_ID } from '#contract/logic/demo-client-id'
+import { isDemoClient } from '#contract/logic/demo-shop'
 import { plural } from '#contract/logic/format-number'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -53,7 +53,7 @@ export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
       </Banner>
     )
   }
-  if (isLocal && members.some(({ clientId }) => clientId === DEMO_CLIENT_ID)) return <DemoBanner />
+  if (isLocal && members.some(({ clientId }) => isDemoClient(clientId))) return <DemoBanner />
   if (membersToWaitFor !== null)
     return (
       <Banner
