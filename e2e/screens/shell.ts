@@ -24,7 +24,7 @@ export const NAVIGATION_LABELS = [
 export async function waitForLocalCluster(page: Page): Promise<void> {
   const startTimeout = { timeout: scaleTimeout(30_000) }
   await expect(page).toHaveURL(/#\/./, startTimeout) // the start page redirects
-  if (page.url().endsWith('#/welcome')) await page.getByRole('button', { name: 'Open local cluster' }).click()
+  if (page.url().endsWith('#/welcome')) await page.getByRole('button', { name: 'Open the overview' }).click()
   await goTo(page, 'Local clusters')
   // Look only at broker rows: the controller shows its address earlier, but clients cannot connect to it.
   const brokerRows = page.getByRole('row', { name: /^Broker \d/ })

@@ -27,8 +27,8 @@ const SCREENS = [
   ['produce', '#/c/local/topics/orders?tab=messages&produce=true', 'Timestamp set on send'],
   ['groups', '#/c/local/groups', 'click-analytics'],
   ['group', '#/c/local/groups/click-analytics', 'clicks'],
-  ['clients', '#/c/local/clients', 'shop-demo'],
-  ['client', '#/c/local/clients/shop-demo', 'Records per batch'],
+  ['clients', '#/c/local/clients', 'demo-payments'],
+  ['client', '#/c/local/clients/demo-payments', 'Records per batch'],
   ['brokers', '#/c/local/brokers', '127.0.0.1'],
   ['replica-map', '#/c/local/brokers?view=map', 'preferred'],
   ['events', '#/c/local/brokers?view=events', 'Loupe checks the cluster'],
@@ -62,6 +62,7 @@ const SCREENS = [
   ['dry-run', '#/c/local/dry-run/1', 'Dry run'],
   ['sql', '#/c/local/sql', 'Run an example'],
   ['sql-query', '#/c/local/sql/2', 'Run an example'],
+  ['sql-example', '#/c/local/sql-example', 'wallet'],
   ['experiments', '#/experiments', 'acks'],
   ['manual', '#/manual/guides.health', 'check_health'],
 ] as const

@@ -24,8 +24,8 @@ test('runs the revenue example as a live table, a change log and a chart', { tag
 }) => {
   await waitForLocalCluster(page)
   await goTo(page, 'Streams')
-  await expect(page.getByText('No persistent queries')).toBeVisible()
-  await saveScreenshotVariants(page, 'streams-empty')
+  await expect(page.getByRole('row', { name: /^DEMO_TAKINGS/ })).toContainText('Running')
+  await saveScreenshotVariants(page, 'streams-demo')
   await click(page, 'New query')
   const example = page.getByRole('button', { name: /Revenue per minute/ })
   await expect(example).toBeVisible()

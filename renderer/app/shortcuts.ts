@@ -15,6 +15,7 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
     shortcuts: [
       { keys: 'mod+k', description: 'Go to a topic, group or page; type > for actions' },
       { keys: '/', description: 'Focus the filter' },
+      { keys: 'F1', description: 'Open the guide for this page' },
       { keys: '?', description: 'Show keyboard shortcuts' },
       { keys: 'mod+b', description: 'Collapse or expand the side bar' },
       { keys: 'mod+i', description: 'Open or close the inspector' },

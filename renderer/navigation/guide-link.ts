@@ -1,4 +1,4 @@
-import { linkTo, type PageRoute, type Target } from '../../navigation/routes.ts'
+import { linkTo, type PageRoute, type Target } from './routes.ts'
 
 export const guideRoute: PageRoute = { name: 'manual', path: '/manual/$guide' }
 

@@ -29,6 +29,7 @@ export const pageRoutes = {
   dataFlow: { name: 'dataFlow', path: '/c/$connectionId/data-flow' },
   deadLetters: { name: 'deadLetters', path: '/c/$connectionId/topics/$topic/dead-letters' },
   newStream: { name: 'newStream', path: '/c/$connectionId/streams/new/$topic' },
+  sqlExample: { name: 'sqlExample', path: '/c/$connectionId/sql-example' },
   streamQuery: { name: 'streamQuery', path: '/c/$connectionId/streams/$queryId' },
   groups: { name: 'groups', path: '/c/$connectionId/groups' },
   group: { name: 'group', path: '/c/$connectionId/groups/$groupId' },

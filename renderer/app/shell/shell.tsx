@@ -29,6 +29,7 @@ import { CommandPalette } from '../command-palette/command-palette.tsx'
 import type { ShellActions } from '../command-palette/use-shell-commands.ts'
 import { findPageByName, findPageByPath, messagesTab, offsetReset } from '../features.ts'
 import { TabStrip } from '../tabs/tab-strip.tsx'
+import { DemoSignals } from './demo-signals.ts'
 import { DiagnosisDialog } from './diagnosis-dialog.tsx'
 import { DisconnectedBanner } from './disconnected-banner.tsx'
 import { InspectorPanel } from './inspector-panel.tsx'
@@ -186,6 +187,7 @@ function ShellLayout() {
       {overlay === 'diagnosis' && <DiagnosisDialog onClose={() => setOverlay(null)} />}
       <ConnectionDialogHost />
       <NodeActionDialogHost />
+      <DemoSignals />
     </div>
   )
 }

@@ -1,5 +1,5 @@
 import { useComputedColorScheme } from '@mantine/core'
-import { CircleHelp, Moon, PanelRight, Search, Sun } from 'lucide-react'
+import { Moon, PanelRight, Search, Sun } from 'lucide-react'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { ENVIRONMENT_LABELS } from '../../domain/connection/environment.ts'
@@ -10,6 +10,7 @@ import { Badge } from '../../ui/badge.tsx'
 import { IconButton } from '../../ui/button.tsx'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { useInspector } from '../../ui/slots.tsx'
+import { HelpMenu } from './help-menu.tsx'
 import { MaskingButton } from './masking-button.tsx'
 
 export interface TitleBarProps {
@@ -46,12 +47,7 @@ export function TitleBar({ onOpenPalette, onOpenHelp }: TitleBarProps) {
           onClick={inspector.toggle}
         />
         <ThemeButton />
-        <IconButton
-          label="Keyboard shortcuts"
-          shortcut="?"
-          icon={<CircleHelp size={15} />}
-          onClick={onOpenHelp}
-        />
+        <HelpMenu onOpenShortcuts={onOpenHelp} />
       </div>
     </header>
   )

@@ -1,14 +1,15 @@
 import { useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useLocalCluster, useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
-import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
+import { forOwnShell } from '../values/shell-text.ts'
 import { composeSnippet, LOOPBACK_HOST } from './compose-snippet.ts'
+import { useLocalCluster, useLocalClusterId } from './local-cluster-context.tsx'
 import { securedSnippets } from './secured-snippets.ts'
 import { SNIPPETS, type SnippetLanguage } from './snippets.ts'
+import './client-snippets.css'
 
 /** Shows the addresses of the cluster and code examples for Kafka clients, with copy buttons. */
 export function ClientSnippets({

@@ -1,12 +1,12 @@
 import { useState } from 'react'
 import { Settings } from '#contract/settings'
+import { LOOPBACK_HOST } from '../../domain/local-cluster/compose-snippet.ts'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Switch, TextField } from '../../ui/text-field.tsx'
-import { LOOPBACK_HOST } from './compose-snippet.ts'
 import { useClusterActions } from './queries.ts'
 
 /** The address of Docker's default bridge on Linux. */

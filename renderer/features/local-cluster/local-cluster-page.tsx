@@ -8,6 +8,7 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { PREFERRED_ELECTION_CONFIRMATION } from '../../domain/cluster/elect-preferred.tsx'
 import { EventFeed } from '../../domain/cluster/event-feed.tsx'
+import { ClientSnippets } from '../../domain/local-cluster/client-snippets.tsx'
 import { ClusterBanners } from '../../domain/local-cluster/cluster-banners.tsx'
 import { useLocalCluster, useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { useNodeActions } from '../../domain/local-cluster/node-action-dialog.tsx'
@@ -25,7 +26,6 @@ import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { Switch } from '../../ui/text-field.tsx'
-import { ClientSnippets } from './client-snippets.tsx'
 import { ClusterBar } from './cluster-bar.tsx'
 import { ClusterDialog } from './cluster-dialog.tsx'
 import { ContainerSwitch } from './container-switch.tsx'
@@ -46,11 +46,13 @@ import { useLatestFailure } from './use-latest-failure.ts'
 import './local-cluster.css'
 import { downControllersIfQuorumLost } from '#contract/logic/health/down-nodes'
 import { IdleBrokersNotice } from '../../domain/cluster/idle-brokers-notice.tsx'
+import { RemoveDemoDialog } from '../../domain/local-cluster/remove-demo-dialog.tsx'
 import { Notice } from '../../ui/notice.tsx'
 
 type BottomTab = 'events' | 'log' | 'all' | 'snapshots'
 type DialogName =
   | 'reset'
+  | 'removeDemo'
   | 'connect'
   | 'compose'
   | 'elect'
@@ -199,6 +201,7 @@ function OpenDialog({
     add: AddBrokerDialog,
     elect: ElectLeadersDialog,
     reset: ResetDialog,
+    removeDemo: RemoveDemoDialog,
     racks: RacksDialog,
     remoteTier: RemoteTierDialog,
     settings: ClusterDialog,
@@ -322,6 +325,7 @@ function listMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
       disabledReason: status.state === 'stopped' ? 'The cluster is stopped.' : null,
       onSelect: () => actions.stop.mutate(),
     },
+    { id: 'removeDemo', label: 'Remove the demo shop…', onSelect: () => onOpen('removeDemo') },
     {
       id: 'reset',
       label: 'Delete all data…',

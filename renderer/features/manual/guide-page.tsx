@@ -1,11 +1,11 @@
 import Markdown from 'markdown-to-jsx'
 import { type ComponentProps, useEffect } from 'react'
 import { z } from 'zod'
+import { linkToGuide } from '../../navigation/guide-link.ts'
 import { PageLink, useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
-import { linkToGuide } from './guide-link.ts'
 import { GUIDES } from './guides.ts'
 import './manual.css'
 
@@ -23,7 +23,10 @@ export function GuidePage() {
     document.getElementById(section)?.scrollIntoView()
   }, [id, section])
   return (
-    <Page title={guide?.title ?? 'Manual'}>
+    <Page
+      title={guide?.title ?? 'Manual'}
+      actions={<PageLink to={linkToGuide('README')}>All guides</PageLink>}
+    >
       {guide === undefined ? (
         <EmptyState title="The manual has no such page" />
       ) : (

@@ -2,12 +2,12 @@ import { useQuery } from '@tanstack/react-query'
 import { BookOpen } from 'lucide-react'
 import { lazy, Suspense } from 'react'
 import type { Feature, PaletteTarget } from '../../navigation/feature.ts'
-import { guideRoute, linkToGuide } from './guide-link.ts'
+import { guideRoute, linkToGuide } from '../../navigation/guide-link.ts'
 
 const NO_TARGETS: readonly PaletteTarget[] = []
 const GuidePage = lazy(async () => ({ default: (await import('./guide-page.tsx')).GuidePage }))
 
-/** The manual, which the palette opens. */
+/** The manual, which the palette and the Help menu open. */
 export const manualFeature: Feature = {
   pages: [
     {

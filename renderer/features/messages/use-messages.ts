@@ -155,7 +155,7 @@ function useDeepLink(setView: (view: MessagesView) => void): boolean {
   useEffect(() => {
     if (viewFromLink === null) return
     setView(viewFromLink)
-    setLink({ since: undefined, parts: undefined })
+    setLink({ since: undefined, parts: undefined, where: undefined })
   }, [viewFromLink, setView, setLink])
   return viewFromLink !== null
 }

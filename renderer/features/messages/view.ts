@@ -71,14 +71,17 @@ export const MessagesLink = z.object({
   since: stringParam,
   /** Partitions, such as `3,7-12`. */
   parts: stringParam,
+  /** The conditions of a search in the newest records. */
+  where: MessagesView.shape.conditions.optional().catch(undefined),
 })
 export type MessagesLink = z.output<typeof MessagesLink>
 
 /** Converts link parameters to a view. Returns null if the link has no parameters. */
-export function linkToView({ since, parts }: MessagesLink): MessagesView | null {
-  if (since === undefined && parts === undefined) return null
+export function linkToView({ since, parts, where }: MessagesLink): MessagesView | null {
+  if (since === undefined && parts === undefined && where === undefined) return null
   return {
     ...DEFAULT_VIEW,
+    conditions: where ?? [],
     range: { from: since ?? '', to: '' },
     order: since === undefined ? 'newest' : 'oldest',
     partitions: parts ?? '',

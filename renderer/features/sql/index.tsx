@@ -6,6 +6,7 @@ import { linkTo, type PageRoute, pageRoutes, routes } from '../../navigation/rou
 import { DryRunPage } from './debug/dry-run-page.tsx'
 import { dryRunRoute, newDryRunLink } from './debug/dry-run-tabs.ts'
 import { QueryPage } from './debug/query-page.tsx'
+import { ExamplePage } from './example-page.tsx'
 import { sqlQueries } from './queries.ts'
 import { newQueryLink, queryLink, queryRoute, queryTabTitle, sqlRoute } from './query-tabs.ts'
 import { SqlPage } from './sql-page.tsx'
@@ -16,9 +17,9 @@ const streamsRoute: PageRoute = { name: 'streams', path: '/c/$connectionId/strea
 
 /** Runs SQL queries on topics. Each query opens in its own tab. */
 export const sqlFeature: Feature = {
-  pages: [sqlRoute, queryRoute].map((route) => ({
+  pages: [sqlRoute, queryRoute, pageRoutes.sqlExample].map((route) => ({
     route,
-    component: SqlPage,
+    component: route === pageRoutes.sqlExample ? ExamplePage : SqlPage,
     title: (params) => queryTabTitle(params['name']),
     icon: <Terminal />,
   })),

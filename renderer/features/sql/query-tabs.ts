@@ -1,4 +1,6 @@
 /** Page routes and tab state for the SQL editor. */
+
+import { useEffect } from 'react'
 import { z } from 'zod'
 import { RemoteEngine } from '#contract/ksql'
 import { SqlScope } from '#contract/sql'
@@ -134,4 +136,18 @@ function readClosedDrafts(): readonly ClosedDraft[] {
 function writeClosedDrafts(drafts: readonly ClosedDraft[]): void {
   writeStored(CLOSED_DRAFTS_KEY, drafts)
   closedDraftsVersion.update((count) => count + 1)
+}
+
+/** Runs a tab that was opened with `runsAtOnce`. `onRunAll` must be stable. */
+export function useRunAtOnce(path: string, onRunAll: () => void): void {
+  const { runsAtOnce } = useQueryState()
+  useEffect(() => {
+    if (!runsAtOnce) return
+    // After a timer, because React may unmount a new component once, which would stop the run.
+    const timer = setTimeout(() => {
+      changeQueryState(path, { runsAtOnce: false })
+      onRunAll()
+    })
+    return () => clearTimeout(timer)
+  }, [path, runsAtOnce, onRunAll])
 }

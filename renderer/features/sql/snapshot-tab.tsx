@@ -12,7 +12,7 @@ import { TextField } from '../../ui/text-field.tsx'
 import { describeWord, suggest } from './completion.ts'
 import { sqlQueries } from './queries.ts'
 import { QueryLayout, type QueryTabProps, VALIDATION_DELAY_MS } from './query-layout.tsx'
-import { changeQueryState, readQueryState, useQueryState } from './query-tabs.ts'
+import { changeQueryState, readQueryState, useQueryState, useRunAtOnce } from './query-tabs.ts'
 import { Results } from './results.tsx'
 import { ScanBanner } from './scan-banner.tsx'
 import { conditionHints } from './scan-text.ts'
@@ -47,6 +47,8 @@ export function SnapshotTab(props: QueryTabProps) {
         ? runner.state.spans
         : findStatementsAt(readQueryState(path).draft ?? savedText ?? '', latestSelection.current),
     )
+  const onRunAll = useCallbackRef(() => runner.start(splitSqlStatements(text)))
+  useRunAtOnce(path, onRunAll)
   const onInsert = useCallbackRef((insertedText: string) => editor.current?.insert(insertedText))
   const onQuery = useCallbackRef((query: string) => {
     const endsWithSemicolon = (tokenizeSql(text).at(-1)?.text ?? ';') === ';'
@@ -60,7 +62,7 @@ export function SnapshotTab(props: QueryTabProps) {
       {...props}
       hasSelection={selection.end > selection.start}
       onRun={onRun}
-      onRunAll={() => runner.start(splitSqlStatements(text))}
+      onRunAll={onRunAll}
       side={<SidePanel onInsert={onInsert} onQuery={onQuery} />}
       results={<Results runIds={runIds} isOutdated={runner.state.type !== 'idle'} onQuery={onQuery} />}
     >

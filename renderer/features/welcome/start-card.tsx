@@ -1,121 +1,98 @@
 import { useMutation } from '@tanstack/react-query'
-import type { LocalClusterStatus, LocalNode } from '#contract/local-cluster'
-import { formatRate } from '#contract/logic/format-bytes'
+import { useState } from 'react'
+import type { LocalClusterStatus } from '#contract/local-cluster'
 import { formatDuration } from '#contract/logic/format-duration'
+import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
-import { nodeName } from '../../domain/local-cluster/node-name.ts'
+import { ClientSnippets } from '../../domain/local-cluster/client-snippets.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { StateDot, type StateTone } from '../../ui/badge.tsx'
+import { PageLink, useOpenPage } from '../../navigation/navigation.tsx'
+import { routes } from '../../navigation/routes.ts'
+import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
-import { introText } from './welcome-text.ts'
 
-export interface StartCardProps {
-  readonly status: LocalClusterStatus | undefined
-  readonly onOpen: () => void
-  readonly onOpenLocalClusterPage: () => void
-}
+const HEADINGS = {
+  running: ['good', 'A cluster is running on this machine'],
+  degraded: ['notice', 'The cluster is running without some nodes'],
+  starting: ['busy', 'A cluster is starting on this machine'],
+  stopping: ['busy', 'The cluster is stopping'],
+  stopped: ['unknown', 'The cluster on this machine is stopped'],
+  failed: ['bad', 'The cluster has failed'],
+} as const
 
-/**
- * The card on the welcome page that starts the local cluster. It shows the progress of each startup step, and then the
- * bootstrap servers.
- */
-export function StartCard({ status, onOpen, onOpenLocalClusterPage }: StartCardProps) {
+/** The address of the local cluster, or the progress of its start. */
+export function StartCard({ status }: { readonly status: LocalClusterStatus }) {
   const client = useClient()
-  const startMutation = useMutation({ mutationFn: () => client.localCluster.start({}) })
-  const isRunning = status?.state === 'running'
-  const isStarting = status?.state === 'starting' || startMutation.isPending
-  const problem = startMutation.isError ? errorMessage(startMutation.error) : (status?.error ?? null)
+  const openPage = useOpenPage()
+  const [isCodeOpen, setCodeOpen] = useState(false)
+  const start = useMutation({ mutationFn: () => client.localCluster.start({}) })
+  const { state, nodes, readyMs, bootstrapServers, connectionId } = status
+  const isUp = state === 'running' || state === 'degraded'
+  const problem = start.isError ? errorMessage(start.error) : status.error
+  const [tone, heading] = HEADINGS[state]
   return (
-    <section className="welcome-card" aria-live="polite">
-      <h2>Local cluster</h2>
-      {status === undefined || (status.state === 'stopped' && !isStarting) ? (
-        <p>{introText(status)}</p>
-      ) : (
-        <ol className="welcome-steps">
-          {status.nodes.map((node) => (
-            <Step key={node.id} {...describeNodeStartup(node)} name={nodeName(node)} />
-          ))}
-          <Step
-            name="Cluster"
-            tone={isRunning ? 'good' : status.state === 'failed' ? 'bad' : 'busy'}
-            text={
-              isRunning
-                ? status.readyMs === null
-                  ? 'ready'
-                  : `ready in ${formatDuration(status.readyMs)}`
-                : 'electing a controller'
-            }
-          />
-          {status.demo.isEnabled && (
-            <Step
-              name="Demo shop"
-              tone={status.demo.error !== null ? 'notice' : status.demo.isRunning ? 'good' : 'busy'}
-              text={
-                status.demo.error ??
-                (status.demo.isRunning ? `writing ${formatRate(status.demo.recordsPerSec)}` : 'waiting')
-              }
-            />
-          )}
-        </ol>
-      )}
-      {problem !== null && <p className="welcome-problem">{problem}</p>}
-      <div className="fill" />
-      {isRunning ? (
-        <>
-          <p className="row welcome-address">
-            <span className="mono truncate">{status.bootstrapServers}</span>
-            <CopyButton isSmall text={status.bootstrapServers} what="bootstrap servers" />
-          </p>
-          <div className="row">
-            <Button variant="primary" onClick={onOpen}>
-              Open local cluster
-            </Button>
-            <Button variant="quiet" onClick={onOpenLocalClusterPage}>
-              Brokers and log
+    <section className="welcome-box welcome-cluster">
+      <div className="row">
+        <StateDot tone={tone} label={state} isLabelHidden />
+        <h2 aria-live="polite">{heading}</h2>
+        <span className="muted fill truncate">
+          {plural(status.brokerCount, 'broker')}
+          {isUp && readyMs !== null && `, ready in ${formatDuration(readyMs)}`}
+        </span>
+        <PageLink to={routes.localCluster()}>Brokers and log</PageLink>
+      </div>
+      {isUp ? (
+        <div className="row">
+          <div className="row fill welcome-address">
+            <span className="mono truncate fill" title={bootstrapServers}>
+              {bootstrapServers}
+            </span>
+            <CopyButton isSmall text={bootstrapServers} what="bootstrap servers" />
+            <Button isSmall variant="quiet" onClick={() => setCodeOpen(true)}>
+              Copy as code
             </Button>
           </div>
-        </>
+          <Button variant="primary" onClick={() => openPage(routes.overview(connectionId))}>
+            Open the overview
+          </Button>
+        </div>
       ) : (
-        <Button variant="primary" isBusy={isStarting} onClick={() => startMutation.mutate()}>
-          {isStarting ? 'Starting' : 'Start local cluster'}
-        </Button>
+        <div className="row">
+          <div className="row fill welcome-address secondary">
+            {state === 'starting'
+              ? `${nodes.filter((node) => node.state === 'running').length} of ${plural(nodes.length, 'node')} ready`
+              : 'No address yet'}
+          </div>
+          <Button
+            variant="primary"
+            isBusy={tone === 'busy' || start.isPending}
+            onClick={() => start.mutate()}
+          >
+            {state === 'failed' ? 'Retry' : 'Start local cluster'}
+          </Button>
+        </div>
       )}
+      {problem !== null && (
+        <p className="welcome-problem" role="alert">
+          {problem}
+        </p>
+      )}
+      <div className="row">
+        <p className="fill secondary">
+          Point your application here, and it appears under{' '}
+          <PageLink to={routes.clients(connectionId)}>Clients</PageLink>.
+        </p>
+        {Object.entries({ Registry: status.schemaRegistry, Connect: status.connect }).map(
+          ([name, url]) =>
+            url !== null && (
+              <span key={name} className="muted" title={url}>
+                {name} <span className="mono">:{new URL(url).port}</span>
+              </span>
+            ),
+        )}
+      </div>
+      {isCodeOpen && <ClientSnippets {...status} opensOnCompose={false} onClose={() => setCodeOpen(false)} />}
     </section>
   )
-}
-
-interface StepProps {
-  readonly name: string
-  readonly tone: StateTone
-  readonly text: string
-}
-
-function Step({ name, tone, text }: StepProps) {
-  return (
-    <li>
-      <StateDot tone={tone} label={name} />
-      <span className="muted truncate">{text}</span>
-    </li>
-  )
-}
-
-function describeNodeStartup(node: LocalNode): { readonly tone: StateTone; readonly text: string } {
-  switch (node.state) {
-    case 'running':
-      return {
-        tone: 'good',
-        text: `port ${node.port}${node.startDurationMs === null ? '' : `, started in ${formatDuration(node.startDurationMs)}`}`,
-      }
-    case 'starting':
-      return { tone: 'busy', text: 'starting' }
-    case 'frozen':
-      return { tone: 'notice', text: 'frozen' }
-    case 'stopping':
-      return { tone: 'busy', text: 'stopping' }
-    case 'stopped':
-      return { tone: 'unknown', text: 'waiting' }
-    case 'failed':
-      return { tone: 'bad', text: node.error ?? 'failed' }
-  }
 }

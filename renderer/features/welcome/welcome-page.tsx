@@ -1,69 +1,53 @@
+import { Plug } from 'lucide-react'
 import { useEffect, useRef } from 'react'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import { useLocalClusters } from '../../domain/local-cluster/local-cluster-context.tsx'
-import { useOpenPage } from '../../navigation/navigation.tsx'
-import { routes } from '../../navigation/routes.ts'
+import { linkToGuide } from '../../navigation/guide-link.ts'
+import { PageLink } from '../../navigation/navigation.tsx'
 import { Button } from '../../ui/button.tsx'
+import { DemoTour } from './demo-tour.tsx'
 import { StartCard } from './start-card.tsx'
-import { demoText, summaryText } from './welcome-text.ts'
 import './welcome.css'
 
-/**
- * The page that Loupe shows on first launch. From here, the user can start the local cluster or connect to another
- * cluster.
- */
+/** The page of the first start: the local cluster, a way to other clusters, and six jobs to try on the demo. */
 export function WelcomePage() {
   const { update } = useSettings()
   const [status] = useLocalClusters()
-  const openPage = useOpenPage()
+  const { select } = useConnections()
+  // The links to the page Local clusters, and the code for clients, follow the current connection.
+  useEffect(() => select(LOCAL_CONNECTION_ID), [select])
   const latestUpdate = useRef(update)
   latestUpdate.current = update
   // Mark the welcome page as seen on unmount, because the user can also leave it through the side bar or a link.
   useEffect(() => () => void latestUpdate.current({ hasSeenWelcome: true }), [])
-  const leave = (target: ReturnType<typeof routes.overview>) => {
-    openPage(target)
-  }
   return (
     <div className="welcome" role="group" aria-label="Welcome" tabIndex={0}>
       <div className="welcome-content">
-        <h1>Loupe</h1>
-        <p className="secondary">A workbench for Kafka with a built-in Kafka cluster.</p>
-        <div className="welcome-cards">
-          <StartCard
-            status={status}
-            onOpen={() => leave(routes.overview('local'))}
-            onOpenLocalClusterPage={() => leave(routes.localCluster())}
-          />
-          <section className="welcome-card">
-            <h2>Connect</h2>
-            <p>Connect to an existing cluster. Loupe tests each step of the connection.</p>
-            <ul className="welcome-facts">
-              <li>Paste client properties, a kcat command or a Compose file, and Loupe fills in the form.</li>
-              <li>TLS, SASL, AWS IAM, proxies and SSH tunnels are supported.</li>
-              <li>Changes need a confirmation, or you make the connection read-only.</li>
-            </ul>
-            <div className="fill" />
+        <h1>Welcome to Loupe</h1>
+        <p className="secondary">
+          A workbench for Kafka with its own cluster. It needs no account and sends no data to other servers.
+          The <PageLink to={linkToGuide('tutorial')}>tutorial</PageLink> takes ten minutes.
+        </p>
+        <div className="welcome-grid">
+          {status !== undefined && <StartCard status={status} />}
+          <section className="welcome-box">
+            <h2>Already have a cluster?</h2>
             <Button
+              icon={<Plug size={14} />}
               onClick={() => {
                 void update({ hasSeenWelcome: true })
                 openConnectionDialog(null)
               }}
             >
-              Connect to a cluster
+              Connect to your cluster
             </Button>
-          </section>
-          <section className="welcome-card">
-            <h2>About Loupe</h2>
-            <p>{summaryText(status)}</p>
-            <ul className="welcome-facts">
-              <li>The cluster uses Kafka’s protocol and log format, so any Kafka client can use it.</li>
-              <li>{demoText(status)}</li>
-              <li>Kill a broker to see leader elections. Acknowledged records are not lost.</li>
-              <li>Loupe sends no data to other servers. You do not need an account.</li>
-            </ul>
+            <p className="secondary">Paste properties, a kcat command or a Compose file.</p>
           </section>
         </div>
+        {status !== undefined && <DemoTour status={status} />}
       </div>
     </div>
   )

@@ -16,7 +16,7 @@ import { EmptyState } from '../../../ui/empty-state.tsx'
 import { newDryRunLink } from '../debug/dry-run-tabs.ts'
 import { ExampleList, useHasDemoShop } from '../examples.tsx'
 import { QueryLayout, type QueryTabProps, VALIDATION_DELAY_MS } from '../query-layout.tsx'
-import { changeQueryState, FLINK_WORDS, readQueryState, useQueryState } from '../query-tabs.ts'
+import { changeQueryState, FLINK_WORDS, readQueryState, useQueryState, useRunAtOnce } from '../query-tabs.ts'
 import { RemoteResults } from './remote-results.tsx'
 import { RunOnFlinkDialog } from './run-on-flink-dialog.tsx'
 import { SourcesTree } from './sources-tree.tsx'
@@ -44,7 +44,7 @@ function StreamingEditor({
   const client = useClient()
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const { startAt, topicToDeclare, runsAtOnce } = useQueryState()
+  const { startAt, topicToDeclare } = useQueryState()
   const [flinkScript, setFlinkScript] = useState<string>()
   const editor = useRef<CodeEditorHandle>(null)
   const [selection, setSelection] = useState<TextRange>({ start: 0, end: 0 })
@@ -91,15 +91,7 @@ function StreamingEditor({
     declareTopic(topicToDeclare)
   }, [path, topicToDeclare, declareTopic])
   const onRunAll = useCallbackRef(() => runRange(({ length }) => ({ start: 0, end: length })))
-  useEffect(() => {
-    if (!runsAtOnce) return
-    // After a timer, because React may unmount a new component once, which would stop the run.
-    const timer = setTimeout(() => {
-      changeQueryState(path, { runsAtOnce: false })
-      onRunAll()
-    })
-    return () => clearTimeout(timer)
-  }, [path, runsAtOnce, onRunAll])
+  useRunAtOnce(path, onRunAll)
   const onInsert = useCallbackRef((insertedText: string) => editor.current?.insert(insertedText))
   const onRun = () => runRange((latestText) => findRange(latestText, latestSelection.current))
 

@@ -1,0 +1,58 @@
+import type { PageSearch } from '../../navigation/routes.ts'
+
+/** The guide of each page, by the name of its route, and of each view that has its own. */
+export const PAGE_GUIDES: Readonly<Record<string, string>> = {
+  welcome: 'app',
+  overview: 'guides.health',
+  topics: 'guides.change-topics',
+  topic: 'guides.find-messages',
+  'topic/partitions': 'guides.change-topics',
+  'topic/configuration': 'guides.change-topics',
+  'topic/consumers': 'guides.consumer-groups',
+  'topic/access': 'guides.acls',
+  'topic/statistics': 'guides.understand-a-topic',
+  'topic/latest': 'guides.understand-a-topic',
+  'topic/produce': 'guides.produce',
+  dataFlow: 'guides.data-flow',
+  deadLetters: 'guides.dead-letters',
+  streams: 'guides.streaming-sql',
+  newStream: 'guides.streaming-sql',
+  streamQuery: 'guides.debug-queries',
+  dryRun: 'guides.debug-queries',
+  sql: 'sql',
+  sqlQuery: 'sql',
+  sqlExample: 'sql',
+  groups: 'guides.consumer-groups',
+  group: 'guides.consumer-groups',
+  'group/topology': 'guides.streams-groups',
+  'group/access': 'guides.acls',
+  clients: 'guides.clients',
+  'clients/faults': 'guides.faults',
+  client: 'guides.clients',
+  'client/survive': 'guides.faults',
+  schemas: 'guides.schemas',
+  schema: 'guides.schemas',
+  connect: 'guides.connectors',
+  connector: 'guides.connectors',
+  newConnector: 'guides.connectors',
+  mirror: 'guides.mirror-in-the-app',
+  newMirror: 'guides.mirror-in-the-app',
+  acls: 'guides.acls',
+  'acls/roles': 'guides.roles',
+  brokers: 'guides.brokers',
+  'brokers/balancer': 'guides.balancer',
+  metrics: 'metrics',
+  configuration: 'guides.config-as-code',
+  'configuration/compare': 'guides.compare',
+  copy: 'guides.copy',
+  localCluster: 'guides.failure-lab',
+  experiments: 'guides.failure-lab',
+  activity: 'guides.undo',
+  settings: 'app',
+  manual: 'README',
+}
+
+export function findPageGuide(pageName: string, search: PageSearch): string {
+  const view = search['produce'] === true ? 'produce' : (search['tab'] ?? search['view'])
+  return PAGE_GUIDES[`${pageName}/${String(view)}`] ?? PAGE_GUIDES[pageName] ?? 'README'
+}

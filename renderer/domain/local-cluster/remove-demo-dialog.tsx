@@ -1,0 +1,51 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import type { LocalClusterStatus } from '#contract/local-cluster'
+import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { Dialog } from '../../ui/dialog.tsx'
+import { errorMessage } from '../requests/describe-error.tsx'
+
+export function RemoveDemoDialog({
+  status: { connectionId },
+  onClose,
+}: {
+  readonly status: LocalClusterStatus
+  readonly onClose: () => void
+}) {
+  const client = useClient()
+  const queryClient = useQueryClient()
+  const removal = useMutation({
+    mutationFn: () => client.localCluster.removeDemo({ connectionId }),
+    onSuccess: ({ kept }) => {
+      void queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) })
+      if (kept.length === 0) onClose()
+    },
+  })
+  if (removal.isSuccess)
+    return (
+      <Dialog isOpen isTextOnly title="The demo shop is removed" onClose={onClose}>
+        <p>Loupe kept what you have built on: {removal.data.kept.join(', ')}.</p>
+      </Dialog>
+    )
+  return (
+    <ConfirmDialog
+      isDanger
+      title="Remove the demo shop?"
+      confirmLabel="Remove"
+      isBusy={removal.isPending}
+      problem={removal.isError ? errorMessage(removal.error) : null}
+      onCancel={onClose}
+      onConfirm={() => removal.mutate()}
+    >
+      <p>
+        This deletes the shop’s topics with all their records, and its groups, schemas, connectors, query and
+        files.
+      </p>
+      <p>
+        What you created stays, and so does a topic of the shop that your groups, streams or running
+        applications use.
+      </p>
+    </ConfirmDialog>
+  )
+}
