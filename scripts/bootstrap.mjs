@@ -24,6 +24,7 @@ const COMMANDS = {
   dev: { script: 'scripts/dev.ts', needsBuild: true },
   test: { script: 'scripts/test.ts', needsBuild: true },
   e2e: { script: 'scripts/e2e.ts', needsBuild: true },
+  screenshots: { script: 'scripts/screenshots.ts', needsBuild: true },
   chaos: { script: 'scripts/chaos.ts' },
   simulate: { script: 'e2e/simulation/simulate.ts' },
   interop: { script: 'scripts/interop.ts' },

@@ -1,0 +1,77 @@
+/** `npm run screenshots`: takes the README's pictures of the app with a fresh demo shop. */
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import type { Page } from '@playwright/test'
+import { openLauncher } from '../e2e/launch-app.ts'
+import { goTo, goToRoute } from '../e2e/screens/shell.ts'
+import { findChromium } from './test-tools.ts'
+
+const FOLDER = path.resolve(import.meta.dirname, '../docs/screenshots')
+/** Charts and rates need a past. */
+const WARM_UP_MS = 70_000
+const SETTLE_MS = 6_000
+
+/** The name of a picture ends with its theme. */
+const PICTURES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
+  'welcome-light': async (page) => {
+    await page.getByRole('link', { name: 'connectors and a streaming query' }).click()
+    await page.getByText('DEMO_TAKINGS').first().waitFor()
+    await goToRoute(page, '#/welcome')
+    await page.waitForTimeout(WARM_UP_MS)
+  },
+  'data-flow-light': (page) => goTo(page, 'Data flow'),
+  'client-dark': async (page) => {
+    await goToRoute(page, '#/c/local/clients/demo-payments')
+    await page.getByText('with acks=1').first().waitFor()
+  },
+  'stream-query-dark': async (page) => {
+    await goTo(page, 'Streams')
+    await page.getByRole('link', { name: 'DEMO_TAKINGS' }).first().click()
+  },
+  'connector-light': (page) => goToRoute(page, '#/c/local/connect/warehouse-deliveries'),
+  'messages-light': async (page) => {
+    await goToRoute(page, '#/welcome')
+    await page.getByRole('link', { name: 'Find a record' }).click()
+    await page
+      .getByRole('grid', { name: 'Records of orders' })
+      .getByText(/^c-\d+$/)
+      .nth(2)
+      .click()
+  },
+}
+
+const chromium = findChromium()
+if (chromium.path === null) {
+  process.stderr.write(`The pictures need Chromium: ${chromium.reason}\n`)
+  process.exit(1)
+}
+process.env['LOUPE_CHROMIUM'] = chromium.path
+const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-'))
+const launcher = await openLauncher('chromium')
+const { page, close } = await launcher.launch({
+  flags: ['--sample-seconds=5', `--data-dir=${dataDirectory}`],
+  onPageError: (message) => {
+    process.stderr.write(`${message}\n`)
+    process.exitCode = 1
+  },
+})
+try {
+  page.setDefaultTimeout(WARM_UP_MS)
+  await page.setViewportSize({ width: 1440, height: 900 })
+  for (const [name, open] of Object.entries(PICTURES)) {
+    await page.emulateMedia({
+      colorScheme: name.endsWith('dark') ? 'dark' : 'light',
+      reducedMotion: 'reduce',
+    })
+    await open(page)
+    await page.mouse.move(0, 0)
+    await page.waitForTimeout(SETTLE_MS)
+    await page.screenshot({ path: path.join(FOLDER, `${name}.png`) })
+    process.stdout.write(`docs/screenshots/${name}.png\n`)
+  }
+} finally {
+  await close()
+  await launcher.close()
+  fs.rmSync(dataDirectory, { recursive: true, force: true })
+}
