@@ -56,11 +56,13 @@ export interface BatchInput {
 
 /** Encodes one batch. The records must be in offset order. */
 export function encodeBatch(input: BatchInput): Buffer {
-  const { records } = input
-  const baseOffset = input.baseOffset ?? 0
-  const baseTimestampMs = records[0]?.timestampMs ?? NO_TIMESTAMP
-  const compression = input.compression ?? 'none'
-  const encodedRecords = encodeRecords(records, baseOffset, baseTimestampMs)
+  const { records, baseOffset = 0 } = input
+  return finishBatch(encodeRecords(records, baseOffset, records[0]?.timestampMs ?? NO_TIMESTAMP), input)
+}
+
+/** Compresses encoded records and adds the header. Without compression, it writes into their buffer and returns it. */
+export function finishBatch(encodedRecords: EncodedRecords, input: Omit<BatchInput, 'records'>): Buffer {
+  const { baseOffset = 0, compression = 'none' } = input
   const payload =
     compression === 'none'
       ? encodedRecords.bytes
@@ -72,12 +74,12 @@ export function encodeBatch(input: BatchInput): Buffer {
   batch.writeInt8(MAGIC_V2, BATCH_FIELD_POSITIONS.magic)
   batch.writeInt16BE(encodeAttributes(input, compression), BATCH_FIELD_POSITIONS.attributes)
   batch.writeInt32BE(encodedRecords.lastOffsetDelta, BATCH_FIELD_POSITIONS.lastOffsetDelta)
-  writeInt64(batch, BATCH_FIELD_POSITIONS.baseTimestamp, baseTimestampMs)
+  writeInt64(batch, BATCH_FIELD_POSITIONS.baseTimestamp, encodedRecords.baseTimestampMs)
   writeInt64(batch, BATCH_FIELD_POSITIONS.maxTimestamp, encodedRecords.maxTimestampMs)
   writeInt64(batch, BATCH_FIELD_POSITIONS.producerId, input.producerId ?? NO_PRODUCER_ID)
   batch.writeInt16BE(input.producerEpoch ?? -1, BATCH_FIELD_POSITIONS.producerEpoch)
   batch.writeInt32BE(input.baseSequence ?? -1, BATCH_FIELD_POSITIONS.baseSequence)
-  batch.writeInt32BE(records.length, BATCH_FIELD_POSITIONS.recordCount)
+  batch.writeInt32BE(encodedRecords.recordCount, BATCH_FIELD_POSITIONS.recordCount)
   writeCrc(batch, 0, batch.length)
   return batch
 }
@@ -184,9 +186,12 @@ function decompressPayload(buffer: Buffer, header: BatchHeader, maxDecompressedB
   return decompress(header.compression, payload, maxDecompressedBytes)
 }
 
-interface EncodedRecords {
+/** The records of a batch, and what its header says about them. */
+export interface EncodedRecords {
   /** Encoded records. The buffer starts with free space for the batch header. */
   readonly bytes: Buffer
+  readonly recordCount: number
+  readonly baseTimestampMs: Int64
   readonly maxTimestampMs: Int64
   readonly lastOffsetDelta: number
 }
@@ -219,7 +224,13 @@ function encodeRecords(
       'the encoded record has the calculated size',
     )
   }
-  return { bytes, maxTimestampMs, lastOffsetDelta: Math.max(0, lastOffsetDelta) }
+  return {
+    bytes,
+    recordCount: records.length,
+    baseTimestampMs,
+    maxTimestampMs,
+    lastOffsetDelta: Math.max(0, lastOffsetDelta),
+  }
 }
 
 function withSpaceForHeader(payload: Buffer): Buffer {
@@ -228,7 +239,7 @@ function withSpaceForHeader(payload: Buffer): Buffer {
   return batch
 }
 
-function encodeAttributes(input: BatchInput, compression: CompressionName): number {
+function encodeAttributes(input: Omit<BatchInput, 'records'>, compression: CompressionName): number {
   let attributes = compressionIdByName(compression)
   if (input.timestampType === 'LogAppendTime') attributes |= BATCH_ATTRIBUTES.logAppendTime
   if (input.isTransactional) attributes |= BATCH_ATTRIBUTES.transactional

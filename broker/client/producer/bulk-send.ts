@@ -1,11 +1,19 @@
 /**
  * The records of one `sendBatch` call. The call has one promise, one timeout and one reservation in the producer's
- * buffer, so each record costs only one small object.
+ * buffer, so each record costs only one small object. A full batch of `PackedRecords` counts as one.
  */
+
+import { assert } from '../../base/assert.ts'
 import type { Int64 } from '../../base/int64.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { RecordInput } from '../../wire/record.ts'
-import { normalizeTimestamp, type PendingRecord, recordSizeBytes } from './producer-batch.ts'
+import { type PackedBatch, PackedRecords } from './packed-records.ts'
+import {
+  normalizeTimestamp,
+  type PendingBatch,
+  type PendingRecord,
+  recordSizeBytes,
+} from './producer-batch.ts'
 import type { BatchRecord, SentBatch, SentRecord } from './producer-types.ts'
 
 /** Some or all records of a `sendBatch` call failed. `errorName` and `cause` are those of the first failure. */
@@ -30,16 +38,18 @@ export class BatchSendError extends KafkaError {
 /** Collects the results of the records of one call. */
 export class BulkSend {
   readonly topic: string
-  readonly records: BulkRecord[] = []
+  readonly records: (PendingRecord | PendingBatch)[] = []
   /** The highest partition that a record names, or null if the partitioner selects all partitions. */
   readonly partition: number | null
   readonly sizeBytes: number
+  /** The time of records that have none. */
+  readonly nowMs: number
   /** Settles the call. The producer sets it before it adds the records to batches. */
   call: {
     readonly isSettled: () => boolean
     readonly complete: (outcome: SentBatch | Error) => void
   } | null = null
-  readonly #partitions: number[]
+  readonly #partitions: number[] = []
   readonly #offsets: number[]
   readonly #errorByIndex = new Map<number, Error>()
   #unfinishedCount: number
@@ -47,24 +57,40 @@ export class BulkSend {
   /** @throws KafkaError if `options.check` rejects a record, or a record names an invalid partition. */
   constructor(
     topic: string,
-    records: readonly BatchRecord[],
+    records: readonly BatchRecord[] | PackedRecords,
     options: { readonly nowMs: number; readonly check: (record: PendingRecord) => KafkaError | null },
   ) {
     let highestPartition = -1
     let sizeBytes = 0
-    for (const input of records) {
-      const record = new BulkRecord(this, input, options.nowMs)
+    let nextIndex = 0
+    const add = (input: BatchRecord) => {
+      const record = new BulkRecord(this, input, nextIndex)
       const error = options.check(record) ?? findPartitionError(topic, record.partition)
       if (error !== null) throw new KafkaError(error.errorName, `Record ${record.index}: ${error.message}`)
       highestPartition = Math.max(highestPartition, record.partition ?? -1)
       sizeBytes += record.sizeBytes
+      nextIndex += 1
       this.records.push(record)
     }
+    this.nowMs = options.nowMs
+    if (records instanceof PackedRecords) {
+      highestPartition = records.partition
+      for (const batch of records.batches) {
+        // A single record can have any size, so it needs the check.
+        if (batch.isSmall || batch.recordCount === 1) {
+          for (const input of records.slice(nextIndex, nextIndex + batch.recordCount)) add(input)
+          continue
+        }
+        this.records.push(this.#toPendingBatch(records, batch, nextIndex))
+        sizeBytes += batch.bytes.length
+        nextIndex += batch.recordCount
+      }
+    } else for (const input of records) add(input)
     this.topic = topic
     this.partition = highestPartition < 0 ? null : highestPartition
     this.sizeBytes = sizeBytes
     this.#unfinishedCount = records.length
-    this.#partitions = records.map(() => -1)
+    for (let index = 0; index < records.length; index += 1) this.#partitions.push(-1)
     this.#offsets = this.#partitions.slice()
   }
 
@@ -75,7 +101,30 @@ export class BulkSend {
       this.#partitions[index] = outcome.partition
       this.#offsets[index] = outcome.offset
     }
-    this.#unfinishedCount -= 1
+    this.#countResults(1)
+  }
+
+  #toPendingBatch(records: PackedRecords, encoded: PackedBatch, start: number): PendingBatch {
+    const { partition } = records
+    const end = start + encoded.recordCount
+    return {
+      partition,
+      encoded,
+      isSettled: () => this.call?.isSettled() ?? false,
+      succeed: (baseOffset) => {
+        this.#partitions.fill(partition, start, end)
+        if (baseOffset >= 0)
+          for (let index = start; index < end; index += 1) this.#offsets[index] = baseOffset + index - start
+        this.#countResults(encoded.recordCount)
+      },
+      unpack: () =>
+        records.slice(start, end).map((input, index) => new BulkRecord(this, input, start + index)),
+    }
+  }
+
+  #countResults(count: number): void {
+    assert(count <= this.#unfinishedCount, 'each record has one result')
+    this.#unfinishedCount -= count
     if (this.#unfinishedCount > 0) return
     const sent = { topic: this.topic, partitions: this.#partitions, offsets: this.#offsets }
     this.call?.complete(this.#errorByIndex.size === 0 ? sent : new BatchSendError(sent, this.#errorByIndex))
@@ -95,14 +144,14 @@ class BulkRecord implements PendingRecord, RecordInput {
   readonly index: number
   readonly #bulk: BulkSend
 
-  constructor(bulk: BulkSend, record: BatchRecord, nowMs: number) {
+  constructor(bulk: BulkSend, record: BatchRecord, index: number) {
     this.key = record.key
     this.value = record.value
     this.headers = record.headers ?? NO_HEADERS
-    this.timestampMs = normalizeTimestamp(record.timestampMs) ?? nowMs
+    this.timestampMs = normalizeTimestamp(record.timestampMs) ?? bulk.nowMs
     this.partition = record.partition ?? null
     this.sizeBytes = recordSizeBytes(this)
-    this.index = bulk.records.length
+    this.index = index
     this.#bulk = bulk
   }
 

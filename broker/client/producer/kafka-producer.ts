@@ -6,14 +6,21 @@
 
 import { assert } from '../../base/assert.ts'
 import { type Deferred, deferred } from '../../base/deferred.ts'
-import { KIB, MIB } from '../../base/units.ts'
+import { MIB } from '../../base/units.ts'
 import { COMPRESSION_NAMES } from '../../wire/compression/codec.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { checkChoice, checkRecordBytes } from '../check-arguments.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { CallOptions, TopicMetadata } from '../client-types.ts'
 import { BulkSend } from './bulk-send.ts'
-import { normalizeTimestamp, type PendingRecord, recordSizeBytes } from './producer-batch.ts'
+import { PackedRecords } from './packed-records.ts'
+import {
+  DEFAULT_BATCH_BYTES,
+  normalizeTimestamp,
+  type PendingBatch,
+  type PendingRecord,
+  recordSizeBytes,
+} from './producer-batch.ts'
 import { IdempotentProducerIdSource, type ProducerIdSource } from './producer-id.ts'
 import type {
   BatchRecord,
@@ -34,7 +41,6 @@ const DEFAULT_SEND_TIMEOUT_MS = 60_000
 const MAX_WAITING_RECORDS = 100_000
 
 const DEFAULT_LINGER_MS = 5
-const DEFAULT_BATCH_BYTES = 64 * KIB
 const DEFAULT_MAX_BUFFERED_BYTES = 32 * MIB
 const DEFAULT_DELIVERY_TIMEOUT_MS = 120_000
 
@@ -50,7 +56,7 @@ interface CallRecords {
   readonly topic: string
   /** The highest partition that a record names, or null. */
   readonly partition: number | null
-  readonly records: readonly PendingRecord[]
+  readonly records: readonly (PendingRecord | PendingBatch)[]
   readonly sizeBytes: number
 }
 
@@ -150,14 +156,18 @@ export class KafkaProducer implements Producer {
     })
   }
 
-  sendBatch(topic: string, records: readonly BatchRecord[], options: CallOptions = {}): Promise<SentBatch> {
+  sendBatch(
+    topic: string,
+    records: readonly BatchRecord[] | PackedRecords,
+    options: CallOptions = {},
+  ): Promise<SentBatch> {
     return new Promise((resolve, reject) => {
       this.#throwIfNotAccepting(options)
       if (records.length === 0) {
         resolve({ topic, partitions: [], offsets: [] })
         return
       }
-      for (const record of records) checkRecordBytes(record)
+      if (!(records instanceof PackedRecords)) for (const record of records) checkRecordBytes(record)
       const nowMs = Math.floor(this.#core.runtime.clock.nowMs())
       const bulk = new BulkSend(topic, records, { nowMs, check: this.#checkRecord })
       const call = this.#createCall(bulk, options, { resolve, reject })

@@ -66,6 +66,13 @@ export class PartitionQueue {
     return !hasSpace
   }
 
+  /** Adds a sealed batch after all others. */
+  appendBatch(batch: ProducerBatch): void {
+    const lastBatch = this.waitingBatches.at(-1)
+    if (lastBatch !== undefined) lastBatch.isSealed = true
+    this.waitingBatches.push(batch)
+  }
+
   /** Marks the first waiting batch as in flight, and returns it. Assigns a sequence number if the batch needs one. */
   takeNextBatch(identity: ProducerIdentity | null): ProducerBatch {
     const batch = this.waitingBatches.shift()
@@ -76,7 +83,7 @@ export class PartitionQueue {
       if (batch.sequence !== null) batch.setSequence(null)
     } else if (batch.sequence === null) {
       batch.setSequence({ ...identity, baseSequence: this.#nextBaseSequence })
-      this.#nextBaseSequence = nextSequence(this.#nextBaseSequence, batch.records.length)
+      this.#nextBaseSequence = nextSequence(this.#nextBaseSequence, batch.recordCount)
     }
     this.batchesInFlight.push(batch)
     return batch

@@ -128,7 +128,7 @@ function classifyFailure(
     const isCausedByEarlierBatch = name === 'OUT_OF_ORDER_SEQUENCE_NUMBER' && state.hasEarlierBatches
     return isCausedByEarlierBatch && !state.isExpired ? 'resend' : 'identityLost'
   }
-  if (name === 'MESSAGE_TOO_LARGE' && batch.records.length > 1) return 'split'
+  if (name === 'MESSAGE_TOO_LARGE' && batch.recordCount > 1) return 'split'
   const isTemporary = error.isRetriable || name === 'BROKER_NOT_AVAILABLE'
   return isTemporary && !state.isExpired ? 'resend' : 'fail'
 }
@@ -138,14 +138,14 @@ function errorsForRecords(
   error: Error,
 ): { readonly error: Error; readonly errorByIndex?: ReadonlyMap<number, Error> } {
   if (!(error instanceof RejectedRecordsError)) {
-    if (batch.records.length === 1 && error instanceof KafkaError && CONTENT_ERRORS.has(error.errorName))
+    if (batch.recordCount === 1 && error instanceof KafkaError && CONTENT_ERRORS.has(error.errorName))
       return { error: new RefusedRecordError(error.errorName, error.message, { cause: error }) }
     return { error: withFormatHint(batch, error) }
   }
   const errorByIndex = new Map<number, Error>()
   for (const [index, message] of error.messageByIndex)
     errorByIndex.set(index, new RefusedRecordError('INVALID_RECORD', message))
-  if (errorByIndex.size === batch.records.length) return { error, errorByIndex }
+  if (errorByIndex.size === batch.recordCount) return { error, errorByIndex }
   return {
     error: new KafkaError('INVALID_RECORD', 'The broker rejected another record of the same batch'),
     errorByIndex,

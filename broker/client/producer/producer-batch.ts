@@ -1,10 +1,13 @@
 import { assert } from '../../base/assert.ts'
 import { type Int64, toInt64 } from '../../base/int64.ts'
+import { KIB } from '../../base/units.ts'
 import type { CompressionName } from '../../wire/compression/codec.ts'
 import type { RecordInput } from '../../wire/record.ts'
-import { encodeBatch } from '../../wire/record-batch-records.ts'
+import { type EncodedRecords, encodeBatch, finishBatch } from '../../wire/record-batch-records.ts'
 import type { SentRecord } from './producer-types.ts'
 
+/** The default of `ProducerOptions.batchBytes`. */
+export const DEFAULT_BATCH_BYTES = 64 * KIB
 /** Estimated size of a record without its key, value and headers. */
 const RECORD_OVERHEAD_BYTES = 24
 
@@ -19,6 +22,17 @@ export interface PendingRecord {
   readonly onWriteStateChange: ((mayBeWritten: boolean) => void) | null
   /** Reports the result of the record. It has no effect if the call is settled. */
   readonly complete: (outcome: SentRecord | Error) => void
+}
+
+/** Records of one call that are encoded already, and fill a batch. */
+export interface PendingBatch {
+  readonly partition: number
+  readonly encoded: EncodedRecords
+  readonly isSettled: () => boolean
+  /** Reports that all records were written. The offset is -1 if it is unknown. */
+  readonly succeed: (baseOffset: number) => void
+  /** Returns the single records, which then report their own results. */
+  readonly unpack: () => PendingRecord[]
 }
 
 /** The producer id, epoch and first sequence number of a batch. */
@@ -48,7 +62,9 @@ export class ProducerBatch {
   readonly createdAtMs: number
   /** Increases with each batch that the producer creates. If a batch is split, both halves keep this number. */
   readonly ordinal: number
-  readonly records: PendingRecord[] = []
+  #records: PendingRecord[] = []
+  /** Takes the place of `#records` until the batch is split or fails. */
+  #packed: PendingBatch | null = null
   #hasWriteStateListeners = false
   sizeBytes = 0
   /** A sealed batch accepts no more records. */
@@ -76,15 +92,27 @@ export class ProducerBatch {
     return this.#sequence
   }
 
+  get recordCount(): number {
+    return this.#packed?.encoded.recordCount ?? this.#records.length
+  }
+
+  /** Fills and seals an empty batch. */
+  fill(packed: PendingBatch): void {
+    assert(this.recordCount === 0, 'packed records have their own batch')
+    this.#packed = packed
+    this.sizeBytes = packed.encoded.bytes.length
+    this.isSealed = true
+  }
+
   add(record: PendingRecord): void {
     assert(!this.isSealed, 'a sealed batch accepts no records')
-    this.records.push(record)
+    this.#records.push(record)
     this.sizeBytes += record.sizeBytes
     if (record.onWriteStateChange !== null) this.#hasWriteStateListeners = true
   }
 
   get isAbandoned(): boolean {
-    return this.records.every((record) => record.isSettled())
+    return this.#packed?.isSettled() ?? this.#records.every((record) => record.isSettled())
   }
 
   /**
@@ -92,9 +120,9 @@ export class ProducerBatch {
    */
   removeSettledRecords(): void {
     assert(this.#sequence === null, 'the batch has no sequence number yet')
-    const unsettledRecords = this.records.filter((record) => !record.isSettled())
-    if (unsettledRecords.length === this.records.length) return
-    this.records.splice(0, this.records.length, ...unsettledRecords)
+    const unsettledRecords = this.#records.filter((record) => !record.isSettled())
+    if (unsettledRecords.length === this.#records.length) return
+    this.#records.splice(0, this.#records.length, ...unsettledRecords)
     this.sizeBytes = unsettledRecords.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)
     this.#encodedBytes = null
   }
@@ -102,7 +130,7 @@ export class ProducerBatch {
   /** Calls `onWriteStateChange` of each record. */
   notifyWriteState(mayBeWritten: boolean): void {
     if (!this.#hasWriteStateListeners) return
-    for (const record of this.records) record.onWriteStateChange?.(mayBeWritten)
+    for (const record of this.#records) record.onWriteStateChange?.(mayBeWritten)
   }
 
   /**
@@ -117,9 +145,11 @@ export class ProducerBatch {
   /** Encodes the batch and caches the result. */
   encode(compression: CompressionName): Buffer {
     assert(this.isSealed, 'only a sealed batch is encoded')
-    assert(this.records.length > 0, 'a batch has records')
+    assert(this.recordCount > 0, 'a batch has records')
+    if (this.#packed !== null)
+      this.#encodedBytes ??= finishBatch(this.#packed.encoded, { compression, ...this.#sequence })
     this.#encodedBytes ??= encodeBatch({
-      records: this.records.map(({ input }) => input),
+      records: this.#records.map(({ input }) => input),
       compression,
       ...this.#sequence,
     })
@@ -128,7 +158,8 @@ export class ProducerBatch {
 
   /** Resolves the promise of every record with its offset and, if the broker set it, the append time. */
   succeed(baseOffset: number, logAppendTimeMs: Int64): void {
-    for (const [index, record] of this.records.entries()) {
+    this.#packed?.succeed(baseOffset)
+    for (const [index, record] of this.#records.entries()) {
       record.complete({
         topic: this.topic,
         partition: this.partition,
@@ -143,14 +174,16 @@ export class ProducerBatch {
    * batch.
    */
   fail(error: Error, errorByIndex?: ReadonlyMap<number, Error>): void {
-    for (const [index, record] of this.records.entries()) record.complete(errorByIndex?.get(index) ?? error)
+    this.#unpack()
+    for (const [index, record] of this.#records.entries()) record.complete(errorByIndex?.get(index) ?? error)
   }
 
   /** Splits the batch into two halves. The records keep their sequence numbers. */
   split(): [ProducerBatch, ProducerBatch] {
-    assert(this.records.length > 1, 'a batch with one record cannot be split')
-    const middleIndex = Math.ceil(this.records.length / 2)
-    const halves = [this.records.slice(0, middleIndex), this.records.slice(middleIndex)] as const
+    this.#unpack()
+    assert(this.#records.length > 1, 'a batch with one record cannot be split')
+    const middleIndex = Math.ceil(this.#records.length / 2)
+    const halves = [this.#records.slice(0, middleIndex), this.#records.slice(middleIndex)] as const
     const [first, second] = [new ProducerBatch(this), new ProducerBatch(this)]
     for (const record of halves[0]) first.add(record)
     for (const record of halves[1]) second.add(record)
@@ -166,6 +199,13 @@ export class ProducerBatch {
       })
     }
     return [first, second]
+  }
+
+  #unpack(): void {
+    if (this.#packed === null) return
+    this.#records = this.#packed.unpack()
+    assert(this.#records.length === this.recordCount, 'unpacking keeps the sequence numbers')
+    this.#packed = null
   }
 }
 

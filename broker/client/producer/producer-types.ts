@@ -3,6 +3,7 @@ import type { CompressionName } from '../../wire/compression/codec.ts'
 import type { OffsetToCommit } from '../admin/admin.ts'
 import type { CallOptions } from '../client-types.ts'
 import type { CommittingMember } from '../consumer/commit-offsets.ts'
+import type { PackedRecords } from './packed-records.ts'
 
 /** Options of a producer. */
 export interface ProducerOptions {
@@ -73,7 +74,11 @@ export interface BulkProducer {
    * If delivery fails for some records, rejects with `BatchSendError`. Timeouts and cancellation work as in `send`.
    * Records that exceed `maxBufferedBytes` together wait until the buffer is empty.
    */
-  sendBatch(topic: string, records: readonly BatchRecord[], options?: CallOptions): Promise<SentBatch>
+  sendBatch(
+    topic: string,
+    records: readonly BatchRecord[] | PackedRecords,
+    options?: CallOptions,
+  ): Promise<SentBatch>
   /** Returns false if the buffer is full, so that further records would have to wait. */
   hasBufferSpace(): boolean
   /** Resolves when `hasBufferSpace` is true. Rejects with REQUEST_TIMED_OUT after `timeoutMs` (default 60,000). */

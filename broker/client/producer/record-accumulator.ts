@@ -3,7 +3,7 @@ import type { Random } from '../../base/random.ts'
 import type { TopicMetadata } from '../client-types.ts'
 import { partitionForKey } from '../partitioner.ts'
 import { PartitionQueue } from './partition-queue.ts'
-import { type PendingRecord, ProducerBatch } from './producer-batch.ts'
+import { type PendingBatch, type PendingRecord, ProducerBatch } from './producer-batch.ts'
 
 interface TopicQueues {
   readonly queueByPartition: Map<number, PartitionQueue>
@@ -26,7 +26,7 @@ export class RecordAccumulator {
   }
 
   /** Adds records of one topic, in order. Returns true if a batch was created or is full. */
-  append(records: readonly PendingRecord[], topic: TopicMetadata): boolean {
+  append(records: readonly (PendingRecord | PendingBatch)[], topic: TopicMetadata): boolean {
     let topicQueues = this.#queuesByTopic.get(topic.name)
     if (topicQueues === undefined) {
       topicQueues = { queueByPartition: new Map(), stickyPartition: null }
@@ -34,12 +34,22 @@ export class RecordAccumulator {
     }
     let hasNewOrFullBatch = false
     for (const record of records) {
-      const partition = record.partition ?? this.#choosePartition(record, topic, topicQueues)
+      const isPacked = 'encoded' in record
+      const partition = isPacked
+        ? record.partition
+        : (record.partition ?? this.#choosePartition(record, topic, topicQueues))
       let queue = topicQueues.queueByPartition.get(partition)
       if (queue === undefined) {
         queue = new PartitionQueue(topic.name, partition)
         topicQueues.queueByPartition.set(partition, queue)
         this.queues.push(queue)
+      }
+      if (isPacked) {
+        const batch = this.#createBatch(queue)
+        batch.fill(record)
+        queue.appendBatch(batch)
+        hasNewOrFullBatch = true
+        continue
       }
       const wasQueueEmpty = queue.waitingBatches.length === 0
       const isNewBatch = queue.append(record, this.#batchBytes, this.#createBatch)

@@ -10,6 +10,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { CallOptions } from '../client-types.ts'
 import { KafkaProducer } from './kafka-producer.ts'
+import type { PackedRecords } from './packed-records.ts'
 import type {
   BatchRecord,
   ProducerRecord,
@@ -69,7 +70,11 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
     return this.#sendInTransaction((sendOptions) => this.#producer.send(record, sendOptions), options)
   }
 
-  sendBatch(topic: string, records: readonly BatchRecord[], options: CallOptions = {}): Promise<SentBatch> {
+  sendBatch(
+    topic: string,
+    records: readonly BatchRecord[] | PackedRecords,
+    options: CallOptions = {},
+  ): Promise<SentBatch> {
     return this.#sendInTransaction(
       (sendOptions) => this.#producer.sendBatch(topic, records, sendOptions),
       options,

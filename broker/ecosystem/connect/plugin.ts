@@ -4,6 +4,7 @@ import type { Int64 } from '../../base/int64.ts'
 import type { Network } from '../../base/network.ts'
 import type { Random } from '../../base/random.ts'
 import type { BatchRecord, KafkaClient, MappedProperties } from '../../client/index.ts'
+import type { PackedRecords } from '../../client/producer/packed-records.ts'
 import type { HttpEndpoint } from '../../http/http-client.ts'
 import type { Data } from '../../serde/model/schema.ts'
 import type { Config, SettingDefinition, Settings } from './settings.ts'
@@ -45,7 +46,7 @@ export type OffsetFields = Readonly<Record<string, string | Int64 | boolean | nu
 /** Records of a built-in source that are bytes already. They skip the converters. */
 export interface EncodedRecords {
   readonly topic: string
-  readonly records: readonly BatchRecord[]
+  readonly records: readonly BatchRecord[] | PackedRecords
   /**
    * Receives the offset of each record after Kafka has acknowledged all of them. An offset is -1 if it is unknown, and
    * null if the record was skipped, or a transform sent it elsewhere.
@@ -94,6 +95,8 @@ export interface SourceContext extends PluginContext {
   readonly taskId: number
   /** True while a user looks at the first records. The source must then change nothing, and no offset is stored. */
   readonly isPreview: boolean
+  /** The `batch.size` of the task's producer, if it is set. */
+  readonly batchBytes?: number | undefined
   /** Returns the committed offset at the start of the task. */
   storedOffset(partition: OffsetFields): OffsetFields | null
   /** Calls `listener` after Kafka has stored an offset, and all records before it. */

@@ -25,7 +25,13 @@ export function createLauncher(access: InternalAccess): LaunchJob {
       send({ job, access })
       return { whenExited, stop: () => send('stop'), kill: () => void child.kill('SIGKILL') }
     }
-    const thread = launchThread(CLUSTER_WORKERS.connectJob, options).on('message', onMessage)
+    // With a small heap, a mirror spends a third of its time on full collections that only free buffers.
+    const isMirror =
+      job.type === 'task' && /MirrorSource(Connector)?$/.test(job.config['connector.class'] ?? '')
+    const thread = launchThread(
+      { ...CLUSTER_WORKERS.connectJob, ...(isMirror ? { heap: 'reader' } : {}) },
+      options,
+    ).on('message', onMessage)
     let reason = 'its thread has exited.'
     thread.on('error', (error) => (reason = describeError(error)))
     thread.postMessage({ job, access })

@@ -12,8 +12,9 @@ export function transformEncoded(encoded: EncodedRecords, context: TaskContext):
   const { pipeline, counts } = context
   counts.readCount += encoded.records.length
   if (pipeline.transforms.length === 0) return [encoded]
+  const originals = encoded.records.slice()
   const parts = new Map<string, { records: BatchRecord[]; indexes: number[] }>()
-  for (const [index, record] of encoded.records.entries()) {
+  for (const [index, record] of originals.entries()) {
     try {
       const result = pipeline.transform(toConnectRecord(encoded.topic, record))
       if (result === null) {
@@ -28,7 +29,7 @@ export function transformEncoded(encoded: EncodedRecords, context: TaskContext):
       tolerate(error, context)
     }
   }
-  const allOffsets: (number | null)[] = encoded.records.map(() => null)
+  const allOffsets: (number | null)[] = originals.map(() => null)
   let unfinishedCount = parts.size
   if (unfinishedCount === 0) encoded.onWritten?.(allOffsets)
   return [...parts].map(([topic, { records, indexes }]) => ({
@@ -38,7 +39,7 @@ export function transformEncoded(encoded: EncodedRecords, context: TaskContext):
     onWritten: (offsets) => {
       for (const [position, index] of indexes.entries()) {
         const hasMoved =
-          topic !== encoded.topic || records[position]?.partition !== encoded.records[index]?.partition
+          topic !== encoded.topic || records[position]?.partition !== originals[index]?.partition
         if (!hasMoved) allOffsets[index] = offsets[position] ?? null
       }
       unfinishedCount -= 1

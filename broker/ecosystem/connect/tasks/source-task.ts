@@ -43,6 +43,7 @@ export async function runSourceTask(connector: SourcePlugin, context: TaskContex
     signal,
     taskId: job.taskId,
     isPreview: false,
+    batchBytes: readClientOptions(job, 'producer', connector).producer.batchBytes,
     storedOffset: (partition) => {
       const offset = offsets.get(toPartitionId(partition))
       return offset === undefined ? null : readOffsetFields(parseJsonNode(offset))

@@ -1,17 +1,18 @@
 /** Reads the partitions of one task from the source, and knows where each of them continues. */
 
+import { assert } from '../../../../base/assert.ts'
 import { ChangeNotifier } from '../../../../base/change-notifier.ts'
 import { describeError } from '../../../../base/logger.ts'
 import { SeededRandom } from '../../../../base/random.ts'
 import { MIB } from '../../../../base/units.ts'
 import {
-  type BatchRecord,
   type PartitionReader,
   type ReadFailure,
   RecordReader,
   type TopicPartition,
   TopicReplacedError,
 } from '../../../../client/index.ts'
+import { RecordPacker } from '../../../../client/producer/record-packer.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { RecordView } from '../../../../wire/record.ts'
 import { RetriableError } from '../../errors.ts'
@@ -60,6 +61,7 @@ export class PartitionCopier {
   readonly #makeRoom: CopierParts['makeRoom']
   readonly #schemaIds: SchemaIdCheck
   readonly #reader: RecordReader
+  readonly #packer: RecordPacker
   readonly #changes = new ChangeNotifier()
   readonly #copies = new Map<string, Copy>()
   /** The offsets of partitions that this task has stopped reading. They are newer than the stored ones. */
@@ -76,6 +78,7 @@ export class PartitionCopier {
     this.#syncs = syncs
     this.#makeRoom = makeRoom
     this.#schemaIds = new SchemaIdCheck(mirror)
+    this.#packer = new RecordPacker(context.batchBytes)
     this.#reader = new RecordReader(client, {
       runtime: { clock: context.clock, random: new SeededRandom(context.taskId) },
       // Kafka copies aborted records by default. Loupe does not, because they would be committed on the target.
@@ -147,7 +150,6 @@ export class PartitionCopier {
 
   async #takeBatch(copy: Copy): Promise<SourceBatch> {
     const { topic, partition, remoteTopic, reader, fromOffset } = copy
-    const records: BatchRecord[] = []
     const offsets: number[] = []
     let [sizeBytes, largestBytes] = [0, 0]
     let leaderEpoch = -1
@@ -156,28 +158,28 @@ export class PartitionCopier {
       reader.read((view, batch) => {
         leaderEpoch = batch.partitionLeaderEpoch
         lastTimestampMs = view.timestampMs
-        const [key, value] = [view.key(), view.value()]
-        const headers = view.headerCount === 0 ? NO_HEADERS : view.headers()
         // A record of the format v0 has no time, and would be deleted at once with the time -1.
         const timestampMs = view.timestampMs < 0 ? Math.floor(this.#context.clock.nowMs()) : view.timestampMs
-        records.push({ partition, key, value, headers, timestampMs })
+        this.#packer.add(view, timestampMs)
         offsets.push(view.offset)
-        this.#schemaIds.notice(topic, key)
-        this.#schemaIds.notice(topic, value)
-        const recordBytes = (key?.length ?? 0) + (value?.length ?? 0) + view.end - view.headersStart
+        this.#schemaIds.notice(topic, view)
+        const recordBytes = view.end - (view.keyStart < 0 ? view.keyEnd : view.keyStart)
         sizeBytes += recordBytes
         largestBytes = Math.max(largestBytes, recordBytes)
-        return records.length < MAX_BATCH_RECORDS && sizeBytes < MAX_BATCH_BYTES
+        return offsets.length < MAX_BATCH_RECORDS && sizeBytes < MAX_BATCH_BYTES
       })
     } catch (cause) {
       const message = `${topic}-${partition} cannot be read at offset ${reader.offset}: ${describeError(cause)}`
       throw new ConnectError(message, { cause })
     }
+    const records = this.#packer.take(partition)
+    assert(records.length === offsets.length, 'each packed record has its source offset')
+    const readValue = (index: number) => records.slice(index, index + 1)[0]?.value ?? null
     copy.storedOffset = reader.offset
     const offset = offsets.at(-1)
     if (offset !== undefined)
       copy.lastRecord = toRecordMark(
-        { offset, timestampMs: lastTimestampMs, value: records.at(-1)?.value ?? null },
+        { offset, timestampMs: lastTimestampMs, value: readValue(records.length - 1) },
         leaderEpoch,
       )
     const position = { partition: toSourcePartition(this.#mirror, copy), offset: toOffset(copy) }
@@ -195,13 +197,14 @@ export class PartitionCopier {
     const weightBytes = sizeBytes + records.length * RECORD_OVERHEAD_BYTES
     this.#unacknowledgedBytes += weightBytes
     const onWritten = (downstream: readonly (number | null)[]) => {
+      assert(downstream.length === offsets.length, 'each source offset has a result')
       recordOffsets?.(downstream)
       this.#unacknowledgedBytes -= weightBytes
       this.#changes.notify()
     }
     await this.#makeRoom(topic, largestBytes)
     const describeTooLarge = (index: number) =>
-      `Offset ${offsets[index]} of ${topic}-${partition} has a value of ${records[index]?.value?.length ?? 0} bytes, and is too large for ${remoteTopic} on ${this.#mirror.target.label}. Raise max.message.bytes of that topic, or compress with producer.override.compression.type, and restart the task.`
+      `Offset ${offsets[index]} of ${topic}-${partition} has a value of ${readValue(index)?.length ?? 0} bytes, and is too large for ${remoteTopic} on ${this.#mirror.target.label}. Raise max.message.bytes of that topic, or compress with producer.override.compression.type, and restart the task.`
     return { records: [], encoded: { topic: remoteTopic, records, onWritten, describeTooLarge }, ...position }
   }
 
@@ -254,8 +257,6 @@ export class PartitionCopier {
     else if (failingForMs >= REPORT_FAILURE_MS) warn(problem)
   }
 }
-
-const NO_HEADERS: NonNullable<BatchRecord['headers']> = []
 
 /** Java stores only `offset`, and continues after it. With the ids, Loupe notices a replaced topic after a restart. */
 function toOffset({ reader, topicId, remoteTopicId, lastRecord }: Copy): OffsetFields {

@@ -3,6 +3,7 @@ import { describeError } from '../../../../base/logger.ts'
 import { basicAuthorization, type HttpEndpoint } from '../../../../http/http-client.ts'
 import { compareSchemaId } from '../../../../registry-client/compare-schema-id.ts'
 import { RegistryClient } from '../../../../registry-client/registry-client.ts'
+import type { RecordView } from '../../../../wire/record.ts'
 import type { Mirror } from './mirror-sides.ts'
 
 /** Binary values can look like any id, so only this many ids of a topic are looked up. */
@@ -20,10 +21,13 @@ export class SchemaIdCheck {
     this.#mirror = mirror
   }
 
-  /** Takes a key or a value. */
-  notice(topic: string, bytes: Buffer | null): void {
-    if (bytes === null || bytes[0] !== 0 || bytes.length <= PREFIX_BYTES) return
-    const id = bytes.readInt32BE(1)
+  /** Looks at the key and the value of a record. */
+  notice(topic: string, { bytes, keyStart, keyEnd, valueStart, valueEnd }: RecordView): void {
+    if (hasPrefix(bytes, keyStart, keyEnd)) this.#noticeId(topic, bytes.readInt32BE(keyStart + 1))
+    if (hasPrefix(bytes, valueStart, valueEnd)) this.#noticeId(topic, bytes.readInt32BE(valueStart + 1))
+  }
+
+  #noticeId(topic: string, id: number): void {
     const ids = this.#idsByTopic.get(topic) ?? new Set()
     if (id <= 0 || ids.has(id) || ids.size >= MAX_IDS_PER_TOPIC) return
     this.#idsByTopic.set(topic, ids.add(id))
@@ -63,4 +67,8 @@ export class SchemaIdCheck {
       /^([^:]*):(.*)$/s.exec(settings.text(`${side}.cluster.basic.auth.user.info`)) ?? []
     return { url, authorization: username === undefined ? null : basicAuthorization(username, password) }
   }
+}
+
+function hasPrefix(bytes: Buffer, start: number, end: number): boolean {
+  return start >= 0 && end - start > PREFIX_BYTES && bytes[start] === 0
 }
