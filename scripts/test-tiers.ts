@@ -45,6 +45,7 @@ export const FILE_GROUPS = {
       'local-clusters',
       'message-browser',
       'mirror',
+      'mirror-copies',
       'mirror-service',
       'offset-failover',
       'own-access',

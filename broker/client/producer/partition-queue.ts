@@ -91,7 +91,7 @@ export class PartitionQueue {
 
   /** Returns true if a batch that is older than `batch` is in flight or is waiting for a retry. */
   hasEarlierBatches(batch: ProducerBatch): boolean {
-    return [...this.batchesInFlight, ...this.#retryBatches].some(({ ordinal }) => ordinal < batch.ordinal)
+    return [...this.batchesInFlight, ...this.#retryBatches].some((other) => other.compareTo(batch) < 0)
   }
 
   /** Stops tracking an in-flight batch that has succeeded or failed. */
@@ -141,7 +141,7 @@ export class PartitionQueue {
 
   #requeueRetriesIfIdle(): void {
     if (this.batchesInFlight.length > 0 || this.#retryBatches.length === 0) return
-    this.waitingBatches.unshift(...this.#retryBatches.sort((a, b) => a.ordinal - b.ordinal))
+    this.waitingBatches.unshift(...this.#retryBatches.sort((a, b) => a.compareTo(b)))
     this.#retryBatches = []
   }
 }

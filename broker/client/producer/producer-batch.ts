@@ -62,6 +62,8 @@ export class ProducerBatch {
   readonly createdAtMs: number
   /** Increases with each batch that the producer creates. If a batch is split, both halves keep this number. */
   readonly ordinal: number
+  /** Orders the parts of a split batch: the index that the first record had in the whole. */
+  #firstIndex = 0
   #records: PendingRecord[] = []
   /** Takes the place of `#records` until the batch is split or fails. */
   #packed: PendingBatch | null = null
@@ -94,6 +96,11 @@ export class ProducerBatch {
 
   get recordCount(): number {
     return this.#packed?.encoded.recordCount ?? this.#records.length
+  }
+
+  /** Negative if the records of this batch come before those of `other`. */
+  compareTo(other: ProducerBatch): number {
+    return this.ordinal - other.ordinal || this.#firstIndex - other.#firstIndex
   }
 
   /** Fills and seals an empty batch. */
@@ -185,6 +192,8 @@ export class ProducerBatch {
     const middleIndex = Math.ceil(this.#records.length / 2)
     const halves = [this.#records.slice(0, middleIndex), this.#records.slice(middleIndex)] as const
     const [first, second] = [new ProducerBatch(this), new ProducerBatch(this)]
+    first.#firstIndex = this.#firstIndex
+    second.#firstIndex = this.#firstIndex + middleIndex
     for (const record of halves[0]) first.add(record)
     for (const record of halves[1]) second.add(record)
     for (const batch of [first, second]) {
