@@ -1,6 +1,7 @@
 /**
  * Compares `loupe connect` with a Java worker and Debezium in the same run: change capture from one PostgreSQL into one
- * Loupe broker, as JSON with schemas. Reads `/proc`, so it needs Linux.
+ * Loupe broker, as JSON with schemas. The first half of the snapshot, and of the stream, warms them up. Reads `/proc`,
+ * so it needs Linux.
  */
 import fs from 'node:fs'
 import os from 'node:os'
@@ -18,10 +19,17 @@ import {
   startLoupeWorker,
 } from '../e2e/interop/connect/connect-workers.ts'
 import { CACHE_FOLDER, fetchAndBuild, findUnavailableReason } from '../e2e/interop/toolchains.ts'
-import { compareWithJava, JAVA_WORKER_OPTIONS, LOUPE_SCRIPT } from './java-comparison.ts'
+import {
+  compareWithJava,
+  describeWarmth,
+  JAVA_WORKER_OPTIONS,
+  LOUPE_SCRIPT,
+  measureWarmRate,
+  type Progress,
+} from './java-comparison.ts'
 import { type Metric, readResidentMemoryMb } from './metric.ts'
 
-const ROW_COUNT = 100_000
+const ROW_COUNT = 200_000
 const ROWS_PER_TRANSACTION = 1_000
 const TIMEOUT_MS = 600_000
 
@@ -47,15 +55,17 @@ export async function run(): Promise<readonly Metric[] | null> {
     const bench = { postgres, folder, commands }
     const java = await measure(bench, { name: 'java', snapshotRows: ROW_COUNT, streamRows: ROW_COUNT })
     const loupe = await measure(bench, { name: 'loupe', snapshotRows: ROW_COUNT, streamRows: ROW_COUNT })
-    const large = await measure(bench, { name: 'large', snapshotRows: 10 * ROW_COUNT, streamRows: 0 })
+    const large = await measure(bench, { name: 'large', snapshotRows: 3 * ROW_COUNT, streamRows: 0 })
     const compare = compareWithJava(loupe, java)
     return [
       ...compare('time to the first record', 'firstRecordMs', { unit: 'ms', budget: 1 / 4 }),
-      ...compare('snapshot', 'snapshotRate', { unit: 'records/s', budget: 1 }),
-      ...compare('streaming', 'streamRate', { unit: 'records/s', budget: 1 }),
+      ...compare('snapshot once warm', 'snapshotRate', { unit: 'records/s', budget: 1 }),
+      describeWarmth('snapshot', java.snapshotSpeedUp),
+      ...compare('streaming once warm', 'streamRate', { unit: 'records/s', budget: 1 }),
+      describeWarmth('streaming', java.streamSpeedUp),
       ...compare('peak resident memory', 'peakMb', { unit: 'MB', budget: 1 / 3 }),
       { metric: 'peak resident memory of the snapshot, Loupe', unit: 'MB', value: loupe.snapshotPeakMb },
-      { metric: 'the same with ten times the rows', unit: 'MB', value: large.snapshotPeakMb },
+      { metric: 'the same with three times the rows', unit: 'MB', value: large.snapshotPeakMb },
       { metric: 'growth', unit: '×', value: large.snapshotPeakMb / loupe.snapshotPeakMb, budget: 1 },
     ]
   } finally {
@@ -104,7 +114,7 @@ async function measure(
       'slot.name': name,
     })
     const first = await watcher.waitFor(1)
-    const snapshotRate = rateBetween(first, await watcher.waitFor(snapshotRows))
+    const snapshot = await measureWarmRate(watcher.waitFor, snapshotRows)
     const snapshotPeakMb = watcher.peakMb()
     // The changes are written while the connector is stopped, so that the writer neither limits nor disturbs it.
     await worker.call(`PUT /connectors/${name}/stop`)
@@ -114,15 +124,14 @@ async function measure(
     for (let count = 0; count < streamRows; count += ROWS_PER_TRANSACTION)
       await postgres.query(insertRows(snapshotRows + count + 1, ROWS_PER_TRANSACTION), name)
     await worker.call(`PUT /connectors/${name}/resume`)
-    const streamRate = rateBetween(
-      await watcher.waitFor(snapshotRows + Math.min(1, streamRows)),
-      await watcher.waitFor(snapshotRows + streamRows),
-    )
+    const stream = await measureWarmRate((count) => watcher.waitFor(snapshotRows + count), streamRows)
     await worker.stop('SIGKILL')
     return {
       firstRecordMs: first.timeMs - startedAtMs,
-      snapshotRate,
-      streamRate,
+      snapshotRate: snapshot.rate,
+      snapshotSpeedUp: snapshot.speedUp,
+      streamRate: stream.rate,
+      streamSpeedUp: stream.speedUp,
       snapshotPeakMb,
       peakMb: watcher.peakMb(),
     }
@@ -134,11 +143,6 @@ async function measure(
 
 function insertRows(firstId: number, count: number): string {
   return `INSERT INTO orders SELECT id, 'customer ' || id % 1000, id % 10, id / 100.0, id % 2 = 0, now(), md5(id::text) FROM generate_series(${firstId}, ${firstId + count - 1}) id`
-}
-
-interface Progress {
-  readonly timeMs: number
-  readonly recordCount: number
 }
 
 /** Samples the memory of the worker while it waits for the end offset of the topic. */
@@ -157,8 +161,4 @@ function watchTopic(worker: StartedWorker, { client, topic }: { client: KafkaCli
       return { timeMs: performance.now(), recordCount }
     },
   }
-}
-
-function rateBetween(start: Progress, end: Progress): number {
-  return ((end.recordCount - start.recordCount) * 1_000) / (end.timeMs - start.timeMs)
 }

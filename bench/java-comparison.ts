@@ -19,3 +19,26 @@ export function compareWithJava<Key extends string>(loupe: Record<Key, number>, 
     },
   ]
 }
+
+/** How many records had arrived at a time. */
+export interface Progress {
+  readonly timeMs: number
+  readonly recordCount: number
+}
+
+/** Measures the second half of the records. `speedUp` compares the last quarter with the one before it. */
+export async function measureWarmRate(waitFor: (count: number) => Promise<Progress>, recordCount: number) {
+  const start = await waitFor(recordCount / 2)
+  const middle = await waitFor(recordCount * 0.75)
+  const end = await waitFor(recordCount)
+  return { rate: rateBetween(start, end), speedUp: rateBetween(middle, end) / rateBetween(start, middle) }
+}
+
+/** A value well above 1 shows that Java was still compiling. */
+export function describeWarmth(metric: string, speedUp: number): Metric {
+  return { metric: `${metric}, Java's last quarter relative to its third`, unit: '×', value: speedUp }
+}
+
+function rateBetween(start: Progress, end: Progress): number {
+  return ((end.recordCount - start.recordCount) * 1_000) / (end.timeMs - start.timeMs)
+}

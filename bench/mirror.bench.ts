@@ -1,6 +1,6 @@
 /**
  * Compares `loupe mirror` with Java's MirrorMaker 2 in the same run: both copy the same topic, each to its own Loupe
- * broker, with the same file. Reads `/proc`, so it needs Linux.
+ * broker, with the same file. The first half of the records warms them up. Reads `/proc`, so it needs Linux.
  */
 import fs from 'node:fs'
 import os from 'node:os'
@@ -16,11 +16,17 @@ import {
   writeMirrorFile,
 } from '../e2e/interop/connect/mirror-processes.ts'
 import { CACHE_FOLDER, fetchAndBuild, findUnavailableReason } from '../e2e/interop/toolchains.ts'
-import { compareWithJava, JAVA_WORKER_OPTIONS, LOUPE_SCRIPT } from './java-comparison.ts'
+import {
+  compareWithJava,
+  describeWarmth,
+  JAVA_WORKER_OPTIONS,
+  LOUPE_SCRIPT,
+  measureWarmRate,
+} from './java-comparison.ts'
 import { type Metric, readResidentMemoryMb } from './metric.ts'
 
-const RECORD_COUNT = 2_000_000
-const VALUE_BYTES = 200
+const RECORD_COUNT = 4_000_000
+const VALUE_BYTES = 500
 const RECORDS_PER_SEND = 5_000
 const PARTITIONS = [0, 1, 2, 3]
 const SAMPLE_INTERVAL_MS = 30
@@ -47,8 +53,8 @@ export async function run(): Promise<readonly Metric[] | null> {
     const compare = compareWithJava(loupe, java)
     return [
       ...compare('time to the first record', 'firstRecordMs', { unit: 'ms' }),
-      ...compare('rate', 'rate', { unit: 'records/s', budget: 1.5 }),
-      ...compare('rate in the second half', 'warmRate', { unit: 'records/s' }),
+      ...compare('rate once warm', 'rate', { unit: 'records/s', budget: 2 }),
+      describeWarmth('rate', java.speedUp),
       ...compare('peak resident memory', 'peakMb', { unit: 'MB', budget: 1 / 3 }),
     ]
   } finally {
@@ -74,16 +80,22 @@ async function fill(source: RunningCluster): Promise<void> {
   const client = connect(source)
   await createTopic(client, 'orders', { partitionCount: PARTITIONS.length })
   const producer = client.producer()
-  const value = Buffer.alloc(VALUE_BYTES, 'order')
+  const values = Array.from({ length: RECORDS_PER_SEND }, (_, id) => toOrderJson(id))
   for (let count = 0; count < RECORD_COUNT; count += RECORDS_PER_SEND)
     await producer.sendBatch(
       'orders',
-      Array.from({ length: RECORDS_PER_SEND }, (_, index) => ({
+      values.map((value, index) => ({
         key: Buffer.from(String(count + index)),
         value,
       })),
     )
   await client.close()
+}
+
+function toOrderJson(id: number): Buffer {
+  const order = { id, customer: `customer ${id % 1_000}`, total: id / 100, isPaid: id % 2 === 0, note: '' }
+  const note = ''.padEnd(VALUE_BYTES - JSON.stringify(order).length, `item ${id} `)
+  return Buffer.from(JSON.stringify({ ...order, note }))
 }
 
 async function measure(startMirror: (target: string) => StartedMirror) {
@@ -103,22 +115,12 @@ async function measure(startMirror: (target: string) => StartedMirror) {
         count = (await client.admin.listOffsets(queries)).reduce((sum, { offset }) => sum + offset, 0)
         return count >= minimumCount
       })
-      return { timeMs: performance.now(), count }
+      return { timeMs: performance.now(), recordCount: count }
     }
-    const [first, middle, last] = [
-      await waitFor(1),
-      await waitFor(RECORD_COUNT / 2),
-      await waitFor(RECORD_COUNT),
-    ]
+    const first = await waitFor(1)
+    const rates = await measureWarmRate(waitFor, RECORD_COUNT)
     await mirror.stop('SIGKILL')
-    const rateFrom = ({ count, timeMs }: typeof first) =>
-      ((last.count - count) * 1_000) / (last.timeMs - timeMs)
-    return {
-      firstRecordMs: first.timeMs - startedAtMs,
-      rate: rateFrom(first),
-      warmRate: rateFrom(middle),
-      peakMb,
-    }
+    return { firstRecordMs: first.timeMs - startedAtMs, ...rates, peakMb }
   } finally {
     await client.close()
     await target.stop()
