@@ -72,7 +72,7 @@ it('keeps a source, a query and a sink busy, and limits all of their topics and 
   const [oldFile = ''] = listFiles()
   fs.utimesSync(oldFile, 0, 0)
   await expect.poll(listFiles, WAIT).not.toContain(oldFile)
-  const resources = (await listTopics()).map((name) => ({
+  const resources = [...(await listTopics()), '__consumer_offsets', 'connect-offsets'].map((name) => ({
     type: 'topic' as const,
     name,
     keys: ['segment.ms'],
@@ -80,6 +80,14 @@ it('keeps a source, a query and a sink busy, and limits all of their topics and 
   const listUnlimited = async () =>
     (await client.admin.describeConfigs(resources)).filter(({ configs }) => configs[0]?.value !== '300000')
   await expect.poll(listUnlimited, WAIT).toEqual([])
+})
+
+it('has a careless application, which writes a duplicate and recovers from a rebalance', TEST, async () => {
+  const run = await app.services.clients.survive(
+    { connectionId, client: 'demo-payments', faults: ['lost-answer', 'rebalance'] },
+    context,
+  )
+  expect(run.rows).toMatchObject([{ verdict: 'duplicates' }, { recoveryMs: expect.any(Number) }])
 })
 
 it('removes everything, also the connectors of an earlier release', TEST, async () => {

@@ -10,7 +10,7 @@ import { DEMO_RETENTION_MINUTES } from '#contract/logic/demo-shop'
 import { readDemoFile, updateDemoFile } from './demo-store.ts'
 
 /** Retention deletes whole segments, and runs every 5 minutes, so a topic stops growing after half an hour. */
-const AGE_LIMITS = {
+export const AGE_LIMITS = {
   'retention.ms': String(DEMO_RETENTION_MINUTES * MINUTE_MS),
   'segment.ms': String(5 * MINUTE_MS),
 }

@@ -1,11 +1,14 @@
 /** The consumer groups of the demo: one keeps up, one falls behind and catches up, and one commits each record. */
-import { type Consumer, systemRuntime } from '#broker'
+import { type Consumer, KafkaError, systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
 import { DEMO_GROUPS } from '#contract/logic/demo-shop'
 import { type Applications } from './applications.ts'
 
 /** Minimum time between two offset commits. */
 const COMMIT_INTERVAL_MS = 2_000
+
+/** The consumer joins again after these errors, so a forced rebalance does not restart the whole shop. */
+const REBALANCE_ERRORS = ['UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION', 'REBALANCE_IN_PROGRESS']
 
 /** The slow group alternates between this rate, which builds up lag, and full speed. */
 const SLOW_RECORDS_PER_SEC = 90
@@ -78,7 +81,9 @@ async function consume(
       const records = await consumer.poll({ maxWaitMs: COMMIT_INTERVAL_MS, signal })
       hasUncommittedOffsets ||= records.length > 0
       if (hasUncommittedOffsets && clock.monotonicMs() - committedAtMs >= commitIntervalMs) {
-        await consumer.commit()
+        await consumer.commit().catch((error: unknown) => {
+          if (!(error instanceof KafkaError && REBALANCE_ERRORS.includes(error.errorName))) throw error
+        })
         committedAtMs = clock.monotonicMs()
         hasUncommittedOffsets = false
       }

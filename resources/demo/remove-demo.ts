@@ -8,6 +8,7 @@ import { ADMIN_CLIENT_ID, type ClusterAddress, openClient } from './applications
 import { readClaims, type ServiceContext } from './claim-topics.ts'
 import { removeDemoConnectors, SINK_GROUP } from './connectors.ts'
 import { updateDemoFile } from './demo-store.ts'
+import { changeOffsetSegments } from './offset-topics.ts'
 import { removeDemoQuery } from './query.ts'
 import { SHOP_SCHEMAS } from './shop-schemas.ts'
 import { DELIVERIES_TOPIC } from './warehouse.ts'
@@ -46,6 +47,7 @@ export async function removeDemo(
       else kept.push(`the subject ${name}-value`)
     }
     updateDemoFile(options.directory, { topicIds: ids })
+    await changeOffsetSegments(context, 'delete')
     return kept
   } finally {
     await client.close()

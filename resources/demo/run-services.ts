@@ -7,6 +7,7 @@ import type { DemoService } from '#contract/local-cluster'
 import { limitAge, type ServiceContext } from './claim-topics.ts'
 import { addDemoConnectors } from './connectors.ts'
 import { readDemoFile, updateDemoFile } from './demo-store.ts'
+import { changeOffsetSegments } from './offset-topics.ts'
 import { addDemoQuery, INTERNAL_QUERY_TOPIC } from './query.ts'
 import { addDeliveries, deleteOldSinkFiles } from './warehouse.ts'
 
@@ -42,6 +43,7 @@ export async function runServices(
         updateDemoFile(directory, { addedServices: [...addedServices.add(name)] })
       pendingServices.delete(name)
     }
+    if (isSlowTick) await changeOffsetSegments(context, 'set').catch(() => {}) // a node is down; a later tick tries again
   }
   for (let tick = 0; !signal.aborted; tick += 1) {
     const error = await work(tick % SLOW_TICK_COUNT === 0).then(() => null, describeError)
