@@ -9,7 +9,7 @@ import { findChromium } from './test-tools.ts'
 
 const FOLDER = path.resolve(import.meta.dirname, '../docs/screenshots')
 /** Charts and rates need a past. */
-const WARM_UP_MS = 70_000
+const WARM_UP_MS = 55_000
 const SETTLE_MS = 6_000
 
 /** The name of a picture ends with its theme. */
@@ -23,7 +23,12 @@ const PICTURES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   'data-flow-light': (page) => goTo(page, 'Data flow'),
   'client-dark': async (page) => {
     await goToRoute(page, '#/c/local/clients/demo-payments')
-    await page.getByText('with acks=1').first().waitFor()
+    await page.getByRole('button', { name: /^Show \d+ hint/ }).click()
+    await page.getByRole('radio', { name: '1 m', exact: true }).click()
+    await page
+      .getByRole('row', { name: /Produce/ })
+      .first()
+      .click()
   },
   'stream-query-dark': async (page) => {
     await goTo(page, 'Streams')

@@ -1,5 +1,6 @@
 /** The page Data flow, on the demo shop. */
 import type { Page } from '@playwright/test'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -18,12 +19,17 @@ test('finds a node, follows its edges with the keyboard, focuses on it and opens
 }) => {
   await waitForLocalCluster(page)
   await goTo(page, 'Data flow')
+  // The page starts the services of the demo, and the map changes until they run.
+  for (const name of ['DEMO_TAKINGS', 'deliveries-to-parquet'])
+    await expect(page.locator(`[data-node*="${name}"]`).first()).toBeVisible({
+      timeout: scaleTimeout(30_000),
+    })
   await expect(
     page
       .locator('.flow-edges')
       .getByText(/\/s · lag/)
       .first(),
-  ).toBeVisible({ timeout: 30_000 })
+  ).toBeVisible({ timeout: scaleTimeout(30_000) })
   await saveScreenshotVariants(page, 'data-flow')
   await page.getByRole('textbox', { name: 'Find a node' }).fill('clicks')
   await expect(node(page, 'topic:orders')).toHaveCount(0)
@@ -49,7 +55,7 @@ test('traces a key through topics to their readers, and opens a record', async (
   })
   await goTo(page, 'Data flow')
   await page.getByRole('button', { name: /^Focus: / }).click()
-  await expect(node(page, 'group:refund-mailer')).toBeVisible({ timeout: 30_000 })
+  await expect(node(page, 'group:refund-mailer')).toBeVisible({ timeout: scaleTimeout(30_000) })
   await page.keyboard.press('t')
   await page.keyboard.type('o-traced')
   await page.keyboard.press('Enter')

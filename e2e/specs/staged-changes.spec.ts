@@ -2,6 +2,8 @@
 
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
+import { withKafkaClient } from '../screens/kafka-client.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
@@ -11,6 +13,12 @@ test.use({ hasDemo: true })
 test('corrects an invalid staged value, and keeps the staged changes after a restart', async ({ loupe }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
+  // Without a value of its own, the undo of a change is a reset.
+  await withKafkaClient(await readBrokerAddress(page), ({ admin }) =>
+    admin.alterConfigs({ type: 'topic', name: 'payments' }, [
+      { name: 'retention.ms', operation: 'delete', value: null },
+    ]),
+  )
   await goToRoute(page, '/c/local/topics/payments?tab=configuration')
   await page.getByRole('button', { name: /^Edit retention.ms/ }).click()
   await page.getByRole('textbox', { name: 'retention.ms' }).fill('soon')
@@ -20,10 +28,10 @@ test('corrects an invalid staged value, and keeps the staged changes after a res
   await panel.getByRole('button', { name: 'Edit retention.ms of payments' }).click()
   const valueField = panel.getByRole('textbox', { name: 'New value for retention.ms of payments' })
   await expect(valueField).toHaveValue('soon')
-  await valueField.fill('3600000')
+  await valueField.fill('600000')
   await valueField.press('Enter')
   await expect(panel).toContainText('1 ready')
-  await expect(panel).toContainText('--add-config retention.ms=3600000')
+  await expect(panel).toContainText('--add-config retention.ms=600000')
   await goTo(page, 'Topics')
   await expect(page.getByRole('row', { name: /payments staged/ })).toBeVisible()
   await page

@@ -34,6 +34,7 @@ test('opens a live page from each card, and the guide of a page', async ({ loupe
   await expect(page.getByRole('grid', { name: 'Records of orders' })).toBeVisible()
   await page.keyboard.press('F1')
   await expect(page.getByRole('heading', { name: 'Find messages' })).toBeVisible()
+  await expect(page.getByRole('navigation', { name: 'Open pages' })).toContainText('orders')
   await saveScreenshotVariants(page, 'guide')
 })
 

@@ -3,16 +3,19 @@ import { CircleHelp } from 'lucide-react'
 import { linkToGuide } from '../../navigation/guide-link.ts'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
+import { keepTabOpen } from '../../navigation/tab-store.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { findPageByPath } from '../features.ts'
 import { findPageGuide } from './page-guides.ts'
 
 export function HelpMenu({ onOpenShortcuts }: { readonly onOpenShortcuts: () => void }) {
-  const { pathPattern, search } = useCurrentPage()
+  const { path, pathPattern, search } = useCurrentPage()
   const openPage = useOpenPage()
-  const openGuide = () =>
+  const openGuide = () => {
+    keepTabOpen(path) // the guide must not replace the page that it explains
     openPage(linkToGuide(findPageGuide(findPageByPath(pathPattern)?.route.name ?? '', search)))
+  }
   useWindowEvent('keydown', (event) => {
     if (event.key !== 'F1' || event.defaultPrevented) return
     event.preventDefault()

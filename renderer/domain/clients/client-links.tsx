@@ -47,7 +47,7 @@ export function ClientLinks({ topic, group }: { readonly topic?: string; readonl
   )
   if (clients.length === 0) return null
   return (
-    <span className="row muted truncate">
+    <span className="row muted truncate page-extra">
       {topic === undefined ? 'Read by' : 'From'}
       {clients.slice(0, MAX_LINKS).map(({ name }) => (
         <ClientLink key={name} name={name} />

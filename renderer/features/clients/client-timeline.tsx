@@ -118,6 +118,9 @@ export function ClientTimeline({ application, heldPeriod, onHold, aside }: Clien
   )
 }
 
+/** Keeps steady traffic visible beside a burst. */
+const MIN_BAR_HEIGHT = 0.1
+
 export function TrafficBars({ values }: { readonly values: readonly number[] }) {
   const maxValue = Math.max(1, ...values)
   return (
@@ -127,7 +130,11 @@ export function TrafficBars({ values }: { readonly values: readonly number[] }) 
       preserveAspectRatio="none"
       aria-hidden="true"
     >
-      <path d={values.map((value, index) => `M${index} 1v${-value / maxValue}h0.8V1z`).join('')} />
+      <path
+        d={values
+          .map((value, index) => `M${index} 1v${value && -Math.max(MIN_BAR_HEIGHT, value / maxValue)}h0.8V1z`)
+          .join('')}
+      />
     </svg>
   )
 }

@@ -46,7 +46,7 @@ export function OrdersPreview({ isLive }: PreviewProps) {
             <Timestamp ms={atMs} />
           </span>
           <span className="fill">{customer}</span>
-          <mark>{totalCents}</mark>
+          <span className="welcome-total">{totalCents}</span>
         </div>
       ))}
     </>
