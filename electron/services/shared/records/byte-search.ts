@@ -6,6 +6,8 @@ export type ByteSearch = (bytes: Buffer) => number
 
 /** Size of the chunks that are converted to text for a search. */
 const SEARCH_CHUNK_BYTES = 16 * 1024
+/** The first chunk is small, because a frequent text is near. */
+const FIRST_CHUNK_BYTES = 1024
 
 const UNICODE_ESCAPE = Buffer.from('\\u')
 const SLASH_ESCAPE = Buffer.from('\\/')
@@ -21,14 +23,19 @@ export function compileByteSearch(text: string, isCaseSensitive: boolean): ByteS
   const pattern = new RegExp(patternSource, isCaseSensitive ? 'u' : 'iu')
   return (bytes) => {
     const position = search(bytes)
-    if (position >= 0 || !(bytes.includes(UNICODE_ESCAPE) || bytes.includes(SLASH_ESCAPE))) return position
+    if (position >= 0 || !hasEscapes(bytes)) return position
     const haystack = bytes.toString('utf8')
     const index = haystack.search(pattern)
     return index < 0 ? index : Buffer.byteLength(haystack.slice(0, index))
   }
 }
 
-function compileLiteralSearch(text: string, isCaseSensitive: boolean): ByteSearch {
+export function hasEscapes(bytes: Buffer): boolean {
+  return bytes.includes(UNICODE_ESCAPE) || bytes.includes(SLASH_ESCAPE)
+}
+
+/** Like `compileByteSearch`, but ignores JSON escapes. */
+export function compileLiteralSearch(text: string, isCaseSensitive: boolean): ByteSearch {
   const lowerCase = text.toLowerCase()
   if (isCaseSensitive || lowerCase === text.toUpperCase()) {
     const needle = Buffer.from(text, 'utf8')
@@ -45,8 +52,12 @@ function compileLiteralSearch(text: string, isCaseSensitive: boolean): ByteSearc
   // safe. Searching short decoded chunks is about five times as fast as converting all bytes to lower case.
   const pattern = new RegExp(text.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`), 'i')
   return (bytes) => {
-    for (let start = 0; start < bytes.length; start += SEARCH_CHUNK_BYTES) {
-      const end = Math.min(bytes.length, start + SEARCH_CHUNK_BYTES + text.length - 1)
+    for (
+      let start = 0, size = FIRST_CHUNK_BYTES;
+      start < bytes.length;
+      start += size, size = SEARCH_CHUNK_BYTES
+    ) {
+      const end = Math.min(bytes.length, start + size + text.length - 1)
       const index = bytes.toString('latin1', start, end).search(pattern)
       if (index >= 0) return start + index
     }

@@ -7,6 +7,7 @@ import { ANY_CHILD, compileFieldPredicate, isIndex } from '#contract/logic/field
 import { readHeaderNumber } from '#contract/logic/header-number'
 import { compileTextPredicate } from '#contract/logic/text-predicate'
 import type { FilterOperator, FilterTarget, RecordFilter } from '#contract/messages'
+import { BatchSearch } from './batch-search.ts'
 import { compileByteSearch } from './byte-search.ts'
 import { compileFieldMatcher } from './field-matcher.ts'
 import { compilePayloadSearch } from './payload-search.ts'
@@ -14,6 +15,8 @@ import { compilePayloadSearch } from './payload-search.ts'
 export interface RecordTest {
   /** Returns false if no record in the decompressed bytes of a batch can match. */
   readonly canMatch: (bytes: Buffer) => boolean
+  /** The same for one record of a batch. Both are only for payloads that need no decoding. */
+  readonly canMatchRecord?: (record: RecordView) => boolean
   readonly matches: (record: RecordView, partition: number) => boolean
 }
 
@@ -46,8 +49,11 @@ function compileTextSearch({ target, value, isCaseSensitive }: RecordFilter): Re
   const search = compileByteSearch(value, isCaseSensitive)
   const contains = (bytes: Buffer) => search(bytes) >= 0
   const canContain = compilePayloadSearch(value, isCaseSensitive)
+  const batchSearch =
+    Buffer.byteLength(value) === value.length ? new BatchSearch(value, isCaseSensitive) : null
   return {
-    canMatch: contains,
+    canMatch: (bytes) => batchSearch?.mayBeInBatch(bytes, search) ?? contains(bytes),
+    canMatchRecord: (record) => batchSearch?.mayBeIn(record) ?? true,
     matches: (record) => {
       const containsTerm = (part: Buffer | null) => part !== null && contains(part)
       if (target.type === 'key') return canContain(record, 'key') && containsTerm(record.key())

@@ -42,6 +42,12 @@ export class RecordMatcher {
     return this.#tests.every((test) => test.canMatch(bytes))
   }
 
+  /** Like `canMatch`, for one record. It is fastest for the records of a batch in their order. */
+  canMatchRecord(record: RecordView): boolean {
+    for (const test of this.#tests) if (test.canMatchRecord?.(record) === false) return false
+    return true
+  }
+
   /** Returns true if the record passes all conditions. Pass the decoded view of the record. */
   matches(record: RecordView, partition: number): boolean {
     this.#currentPartition = partition
