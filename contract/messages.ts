@@ -447,6 +447,21 @@ export const ReadEvent = z.discriminatedUnion('type', [
 ])
 export type ReadEvent = z.infer<typeof ReadEvent>
 
+/** An event of the `readLines` stream. */
+export const LinesEvent = z.discriminatedUnion('type', [
+  z.object({
+    type: z.literal('lines'),
+    /** The text of each value, followed by a line feed. */
+    text: z.string(),
+    recordCount: z.number().int(),
+    /** The first record whose value cannot be restored from its line. */
+    lossyRecord: RecordPreview.pick({ partition: true, offset: true }).nullable(),
+  }),
+  ScanEvent.options[1],
+  ScanEvent.options[2],
+])
+export type LinesEvent = z.infer<typeof LinesEvent>
+
 /** The fields of `ScanInput` that select the range of records. Filters are not included. */
 export const RangeInput = ScanInput.pick({
   connectionId: true,
@@ -517,6 +532,13 @@ export const messages = {
     input: ScanInput.extend({ limit: z.number().int().min(1), includesBytes: z.boolean().optional() }),
     item: ReadEvent,
     maxUnread: 2,
+    errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],
+  }),
+  readLines: stream({
+    doc: 'Like `read`, but sends only the values, as lines of one text, which is several times as fast.',
+    input: ScanInput.extend({ limit: z.number().int().min(1) }),
+    item: LinesEvent,
+    maxUnread: 4,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],
   }),
   histogram: query({

@@ -44,7 +44,7 @@ export function isExportRow(row: RecordPreview): row is ExportRow {
   return 'headers' in row
 }
 
-function toFullPayload(
+export function toFullPayload(
   bytes: Buffer | null,
   format: PayloadFormat,
   decodedText: DecodedPayload | null,

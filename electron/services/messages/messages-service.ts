@@ -19,6 +19,8 @@ export function createMessagesService(
   return {
     scan: (input, context) => records.scan({ ...access.address(input.connectionId), input }, context),
     read: (input, context) => records.read({ ...access.address(input.connectionId), input }, context),
+    readLines: (input, context) =>
+      records.readLines({ ...access.address(input.connectionId), input }, context),
     get: async ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
       records.get({ ...access.address(connectionId), address, formats }, context),
     readValue: ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>

@@ -6,6 +6,7 @@ import { z } from 'zod'
 import type { RecordAddress } from '#broker'
 import { query, stream } from '#contract/define'
 import type {
+  LinesEvent,
   PayloadFormats,
   ReadEvent,
   RecordDetail,
@@ -40,6 +41,13 @@ export const readerContract = {
       input: z.custom<ScanCall & { input: { includesBytes?: boolean | undefined } }>(),
       item: z.custom<ReadEvent>(),
       maxUnread: 2,
+      errors: [...errors],
+    }),
+    readLines: stream({
+      doc: 'Same as messages.readLines.',
+      input: z.custom<ScanCall>(),
+      item: z.custom<LinesEvent>(),
+      maxUnread: 4,
       errors: [...errors],
     }),
     readRows: stream({

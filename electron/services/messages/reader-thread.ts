@@ -23,6 +23,7 @@ export class ReaderThread {
     return {
       scan: (call, context) => thread.stream(context, ({ records }) => records.scan(call, context)),
       read: (call, context) => thread.stream(context, ({ records }) => records.read(call, context)),
+      readLines: (call, context) => thread.stream(context, ({ records }) => records.readLines(call, context)),
       readRows: (call, context) => thread.stream(context, ({ records }) => records.readRows(call, context)),
       readValue: (call, context) => thread.stream(context, ({ records }) => records.readValue(call, context)),
       get: async (call, context) => (await thread.client()).records.get(call, context),

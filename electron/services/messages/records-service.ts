@@ -7,6 +7,7 @@ import type { Random } from '#broker/base/random'
 import { Masker } from '#broker/serde/masker'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
+import { toValueLines } from '#contract/logic/value-lines'
 import {
   AUTOMATIC_FORMATS,
   MAX_LOADED_HEADERS,
@@ -25,6 +26,7 @@ import type { readerContract } from './reader-contract.ts'
 import { createPayloadReader } from './record-payload.ts'
 import { headersSizeBytes } from './record-rows.ts'
 import { scan } from './scan.ts'
+import { createValueRowMaker } from './value-row.ts'
 
 export interface RecordsServiceOptions {
   readonly clock: Clock
@@ -70,6 +72,20 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
                   .map((row) => ({ ...row, headers: [...row.headers] })),
               }
             : event
+      } catch (error) {
+        if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
+      }
+    },
+    readLines: async function* ({ input, ...address }, { signal }) {
+      try {
+        const scanOptions = {
+          ...options,
+          ...dependenciesFor(address),
+          input: withTopicFormats(input),
+          signal,
+        }
+        for await (const event of scan({ ...scanOptions, toRow: createValueRowMaker() }))
+          yield event.type === 'records' ? toValueLines(event.records) : event
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
       }

@@ -4,9 +4,17 @@ import type { RecordPreview } from '#contract/messages'
 const ROW_OVERHEAD_BYTES = 256
 const CHARACTER_BYTES = 2
 
+/** A row, and the counts of its partition up to and including its record. Offsets have gaps, so they cannot give these. */
+export interface CountedRow {
+  readonly row: RecordPreview
+  readonly scanned: number
+  readonly undecoded: number
+  readonly isUndecoded: boolean
+}
+
 /** A double-ended queue of record rows in offset order that tracks their estimated memory use. */
 export class RowBuffer {
-  #rows: RecordPreview[] = []
+  #rows: CountedRow[] = []
   #startIndex = 0
   #sizeBytes = 0
 
@@ -18,20 +26,20 @@ export class RowBuffer {
     return this.#sizeBytes
   }
 
-  get first(): RecordPreview | undefined {
+  get first(): CountedRow | undefined {
     return this.#rows[this.#startIndex]
   }
 
-  get last(): RecordPreview | undefined {
+  get last(): CountedRow | undefined {
     return this.length === 0 ? undefined : this.#rows.at(-1)
   }
 
-  push(row: RecordPreview): void {
+  push(row: CountedRow): void {
     this.#rows.push(row)
     this.#sizeBytes += estimateSizeBytes(row)
   }
 
-  takeFirst(): RecordPreview | undefined {
+  takeFirst(): CountedRow | undefined {
     const row = this.first
     if (row === undefined) return undefined
     this.#startIndex += 1
@@ -44,7 +52,7 @@ export class RowBuffer {
     return row
   }
 
-  takeLast(): RecordPreview | undefined {
+  takeLast(): CountedRow | undefined {
     if (this.length === 0) return undefined
     const row = this.#rows.pop()
     if (row !== undefined) this.#subtractSize(row)
@@ -56,11 +64,11 @@ export class RowBuffer {
     while (this.length > 1 && (this.length > limits.rows || this.#sizeBytes > limits.bytes)) this.takeFirst()
   }
 
-  #subtractSize(row: RecordPreview): void {
+  #subtractSize(row: CountedRow): void {
     this.#sizeBytes -= estimateSizeBytes(row)
   }
 }
 
-function estimateSizeBytes({ key, value }: RecordPreview): number {
+function estimateSizeBytes({ row: { key, value } }: CountedRow): number {
   return ROW_OVERHEAD_BYTES + (key.text.length + value.text.length) * CHARACTER_BYTES
 }

@@ -10,7 +10,7 @@ import { assert } from '#broker/base/assert'
 import { type Int64, int64FromJson } from '#broker/base/int64'
 import type { RecordPreview, ScanRange, SkippedBatches } from '#contract/messages'
 import type { PlannedRange } from '../shared/records/scan-ranges.ts'
-import { RowBuffer } from './row-buffer.ts'
+import { type CountedRow, RowBuffer } from './row-buffer.ts'
 import { SkippedBatchList } from './skipped-batches.ts'
 
 export type Direction = 'forward' | 'backward'
@@ -26,6 +26,8 @@ export interface CursorOptions {
   readonly bufferLimit: BufferLimit
   /** Number of offsets in the first window of a newest-first scan. */
   readonly windowSize: number
+  /** True to fetch also while the buffer of rows is full. */
+  readonly fetchesAhead?: boolean
 }
 
 /** If a window has too few matches, the next window is larger by this factor, up to `MAX_WINDOW_SIZE` offsets. */
@@ -54,6 +56,8 @@ const subtract = (left: RecordCounts, right: RecordCounts): RecordCounts => ({
   undecoded: left.undecoded - right.undecoded,
 })
 
+const countBefore = (row: CountedRow) => subtract(row, { scanned: 1, undecoded: Number(row.isUndecoded) })
+
 export class PartitionCursor {
   readonly partition: number
   readonly reader: PartitionReader
@@ -73,14 +77,10 @@ export class PartitionCursor {
   scannedRecords = 0
   matchedRecords = 0
   undecodedRecords = 0
-  /** The counts before and after the record of each row. They cannot be derived from offsets, which can have gaps. */
-  readonly #countsByRow = new WeakMap<
-    RecordPreview,
-    { readonly before: RecordCounts; readonly after: RecordCounts }
-  >()
   #windowStartCounts = NO_RECORDS
   readonly #direction: Direction
   readonly #bufferLimit: BufferLimit
+  readonly #fetchesAhead: boolean
   #fromOffset: number
   readonly #toOffset: number
   #backlogEndOffset: number
@@ -105,6 +105,7 @@ export class PartitionCursor {
     this.#direction = options.direction
     this.#bufferLimit = options.bufferLimit
     this.#windowSize = options.windowSize
+    this.#fetchesAhead = options.fetchesAhead ?? false
     this.#unreadEndOffset = range.to
     this.prepareNextFetch()
   }
@@ -154,11 +155,11 @@ export class PartitionCursor {
   get remainingRange(): ScanRange | null {
     const { partition } = this
     if (this.#direction === 'forward') {
-      const from = this.rows.first?.offset ?? this.reader.offset
+      const from = this.rows.first?.row.offset ?? this.reader.offset
       return from < this.#toOffset ? { partition, from, to: this.#toOffset } : null
     }
     const last = this.rows.last
-    const to = last === undefined ? this.#unreadEndOffset : last.offset + 1
+    const to = last === undefined ? this.#unreadEndOffset : last.row.offset + 1
     return to > this.#fromOffset ? { partition, from: this.#fromOffset, to } : null
   }
 
@@ -166,8 +167,8 @@ export class PartitionCursor {
   get restCounts(): RecordCounts {
     const { first, last } = this.rows
     if (this.#direction === 'forward')
-      return first === undefined ? NO_RECORDS : subtract(this.#counts, this.#countsOf(first).before)
-    if (last !== undefined) return subtract(this.#countsOf(last).after, this.#windowStartCounts)
+      return first === undefined ? NO_RECORDS : subtract(this.#counts, countBefore(first))
+    if (last !== undefined) return subtract(last, this.#windowStartCounts)
     return this.#windowStartOffset === null ? NO_RECORDS : subtract(this.#counts, this.#windowStartCounts)
   }
 
@@ -179,7 +180,7 @@ export class PartitionCursor {
   /** Pauses the reader while the buffer is full. Opens the next window of a newest-first scan. */
   prepareNextFetch(): void {
     const needsMoreRows = this.needsMoreRows
-    this.reader.isPaused = !needsMoreRows
+    this.reader.isPaused = this.#fetchesAhead ? !this.isReading : !needsMoreRows
     if (this.#direction === 'forward' || this.#windowStartOffset !== null || !needsMoreRows) return
     this.#windowStartOffset = Math.max(this.#fromOffset, this.#unreadEndOffset - this.#windowSize)
     this.#windowStartCounts = this.#counts
@@ -197,16 +198,12 @@ export class PartitionCursor {
   /** Adds the row of the record that was counted last. Returns false if the buffer of an oldest-first scan is now full. */
   addRow(row: RecordPreview, { isUndecoded = false } = {}): boolean {
     this.matchedRecords += 1
-    const after = this.#counts
-    this.#countsByRow.set(row, {
-      before: subtract(after, { scanned: 1, undecoded: Number(isUndecoded) }),
-      after,
-    })
+    const countedRow = { row, scanned: this.scannedRecords, undecoded: this.undecodedRecords, isUndecoded }
     if (this.#direction === 'forward') {
-      this.rows.push(row)
+      this.rows.push(countedRow)
       return this.rows.length < this.#bufferLimit.rows && this.rows.sizeBytes < this.#bufferLimit.bytes
     }
-    this.#windowRows.push(row)
+    this.#windowRows.push(countedRow)
     if (
       this.#windowRows.length >= this.#bufferLimit.rows * 2 ||
       this.#windowRows.sizeBytes >= this.#bufferLimit.bytes * 2
@@ -272,12 +269,6 @@ export class PartitionCursor {
     return { scanned: this.scannedRecords, undecoded: this.undecodedRecords }
   }
 
-  #countsOf(row: RecordPreview) {
-    const counts = this.#countsByRow.get(row)
-    assert(counts !== undefined, 'a buffered row must have counts')
-    return counts
-  }
-
   #closeWindow(windowStart: number): void {
     const first = this.#windowRows.first
     assert(
@@ -285,16 +276,16 @@ export class PartitionCursor {
       'the rows of the previous window must be consumed before the next window is read',
     )
     if (this.#hasDroppedRows && first !== undefined) {
-      const { before } = this.#countsOf(first)
+      const before = countBefore(first)
       const droppedCounts = subtract(before, this.#windowStartCounts)
       this.scannedRecords -= droppedCounts.scanned
       this.undecodedRecords -= droppedCounts.undecoded
       this.#windowStartCounts = before
     }
-    this.#unreadEndOffset = this.#hasDroppedRows && first !== undefined ? first.offset : windowStart
+    this.#unreadEndOffset = this.#hasDroppedRows && first !== undefined ? first.row.offset : windowStart
     const firstTimestampMs =
       this.#hasDroppedRows && first !== undefined
-        ? int64FromJson(first.timestampMs)
+        ? int64FromJson(first.row.timestampMs)
         : this.#windowFirstTimestampMs
     this.lastReadTimestampMs = firstTimestampMs ?? this.lastReadTimestampMs
     if (this.#hasDroppedRows)

@@ -25,9 +25,9 @@ export function takeMergedRows(cursors: readonly PartitionCursor[], options: Mer
   while (rows.length < options.maxRows) {
     const cursor = nextCursor(cursors, options)
     if (cursor === null) return rows
-    const row = options.direction === 'forward' ? cursor.rows.takeFirst() : cursor.rows.takeLast()
-    if (row === undefined) return rows
-    rows.push(row)
+    const head = options.direction === 'forward' ? cursor.rows.takeFirst() : cursor.rows.takeLast()
+    if (head === undefined) return rows
+    rows.push(head.row)
   }
   return rows
 }
@@ -44,7 +44,7 @@ function nextCursor(
   for (const cursor of cursors) {
     const head = isForward ? cursor.rows.first : cursor.rows.last
     if (head !== undefined) {
-      const timestampMs = int64FromJson(head.timestampMs)
+      const timestampMs = int64FromJson(head.row.timestampMs)
       // On equal timestamps, a forward scan picks the lowest partition, and a backward scan picks the highest.
       if (
         best === null ||

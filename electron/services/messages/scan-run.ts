@@ -68,6 +68,11 @@ const MIN_PARTITION_BUFFER_ROWS = 16
  */
 const FIRST_WINDOW_EXTRA_OFFSETS = 10
 
+/** A bulk read buffers fetched bytes and few rows, which are then still in the processor's cache when they are sent. */
+const BULK_BUFFER_ROWS = 256
+/** Limits the memory of a bulk read, because each partition can buffer two fetches. */
+const MAX_BULK_PARTITIONS = 32
+
 /** The methods of the Kafka client that a scan needs. */
 export type ScanSource = ScanPlanClient & ConstructorParameters<typeof RecordReader>[0]
 
@@ -94,6 +99,7 @@ export class ScanRun {
   undecodedReason = ''
   /** Why the scan is waiting for the registry, or null. */
   waitingFor: string | null = null
+
   readonly #input: ScanInput
   readonly #isBackward: boolean
   readonly #clock: Clock
@@ -150,7 +156,13 @@ export class ScanRun {
     this.#filterMasker = options.isAssistant === true && this.#matcher.isFiltering ? this.#masker : null
     this.#toRow = options.toRow ?? toRecordRow
     this.#addExcerpt = options.toRow === undefined ? createExcerptAdder(input.filters) : null
-    this.#cursorOptions = cursorOptionsFor(input, Math.max(1, plan.ranges.length))
+    // A bulk read is a long, unfiltered read of whole records, oldest first.
+    const isBulk =
+      options.toRow !== undefined &&
+      !(isLive || this.#isBackward || this.#matcher.isFiltering) &&
+      input.limit >= MAX_BUFFERED_ROWS &&
+      plan.ranges.length <= MAX_BULK_PARTITIONS
+    this.#cursorOptions = cursorOptionsFor(input, Math.max(1, plan.ranges.length), isBulk)
     this.#reader = new RecordReader(options.client, {
       runtime: { clock, random },
       isolation: input.isolation,
@@ -285,14 +297,15 @@ export class ScanRun {
       if (batch !== lastBatch) this.scannedBytes += batch.sizeBytes
       lastBatch = batch
       recordsSinceCheck += 1
-      bytesSinceCheck += record.end - record.keyStart
+      bytesSinceCheck += record.end - (record.keyStart < 0 ? record.keyEnd : record.keyStart)
       cursor.scannedRecords += 1
       cursor.trackTimestamp(record.timestampMs)
       const decodedRecord = this.#decodedRecord.decodedView(record)
-      const isMatch = this.#matcher.matches(
-        this.#filterMasker === null ? decodedRecord : new MaskedView(decodedRecord, this.#filterMasker),
-        cursor.partition,
-      )
+      const isMatch =
+        this.#filterMasker === null
+          ? (decodedRecord !== record || this.#matcher.canMatchRecord(record)) &&
+            this.#matcher.matches(decodedRecord, cursor.partition)
+          : this.#matcher.matches(new MaskedView(decodedRecord, this.#filterMasker), cursor.partition)
       const undecodedReason =
         decodedRecord === record ? null : findDecodingFailure(this.#decodedRecord, isMatch)
       const isUndecoded = undecodedReason !== null
@@ -360,7 +373,10 @@ export class ScanRun {
     if (this.#input.from.type === 'live') {
       if (error instanceof TopicReplacedError) cursor.restart()
       else cursor.error = error.message
-    } else if (isPermanent) cursor.fail(error.message)
+    } else if (isPermanent) {
+      // The records that were fetched ahead come first. After them, the fetch fails again.
+      if (!(this.#cursorOptions.fetchesAhead && reader.hasBufferedBatches)) cursor.fail(error.message)
+    }
   }
 
   /**
@@ -424,17 +440,20 @@ function findDecodingFailure(record: DecodedRecord, isMatch: boolean): string | 
   return null
 }
 
-function cursorOptionsFor(input: ScanInput, partitionCount: number): CursorOptions {
+function cursorOptionsFor(input: ScanInput, partitionCount: number, isBulk: boolean): CursorOptions {
   const rowsPerPartition = Math.ceil(Math.min(input.limit, MAX_BUFFERED_ROWS) / partitionCount)
   return {
     direction: isNewestFirst(input) ? 'backward' : 'forward',
     bufferLimit: {
-      rows: Math.max(
-        MIN_PARTITION_BUFFER_ROWS,
-        Math.min(input.limit, rowsPerPartition * PARTITION_BUFFER_FACTOR),
-      ),
+      rows: isBulk
+        ? BULK_BUFFER_ROWS
+        : Math.max(
+            MIN_PARTITION_BUFFER_ROWS,
+            Math.min(input.limit, rowsPerPartition * PARTITION_BUFFER_FACTOR),
+          ),
       bytes: Math.floor(MAX_BUFFERED_BYTES / partitionCount),
     },
+    fetchesAhead: isBulk,
     windowSize: rowsPerPartition + FIRST_WINDOW_EXTRA_OFFSETS,
   }
 }

@@ -88,6 +88,8 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
   const { run, changeNotifier } = state
   const mergeOptions = mergeOptionsFor(options)
   let remainingRows = input.from.type === 'live' ? Number.POSITIVE_INFINITY : input.limit
+  // Only the UI, a search and a live tail gain from fewer events. Any other read would wait with full buffers.
+  const isPaced = options.toRow === undefined || mergeOptions.isFiltered || input.from.type === 'live'
   let rowsSentAtMs = Number.NEGATIVE_INFINITY
   let progressSentAtMs = Number.NEGATIVE_INFINITY
   while (!signal.aborted) {
@@ -104,9 +106,9 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
       })
       remainingRows -= rows.length
       if (rows.length > 0) yield { type: 'records', records: rows }
-      if (rows.length > 0 && rows.length < MAX_ROWS_PER_EVENT) rowsSentAtMs = nowMs
+      hasMoreRows = isPaced ? rows.length === MAX_ROWS_PER_EVENT : rows.length > 0
+      if (rows.length > 0 && !hasMoreRows) rowsSentAtMs = nowMs
       isDone = remainingRows <= 0 || (hasReadAll && rows.length === 0)
-      hasMoreRows = rows.length === MAX_ROWS_PER_EVENT
     }
     if (isDone || nowMs >= progressSentAtMs + PROGRESS_INTERVAL_MS) {
       progressSentAtMs = nowMs
@@ -153,7 +155,8 @@ function createProgressEvent(
         fromOffset: cursor.from,
         toOffset: isLive ? cursor.liveEndOffset : cursor.to,
         // Rows that wait in the buffer are not on the screen yet, so a live tail counts them as lag.
-        position: (isLive ? cursor.rows.first?.offset : undefined) ?? cursor.from + cursor.readOffsetCount,
+        position:
+          (isLive ? cursor.rows.first?.row.offset : undefined) ?? cursor.from + cursor.readOffsetCount,
         // A live tail continues to read a partition after an error.
         error: isLive && cursor.reader.failingSinceMs === null ? null : cursor.error,
         skipped: cursor.reportSkipped(),
