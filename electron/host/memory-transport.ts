@@ -2,7 +2,7 @@
 import type { Transport } from '#contract/envelope'
 
 /**
- * Returns two transports that are connected to each other. Messages are copied through JSON, and are delivered
+ * Returns two transports that are connected to each other. Messages are copied as by JSON, and are delivered
  * asynchronously and in order.
  */
 export function createMemoryTransportPair(): readonly [Transport, Transport] {
@@ -21,8 +21,8 @@ class MemoryTransport implements Transport {
 
   send(message: unknown): void {
     if (this.#isClosed) return
-    const text = JSON.stringify(message)
-    queueMicrotask(() => this.peer?.deliver(text))
+    const copy = copyAsJson(message)
+    queueMicrotask(() => this.peer?.deliver(copy))
   }
 
   onMessage(listener: (message: unknown) => void): void {
@@ -40,8 +40,28 @@ class MemoryTransport implements Transport {
     this.peer?.close()
   }
 
-  deliver(text: string): void {
+  deliver(message: unknown): void {
     if (this.#isClosed) return
-    for (const listener of this.#messageListeners) listener(JSON.parse(text))
+    for (const listener of this.#messageListeners) listener(message)
   }
+}
+
+/** Returns what JSON would make of `value`, but shares its strings, which are most of a message with records. */
+function copyAsJson(value: unknown): unknown {
+  if (typeof value === 'string' || typeof value === 'boolean' || value === null || value === undefined)
+    return value
+  if (typeof value === 'number') return Number.isFinite(value) ? value + 0 : null // the sum turns -0 into 0
+  if (Array.isArray(value)) return [...value].map((item) => copyAsJson(item) ?? null)
+  if (
+    Object.getPrototypeOf(value) !== Object.prototype ||
+    Object.hasOwn(value, 'toJSON') ||
+    Object.hasOwn(value, '__proto__')
+  )
+    return JSON.parse(JSON.stringify({ value })).value
+  const copy: Record<string, unknown> = {}
+  for (const [name, field] of Object.entries(value)) {
+    const fieldCopy = copyAsJson(field)
+    if (fieldCopy !== undefined) copy[name] = fieldCopy
+  }
+  return copy
 }
