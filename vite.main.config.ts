@@ -1,5 +1,8 @@
+import path from 'node:path'
 import { defineConfig } from 'vite'
 import { entries, externalPackages } from './scripts/entries.ts'
+
+const BROKER_FOLDER = path.join(import.meta.dirname, 'broker', path.sep)
 
 /** Builds the back end to `dist/main` as ES modules. Native packages are not bundled. */
 export default defineConfig({
@@ -18,6 +21,10 @@ export default defineConfig({
     rolldownOptions: {
       input: { ...entries },
       external: [...externalPackages],
+      // Imports have no side effects (STYLE.md). Without this, one name from `#broker` would load the modules of all names.
+      treeshake: {
+        moduleSideEffects: (id) => (path.normalize(id).startsWith(BROKER_FOLDER) ? false : undefined),
+      },
       output: {
         // Every thread keeps the text of its modules, and one character beyond Latin-1 doubles the size of a file's text.
         // Names and line breaks stay, for stack traces.

@@ -1,7 +1,4 @@
 /** What the app, scripts and tests use of the broker. The released API is `library.ts`. */
-import { tcpNetwork } from './node/node-network.ts'
-import { systemClock } from './node/system-clock.ts'
-import { systemRandom } from './node/system-random.ts'
 
 export { KAFKA_RELEASES, type KafkaRelease, NEWEST_RELEASE, parseRelease } from './base/kafka-releases.ts'
 export * from './client/index.ts'
@@ -13,7 +10,10 @@ export { NodeStartError } from './cluster/node-handle.ts'
 export { ISOLATIONS, type Isolation } from './cluster/node-host.ts'
 export { SECURITY_PROTOCOLS } from './cluster/node-security.ts'
 export type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
+export type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
+export type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'
 export type { HostedService } from './ecosystem/service.ts'
+export { labOf } from './launch/cluster-lab.ts'
 export {
   type ContainerAddresses,
   type ContainerOptions,
@@ -45,14 +45,9 @@ export { TIMER_PROFILES, type TimerProfile } from './launch/timer-profiles.ts'
 export type { SaslLogin } from './net/sasl-login.ts'
 export { type ClientAccess, createSecuredNetwork } from './net/secured-network.ts'
 export type { PasswordStore } from './node/development-security.ts'
+export { releaseStartupMemory } from './node/release-startup-memory.ts'
+export { systemRuntime } from './node/system-runtime.ts'
 export { findPortRange } from './ports/free-ports.ts'
 export { KafkaError } from './wire/kafka-error.ts'
 export type { RecordView } from './wire/record.ts'
 export type { BatchHeader } from './wire/record-batch.ts'
-
-/** The runtime for a Kafka client: the system clock, the system's random number generator and TCP. */
-export const systemRuntime = { clock: systemClock, random: systemRandom, network: tcpNetwork } as const
-export type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
-export type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'
-export { labOf } from './launch/cluster-lab.ts'
-export { releaseStartupMemory } from './node/release-startup-memory.ts'
