@@ -173,13 +173,26 @@ export type RunStatus = z.infer<typeof RunStatus>
 /** Maximum number of records in one batch of a feed. */
 export const MAX_BATCH_RECORDS = 5_000
 
+const BatchRecord = ProduceInput.pick({
+  partition: true,
+  key: true,
+  value: true,
+  headers: true,
+  timestampMs: true,
+})
+const TextEncoding = PayloadInput.options[2].pick({ schema: true, format: true })
+const Texts = z.array(z.string().max(MAX_VALUE_BYTES).nullable()).max(MAX_BATCH_RECORDS)
+
+/** Records that differ only in the texts of their keys and values. This form is much faster to send and to validate. */
+const TextRecords = BatchRecord.pick({ partition: true, headers: true })
+  .extend({ keyEncoding: TextEncoding, valueEncoding: TextEncoding, keys: Texts, values: Texts })
+  .refine(({ keys, values }) => keys.length === values.length, 'Each value needs a key, or null.')
+
 /** Records for one topic. */
 export const BatchInput = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
-  records: z
-    .array(ProduceInput.pick({ partition: true, key: true, value: true, headers: true, timestampMs: true }))
-    .max(MAX_BATCH_RECORDS),
+  records: z.array(BatchRecord).max(MAX_BATCH_RECORDS).or(TextRecords),
 })
 export type BatchInput = z.infer<typeof BatchInput>
 

@@ -102,6 +102,8 @@ export interface AppOptions {
   /** Prints one line in the terminal. */
   readonly printNotice: (line: string) => void
   readonly sql?: SqlOptions
+  /** A reader thread that may have started already. The app stops it. */
+  readonly reader?: ReaderThread | undefined
 }
 
 export interface App {
@@ -149,7 +151,7 @@ export async function createApp(options: AppOptions): Promise<App> {
     recordActivity: (entry) => stores.activity.record(entry),
   })
   resources.defer(() => jobs.dispose())
-  const reader = new ReaderThread(logger.child('reader'))
+  const reader = options.reader ?? new ReaderThread(logger.child('reader'))
   resources.defer(() => reader.dispose())
   const balancer = new BalancerService({
     isCommand: options.isCommand === true,

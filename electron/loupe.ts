@@ -12,7 +12,10 @@ const [name = 'app', ...flags] = isLaunchedHelp ? [...args.slice(1, 2), '--help'
 
 const clusterScript = path.join(import.meta.dirname, `cluster${path.extname(import.meta.filename)}`)
 
-if (name === 'app') {
+if (name === '--version') {
+  const { readVersion } = await import('./platform/version.ts')
+  process.stdout.write(`${readVersion()}\n`)
+} else if (name === 'app') {
   const { launchApp } = await import('./launcher/launch-app.ts')
   launchApp(flags)
 } else if (name === 'cluster') {

@@ -41,6 +41,7 @@ export const FILE_GROUPS = {
       'java-worker',
       'kubernetes',
       'large-json-schemas',
+      'line-commands',
       'local-cluster-service',
       'local-clusters',
       'message-browser',

@@ -5,7 +5,7 @@ import readline from 'node:readline'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { parseAppFlags } from '../../electron/app-flags.ts'
-import { COMMANDS } from '../../electron/cli/commands.ts'
+import { loadCommands } from '../../electron/cli/commands.ts'
 import { TOOLS } from '../../electron/cli/mcp/server.ts'
 import { parseClusterFlags } from '../../electron/cluster-flags.ts'
 import { commandScript } from '../../electron/testing/command-script.ts'
@@ -24,6 +24,8 @@ import {
   STREAMS_VALUES,
 } from './released-names.ts'
 import { REQUIRES_BUILD, runTypeScriptProgram } from './typescript-project.ts'
+
+const COMMANDS = await loadCommands()
 
 it('exports the released values and types from the library', REQUIRES_BUILD, () => {
   const aliases = (names: string[]) => names.map((name) => `${name} as streams${name}`).join()

@@ -2,12 +2,14 @@ import { expect, it } from 'vitest'
 import { BUILT_IN_PLUGINS } from '#broker/ecosystem/connect/catalog'
 import { FORMATS } from '#broker/ecosystem/rest-proxy/v2/formats'
 import { serdes } from '#broker/streams-library'
-import { COMMANDS } from '../../electron/cli/commands.ts'
+import { loadCommands } from '../../electron/cli/commands.ts'
 import { TOOLS } from '../../electron/cli/mcp/server.ts'
 import { APP_WAYS } from './round-trips/app-ways.ts'
 import { COMMAND_WAYS } from './round-trips/command-ways.ts'
 import { describeWays } from './round-trips/describe-ways.ts'
 import { SERVICE_WAYS } from './round-trips/service-ways.ts'
+
+const COMMANDS = await loadCommands()
 
 describeWays(SERVICE_WAYS)
 

@@ -1,13 +1,19 @@
 /** Connects a command to the services: those of the running app if there is one, or else its own. */
-import { contract } from '#contract'
+import { silentLogger } from '#broker/base/logger'
+import { waitForDefaultFlags } from '#broker/cluster/launch'
 import { createClient } from '#contract/client'
 import { AppError } from '#contract/errors'
 import { readLocalAddress } from '../platform/local-address.ts'
 import { readVersion } from '../platform/version.ts'
+import { ReaderThread } from '../services/messages/reader-thread.ts'
 import type { Backend, BackendUse } from './call.ts'
 
 /** @throws AppError if the app has another version or does not answer; DataDirectoryError. */
-export async function openBackend(dataDirectory: string, use: BackendUse): Promise<Backend> {
+export async function openBackend(
+  dataDirectory: string,
+  use: BackendUse,
+  { readsRecords = false } = {},
+): Promise<Backend> {
   const localAddress = readLocalAddress(dataDirectory)
   if (localAddress?.sqlPort !== undefined) throw otherVersionError('an older version')
   if (localAddress?.app !== undefined) {
@@ -16,6 +22,7 @@ export async function openBackend(dataDirectory: string, use: BackendUse): Promi
     const { connectToHost } = await import('../host/web-socket-transport.ts')
     const transport = await connectToHost(endpoint)
     if (transport !== null) {
+      const { contract } = await import('#contract')
       const handle = createClient(contract, transport)
       const close = async () => {
         handle.close()
@@ -25,9 +32,12 @@ export async function openBackend(dataDirectory: string, use: BackendUse): Promi
     }
     // Nothing listens on the port: the app has crashed, and another process has its id.
   }
+  const reader = new ReaderThread(silentLogger)
+  if (readsRecords) reader.prepare() // the thread loads its code while this thread loads the services
+  await waitForDefaultFlags()
   const { startOwnServices } = await import('./own-services.ts')
   return {
-    ...(await startOwnServices(dataDirectory, use)),
+    ...(await startOwnServices(dataDirectory, use, reader)),
     isApp: false,
     localAddress: localAddress?.app === undefined ? localAddress : null,
   }

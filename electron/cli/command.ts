@@ -31,6 +31,8 @@ export interface CommandGroup {
 
 interface Definition<F extends Flags, C> extends Description {
   readonly flags: F
+  /** True to start the reader thread early. */
+  readonly readsRecords?: boolean
   run(call: C): Promise<number | void>
 }
 
@@ -51,7 +53,7 @@ export function backendCommand<F extends Flags>(
       const { flags } = call as Call<typeof DATA_DIRECTORY_FLAGS>
       const dataDirectory = parseDataDirectoryOption(flags['data-dir'], defaultDataDirectory)
       const use = Reflect.get(flags, 'dry-run') === true ? 'read' : (definition.use ?? 'read')
-      const backend = await openBackend(dataDirectory, use)
+      const backend = await openBackend(dataDirectory, use, definition)
       try {
         const { client } = backend
         return await definition.run({ ...call, backend, client, options: { signal: call.terminal.signal } })

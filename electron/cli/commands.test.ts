@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { contract } from '#contract'
+import { COMMAND_LOADERS, loadCommands } from './commands.ts'
 
 const WITHOUT_COMMAND = {
   'it changes only what the app shows or remembers':
@@ -44,3 +45,8 @@ it('has a command for each mutation of the contract, or a reason', () => {
     Object.values(WITHOUT_COMMAND).join(' ').split(' ').toSorted(),
   )
 })
+
+it('lists each command under its name', async () => {
+  expect((await loadCommands()).map(({ usage }) => usage.split(' ')[0])).toEqual(Object.keys(COMMAND_LOADERS))
+  expect(await loadCommands('topics')).toHaveLength(1)
+}, 60_000)

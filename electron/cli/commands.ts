@@ -2,37 +2,6 @@
 
 import { UsageError } from '../options.ts'
 import { type Command, type CommandGroup, plainCommand } from './command.ts'
-import { acls } from './commands/acls.ts'
-import { activity, undo } from './commands/activity.ts'
-import { balancer } from './commands/balancer.ts'
-import { brokers } from './commands/brokers.ts'
-import { clients } from './commands/clients.ts'
-import { compare, localCopy, promote } from './commands/compare.ts'
-import { apply, exportConfig, plan } from './commands/config-files.ts'
-import { connect } from './commands/connect.ts'
-import { connections } from './commands/connections.ts'
-import { connectors } from './commands/connectors.ts'
-import { consume } from './commands/consume.ts'
-import { copy, exportRecords, importRecords } from './commands/copy.ts'
-import { deadLetters } from './commands/dead-letters.ts'
-import { faults } from './commands/faults.ts'
-import { groups } from './commands/groups.ts'
-import { health } from './commands/health.ts'
-import { ksql } from './commands/ksql.ts'
-import { localClusters, snapshots } from './commands/local-clusters.ts'
-import { mcp } from './commands/mcp.ts'
-import { mirror } from './commands/mirror.ts'
-import { produce } from './commands/produce.ts'
-import { quotas } from './commands/quotas.ts'
-import { restProxy } from './commands/rest-proxy.ts'
-import { roles } from './commands/roles.ts'
-import { schemas } from './commands/schemas.ts'
-import { sql } from './commands/sql.ts'
-import { topics } from './commands/topics.ts'
-import { trace } from './commands/trace.ts'
-import { transactions } from './commands/transactions.ts'
-import { users } from './commands/users.ts'
-import { completion } from './completion.ts'
 
 /** `electron/loupe.ts` starts these commands, which read their own flags. They get here only after a misplaced flag. */
 function launchedCommand(name: string, summary: string): Command {
@@ -45,47 +14,54 @@ function launchedCommand(name: string, summary: string): Command {
   })
 }
 
-export const COMMANDS: readonly (Command | CommandGroup)[] = [
-  launchedCommand('app', 'open the app, in a window or in the browser'),
-  launchedCommand('cluster', 'run the local cluster without the app'),
-  launchedCommand('run', 'run a command, such as your tests, with a throw-away cluster'),
-  topics,
-  consume,
-  produce,
-  trace,
-  deadLetters,
-  copy,
-  importRecords,
-  exportRecords,
-  groups,
-  clients,
-  faults,
-  schemas,
-  connectors,
-  acls,
-  roles,
-  users,
-  quotas,
-  brokers,
-  transactions,
-  localClusters,
-  snapshots,
-  sql,
-  ksql,
-  plan,
-  apply,
-  exportConfig,
-  compare,
-  promote,
-  localCopy,
-  balancer,
-  health,
-  restProxy,
-  connections,
-  activity,
-  undo,
-  connect,
-  mirror,
-  mcp,
-  completion,
-]
+export const COMMAND_LOADERS: Readonly<Record<string, () => Promise<Command | CommandGroup>>> = {
+  app: async () => launchedCommand('app', 'open the app, in a window or in the browser'),
+  cluster: async () => launchedCommand('cluster', 'run the local cluster without the app'),
+  run: async () => launchedCommand('run', 'run a command, such as your tests, with a throw-away cluster'),
+  topics: async () => (await import('./commands/topics.ts')).topics,
+  consume: async () => (await import('./commands/consume.ts')).consume,
+  produce: async () => (await import('./commands/produce.ts')).produce,
+  trace: async () => (await import('./commands/trace.ts')).trace,
+  'dead-letters': async () => (await import('./commands/dead-letters.ts')).deadLetters,
+  copy: async () => (await import('./commands/copy.ts')).copy,
+  import: async () => (await import('./commands/copy.ts')).importRecords,
+  'export-records': async () => (await import('./commands/copy.ts')).exportRecords,
+  groups: async () => (await import('./commands/groups.ts')).groups,
+  clients: async () => (await import('./commands/clients.ts')).clients,
+  faults: async () => (await import('./commands/faults.ts')).faults,
+  schemas: async () => (await import('./commands/schemas.ts')).schemas,
+  connectors: async () => (await import('./commands/connectors.ts')).connectors,
+  acls: async () => (await import('./commands/acls.ts')).acls,
+  roles: async () => (await import('./commands/roles.ts')).roles,
+  users: async () => (await import('./commands/users.ts')).users,
+  quotas: async () => (await import('./commands/quotas.ts')).quotas,
+  brokers: async () => (await import('./commands/brokers.ts')).brokers,
+  transactions: async () => (await import('./commands/transactions.ts')).transactions,
+  'local-clusters': async () => (await import('./commands/local-clusters.ts')).localClusters,
+  snapshots: async () => (await import('./commands/local-clusters.ts')).snapshots,
+  sql: async () => (await import('./commands/sql.ts')).sql,
+  ksql: async () => (await import('./commands/ksql.ts')).ksql,
+  plan: async () => (await import('./commands/config-files.ts')).plan,
+  apply: async () => (await import('./commands/config-files.ts')).apply,
+  'export-config': async () => (await import('./commands/config-files.ts')).exportConfig,
+  compare: async () => (await import('./commands/compare.ts')).compare,
+  promote: async () => (await import('./commands/compare.ts')).promote,
+  'local-copy': async () => (await import('./commands/compare.ts')).localCopy,
+  balancer: async () => (await import('./commands/balancer.ts')).balancer,
+  health: async () => (await import('./commands/health.ts')).health,
+  'rest-proxy': async () => (await import('./commands/rest-proxy.ts')).restProxy,
+  connections: async () => (await import('./commands/connections.ts')).connections,
+  activity: async () => (await import('./commands/activity.ts')).activity,
+  undo: async () => (await import('./commands/activity.ts')).undo,
+  connect: async () => (await import('./commands/connect.ts')).connect,
+  mirror: async () => (await import('./commands/mirror.ts')).mirror,
+  mcp: async () => (await import('./commands/mcp.ts')).mcp,
+  completion: async () => (await import('./completion.ts')).completion,
+}
+
+/** Loads only the command `name`. If there is none, loads all, for the help or a suggestion. */
+export function loadCommands(name?: string): Promise<(Command | CommandGroup)[]> {
+  const entries = Object.entries(COMMAND_LOADERS)
+  const entry = entries.find(([key]) => key === name)
+  return Promise.all((entry === undefined ? entries : [entry]).map(([, load]) => load()))
+}

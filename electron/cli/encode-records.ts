@@ -1,11 +1,11 @@
 /** Chooses how the text of commands and assistants becomes the bytes of a topic. */
 import type { PayloadFormat } from '#contract/messages'
 import type { PayloadInput } from '#contract/producing'
-import type { PartEncoding } from '../services/shared/payloads/produce-target.ts'
+import type { PartEncoding, ProduceTarget } from '../services/shared/payloads/produce-target.ts'
 import type { ClusterContext } from './read-cluster.ts'
 import { chooseFormats, withTopicSuggestion } from './read-records.ts'
 
-export type TopicEncoding = Readonly<Record<'key' | 'value', PartEncoding>>
+export type TopicEncoding = Omit<ProduceTarget, 'topic'>
 
 /** Uses the chosen format, or else the subject of the topic, or else the format of its newest record. */
 export async function findTopicEncoding(

@@ -78,7 +78,8 @@ export function createLineFormatter(
 }
 
 export function countText(count: number, noun: string): string {
-  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`
+  // The first call of `toLocaleString` would take 15 ms.
+  return `${String(count).replace(/\B(?=(\d{3})+$)/g, ',')} ${noun}${count === 1 ? '' : 's'}`
 }
 
 function toText(cell: Cell | undefined, nullText: string): string {

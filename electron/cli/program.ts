@@ -5,7 +5,7 @@ import { AppError } from '#contract/errors'
 import { formatUsageError, UsageError } from '../options.ts'
 import { readVersion } from '../platform/version.ts'
 import type { Command, CommandGroup } from './command.ts'
-import { COMMANDS } from './commands.ts'
+import { loadCommands } from './commands.ts'
 import { complete } from './completion.ts'
 import { CONNECTION_FLAGS, DATA_DIRECTORY_FLAGS, FORMAT_FLAGS } from './flags.ts'
 import { EXIT_CODES, Terminal } from './terminal.ts'
@@ -27,12 +27,13 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
   const terminal = new Terminal()
   let exitCode = 0
   try {
-    if (args[0] === '__complete') await terminal.print(await complete(COMMANDS, args.slice(1)))
+    if (args[0] === '__complete') await terminal.print(await complete(await loadCommands(), args.slice(1)))
     else {
-      const parser = createParser(async (command, call) => {
+      const words = normalizeArguments(args)
+      const parser = createParser(await loadCommands(words[0]), async (command, call) => {
         exitCode = (await command.run({ ...call, terminal })) ?? 0
       })
-      await parser.parseAsync(normalizeArguments(args), { from: 'user' })
+      await parser.parseAsync(words, { from: 'user' })
     }
   } catch (error) {
     exitCode = reportError(error, terminal)
@@ -43,7 +44,7 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
 
 type Run = (command: Command, call: Omit<Parameters<Command['run']>[0], 'terminal'>) => Promise<void>
 
-function createParser(run: Run): Parser {
+function createParser(commands: readonly (Command | CommandGroup)[], run: Run): Parser {
   const parser = new Parser('loupe')
     .description('A Kafka workbench with a built-in Kafka cluster.')
     .version(readVersion(), '--version', 'print the version')
@@ -53,7 +54,7 @@ function createParser(run: Run): Parser {
     .enablePositionalOptions()
     .exitOverride()
     .configureOutput({ outputError: () => {} }) // `reportError` prints it as one line
-  for (const command of COMMANDS) addCommand(parser, command, { run })
+  for (const command of commands) addCommand(parser, command, { run })
   return parser
 }
 

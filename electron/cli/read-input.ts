@@ -1,6 +1,7 @@
 /** Reads the files that a command names, and its standard input. */
+import { isAscii, isUtf8 } from 'node:buffer'
 import fs from 'node:fs'
-import { addAbortSignal } from 'node:stream'
+import { addAbortSignal, PassThrough, pipeline, type Readable } from 'node:stream'
 import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
@@ -12,6 +13,8 @@ import type { Terminal } from './terminal.ts'
 const MAX_FILE_BYTES = 16 * MIB
 
 const LINE_FEED = 10
+
+const READ_AHEAD_BYTES = MIB
 
 /** Reads a text file, or stdin for `-`. @throws AppError with code `invalid-input`. */
 export async function readUserFile(file: string, terminal: Terminal): Promise<string> {
@@ -33,38 +36,61 @@ export async function readUserFile(file: string, terminal: Terminal): Promise<st
   return text
 }
 
+/** Returns stdin as a stream that reads ahead, so that a busy reader gets fewer and larger chunks. */
+export function openStdin(): Readable {
+  const options = { highWaterMark: READ_AHEAD_BYTES }
+  const stdin: Readable = process.stdin
+  if (stdin instanceof fs.ReadStream) return fs.createReadStream('', { ...options, fd: 0, autoClose: false })
+  return pipeline(stdin, new PassThrough(options), () => {}) // the returned stream reports errors
+}
+
 /**
- * Yields the lines of `input` as they arrive, without their line breaks and without a byte order mark. Ends early if
- * `signal` is aborted. @throws AppError with code `invalid-input` for UTF-16, and for a line that no record can hold.
+ * Yields the lines of `input` as they arrive, without their line breaks and without a byte order mark. A line that is
+ * not UTF-8 is null. Ends early if `signal` is aborted.
+ * @throws AppError with code `invalid-input` for UTF-16, and for a line that no record can hold.
  */
-export async function* readLines(input: NodeJS.ReadStream, signal: AbortSignal): AsyncGenerator<Buffer[]> {
+export async function* readLines(input: Readable, signal: AbortSignal): AsyncGenerator<(string | null)[]> {
   let parts: Buffer[] = []
   let isFirstLine = true
-  const finishLine = (lastPart: Buffer) => {
-    let line = parts.length === 0 ? lastPart : Buffer.concat([...parts, lastPart])
+  const addPart = (part: Buffer) => {
+    if (part.length > 0) parts.push(part)
+    if (parts.reduce((sum, { length }) => sum + length, 0) > MAX_VALUE_BYTES)
+      throw new AppError('invalid-input', 'The next line is longer than 32 MiB.')
+  }
+  const finishLine = () => {
+    const line = isFirstLine ? withoutByteOrderMark(Buffer.concat(parts)) : Buffer.concat(parts)
     parts = []
-    if (isFirstLine) line = withoutByteOrderMark(line)
     isFirstLine = false
-    return line.at(-1) === 13 ? line.subarray(0, -1) : line
+    return decodeLines(line)
   }
   try {
     for await (const chunk of addAbortSignal(signal, input)) {
-      const lines: Buffer[] = []
-      let start = 0
-      for (let end = chunk.indexOf(LINE_FEED); end >= 0; end = chunk.indexOf(LINE_FEED, start)) {
-        lines.push(finishLine(chunk.subarray(start, end)))
-        start = end + 1
+      const firstEnd = chunk.indexOf(LINE_FEED)
+      const lastEnd = chunk.lastIndexOf(LINE_FEED)
+      if (firstEnd >= 0) {
+        addPart(chunk.subarray(0, firstEnd))
+        yield finishLine().concat(
+          lastEnd > firstEnd ? decodeLines(chunk.subarray(firstEnd + 1, lastEnd)) : [],
+        )
       }
-      if (start < chunk.length) parts.push(chunk.subarray(start))
-      yield lines
-      if (parts.reduce((sum, { length }) => sum + length, 0) > MAX_VALUE_BYTES)
-        throw new AppError('invalid-input', 'The next line is longer than 32 MiB.')
+      addPart(chunk.subarray(lastEnd + 1))
     }
   } catch (error) {
     if (signal.aborted) return
     throw error
   }
-  if (parts.length > 0) yield [finishLine(Buffer.alloc(0))]
+  if (parts.length > 0 && !signal.aborted) yield finishLine()
+}
+
+function decodeLines(bytes: Buffer): (string | null)[] {
+  const lines = bytes
+    .toString('latin1')
+    .split('\n')
+    .map((line) => (line.endsWith('\r') ? line.slice(0, -1) : line))
+  if (isAscii(bytes)) return lines
+  return lines
+    .map((line) => Buffer.from(line, 'latin1'))
+    .map((line) => (isUtf8(line) ? line.toString() : null))
 }
 
 function withoutByteOrderMark(line: Buffer): Buffer {

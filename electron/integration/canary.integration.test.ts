@@ -20,13 +20,15 @@ import { TopicSource } from '#contract/copy'
 import type { Area } from '#contract/define'
 import { MirrorSpec } from '#contract/mirror'
 import { openBackend } from '../cli/backend.ts'
-import { COMMANDS } from '../cli/commands.ts'
+import { loadCommands } from '../cli/commands.ts'
 import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
 import { TOOLS } from '../cli/mcp/server.ts'
 import type { App } from '../compose.ts'
 import { inParallel } from '../services/shared/runtime/in-parallel.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { sampleInput } from '../testing/sample-input.ts'
+
+const COMMANDS = await loadCommands()
 
 vi.setConfig({ testTimeout: 10 * WAIT_TIMEOUT_MS, hookTimeout: 4 * WAIT_TIMEOUT_MS })
 

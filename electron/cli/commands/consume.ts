@@ -2,6 +2,7 @@
 
 import { parseExpression } from '#contract/logic/filter/parse-expression'
 import { CSV_HEADER, recordAsCsv } from '#contract/logic/record-text'
+import { toValueLines } from '#contract/logic/value-lines'
 import { FormatName, MAX_SCAN_RECORDS, type ScanInput, type WholeRecord } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import { parseIntegerOption, UsageError } from '../../options.ts'
@@ -63,6 +64,7 @@ export const CONSUME_FLAGS = {
   spreadsheet: FORMAT_FLAGS.spreadsheet,
 }
 
+type ValueLines = ReturnType<typeof toValueLines>
 type ConsumeCall = ClusterCall<typeof CONSUME_FLAGS>
 
 export const consume = clusterCommand({
@@ -74,6 +76,7 @@ export const consume = clusterCommand({
     'consume orders --from "2h ago" --filter "status = failed" --format json',
   ],
   flags: CONSUME_FLAGS,
+  readsRecords: true,
   run: (call) => {
     const { flags, options } = call
     const [topic = ''] = call.args
@@ -120,18 +123,31 @@ export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string):
 async function printRecords(call: ConsumeCall, scan: ScanInput): Promise<number> {
   const { client, flags, terminal, options } = call
   const input = { ...scan, includesBytes: flags.format === 'json' }
+  const reportLoss = createLossReporter(call)
+  const isPipedRaw = flags.format === 'raw' && !process.stdout.isTTY
   const format = input.includesBytes ? createJsonFormatter(call, scan.topic) : createRecordFormatter(call)
   let remainingCount = flags.limit ?? Number.POSITIVE_INFINITY
+  const printLines = ({ text, recordCount, lossyRecord }: ValueLines) => {
+    remainingCount -= recordCount
+    reportLoss(lossyRecord)
+    return terminal.print(text)
+  }
   const print = async (records: readonly WholeRecord[]) => {
     const printedRecords = records.slice(0, remainingCount)
+    if (isPipedRaw) return printLines(toValueLines(printedRecords))
     remainingCount -= printedRecords.length
     return terminal.print(await format(printedRecords))
   }
   const reportWait = createWaitReporter(terminal)
   const newestRecords: WholeRecord[] = []
   let progress: ReadProgress | null = null
-  for await (const event of client.messages.read(input, options)) {
-    if (event.type === 'records' && input.order === 'newest') newestRecords.push(...event.records)
+  const events =
+    isPipedRaw && input.order === 'oldest'
+      ? client.messages.readLines(scan, options)
+      : client.messages.read(input, options)
+  for await (const event of events) {
+    if (event.type === 'lines') await printLines(event)
+    else if (event.type === 'records' && input.order === 'newest') newestRecords.push(...event.records)
     else if (event.type === 'records') await print(event.records)
     else if (event.type === 'progress') {
       progress = event
@@ -180,27 +196,23 @@ function describeEmptyResult(
   return `No record matches (${countText(scannedRecords, 'record')} read).${notes.join('')}`
 }
 
+function createLossReporter({ terminal }: ConsumeCall): (record: ValueLines['lossyRecord']) => void {
+  let isReported = false
+  return (record) => {
+    if (record === null || isReported) return
+    isReported = true
+    terminal.note(
+      `Values that are null, empty, binary or have several lines cannot be restored from raw lines; the first is at offset ${record.offset} of partition ${record.partition}. For that, use --format json and loupe import.`,
+    )
+  }
+}
+
 /** Returns a function that formats the next records. The header comes before the first records. */
 function createRecordFormatter({
   flags: { format, spreadsheet },
-  terminal,
 }: ConsumeCall): (records: readonly WholeRecord[]) => string {
-  if (format === 'raw') {
-    const escape = process.stdout.isTTY ? toPrintableText : (text: string) => text
-    let needsNote = !process.stdout.isTTY
-    return (records) => {
-      const record = needsNote
-        ? records.find(({ value }) => value.kind === 'binary' || /^$|^\ufeff|\n|\r$/.test(value.text))
-        : undefined
-      if (record !== undefined) {
-        needsNote = false
-        terminal.note(
-          `Values that are null, empty, binary or have several lines cannot be restored from raw lines; the first is at offset ${record.offset} of partition ${record.partition}. For that, use --format json and loupe import.`,
-        )
-      }
-      return records.map(({ value }) => `${escape(value.text)}\n`).join('')
-    }
-  }
+  if (format === 'raw')
+    return (records) => records.map(({ value }) => `${toPrintableText(value.text)}\n`).join('')
   let isFirst = true
   let formatLine = createLineFormatter([], [])
   return (records) => {

@@ -1,21 +1,21 @@
 /** `loupe produce` */
 
-import { isUtf8 } from 'node:buffer'
 import { randomUUID } from 'node:crypto'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import { FormatName } from '#contract/messages'
-import { type BatchInput, Compression, MAX_BATCH_RECORDS } from '#contract/producing'
+import { Compression, MAX_BATCH_RECORDS } from '#contract/producing'
 import { UsageError } from '../../options.ts'
 import { asSentence } from '../../services/shared/runtime/sentence.ts'
 import type { ChangeCall } from '../call.ts'
 import { changeCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
-import { findTopicEncoding, type TopicEncoding, toPayloadInput } from '../encode-records.ts'
+import { findTopicEncoding, type TopicEncoding } from '../encode-records.ts'
+import { FeedWindow } from '../feed-window.ts'
 import { choiceFlag, IGNORE_RULE_FLAG, integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
 import { DECODER_FLAGS, readFormatFlags } from '../format-flags.ts'
 import { countText, printRows } from '../output.ts'
-import { readLines } from '../read-input.ts'
+import { openStdin, readLines } from '../read-input.ts'
 import { EXIT_CODES } from '../terminal.ts'
 import { waitForRegistry } from '../wait-for-registry.ts'
 
@@ -45,8 +45,10 @@ const FLAGS = {
 /** The start of a line of `loupe consume --format json` or `kcat -J`. */
 const RECORD_LINE = /^\{("topic":"[^"]*",)?"partition":\d+,"offset":\d+,/
 
+/** For a user who may not read the configs of the topic. */
+const DEFAULT_MAX_MESSAGE_BYTES = 1_048_588
+
 type ProduceCall = ChangeCall<typeof FLAGS>
-type BatchRecord = BatchInput['records'][number]
 
 export const produce = changeCommand({
   usage: 'produce <topic>',
@@ -56,6 +58,7 @@ export const produce = changeCommand({
     'produce orders --key-separator : --dry-run < orders.txt',
   ],
   flags: FLAGS,
+  readsRecords: true,
   run: async (call) => {
     const { flags, terminal } = call
     const [topic = ''] = call.args
@@ -100,19 +103,36 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
   const feed = { connectionId, topic, feedId: randomUUID(), compression: flags.compression }
   let recordCount = 0
   let lineCount = 0
-  let batch: { readonly lineNumber: number; readonly record: BatchRecord }[] = []
+  const separator = flags['key-separator']?.replaceAll('\\t', '\t')
+  const maxLineBytes = Number(encoding.configs['max.message.bytes'] ?? DEFAULT_MAX_MESSAGE_BYTES)
+  const sharedFields = {
+    keyEncoding: { format: encoding.key.format, schema: encoding.key.schema ?? undefined },
+    valueEncoding: { format: encoding.value.format, schema: encoding.value.schema ?? undefined },
+    headers: flags.header.map(([key, text]) => ({ key, value: { type: 'text', text } as const })),
+    partition: flags.partition ?? null,
+  }
+  let batch: ReturnType<typeof splitLine>[] = []
+  const feedWindow = new FeedWindow()
+  let characterCount = 0
   const flush = async (isLast: boolean) => {
+    const startMs = performance.now()
     const lines = batch
-    const records = lines.map(({ record }) => record)
+    const records = {
+      ...sharedFields,
+      keys: lines.map(({ key }) => key),
+      values: lines.map(({ value }) => value),
+    }
     batch = []
     const send = async () => {
       if (confirmation !== null) return client.producing.sendBatch({ ...feed, records, isLast, confirmation })
       const problem = await client.producing.checkBatch({ ...feed, records })
-      return { writtenCount: problem?.index ?? records.length, problem }
+      return { writtenCount: problem?.index ?? lines.length, problem }
     }
     const { writtenCount, problem } = await waitForRegistry(terminal, () =>
       terminal.signal.aborted ? send() : terminal.withoutInterruption(send),
     )
+    feedWindow.addCall({ characterCount, elapsedMs: performance.now() - startMs })
+    characterCount = 0
     recordCount += writtenCount
     terminal.progress(countText(recordCount, 'record'))
     if (problem === null) return
@@ -124,16 +144,21 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
   }
   let problem: string | null = null
   try {
-    for await (const lines of readLines(process.stdin, terminal.signal)) {
+    for await (const lines of readLines(openStdin(), terminal.signal)) {
       for (const line of lines) {
         lineCount += 1
-        if (lineCount === 1 && RECORD_LINE.test(line.toString('latin1', 0, 400)))
+        if (lineCount === 1 && RECORD_LINE.test(line?.slice(0, 400) ?? ''))
           terminal.note(
             'Line 1 describes a whole record, but produce writes each line as a value. To restore keys and headers, use loupe import.',
           )
-        if (line.length > 0)
-          batch.push({ lineNumber: lineCount, record: toRecord(line, { flags, encoding, lineCount }) })
-        if (batch.length === MAX_BATCH_RECORDS) await flush(false)
+        if (line === '') continue
+        batch.push(splitLine(line, lineCount, { flags, separator }))
+        characterCount += line?.length ?? 0
+        const isFull = batch.length === MAX_BATCH_RECORDS || characterCount >= feedWindow.maxCharacters
+        // The broker may refuse a large line, and then no later line should be on its way.
+        if (!isFull && !isLarger(line ?? '', maxLineBytes)) continue
+        await flush(false)
+        if (terminal.signal.aborted) break
       }
       if (batch.length > 0) await flush(false)
     }
@@ -146,30 +171,21 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
   return { recordCount, problem }
 }
 
-function toRecord(
-  line: Buffer,
-  {
-    flags,
-    encoding,
-    lineCount,
-  }: Pick<ProduceCall, 'flags'> & { readonly encoding: TopicEncoding; readonly lineCount: number },
-): BatchRecord {
-  const reject = (reason: string) => new AppError('invalid-input', `Line ${lineCount} ${reason}`)
-  if (!isUtf8(line)) throw reject('is not UTF-8. Convert the input, or use loupe import.')
-  const text = line.toString()
-  const separator = flags['key-separator']?.replaceAll('\\t', '\t')
-  const keyLength = separator === undefined ? 0 : text.indexOf(separator)
+function splitLine(
+  line: string | null,
+  lineNumber: number,
+  { flags, separator }: Pick<ProduceCall, 'flags'> & { readonly separator: string | undefined },
+) {
+  const reject = (reason: string) => new AppError('invalid-input', `Line ${lineNumber} ${reason}`)
+  if (line === null) throw reject('is not UTF-8. Convert the input, or use loupe import.')
+  if (separator === undefined) return { lineNumber, key: flags.key ?? null, value: line }
+  const keyLength = line.indexOf(separator)
   if (keyLength < 0) throw reject(`has no key separator (${flags['key-separator']}).`)
-  const key = separator === undefined ? (flags.key ?? null) : text.slice(0, keyLength)
-  const value = text.slice(keyLength + (separator?.length ?? 0))
-  return {
-    key: toPayloadInput(key, encoding.key),
-    value: toPayloadInput(flags.tombstones && value === '' ? null : value, encoding.value),
-    headers: flags.header.map(([name, headerText]) => ({
-      key: name,
-      value: { type: 'text', text: headerText },
-    })),
-    partition: flags.partition ?? null,
-    timestampMs: null,
-  }
+  const value = line.slice(keyLength + separator.length)
+  return { lineNumber, key: line.slice(0, keyLength), value: flags.tombstones && value === '' ? null : value }
+}
+
+/** A UTF-16 unit takes at most three bytes, so most lines need no count. */
+function isLarger(line: string, sizeBytes: number): boolean {
+  return line.length * 3 > sizeBytes && Buffer.byteLength(line) > sizeBytes
 }

@@ -4,8 +4,9 @@ import type { CancelTimer, Clock } from '#broker/base/clock'
 import { int64FromJson } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import type { BatchInput, BatchProblem, FeedInput } from '#contract/producing'
+import type { BatchInput, BatchProblem, FeedInput, PayloadInput } from '#contract/producing'
 import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
+import { isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { createPayloadEncoder } from './payload-encoder.ts'
 
@@ -19,9 +20,12 @@ interface Feed {
 }
 
 /** Encodes records up to the first invalid one. */
-export async function encodeBatch({ records }: BatchInput, schemas: SchemaDecoders | null) {
+export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | null) {
+  const plainRecords = encodePlainTexts(input)
+  if (plainRecords !== null) return { encodedRecords: plainRecords, problem: null }
+  const records = listRecords(input)
   const encode = await createPayloadEncoder(
-    records.flatMap(({ key, value }) => [key, value]),
+    [...records.map(({ key }) => key), ...records.map(({ value }) => value)],
     schemas,
   )
   const encodedRecords = []
@@ -40,6 +44,32 @@ export async function encodeBatch({ records }: BatchInput, schemas: SchemaDecode
     }
   }
   return { encodedRecords, problem: null }
+}
+
+/** A shortcut for texts that are written as they are, without headers. Returns null for other records. */
+function encodePlainTexts({ records }: BatchInput) {
+  if (Array.isArray(records)) return null
+  const { keys, values, keyEncoding, valueEncoding, headers, partition } = records
+  const isPlain = [keyEncoding, valueEncoding].every(
+    ({ schema, format = 'text' }) => schema === undefined && isUtf8(format),
+  )
+  if (!isPlain || headers.length > 0) return null
+  const toBytes = (text: string | null = null) => (text === null ? null : Buffer.from(text))
+  return values.map((value, index) => ({ key: toBytes(keys[index]), value: toBytes(value), partition }))
+}
+
+function listRecords({ records }: BatchInput) {
+  if (Array.isArray(records)) return records
+  const { keys, values, keyEncoding, valueEncoding, headers, partition } = records
+  const toInput = (text: string | null, { format, schema }: typeof keyEncoding): PayloadInput =>
+    text === null ? { type: 'null' } : { type: 'text', text, format, schema }
+  return values.map((value, index) => ({
+    key: toInput(keys[index] ?? null, keyEncoding),
+    value: toInput(value, valueEncoding),
+    headers,
+    partition,
+    timestampMs: null,
+  }))
 }
 
 export class RecordFeeds {

@@ -51,8 +51,11 @@ export function createSchemasService(
       (await getWorkerClient()).details(withConnectionSettings(input), context),
     search: async (input, context) =>
       (await getWorkerClient()).search(withConnectionSettings(input), context),
-    versions: async (input, context) =>
-      (await getWorkerClient()).versions(withConnectionSettings(input), context),
+    versions: async (input, context) => {
+      const call = withConnectionSettings(input)
+      readerFor(call) // without a registry, this fails before the thread starts
+      return (await getWorkerClient()).versions(call, context)
+    },
     compare: async (input, context) =>
       (await getWorkerClient()).compare(withConnectionSettings(input), context),
     usage: async (input, context) => (await getWorkerClient()).usage(withConnectionSettings(input), context),

@@ -1,0 +1,66 @@
+/** Sends many lines through `loupe produce` and `loupe consume --format raw`, with and without the app. */
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { type RunningCluster, startCluster } from '#broker'
+import { SeededRandom } from '#broker/base/random'
+import { skipUnless } from '#broker/testing/requirements'
+import { createCommandFixture } from '../testing/command-fixture.ts'
+
+const HAS_SIGNALS = skipUnless(process.platform !== 'win32', 'Windows has no SIGINT for a child process')
+
+const loupe = createCommandFixture()
+let cluster: RunningCluster
+const toArguments = (line: string) => [...line.split(' '), '-b', cluster.bootstrap]
+const run = (line: string, input?: string) => loupe.run(toArguments(line), input)
+const read = async (line: string) => (await run(`consume ${line}`)).stdout.split('\n').slice(0, -1)
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1 })
+  await run('topics create own app large endless --partitions 3 --yes')
+})
+afterAll(async () => {
+  await cluster.stop()
+  loupe.remove()
+})
+
+it('writes no line after one that is too large', async () => {
+  const { stderr } = await run('produce large --yes', `a\n${'x'.repeat(1_100_000)}\nb\n`)
+  expect(stderr).toMatch(/Line 2: .* Written to large: 1 record\./)
+})
+
+it('counts exactly the written lines after Ctrl-C', HAS_SIGNALS, async () => {
+  const { child, result } = loupe.start(toArguments('produce endless -p 0 --yes --format json'))
+  const lines = Array.from({ length: 20_000 }, (_, index) => String(index).padEnd(400, 'x'))
+  child.stdin.write(lines.join('\n'), () => child.kill('SIGINT'))
+  const { status, stdout } = await result
+  expect(status).toBe(130)
+  expect(await read('endless --format raw')).toEqual(lines.slice(0, JSON.parse(stdout)[0].written))
+})
+
+describe.each(['own', 'app'])('with the services: %s', (topic) => {
+  beforeAll(async () => {
+    const app = topic === 'app' ? await loupe.startApp() : null
+    return () => app?.dispose()
+  })
+
+  it('keeps all lines, and prints raw values in the order of the other formats', async () => {
+    const random = new SeededRandom(1)
+    const lines = Array.from(
+      { length: 8_000 },
+      (_, index) => `k${index}:${(['x', 'é', 'y:'][random.below(3)] ?? '').repeat(random.below(400))}`,
+    )
+    expect((await run(`produce ${topic} -K : --tombstones --yes`, lines.join('\n'))).status).toBe(0)
+    // With a limit, this is no bulk read.
+    const records = (await read(`${topic} -n 9000 --format json`)).map((line) => JSON.parse(line))
+    expect(records.map(({ key, value }) => `${key}:${value}`).sort()).toEqual(
+      lines.map((line) => line.replace(/^k\d+:$/, '$&null')).sort(),
+    )
+    const values = records.map(({ value }) => value ?? '')
+    const { stdout, stderr } = await run(`consume ${topic} --format raw`)
+    expect(stdout.split('\n')).toEqual([...values, ''])
+    const { offset, partition } = records.find(({ value }) => value === null)
+    expect(stderr.match(/offset \d+ of partition \d/g)).toEqual([
+      `offset ${offset} of partition ${partition}`,
+    ])
+    expect(await read(`${topic} --format raw -n 1234 --follow`)).toEqual(values.slice(0, 1_234))
+  })
+})
