@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { createTopic } from '#broker/ecosystem/connect/testing/mirror-fixture'
@@ -41,7 +41,11 @@ beforeAll(async () => {
     clusterPort: 0,
     printNotice: () => {},
   })
-  await app.startLocalCluster()
+  const started = app.startLocalCluster()
+  // As a user does who clicks a card at once.
+  await vi.waitUntil(async () => (await readStatus()).state !== 'stopped', { ...WAIT, interval: 1 })
+  await app.services.localCluster.demo({ isEnabled: true }, context)
+  await started
   await app.services.workspace.watchWhileVisible({}, context)[Symbol.asyncIterator]().next()
   client = new KafkaClient({
     bootstrapServers: [(await readStatus()).bootstrapServers],

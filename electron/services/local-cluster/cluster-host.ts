@@ -319,6 +319,11 @@ export class ClusterHost {
 
   async setDemo(isEnabled: boolean): Promise<void> {
     await this.demo.setEnabled(isEnabled)
+    if (isEnabled) {
+      // A cluster that is still starting has neither its addresses nor its registry.
+      await this.#lastOperation.catch(() => {}) // its caller handles the error
+      this.demo.start()
+    }
     this.#notify()
   }
 

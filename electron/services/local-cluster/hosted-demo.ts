@@ -97,12 +97,12 @@ export class HostedDemo {
     }
   }
 
+  /** Turning it on takes effect at the next `start`. */
   async setEnabled(isEnabled: boolean): Promise<void> {
     if (isEnabled && this.#isRemoving) throw new AppError('cluster-error', 'The demo is being removed.')
     this.#isEnabled = isEnabled
     this.#isRequested = isEnabled
-    if (isEnabled) this.start()
-    else await this.stop()
+    if (!isEnabled) await this.stop()
   }
 
   start(): void {
