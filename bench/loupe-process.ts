@@ -23,6 +23,7 @@ export interface Build {
 
 export interface LoupeProcess {
   readonly pid: number | undefined
+  readonly firstLine: string
   /** The bootstrap servers of `cluster`. */
   readonly bootstrap: string
   /** The client is closed with the process. */
@@ -76,7 +77,7 @@ export async function withLoupe<Result>(
       clients.push(client)
       return client
     }
-    return await use({ pid: child.pid, bootstrap, openClient })
+    return await use({ pid: child.pid, firstLine: String(line), bootstrap, openClient })
   } finally {
     for (const client of clients) await client.close()
     child.kill('SIGTERM')

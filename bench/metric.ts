@@ -12,6 +12,7 @@ export interface Metric {
     | 'ns'
     | 'MB'
     | 'calls/s'
+    | 'items'
     | 'items/s'
     | 'lines'
     | '×'

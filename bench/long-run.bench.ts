@@ -1,0 +1,97 @@
+/** Leaves the app running with the demo at full speed, its connectors, its query and a mirror, and reports what grows. */
+import { spawnSync } from 'node:child_process'
+import fs from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { assert } from '#broker/base/assert'
+import { contract } from '#contract'
+import { createClient } from '#contract/client'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import type { Backend } from '../electron/cli/call.ts'
+import { connectToHost } from '../electron/host/web-socket-transport.ts'
+import { type LoupeProcess, measureBuilds, withLoupe } from './loupe-process.ts'
+import { type Metric, median, readResidentMemoryMb } from './metric.ts'
+
+const PERIOD_COUNT = 6
+const PERIOD_MINUTES = 10
+const SAMPLES_PER_MINUTE = 3
+const LOCAL = { connectionId: LOCAL_CONNECTION_ID }
+
+export function run(): Promise<readonly Metric[] | null> {
+  return measureBuilds((build) =>
+    withLoupe(build, 'headless --headless --port=0 --cluster-port=0', async (app) => {
+      const [, port, token = ''] = /:(\d+)\/#token=(\S+)/.exec(app.firstLine) ?? []
+      const transport = await connectToHost({ port: Number(port), token })
+      assert(transport !== null, 'the app listens')
+      const { client } = createClient(contract, transport)
+      const mirror = await startWork(client)
+      const readMirroredCount = async () =>
+        (await client.mirror.status(mirror)).topics
+          .flatMap(({ partitions }) => partitions)
+          .reduce((sum, { remoteEndOffset }) => sum + (remoteEndOffset ?? 0), 0)
+      const metrics: Metric[] = []
+      for (let period = 1; period <= PERIOD_COUNT; period += 1) {
+        const results = await samplePeriod(app, build.folder)
+        results.push({ metric: 'mirrored records', unit: 'items', value: await readMirroredCount() })
+        metrics.push(
+          ...results.map((each) => ({
+            ...each,
+            metric: `${each.metric}, until minute ${period * PERIOD_MINUTES}`,
+          })),
+        )
+        process.stderr.write(
+          `  ${results.map(({ metric, value }) => `${metric} ${Math.round(value)}`).join(', ')}\n`,
+        )
+      }
+      return metrics
+    }),
+  )
+}
+
+async function startWork(client: Backend['client']) {
+  await client.localCluster.demo({ ...LOCAL, isEnabled: true })
+  // The stream stands for a visible window. It fails when the app stops.
+  Array.fromAsync(client.workspace.watchWhileVisible({})).catch(() => {})
+  const { connectionId } = await client.localCluster.create({
+    name: 'west',
+    brokerCount: 1,
+    kafkaVersion: '4.4',
+    isSecured: false,
+  })
+  await client.localCluster.start({ connectionId })
+  await client.localCluster.startDemoServices({ ...LOCAL, services: ['connect', 'ksql'] })
+  const { connector } = await client.mirror.create({
+    connectionId,
+    name: 'shop',
+    sourceId: LOCAL_CONNECTION_ID,
+    targetId: connectionId,
+    sourceAlias: 'east',
+    targetAlias: 'west',
+    topics: 'clicks,payments',
+    groups: '.*',
+    keepsTopicNames: true,
+    isExactlyOnce: false,
+    syncsGroupOffsets: true,
+    readsSourceOnly: false,
+    settings: '',
+    acceptsPlainSecrets: false,
+  })
+  return { connectionId, connector }
+}
+
+/** Returns medians, because garbage collection and retention make each figure rise and fall. */
+async function samplePeriod({ pid }: LoupeProcess, folder: string): Promise<Metric[]> {
+  const memory: number[] = []
+  const files: number[] = []
+  const disk: number[] = []
+  while (memory.length < PERIOD_MINUTES * SAMPLES_PER_MINUTE) {
+    await sleep(60_000 / SAMPLES_PER_MINUTE)
+    memory.push(readResidentMemoryMb(pid) ?? Number.NaN)
+    files.push(fs.readdirSync(`/proc/${pid}/fd`).length)
+    disk.push(Number.parseFloat(String(spawnSync('du', ['-sB1', folder]).stdout)) / 1e6)
+  }
+  return [
+    { metric: 'resident memory', unit: 'MB', value: median(memory) },
+    { metric: 'open files and sockets', unit: 'items', value: median(files) },
+    { metric: 'data directory', unit: 'MB', value: median(disk) },
+  ]
+}
