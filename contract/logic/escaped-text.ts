@@ -1,3 +1,5 @@
+import { listCaseVariants } from './letter-case.ts'
+
 /**
  * Matches the characters that some serializers escape although JSON does not require it. Python escapes all
  * characters outside ASCII, PHP also escapes `/`, and Go, Gson and .NET escape characters that have a meaning in HTML.
@@ -14,7 +16,7 @@ export function buildEscapedTextPattern(text: string, isCaseSensitive: boolean):
   return Array.from(text, (character) => {
     const literal = character.replace(/[$()*+./?[\\\]^{|}]/, String.raw`\$&`)
     if (!OPTIONAL_ESCAPE.test(character)) return literal
-    const caseVariants = isCaseSensitive ? [character] : [character.toLowerCase(), character.toUpperCase()]
+    const caseVariants = isCaseSensitive ? [character] : listCaseVariants(character)
     const escapes = [...new Set(caseVariants)].map(buildUnicodeEscapePattern)
     if (character === '/') escapes.push(String.raw`\\\/`)
     return `(?:${[literal, ...escapes].join('|')})`

@@ -2,6 +2,7 @@ import { AppError } from '../errors.ts'
 import type { RecordFilter } from '../messages.ts'
 import { compareValues } from './compare-values.ts'
 import { buildEscapedTextPattern } from './escaped-text.ts'
+import { foldCase } from './letter-case.ts'
 
 /**
  * Compiles the operator and value of a filter into a predicate on text. The services apply the predicate to complete
@@ -13,7 +14,7 @@ export function compileTextPredicate({
   value,
   isCaseSensitive,
 }: Pick<RecordFilter, 'operator' | 'value' | 'isCaseSensitive'>): (text: string) => boolean {
-  const normalizeCase = (text: string) => (isCaseSensitive ? text : text.toLowerCase())
+  const normalizeCase = (text: string) => (isCaseSensitive ? text : foldCase(text))
   const searchText = normalizeCase(value)
   switch (operator) {
     case 'exists':

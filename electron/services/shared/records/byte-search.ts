@@ -1,5 +1,6 @@
 /** Searches for a text in UTF-8 bytes. */
 import { buildEscapedTextPattern } from '#contract/logic/escaped-text'
+import { foldCase } from '#contract/logic/letter-case'
 
 /** Returns the position of the first match, or -1. */
 export type ByteSearch = (bytes: Buffer) => number
@@ -36,14 +37,14 @@ export function hasEscapes(bytes: Buffer): boolean {
 
 /** Like `compileByteSearch`, but ignores JSON escapes. */
 export function compileLiteralSearch(text: string, isCaseSensitive: boolean): ByteSearch {
-  const lowerCase = text.toLowerCase()
+  const lowerCase = foldCase(text)
   if (isCaseSensitive || lowerCase === text.toUpperCase()) {
     const needle = Buffer.from(text, 'utf8')
     return (bytes) => bytes.indexOf(needle)
   }
   if (Buffer.byteLength(text) !== text.length) {
     return (bytes) => {
-      const haystack = bytes.toString('utf8').toLowerCase()
+      const haystack = foldCase(bytes.toString('utf8'))
       const index = haystack.indexOf(lowerCase)
       return index < 0 ? index : Buffer.byteLength(haystack.slice(0, index))
     }

@@ -64,6 +64,14 @@ const filter = (
 const fieldTarget = (...path: string[]) => ({ type: 'field', path }) as const
 
 describe('a text search', () => {
+  it.each(['ΟΣ', 'ος', 'οσ', 'Σ'])('finds a sigma in the middle and at the end of a word: %s', (text) => {
+    const values = ['ΟΔΟΣ', 'ΟΔΟΣΤΡΩΜΑ', 'οδος', '"\\u03bf\\u03c2"', '"\\u03bf\\u03c3"', 'οδο']
+    const records = values.map((value) => ({ key: null, value, headers: [] }))
+    const search = createSearchFilter(text)
+    expect(matchingOffsets({ filters: [search] }, records)).toEqual([0, 1, 2, 3, 4])
+    expect(values.filter(compileTextPredicate(search))).toEqual(values.slice(0, -1))
+  })
+
   it.each([
     ['ADA', [0]],
     ['web', [0]],

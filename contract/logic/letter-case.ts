@@ -1,0 +1,15 @@
+/**
+ * Letter case in searches. The Greek `Σ` has two lower-case forms, and `toLowerCase` chooses one by the letters around
+ * it. A search must treat them as one letter, or `ΟΔΟΣ` is not found in `ΟΔΟΣΤΡΩΜΑ`.
+ */
+
+/** Converts a text to lower case, so that a letter has the same form wherever it stands. */
+export function foldCase(text: string): string {
+  return text.toLowerCase().replaceAll('ς', 'σ')
+}
+
+/** Returns the character with its lower-case and upper-case forms. The list can have duplicates. */
+export function listCaseVariants(character: string): readonly string[] {
+  const folded = foldCase(character)
+  return folded === 'σ' ? ['σ', 'ς', 'Σ'] : [character, folded, character.toUpperCase()]
+}
