@@ -27,7 +27,15 @@ export function recoverEpochs(
     epochs.epochOf(logStartOffset) >= 0 ||
     epochs.entries.length === MAX_LEADER_EPOCHS ||
     matchesAt(first, logStartOffset)
-  if (hasStart && matchesAt(last, last.nextOffset - 1)) return
+  // In a tiered log, that loss leaves a gap between the epochs of the remote checkpoint and those of the file.
+  const hasGap = (): boolean => {
+    const index = epochs.entries.findIndex((entry) => entry.startOffset >= logStartOffset)
+    if (index < 1) return false
+    const offset = (epochs.entries[index]?.startOffset ?? 0) - 1
+    const segment = filledSegments.findLast(({ baseOffset }) => baseOffset <= offset)
+    return segment !== undefined && !matchesAt(segment, offset)
+  }
+  if (hasStart && !hasGap() && matchesAt(last, last.nextOffset - 1)) return
   // The entries below the first segment describe the remote tier.
   const entries: EpochEntry[] = epochs.entries.filter((entry) => entry.startOffset < first.baseOffset)
   // Compaction may have removed the first batches of an epoch. A start that is too early makes a follower fetch some

@@ -3,7 +3,7 @@ import { ManualClock } from '../../base/clock.ts'
 import { DiskError } from '../../base/disk.ts'
 import { SeededRandom } from '../../base/random.ts'
 import { DAY_MS } from '../../base/units.ts'
-import { append, openTestLog, readAll } from '../../testing/log-fixture.ts'
+import { append, encodeTestBatch, openTestLog, readAll } from '../../testing/log-fixture.ts'
 import { MemoryDisk } from '../../testing/memory-disk.ts'
 import { MemoryObjectStore } from '../../testing/memory-object-store.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -97,6 +97,21 @@ describe('a power failure at any file change', () => {
         [await read(recovered), recovered.producerStates().length, recovered.leaderEpochOf(0)],
         `seed ${seed}`,
       ).toEqual(['abcdefg', 7, 0])
+    }
+  })
+
+  it('of DeleteRecords gives the records that return their own epochs', async () => {
+    for (let startOffset = 7; startOffset < 12; startOffset += 1) {
+      const { open, runPass } = createTier()
+      const disk = new MemoryDisk()
+      const log = open(disk, 'abcdefg')
+      await runPass(log)
+      const epochs = [1, 1, 2, 2, 2]
+      for (const leaderEpoch of epochs)
+        log.appendAsLeader(encodeTestBatch(['x']), { leaderEpoch, origin: 'client' })
+      log.advanceLogStartOffset(startOffset)
+      const recovered = open(disk.clone())
+      expect(epochs.map((_, index) => recovered.leaderEpochOf(7 + index))).toEqual(epochs)
     }
   })
 
