@@ -1,6 +1,7 @@
 /** Leaves the app running with the demo at full speed, its connectors, its query and a mirror, and reports what grows. */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
+import { finished, Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { assert } from '#broker/base/assert'
 import { contract } from '#contract'
@@ -50,7 +51,7 @@ export function run(): Promise<readonly Metric[] | null> {
 async function startWork(client: Backend['client']) {
   await client.localCluster.demo({ ...LOCAL, isEnabled: true })
   // The stream stands for a visible window. It fails when the app stops.
-  Array.fromAsync(client.workspace.watchWhileVisible({})).catch(() => {})
+  finished(Readable.from(client.workspace.watchWhileVisible({})).resume(), () => {})
   const { connectionId } = await client.localCluster.create({
     name: 'west',
     brokerCount: 1,
