@@ -1,5 +1,5 @@
 /**
- * What `import … from 'loupe'` offers: the cluster (`docs/library.md`) and the client (`docs/guides/client.md`). Every
+ * What `import … from 'loupe'` offers: the cluster (`docs/reference/library.md`) and the client (`docs/guides/client.md`). Every
  * name here is released and must keep working. Loupe's own code imports `index.ts` instead.
  */
 

@@ -74,7 +74,7 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --config K=V      a broker config, for example audit.log.enable=true; repeat the flag for more configs
   --apply FILES     start with the topics, schemas, users and connectors of these YAML files or folders. A Strimzi Kafka
                     resource gives defaults for --brokers, --kafka-version and --config; see docs/guides/config-as-code.md
-  --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/control-port.md;
+  --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/reference/control-port.md;
                     0 picks a free port and prints it in the JSON line
   --control-token T the control port requires the header "Authorization: Bearer T" (default: the environment variable
                     LOUPE_CONTROL_TOKEN, which other users cannot see in the process list)

@@ -9,7 +9,7 @@ export interface CapturedEvent {
   readonly value: string
 }
 
-/** They match `PRODUCT TABLE PATH: LOUPE ≠ DEBEZIUM`, where a column is `<its type>`. docs/connect-databases.md explains them. */
+/** They match `PRODUCT TABLE PATH: LOUPE ≠ DEBEZIUM`, where a column is `<its type>`. docs/reference/database-connectors.md explains them. */
 const KNOWN_DIFFERENCES: readonly RegExp[] = [
   // Times, positions and the version.
   /payload(\.source)?\.(ts_[mun]s|version|sequence|txId|lsn|snapshot|thread):/,

@@ -2,7 +2,7 @@ import type { PageSearch } from '../../navigation/routes.ts'
 
 /** The guide of each page, by the name of its route, and of each view that has its own. */
 export const PAGE_GUIDES: Readonly<Record<string, string>> = {
-  welcome: 'app',
+  welcome: 'reference.app',
   overview: 'guides.health',
   topics: 'guides.change-topics',
   topic: 'guides.find-messages',
@@ -19,9 +19,9 @@ export const PAGE_GUIDES: Readonly<Record<string, string>> = {
   newStream: 'guides.streaming-sql',
   streamQuery: 'guides.debug-queries',
   dryRun: 'guides.debug-queries',
-  sql: 'sql',
-  sqlQuery: 'sql',
-  sqlExample: 'sql',
+  sql: 'guides.sql',
+  sqlQuery: 'guides.sql',
+  sqlExample: 'guides.sql',
   groups: 'guides.consumer-groups',
   group: 'guides.consumer-groups',
   'group/topology': 'guides.streams-groups',
@@ -41,14 +41,14 @@ export const PAGE_GUIDES: Readonly<Record<string, string>> = {
   'acls/roles': 'guides.roles',
   brokers: 'guides.brokers',
   'brokers/balancer': 'guides.balancer',
-  metrics: 'metrics',
+  metrics: 'guides.metrics',
   configuration: 'guides.config-as-code',
   'configuration/compare': 'guides.compare',
   copy: 'guides.copy',
   localCluster: 'guides.failure-lab',
   experiments: 'guides.failure-lab',
   activity: 'guides.undo',
-  settings: 'app',
+  settings: 'reference.app',
   manual: 'README',
 }
 
