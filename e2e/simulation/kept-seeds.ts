@@ -25,4 +25,5 @@ export const KEPT_SEEDS: readonly number[] = [
   8183, // a leader has lost the end of the copy in which its local part begins
   500125, // a broker shuts down after the recovery of a log has failed on a full disk
   1003092, // a tiered log loses the log start offset to which its epochs were cut
+  1004699, // for the checks: a leader moves to another directory before an abort marker is replicated
 ]

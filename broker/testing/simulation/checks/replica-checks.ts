@@ -20,6 +20,8 @@ interface CheckedCluster {
 
 /** A replica at its last check. */
 interface ReplicaState {
+  /** A move between directories replaces the log, which can change the last stable offset. */
+  readonly log: Partition['log']
   readonly image: PartitionImage
   readonly logStartOffset: number
   readonly highWatermark: number
@@ -65,6 +67,7 @@ export class ReplicaChecks {
     const before = this.#states.get(replica)
     const isSame =
       before?.image === image &&
+      before.log === log &&
       before.logStartOffset === logStartOffset &&
       before.highWatermark === highWatermark &&
       before.logEndOffset === logEndOffset
@@ -78,7 +81,7 @@ export class ReplicaChecks {
       return
     }
     const tail = replica.isLeader ? readBatches(log, { from: highWatermark, to: logEndOffset }) : []
-    this.#states.set(replica, { image, logStartOffset, highWatermark, logEndOffset, tail })
+    this.#states.set(replica, { image, log, logStartOffset, highWatermark, logEndOffset, tail })
     committed.isCompacted = log.config.cleanupPolicy.isCompact
     const where = { host: node.host, log: committed.name, logStartOffset, highWatermark, logEndOffset }
     this.#cluster.world.trace(
