@@ -31,7 +31,11 @@ export interface FlowDependencies {
     'connect' | 'mirror' | 'ksql' | 'messages' | 'topics' | 'health' | 'transactions'
   >
   readonly findLab: (connectionId: ConnectionId) => ApplicationLab | null
-  readonly readTraffic: (connectionId: ConnectionId, signal: AbortSignal) => Promise<Traffic>
+  readonly readTraffic: (
+    connectionId: ConnectionId,
+    signal: AbortSignal,
+    options?: { readonly isFresh: boolean },
+  ) => Promise<Traffic>
   readonly readFormats: (connectionId: ConnectionId, topic: string) => Promise<PayloadFormats>
   /** The Connect clusters that can be asked without starting one. Undefined stands for the built-in runtime. */
   readonly listConnectUrls: (connectionId: ConnectionId) => readonly (string | undefined)[]
@@ -119,7 +123,8 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
         yield* trace(input, {
           client: access.client(connectionId),
           read: services().messages.read,
-          readGroups: async (readSignal) => (await readTraffic(connectionId, readSignal)).groups,
+          // The last sample lacks a group that is only seconds old.
+          readGroups: (readSignal) => readTraffic(connectionId, readSignal, { isFresh: true }),
           readFormats: (topic) => dependencies.readFormats(connectionId, topic),
           signal,
         })

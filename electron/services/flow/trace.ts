@@ -10,7 +10,7 @@ import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
 import { groupBy } from '#contract/logic/group-by'
 import type { PayloadFormats, ReadEvent } from '#contract/messages'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../shared/cluster/group-offsets.ts'
-import type { GroupTraffic } from '../shared/cluster/traffic.ts'
+import type { Traffic } from '../shared/cluster/traffic.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
@@ -33,7 +33,7 @@ type TraceInput = Parameters<AppServices['flow']['trace']>[0]
 export interface TraceContext {
   readonly client: KafkaClient
   readonly read: AppServices['messages']['read']
-  readonly readGroups: (signal: AbortSignal) => Promise<readonly GroupTraffic[]>
+  readonly readGroups: (signal: AbortSignal) => Promise<Traffic>
   readonly readFormats: (topic: string) => Promise<PayloadFormats>
   readonly signal: AbortSignal
 }
@@ -77,7 +77,7 @@ class TraceRun {
   readonly #context: TraceContext
   readonly #emit: (event: TraceEvent) => void
   readonly #value: TracedValue
-  #groups: Promise<readonly GroupTraffic[]> | null = null
+  #groups: Promise<Traffic> | null = null
   #readCount = 0
   #matchCount = 0
 
@@ -166,7 +166,9 @@ class TraceRun {
     const { client, readGroups, signal } = this.#context
     try {
       this.#groups ??= readGroups(signal)
-      const groupIds = (await this.#groups)
+      const traffic = await this.#groups
+      reasons.push(...(traffic.groupGaps ?? []))
+      const groupIds = traffic.groups
         .filter(({ topics }) => topics.some((each) => each.topic === topic))
         .map(({ groupId }) => groupId)
       const { readersPerTopic } = TRACE_LIMITS

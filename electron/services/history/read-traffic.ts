@@ -21,10 +21,14 @@ const OLD_SNAPSHOT_MS = 60_000
 
 export function createTrafficReader(sources: TrafficSources) {
   const { store, history, clock } = sources
-  return async (connectionId: ConnectionId, signal: AbortSignal): Promise<Traffic> => {
+  return async (
+    connectionId: ConnectionId,
+    signal: AbortSignal,
+    { isFresh = false } = {},
+  ): Promise<Traffic> => {
     const nowMs = () => clock.nowMs()
     const snapshot =
-      sources.latestSnapshot(connectionId) ??
+      (isFresh ? null : sources.latestSnapshot(connectionId)) ??
       (await readOffsetsSnapshot(sources.client(connectionId), { nowMs, signal }))
     const gaps = [...(snapshot.gaps ?? [])]
     const ageMs = nowMs() - snapshot.timeMs
@@ -66,6 +70,6 @@ export function createTrafficReader(sources: TrafficSources) {
         topics: [...new Set([...partitionsByTopic.keys(), ...assignedTopics])].map(readTopic),
       }
     })
-    return { topics, groups, gaps }
+    return { topics, groups, gaps, groupGaps: snapshot.gaps }
   }
 }

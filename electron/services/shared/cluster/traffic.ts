@@ -21,4 +21,6 @@ export interface Traffic {
   readonly groups: readonly GroupTraffic[]
   /** One sentence for each part that is missing. */
   readonly gaps: readonly string[]
+  /** Those of the gaps that leave groups out. */
+  readonly groupGaps?: readonly string[] | undefined
 }
