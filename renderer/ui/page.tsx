@@ -12,6 +12,10 @@ export interface PageProps {
   readonly title: ReactNode
   /** If true, the title uses the monospaced font. Set it for resource names, such as a topic name. */
   readonly isTitleMonospaced?: boolean
+  /** A status dot, right after the title. */
+  readonly status?: ReactNode
+  /** A small control for the displayed object, such as a star. It follows the title and its status. */
+  readonly titleAction?: ReactNode
   /** Tabs shown next to the title. If they are present, the summary moves to the right. */
   readonly views?: ReactNode
   /** The status and key statistics, shown next to the title. */
@@ -46,6 +50,12 @@ export function Page(props: PageProps) {
           <h1 className={isTitleMonospaced === true ? 'page-title page-title--data' : 'page-title'}>
             {title}
           </h1>
+          {Boolean(props.status || props.titleAction) && (
+            <div className="page-marks">
+              {props.status}
+              {props.titleAction}
+            </div>
+          )}
           {views}
           <div className="page-summary">{summary}</div>
           <div className="page-actions">{actions}</div>

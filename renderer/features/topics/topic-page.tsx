@@ -71,32 +71,30 @@ function TopicPageContent({ name }: { readonly name: string }) {
       isTitleMonospaced
       readAtMs={topicQuery.dataUpdatedAt}
       refreshMs={topicRefreshMs(connectionId, detail)}
+      status={detail !== undefined && !isDeleted && <HealthIcon detail={detail} />}
       views={
         hasLoadFailed ? undefined : (
-          <>
-            {detail !== undefined && !isDeleted && <HealthIcon detail={detail} />}
-            <Tabs<TopicTab>
-              id="topic"
-              label={`Tabs of ${name}`}
-              value={tab}
-              onChange={(next) => setSearch({ tab: next })}
-              options={[
-                { value: 'messages', label: 'Messages' },
-                ...(detail?.cleanupPolicy?.includes('compact') === true || tab === 'latest'
-                  ? [{ value: 'latest', label: 'Latest per key' } as const]
-                  : []),
-                {
-                  value: 'partitions',
-                  label: 'Partitions',
-                  ...(detail === undefined ? {} : { count: detail.partitions.length }),
-                },
-                { value: 'configuration', label: 'Configuration' },
-                { value: 'consumers', label: 'Consumers' },
-                { value: 'access', label: 'Access' },
-                { value: 'statistics', label: 'Statistics' },
-              ]}
-            />
-          </>
+          <Tabs<TopicTab>
+            id="topic"
+            label={`Tabs of ${name}`}
+            value={tab}
+            onChange={(next) => setSearch({ tab: next })}
+            options={[
+              { value: 'messages', label: 'Messages' },
+              ...(detail?.cleanupPolicy?.includes('compact') === true || tab === 'latest'
+                ? [{ value: 'latest', label: 'Latest per key' } as const]
+                : []),
+              {
+                value: 'partitions',
+                label: 'Partitions',
+                ...(detail === undefined ? {} : { count: detail.partitions.length }),
+              },
+              { value: 'configuration', label: 'Configuration' },
+              { value: 'consumers', label: 'Consumers' },
+              { value: 'access', label: 'Access' },
+              { value: 'statistics', label: 'Statistics' },
+            ]}
+          />
         )
       }
       summary={hasLoadFailed ? undefined : <TopicSummaryLine name={name} detail={detail} />}
