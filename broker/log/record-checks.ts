@@ -67,6 +67,7 @@ function readRecords(batch: Buffer, header: BatchHeader, conditions: AppendCondi
   const reader = new BatchRecordReader(
     batch,
     hasAppendTime ? { ...header, timestampType: 'CreateTime' } : header,
+    { isTemporary: true },
   )
   const { view } = reader
   const isCompressed = header.compression !== 'none'

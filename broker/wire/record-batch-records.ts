@@ -117,8 +117,8 @@ export class BatchRecordReader {
   #remainingRecords: number
 
   /** @throws KafkaError CORRUPT_MESSAGE for a malformed or oversized batch. */
-  constructor(buffer: Buffer, header: BatchHeader, maxDecompressedBytes = MAX_DECOMPRESSED_BATCH_BYTES) {
-    const bytes = decompressPayload(buffer, header, maxDecompressedBytes)
+  constructor(buffer: Buffer, header: BatchHeader, options: ReadOptions = {}) {
+    const bytes = decompressPayload(buffer, header, options)
     if (header.recordCount < 0 || header.recordCount * MIN_RECORD_BYTES > bytes.length) {
       throw corruptRecordError(`${bytes.length} bytes are too few for ${header.recordCount} records`)
     }
@@ -162,7 +162,7 @@ export function forEachRecord(
   visit: (view: RecordView) => boolean | void,
   maxDecompressedBytes = MAX_DECOMPRESSED_BATCH_BYTES,
 ): void {
-  const recordReader = new BatchRecordReader(buffer, header, maxDecompressedBytes)
+  const recordReader = new BatchRecordReader(buffer, header, { maxDecompressedBytes })
   while (recordReader.next()) if (visit(recordReader.view) === false) return
 }
 
@@ -177,13 +177,23 @@ export function decodeRecords(
   return records
 }
 
-function decompressPayload(buffer: Buffer, header: BatchHeader, maxDecompressedBytes: number): Buffer {
+interface ReadOptions {
+  readonly maxDecompressedBytes?: number
+  /** If true, the bytes of the records are valid only until the next reader with this option. */
+  readonly isTemporary?: boolean
+}
+
+function decompressPayload(
+  buffer: Buffer,
+  header: BatchHeader,
+  { maxDecompressedBytes = MAX_DECOMPRESSED_BATCH_BYTES, isTemporary = false }: ReadOptions,
+): Buffer {
   const end = header.position + header.sizeBytes
   if (end > buffer.length) throw corruptRecordError('the batch is incomplete')
   const payload = buffer.subarray(header.position + BATCH_HEADER_BYTES, end)
   // Compaction can remove all records of a batch, and some codecs do not accept empty input.
   if (payload.length === 0) return payload
-  return decompress(header.compression, payload, maxDecompressedBytes)
+  return decompress(header.compression, payload, maxDecompressedBytes, { isTemporary })
 }
 
 /** The records of a batch, and what its header says about them. */

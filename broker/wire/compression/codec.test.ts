@@ -169,3 +169,15 @@ describe('lz4', () => {
     expect(errorNameThrownBy(() => decompress('lz4', Buffer.alloc(20), 100))).toBe('CORRUPT_MESSAGE')
   })
 })
+
+it.each(CODECS)('gives the same temporary result with %s, and leaves lasting results alone', (codec) => {
+  const random = new SeededRandom(62)
+  const first = randomCompressibleBytes(random, 300_000)
+  const lasting = decompress(codec, compress(codec, first), MAX_OUTPUT_BYTES)
+  for (const length of [900_000, 200_000, 10, 5_000_000, 70_000]) {
+    const bytes = randomCompressibleBytes(random, length)
+    const result = decompress(codec, compress(codec, bytes), MAX_OUTPUT_BYTES, { isTemporary: true })
+    expect(result.equals(bytes), String(length)).toBe(true)
+  }
+  expect(lasting.equals(first)).toBe(true)
+})

@@ -49,10 +49,15 @@ export function compress(codec: CompressionName, bytes: Buffer, level?: number):
 }
 
 /**
- * Decompresses `bytes` to at most `maxOutputBytes`.
+ * Decompresses `bytes` to at most `maxOutputBytes`. With `isTemporary`, the next such call may overwrite the result.
  * @throws KafkaError CORRUPT_MESSAGE for malformed input or more than `maxOutputBytes`.
  */
-export function decompress(codec: CompressionName, bytes: Buffer, maxOutputBytes: number): Buffer {
+export function decompress(
+  codec: CompressionName,
+  bytes: Buffer,
+  maxOutputBytes: number,
+  { isTemporary = false } = {},
+): Buffer {
   switch (codec) {
     case 'none':
       if (bytes.length > maxOutputBytes) {
@@ -64,8 +69,8 @@ export function decompress(codec: CompressionName, bytes: Buffer, maxOutputBytes
     case 'snappy':
       return snappyDecompress(bytes, maxOutputBytes)
     case 'lz4':
-      return lz4Decompress(bytes, maxOutputBytes)
+      return lz4Decompress(bytes, maxOutputBytes, isTemporary)
     case 'zstd':
-      return zstdDecompress(bytes, maxOutputBytes)
+      return zstdDecompress(bytes, maxOutputBytes, isTemporary)
   }
 }

@@ -45,10 +45,23 @@ export function lz4Compress(bytes: Buffer): Buffer {
  * Decompresses one LZ4 frame.
  * @throws KafkaError CORRUPT_MESSAGE for malformed input or more than `maxOutputBytes`.
  */
-export function lz4Decompress(bytes: Buffer, maxOutputBytes: number): Buffer {
+export function lz4Decompress(bytes: Buffer, maxOutputBytes: number, isTemporary = false): Buffer {
   const frame = readFrame(bytes)
-  return decodeNatively(bytes, frame, maxOutputBytes) ?? decodeInJavaScript(bytes, frame, maxOutputBytes)
+  const blocks = decodeNatively(bytes, frame, maxOutputBytes)
+  if (blocks === null) return decodeInJavaScript(bytes, frame, maxOutputBytes)
+  if (blocks.length === 1 && blocks[0] !== undefined && !frame.blocks[0]?.isUncompressed) return blocks[0]
+  const sizeBytes = blocks.reduce((sum, block) => sum + block.length, 0)
+  if (!isTemporary || sizeBytes > MAX_REUSED_OUTPUT_BYTES) return Buffer.concat(blocks)
+  if (reusedOutput.length < sizeBytes)
+    reusedOutput = Buffer.allocUnsafeSlow(Math.min(2 * sizeBytes, MAX_REUSED_OUTPUT_BYTES))
+  let position = 0
+  for (const block of blocks) position += block.copy(reusedOutput, position)
+  return reusedOutput.subarray(0, sizeBytes)
 }
+
+/** The page faults of a new buffer cost as much as decoding into it. */
+let reusedOutput = Buffer.alloc(0)
+const MAX_REUSED_OUTPUT_BYTES = 4096 * KIB
 
 interface Block {
   readonly start: number
@@ -95,17 +108,17 @@ function readFrame(bytes: Buffer): Frame {
 }
 
 /**
- * Decompresses a frame with the native decoder. Returns null if that decoder cannot handle the frame, or if the output
+ * Decompresses the blocks of a frame with the native decoder. Returns null if that decoder cannot handle the frame, or if the output
  * might exceed `maxOutputBytes`.
  */
-function decodeNatively(bytes: Buffer, frame: Frame, maxOutputBytes: number): Buffer | null {
+function decodeNatively(bytes: Buffer, frame: Frame, maxOutputBytes: number): Buffer[] | null {
   const { blocks, maxBlockBytes, hasIndependentBlocks } = frame
   if (bytes.length < MIN_NATIVE_INPUT_BYTES || !hasIndependentBlocks) return null
   if (blocks.length * maxBlockBytes > maxOutputBytes) return null
   const decode = getNativeLz4Decoder()
   if (decode === null) return null
   try {
-    const decodedBlocks = blocks.map(({ start, end, isUncompressed }) => {
+    return blocks.map(({ start, end, isUncompressed }) => {
       const block = bytes.subarray(start, end)
       if (isUncompressed) return block
       // The native decoder allocates the full requested size. If the maximum block size is large, request only the
@@ -116,10 +129,6 @@ function decodeNatively(bytes: Buffer, frame: Frame, maxOutputBytes: number): Bu
         mustMeasure ? Math.min(maxBlockBytes, measureBlock(bytes, start, end)) : maxBlockBytes,
       )
     })
-    const [firstBlock] = decodedBlocks
-    return decodedBlocks.length === 1 && firstBlock !== undefined && !blocks[0]?.isUncompressed
-      ? firstBlock
-      : Buffer.concat(decodedBlocks)
   } catch {
     return null // `decodeInJavaScript` reports the reason why the data is invalid
   }
