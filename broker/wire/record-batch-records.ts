@@ -94,7 +94,7 @@ export function recompressBatch(
   header: BatchHeader,
   target: { readonly compression: CompressionName; readonly level?: number },
 ): Buffer {
-  const records = decompressPayload(buffer, header, MAX_DECOMPRESSED_BATCH_BYTES)
+  const records = decompressPayload(buffer, header, {})
   const payload = compress(target.compression, records, target.level)
   const batch = withSpaceForHeader(payload)
   buffer.copy(batch, 0, header.position, header.position + BATCH_HEADER_BYTES)
