@@ -140,6 +140,7 @@ function readStrimzi({ jaas }: OauthSources): OauthSettings {
     username: read('client.id'),
     scope: read('scope'),
     audience: read('audience'),
+    isSecretEncoded: true,
     tokenTrustStore: first(read('ssl.truststore.certificates'), read('ssl.truststore.location')),
   }
   const create = (fields: OauthFields, secrets: OauthSecrets): OauthSettings => ({

@@ -4,6 +4,7 @@ import type { Clock } from '../base/clock.ts'
 import { describeError } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
 import { MIB, MINUTE_MS, SECOND_MS } from '../base/units.ts'
+import { resumeLogins } from './cancelled-logins.ts'
 import { readCredential } from './create-assertion.ts'
 import { parseFields, readToken } from './read-token.ts'
 import { createTokenRequest, type TokenRequest } from './token-request.ts'
@@ -72,8 +73,9 @@ export async function getAccessToken(source: TokenSource, route: TokenRoute): Pr
   return newest?.expiresAtMs && newest.expiresAtMs - clock.nowMs() > MIN_REMAINING_MS ? newest : entry.request
 }
 
-/** Makes the next calls of this thread ask their sources, because the user may have logged in again. */
+/** Makes the next calls of this thread ask their sources, also a cancelled one, because the user wants to log in again. */
 export function forgetAccessTokens(): void {
+  resumeLogins()
   entries.clear()
 }
 
@@ -113,7 +115,7 @@ async function runTokenCommand(program: UserProgram, { clock }: TokenRoute): Pro
 
 async function fetchToken(
   source: OauthClientSettings | AssertionSettings,
-  { clock, post }: TokenRoute,
+  { clock, post }: Omit<TokenRoute, 'proxy'>,
 ): Promise<AccessToken> {
   const { tokenUrl } = source
   const nowMs = clock.nowMs()
@@ -127,6 +129,10 @@ async function fetchToken(
   const fields = parseFields(response.text)
   const token = response.isOk && 'access_token' in fields ? readToken(response.text, nowMs) : null
   if (token !== null) return token
+  if (response.status < MIN_SERVER_ERROR_STATUS && 'clientId' in source && source.triesDefaultEncoding) {
+    const { isSecretEncoded: _, triesDefaultEncoding: __, ...encodedSource } = source
+    return fetchToken(encodedSource, { clock, post })
+  }
 
   const reason = fields['error_description'] ?? fields['error'] ?? `HTTP status ${response.status}`
   const message = `The token endpoint ${tokenUrl} returned no token: ${quoteLog(typeof reason === 'string' ? reason : JSON.stringify(reason))}`

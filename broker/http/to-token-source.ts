@@ -33,7 +33,7 @@ export function toTokenSource(
     return {
       clientId: need('username'),
       clientSecret: tokenSource === 'client' ? need('password') : (fields.password ?? ''),
-      ...(fields.isSecretEncoded === false && { isSecretEncoded: false }),
+      ...(fields.isSecretEncoded !== undefined && { isSecretEncoded: fields.isSecretEncoded }),
       ...(tokenSource === 'password' && {
         user: { username: need('grantUsername'), password: need('grantSecret') },
       }),

@@ -58,10 +58,11 @@ async function createAssertionGrant(
 function toLogin({
   clientId,
   clientSecret,
-  isSecretEncoded = true,
+  isSecretEncoded,
   refreshToken,
 }: OauthClientSettings): TokenRequest['login'] {
   if (clientSecret === '' && refreshToken !== undefined) return null
+  if (isSecretEncoded === undefined) return [encodeURIComponent(clientId), encodeURIComponent(clientSecret)]
   const encode = (text: string) =>
     isSecretEncoded ? String(new URLSearchParams({ '': text })).slice(1) : text
   return [encode(clientId), encode(clientSecret)]

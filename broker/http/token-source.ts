@@ -23,8 +23,13 @@ interface TokenEndpoint {
 export interface OauthClientSettings extends TokenEndpoint {
   readonly clientId: string
   readonly clientSecret: string
-  /** Whether the id and the secret are URL-encoded in the header (KIP-1025). Default: true, as RFC 6749 demands. */
+  /**
+   * Whether the id and the secret are URL-encoded in the header, as Java does it (KIP-1025). By default, they are encoded
+   * too, except for `~!'()`: connections of Loupe 0.2.0 rely on that if their endpoint does not decode.
+   */
   readonly isSecretEncoded?: boolean
+  /** Whether a refused request is repeated with the default encoding, which Loupe 0.2.0 applied to all Java properties. */
+  readonly triesDefaultEncoding?: boolean
   readonly user?: { readonly username: string; readonly password: string }
   readonly refreshToken?: Credential
 }

@@ -13,6 +13,7 @@ import { invalidProperty, type PropertyReader } from './property-reader.ts'
 export type FileReader = (path: string) => Buffer
 
 const JAAS = 'sasl.jaas.config'
+const URL_ENCODE = 'sasl.oauthbearer.header.urlencode'
 const MISSING_OAUTH_SETTINGS: Readonly<Record<RequiredOauthField, readonly [name: string, problem: string]>> =
   {
     tokenUrl: ['sasl.oauthbearer.token.endpoint.url', 'is required'],
@@ -135,6 +136,11 @@ function readTokenSource(
       throw invalidProperty(...MISSING_OAUTH_SETTINGS[field])
     },
   )
+  // Kafka sends the secret as it is, and gives up. Loupe then tries it encoded, because stored mirrors rely on that.
+  if ('clientId' in source && source.isSecretEncoded === false && properties.peek(URL_ENCODE) === undefined) {
+    const login = source.clientId + source.clientSecret
+    return { ...source, triesDefaultEncoding: encodeURIComponent(login) !== login }
+  }
   return assertionTemplate ? { ...source, templateText: String(read(assertionTemplate)) } : source
 }
 

@@ -48,12 +48,16 @@ function toLogin(login: NonNullable<ClientAccess['sasl']>): ConnectorConfig {
     })
   }
   if (!hasPlainSecret(login.client)) return {}
-  const { tokenUrl, clientId, clientSecret, scope, isSecretEncoded = true } = login.client
+  const { tokenUrl, clientId, clientSecret, scope, isSecretEncoded } = login.client
+  const credentials = clientId + clientSecret
   const extensions = (login.extensions ?? []).map((pair) => `extension_${pair}`.split(/=(.*)/s, 2))
   return {
     'sasl.oauthbearer.token.endpoint.url': tokenUrl,
-    ...(isSecretEncoded &&
-      /[^\w.*-]/.test(clientId + clientSecret) && { 'sasl.oauthbearer.header.urlencode': 'true' }),
+    ...(/[^\w.*-]/.test(credentials) && {
+      'sasl.oauthbearer.header.urlencode': String(
+        isSecretEncoded ?? encodeURIComponent(credentials) !== credentials,
+      ),
+    }),
     'sasl.login.callback.handler.class': `${SECURITY_PACKAGE}.oauthbearer.OAuthBearerLoginCallbackHandler`,
     ...toJaas('oauthbearer.OAuthBearer', {
       clientId,
