@@ -3,9 +3,11 @@
  * its text travels over a channel that all threads of the process share.
  */
 import { randomUUID } from 'node:crypto'
+import path from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { BroadcastChannel } from 'node:worker_threads'
 import { MINUTE_MS, SECOND_MS } from '../base/units.ts'
+import { isLoginCancelled, markLoginCancelled, openCancelledLogins, toLoginKey } from './cancelled-logins.ts'
 
 /** A device code of Microsoft Entra is valid for this long. */
 export const LOGIN_TIMEOUT_MS = 15 * MINUTE_MS
@@ -23,7 +25,7 @@ export interface LoginPrompt {
 }
 
 type Message =
-  | { readonly shown: LoginPrompt }
+  | { readonly shown: LoginPrompt; readonly loginKey: number }
   | { readonly endedId: string }
   | { readonly cancelledId: string }
 
@@ -31,13 +33,15 @@ type Message =
 export class PromptReporter {
   readonly #id = randomUUID()
   readonly #program: string
+  readonly #loginKey: number
   readonly #onCancel: () => void
   #channel: BroadcastChannel | null = null
   #delay: AbortSignal | null = null
   #text = ''
 
-  constructor(program: string, onCancel: () => void) {
-    this.#program = program
+  constructor(command: readonly string[], onCancel: () => void) {
+    this.#program = path.basename(command[0] ?? '')
+    this.#loginKey = toLoginKey(command)
     this.#onCancel = onCancel
   }
 
@@ -63,27 +67,35 @@ export class PromptReporter {
 
   readonly #publish = (): void => {
     this.#delay = null
+    // Several runs can wait for one login, and are cancelled together.
+    if (isLoginCancelled(this.#loginKey)) return this.#onCancel()
     this.#channel ??= openChannel((message) => {
-      if ('cancelledId' in message && message.cancelledId === this.#id) this.#onCancel()
+      if ('cancelledId' in message && (message.cancelledId === this.#id || isLoginCancelled(this.#loginKey)))
+        this.#onCancel()
     })
-    this.#channel.postMessage({ shown: { id: this.#id, program: this.#program, text: this.#text } })
+    const shown = { id: this.#id, program: this.#program, text: this.#text }
+    this.#channel.postMessage({ shown, loginKey: this.#loginKey })
   }
 }
 
 /** The prompts of all threads, from the creation of this object on. It does not keep the process alive. */
 export class LoginPrompts {
-  readonly #prompts = new Map<string, LoginPrompt>()
+  readonly #prompts = new Map<string, Extract<Message, { shown: LoginPrompt }>>()
   readonly #listeners = new Set<() => void>()
   readonly #channel = openChannel((message) => {
     if (!('shown' in message))
       return this.#remove('endedId' in message ? message.endedId : message.cancelledId)
     if (this.#prompts.size < MAX_PROMPTS || this.#prompts.has(message.shown.id))
-      this.#prompts.set(message.shown.id, message.shown)
+      this.#prompts.set(message.shown.id, message)
     for (const listener of this.#listeners) listener()
   })
 
+  constructor() {
+    openCancelledLogins()
+  }
+
   list(): LoginPrompt[] {
-    return [...this.#prompts.values()]
+    return [...this.#prompts.values()].map(({ shown }) => shown)
   }
 
   onChange(listener: () => void): () => void {
@@ -91,8 +103,10 @@ export class LoginPrompts {
     return () => void this.#listeners.delete(listener)
   }
 
-  /** Ends the program. This also removes the prompt of a thread that was terminated. */
+  /** Ends the program, and keeps it from starting again. This also removes the prompt of a thread that was terminated. */
   cancel(id: string): void {
+    const loginKey = this.#prompts.get(id)?.loginKey
+    if (loginKey !== undefined) markLoginCancelled(loginKey)
     this.#channel.postMessage({ cancelledId: id })
     this.#remove(id)
   }

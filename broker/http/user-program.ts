@@ -4,6 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { NetworkError } from '../base/network.ts'
 import { SECOND_MS } from '../base/units.ts'
+import { isLoginCancelled, toLoginKey } from './cancelled-logins.ts'
 import { LOGIN_TIMEOUT_MS, PromptReporter } from './login-prompts.ts'
 
 /** Plain data. Worker threads do not inherit the environment. */
@@ -22,8 +23,10 @@ const MAC_FOLDERS = ['/opt/homebrew/bin', '/usr/local/bin']
 /** Kills the program when its stdin closes. This also happens if the thread is terminated or Loupe is killed. */
 const WATCH_STDIN = 'exec 3<&0; (read -r _ <&3; kill $$) >/dev/null 2>&1 & exec "$@" 3<&- </dev/null'
 
-/** Starts a program that does not outlive Loupe. @throws NetworkError if it is not installed. */
+/** Starts a program that does not outlive Loupe. @throws NetworkError if it is not installed, or its login is cancelled. */
 export function startProgram({ command: [name = '', ...args], environment }: UserProgram) {
+  if (isLoginCancelled(toLoginKey([name, ...args])))
+    throw new NetworkError('OTHER', `${name} was cancelled. Retry the connection to log in`)
   const pathName = Object.keys(environment).find((key) => key.toUpperCase() === 'PATH') ?? 'PATH'
   const folders = [
     ...(environment[pathName] ?? '').split(path.delimiter),
@@ -76,7 +79,10 @@ export function runProgram(
         )
     }
     const cancel = () => end('was cancelled')
-    const prompt = new PromptReporter(path.basename(program.command[0] ?? ''), cancel)
+    const prompt = new PromptReporter(program.command, () => {
+      log = '' // its device code is void
+      end('was cancelled. Retry the connection to log in')
+    })
     let limitMs = timeoutMs
     const expire = () => {
       if (!prompt.isShown || limitMs === LOGIN_TIMEOUT_MS)

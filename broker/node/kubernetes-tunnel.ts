@@ -93,16 +93,23 @@ class PortForward {
 
   async #start(proxy: ProxyServer, { host, port }: Target): Promise<number> {
     const { resource, namespace } = await findResource(proxy, host)
-    const child = startProgram(
-      toKubectl({ ...proxy, namespace }, ['port-forward', '--address=127.0.0.1', resource, `:${port}`]),
-    )
+    const kubectl = toKubectl({ ...proxy, namespace }, [
+      'port-forward',
+      '--address=127.0.0.1',
+      resource,
+      `:${port}`,
+    ])
+    const child = startProgram(kubectl)
     this.#stop = () => child.kill()
     child.unref()
     for (const stream of child.stdio) if (stream instanceof net.Socket) stream.unref()
     return new Promise((resolve, reject) => {
       let output = ''
       let log = ''
-      const prompt = new PromptReporter('kubectl', () => fail('kubectl was cancelled'))
+      const prompt = new PromptReporter(kubectl.command, () => {
+        log = '' // its device code is void
+        fail('kubectl was cancelled. Retry the connection to log in')
+      })
       const fail = (reason: string) => {
         prompt.end()
         reject(new NetworkError('PROXY', quoteLog(log) || reason))

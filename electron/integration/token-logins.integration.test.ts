@@ -6,14 +6,18 @@ import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
+import { Worker } from 'node:worker_threads'
 import { jwtVerify, UnsecuredJWT } from 'jose'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { resumeLogins } from '#broker/http/cancelled-logins'
 import { LoginPrompts } from '#broker/http/login-prompts'
+import { runProgram } from '#broker/http/user-program'
 import { startExchange } from '#broker/net/sasl-login'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
 import { ConnectionInput, type ConnectionSecurity, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { readSettings } from '#contract/logic/client-config/read-settings'
+import { ConnectionId } from '#contract/values'
 import { buildClientAccess } from '../services/connections/client-access.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { createConnections } from '../testing/connections-fixture.ts'
@@ -135,6 +139,7 @@ describe('a token command', REQUIRES_LINUX, () => {
     install('token', 'echo Open https://login.example.org/device >&2; exec /bin/sleep 600')
     const prompts = new LoginPrompts()
     onTestFinished(() => prompts.close())
+    onTestFinished(() => void resumeLogins())
     const steps = test(paste(OAUTH, { tokenSource: 'command', tokenCommand: 'token' }))
     await expect
       .poll(() => prompts.list(), { timeout: 15_000 })
@@ -142,6 +147,30 @@ describe('a token command', REQUIRES_LINUX, () => {
     for (const { id } of prompts.list()) prompts.cancel(id)
     expect(await steps).toContain('token failed: The token command token was cancelled')
     expect(prompts.list()).toEqual([])
+  })
+
+  it('stays cancelled in every thread, until the user retries the connection', async () => {
+    install('token', 'echo Enter the code HJ4K >&2; exec /bin/sleep 600')
+    const prompts = new LoginPrompts()
+    onTestFinished(() => prompts.close())
+    onTestFinished(() => void resumeLogins())
+    const input = paste(OAUTH, { tokenSource: 'command', tokenCommand: 'token' })
+    const connectionId = ConnectionId.parse((await connections.service.save(input, CALL)).id)
+    onTestFinished(async () => void (await connections.service.remove({ connectionId }, CALL)))
+    const program = { command: ['token'], environment: { PATH: command.dataDirectory } }
+    const runs = Promise.allSettled([1, 2].map(() => runProgram(program, { maxBytes: 1 })))
+    await expect.poll(() => prompts.list(), { timeout: 15_000 }).toHaveLength(2)
+    prompts.cancel(prompts.list()[0]?.id ?? '')
+    const message = 'token was cancelled. Retry the connection to log in'
+    expect(await runs).toMatchObject([{ reason: { message } }, { reason: { message } }])
+
+    install('token', `echo ${TOKEN}`)
+    const module = new URL('../../broker/http/user-program.ts', import.meta.url).href
+    const code = `import('${module}').then((module) => module.startProgram(${JSON.stringify(program)}))`
+    await expect(once(new Worker(code, { eval: true }), 'exit')).rejects.toThrow(message)
+    await expect(runProgram(program, { maxBytes: 1_000 })).rejects.toThrow(message)
+    expect(fs.existsSync(inFolder('ran'))).toBe(false)
+    expect(await connections.service.retry({ connectionId }, CALL)).toMatchObject({ state: 'connected' })
   })
 
   it("gets Google's wrapping", async () => {

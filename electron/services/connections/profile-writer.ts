@@ -1,6 +1,8 @@
 /** Saves connections with their secrets. */
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
+import { forgetAccessTokens } from '#broker/http/access-token'
+import { resumeLogins } from '#broker/http/cancelled-logins'
 import type { ConnectionInput, ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { ConnectionId, isLocalId } from '#contract/values'
@@ -52,6 +54,7 @@ export class ProfileWriter {
   }
 
   async save(input: ConnectionInput): Promise<ConnectionProfile> {
+    if (resumeLogins()) forgetAccessTokens()
     return this.#store(await this.#addCredentials(separateSecrets(input)))
   }
 

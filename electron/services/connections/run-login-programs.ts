@@ -1,5 +1,7 @@
 import { z } from 'zod'
 import { type ClientAccess, systemRuntime } from '#broker'
+import { forgetAccessTokens } from '#broker/http/access-token'
+import { resumeLogins } from '#broker/http/cancelled-logins'
 import { requestAccessToken } from '#broker/http/http-client'
 import type { KubernetesSettings } from '#contract/kubernetes'
 import { readWithKubectl } from './kubernetes/kubectl.ts'
@@ -15,8 +17,10 @@ export async function runLoginPrograms(
     signal,
   }: { readonly kubernetes: KubernetesSettings | undefined; readonly signal: AbortSignal },
 ): Promise<void> {
+  const source = access?.sasl?.mechanism === 'OAUTHBEARER' ? access.sasl.client : null
+  const hasCommand = source !== null && 'command' in source
+  if ((hasCommand || kubernetes !== undefined) && resumeLogins()) forgetAccessTokens()
   if (kubernetes?.isDirect === false)
     await readWithKubectl({ ...kubernetes, signal }, ['version'], z.unknown()).catch(() => {})
-  const source = access?.sasl?.mechanism === 'OAUTHBEARER' ? access.sasl.client : null
-  if (source !== null && 'command' in source) await requestAccessToken(source, systemRuntime).catch(() => {})
+  if (hasCommand) await requestAccessToken(source, systemRuntime).catch(() => {})
 }

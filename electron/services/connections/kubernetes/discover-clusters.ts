@@ -1,6 +1,7 @@
 import type { z } from 'zod'
 import { parseKubernetesHost } from '#broker/base/kubernetes-host'
 import { describeError } from '#broker/base/logger'
+import { resumeLogins } from '#broker/http/cancelled-logins'
 import type { KubernetesCluster, KubernetesListing } from '#contract/kubernetes'
 import { listServers } from '#contract/logic/list-servers'
 import { type KubectlScope, readWithKubectl } from './kubectl.ts'
@@ -20,6 +21,7 @@ const CLUSTER_LABEL = 'strimzi.io/cluster'
 
 /** Lists what the user may see, and says what is missing. Without a context, it contacts no server. */
 export async function discoverClusters(scope: KubectlScope): Promise<KubernetesListing> {
+  resumeLogins()
   const listing: KubernetesListing = { contexts: [], clusters: [], problems: [] }
   try {
     const contexts = await listContexts(scope)
