@@ -115,7 +115,12 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
       width={1_008}
       onClose={onClose}
       onSubmit={submit}
-      result={save.isError && <DialogProblem>{errorMessage(save.error)}</DialogProblem>}
+      result={
+        <>
+          <LoginPromptBanner />
+          {save.isError && <DialogProblem>{errorMessage(save.error)}</DialogProblem>}
+        </>
+      }
       footer={
         <DialogFooter
           confirmLabel={profile === null ? 'Save and open' : 'Save'}
@@ -136,7 +141,6 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
         />
       }
     >
-      <LoginPromptBanner />
       <div className="connection-columns">
         <div className="connection-form" ref={formRef}>
           {draft.security.kubernetes ? (

@@ -131,7 +131,7 @@ function RequestFields({ hasAssertion, ...props }: FieldGroupProps & { readonly 
     error: problems[name],
   })
   return (
-    <div className="form">
+    <div className="stack">
       <div className="form-columns">
         <TextField label="Audience of the token" placeholder="None" {...bindText(props, 'audience')} />
         <TextField label="Grant type" placeholder="That of the login" {...bindText(props, 'grantType')} />
@@ -139,7 +139,7 @@ function RequestFields({ hasAssertion, ...props }: FieldGroupProps & { readonly 
       <div className="form-columns">
         <TextField
           label="CA of the endpoint"
-          placeholder="That of the brokers, and public CAs"
+          placeholder="That of the brokers"
           {...bindText(props, 'tokenTrustStore')}
         />
         <SecretField {...props} name="tokenTrustStorePassword" label="Password of that file" />
