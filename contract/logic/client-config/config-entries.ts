@@ -15,9 +15,19 @@ export interface ConfigSection {
 /** Stands in a value for a variable or placeholder whose value is not in the text. */
 export const UNRESOLVED = '\ufffc'
 
-/** Converts names such as `SASL_MECHANISM` and `sasl-mechanism` to the form `sasl.mechanism`. */
+/** The end of a security setting as .NET names it. */
+const CAMEL_CASE_SETTING =
+  /(?<=^|[._:])(?:[Ss]asl|[Ss]sl|[Ss]ecurity|[Ee]nableS(?:sl|asl)|[Hh]ttps|[Bb]asicAuth|[Bb]earerAuth)[A-Z][A-Za-z]+$/
+
+/** Converts names such as `SASL_MECHANISM`, `SaslMechanism` and `sasl-mechanism` to the form `sasl.mechanism`. */
 export function normalizeName(name: string): string {
-  return name.trim().toLowerCase().replaceAll(/[_-]/g, '.')
+  return name
+    .trim()
+    .replace(CAMEL_CASE_SETTING, (words) =>
+      words.replace('OAuthBearer', 'Oauthbearer').replaceAll(/(?<=[a-z])(?=[A-Z])/g, '.'),
+    )
+    .toLowerCase()
+    .replaceAll(/[_-]/g, '.')
 }
 
 /** Splits `name=value`. Returns an empty list for other text. */

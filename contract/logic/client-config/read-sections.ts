@@ -55,10 +55,11 @@ const CODE_PAIR = new RegExp(
   'g',
 )
 
-/** Reads pairs such as `"bootstrap.servers": "a:9092"` in Python or JavaScript, and Java `put` calls. */
+/** Reads pairs such as `"bootstrap.servers": "a:9092"` in Python or JavaScript, Java's `put`, Spark's `option` and C#'s properties. */
 function readCode(text: string): readonly ConfigSection[] {
-  const code = text
+  const code = (/\bnew\b.*\bBootstrapServers *=/s.test(text) ? translateCSharp(text) : text)
     .replaceAll(/^[ \t]*(#|\/\/).*/gm, '')
+    .replaceAll(/\.option\(\s*(["'][\w.]+["']),/g, ' $1:')
     .replaceAll(
       /\b(?:put|setProperty)\(\s*(?:"([\w.]+)"|(?:\w+\.)?(SASL_JAAS_CONFIG|[A-Z_]+?)(?:_CONFIG)?),/g,
       '"$1$2":',
@@ -68,6 +69,15 @@ function readCode(text: string): readonly ConfigSection[] {
     (expression.match(new RegExp(OPERAND, 'g')) ?? []).map(evaluateOperand).join(''),
   ])
   return [{ label: '', entries }]
+}
+
+/** Writes the properties of .NET's client as pairs, with the literals of Python. */
+function translateCSharp(text: string): string {
+  return text.replaceAll(
+    /\b(BootstrapServers|SecurityProtocol|(?:Sasl|Ssl|EnableSsl|EnableSasl|Https)[A-Z]\w+)\s*=\s*(?:([@$])(?=")|(?:SecurityProtocol|S(?:asl|sl)\w+)\.(\w+))?/g,
+    (_, name: string, prefix?: string, constant?: string) =>
+      `"${name}": ${prefix === undefined ? (constant ? `"${constant}"` : '') : prefix === '@' ? 'r' : 'f'}`,
+  )
 }
 
 function evaluateOperand(operand: string): string {

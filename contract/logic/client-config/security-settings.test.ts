@@ -1,7 +1,7 @@
 /** The names are those of Kafka 4.4, librdkafka 2.16, strimzi-kafka-oauth 0.18 and aws-msk-iam-auth 2.4. */
 import { expect, it } from 'vitest'
 import { readSettings } from './read-settings.ts'
-import { NOT_NEEDED_REASON } from './setting-readers.ts'
+import { NOT_NEEDED_REASON, UNSUPPORTED_REASON } from './setting-readers.ts'
 
 const words = (prefix: string, text: string) => text.split(/\s+/).map((name) => prefix + name)
 
@@ -88,3 +88,38 @@ sasl.jaas.config=a.${module} required ${options} ${option};\n${config}`)
     ]).toEqual([])
   },
 )
+
+it.each([
+  `{"Kafka": {"BootstrapServers": "a:1", "SecurityProtocol": "SaslSsl", "SaslMechanism": "ScramSha512",
+    "SaslUsername": "ann", "SaslPassword": "p,w", "SslCaLocation": "ca.pem", "SslCipherSuites": "x"}}`,
+  `var config = new ProducerConfig {
+    BootstrapServers = "a:1", SecurityProtocol = SecurityProtocol.SaslSsl,
+    SaslMechanism = SaslMechanism.ScramSha512,
+    SaslUsername = "ann",
+    SaslPassword = "p,w",
+    SslCaLocation = @"ca.pem",
+  };
+  config.SslCipherSuites = "x";`,
+  `spark.readStream.format("kafka").option("kafka.bootstrap.servers", "a:1")
+    .option("kafka.security.protocol", "SASL_SSL").option('kafka.sasl.mechanism', 'SCRAM-SHA-512')
+    .option("kafka.sasl.jaas.config", "kafkashaded.ScramLoginModule required username='ann' password='p,w';")
+    .option("kafka.ssl.truststore.location", "ca.pem").option("kafka.ssl.cipher.suites", "x").load()`,
+])('reads the login of .NET or Spark in %s', (text) => {
+  expect(readSettings(text)).toMatchObject({
+    bootstrapServers: 'a:1',
+    security: { protocol: 'SASL_SSL', mechanism: 'SCRAM-SHA-512', username: 'ann', trustStore: 'ca.pem' },
+    secrets: { password: 'p,w' },
+    unused: [{ name: expect.stringMatching(/ssl\.cipher\.suites$/), reason: UNSUPPORTED_REASON }],
+  })
+})
+
+it('reads the OAuth login of .NET, and takes no variable for a secret', () => {
+  const text = `new ConsumerConfig { BootstrapServers = "a:1", SaslMechanism = SaslMechanism.OAuthBearer,
+    SaslOauthbearerClientId = "app", SaslOauthbearerClientSecret = settings.Secret, SaslOauthbearerScope = $"{api}/all",
+    SaslOauthbearerTokenEndpointUrl = "https://login.example.org" }`
+  expect(readSettings(text)).toMatchObject({
+    security: { mechanism: 'OAUTHBEARER', username: 'app', scope: '', tokenUrl: 'https://login.example.org' },
+    secrets: { password: '' },
+    unused: [{ name: 'sasl.oauthbearer.client.secret' }, { name: 'sasl.oauthbearer.scope' }],
+  })
+})

@@ -107,10 +107,15 @@ const readClientKeyPem: SettingReader = (value, { secrets }) => {
   return undefined
 }
 
+/** .NET writes `SaslSsl` and `ScramSha512`. */
+function findOption<Option extends string>(options: readonly Option[], value: string): Option | undefined {
+  return options.find((option) => [option, option.replaceAll(/[_-]/g, '')].includes(value.toUpperCase()))
+}
+
 const readSaslMechanism: SettingReader = (value, { security }) => {
-  const parseResult = SaslMechanism.safeParse(value.split(',')[0]?.toUpperCase())
-  if (!parseResult.success) return `Loupe does not support ${value}`
-  security.mechanism = parseResult.data
+  const mechanism = findOption(SaslMechanism.options, value.split(',')[0] ?? '')
+  if (mechanism === undefined) return `Loupe does not support ${value}`
+  security.mechanism = mechanism
   return undefined
 }
 
@@ -144,9 +149,9 @@ const readRegistryTokenSource: SettingReader = (value, { security }) => {
 const READERS: Readonly<Record<string, SettingReader>> = {
   ...Object.fromEntries(BOOTSTRAP_NAMES.map((name) => [name, readBootstrapServers])),
   'security.protocol': (value, { security }) => {
-    const parseResult = SecurityProtocol.safeParse(value.toUpperCase())
-    if (!parseResult.success) return `${value} is not a security protocol`
-    security.protocol = parseResult.data
+    const protocol = findOption(SecurityProtocol.options, value)
+    if (protocol === undefined) return `${value} is not a security protocol`
+    security.protocol = protocol
     return undefined
   },
   'sasl.mechanism': readSaslMechanism,
