@@ -159,3 +159,12 @@ describe('the Protobuf codec', () => {
     expect(openProtobufCodec(SCHEMA, { reader: readerSchema }).decode(bytes)).toBe('{"id":"5"}')
   })
 })
+
+it.each([
+  ['int32', '"tulip"', 'M.pin: invalid integer: ⟦"tulip"⟧.'],
+  ['string', '{"a":"x: tulip"}', 'M.pin: expected string: ⟦{"a":"x: tulip"}⟧.'],
+  ['map<int32, bool>', '{"tulip":true}', 'M.pin: invalid int32 map key: ⟦"tulip"⟧.'],
+])('marks the value that does not fit %s, so that masking finds it', (type, value, message) => {
+  const text = `syntax = "proto3"; message M { ${type} pin = 1; }`
+  expect(() => openProtobufCodec({ ...SCHEMA, text }, {}).encode(`{"pin":${value}}`)).toThrow(message)
+})

@@ -2,6 +2,7 @@
 
 import protobuf from 'protobufjs'
 import protojson from 'protobufjs/ext/protojson.js'
+import { quoteValue } from '../../base/quoted-text.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { stringifyExactly, toJsonValue } from '../json-text/exact-json.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
@@ -163,8 +164,7 @@ function withPayloadErrors<Result>(run: () => Result): Result {
     if (error instanceof PayloadError) throw error
     if (error instanceof KafkaError || error instanceof RangeError)
       throw new PayloadError('The payload ends before the message is complete.')
-    const reason = error instanceof Error ? error.message : String(error)
-    throw new PayloadError(`The payload does not match the schema: ${reason}.`)
+    throw new PayloadError(`The payload does not match the schema: ${describeProblem(error)}.`)
   }
 }
 
@@ -179,10 +179,17 @@ function tryEncode(type: protobuf.Type, node: JsonNode): Uint8Array | string {
   try {
     return type.encode(protojson.fromJson(type, toJsonValue(node, readNumber))).finish()
   } catch (error) {
-    // The error message from protobufjs starts with the full name of the field or message.
-    const reason = error instanceof Error ? error.message : String(error)
-    return `${reason.replace(/^\./, '')}.`
+    return `${describeProblem(error)}.`
   }
+}
+
+/** The messages of protobufjs that quote a value have the form `.FULL_NAME: PROBLEM: VALUE`. A key is no value. */
+function describeProblem(error: unknown): string {
+  return (error instanceof Error ? error.message : String(error))
+    .replace(/^\./, '')
+    .replace(/(?<=^\S+: (?!unknown field|duplicate field)[^:]+: |does not round-trip: ).*/s, (value) =>
+      quoteValue(value),
+    )
 }
 
 /**
