@@ -45,6 +45,13 @@ export function replaceQuotes(
   })
 }
 
+/** Lets a caller split a text into lines, none of which is then inside a quote. A shortened quote loses its field. */
+export function keepFirstLineOfQuotes(text: string): string {
+  return text.replace(QUOTE, (quote: string, content: string) =>
+    content.includes('\n') ? quoteForeign(content.slice(0, content.indexOf('\n'))) : quote,
+  )
+}
+
 /** Marks the messages of a text that has the frames of a Java stack trace. The classes and frames stay readable. */
 export function quoteJavaTrace(text: string): string {
   if (!text.includes('at ') || !JAVA_FRAME.test(text)) return text

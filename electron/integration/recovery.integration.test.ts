@@ -171,6 +171,7 @@ describe('dead letters', () => {
         '__connect.errors.topic': 'a',
         '__connect.errors.partition': '1',
         '__connect.errors.exception.class.name': 'Data',
+        '__connect.errors.exception.message': 'No account 4711',
         '__connect.errors.stage': 'VALUE_CONVERTER',
       },
       {
@@ -197,6 +198,7 @@ describe('dead letters', () => {
     onTestFinished(async () => void (await app.services.settings.update({ isMasking: false }, CALL_CONTEXT)))
     const letters = await list('a.dlq')
     expect(letters.map(({ sent }) => sent)).toEqual([null, null, null])
+    expect(letters.map(({ message }) => message)).toEqual(['••••', null, null])
     expect(JSON.stringify(letters)).not.toContain('ann@example.com')
     const edit = {
       records: [{ partition: 0, offset: 0, targetTopic: 'a' }],

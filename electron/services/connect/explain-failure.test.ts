@@ -38,3 +38,13 @@ it.each([
     fixes: [],
   })
 })
+
+it('keeps the words around a quote, which masking can hide', () => {
+  const trace = toTrace('DataException: PostgreSQL at db:5432: ⟦duplicate key⟧.', 'error: ⟦duplicate key⟧')
+  expect(explainFailure(trace, sink).cause).toBe('PostgreSQL at db:5432: ⟦duplicate key⟧.')
+})
+
+it('takes no cause out of a quote, where it would lose its marks', () => {
+  const trace = toTrace('DataException: The server answered 500: ⟦Failed\nCaused by: a.BException: pin 4711⟧')
+  expect(explainFailure(trace, sink).cause).toBe('The server answered 500: ⟦Failed⟧.')
+})

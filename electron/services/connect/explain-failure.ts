@@ -1,4 +1,5 @@
 /** Explains the stack trace of a failed connector or task. A trace starts with a generic wrapper; its cause is at the end. */
+import { keepFirstLineOfQuotes } from '#broker/base/quoted-text'
 import type { ConfigFix, ConnectorConfig, ConnectorFailure } from '#contract/connect'
 import { asSentence } from '../shared/runtime/sentence.ts'
 
@@ -125,11 +126,7 @@ export function explainFailure(
   trace: string,
   { config, type }: { readonly config: ConnectorConfig; readonly type: string },
 ): Explanation {
-  const causes = trace
-    .replace(/^\s+(at |\.\.\. \d+ ).*\n?/gm, '')
-    .split(/^Caused by: /m)
-    .map((text) => text.trim())
-  const messages = causes.join('\n')
+  const messages = splitCauses(trace).join('\n')
   const isKey = /\bconvertKey\b|\bkey converter|key\.converter/i.test(trace)
   const facts: Facts = {
     config,
@@ -142,7 +139,7 @@ export function explainFailure(
     /Tolerance exceeded|DataException/.test(messages) && config['errors.tolerance'] !== 'all'
   const fixes = [...(known.fixes ?? []), ...(isRecordError ? [toSkipFix(facts)] : [])]
   return {
-    cause: known.cause ?? readInnermostMessage(causes),
+    cause: known.cause ?? readInnermostMessage(splitCauses(keepFirstLineOfQuotes(trace))),
     advice: known.advice ?? 'Remove the cause, then restart. The task continues at its committed offsets.',
     fixes: fixes.filter(({ settings }) =>
       Object.entries(settings).some(([name, value]) => config[name] !== value),
@@ -167,12 +164,26 @@ function toSkipFix({ config, isSink }: Facts): ConfigFix {
   }
 }
 
+function splitCauses(trace: string): string[] {
+  return trace
+    .replace(/^\s+(at |\.\.\. \d+ ).*\n?/gm, '')
+    .split(/^Caused by: /m)
+    .map((text) => text.trim())
+}
+
 /** An exception without a message, such as a NullPointerException, gives its class name. */
 function readInnermostMessage(causes: readonly string[]): string {
-  const [line = ''] = (causes.findLast(Boolean) ?? 'The worker reports no cause').split('\n')
-  const message = line
-    .replace(/^([\w.$]*(Exception|[Ee]rror): )+/, '')
-    .replace(/^([a-z]+\.)+(?=[A-Z]\w+$)/, '')
+  const messages = causes
+    .filter(Boolean)
+    .map((cause) =>
+      (cause.split('\n')[0] ?? '')
+        .replace(/^([\w.$]*(Exception|[Ee]rror): )+/, '')
+        .replace(/^([a-z]+\.)+(?=[A-Z]\w+$)/, ''),
+    )
+  const innermost = messages.at(-1) ?? 'The worker reports no cause'
+  // Masking can hide a whole quote, so the message that says who has answered is better.
+  const isQuote = innermost.startsWith('⟦') && innermost.endsWith('⟧')
+  const message = (isQuote && messages.findLast((each) => each.indexOf(innermost) > 0)) || innermost
   return asSentence(
     message.length > MAX_CAUSE_CHARACTERS ? `${message.slice(0, MAX_CAUSE_CHARACTERS)}…` : message,
   )

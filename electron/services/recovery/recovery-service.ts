@@ -48,9 +48,16 @@ async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLet
       key,
       value: value.text === MASK ? null : value.text.slice(0, LIST_CHARACTERS),
     }))
+    const description = describeDeadLetter(headers, headerNames)
+    // A hidden message must not look like a missing one.
+    const maskedHeaders = row.headers.map(({ key, value }) => ({
+      key,
+      value: value.text === MASK ? MASK : null,
+    }))
     return {
       ...toPreview(row, LIST_CHARACTERS),
-      ...describeDeadLetter(headers, headerNames),
+      ...description,
+      message: description.message ?? describeDeadLetter(maskedHeaders, headerNames).message,
       sent: sent?.get(positionKey(row)) ?? null,
     }
   })
