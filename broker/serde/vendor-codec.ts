@@ -1,6 +1,7 @@
 /** Codecs for the payloads of AWS Glue and Apicurio. Unlike the others, they read and write the frame too. */
 import zlib from 'node:zlib'
 import protobuf from 'protobufjs'
+import { parseAvroSchema, withLength } from './avro/avro-codec.ts'
 import { inflatePayload } from './formats/gzip.ts'
 import { openSchemaCodec } from './open-schema-codec.ts'
 import { PayloadError } from './payload-error.ts'
@@ -42,9 +43,18 @@ export function openCodecOfKey(key: SchemaIdOrGuid, schema: SchemaText, message?
 function findTranslation(schema: SchemaText, frame: VendorFrame): Translation {
   if (schema.type === 'PROTOBUF') return translateProtobuf(schema, frame)
   if (schema.type !== 'AVRO' || frame.detail !== 'JSON')
-    return { read: (bytes) => bytes, write: (bytes) => bytes }
+    return schema.type === 'AVRO' && parseAvroSchema(schema).kind === 'bytes'
+      ? { read: withoutLength, write: withLength }
+      : { read: (bytes) => bytes, write: (bytes) => bytes }
   const json = openSchemaCodec(schema, { decodesToAvroJson: true })
   return { read: (bytes) => json.encode(bytes.toString()), write: (bytes) => Buffer.from(json.decode(bytes)) }
+}
+
+/** Unlike Confluent's serializers, Apicurio's write the length of a value whose whole schema is "bytes". */
+function withoutLength(bytes: Buffer): Buffer {
+  const content = bytes.subarray(bytes.findIndex((byte) => byte < 0x80) + 1)
+  if (withLength(content).equals(bytes)) return content
+  throw new PayloadError('The payload does not match the schema: it does not start with its length.')
 }
 
 function translateProtobuf(

@@ -63,7 +63,8 @@ export function toAvroJson(text: string): string {
   return /^[a-z]+$/.test(json.trim()) ? JSON.stringify(json.trim()) : json
 }
 
-function withLength(bytes: Buffer): Buffer {
+/** Returns the Avro encoding of the schema "bytes". */
+export function withLength(bytes: Buffer): Buffer {
   const writer = new AvroWriter()
   writer.writeBytes(bytes)
   return writer.writtenBytes

@@ -67,9 +67,10 @@ function readConnectType({ kind }: PrimitiveType | FixedType, schema: JsonObject
   if (time !== undefined) return kind === 'int' || kind === 'long' ? { name: 'time', ...time } : undefined
   const decimal =
     name === DECIMAL_NAME && kind === 'bytes' ? readDecimalParameters(schema['connect.parameters']) : null
-  return decimal === null
-    ? undefined
-    : readDecimalType({ scale: decimal.scale, precision: decimal.precision ?? MAX_DECIMAL_DIGITS })
+  if (decimal === null) return undefined
+  // Unlike Avro, Connect allows a scale that is negative or above the precision, as Oracle and PostgreSQL do.
+  const precision = decimal.precision ?? MAX_DECIMAL_DIGITS
+  return precision > 0 ? { name: 'decimal', precision, scale: decimal.scale } : undefined
 }
 
 /** Returns true if a record schema is Debezium's VariableScaleDecimal. */
