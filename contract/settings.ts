@@ -29,8 +29,8 @@ export type AssistantAccess = z.infer<typeof AssistantAccess>
 export const Settings = z.object({
   theme: z.enum(['system', 'light', 'dark']),
   density: z.enum(['compact', 'comfortable']),
-  /** Time zone of displayed times. */
-  timeZone: z.enum(['local', 'utc']),
+  /** The time zone of displayed times: `local`, `utc`, or a name such as `Asia/Kolkata`. */
+  timeZone: z.string().min(1).max(64),
   /** Whether the local cluster starts when the app starts. */
   startsLocalCluster: z.boolean(),
   /** Number of brokers that the local cluster will have the next time it starts. */

@@ -3,6 +3,7 @@
  * 8601, epoch milliseconds.
  */
 
+import { openDisplayZone, toInstantMs } from '#broker/base/zone-offset'
 import type { Settings } from '../settings.ts'
 import type { Int64 } from '../values.ts'
 
@@ -49,20 +50,20 @@ export function parseTime(text: string, context: TimeContext): Int64 | null {
       trimmedText,
     ) ?? []
   if (day === undefined && timeText === undefined) return null
-  const timeOfDay = (timeText ?? '00:00').padStart(5, '0')
-  const zoneSuffix = zone ?? (context.timeZone === 'utc' ? 'Z' : '')
-  const date = resolveDate(day ?? 'today', context)
+  const timeOfDay = timeText ?? '00:00'
+  const displayZone = openDisplayZone(context.timeZone)
+  const date = resolveDate(day ?? 'today', context.nowMs + displayZone.offsetMsAt(context.nowMs))
   // Reject dates such as February 31, which JavaScript rolls over into March.
   if (new Date(date).getUTCDate() !== Number(date.slice(-2))) return null
-  const timeMs = Date.parse(`${date}T${timeOfDay.length === 4 ? `0${timeOfDay}` : timeOfDay}${zoneSuffix}`)
-  return Number.isNaN(timeMs) ? null : timeMs
+  const timeMs = Date.parse(`${date}T${timeOfDay.replace(/^\d:/, '0$&')}${zone ?? 'Z'}`)
+  if (Number.isNaN(timeMs)) return null
+  return zone === undefined ? toInstantMs(timeMs, displayZone) : timeMs
 }
 
-function resolveDate(day: string, { timeZone, nowMs }: TimeContext): string {
+function resolveDate(day: string, wallClockMs: number): string {
   if (day !== 'today' && day !== 'yesterday') return day
-  const offsetMs = timeZone === 'utc' ? 0 : new Date(nowMs).getTimezoneOffset() * MINUTE_MS
-  // After the shift to the wall clock, every day has 24 hours.
-  return new Date(nowMs - offsetMs - (day === 'today' ? 0 : DAY_MS)).toISOString().slice(0, 10)
+  // On the wall clock, every day has 24 hours.
+  return new Date(wallClockMs - (day === 'today' ? 0 : DAY_MS)).toISOString().slice(0, 10)
 }
 
 /**

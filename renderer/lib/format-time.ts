@@ -1,4 +1,25 @@
-export type TimeZone = 'local' | 'utc'
+import { DAY_MS, MINUTE_MS } from '#broker/base/units'
+import { type DisplayZone, openDisplayZone, toInstantMs } from '#broker/base/zone-offset'
+
+/** `local`, `utc`, or a name such as `Asia/Kolkata`. */
+export type TimeZone = string
+
+/** The UI shows one zone at a time. */
+let lastZone: { readonly name: TimeZone; readonly zone: DisplayZone } | null = null
+
+function findZone(name: TimeZone): DisplayZone {
+  if (lastZone?.name !== name) lastZone = { name, zone: openDisplayZone(name) }
+  return lastZone.zone
+}
+
+/** Returns a time whose UTC fields show the wall clock of the zone. */
+export function toWallClockMs(timestampMs: number, zone: TimeZone): number {
+  return timestampMs + (Number.isFinite(timestampMs) ? findZone(zone).offsetMsAt(timestampMs) : 0)
+}
+
+function offsetMinutesAt(timestampMs: number, zone: TimeZone): number {
+  return Math.round((toWallClockMs(timestampMs, zone) - timestampMs) / MINUTE_MS)
+}
 
 interface DateParts {
   readonly year: number
@@ -33,9 +54,11 @@ export interface DayBounds {
  * saving time starts or ends, the day has 23 or 25 hours.
  */
 export function dayBounds(timestampMs: number, zone: TimeZone): DayBounds {
-  const date = new Date(timestampMs)
-  if (zone === 'utc') return { fromMs: date.setUTCHours(0, 0, 0, 0), untilMs: date.setUTCHours(24, 0, 0, 0) }
-  return { fromMs: date.setHours(0, 0, 0, 0), untilMs: date.setHours(24, 0, 0, 0) }
+  const midnightMs = Math.floor(toWallClockMs(timestampMs, zone) / DAY_MS) * DAY_MS
+  return {
+    fromMs: toInstantMs(midnightMs, findZone(zone)),
+    untilMs: toInstantMs(midnightMs + DAY_MS, findZone(zone)),
+  }
 }
 
 /** Returns date and time, for example `2026-11-21 14:03:22.118`. */
@@ -45,7 +68,7 @@ export function formatDateTime(timestampMs: number, zone: TimeZone): string {
 
 /** Returns date and time with the offset of the time zone, for example `2026-11-21T14:03:22.118+01:00`. */
 export function formatIso(timestampMs: number, zone: TimeZone): string {
-  const offsetMinutes = zone === 'utc' ? 0 : -new Date(timestampMs).getTimezoneOffset()
+  const offsetMinutes = offsetMinutesAt(timestampMs, zone)
   const sign = offsetMinutes < 0 ? '-' : '+'
   const magnitude = Math.abs(offsetMinutes)
   const suffix =
@@ -57,8 +80,7 @@ export function formatIso(timestampMs: number, zone: TimeZone): string {
 
 /** Returns a short name of the time zone: `UTC`, or an offset such as `UTC+1`. */
 export function zoneLabel(zone: TimeZone, atMs: number): string {
-  if (zone === 'utc') return 'UTC'
-  const offsetMinutes = -new Date(atMs).getTimezoneOffset()
+  const offsetMinutes = offsetMinutesAt(atMs, zone)
   if (offsetMinutes === 0) return 'UTC'
   const hours = Math.trunc(Math.abs(offsetMinutes) / 60)
   const minutes = Math.abs(offsetMinutes) % 60
@@ -66,26 +88,16 @@ export function zoneLabel(zone: TimeZone, atMs: number): string {
 }
 
 function toDateParts(timestampMs: number, zone: TimeZone): DateParts {
-  const date = new Date(timestampMs)
-  return zone === 'utc'
-    ? {
-        year: date.getUTCFullYear(),
-        month: date.getUTCMonth() + 1,
-        day: date.getUTCDate(),
-        hour: date.getUTCHours(),
-        minute: date.getUTCMinutes(),
-        second: date.getUTCSeconds(),
-        ms: date.getUTCMilliseconds(),
-      }
-    : {
-        year: date.getFullYear(),
-        month: date.getMonth() + 1,
-        day: date.getDate(),
-        hour: date.getHours(),
-        minute: date.getMinutes(),
-        second: date.getSeconds(),
-        ms: date.getMilliseconds(),
-      }
+  const date = new Date(toWallClockMs(timestampMs, zone))
+  return {
+    year: date.getUTCFullYear(),
+    month: date.getUTCMonth() + 1,
+    day: date.getUTCDate(),
+    hour: date.getUTCHours(),
+    minute: date.getUTCMinutes(),
+    second: date.getUTCSeconds(),
+    ms: date.getUTCMilliseconds(),
+  }
 }
 
 function padTwoDigits(value: number): string {

@@ -1,11 +1,11 @@
 /** Time zones, with the rules of `Intl`. */
 import { quoteValue } from '../../base/quoted-text.ts'
+import { createOffsetRule, type OffsetRule } from '../../base/zone-offset.ts'
 import { DataError } from '../model/data-error.ts'
 
 /** The milliseconds of a day. */
 export const DAY_MS = 86_400_000
 const MAX_CACHED_ZONES = 1_000
-const MAX_CACHED_DAYS = 20_000
 
 /** The offsets of abbreviations, in hours. */
 const ABBREVIATIONS: Readonly<Record<string, number>> = {
@@ -69,16 +69,6 @@ export function findTimeZoneByText(text: string): TimeZone {
   return hours === undefined ? findTimeZone(text) : fixedZone(text, hours * 3_600_000)
 }
 
-/** Returns the instant of a local time. As in Java, a time that occurs twice or never has the earlier offset. */
-export function toInstantMs(localMs: number, zone: TimeZone): number {
-  const [before, after] = [zone.offsetMsAt(localMs - DAY_MS), zone.offsetMsAt(localMs + DAY_MS)]
-  const isAfter =
-    before !== after &&
-    zone.offsetMsAt(localMs - before) !== before &&
-    zone.offsetMsAt(localMs - after) === after
-  return localMs - (isAfter ? after : before)
-}
-
 function fixedZone(id: string, offsetMs: number): TimeZone {
   return {
     id,
@@ -95,30 +85,18 @@ function namedZone(id: string): TimeZone {
     formats.set(locale + timeZoneName, format)
     return format.formatToParts(timeMs).find((part) => part.type === 'timeZoneName')?.value ?? id
   }
-  const askOffsetMs = (timeMs: number) => findTimeZone(name(timeMs, 'longOffset')).offsetMsAt(0)
+  let offsetMsAt: OffsetRule
   try {
-    askOffsetMs(0)
+    offsetMsAt = createOffsetRule(id)
   } catch (cause) {
     throw new DataError(
       `The time zone ${quoteValue(id)} is unknown. Use a name like Europe/Paris, or an offset like +02:00.`,
       { cause },
     )
   }
-  // `Intl` is slow, so it is asked once for each day, unless the offset changes on that day.
-  const dayOffsets = new Map<number, number>()
-  const offsetMsOn = (day: number) => {
-    if (dayOffsets.size >= MAX_CACHED_DAYS) dayOffsets.clear()
-    const offsetMs = dayOffsets.get(day) ?? askOffsetMs(day * DAY_MS)
-    dayOffsets.set(day, offsetMs)
-    return offsetMs
-  }
   return {
     id,
-    offsetMsAt: (timeMs) => {
-      const day = Math.floor(timeMs / DAY_MS)
-      const offsetMs = offsetMsOn(day)
-      return offsetMs === offsetMsOn(day + 1) ? offsetMs : askOffsetMs(timeMs)
-    },
+    offsetMsAt,
     nameAt: (timeMs, style) => {
       // Each locale abbreviates only the zones of its own region.
       for (const locale of ['en-US', 'en-GB', 'en-AU', 'en-IN', 'ja-JP']) {

@@ -1,10 +1,13 @@
 import { plural } from '#contract/logic/format-number'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { ActiveFaults } from '../../domain/clients/active-faults.tsx'
 import { brokerCountText } from '../../domain/cluster/broker-count.ts'
 import { useBrokerCount } from '../../domain/cluster/use-cluster-summary.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { connectionIndicator, GUARD_EXPLANATIONS, GUARD_STATES } from '../../domain/connection/environment.ts'
 import { useAlerts } from '../../domain/health/use-cluster-health.ts'
+import { zoneLabel } from '../../lib/format-time.ts'
+import { nowMs } from '../../lib/now.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
@@ -14,10 +17,19 @@ import { TrafficButton } from './traffic-button.tsx'
 export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLElement | null) => void }) {
   const { state, profile, guard } = useConnection()
   const brokerCounts = useBrokerCount()
+  const { timeZone } = useSettings().settings
   const indicator = connectionIndicator(state)
   return (
     <footer className="status-bar">
       <div className="status-scope" ref={summaryRef} />
+      {timeZone !== 'local' && (
+        <PageLink to={routes.settings({ setting: 'timeZone' })}>
+          Times in{' '}
+          {timeZone === 'utc'
+            ? 'UTC'
+            : `${timeZone.replace(/.*\//, '').replaceAll('_', ' ')} (${zoneLabel(timeZone, nowMs())})`}
+        </PageLink>
+      )}
       {profile !== undefined && (
         <>
           <ActiveFaults />

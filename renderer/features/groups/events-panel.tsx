@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useState } from 'react'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
-import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
+import { formatDate, formatTimeOfDay, type TimeZone, toWallClockMs } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { GroupEvent } from './group-events.ts'
 import type { PointInTimeMenu } from './history/use-point-in-time-menu.tsx'
@@ -75,9 +75,9 @@ export function EventsPanel({ events, observedSinceMs, menu }: EventsPanelProps)
 function formatEventTime(timeMs: number, timeZone: TimeZone): string {
   const time = formatTimeOfDay(timeMs, timeZone)
   if (formatDate(timeMs, timeZone) === formatDate(nowMs(), timeZone)) return time.slice(0, 'hh:mm:ss'.length)
-  const day = new Date(timeMs).toLocaleDateString('en', {
+  const day = new Date(toWallClockMs(timeMs, timeZone)).toLocaleDateString('en', {
     weekday: 'short',
-    ...(timeZone === 'utc' ? { timeZone: 'UTC' } : {}),
+    timeZone: 'UTC',
   })
   return `${day} ${time.slice(0, 'hh:mm'.length)}`
 }

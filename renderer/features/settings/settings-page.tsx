@@ -21,6 +21,7 @@ import { AssistantAccessList, AssistantConfiguration } from './assistant-access.
 import { DuplicateButton, ImportExportButtons } from './connection-buttons.tsx'
 import { MaskingControls } from './masking-controls.tsx'
 import { SETTING_LABELS } from './settings-list.ts'
+import { TimeZoneField } from './time-zone-field.tsx'
 import './settings.css'
 import { Section } from '../../ui/section.tsx'
 
@@ -59,15 +60,14 @@ export function SettingsPage() {
                 ]}
               />
             </Setting>
-            <Setting id="timeZone" label={SETTING_LABELS.Appearance.timeZone} help="Time zone of timestamps.">
-              <Segmented
-                label="Times"
+            <Setting
+              id="timeZone"
+              label={SETTING_LABELS.Appearance.timeZone}
+              help="The time zone in which you read and type times."
+            >
+              <TimeZoneField
                 value={settings.timeZone}
                 onChange={(timeZone) => updateSettings({ timeZone })}
-                options={[
-                  { value: 'local', label: 'Local time' },
-                  { value: 'utc', label: 'UTC' },
-                ]}
               />
             </Setting>
           </Section>

@@ -1,6 +1,6 @@
 /** Calculates round tick values for the time axis and the value axis of a chart. */
 import { formatCompact } from '#contract/logic/format-number'
-import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
+import { formatDate, formatTimeOfDay, type TimeZone, toWallClockMs } from '../../lib/format-time.ts'
 import type { Series, TimeRange } from './time-series.ts'
 
 /** Sizes of the axes in px. The crosshair overlay covers the chart area outside these margins. */
@@ -40,7 +40,9 @@ export function timeTicks({ fromMs, toMs }: TimeRange, timeZone: TimeZone): Time
   const ticksMs: number[] = []
   const firstMs = fromMs + spanMs * TICK_MARGIN_RATIO
   const lastMs = toMs - spanMs * TICK_MARGIN_RATIO
-  for (let atMs = Math.ceil(firstMs / stepMs) * stepMs; atMs <= lastMs; atMs += stepMs) ticksMs.push(atMs)
+  const offsetMs = toWallClockMs(fromMs, timeZone) - fromMs // the ticks are round on the wall clock
+  const firstTickMs = Math.ceil((firstMs + offsetMs) / stepMs) * stepMs - offsetMs
+  for (let atMs = firstTickMs; atMs <= lastMs; atMs += stepMs) ticksMs.push(atMs)
   const secondsPattern = stepMs < SECOND_MS ? 'hh:mm:ss.mmm' : 'hh:mm:ss'
   const labelLength = (stepMs < MINUTE_MS ? secondsPattern : 'hh:mm').length
   return {

@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { parseEnd, parseStart, RANGE_PRESETS, type Range, rangeLabel } from '#contract/logic/records/range'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { parseEnd, parseStart, RANGE_PRESETS, type Range, rangeLabel } from '../../../domain/records/range.ts'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { cx } from '../../../lib/cx.ts'
 import { formatDateTime } from '../../../lib/format-time.ts'
@@ -127,7 +127,7 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
  */
 function boundHelpText(
   bound: ReturnType<typeof parseStart> | ReturnType<typeof parseEnd>,
-  timeZone: 'local' | 'utc',
+  timeZone: string,
 ): string | undefined {
   if (typeof bound === 'string') return undefined
   if (bound.type === 'earliest') return 'yesterday, 2 h ago, 2026-03-01 09:15, offset 1200'

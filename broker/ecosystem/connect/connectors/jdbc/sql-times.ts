@@ -1,6 +1,7 @@
 /** Converts between nanoseconds and the times of SQL, for all years that PostgreSQL has. */
+import { toInstantMs } from '../../../../base/zone-offset.ts'
 import { parseTime } from '../../../../serde/avro/logical-time.ts'
-import { DAY_MS, type TimeZone, toInstantMs } from '../../../../serde/values/time-zone.ts'
+import { DAY_MS, type TimeZone } from '../../../../serde/values/time-zone.ts'
 import { parseDateTime, splitDate } from '../postgres/postgres-text.ts'
 
 /** The length of a day. */

@@ -1,9 +1,10 @@
 /** Chooses the folder of a record within its topic. */
 
+import { toInstantMs } from '../../../../base/zone-offset.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { formatJavaText, toTimeMs } from '../../../../serde/model/java-text.ts'
 import { type Data, findField, isMap, Struct } from '../../../../serde/model/schema.ts'
-import { findTimeZone, type TimeZone, toInstantMs } from '../../../../serde/values/time-zone.ts'
+import { findTimeZone, type TimeZone } from '../../../../serde/values/time-zone.ts'
 import { ConfigError } from '../../errors.ts'
 import type { PluginContext, SinkRecord } from '../../plugin.ts'
 import type { SettingDefinition, Settings } from '../../settings.ts'
