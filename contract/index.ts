@@ -37,6 +37,7 @@ import { system } from './system.ts'
 import { topics } from './topics.ts'
 import { transactions } from './transactions.ts'
 import { users } from './users.ts'
+import { views } from './views.ts'
 import { workspace } from './workspace.ts'
 
 /** The definitions of all services. */
@@ -77,6 +78,7 @@ export const contract = {
   activity,
   settings,
   system,
+  views,
   workspace,
 } as const
 

@@ -75,6 +75,7 @@ import { createSystemService } from './services/system/system-service.ts'
 import { createTopicsService } from './services/topics/topics-service.ts'
 import { createTransactionsService } from './services/transactions/transactions-service.ts'
 import { createUsersService } from './services/users/users-service.ts'
+import { createViewsService } from './services/views/views-service.ts'
 import { createWorkspaceService } from './services/workspace/workspace-service.ts'
 import { Database } from './store/database.ts'
 import { LocalClusterStore } from './store/local-cluster-store.ts'
@@ -469,6 +470,7 @@ function createServices(
     activity: activity.service,
     settings: createSettingsService(settings),
     system: createSystemService({ platform, database, loginPrompts, changelog: readChangelog() }),
+    views: createViewsService(platform.dataDirectory, logger.child('views')),
     workspace: createWorkspaceService(workspace, () => reader.prepare()),
   })
   const services: AppServices = maskServices((id) => connections.maskingFor(id), protectedServices)

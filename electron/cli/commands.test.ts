@@ -6,7 +6,7 @@ import { COMMAND_LOADERS, loadCommands } from './commands.ts'
 
 const WITHOUT_COMMAND = {
   'it changes only what the app shows or remembers':
-    'connections.retry connections.disconnect connections.keepHistory experiments.remove clients.forget jobs.dismiss metrics.pin sql.pin sql.save sql.addFile sql.deleteSnapshots workspace.write changes.unstage',
+    'connections.retry connections.disconnect connections.keepHistory experiments.remove clients.forget jobs.dismiss metrics.pin sql.pin sql.save sql.addFile sql.deleteSnapshots views.remove views.save views.setStar workspace.write changes.unstage',
   'it belongs to the tour of the app': 'localCluster.startDemoServices localCluster.removeDemo',
   'it opens something on the desktop':
     'system.installCommand system.chooseFolder system.showFile system.openExternal',

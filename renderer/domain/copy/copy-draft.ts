@@ -3,12 +3,12 @@ import { useCallback } from 'react'
 import { z } from 'zod'
 import { CopySpec, CopySpeed, FileSource, FileTarget, SelectedRecord, TopicTarget } from '#contract/copy'
 import { Condition } from '#contract/logic/filter/condition'
+import { Range, WHOLE_LOG } from '#contract/logic/records/range'
 import { ConnectionId } from '#contract/values'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { writePageState } from '../../navigation/page-state.ts'
 import { linkTo, type PageRoute } from '../../navigation/routes.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
-import { Range, WHOLE_LOG } from '../records/range.ts'
 import { createFileTarget } from './export-fields.tsx'
 
 /** `id` names a draft, or a copy that was started. */

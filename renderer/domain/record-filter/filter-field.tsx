@@ -14,10 +14,10 @@ import {
   isTextSearch,
   targetText,
 } from '#contract/logic/filter/condition'
+import type { FieldSamples } from '#contract/logic/records/field-samples'
 import { cx } from '../../lib/cx.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Tooltip } from '../../ui/tooltip.tsx'
-import type { FieldSamples } from './field-samples.ts'
 import { PredicateInput } from './predicate-input.tsx'
 import { type SearchTexts, SuggestionList } from './suggestion-list.tsx'
 import type { SearchScope } from './suggestions.ts'

@@ -9,7 +9,7 @@ import {
   textCondition,
 } from '#contract/logic/filter/condition'
 import { parseExpression } from '#contract/logic/filter/parse-expression'
-import type { FieldSample, FieldSamples } from './field-samples.ts'
+import type { FieldSample, FieldSamples } from '#contract/logic/records/field-samples'
 
 /** Whether a search reads only the newest records or the whole selected offset range. */
 export type SearchScope = 'newest' | 'all'

@@ -5,8 +5,8 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
 import { type Condition, conditionText, parseCondition } from '#contract/logic/filter/condition'
+import { type FieldSamples, NO_SAMPLES } from '#contract/logic/records/field-samples'
 import { usePageState } from '../../navigation/page-state.ts'
-import { type FieldSamples, NO_SAMPLES } from './field-samples.ts'
 import {
   createSuggestionGroups,
   type SearchScope,

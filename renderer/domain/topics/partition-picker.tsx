@@ -1,9 +1,9 @@
 import { ChevronDown, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { formatPartitions, parsePartitions } from '#contract/logic/records/partition-text'
 import { IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { formatPartitions, parsePartitions } from './partition-picker-text.ts'
 
 export interface PartitionPickerProps {
   readonly partitionCount: number

@@ -1,7 +1,8 @@
 import { useState } from 'react'
+import { formatPartitions, parsePartitions } from '#contract/logic/records/partition-text'
 import { AUTOMATIC_FORMATS, type PayloadFormat } from '#contract/messages'
+import { DEFAULT_VIEW, type MessagesView } from '#contract/views'
 import { PartitionPicker } from '../../domain/topics/partition-picker.tsx'
-import { formatPartitions, parsePartitions } from '../../domain/topics/partition-picker-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { PopoverButton } from '../../ui/popover-button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -10,7 +11,6 @@ import { Switch } from '../../ui/text-field.tsx'
 import { DecoderDialog } from './decoder-dialog.tsx'
 import { listFormatOptions, type TopicFormats } from './payload-formats.ts'
 import { ProtoDialog } from './proto-dialog.tsx'
-import { DEFAULT_VIEW, type MessagesView } from './view.ts'
 
 const OPTION_NAMES = ['order', 'partitions', 'hasUncommitted', 'keyPartitioner'] as const
 type Options = Pick<MessagesView, (typeof OPTION_NAMES)[number]>

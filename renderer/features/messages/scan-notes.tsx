@@ -4,8 +4,8 @@
  */
 import { useState } from 'react'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatPartitions } from '#contract/logic/records/partition-text'
 import { errorMessage, useIsOutageError } from '../../domain/requests/describe-error.tsx'
-import { formatPartitions } from '../../domain/topics/partition-picker-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { failedPartitions, getSkippedPartitions, type ScanModel } from './scan/scan-model.ts'

@@ -11,7 +11,7 @@ type Input = { readonly connectionId?: ConnectionId; readonly sourceId?: Connect
 type Method = (input: Input, context: CallContext) => Promise<unknown> | AsyncIterable<unknown>
 
 /** They return what the user has typed, which the UI saves again. */
-const UNMASKED_AREAS = new Set(['settings', 'workspace'])
+const UNMASKED_AREAS = new Set(['settings', 'views', 'workspace'])
 /** All rules apply to the sentences in these properties. Elsewhere, a pattern could damage a name or a config. */
 const MESSAGE_PROPERTY = /^(message|problem|reason|error|failure|warning|gap|note|log)s?$/
 const MAX_DEPTH = 64

@@ -1,8 +1,9 @@
 /** Filters the loaded rows, so that the UI can show matches before the next scan returns records. */
+
+import { SEARCH_READ_LIMIT } from '#contract/logic/records/scan-request'
 import type { RecordPreview, ScanInput, ScanRange } from '#contract/messages'
 import { compileRowPredicate } from './row-predicate.ts'
 import { EMPTY_SCAN, modelForResuming, type ScanModel } from './scan-model.ts'
-import { SEARCH_READ_LIMIT } from './scan-request.ts'
 
 /** The loaded rows that satisfy the conditions of the next scan. */
 interface MatchingRows {

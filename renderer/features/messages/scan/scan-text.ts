@@ -1,8 +1,8 @@
 /** Formats the status messages of a scan: the result count, and the partitions and batches that could not be read. */
 
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatPartitions } from '#contract/logic/records/partition-text'
 import type { PartitionProgress } from '#contract/messages'
-import { formatPartitions } from '../../../domain/topics/partition-picker-text.ts'
 import type { SkippedPartition } from './scan-model.ts'
 import type { ScanSnapshot } from './scan-session.ts'
 

@@ -1,12 +1,11 @@
 /** Builds the scan request from the filter and range settings of the message browser (`MessagesView`). */
 
-import { type Condition, toRecordFilter } from '#contract/logic/filter/condition'
-import type { PayloadFormats, RecordFilter, ScanInput } from '#contract/messages'
-import type { ConnectionId } from '#contract/values'
-import { parseEnd, parseStart } from '../../../domain/records/range.ts'
-import { parsePartitions } from '../../../domain/topics/partition-picker-text.ts'
-import type { TimeZone } from '../../../lib/format-time.ts'
-import { isFiltered, MAX_CONDITIONS, type MessagesView } from '../view.ts'
+import type { PayloadFormats, RecordFilter, ScanInput } from '../../messages.ts'
+import type { ConnectionId } from '../../values.ts'
+import { isFiltered, MAX_CONDITIONS, type MessagesView } from '../../views.ts'
+import { type Condition, toRecordFilter } from '../filter/condition.ts'
+import { parsePartitions } from './partition-text.ts'
+import { parseEnd, parseStart } from './range.ts'
 
 /** Maximum number of records that a search reads, unless the user chooses to search the whole range. */
 export const SEARCH_READ_LIMIT = 10_000
@@ -14,24 +13,27 @@ export const SEARCH_READ_LIMIT = 10_000
 /** A search stops after this many matches. The user can then continue it. */
 const MAX_MATCHES = 10_000
 
+/** What a scan needs beside the view. */
 export interface RequestContext {
   readonly connectionId: ConnectionId
   readonly topic: string
   readonly partitionCount: number
   /** The row limit of an unfiltered scan, from the settings. */
   readonly rowLimit: number
-  readonly timeZone: TimeZone
+  readonly timeZone: string
   readonly nowMs: number
   /** The partition that holds the key of a `key = …` condition; null if it is unknown. */
   readonly keyPartition: number | null
   readonly formats: PayloadFormats
 }
 
+/** A scan, or why there is none. */
 export type ScanRequestResult =
   | { readonly isReady: true; readonly input: ScanInput }
   /** The filter or range settings are invalid. */
   | { readonly isReady: false; readonly problem: string }
 
+/** Returns the scan that reads the records of a view. */
 export function buildScanRequest(view: MessagesView, context: RequestContext): ScanRequestResult {
   const from = view.isLive ? ({ type: 'live' } as const) : parseStart(view.range.from, context)
   const to = view.isLive ? ({ type: 'latest' } as const) : parseEnd(view.range.to, context)
@@ -66,6 +68,7 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
       predicate: view.predicate,
       isolation: view.hasUncommitted ? 'readUncommitted' : 'readCommitted',
       formats: context.formats,
+      readsWideValues: true,
     },
   }
 }

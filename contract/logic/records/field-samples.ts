@@ -2,11 +2,13 @@
  * Collects the JSON fields of the loaded records and the most common values of each field. The filter input suggests
  * these fields and values.
  */
-import { ANY_CHILD, isIndex } from '#contract/logic/field-path'
-import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
-import { findNearestName } from '#contract/logic/nearest-name'
-import type { RecordPreview } from '#contract/messages'
 
+import type { RecordPreview } from '../../messages.ts'
+import { ANY_CHILD, isIndex } from '../field-path.ts'
+import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '../json-outline.ts'
+import { findNearestName } from '../nearest-name.ts'
+
+/** A field of the sampled records. */
 export interface FieldSample {
   readonly path: readonly string[]
   /** The values of the field, most common first. */
@@ -15,6 +17,7 @@ export interface FieldSample {
   readonly count: number
 }
 
+/** The fields of the sampled records. */
 export interface FieldSamples {
   /** Number of sampled records. */
   readonly recordCount: number
@@ -22,6 +25,7 @@ export interface FieldSamples {
   readonly fields: readonly FieldSample[]
 }
 
+/** The samples before any record is loaded. */
 export const NO_SAMPLES: FieldSamples = { recordCount: 0, fields: [] }
 
 const MAX_RECORDS = 500
@@ -39,6 +43,7 @@ interface FieldCounts {
   count: number
 }
 
+/** Samples the first JSON values. */
 export function sampleFields(
   recordPreviews: readonly { readonly value: Pick<RecordPreview['value'], 'kind' | 'text'> }[],
 ): FieldSamples {

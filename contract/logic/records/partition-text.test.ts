@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { formatPartitions, parsePartitions } from './partition-picker-text.ts'
+import { formatPartitions, parsePartitions } from './partition-text.ts'
 
 describe('partition list text', () => {
   it('parses numbers and ranges in any order', () => {

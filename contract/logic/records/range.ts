@@ -3,19 +3,22 @@
  * `group order-fulfilment`.
  */
 import { z } from 'zod'
-import { parseTime, type TimeContext } from '#contract/logic/parse-time'
-import type { ScanEnd, SeekPosition } from '#contract/messages'
+import type { ScanEnd, SeekPosition } from '../../messages.ts'
+import { parseTime, type TimeContext } from '../parse-time.ts'
 
 /** An empty `from` means the beginning of the log, and an empty `to` its end. */
 export const Range = z.object({ from: z.string().max(1_100), to: z.string().max(100) })
 export type Range = z.infer<typeof Range>
 
+/** All records. */
 export const WHOLE_LOG: Range = { from: '', to: '' }
 
+/** A range with a name. */
 export interface RangePreset extends Range {
   readonly label: string
 }
 
+/** The ranges that the user can choose with one click. */
 export const RANGE_PRESETS: readonly RangePreset[] = [
   { label: 'All time', ...WHOLE_LOG },
   { label: 'Last 15 minutes', from: '15 m ago', to: '' },
