@@ -12,6 +12,9 @@ import { ConnectionId, GroupId, Int64, Offset, PartitionIndex, RecordTimestamp, 
  */
 export const PREVIEW_CHARACTERS = 2_048
 
+/** The same for a JSON value in a scan with `readsWideValues`. It holds about 1,000 fields. */
+export const WIDE_PREVIEW_CHARACTERS = 32_768
+
 /** Maximum size of a value that `messages.get` returns in full. Larger values are truncated. */
 export const MAX_UNTRUNCATED_VALUE_BYTES = 524_288
 
@@ -131,7 +134,7 @@ export type PayloadSchema = z.infer<typeof PayloadSchema>
 export const PayloadPreview = z.object({
   kind: PayloadKind,
   sizeBytes: SizeBytes,
-  /** At most `PREVIEW_CHARACTERS` characters. Binary payloads are shown as lower-case hex pairs. */
+  /** At most `PREVIEW_CHARACTERS` or `WIDE_PREVIEW_CHARACTERS` characters. Binary payloads are shown as lower-case hex pairs. */
   text: z.string(),
   isTruncated: z.boolean(),
   /** The text around the first match of a search, if the match lies beyond the end of `text`. */
@@ -347,6 +350,8 @@ export const ScanInput = z.object({
   formats: PayloadFormats.optional(),
   /** If true, the scan waits while the registry is slow, busy or away. Otherwise it reports the records as undecoded. */
   waitsForRegistry: z.boolean().optional(),
+  /** If true, the rows of `scan` contain more of each JSON value, so that a table can show all its fields. */
+  readsWideValues: z.boolean().optional(),
 })
 export type ScanInput = z.infer<typeof ScanInput>
 
@@ -519,6 +524,15 @@ export const ValueChunk = Payload.pick({ kind: true, text: true, undecodedReason
 })
 export type ValueChunk = z.infer<typeof ValueChunk>
 
+/** A field of decoded values, as their schema declares it. */
+export const DeclaredField = z.object({
+  path: FieldPath,
+  kind: z.enum(['number', 'text', 'enum', 'boolean', 'time', 'object', 'array', 'mixed']),
+  /** For example `long`, `decimal` or `enum or null`. */
+  type: z.string(),
+})
+export type DeclaredField = z.infer<typeof DeclaredField>
+
 /** The `messages` service: reading records. */
 export const messages = {
   scan: stream({
@@ -546,6 +560,12 @@ export const messages = {
     input: RangeInput.extend({ bucketCount: z.number().int().min(1).max(MAX_HISTOGRAM_BUCKETS) }),
     output: Histogram,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],
+  }),
+  fields: query({
+    doc: 'The fields of a schema in their order, with those of nested records. For Protobuf, those of the first message.',
+    input: z.object({ connectionId: ConnectionId, schemaKey: SchemaKey }),
+    output: z.array(DeclaredField),
+    errors: ['not-connected', 'unsupported'],
   }),
   partitionOfKey: query({
     doc: 'Returns the partition that producers select for the given key, or null if it is unknown.',

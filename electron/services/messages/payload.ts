@@ -8,6 +8,7 @@ import {
   PREVIEW_CHARACTERS,
   VALUE_CHUNK_BYTES,
   type ValueChunk,
+  WIDE_PREVIEW_CHARACTERS,
 } from '#contract/messages'
 import { formatHex, isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { DecodedPayload } from '../shared/payloads/schema-payload.ts'
@@ -17,6 +18,27 @@ const PREVIEW_BYTES = PREVIEW_CHARACTERS * 4
 
 /** Number of bytes in a binary preview. Each byte is shown as two digits and a space. */
 const BINARY_PREVIEW_BYTES = Math.floor(PREVIEW_CHARACTERS / 3)
+
+/** Returns a longer preview of a JSON payload that `toPayloadPreview` has cut. */
+export function widenPreview(
+  preview: PayloadPreview,
+  bytes: Buffer | null,
+  decoded: DecodedPayload | null,
+): PayloadPreview {
+  if (
+    !preview.isTruncated ||
+    preview.kind !== 'json' ||
+    bytes === null ||
+    preview.undecodedReason !== undefined
+  )
+    return preview
+  const maxBytes = WIDE_PREVIEW_CHARACTERS * 4
+  const isDecoded = decoded !== null && 'text' in decoded
+  const text = isDecoded ? decoded.text : decodeTextPrefix(bytes, maxBytes)
+  if (text === null) return preview
+  const isTruncated = text.length > WIDE_PREVIEW_CHARACTERS || (!isDecoded && bytes.length > maxBytes)
+  return { ...preview, text: text.slice(0, WIDE_PREVIEW_CHARACTERS), isTruncated }
+}
 
 /**
  * Returns the short form of a payload that the message grid shows. For plain text or binary data, decodes only the

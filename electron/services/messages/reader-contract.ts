@@ -6,12 +6,14 @@ import { z } from 'zod'
 import type { RecordAddress } from '#broker'
 import { query, stream } from '#contract/define'
 import type {
+  DeclaredField,
   LinesEvent,
   PayloadFormats,
   ReadEvent,
   RecordDetail,
   ScanEvent,
   ScanInput,
+  SchemaKey,
   ValueChunk,
 } from '#contract/messages'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
@@ -62,6 +64,12 @@ export const readerContract = {
       input: z.custom<ClusterAddress>(),
       output: z.object({}),
       errors: [...errors],
+    }),
+    fields: query({
+      doc: 'Same as messages.fields.',
+      input: z.custom<ClusterAddress & { readonly schemaKey: SchemaKey }>(),
+      output: z.custom<DeclaredField[]>(),
+      errors: [...errors, 'unsupported'],
     }),
     get: query({
       doc: 'Same as messages.get.',

@@ -27,6 +27,7 @@ export class ReaderThread {
       readRows: (call, context) => thread.stream(context, ({ records }) => records.readRows(call, context)),
       readValue: (call, context) => thread.stream(context, ({ records }) => records.readValue(call, context)),
       logIn: async (call, context) => (await thread.client()).records.logIn(call, context),
+      fields: async (call, context) => (await thread.client()).records.fields(call, context),
       get: async (call, context) => (await thread.client()).records.get(call, context),
     }
   }

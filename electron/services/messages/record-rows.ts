@@ -3,10 +3,11 @@ import type { BatchHeader, RecordView } from '#broker'
 import { int64ToJson } from '#broker/base/int64'
 import type { PayloadFormats, RecordPreview } from '#contract/messages'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
-import { toPayloadPreview } from './payload.ts'
+import { toPayloadPreview, widenPreview } from './payload.ts'
 
 export interface RowSource extends Pick<RecordPreview, 'topicId' | 'partition'> {
   readonly formats: PayloadFormats
+  readonly readsWideValues?: boolean | undefined
   /** Returns the decoded payload, or null if its bytes are shown as they are. */
   readonly getDecodedPayload: (part: PayloadPart) => DecodedPayload | null
 }
@@ -14,6 +15,8 @@ export interface RowSource extends Pick<RecordPreview, 'topicId' | 'partition'> 
 export function toRecordRow(record: RecordView, batch: BatchHeader, source: RowSource): RecordPreview {
   const key = record.key()
   const value = record.value()
+  const decodedValue = source.getDecodedPayload('value')
+  const valuePreview = toPayloadPreview(value, source.formats.value, decodedValue)
   return {
     topicId: source.topicId,
     partition: source.partition,
@@ -21,7 +24,7 @@ export function toRecordRow(record: RecordView, batch: BatchHeader, source: RowS
     timestampMs: int64ToJson(record.timestampMs),
     timestampType: batch.timestampType === 'LogAppendTime' ? 'logAppendTime' : 'createTime',
     key: toPayloadPreview(key, source.formats.key, source.getDecodedPayload('key')),
-    value: toPayloadPreview(value, source.formats.value, source.getDecodedPayload('value')),
+    value: source.readsWideValues ? widenPreview(valuePreview, value, decodedValue) : valuePreview,
     headerCount: record.headerCount,
     sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headersSizeBytes(record),
   }

@@ -19,6 +19,7 @@ import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluste
 import { logIn } from '../shared/cluster/log-in.ts'
 import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import { listDeclaredFields } from './declared-fields.ts'
 import { createRowWithBytes, isExportRow, toExportRow } from './export-row.ts'
 import { HEADER_ROW_CREATORS } from './header-row.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'
@@ -28,6 +29,7 @@ import { createPayloadReader } from './record-payload.ts'
 import { headersSizeBytes } from './record-rows.ts'
 import { scan } from './scan.ts'
 import { createValueRowMaker } from './value-row.ts'
+import { limitWideValues } from './wide-values.ts'
 
 export interface RecordsServiceOptions {
   readonly clock: Clock
@@ -55,7 +57,13 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
     },
     scan: async function* ({ input, ...address }, { signal }) {
       try {
-        yield* scan({ ...options, ...dependenciesFor(address), input: withTopicFormats(input), signal })
+        const events = scan({
+          ...options,
+          ...dependenciesFor(address),
+          input: withTopicFormats(input),
+          signal,
+        })
+        yield* input.readsWideValues ? limitWideValues(events, input) : events
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
       }
@@ -113,6 +121,12 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
       }
+    },
+    fields: async ({ schemaKey, ...address }) => {
+      const decoder = await options.schemasFor(address)?.load(schemaKey)
+      if (decoder === undefined || 'reason' in decoder)
+        throw new AppError('unsupported', decoder?.reason ?? 'The connection has no schema registry.')
+      return listDeclaredFields(decoder.codec.describeText())
     },
     get: ({ address, formats, ...cluster }, { signal }) =>
       withAppErrors(`Reading ${formatRecordAddress(address)}`, async () => {

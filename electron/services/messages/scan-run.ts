@@ -360,6 +360,7 @@ export class ScanRun {
           topicId,
           partition,
           formats,
+          readsWideValues: this.#input.readsWideValues,
           getDecodedPayload: this.#decodedRecord.getDecodedPayload,
         })
         if (!cursor.addRow(this.#completeRow(row, decodedRecord, isAborted), { isUndecoded })) return false

@@ -14,6 +14,8 @@ import type {
 
 /** Maximum number of rows that a live tail keeps. The oldest rows are dropped first. */
 export const MAX_LIVE_ROWS = 20_000
+/** The same for the text of their values. */
+const MAX_LIVE_CHARACTERS = 50_000_000
 
 /** The totals of all previous runs of a scan. The counters of the current run are added to these totals. */
 interface Totals {
@@ -204,5 +206,12 @@ function addRows(
 ): ScanModel {
   if (from.type !== 'live') return { ...model, rows: [...model.rows, ...newRows] }
   const rows = [...[...newRows].reverse(), ...model.rows]
-  return { ...model, rows: rows.slice(0, MAX_LIVE_ROWS) }
+  let characterCount = 0
+  const excessIndex = rows.findIndex(
+    ({ value }) => (characterCount += value.text.length) > MAX_LIVE_CHARACTERS,
+  )
+  return {
+    ...model,
+    rows: rows.slice(0, Math.min(MAX_LIVE_ROWS, excessIndex < 0 ? rows.length : excessIndex)),
+  }
 }

@@ -194,7 +194,9 @@ export class ScanSession {
     try {
       for await (const event of events) {
         pendingEvents.push(event)
-        timer ??= setTimeout(flush, RENDER_INTERVAL_MS)
+        // The first rows do not wait for the interval.
+        if (event.type === 'records' && this.store.get().model.rows.length === 0) flush()
+        else timer ??= setTimeout(flush, RENDER_INTERVAL_MS)
         await run.gate.whenOpen()
       }
       flush({ state: 'ended', staleRows: [] })
