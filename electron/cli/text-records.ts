@@ -1,7 +1,9 @@
 /** Reads and writes a few records as plain JSON objects, for assistants and for tests. */
+
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
+import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
 import type { ScanInput, WholeRecord } from '#contract/messages'
 import type { PayloadInput } from '#contract/producing'
 import { asSentence } from '../services/shared/runtime/sentence.ts'
@@ -80,9 +82,9 @@ export async function readRecords(
   const records: WholeRecord[] = []
   let progress: ReadProgress | null = null
   let isComplete = false
+  // No JavaScript condition: it sees unmasked records, and its error message could reveal them.
+  const scan = { ...input, connectionId, formats, predicate: '', isolation: 'readCommitted' } as const
   await withTopicSuggestion(context, async () => {
-    // No JavaScript condition: it sees unmasked records, and its error message could reveal them.
-    const scan = { ...input, connectionId, formats, predicate: '', isolation: 'readCommitted' } as const
     for await (const event of client.messages.read(scan, options)) {
       if (event.type === 'records') records.push(...event.records)
       else if (event.type === 'progress') progress = event
@@ -93,7 +95,9 @@ export async function readRecords(
     examinedCount: last?.scannedRecords ?? 0,
     warnings: last === null ? [] : [...describeGaps(last), ...describeUndecoded(last)],
   })
-  return { ...describe(progress), isComplete, records }
+  const findUnknownFields = () =>
+    describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch: records.length > 0 })
+  return { ...describe(progress), isComplete, records, findUnknownFields }
 }
 
 export function toTextRecord(

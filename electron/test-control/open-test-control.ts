@@ -1,5 +1,6 @@
 import type { TestControl } from '#broker/launch/test-control'
 import type { ControlledParts, TestActions } from './test-actions.ts'
+import type { FoundRecords } from './test-records.ts'
 
 export interface OpenTestControl {
   readonly methods: TestControl
@@ -21,8 +22,9 @@ export async function openTestControl(
   const methods: TestControl = {
     waitUntilAssigned: async (group, options) => (await load()).waitUntilAssigned({ ...options, group }),
     waitUntilCaughtUp: async (group, options) => (await load()).waitUntilCaughtUp({ ...options, group }),
-    waitForRecords: async (topic, options) => (await load()).waitForRecords({ ...options, topic }),
-    records: async (topic, query) => (await load()).records({ ...query, topic }),
+    waitForRecords: async (topic, options) =>
+      toRecords(await (await load()).waitForRecords({ ...options, topic })),
+    records: async (topic, query) => toRecords(await (await load()).records({ ...query, topic })),
     produce: async (topic, records) => (await load()).produce({ topic, records }),
     createTopic: async (topic, options) => (await load()).createTopic({ ...options, topic }),
     compact: async (topic) => (await load()).compact({ topic }),
@@ -34,4 +36,9 @@ export async function openTestControl(
   const { isEphemeral, security } = parts.cluster.options
   if (isEphemeral && (hasFiles || security !== null)) await methods.saveBaseline()
   return { methods, load, close: async () => (await actions)?.close() }
+}
+
+function toRecords({ records, warnings = [] }: FoundRecords): FoundRecords['records'] {
+  for (const warning of warnings) process.emitWarning(warning, 'LoupeWarning')
+  return records
 }

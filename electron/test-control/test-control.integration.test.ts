@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -66,6 +67,9 @@ it('writes with the schema, reads exact values and bytes, and says what a wait s
     { key: 'a', value: '{"id":9007199254740993}' },
   ])
   expect(await waiting).toMatchObject([{ offset: 1, value: '{"id":9007199254740993}' }])
+  const warning = once(process, 'warning')
+  expect(await cluster.records('orders', { filter: 'ids > 5' })).toEqual([])
+  expect(String(await warning)).toContain('No record has the field ids. Did you mean id?')
   await expect(cluster.produce('orders', [{ value: { id: 2 } }, { value: { id: 'x' } }])).rejects.toThrow(
     /records.1.*written: 0/,
   )

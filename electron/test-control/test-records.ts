@@ -23,44 +23,57 @@ const WHOLE_TOPIC: Omit<Parameters<typeof readRecords>[1], 'topic'> = {
 
 export const NewRecords = z.array(z.preprocess(toTextParts, RecordInput)).max(MAX_BATCH_RECORDS)
 
+/** A field that no record has is a warning and no error, because a test may expect that none has it. */
+export interface FoundRecords {
+  readonly records: TestRecord[]
+  readonly warnings?: readonly string[]
+}
+
 export async function listRecords(
   test: TestCluster,
   topic: string,
   { filter, signal }: RecordQuery & WaitOptions,
-): Promise<TestRecord[]> {
+): Promise<FoundRecords> {
   const filters = parseFilters(filter ? [filter] : [], true)
-  const { records, isComplete, warnings } = await readRecords(await test.reachApp(signal), {
-    ...WHOLE_TOPIC,
-    topic,
-    filters,
-  })
+  const { records, isComplete, warnings, findUnknownFields } = await readRecords(
+    await test.reachApp(signal),
+    {
+      ...WHOLE_TOPIC,
+      topic,
+      filters,
+    },
+  )
   if (records.length > MAX_RECORDS)
     throw new AppError('invalid-input', `More than ${MAX_RECORDS} records of ${topic} match. Use a filter.`)
   // Without a filter, a record that cannot be decoded comes as its bytes, as a test of dead letters needs.
   if (!isComplete || (filters.some(({ target }) => /field/i.test(target.type)) && warnings.length > 0))
     throw new AppError('cluster-error', `The result would be incomplete. ${warnings.join(' ')}`)
-  return records.map((record) => toTextRecord(record, Number.POSITIVE_INFINITY))
+  const notes = await findUnknownFields()
+  return {
+    records: records.map((record) => toTextRecord(record, Number.POSITIVE_INFINITY)),
+    ...(notes.length > 0 && { warnings: notes }),
+  }
 }
 
 export async function waitForRecords(
   test: TestCluster,
   topic: string,
   { count = 1, filter, ...options }: RecordQuery & WaitOptions & { readonly count?: number | undefined },
-): Promise<TestRecord[]> {
+): Promise<FoundRecords> {
   await test.reachApp() // its start is not part of the wait
-  let matches: TestRecord[] = []
+  let matches: FoundRecords = { records: [] }
   await waitFor(
     `${plural(count, 'record')} in ${topic}${filter ? ` with "${filter}"` : ''}`,
     options,
     async (signal) => {
       matches = await listRecords(test, topic, { filter, signal })
-      if (matches.length >= count) return null
+      if (matches.records.length >= count) return null
       const {
         records: [newest],
       } = await readRecords(await test.reachApp(signal), { ...WHOLE_TOPIC, topic, order: 'newest', limit: 1 })
       if (newest === undefined) return 'The topic has no committed record.'
       const { key, value } = toTextRecord(newest, SAMPLE_CHARACTERS)
-      return `Found ${matches.length}. The newest record of the topic has the key ${key} and the value ${value}`
+      return `Found ${matches.records.length}. ${[...(matches.warnings ?? []), ''].join(' ')}The newest record of the topic has the key ${key} and the value ${value}`
     },
   )
   return matches

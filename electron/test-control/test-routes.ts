@@ -32,7 +32,7 @@ export function createTestRoutes(load: () => Promise<TestActions>): HttpRoute[] 
         throw request.signal.aborted ? new HttpError(409, 'The request was cancelled.') : error
       })
       if (typeof result === 'string') return jsonReply({ command: result })
-      return jsonReply(Array.isArray(result) ? { records: result } : (result ?? {}))
+      return jsonReply(result ?? {})
     },
   })
   return [

@@ -1,4 +1,5 @@
 /** `loupe copy`, `loupe import` and `loupe export-records` */
+
 import path from 'node:path'
 import type { ConnectionProfile } from '#contract/connections'
 import {
@@ -13,6 +14,7 @@ import {
 } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { describeLayout } from '#contract/logic/file-layout'
+import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
 import { parseRuleTarget } from '#contract/logic/rule-target'
 import { ExportFormat } from '#contract/messages'
 import { TopicName } from '#contract/values'
@@ -239,6 +241,11 @@ async function toTopicSource(call: ClusterCall<typeof RANGE_FLAGS & typeof PIPEL
     { ...call, flags: { ...call.flags, limit: undefined, last: undefined } },
     topic,
   )
+  const { client, options, terminal } = call
+  const notes = await withTopicSuggestion({ ...call, ...options, topic }, () =>
+    describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch: false }),
+  )
+  for (const note of notes) terminal.note(note)
   return { ...scan, type: 'topic' as const }
 }
 

@@ -131,6 +131,9 @@ describe('a remote cluster', () => {
   it('masks records and SQL, and keeps SQL from other connections and from files', async () => {
     const { records } = await call('search_records', { ...topic, filters: ['id = 7'] })
     expect(JSON.parse(records[0].value)).toMatchObject({ id: 7, email: expect.not.stringContaining('ann') })
+    expect((await call('search_records', { ...topic, filters: ['emial exists'] })).warnings).toEqual([
+      'No record has the field emial. Did you mean email?',
+    ])
     const query = (text: string) => call('run_sql', { connection: 'Shop', query: text })
     expect((await query('SELECT DISTINCT upper(email) FROM people')).rows).toEqual([
       [expect.not.stringContaining('ANN')],

@@ -44,12 +44,17 @@ export const RECORD_TOOLS: readonly Tool[] = [
     },
     run: async ({ topic, filters, from, to, partitions, order, limit, readLimit }, target) => {
       const range = { from: parseStart(from), to: parseEnd(to), partitions, order, limit, readLimit }
-      const { records, ...outcome } = await readRecords(target, {
+      const { records, findUnknownFields, ...outcome } = await readRecords(target, {
         topic,
         ...range,
         filters: parseFilters(filters, false),
       })
-      return { ...outcome, records: records.map((record) => toTextRecord(record, LISTED_CHARACTERS)) }
+      const warnings = [...outcome.warnings, ...(await findUnknownFields())]
+      return {
+        ...outcome,
+        warnings,
+        records: records.map((record) => toTextRecord(record, LISTED_CHARACTERS)),
+      }
     },
   }),
   clusterTool({

@@ -9,6 +9,7 @@ import secrets
 import subprocess
 import sys
 import threading
+import warnings
 from collections import deque
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -100,11 +101,11 @@ class Loupe:
     ) -> list[Record]:
         """Waits for at least `count` records, and returns all that match, such as `total > 100`."""
         reply = self._wait("records", timeout, topic=topic, count=count, filter=filter)
-        return [_to_record(record) for record in reply["records"]]
+        return _to_records(reply)
 
     def records(self, topic: str, *, filter: str = "") -> list[Record]:
         reply = self.call("GET", f"/topics/{quote(topic)}/records?filter={quote(filter)}")
-        return [_to_record(record) for record in reply["records"]]
+        return _to_records(reply)
 
     def produce(
         self,
@@ -199,6 +200,12 @@ class Loupe:
         for line in self._process.stderr or ():
             self._errors.append(line.strip())
             sys.stderr.write(line)
+
+
+def _to_records(reply: Mapping[str, Any]) -> list[Record]:
+    for warning in reply.get("warnings", []):
+        warnings.warn(warning, stacklevel=3)
+    return [_to_record(record) for record in reply["records"]]
 
 
 def _to_record(fields: dict[str, Any]) -> Record:

@@ -234,6 +234,10 @@ public final class Loupe implements AutoCloseable {
   }
 
   private static List<TestRecord> toRecords(JsonObject reply) {
+    if (reply.has("warnings")) {
+      System.Logger logger = System.getLogger(Loupe.class.getName());
+      reply.getArray("warnings").forEach(warning -> logger.log(System.Logger.Level.WARNING, warning));
+    }
     return reply.getArray("records").stream().map(JsonObject.class::cast).map(TestRecord::from).toList();
   }
 

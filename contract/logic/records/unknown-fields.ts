@@ -1,0 +1,118 @@
+/** Finds the fields of a filter that no record has. A typing error would otherwise look like a valid answer. */
+import type { CallOptions } from '../../define.ts'
+import type { FilterTarget, RecordFilter, RecordPreview, ScanEvent, ScanInput } from '../../messages.ts'
+import { compileFieldPredicate } from '../field-path.ts'
+import { targetText } from '../filter/condition.ts'
+import { plural } from '../format-number.ts'
+import { findNearestField, sampleFields } from './field-samples.ts'
+import { SEARCH_READ_LIMIT } from './scan-request.ts'
+
+/** Number of records in which similar field names are sought. */
+const SAMPLE_RECORD_COUNT = 200
+
+/** Maximum number of fields that are checked. Each check reads records. */
+const MAX_CHECKED_FIELDS = 8
+
+type Scan = (input: ScanInput, options: CallOptions) => AsyncIterable<ScanEvent>
+type NamedTarget = Extract<FilterTarget, { readonly type: 'field' | 'keyField' | 'header' }>
+
+/** A field or header that none of the checked records has. */
+export interface UnknownField {
+  readonly target: NamedTarget
+  /** What the user probably meant. */
+  readonly nearest: NamedTarget | null
+  /** One or two sentences. */
+  readonly note: string
+}
+
+/** Returns the fields and headers of a filter whose existence its result does not prove. */
+export function listUnprovenTargets(filters: readonly RecordFilter[], hasMatch: boolean): NamedTarget[] {
+  const targets = filters
+    .filter(({ isNegated, or }) => isNegated || or !== undefined || !hasMatch)
+    .flatMap((filter) => [filter, ...(filter.or ?? [])])
+    .flatMap(({ target }) =>
+      target.type === 'field' || target.type === 'keyField' || target.type === 'header' ? [target] : [],
+    )
+  return [...new Map(targets.map((target) => [targetText(target), target])).values()].slice(
+    0,
+    MAX_CHECKED_FIELDS,
+  )
+}
+
+/** Reads the newest records of a scan's range. Returns null if one has the field, or if some could not be checked. */
+export async function checkField(
+  scan: Scan,
+  { input, target, ...options }: CallOptions & { readonly input: ScanInput; readonly target: NamedTarget },
+): Promise<UnknownField | null> {
+  const from = input.from.type === 'live' ? ({ type: 'earliest' } as const) : input.from
+  const read = async (overrides: Partial<ScanInput>) => {
+    const rows: RecordPreview[] = []
+    const result = { rows, checkedCount: 0, isWholeRange: false, hasGaps: false }
+    const scanInput: ScanInput = {
+      ...input,
+      from,
+      order: 'newest',
+      predicate: '',
+      filters: [],
+      readsWideValues: true,
+      ...overrides,
+    }
+    for await (const event of scan(scanInput, options)) {
+      if (event.type === 'records') rows.push(...event.records)
+      else if (event.type === 'done') result.isWholeRange = event.reason === 'end'
+      else {
+        result.checkedCount = event.scannedRecords
+        result.hasGaps = event.undecoded !== null || event.partitions.some(({ error }) => error !== null)
+      }
+    }
+    return result
+  }
+  const isCaseSensitive = input.filters.some(
+    (filter) => filter.target.type === target.type && filter.isCaseSensitive,
+  )
+  const exists = { operator: 'exists', value: '', isNegated: false, isCaseSensitive } as const
+  const { rows, checkedCount, isWholeRange, hasGaps } = await read({
+    filters: [{ ...exists, target }],
+    limit: 1,
+    readLimit: SEARCH_READ_LIMIT,
+  })
+  if (rows.length > 0 || checkedCount === 0 || hasGaps) return null
+  const nearest =
+    target.type === 'header'
+      ? null
+      : findNearest(target, (await read({ limit: SAMPLE_RECORD_COUNT, readLimit: null })).rows)
+  const isWholeTopic = from.type === 'earliest' && input.to.type === 'latest' && input.partitions.length === 0
+  const subject = isWholeRange ? 'No record' : `None of the newest ${plural(checkedCount, 'record')}`
+  const name = `${target.type === 'header' ? '' : 'field '}${targetText(target)}`
+  const suggestion = nearest === null ? '' : ` Did you mean ${targetText(nearest)}?`
+  return {
+    target,
+    nearest,
+    note: `${subject}${isWholeTopic ? '' : ' in this range'} has the ${name}.${suggestion}`,
+  }
+}
+
+/** Returns a note for each field of a finished scan's filter that no record has. */
+export async function describeUnknownFields(
+  scan: Scan,
+  { input, hasMatch, ...options }: CallOptions & { readonly input: ScanInput; readonly hasMatch: boolean },
+): Promise<string[]> {
+  const notes: string[] = []
+  for (const target of listUnprovenTargets(input.filters, hasMatch)) {
+    const unknownField = await checkField(scan, { ...options, input, target })
+    if (unknownField !== null) notes.push(unknownField.note)
+  }
+  return notes
+}
+
+function findNearest(
+  { type, path }: Exclude<NamedTarget, { readonly type: 'header' }>,
+  sample: readonly RecordPreview[],
+): NamedTarget | null {
+  const [part, otherPart] = type === 'field' ? (['value', 'key'] as const) : (['key', 'value'] as const)
+  const { inDocument } = compileFieldPredicate(path, { operator: 'exists', value: '', isCaseSensitive: true })
+  if (sample.some((row) => row[otherPart].kind === 'json' && inDocument(row[otherPart].text)))
+    return { type: type === 'field' ? 'keyField' : 'field', path }
+  const nearestPath = findNearestField(path, sampleFields(sample.map((row) => ({ value: row[part] }))))
+  return nearestPath === null ? null : { type, path: [...nearestPath] }
+}
