@@ -191,6 +191,7 @@ export function readJsonScalar(text: string, { type, start, end }: JsonSpan): st
 }
 
 function readString(source: string): string {
+  if (source.length > 1 && source.endsWith('"') && !source.includes('\\')) return source.slice(1, -1)
   try {
     return String(JSON.parse(source))
   } catch {

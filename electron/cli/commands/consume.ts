@@ -2,9 +2,11 @@
 
 import { parseExpression } from '#contract/logic/filter/parse-expression'
 import { CSV_HEADER, recordAsCsv } from '#contract/logic/record-text'
+import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
 import { toValueLines } from '#contract/logic/value-lines'
 import { FormatName, MAX_SCAN_RECORDS, type ScanInput, type WholeRecord } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
+import type { SavedView } from '#contract/views'
 import { parseIntegerOption, UsageError } from '../../options.ts'
 import type { ClusterCall } from '../call.ts'
 import { clusterCommand } from '../command.ts'
@@ -20,6 +22,7 @@ import {
 import { DECODER_FLAGS, readFormatFlags } from '../format-flags.ts'
 import { createJsonFormatter } from '../json-lines.ts'
 import { countText, createLineFormatter, reportWarnings } from '../output.ts'
+import { createViewFormatter, createViewSorter } from '../print-view.ts'
 import {
   chooseFormats,
   describeGaps,
@@ -30,6 +33,7 @@ import {
   type ReadProgress,
   withTopicSuggestion,
 } from '../read-records.ts'
+import { applyView, findView } from '../read-view.ts'
 import { toPrintableText } from '../terminal.ts'
 import { createWaitReporter } from '../wait-for-registry.ts'
 
@@ -62,6 +66,7 @@ export const CONSUME_FLAGS = {
     'table',
   ),
   spreadsheet: FORMAT_FLAGS.spreadsheet,
+  view: textFlag('NAME', 'use a view that was saved in the app, or the file of an exported view'),
 }
 
 type ValueLines = ReturnType<typeof toValueLines>
@@ -74,6 +79,7 @@ export const consume = clusterCommand({
     'consume orders',
     'consume orders --last 10 --follow',
     'consume orders --from "2h ago" --filter "status = failed" --format json',
+    'consume payments --view "Large payments" --format csv',
   ],
   flags: CONSUME_FLAGS,
   readsRecords: true,
@@ -83,14 +89,17 @@ export const consume = clusterCommand({
     if (flags.follow && flags.to !== undefined) throw new UsageError('Use either --to or --follow.')
     if (flags.last !== undefined && flags.limit !== undefined)
       throw new UsageError('Use either --last or --limit.')
-    return withTopicSuggestion({ ...call, ...options, topic }, async () =>
-      printRecords(call, { ...(await toScanInput(call, topic)), waitsForRegistry: true }),
-    )
+    return withTopicSuggestion({ ...call, ...options, topic }, async () => {
+      const scan = { ...(await toScanInput(call, topic)), waitsForRegistry: true }
+      if (flags.view === undefined) return printRecords(call, scan, null)
+      const view = await findView(call, topic, flags.view)
+      return printRecords(call, await applyView(call, scan, view), view)
+    })
   },
 })
 
 /** The flags that select and decode records. */
-type RangeFlags = Omit<typeof CONSUME_FLAGS, 'follow' | 'format' | 'spreadsheet'>
+type RangeFlags = Omit<typeof CONSUME_FLAGS, 'follow' | 'format' | 'spreadsheet' | 'view'>
 
 export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string): Promise<ScanInput> {
   const { flags, connectionId } = call
@@ -120,12 +129,17 @@ export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string):
   }
 }
 
-async function printRecords(call: ConsumeCall, scan: ScanInput): Promise<number> {
+async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView | null): Promise<number> {
   const { client, flags, terminal, options } = call
-  const input = { ...scan, includesBytes: flags.format === 'json' }
+  const sorter = view && createViewSorter(call, view)
+  const limit = sorter === null ? scan.limit : (flags.last ?? Number.MAX_SAFE_INTEGER)
+  const input = { ...scan, limit, includesBytes: flags.format === 'json' }
+  const viewFormatter = view && createViewFormatter(call, view)
   const reportLoss = createLossReporter(call)
   const isPipedRaw = flags.format === 'raw' && !process.stdout.isTTY
-  const format = input.includesBytes ? createJsonFormatter(call, scan.topic) : createRecordFormatter(call)
+  const format = input.includesBytes
+    ? createJsonFormatter(call, scan.topic)
+    : (viewFormatter?.format ?? createRecordFormatter(call))
   let remainingCount = flags.limit ?? Number.POSITIVE_INFINITY
   const printLines = ({ text, recordCount, lossyRecord }: ValueLines) => {
     remainingCount -= recordCount
@@ -142,11 +156,12 @@ async function printRecords(call: ConsumeCall, scan: ScanInput): Promise<number>
   const newestRecords: WholeRecord[] = []
   let progress: ReadProgress | null = null
   const events =
-    isPipedRaw && input.order === 'oldest'
+    isPipedRaw && input.order === 'oldest' && sorter === null
       ? client.messages.readLines(scan, options)
       : client.messages.read(input, options)
   for await (const event of events) {
     if (event.type === 'lines') await printLines(event)
+    else if (event.type === 'records' && sorter !== null) sorter.add(event.records)
     else if (event.type === 'records' && input.order === 'newest') newestRecords.push(...event.records)
     else if (event.type === 'records') await print(event.records)
     else if (event.type === 'progress') {
@@ -155,14 +170,17 @@ async function printRecords(call: ConsumeCall, scan: ScanInput): Promise<number>
       terminal.progress(`${countText(event.scannedRecords, 'record')} read, ${event.matchedRecords} match`)
     }
   }
-  await print(newestRecords.reverse())
+  await print(sorter?.sort() ?? newestRecords.reverse())
   terminal.progress('')
   if (progress === null) return 0
   for (const note of describeUndecoded(progress)) terminal.note(note)
   const gaps = describeGaps(progress)
   // After an incomplete read, it is unknown whether the range is empty.
   if (progress.matchedRecords === 0 && gaps.length === 0 && !flags.follow)
-    terminal.note(describeEmptyResult(flags, progress))
+    terminal.note(describeEmptyResult(flags, scan, progress))
+  const hasMatch = progress.matchedRecords > 0
+  const fieldNotes = await describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch })
+  for (const note of [...fieldNotes, ...(viewFormatter?.listNotes() ?? [])]) terminal.note(note)
   const exitCode = reportWarnings(call, gaps)
   if (!flags.follow || remainingCount === 0) return exitCode
   // The tail starts at the offsets where the scan has ended, so that no record is missed or repeated.
@@ -186,10 +204,11 @@ async function printRecords(call: ConsumeCall, scan: ScanInput): Promise<number>
 
 /** A mistyped condition is a valid text search, so its empty result would look like an answer. */
 function describeEmptyResult(
-  { filter, where }: ConsumeCall['flags'],
+  { filter }: ConsumeCall['flags'],
+  { filters, predicate }: ScanInput,
   { scannedRecords }: ReadProgress,
 ): string {
-  if (filter.length === 0 && where === undefined) return 'There are no records in this range.'
+  if (filters.length === 0 && predicate === '') return 'There are no records in this range.'
   const notes = filter
     .filter((text) => /[<>=:~]/.test(text) && parseExpression(text) === null)
     .map((text) => ` "${text}" was searched for as text; a condition has the form "field = value".`)
