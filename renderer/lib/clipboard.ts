@@ -8,3 +8,22 @@ export async function copyText(text: string): Promise<boolean> {
     return false
   }
 }
+
+/** Like `copyText`, with a second form for programs that read HTML. */
+export async function copyRichText({
+  text,
+  html,
+}: {
+  readonly text: string
+  readonly html: string
+}): Promise<boolean> {
+  const toBlob = (content: string, type: string) => ({ [type]: new Blob([content], { type }) })
+  try {
+    await navigator.clipboard.write([
+      new ClipboardItem({ ...toBlob(text, 'text/plain'), ...toBlob(html, 'text/html') }),
+    ])
+    return true
+  } catch {
+    return copyText(text) // the browser may allow only plain text
+  }
+}

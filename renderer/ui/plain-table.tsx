@@ -1,5 +1,8 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import { cx } from '../lib/cx.ts'
+import { readShownValue, saveCsv, useExportRequest } from './csv-export.ts'
+import { exportEntry } from './data-table/column-menu.tsx'
+import { ContextMenu } from './menu.tsx'
 import './plain-table.css'
 
 export interface PlainTableProps {
@@ -21,27 +24,61 @@ export interface PlainTableProps {
  * of sentences with `data-wraps`.
  */
 export function PlainTable({ label, headers, isFullBleed, className, children }: PlainTableProps) {
+  const table = useRef<HTMLTableElement>(null)
+  const [menuAt, setMenuAt] = useState<{ readonly x: number; readonly y: number } | null>(null)
+  const exportRows = () => table.current && exportTable(table.current, label ?? 'List')
+  useExportRequest(table, exportRows)
   return (
-    <table
-      className={cx('plain-table', isFullBleed && 'plain-table--full-bleed', className)}
-      aria-label={label}
-    >
-      {headers && (
-        <thead>
-          <tr>
-            {headers.map((header) =>
-              header === '' ? (
-                <td key={header} />
-              ) : (
-                <th key={header} scope="col" data-numeric={header.startsWith('#') || undefined}>
-                  {header.replace(/^#/, '')}
-                </th>
-              ),
-            )}
-          </tr>
-        </thead>
-      )}
-      {headers ? <tbody>{children}</tbody> : children}
-    </table>
+    <>
+      <table
+        ref={table}
+        data-exports-csv=""
+        onContextMenu={(event) => {
+          if (!(event.target instanceof Element) || event.target.closest('thead') === null) return
+          event.preventDefault()
+          setMenuAt({ x: event.clientX, y: event.clientY })
+        }}
+        className={cx('plain-table', isFullBleed && 'plain-table--full-bleed', className)}
+        aria-label={label}
+      >
+        {headers && (
+          <thead>
+            <tr>
+              {headers.map((header) =>
+                header === '' ? (
+                  <td key={header} />
+                ) : (
+                  <th key={header} scope="col" data-numeric={header.startsWith('#') || undefined}>
+                    {header.replace(/^#/, '')}
+                  </th>
+                ),
+              )}
+            </tr>
+          </thead>
+        )}
+        {headers ? <tbody>{children}</tbody> : children}
+      </table>
+      <ContextMenu
+        at={menuAt}
+        entries={[exportEntry(exportRows)]}
+        label="List"
+        onClose={() => setMenuAt(null)}
+      />
+    </>
+  )
+}
+
+function exportTable({ tHead, tBodies }: HTMLTableElement, label: string): void {
+  const readRow = ({ cells }: HTMLTableRowElement) =>
+    [...cells].flatMap((cell) => [
+      readShownValue(cell),
+      ...Array.from({ length: cell.colSpan - 1 }, () => null),
+    ])
+  const [headers = []] = [...(tHead?.rows ?? [])].map(readRow)
+  const lines = [...tBodies].flatMap(({ rows }) => [...rows].map(readRow))
+  saveCsv(
+    { label },
+    headers.map((header) => header?.text ?? ''),
+    lines,
   )
 }

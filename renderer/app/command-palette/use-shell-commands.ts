@@ -4,6 +4,7 @@ import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import type { Command } from '../../navigation/feature.ts'
+import { findListExport } from '../../ui/csv-export.ts'
 
 /** Callbacks that open and close the panels and dialogs of the main window. */
 export interface ShellActions {
@@ -21,12 +22,20 @@ export function useShellCommands(shellActions: ShellActions): readonly Command[]
   const queryClient = useQueryClient()
   const otherTheme = colorScheme === 'dark' ? 'light' : 'dark'
   const otherDensity = settings.density === 'compact' ? 'comfortable' : 'compact'
+  const exportList = findListExport()
   return [
     {
       id: 'refresh',
       title: 'Refresh all data',
       keywords: 'reload update',
       run: () => void queryClient.invalidateQueries(),
+    },
+    {
+      id: 'export-csv',
+      title: 'Export this list as CSV',
+      keywords: 'download save table spreadsheet excel',
+      disabledReason: exportList === null ? 'This page shows no list' : null,
+      run: () => exportList?.(),
     },
     {
       id: 'plan',

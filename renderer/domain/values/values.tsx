@@ -37,7 +37,12 @@ export function OffsetText({ value }: { readonly value: number | string | null }
 export function Bytes({ value, reason }: { readonly value: number | null; readonly reason?: string | null }) {
   if (value === null || value < 0) return <MissingValue reason={reason ?? 'unknown'} />
   return (
-    <span className={value === 0 ? 'muted figure' : 'figure'} title={`${formatInteger(value)} B`}>
+    <span
+      className={value === 0 ? 'muted figure' : 'figure'}
+      title={`${formatInteger(value)} B`}
+      data-csv={value}
+      data-unit="bytes"
+    >
       {formatBytes(value)}
     </span>
   )
@@ -51,7 +56,12 @@ export function Rate({ value, unit = 'rec' }: { readonly value: number | null; r
 export function Duration({ ms }: { readonly ms: number | null }) {
   if (ms === null) return <MissingValue />
   return (
-    <span className="figure" title={`${formatInteger(Math.round(ms))} ms`}>
+    <span
+      className="figure"
+      title={`${formatInteger(Math.round(ms))} ms`}
+      data-csv={Math.round(ms)}
+      data-unit="ms"
+    >
       {formatDuration(ms)}
     </span>
   )
@@ -84,6 +94,7 @@ export function Timestamp({ ms: time, form = 'time' }: TimestampProps) {
   return (
     <time
       className={form === 'ago' ? 'figure' : 'mono figure'}
+      data-csv={formatIso(ms, timeZone)}
       dateTime={new Date(ms).toISOString()}
       title={form === 'ago' ? formatIso(ms, timeZone) : `${ago} · ${formatIso(ms, timeZone)} · ${ms}`}
     >
@@ -142,6 +153,7 @@ export function LagBadge({ value, isPartial = false }: LagBadgeProps) {
     )
   return (
     <span
+      data-csv={`${isPartial ? '≥ ' : ''}${value}`}
       className={value === 0 ? 'lag lag--none' : value < HIGH_LAG_THRESHOLD ? 'lag' : 'lag lag--high'}
       title={`${isPartial ? 'At least ' : ''}${plural(value, 'record')} behind${isPartial ? ': some partitions may be missing' : ''}`}
     >

@@ -123,6 +123,7 @@ export function GroupsPage() {
         columns={groupColumns}
         shouldReuseRowElements
         storageKey="groups"
+        csv={{ isIncomplete: hiddenReason !== null || unreachableBrokerIds.length > 0 }}
         preferences={preferences}
         isLoading={groupsQuery.isPending}
         error={

@@ -81,6 +81,7 @@ export function ResultGrid({
       <DataTable
         label="Result"
         storageKey="sql-result"
+        csv={false}
         rows={rowIndexes}
         rowKey={String}
         columns={gridColumns}

@@ -1,5 +1,6 @@
 import { Columns3 } from 'lucide-react'
 import { Button } from '../button.tsx'
+import { findListExport } from '../csv-export.ts'
 import { MenuButton, type MenuEntry } from '../menu.tsx'
 import { type Column, DEFAULT_LAYOUT, isColumnVisible } from './columns.ts'
 import type { TablePreferences } from './use-table-preferences.ts'
@@ -32,13 +33,20 @@ export function columnMenuEntries<Row>(
   ]
 }
 
+export function exportEntry(onSelect: () => void): MenuEntry {
+  return { id: 'export-csv', label: 'Export the list as CSV', onSelect }
+}
+
 export function ColumnsButton<Row>(props: {
   readonly columns: readonly Column<Row>[]
   readonly preferences: TablePreferences
 }) {
   return (
     <MenuButton
-      entries={columnMenuEntries(props.columns, props.preferences)}
+      entries={[
+        ...columnMenuEntries(props.columns, props.preferences),
+        exportEntry(() => findListExport()?.()),
+      ]}
       position="bottom-end"
       label="Columns"
     >

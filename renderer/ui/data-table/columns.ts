@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import type { PlainValue } from '../../lib/sheet-text.ts'
 
 /** The value by which a column is sorted. Null always sorts last. */
 export type SortValue = string | number | null
@@ -8,6 +9,8 @@ export interface Column<Row> {
   readonly header: string
   /** The tooltip of the header. It explains what the column shows, and in which unit. */
   readonly hint?: string
+  /** A second line in the header of a sheet, such as the type. */
+  readonly detail?: string
   readonly width: number
   readonly minWidth?: number
   /**
@@ -25,6 +28,22 @@ export interface Column<Row> {
   readonly isHiddenByDefault?: boolean
   /** If true, the user cannot hide the column. */
   readonly isAlwaysVisible?: boolean
+  /** The value for the clipboard and for CSV. Without it, CSV has the text that the cell shows. */
+  readonly plainValue?: (row: Row) => PlainValue
+  /** The name in the first line of a CSV file. Default: `header`. */
+  readonly plainHeader?: string
+  /** If true, the note of `Sheet.spanOf` replaces the cells of this column. */
+  readonly isSpanned?: boolean
+  /** True for the empty column that stands for the columns outside the window. */
+  readonly isSpacer?: boolean
+}
+
+/** The cell that the user clicked, and the viewport coordinates of the click. */
+export interface CellPoint {
+  readonly columnId: string
+  readonly cell: HTMLElement
+  readonly x: number
+  readonly y: number
 }
 
 export interface Sort {
@@ -74,9 +93,8 @@ export function gridTemplate<Row>(
   const tracks = hasSelection ? [`${SELECT_COLUMN_WIDTH}px`] : []
   let minWidth = hasSelection ? SELECT_COLUMN_WIDTH : 0
   for (const column of columns) {
-    const userWidth = layout.widths[column.id]
-    const isFlexible = column.isFlexible === true && userWidth === undefined
-    const width = Math.max(column.minWidth ?? MIN_COLUMN_WIDTH, userWidth ?? column.width)
+    const isFlexible = column.isFlexible === true && layout.widths[column.id] === undefined
+    const width = columnWidth(column, layout)
     const minTrackWidth = isFlexible ? (column.minWidth ?? column.width) : width
     tracks.push(
       isFlexible ? `minmax(${minTrackWidth}px, ${column.maxWidth ?? MAX_FLEXIBLE_WIDTH}px)` : `${width}px`,
@@ -85,6 +103,10 @@ export function gridTemplate<Row>(
   }
   tracks.push('minmax(0, 1fr)')
   return { template: tracks.join(' '), minWidth }
+}
+
+export function columnWidth<Row>(column: Column<Row>, layout: ColumnLayout): number {
+  return Math.max(column.minWidth ?? MIN_COLUMN_WIDTH, layout.widths[column.id] ?? column.width)
 }
 
 const collator = new Intl.Collator('en', { numeric: true, sensitivity: 'base' })

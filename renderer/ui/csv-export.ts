@@ -1,0 +1,60 @@
+/** Exports what a list shows as CSV. An element with `data-csv` contributes that exact value in place of its text. */
+import { type RefObject, useEffect, useEffectEvent } from 'react'
+import { saveFile } from '../lib/save-file.ts'
+import { formatCsv, type PlainValue } from '../lib/sheet-text.ts'
+
+const EXPORT_EVENT = 'loupe-export-csv'
+
+/** The content of a cell, and the unit of its exact value. */
+export type ShownValue = (PlainValue & { readonly unit?: string | undefined }) | null
+
+/** Reads a cell as a screen reader would, so that the reason of a missing value and a "≥" stay with it. */
+export function readShownValue(cell: Element): ShownValue {
+  const collect = (node: Node): string => {
+    if (!(node instanceof HTMLElement)) return node instanceof Text ? node.data : ''
+    if (node.classList.contains('skeleton')) return 'not loaded'
+    if (node.ariaHidden === 'true') return ''
+    const text = node.dataset['csv'] ?? [...node.childNodes].map(collect).join('')
+    return node.parentElement?.classList.contains('middle-truncated-text') ? text : `\0${text}\0`
+  }
+  // Elements are separated by layout, which the text does not contain.
+  const text = collect(cell)
+    .replace(/[ \0]*\0[ \0]*/g, ' ')
+    .trim()
+  if (text === '') return null
+  const digits = text.replace(/(?<=\d)\u202f(?=\d{3})/g, '').replace(/^\u2212(?=\d)/, '-')
+  const unit = cell.querySelector<HTMLElement>('[data-unit]')?.dataset['unit']
+  return { text: digits, isNumber: /^-?\d+(\.\d+)?$/.test(digits), unit }
+}
+
+/** A CSV file has no place for a note, so the name of an incomplete list says that it is. */
+export function saveCsv(
+  { label, isIncomplete = false }: { readonly label: string; readonly isIncomplete?: boolean | undefined },
+  headers: readonly string[],
+  lines: readonly (readonly ShownValue[])[],
+): void {
+  const headerLine = headers.map((header, index) => {
+    const unit = lines.find((values) => values[index]?.unit !== undefined)?.[index]?.unit
+    return { text: unit === undefined ? header : `${header} (${unit})` }
+  })
+  saveFile(`${label}${isIncomplete ? ' (incomplete)' : ''}.csv`, formatCsv([headerLine, ...lines]))
+}
+
+/** Returns a function that exports the list that has the focus, or else the page's first. Null if there is none. */
+export function findListExport(): (() => void) | null {
+  const lists = [...document.querySelectorAll<HTMLElement>('.page [data-exports-csv]')].filter((list) =>
+    list.checkVisibility(),
+  )
+  const list = lists.find((candidate) => candidate.contains(document.activeElement)) ?? lists[0]
+  return list === undefined ? null : () => list.dispatchEvent(new Event(EXPORT_EVENT))
+}
+
+/** Calls `onExport` when the palette asks for the export of this element, which must have `data-exports-csv`. */
+export function useExportRequest(element: RefObject<HTMLElement | null>, onExport: () => void): void {
+  const listener = useEffectEvent(onExport)
+  useEffect(() => {
+    const list = element.current
+    list?.addEventListener(EXPORT_EVENT, listener)
+    return () => list?.removeEventListener(EXPORT_EVENT, listener)
+  }, [element])
+}
