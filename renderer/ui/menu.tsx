@@ -12,7 +12,11 @@ export interface MenuAction {
   readonly isChecked?: boolean
   /** If set, the entry is disabled and shows this reason. */
   readonly disabledReason?: string | null | undefined
+  /** Shown at the right, in place of a shortcut. */
+  readonly detail?: ReactNode
   readonly onSelect: () => void
+  /** Replaces `onSelect` while Alt is held. */
+  readonly onAltSelect?: () => void
 }
 
 /** An action, a divider, or the caption of a group. */
@@ -106,9 +110,14 @@ function MenuActionItem({ action }: { readonly action: MenuAction }) {
       aria-checked={isChecked}
       closeMenuOnClick={isChecked === undefined}
       leftSection={isChecked === undefined ? icon : <CheckMark isChecked={isChecked} />}
-      rightSection={shortcut === undefined ? undefined : <KeyHint keys={shortcut} />}
-      onClick={() => {
-        if (!isDisabled) onSelect()
+      rightSection={shortcut === undefined ? action.detail : <KeyHint keys={shortcut} />}
+      onClick={({ altKey }) => {
+        if (!isDisabled) (altKey ? (action.onAltSelect ?? onSelect) : onSelect)()
+      }}
+      onKeyDownCapture={(event) => {
+        // A browser does not click a button on Alt+Enter.
+        if (event.altKey && event.key === 'Enter' && action.onAltSelect !== undefined)
+          event.currentTarget.dispatchEvent(new MouseEvent('click', { bubbles: true, altKey: true }))
       }}
     >
       {label}

@@ -3,9 +3,11 @@
  * The user can resize and hide columns. The grid element keeps the focus and reports the active row through
  * aria-activedescendant, because rows are added and removed while scrolling.
  */
+
 import {
   type CSSProperties,
   type FocusEvent,
+  type KeyboardEvent,
   type MouseEvent,
   type ReactNode,
   type Ref,
@@ -18,19 +20,35 @@ import {
   useState,
 } from 'react'
 import { copyText } from '../../lib/clipboard.ts'
-import { ContextMenu, type MenuEntry } from '../menu.tsx'
+import { cx } from '../../lib/cx.ts'
+import { useExportRequest } from '../csv-export.ts'
+import type { MenuEntry } from '../menu.tsx'
+import { Notice } from '../notice.tsx'
 import { useScrollMemory } from '../scroll-memory.ts'
-import { columnMenuEntries } from './column-menu.tsx'
-import { type Column, type ColumnLayout, gridTemplate, type Sort, visibleColumns } from './columns.ts'
+import {
+  type CellPoint,
+  type Column,
+  type ColumnLayout,
+  columnWidth,
+  gridTemplate,
+  type Sort,
+  visibleColumns,
+} from './columns.ts'
 import { SelectAll } from './select-all.tsx'
+import type { Sheet } from './sheet.ts'
 import { TableBody } from './table-body.tsx'
+import { TableExport } from './table-export.tsx'
 import { TableHeader } from './table-header.tsx'
 import type { RowActions, RowTone } from './table-row.tsx'
 import { TableSkeleton } from './table-skeleton.tsx'
+import { useCellSelection } from './use-cell-selection.ts'
+import { useColumnWindow } from './use-column-window.ts'
 import { createGridKeyHandler } from './use-grid-keys.ts'
 import { type Selection, useGridRows, useVisibleRows } from './use-grid-rows.ts'
+import { listCopyEntries, type Point, useTableMenus } from './use-table-menus.tsx'
 import { type TablePreferences, useTablePreferences } from './use-table-preferences.ts'
 import './data-table.css'
+import './sheet.css'
 
 export interface DataTableHandle {
   /** Moves the keyboard focus to the table. Activates the first row if no row is active. */
@@ -98,43 +116,158 @@ export interface DataTableProps<Row> {
   readonly onScroll?: (scrollTop: number) => void
   /** Called with the visible rows and a few around them, after scrolling stops. */
   readonly onVisibleRows?: (rows: readonly Row[]) => void
+  readonly sheet?: Sheet<Row> | undefined
+  /**
+   * Changes the export as CSV, which has the visible columns of all rows. It is false if the page has its own export.
+   * `isIncomplete` is true if the list may lack rows.
+   */
+  readonly csv?: false | { readonly rows?: readonly Row[]; readonly isIncomplete?: boolean }
   readonly ref?: Ref<DataTableHandle>
-}
-
-/** The cell that the user clicked, and the viewport coordinates of the click. */
-export interface CellPoint {
-  readonly columnId: string
-  readonly cell: HTMLElement
-  readonly x: number
-  readonly y: number
 }
 
 const NO_KEYS: ReadonlySet<string> = new Set()
 
+const HEADER_HEIGHT = 28
+const SHEET_HEADER_HEIGHT = 40
+
 export function DataTable<Row>(props: DataTableProps<Row>) {
-  const { rows, rowKey, columns, selection } = props
+  const { rows, rowKey, selection, sheet } = props
+  const table = useDataTable(props)
+  const { id, scroller, preferences, grid, displayedColumns, cells, menus, rowActions } = table
+  const { layout, sort } = preferences
+  const { sortedRows, activeIndex, virtualizer } = grid
+  const renderedColumns = useColumnWindow(displayedColumns, layout, {
+    scroller,
+    isEnabled: sheet !== undefined,
+  })
+  const { template, minWidth } = gridTemplate(renderedColumns, layout, selection !== undefined)
+  const firstWidth = displayedColumns[0] === undefined ? 0 : columnWidth(displayedColumns[0], layout)
+  const onFocus = (event: FocusEvent<HTMLDivElement>) => {
+    const isGridFocused = event.target === event.currentTarget
+    if (isGridFocused && activeIndex < 0 && event.currentTarget.matches(':focus-visible')) grid.activate(0)
+  }
+  const errorOrEmptyState =
+    props.error ?? (props.isLoading !== true && rows.length === 0 ? props.empty : undefined)
+  const isActiveRowRendered = virtualizer.getVirtualItems().some((item) => item.index === activeIndex)
+
+  return (
+    <div className="table-frame">
+      <div
+        ref={scroller}
+        className={cx(
+          'table',
+          errorOrEmptyState !== undefined && 'table--replaced',
+          sheet !== undefined && 'table--sheet',
+        )}
+        role="grid"
+        aria-label={props.label}
+        aria-rowcount={sortedRows.length + 1}
+        aria-multiselectable={selection === undefined && sheet === undefined ? undefined : true}
+        aria-busy={props.isLoading}
+        aria-activedescendant={isActiveRowRendered ? `${id}-row-${activeIndex}` : undefined}
+        tabIndex={0}
+        data-grid=""
+        data-exports-csv={table.canExport || undefined}
+        onKeyDown={table.onKeyDown}
+        onFocus={onFocus}
+        onScroll={props.onScroll && ((event) => props.onScroll?.(event.currentTarget.scrollTop))}
+        {...cells?.pointerHandlers}
+        // The style is inline, because it depends on the column widths that the user has set.
+        style={
+          {
+            '--columns': template,
+            '--table-min': `${minWidth}px`,
+            '--first-width': `${firstWidth}px`,
+          } as CSSProperties
+        }
+      >
+        <TableHeader
+          columns={renderedColumns}
+          sort={sort}
+          onSort={preferences.setSort}
+          onResize={(columnId, width) =>
+            preferences.setLayout((current) => withWidth(current, columnId, width))
+          }
+          selectAll={
+            selection === undefined ? null : (
+              <SelectAll selection={selection} rows={sortedRows} rowKey={rowKey} />
+            )
+          }
+          onContextMenu={menus.onHeaderContextMenu}
+          sheetActions={sheet && { onMenu: menus.openColumnMenu, onMoveColumn: sheet.onMoveColumn }}
+        />
+        {errorOrEmptyState === undefined && props.isLoading === true && (
+          <TableSkeleton columns={renderedColumns} hasSelection={selection !== undefined} />
+        )}
+        {errorOrEmptyState === undefined && props.isLoading !== true && (
+          <TableBody
+            id={id}
+            grid={grid}
+            rowKey={rowKey}
+            columns={renderedColumns}
+            selectedKeys={selection?.selected}
+            rowTone={props.rowTone}
+            shouldReuseRowElements={props.shouldReuseRowElements === true}
+            actions={rowActions}
+            sheet={sheet}
+            selectedCells={cells?.selected ?? null}
+            onMouseDown={props.onOpen && preventTextSelection}
+          />
+        )}
+      </div>
+      {errorOrEmptyState !== undefined && (
+        <div className="table-replacement" tabIndex={0}>
+          {errorOrEmptyState}
+        </div>
+      )}
+      {table.isExporting && (
+        <TableExport
+          label={props.label}
+          isIncomplete={(props.csv || undefined)?.isIncomplete}
+          rows={(props.csv || undefined)?.rows ?? sortedRows}
+          rowKey={rowKey}
+          columns={displayedColumns}
+          onLoadRows={props.onVisibleRows}
+          onEnd={() => table.setExporting(false)}
+        />
+      )}
+      {table.problem !== null && (
+        <Notice role="alert" onDismiss={() => table.setProblem(null)}>
+          <span className="fill">{table.problem}</span>
+        </Notice>
+      )}
+      {props.footer !== undefined && <div className="table-footer">{props.footer}</div>}
+      {menus.element}
+    </div>
+  )
+}
+
+/** The state of a table, and the handlers that join its rows, cells and menus. */
+function useDataTable<Row>(props: DataTableProps<Row>) {
+  const { rows, rowKey, columns, selection, sheet } = props
   const defaultPreferences = useTablePreferences(props.storageKey, props.defaultSort ?? null)
   const preferences = props.preferences ?? defaultPreferences
-  const { layout, sort } = preferences
+  const { layout } = preferences
   const scroller = useRef<HTMLDivElement>(null)
-  const [menu, setMenu] = useState<OpenMenu | null>(null)
+  const [isExporting, setExporting] = useState(false)
+  const [problem, setProblem] = useState<string | null>(null)
   const id = useId()
   const grid = useGridRows({
     rows,
     rowKey,
     columns,
-    sort: props.isSorted === true ? null : sort,
+    sort: props.isSorted === true ? null : preferences.sort,
     selection,
     onActiveChange: props.onActiveChange,
     headingOf: props.headingOf,
     scroller,
     initialActiveKey: props.initialActiveKey ?? null,
+    headerHeight: sheet === undefined ? HEADER_HEIGHT : SHEET_HEADER_HEIGHT,
   })
-  const { sortedRows, activeIndex, virtualizer, activate, withRow } = grid
+  const { sortedRows, activeIndex, activate, withRow } = grid
   const displayedColumns = useMemo(() => visibleColumns(columns, layout), [columns, layout])
-  const { template, minWidth } = gridTemplate(displayedColumns, layout, selection !== undefined)
-  const virtualItems = virtualizer.getVirtualItems()
-  useVisibleRows(props.onVisibleRows, {
+  const virtualItems = grid.virtualizer.getVirtualItems()
+  useVisibleRows(isExporting ? undefined : props.onVisibleRows, {
     rows: sortedRows,
     from: virtualItems.at(0)?.index ?? 0,
     to: virtualItems.at(-1)?.index ?? -1,
@@ -152,11 +285,29 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     },
   }))
   useScrollMemory(scroller, `table.${props.storageKey}`)
-  const openMenu = (index: number, position: Point, clickedCell: CellPoint | null = null) =>
-    withRow((row) => {
-      const entries = props.rowMenu?.(row, clickedCell) ?? []
-      if (entries.length > 0) setMenu({ at: position, entries, label: 'Row actions' })
-    })(index)
+  const canExport =
+    props.csv !== false && rows.length > 0 && props.isLoading !== true && props.error === undefined
+  useExportRequest(scroller, () => setExporting(true))
+  const menus = useTableMenus(props, {
+    scroller,
+    preferences,
+    onExport: canExport ? () => setExporting(true) : null,
+  })
+  const cellSelection = useCellSelection({
+    grid,
+    rowKey,
+    columns: displayedColumns,
+    layout,
+    scroller,
+    onHeaderMenu: menus.openColumnMenu,
+    onProblem: setProblem,
+  })
+  // Shift and Ctrl+A select either rows or cells.
+  const cells = sheet !== undefined && selection === undefined ? cellSelection : null
+  const openMenu = (index: number, at: Point, clickedCell: CellPoint | null = null) => {
+    const copyEntries = cells === null ? [] : listCopyEntries(cells.cellCount, cells.copy)
+    withRow((row) => menus.openRowMenu(row, at, { clickedCell, copyEntries }))(index)
+  }
   const rowActions = useRowActions({
     grid,
     scroller,
@@ -164,13 +315,14 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     onOpen: props.onOpen,
     openMenu,
   })
-  const onKeyDown = createGridKeyHandler({
+  const onRowKey = createGridKeyHandler({
     rowCount: sortedRows.length,
     pageSize: grid.pageSize,
     activeIndex,
     onMove: (index, isExtending) => {
       if (isExtending) grid.extendSelection(index)
       activate(index)
+      cells?.followRow(index)
     },
     onOpen: props.onOpen && withRow(props.onOpen),
     onPreview: props.onPreview && withRow(props.onPreview),
@@ -180,101 +332,31 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     onMenu: (index) => openMenu(index, keyboardMenuPosition(scroller.current, `${id}-row-${index}`)),
     onCopy: withRow((row) => void copyText(props.copyText?.(row) ?? rowKey(row))),
   })
-  const onFocus = (event: FocusEvent<HTMLDivElement>) => {
-    const isGridFocused = event.target === event.currentTarget
-    if (isGridFocused && activeIndex < 0 && event.currentTarget.matches(':focus-visible')) activate(0)
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.target === event.currentTarget && cells?.handleKey(event)) event.preventDefault()
+    else onRowKey(event)
   }
-  const errorOrEmptyState =
-    props.error ?? (props.isLoading !== true && rows.length === 0 ? props.empty : undefined)
-  const isActiveRowRendered = virtualItems.some((item) => item.index === activeIndex)
-
-  return (
-    <div className="table-frame">
-      <div
-        ref={scroller}
-        className={errorOrEmptyState === undefined ? 'table' : 'table table--replaced'}
-        role="grid"
-        aria-label={props.label}
-        aria-rowcount={sortedRows.length + 1}
-        aria-multiselectable={selection === undefined ? undefined : true}
-        aria-busy={props.isLoading}
-        aria-activedescendant={isActiveRowRendered ? `${id}-row-${activeIndex}` : undefined}
-        tabIndex={0}
-        data-grid=""
-        onKeyDown={onKeyDown}
-        onFocus={onFocus}
-        onScroll={props.onScroll && ((event) => props.onScroll?.(event.currentTarget.scrollTop))}
-        // The style is inline, because it depends on the column widths that the user has set.
-        style={{ '--columns': template, '--table-min': `${minWidth}px` } as CSSProperties}
-      >
-        <TableHeader
-          columns={displayedColumns}
-          sort={sort}
-          onSort={preferences.setSort}
-          onResize={(columnId, width) =>
-            preferences.setLayout((current) => withWidth(current, columnId, width))
-          }
-          selectAll={
-            selection === undefined ? null : (
-              <SelectAll selection={selection} rows={sortedRows} rowKey={rowKey} />
-            )
-          }
-          onContextMenu={(event) => {
-            event.preventDefault()
-            const position = { x: event.clientX, y: event.clientY }
-            setMenu({ at: position, entries: columnMenuEntries(columns, preferences), label: 'Columns' })
-          }}
-        />
-        {errorOrEmptyState === undefined && props.isLoading === true && (
-          <TableSkeleton columns={displayedColumns} hasSelection={selection !== undefined} />
-        )}
-        {errorOrEmptyState === undefined && props.isLoading !== true && (
-          <TableBody
-            id={id}
-            grid={grid}
-            rowKey={rowKey}
-            columns={displayedColumns}
-            selectedKeys={selection?.selected}
-            rowTone={props.rowTone}
-            shouldReuseRowElements={props.shouldReuseRowElements === true}
-            actions={rowActions}
-            onMouseDown={props.onOpen && preventTextSelection}
-          />
-        )}
-      </div>
-      {errorOrEmptyState !== undefined && (
-        <div className="table-replacement" tabIndex={0}>
-          {errorOrEmptyState}
-        </div>
-      )}
-      {props.footer !== undefined && <div className="table-footer">{props.footer}</div>}
-      <ContextMenu
-        at={menu?.at ?? null}
-        entries={menu?.entries ?? []}
-        label={menu?.label ?? ''}
-        onClose={() => {
-          setMenu(null)
-          scroller.current?.focus({ preventScroll: true })
-        }}
-      />
-    </div>
-  )
+  return {
+    id,
+    scroller,
+    preferences,
+    grid,
+    displayedColumns,
+    cells,
+    menus,
+    rowActions,
+    onKeyDown,
+    canExport,
+    isExporting,
+    setExporting,
+    problem,
+    setProblem,
+  }
 }
 
 /** Prevents text selection on a double click, because a double click opens the row. */
 function preventTextSelection(event: MouseEvent): void {
   if (event.detail > 1) event.preventDefault()
-}
-
-interface Point {
-  readonly x: number
-  readonly y: number
-}
-
-interface OpenMenu {
-  readonly at: Point
-  readonly entries: readonly MenuEntry[]
-  readonly label: string
 }
 
 interface RowActionsOptions<Row> {

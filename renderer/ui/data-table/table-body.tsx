@@ -2,8 +2,10 @@ import { type MouseEvent, type RefObject, useEffect, useRef, useState } from 're
 import type { Column } from './columns.ts'
 import { InGridContext } from './in-grid.ts'
 import { createRowSlots } from './row-slots.ts'
+import type { Sheet } from './sheet.ts'
 import { type RowActions, type RowTone, TableRow } from './table-row.tsx'
-import { HEADER_HEIGHT, type useGridRows } from './use-grid-rows.ts'
+import type { SelectedCells } from './use-cell-selection.ts'
+import type { useGridRows } from './use-grid-rows.ts'
 
 export interface TableBodyProps<Row> {
   /** The prefix of the element ids of the rows. */
@@ -16,12 +18,14 @@ export interface TableBodyProps<Row> {
   readonly rowTone: ((row: Row) => RowTone | undefined) | undefined
   readonly shouldReuseRowElements: boolean
   readonly actions: RefObject<RowActions | null>
+  readonly sheet: Sheet<Row> | undefined
+  readonly selectedCells: SelectedCells | null
   readonly onMouseDown: ((event: MouseEvent) => void) | undefined
 }
 
 /** The visible rows of a table, and their headings. */
 export function TableBody<Row>(props: TableBodyProps<Row>) {
-  const { sortedRows, activeIndex, virtualizer, headings, rowHeight } = props.grid
+  const { sortedRows, activeIndex, virtualizer, headings, rowHeight, headerHeight } = props.grid
   const [assignSlots] = useState(createRowSlots)
   const { isScrolling, scrollElement } = virtualizer
   const isWheelScrolling = useRef(false)
@@ -42,7 +46,7 @@ export function TableBody<Row>(props: TableBodyProps<Row>) {
     renderedRows.set(renderedRows.has(key) ? `${key}\n${index}` : key, {
       row,
       index,
-      top: end - rowHeight - HEADER_HEIGHT,
+      top: end - rowHeight - headerHeight,
     })
   }
   const slots = assignSlots(
@@ -73,6 +77,9 @@ export function TableBody<Row>(props: TableBodyProps<Row>) {
               isSelected={props.selectedKeys?.has(key)}
               tone={props.rowTone?.(renderedRow.row)}
               actions={props.actions}
+              spanOf={props.sheet?.spanOf}
+              remark={props.sheet?.remarkOf(renderedRow.row)}
+              selectedColumnIds={selectedColumnIdsOf(renderedRow.index, props.selectedCells)}
             />
           )
         })}
@@ -82,7 +89,7 @@ export function TableBody<Row>(props: TableBodyProps<Row>) {
             <div
               key={index}
               className="table-heading"
-              style={{ top: start - HEADER_HEIGHT }}
+              style={{ top: start - headerHeight }}
               aria-hidden="true"
             >
               {headings.get(index)}
@@ -91,4 +98,8 @@ export function TableBody<Row>(props: TableBodyProps<Row>) {
       </div>
     </InGridContext>
   )
+}
+
+function selectedColumnIdsOf(index: number, cells: SelectedCells | null): ReadonlySet<string> | undefined {
+  return cells !== null && index >= cells.firstRow && index <= cells.lastRow ? cells.columnIds : undefined
 }

@@ -2,6 +2,7 @@ import { ArrowDown, ArrowUp } from 'lucide-react'
 import { type MouseEvent, type PointerEvent, type ReactNode, useRef } from 'react'
 import { cx } from '../../lib/cx.ts'
 import type { Column, Sort } from './columns.ts'
+import { SheetHeader, type SheetHeaderActions } from './sheet-header.tsx'
 
 export interface TableHeaderProps<Row> {
   readonly columns: readonly Column<Row>[]
@@ -11,10 +12,12 @@ export interface TableHeaderProps<Row> {
   /** The check box that selects all rows. */
   readonly selectAll: ReactNode | null
   readonly onContextMenu: (event: MouseEvent) => void
+  /** Set for a sheet. */
+  readonly sheetActions: SheetHeaderActions | undefined
 }
 
 export function TableHeader<Row>(props: TableHeaderProps<Row>) {
-  const { columns, sort, onSort, onResize, selectAll, onContextMenu } = props
+  const { columns, selectAll, onContextMenu } = props
   return (
     <div role="rowgroup" className="table-head" onContextMenu={onContextMenu}>
       <div role="row" aria-rowindex={1} className="table-row table-row--head">
@@ -23,19 +26,23 @@ export function TableHeader<Row>(props: TableHeaderProps<Row>) {
             {selectAll}
           </div>
         )}
-        {columns.map((column) => (
-          <HeaderCell key={column.id} column={column} sort={sort} onSort={onSort} onResize={onResize} />
-        ))}
+        {columns.map((column) =>
+          column.isSpacer ? (
+            <div key={column.id} aria-hidden="true" />
+          ) : (
+            <HeaderCell key={column.id} {...props} column={column} />
+          ),
+        )}
       </div>
     </div>
   )
 }
 
-type HeaderCellProps<Row> = Pick<TableHeaderProps<Row>, 'sort' | 'onSort' | 'onResize'> & {
+type HeaderCellProps<Row> = Pick<TableHeaderProps<Row>, 'sort' | 'onSort' | 'onResize' | 'sheetActions'> & {
   readonly column: Column<Row>
 }
 
-function HeaderCell<Row>({ column, sort, onSort, onResize }: HeaderCellProps<Row>) {
+function HeaderCell<Row>({ column, sort, onSort, onResize, sheetActions }: HeaderCellProps<Row>) {
   const cell = useRef<HTMLDivElement>(null)
   const isSorted = sort?.columnId === column.id
   const order = !isSorted ? 'none' : sort.isDescending ? 'descending' : 'ascending'
@@ -54,11 +61,18 @@ function HeaderCell<Row>({ column, sort, onSort, onResize }: HeaderCellProps<Row
     <div
       ref={cell}
       role="columnheader"
-      aria-sort={column.sortBy === undefined ? undefined : order}
+      data-column={column.id}
+      aria-sort={column.sortBy === undefined && !isSorted ? undefined : order}
       title={column.hint}
       className={cx('table-cell', column.isNumeric === true && 'table-cell--numeric')}
     >
-      {column.sortBy === undefined ? (
+      {sheetActions !== undefined ? (
+        <SheetHeader
+          column={column}
+          arrow={isSorted && <Arrow size={11} aria-hidden="true" />}
+          {...sheetActions}
+        />
+      ) : column.sortBy === undefined ? (
         <span className="truncate">{column.header}</span>
       ) : (
         <button

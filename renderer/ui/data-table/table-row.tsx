@@ -1,4 +1,4 @@
-import { type MouseEvent, memo, type RefObject } from 'react'
+import { type MouseEvent, memo, type ReactNode, type RefObject } from 'react'
 import { cx } from '../../lib/cx.ts'
 import type { Column } from './columns.ts'
 import { RowCheckbox } from './row-checkbox.tsx'
@@ -17,6 +17,9 @@ export interface TableRowProps<Row> {
   readonly tone: RowTone | undefined
   /** A stable ref with the current handlers, so that unchanged rows do not re-render. */
   readonly actions: RefObject<RowActions | null>
+  readonly spanOf: ((row: Row) => ReactNode) | undefined
+  readonly remark: ReactNode
+  readonly selectedColumnIds: ReadonlySet<string> | undefined
 }
 
 /** Event handlers for rows. Each handler receives the row index. */
@@ -29,6 +32,8 @@ export interface RowActions {
 
 function Row<Row>(props: TableRowProps<Row>) {
   const { id, row, columns, index, top, isActive, isSelected, tone, actions } = props
+  const note = props.spanOf?.(row) ?? null
+  const span = note === null ? null : findSpan(columns)
   return (
     <div
       id={id}
@@ -61,18 +66,47 @@ function Row<Row>(props: TableRowProps<Row>) {
           />
         </div>
       )}
-      {columns.map((column) => (
-        <div
-          key={column.id}
-          role="gridcell"
-          data-column={column.id}
-          className={cx('table-cell', column.isNumeric === true && 'table-cell--numeric')}
-        >
-          {column.cell(row)}
+      {columns.map((column, columnIndex) => {
+        if (column.isSpacer) return <div key={column.id} aria-hidden="true" />
+        if (span !== null && columnIndex > span.start && columnIndex < span.end) return null
+        const isNote = span?.start === columnIndex
+        return (
+          <div
+            key={column.id}
+            role="gridcell"
+            data-column={column.id}
+            aria-selected={props.selectedColumnIds?.has(column.id) || undefined}
+            className={cx(
+              'table-cell',
+              isNote ? 'table-cell--span' : column.isNumeric === true && 'table-cell--numeric',
+            )}
+            // The last track takes the width that the columns leave.
+            style={
+              isNote
+                ? { gridColumn: `span ${span.end - span.start + Number(span.end === columns.length)}` }
+                : undefined
+            }
+          >
+            {isNote ? note : !(span !== null && column.isSpanned) && column.cell(row)}
+          </div>
+        )
+      })}
+      {props.remark && (
+        <div role="gridcell" className="table-remark">
+          {props.remark}
         </div>
-      ))}
+      )}
     </div>
   )
+}
+
+/** Returns the first run of spanned columns. */
+function findSpan<Row>(
+  columns: readonly Column<Row>[],
+): { readonly start: number; readonly end: number } | null {
+  const start = columns.findIndex(({ isSpanned }) => isSpanned)
+  const end = columns.findIndex(({ isSpanned }, index) => index > start && !isSpanned)
+  return start < 0 ? null : { start, end: end < 0 ? columns.length : end }
 }
 
 /** One row. It re-renders only when its props change. */

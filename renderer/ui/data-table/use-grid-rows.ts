@@ -20,15 +20,15 @@ export interface GridRowsOptions<Row> {
   readonly headingOf: ((row: Row) => string) | undefined
   readonly scroller: RefObject<HTMLDivElement | null>
   readonly initialActiveKey: string | null
+  /** Height of the sticky header. */
+  readonly headerHeight: number
 }
 
-/** Height of the sticky header. */
-export const HEADER_HEIGHT = 28
 const OVERSCAN_ROWS = 8
 
 /** Sorts and virtualizes the rows of a grid, and tracks the active row and the selection. */
 export function useGridRows<Row>(options: GridRowsOptions<Row>) {
-  const { rows, rowKey, columns, sort, selection, headingOf, scroller } = options
+  const { rows, rowKey, columns, sort, selection, headingOf, scroller, headerHeight } = options
   const [activeKey, setActiveKey] = useState(options.initialActiveKey)
   const [anchorKey, setAnchorKey] = useState<string | null>(null)
   const rowHeight = useRowHeight()
@@ -43,10 +43,10 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
     getScrollElement: () => scroller.current,
     estimateSize: (index) => (headings.has(index) ? 2 * rowHeight : rowHeight),
     overscan: OVERSCAN_ROWS,
-    scrollPaddingStart: HEADER_HEIGHT,
-    scrollMargin: HEADER_HEIGHT,
+    scrollPaddingStart: headerHeight,
+    scrollMargin: headerHeight,
   })
-  useEffect(() => virtualizer.measure(), [virtualizer, rowHeight, headings])
+  useEffect(() => virtualizer.measure(), [virtualizer, rowHeight, headerHeight, headings])
 
   const withRow =
     (action: ((row: Row) => void) | undefined) =>
@@ -64,6 +64,7 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
     virtualizer,
     headings,
     rowHeight,
+    headerHeight,
     /**
      * The number of rows that `PageUp` and `PageDown` move by: the number of visible rows minus two, so that pages
      * overlap.
