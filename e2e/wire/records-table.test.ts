@@ -1,0 +1,217 @@
+/** The records table agrees with the search, with DuckDB and with `loupe consume --view`, on generated records. */
+import fs from 'node:fs'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { type RunningCluster, startCluster } from '#broker'
+import { SeededRandom } from '#broker/base/random'
+import type { Condition } from '#contract/logic/filter/condition'
+import { fieldColumnId, readFieldCell } from '#contract/logic/records/cells'
+import { buildScanRequest } from '#contract/logic/records/scan-request'
+import { createRecordSorter } from '#contract/logic/records/sort-records'
+import { formatViewFile } from '#contract/logic/records/view-file'
+import { AUTOMATIC_FORMATS, type RecordPreview } from '#contract/messages'
+import { DEFAULT_RECORD_LAYOUT, DEFAULT_VIEW, SavedView } from '#contract/views'
+import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
+import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../electron/testing/sql-fixture.ts'
+import { FieldCatalog } from '../../renderer/features/messages/table/field-catalog.ts'
+import { listTableFields } from '../../renderer/features/messages/table/table-fields.ts'
+import { countTopValues, negate } from '../../renderer/features/messages/table/top-values.ts'
+import { toViewSql } from '../../renderer/features/messages/table/view-sql.ts'
+
+const FIRST_SEED = Number(process.env['LOUPE_FIRST_SEED'] ?? 1)
+const SEEDS = Array.from(
+  { length: Number(process.env['LOUPE_SEEDS'] ?? 2) },
+  (_, index) => FIRST_SEED + index,
+)
+const RECORD_COUNT = 120
+const PATHS = ['id', 'amount', 'price', 'at', 'state', 'ok', 'tags', 'it\'s "odd"'].map((name) => [name])
+const NESTED = ['payer', 'country']
+
+let cluster: RunningCluster
+let app: SqlFixture
+const loupe = createCommandFixture()
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1 })
+  app = await openSqlFixture(cluster)
+})
+afterAll(async () => {
+  await app.close()
+  await cluster.stop()
+  loupe.remove()
+})
+
+function randomValue(random: SeededRandom): string | null {
+  const pick = <Item>(...items: Item[]) => items[random.below(items.length)]
+  if (random.below(20) === 0) return null
+  const second = new Date(Date.UTC(2026, 0) + random.below(40) * 1_000).toISOString().slice(0, 19)
+  const values = [
+    // Doubles cannot tell these apart.
+    String((2n ** 62n + BigInt(random.below(30))) * (pick(1n, -1n) ?? 1n)),
+    pick(`${random.below(40) - 20}.${pick('5', '50', '25', '125')}`, String(random.below(9))),
+    `"${random.below(200) - 50}.${random.below(100)}"`,
+    `"${second}${pick('', '.5', '.250', '.000001')}Z"`,
+    JSON.stringify(pick('paid', 'PAID', 'open', '', "o'clock", '=1+1', 'a\nb', '7', '7.0')),
+    pick('true', 'false'),
+    JSON.stringify(Array.from({ length: random.below(4) }, () => pick('red', 'Red', 'blue'))),
+    JSON.stringify(pick('x', 'y')),
+  ]
+  const entries = PATHS.flatMap(([name], index) =>
+    random.below(10) === 0
+      ? []
+      : `${JSON.stringify(name)}:${random.below(10) === 0 ? 'null' : values[index]}`,
+  )
+  return `{${[...entries, `"payer":{"country":"${pick('CH', 'DE')}"}`].join(',')}}`
+}
+
+async function scan(topic: string, conditions: readonly Condition[] = []) {
+  const request = buildScanRequest(
+    { ...DEFAULT_VIEW, order: 'oldest', conditions },
+    {
+      connectionId: app.connectionId,
+      topic,
+      partitionCount: 1,
+      rowLimit: 1_000,
+      timeZone: 'utc',
+      nowMs: 0,
+      keyPartition: null,
+      formats: AUTOMATIC_FORMATS,
+    },
+  )
+  if (!request.isReady) return expect.fail(request.problem)
+  const rows: RecordPreview[] = []
+  for await (const event of app.services.messages.scan(request.input, CALL_CONTEXT))
+    if (event.type === 'records') rows.push(...event.records)
+  return { input: request.input, rows }
+}
+
+const offsetsOf = (rows: readonly RecordPreview[]) => rows.map(({ offset }) => offset)
+const queryOffsets = async (text: string) => (await app.run(text)).rows.map(([offset]) => Number(offset))
+
+it.each(SEEDS)('counts, filters and sorts as the search and DuckDB do, with seed %i', async (seed) => {
+  const random = new SeededRandom(seed)
+  const topic = `generated-${seed}`
+  await app.createTopic(topic)
+  await app.produce(
+    topic,
+    Array.from({ length: RECORD_COUNT }, () => {
+      const value = randomValue(random)
+      return {
+        key: Buffer.from(['a', 'A', 'b'][random.below(3)] ?? ''),
+        value: value === null ? null : Buffer.from(value),
+      }
+    }),
+  )
+  const { rows, input: wholeInput } = await scan(topic)
+  const seen = new FieldCatalog().observe(rows, { addedFields: [NESTED], maxCharacters: 1e9, canWiden: true })
+  const fields = new Map(listTableFields(seen.fields, [], [NESTED]).map((field) => [field.id, field]))
+  for (const columnId of ['key', ...[...PATHS, NESTED].map(fieldColumnId)]) {
+    const { counts } = countTopValues(rows, columnId, false) ?? expect.fail()
+    const sampled = [counts[0], counts[random.below(counts.length)]]
+    for (const valueCount of counts) {
+      const conditions = valueCount.conditions ?? expect.fail()
+      const isExcluding = random.below(2) === 0
+      const found = await scan(topic, isExcluding ? [negate(conditions) ?? expect.fail()] : conditions)
+      expect(found.rows, JSON.stringify(conditions)).toHaveLength(
+        isExcluding ? RECORD_COUNT - valueCount.count : valueCount.count,
+      )
+      const sql =
+        toViewSql(found.input, fields, { sort: { columnId: 'record', isDescending: false } }) ?? expect.fail()
+      if (sql.isComplete && sampled.includes(valueCount))
+        expect(await queryOffsets(sql.text.replace('SELECT *', 'SELECT _offset')), sql.text).toEqual(
+          offsetsOf(found.rows),
+        )
+    }
+  }
+  for (const [name, type] of [
+    ['id', 'HUGEINT'],
+    ['amount', 'DECIMAL(20,5)'],
+    ['price', 'DECIMAL(20,5)'],
+    ['at', 'TIMESTAMP'],
+  ] as const) {
+    const isDescending = random.below(2) === 0
+    const sorted = createRecordSorter({ columnId: fieldColumnId([name]), isDescending })(rows)
+    const expected = await queryOffsets(
+      `SELECT _offset FROM "${topic}" WHERE "${name}" IS NOT NULL ORDER BY "${name}"::${type} ${isDescending ? 'DESC' : ''}, _offset`,
+    )
+    expect(offsetsOf(sorted).slice(0, expected.length), name).toEqual(expected)
+  }
+  const tags = fieldColumnId(['tags'])
+  const { rows: tagCounts } = await app.run(toViewSql(wholeInput, fields, { countBy: tags })?.text ?? '')
+  const counted = countTopValues(rows, tags, true)?.counts ?? []
+  for (const [text, count] of tagCounts)
+    expect(counted.find(({ texts }) => texts[0] === text)?.count).toBe(Number(count))
+  expect(tagCounts).toHaveLength(3)
+})
+
+it('loads all fields of a wide value, and marks those of a longer one as unread', async () => {
+  const valueOf = (count: number) =>
+    JSON.stringify(
+      Object.fromEntries(Array.from({ length: count }, (_, index) => [`field${index}`, 1_000_000 + index])),
+    )
+  await app.createTopic('wide')
+  await app.produce('wide', [valueOf(300), valueOf(3_000)])
+  const [wide, longer] = (await scan('wide')).rows.map(({ value }) => value)
+  expect(readFieldCell(wide ?? expect.fail(), ['field299'])).toEqual({ type: 'number', text: '1000299' })
+  expect(readFieldCell(wide ?? expect.fail(), ['field300']).type).toBe('missing')
+  const cells = Array.from({ length: 3_000 }, (_, index) =>
+    readFieldCell(longer ?? expect.fail(), [`field${index}`]),
+  )
+  expect(
+    cells.filter(({ type, text }, index) => type !== 'unread' && text !== String(1_000_000 + index)),
+  ).toEqual([])
+  expect(cells.at(-1)?.type).toBe('unread')
+})
+
+it('prints a saved view and its file, and names a field that no record has', async () => {
+  await app.createTopic('tanks')
+  await app.produce('tanks', [
+    '{"litres":9007199254740993,"note":"=1"}',
+    '{"litres":-2}',
+    '{"litres":9007199254740992,"note":""}',
+    '{"litres":10,"note":"a,b"}',
+  ])
+  const view = SavedView.parse({
+    name: 'Full tanks',
+    topic: 'tanks',
+    search: {
+      ...DEFAULT_VIEW,
+      conditions: [
+        { target: { type: 'field', path: ['litres'] }, operator: 'greater', value: '0', isNegated: false },
+      ],
+    },
+    formats: AUTOMATIC_FORMATS,
+    layout: DEFAULT_RECORD_LAYOUT,
+    columns: ['record', ...[['note'], ['litres'], ['gone']].map(fieldColumnId)],
+    sort: { columnId: fieldColumnId(['litres']), isDescending: false },
+  })
+  await app.services.views.save({ connectionId: app.connectionId, view, replaces: null }, CALL_CONTEXT)
+  await expect(
+    app.services.views.save(
+      { connectionId: app.connectionId, view: { ...view, name: 'FULL tanks' }, replaces: null },
+      CALL_CONTEXT,
+    ),
+  ).rejects.toThrow('already has the view')
+  fs.copyFileSync(path.join(app.dataDirectory, 'views.json'), path.join(loupe.dataDirectory, 'views.json'))
+  fs.writeFileSync(
+    path.join(loupe.dataDirectory, 'view.json'),
+    `\ufeff${formatViewFile(view).replaceAll('\n', '\r\n')}`,
+  )
+  const run = (...args: string[]) => loupe.run(['consume', 'tanks', '-b', cluster.bootstrap, ...args])
+  expect(await run('--view', 'full tanks', '--format', 'csv', '--spreadsheet')).toEqual({
+    status: 0,
+    stdout:
+      'partition,offset,note,litres,gone\r\n0,3,"a,b",10,\r\n0,2,"",9007199254740992,\r\n0,0,\'=1,9007199254740993,\r\n',
+    stderr: expect.stringContaining('No printed record has these columns of the view: gone.'),
+  })
+  expect(
+    (await run('--view', 'view.json', '--format', 'raw', '--filter', 'note exists', '-n', '1')).stdout,
+  ).toBe('{"litres":10,"note":"a,b"}\n')
+  expect(await run('--view', 'Empty')).toMatchObject({
+    stdout: '',
+    stderr: expect.stringContaining('It has "Full tanks".'),
+  })
+  expect((await run('--filter', 'liters != 4')).stderr).toContain(
+    'No record has the field liters. Did you mean litres?',
+  )
+})

@@ -1,0 +1,179 @@
+/**
+ * Collects the fields of the loaded records. Fields are only ever added, at the end, and their widths only grow outside
+ * a live tail, so that columns do not jump.
+ */
+
+import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
+import { type JsonSpan, listJsonChildren } from '#contract/logic/json-outline'
+import { type Cell, fieldColumnId, listFields, readFieldCell } from '#contract/logic/records/cells'
+import { parseInstant } from '#contract/logic/records/sort-records'
+import type { RecordPreview, SchemaKey } from '#contract/messages'
+import { MAX_FIELD_COLUMNS } from '#contract/views'
+import { summarizeCell } from './cell-text.ts'
+
+/** Maximum number of schemas whose types are loaded. */
+const MAX_SCHEMAS = 20
+
+export type FieldPath = readonly string[]
+
+/** `digits` is a string that is a number. */
+export type SeenKind = 'number' | 'digits' | 'time' | 'text' | 'boolean' | 'object' | 'array'
+
+export interface SeenField {
+  readonly path: FieldPath
+  readonly kinds: ReadonlySet<SeenKind>
+  /** Characters of the longest value. */
+  readonly textLength: number
+}
+
+export interface SeenFields {
+  /** By column id, in the order in which they were found. */
+  readonly fields: ReadonlyMap<string, SeenField>
+  readonly schemaKeys: readonly SchemaKey[]
+  readonly keyLength: number
+  readonly positionLength: number
+  /** True if most of the first values were JSON objects. Null until a record has a value that decodes. */
+  readonly isStructured: boolean | null
+  /** True if records have more fields than can get a column. */
+  readonly hasOmittedFields: boolean
+}
+
+export interface Observation {
+  /** Nested fields to look at too. */
+  readonly addedFields: readonly FieldPath[]
+  /** Limits the work of one call. The other rows are left for later calls. */
+  readonly maxCharacters: number
+  readonly canWiden: boolean
+}
+
+export class FieldCatalog {
+  #seen: SeenFields = {
+    fields: new Map(),
+    schemaKeys: [],
+    keyLength: 0,
+    positionLength: 0,
+    isStructured: null,
+    hasOmittedFields: false,
+  }
+  #observedRows = new WeakSet<RecordPreview>()
+  #addedFields: readonly FieldPath[] = []
+  readonly #idsByName = new Map<string, string>()
+
+  /** Returns the same object as before if the rows have nothing new. */
+  observe(rows: readonly RecordPreview[], { addedFields, maxCharacters, canWiden }: Observation): SeenFields {
+    if (addedFields !== this.#addedFields) this.#observedRows = new WeakSet()
+    this.#addedFields = addedFields
+    const newRows: RecordPreview[] = []
+    let characterCount = 0
+    for (const row of rows) {
+      if (characterCount > maxCharacters) break
+      if (this.#observedRows.has(row)) continue
+      this.#observedRows.add(row)
+      newRows.push(row)
+      characterCount += row.value.text.length + ROW_CHARACTERS
+    }
+    if (newRows.length > 0) this.#add(newRows, canWiden)
+    return this.#seen
+  }
+
+  #add(rows: readonly RecordPreview[], canWiden: boolean): void {
+    const before = this.#seen
+    const fields = new Map(before.fields)
+    let { hasOmittedFields } = before
+    let hasChanged = false
+    const note = (id: string, path: FieldPath, cell: Cell) => {
+      const field = fields.get(id)
+      if (cell.type === 'missing') return
+      const kind = kindOf(cell)
+      const length =
+        canWiden || !before.fields.has(id) ? Math.min(MAX_TEXT_LENGTH, summarizeCell(cell).length) : 0
+      if (field !== undefined && (kind === null || field.kinds.has(kind)) && length <= field.textLength)
+        return
+      const kinds = new Set([...(field?.kinds ?? []), ...(kind === null ? [] : [kind])])
+      fields.set(id, { path, kinds, textLength: Math.max(length, field?.textLength ?? 0) })
+      hasChanged = true
+    }
+    const counts = { objects: 0, others: 0 }
+    for (const { value } of rows) {
+      const names = listFields(value)?.keys()
+      if (names !== undefined) counts.objects += 1
+      else if (value.kind !== 'null' && value.kind !== 'empty' && value.undecodedReason === undefined)
+        counts.others += 1
+      for (const name of names ?? []) {
+        const id = this.#idOf(name)
+        if (id === null) hasOmittedFields = true
+        else note(id, [name], readFieldCell(value, [name]))
+      }
+      for (const path of this.#addedFields) note(fieldColumnId(path), path, readFieldCell(value, path))
+    }
+    const longest = (known: number, lengthOf: (row: RecordPreview) => number) =>
+      known > 0 && !canWiden
+        ? known
+        : rows.reduce((max, row) => Math.max(max, Math.min(MAX_TEXT_LENGTH, lengthOf(row))), known)
+    const schemaKeys = [
+      ...new Set([
+        ...before.schemaKeys,
+        ...rows.flatMap(({ value }) => (value.undecodedReason === undefined ? (value.schemaKey ?? []) : [])),
+      ]),
+    ].slice(0, MAX_SCHEMAS)
+    const next: SeenFields = {
+      fields: hasChanged ? fields : before.fields,
+      schemaKeys: schemaKeys.length > before.schemaKeys.length ? schemaKeys : before.schemaKeys,
+      keyLength: longest(before.keyLength, ({ key }) => Math.max(1, key.text.length)),
+      positionLength: longest(
+        before.positionLength,
+        ({ partition, offset }) => `${partition} @ ${offset}`.length,
+      ),
+      isStructured:
+        before.isStructured ??
+        (counts.objects + counts.others === 0 ? null : counts.objects >= counts.others && fields.size > 0),
+      hasOmittedFields,
+    }
+    if (Object.entries(next).some(([name, value]) => Reflect.get(before, name) !== value)) this.#seen = next
+  }
+
+  /** Returns null if there is no column left for the field. */
+  #idOf(name: string): string | null {
+    if (
+      !this.#idsByName.has(name) &&
+      this.#idsByName.size < MAX_FIELD_COLUMNS &&
+      name.length <= MAX_NAME_LENGTH
+    )
+      this.#idsByName.set(name, fieldColumnId([name]))
+    return this.#idsByName.get(name) ?? null
+  }
+}
+
+/** The work for a row without a value, as characters. */
+const ROW_CHARACTERS = 100
+/** A longer value does not widen its column. It fits a UUID. */
+const MAX_TEXT_LENGTH = 36
+const MAX_NAME_LENGTH = 1_000
+
+function kindOf({ type, text }: Cell): SeenKind | null {
+  if (type === 'null' || type === 'missing' || type === 'unread') return null
+  if (type !== 'string') return type
+  return JSON_NUMBER_PATTERN.test(text)
+    ? 'digits'
+    : text[10] === 'T' && parseInstant(text) !== null
+      ? 'time'
+      : 'text'
+}
+
+/** Number of rows in which nested fields are sought. */
+const NESTED_SAMPLE_ROWS = 100
+const MAX_NESTED_DEPTH = 4
+
+/** Returns the fields inside objects, each parent before its children. */
+export function listNestedFields(rows: readonly RecordPreview[]): FieldPath[] {
+  const paths = new Map<string, FieldPath>()
+  const visit = (text: string, span: JsonSpan, path: FieldPath) => {
+    if (path.length > 1 && paths.size < MAX_FIELD_COLUMNS) paths.set(fieldColumnId(path), path)
+    if (span.type !== 'object' || path.length >= MAX_NESTED_DEPTH) return
+    for (const child of listJsonChildren(text, span, MAX_FIELD_COLUMNS).children)
+      visit(text, child, [...path, child.name])
+  }
+  for (const { value } of rows.filter((row) => row.value.kind === 'json').slice(0, NESTED_SAMPLE_ROWS))
+    for (const field of listFields(value)?.values() ?? []) visit(value.text, field, [field.name])
+  return [...paths.values()]
+}

@@ -1,0 +1,80 @@
+/** Joins the fields of the loaded records, their schemas and the user's layout into the field columns. */
+import { fieldColumnId } from '#contract/logic/records/cells'
+import type { DeclaredField } from '#contract/messages'
+import type { FieldPath, SeenField, SeenKind } from './field-catalog.ts'
+
+export interface TableField extends Omit<DeclaredField, 'path'> {
+  readonly id: string
+  readonly path: FieldPath
+  readonly textLength: number
+  /** True if the values are numbers in strings, and no schema says that they are numbers. */
+  readonly isDigits: boolean
+  /** False if neither a loaded record nor its schema has the field. */
+  readonly isKnown: boolean
+}
+
+/** The values that fit each declared kind. */
+const FITTING_KINDS: Readonly<Record<DeclaredField['kind'], readonly SeenKind[] | null>> = {
+  number: ['number', 'digits'],
+  text: ['text', 'digits', 'time'],
+  enum: ['text', 'digits', 'number', 'time'],
+  time: ['time'],
+  boolean: ['boolean'],
+  object: ['object'],
+  array: ['array'],
+  mixed: null,
+}
+
+/** `schemas` has the fields of each schema of the loaded records. `wantedFields` get a column even if no record has them. */
+export function listTableFields(
+  seenFields: ReadonlyMap<string, SeenField>,
+  schemas: readonly (readonly DeclaredField[])[],
+  wantedFields: readonly FieldPath[],
+): TableField[] {
+  const declarations = Map.groupBy(schemas.flat(), ({ path }) => fieldColumnId(path))
+  const topLevelIds = [...seenFields].filter(([, { path }]) => path.length === 1).map(([id]) => id)
+  // A Protobuf record can have another message than the first of its schema, which alone is declared.
+  const doSchemasFit = topLevelIds.every((id) => declarations.has(id))
+  const paths = [
+    ...[...seenFields.values()].map(({ path }) => path).filter((path) => path.length === 1),
+    ...(doSchemasFit ? schemas.flat() : []).map(({ path }) => path).filter((path) => path.length === 1),
+    ...wantedFields,
+  ]
+  return [...new Map(paths.map((path) => [fieldColumnId(path), path]))].map(([id, path]) => {
+    const seen = seenFields.get(id)
+    const kinds = [...(seen?.kinds ?? [])]
+    const declared = chooseDeclaration(declarations.get(id) ?? [], kinds)
+    const inferred = inferType(kinds)
+    return {
+      id,
+      path,
+      ...(declared ?? inferred),
+      textLength: seen?.textLength ?? 0,
+      isDigits: declared === null && inferred.kind === 'number' && kinds.includes('digits'),
+      isKnown: seen !== undefined || declarations.has(id),
+    }
+  })
+}
+
+/** Returns null if the schemas disagree with each other or with the values. */
+function chooseDeclaration(
+  declarations: readonly DeclaredField[],
+  kinds: readonly SeenKind[],
+): Omit<DeclaredField, 'path'> | null {
+  const [first] = declarations
+  const withoutNull = ({ type }: DeclaredField) => type.replace(/ or null$/, '')
+  if (first === undefined || declarations.some((other) => withoutNull(other) !== withoutNull(first)))
+    return null
+  const { kind, type } = declarations.find((other) => other.type.endsWith(' or null')) ?? first
+  return kinds.every((seenKind) => FITTING_KINDS[kind]?.includes(seenKind) ?? true) ? { kind, type } : null
+}
+
+function inferType(kinds: readonly SeenKind[]): Omit<DeclaredField, 'path'> {
+  if (kinds.length === 0) return { kind: 'mixed', type: '' }
+  const fits = (kind: DeclaredField['kind']) =>
+    kinds.every((seenKind) => FITTING_KINDS[kind]?.includes(seenKind))
+  if (fits('number'))
+    return { kind: 'number', type: kinds.length > 1 ? 'mixed' : kinds[0] === 'digits' ? 'string' : 'number' }
+  const kind = (['time', 'text', 'boolean', 'object', 'array'] as const).find(fits) ?? 'mixed'
+  return { kind, type: kind === 'text' ? 'string' : kind }
+}

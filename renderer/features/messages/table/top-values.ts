@@ -1,0 +1,166 @@
+/** Counts the values of a column in the loaded records. Each count comes with the conditions that find those records. */
+import { compareValues, JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
+import type { Comparison, Condition } from '#contract/logic/filter/condition'
+import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
+import { foldCase } from '#contract/logic/letter-case'
+import { type Cell, compileCellReader, pathOfColumn } from '#contract/logic/records/cells'
+import { parseInstant } from '#contract/logic/records/sort-records'
+import type { FilterTarget, RecordPreview } from '#contract/messages'
+
+const MAX_VALUES = 8
+const RANGE_COUNT = 5
+/** The limit of a condition's value. */
+const MAX_VALUE_CHARACTERS = 10_000
+const MASK = '••••'
+
+export interface ValueCount {
+  /** One value, or the lowest and the highest of a range. Empty for the records that lack the field. */
+  readonly texts: readonly string[]
+  readonly count: number
+  /** A record must satisfy all. Null if no condition can find the value, such as a masked one. */
+  readonly conditions: readonly Comparison[] | null
+}
+
+export interface TopValues {
+  readonly counts: readonly ValueCount[]
+  readonly isRanges: boolean
+  /** Number of different values that are not listed. */
+  readonly otherCount: number
+  /** Number of records whose value is too long or not decoded. */
+  readonly unreadCount: number
+}
+
+/** Returns null for a column that no condition can name. */
+export function countTopValues(
+  rows: readonly RecordPreview[],
+  columnId: string,
+  isCaseSensitive: boolean,
+): TopValues | null {
+  const target = targetOfColumn(columnId)
+  if (target === null) return null
+  const read =
+    target.type === 'partition'
+      ? readPartition
+      : target.type === 'key'
+        ? readKey
+        : compileCellReader(columnId)
+  const groups = new Map<string, { readonly text: string; count: number }>()
+  const totals = { missing: 0, unread: 0 }
+  let hasArrays = false
+  for (const row of rows) {
+    const cell = read(row)
+    if (cell.type === 'missing' || cell.type === 'unread') totals[cell.type] += 1
+    hasArrays ||= cell.type === 'array'
+    // A value stands for all that its condition finds: `1.0` with `1`, and `PAID` with `paid`.
+    const texts = new Map(
+      listScalars(cell).map((text) => [normalize(text, isCaseSensitive || target.type === 'key'), text]),
+    )
+    for (const [key, text] of texts)
+      groups.set(key, { text: groups.get(key)?.text ?? text, count: (groups.get(key)?.count ?? 0) + 1 })
+  }
+  const compare = (operator: Comparison['operator'], value: string, isNegated = false): Comparison => ({
+    target,
+    operator,
+    value,
+    isNegated,
+  })
+  const toCount = ({ text, count }: { readonly text: string; readonly count: number }): ValueCount => ({
+    texts: [text],
+    count,
+    conditions: text.includes(MASK) || text.length > MAX_VALUE_CHARACTERS ? null : [compare('equals', text)],
+  })
+  const missing =
+    totals.missing === 0
+      ? []
+      : [{ texts: [], count: totals.missing, conditions: [compare('exists', '', true)] }]
+  const values = [...groups.values()]
+  const ranges =
+    target.type === 'field' && !hasArrays && values.length > MAX_VALUES
+      ? toRanges(
+          values.filter(({ text }) => text !== 'null'),
+          compare,
+        )
+      : null
+  const listedValues =
+    ranges === null
+      ? values.sort((left, right) => right.count - left.count).slice(0, MAX_VALUES)
+      : values.filter(({ text }) => text === 'null')
+  return {
+    counts: [...(ranges ?? []), ...listedValues.map(toCount), ...missing],
+    isRanges: ranges !== null,
+    otherCount: ranges === null ? values.length - listedValues.length : 0,
+    unreadCount: totals.unread,
+  }
+}
+
+/** Returns the condition for the records that do not satisfy all of these. */
+export function negate([first, ...others]: readonly Comparison[]): Condition | null {
+  const flip = (comparison: Comparison) => ({ ...comparison, isNegated: !comparison.isNegated })
+  return first === undefined ? null : { ...flip(first), ...(others.length > 0 && { or: others.map(flip) }) }
+}
+
+function targetOfColumn(columnId: string): FilterTarget | null {
+  const path = pathOfColumn(columnId)
+  if (path !== null) return { type: 'field', path }
+  return columnId === 'key' ? { type: 'key' } : columnId === 'record' ? { type: 'partition' } : null
+}
+
+const readPartition = ({ partition }: RecordPreview): Cell => ({ type: 'number', text: String(partition) })
+
+function readKey({ key }: RecordPreview): Cell {
+  if (key.kind === 'null') return { type: 'missing', text: '' }
+  return { type: key.kind === 'binary' || key.isTruncated ? 'unread' : 'string', text: key.text }
+}
+
+/** A condition on an array tests each of its items. */
+function listScalars({ type, text }: Cell): string[] {
+  if (type === 'missing' || type === 'unread' || type === 'object') return []
+  if (type !== 'array') return [text]
+  return listJsonChildren(text, findJsonRoot(text), Number.POSITIVE_INFINITY)
+    .children.filter((item) => item.type !== 'object' && item.type !== 'array')
+    .map((item) => readJsonScalar(text, item))
+}
+
+function normalize(text: string, isCaseSensitive: boolean): string {
+  if (!JSON_NUMBER_PATTERN.test(text)) return `"${isCaseSensitive ? text : foldCase(text)}`
+  const [, sign, whole = '', fraction = '', exponent = '0'] =
+    /^(-?)(\d+)(?:\.(\d+))?(?:e(.+))?$/i.exec(text) ?? []
+  const digits = (whole + fraction).replace(/^0+/, '')
+  return digits === ''
+    ? '0'
+    : `${sign}${digits.replace(/0+$/, '')}e${digits.length - fraction.length + Number(exponent)}`
+}
+
+/** Divides numbers or times into ranges of about equal counts. Returns null for any other values. */
+function toRanges(
+  values: readonly { readonly text: string; readonly count: number }[],
+  compare: (operator: Comparison['operator'], value: string) => Comparison,
+): ValueCount[] | null {
+  // A filter compares times as text. That is their order only if they are in UTC, and only up to their second.
+  const areTimes = values.every(({ text }) => text.endsWith('Z') && parseInstant(text) !== null)
+  if (!areTimes && !values.every(({ text }) => JSON_NUMBER_PATTERN.test(text))) return null
+  const sortedValues = values
+    .map((value) => ({
+      ...value,
+      bound: areTimes ? value.text.slice(0, 'yyyy-mm-ddThh:mm:ss'.length) : value.text,
+    }))
+    .sort((left, right) => compareValues(left.bound, right.bound))
+  const targetCount = sortedValues.reduce((sum, { count }) => sum + count, 0) / RANGE_COUNT
+  const ranges: { readonly bound: string; readonly lowest: string; highest: string; count: number }[] = []
+  for (const [index, { bound, text, count }] of sortedValues.entries()) {
+    const range = ranges.at(-1)
+    const isFull =
+      range === undefined || (range.count >= targetCount && sortedValues[index - 1]?.bound !== bound)
+    if (isFull) ranges.push({ bound, lowest: text, highest: text, count })
+    else Object.assign(range, { highest: text, count: range.count + count })
+  }
+  return ranges.map(({ bound, lowest, highest, count }, index) => {
+    const nextBound = ranges[index + 1]?.bound
+    const end = areTimes ? nextBound && compare('less', nextBound) : compare('atMost', highest)
+    return {
+      texts: lowest === highest ? [lowest] : [lowest, highest],
+      count,
+      conditions: [compare('atLeast', bound), ...(end ? [end] : [])],
+    }
+  })
+}

@@ -1,0 +1,182 @@
+/** Writes the SQL that applies the filter, the range and a sort or a count to the whole topic. */
+import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
+import { targetText } from '#contract/logic/filter/condition'
+import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
+import type { RecordFilter, ScanInput } from '#contract/messages'
+import type { RecordSort } from '#contract/views'
+import type { TableField } from './table-fields.ts'
+
+const RESULT_ROWS = 1_000
+/** A DOUBLE keeps this many digits. */
+const MAX_DOUBLE_DIGITS = 15
+
+const SYMBOLS = { equals: '=', less: '<', atMost: '<=', greater: '>', atLeast: '>=' } as const
+const RECORD_COLUMNS: Readonly<Record<string, string>> = {
+  record: '_partition',
+  timestamp: '_timestamp',
+  key: '_key',
+  size: '_value_size',
+  schema: '_schema_id',
+  headers: 'cardinality(_headers)',
+}
+
+type Fields = ReadonlyMap<string, Pick<TableField, 'path' | 'kind' | 'isDigits'>>
+type Question = { readonly sort: RecordSort } | { readonly countBy: string }
+
+export interface ViewSql {
+  readonly text: string
+  /** False if a comment names a part of the filter that the statement lacks. */
+  readonly isComplete: boolean
+}
+
+/** Returns null for a column that SQL does not have. */
+export function toViewSql(input: ScanInput, fields: Fields, question: Question): ViewSql | null {
+  const columnId = 'sort' in question ? question.sort.columnId : question.countBy
+  const path = pathOfColumn(columnId)
+  const column = path === null ? RECORD_COLUMNS[columnId] : quotePath(path)
+  if (column === undefined) return null
+  const omissions = [
+    ...(input.predicate === '' ? [] : ['the JavaScript condition']),
+    ...(input.from.type === 'group' ? ['the start at the offsets of a group'] : []),
+    ...(input.isolation === 'readUncommitted' ? ['uncommitted records'] : []),
+  ]
+  const conditions = listRangeConditions(input)
+  for (const filter of input.filters) {
+    const alternatives = [filter, ...(filter.or ?? [])].map((comparison) => toCondition(comparison, fields))
+    if (alternatives.includes(null))
+      omissions.push(`the condition on ${targetText(filter.target) || JSON.stringify(filter.value)}`)
+    else conditions.push(alternatives.length > 1 ? `(${alternatives.join(' OR ')})` : alternatives.join(''))
+  }
+  const direction = 'sort' in question && question.sort.isDescending ? ' DESC' : ''
+  const field = fields.get(columnId)
+  const sortKeys = [
+    ...(field?.isDigits
+      ? [`TRY_CAST(${column} AS DOUBLE)`]
+      : field?.kind === 'array'
+        ? [`len(${column})`]
+        : []),
+    column,
+    ...(columnId === 'record' ? ['_offset'] : []),
+  ]
+  const counted = field?.kind === 'array' ? `unnest(list_distinct(${column}))` : column
+  const lines = [
+    ...omissions.map((omission) => `-- Left out, because SQL has no equal: ${omission.replace(/\s+/g, ' ')}`),
+    `SELECT ${'sort' in question ? '*' : `${counted} AS value`}`,
+    `FROM ${quoteIdentifier(input.topic)}`,
+    ...conditions.map((condition, index) => `${index === 0 ? 'WHERE' : '  AND'} ${condition}`),
+    ...('sort' in question ? [`ORDER BY ${sortKeys.map((key) => key + direction).join(', ')}`] : []),
+  ]
+  const statement = 'sort' in question ? lines : countLines(lines, omissions.length)
+  return { text: `${statement.join('\n')}\nLIMIT ${RESULT_ROWS};`, isComplete: omissions.length === 0 }
+}
+
+/** A list cannot be taken apart and grouped in one SELECT. */
+function countLines(lines: readonly string[], commentCount: number): string[] {
+  const innerLines = lines.slice(commentCount).map((line) => `  ${line}`)
+  return [
+    ...lines.slice(0, commentCount),
+    'SELECT value, count(*) AS records',
+    'FROM (',
+    ...innerLines,
+    ')',
+    'GROUP BY value',
+    'ORDER BY records DESC',
+  ]
+}
+
+const quotePath = (path: readonly string[]) => path.map(quoteIdentifier).join('.')
+const toTimestamp = (ms: number | string) => `epoch_ms(${BigInt(ms)})`
+
+function listRangeConditions({ from, to, partitions }: ScanInput): string[] {
+  return [
+    ...(partitions.length > 0 ? [`_partition IN (${partitions.join(', ')})`] : []),
+    ...(from.type === 'offset' ? [`_offset >= ${from.offset}`] : []),
+    ...(from.type === 'timestamp' ? [`_timestamp >= ${formatTimestamp(from.timestampMs)}`] : []),
+    ...(to.type === 'offset' ? [`_offset < ${to.offset}`] : []),
+    ...(to.type === 'timestamp' ? [`_timestamp < ${formatTimestamp(to.timestampMs)}`] : []),
+  ]
+}
+
+function formatTimestamp(ms: number | string): string {
+  const date = new Date(Number(ms))
+  return date.getUTCFullYear() <= 9_999
+    ? `TIMESTAMP '${date.toISOString().slice(0, -1).replace('T', ' ')}'`
+    : toTimestamp(ms)
+}
+
+/** Returns null if SQL would select other records. */
+function toCondition(filter: RecordFilter, fields: Fields): string | null {
+  const condition = toPositiveCondition(filter, fields)
+  // A record without the field satisfies a negated condition.
+  return condition !== null && filter.isNegated ? `(${condition}) IS NOT TRUE` : condition
+}
+
+function toPositiveCondition(filter: RecordFilter, fields: Fields): string | null {
+  const { target, operator, value } = filter
+  const symbol =
+    operator === 'contains' || operator === 'matches' || operator === 'exists' ? null : SYMBOLS[operator]
+  switch (target.type) {
+    case 'partition':
+    case 'offset':
+      return symbol && `_${target.type} ${symbol} ${BigInt(value)}`
+    case 'time':
+      return symbol && `_timestamp ${symbol} ${formatTimestamp(value)}`
+    case 'key':
+      return compareText('_key', filter)
+    case 'header':
+      return compareText(`_headers[${quoteStringLiteral(target.name)}]`, filter)
+    case 'keyField':
+      return compareText(
+        `(TRY_CAST(_key AS JSON)${target.path.map((name, index) => ` ${index === target.path.length - 1 ? '->>' : '->'} ${quoteStringLiteral(name)}`).join('')})`,
+        filter,
+      )
+    case 'field':
+      return compareField(fields.get(fieldColumnId(target.path)), filter)
+    default:
+      // A search of the text also sees the names of fields, and the punctuation of JSON.
+      return null
+  }
+}
+
+function compareField(field: ReturnType<Fields['get']>, filter: RecordFilter): string | null {
+  const { operator, value } = filter
+  // In SQL, a null and a missing field are the same.
+  if (field === undefined || operator === 'exists' || value.toLowerCase() === 'null') return null
+  const column = quotePath(field.path)
+  const symbol = operator === 'contains' || operator === 'matches' ? null : SYMBOLS[operator]
+  switch (field.kind) {
+    case 'number':
+      if (!field.isDigits)
+        return symbol !== null && JSON_NUMBER_PATTERN.test(value) ? `${column} ${symbol} ${value}` : null
+      return compareText(column, filter)
+    case 'time':
+      // The menu of a column writes such bounds.
+      return symbol !== null &&
+        /^\d{4}-\d\d-\d\d(T\d\d:\d\d:\d\d)?$/.test(value) &&
+        (operator === 'atLeast' || operator === 'less')
+        ? `${column} ${symbol} TIMESTAMP ${quoteStringLiteral(value)}`
+        : null
+    case 'text':
+    case 'enum':
+    case 'boolean':
+      return compareText(`${column}::VARCHAR`, filter)
+    default:
+      return null
+  }
+}
+
+function compareText(text: string, { operator, value, isCaseSensitive }: RecordFilter): string | null {
+  const literal = quoteStringLiteral(value)
+  const [left, right] = isCaseSensitive ? [text, literal] : [`lower(${text})`, `lower(${literal})`]
+  if (operator === 'exists') return `${text} IS NOT NULL`
+  if (operator === 'contains') return `contains(${left}, ${right})`
+  if (operator === 'matches') return `regexp_matches(${text}, ${literal}${isCaseSensitive ? '' : ", 'i'"})`
+  const symbol = SYMBOLS[operator]
+  if (!JSON_NUMBER_PATTERN.test(value))
+    return operator === 'equals' ? `${left} = ${right}` : `${text} ${symbol} ${literal}`
+  // A filter compares two numbers as numbers, and anything else as text.
+  if (value.length > MAX_DOUBLE_DIGITS) return operator === 'equals' ? `${text} = ${literal}` : null
+  const isNumber = `regexp_full_match(${text}, '-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?')`
+  return `if(${isNumber}, TRY_CAST(${text} AS DOUBLE) ${symbol} ${value}, ${text} ${symbol} ${literal})`
+}
