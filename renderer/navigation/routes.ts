@@ -72,6 +72,16 @@ export const routes = {
     topic: string,
     search: { readonly tab?: TopicTab } & PageSearch = {},
   ): Target => linkTo(pageRoutes.topic, { connectionId, topic }, search),
+  /** The tilde keeps the router from reading a name such as `1.50` as a number. */
+  savedView: (connectionId: string, view: { readonly topic: string; readonly name: string }): Target =>
+    linkTo(
+      pageRoutes.topic,
+      { connectionId, topic: view.topic },
+      { tab: 'messages', savedView: `~${view.name}` },
+    ),
+  /** A query tab with this statement. */
+  newQuery: (connectionId: string, search: { readonly statement: string; readonly run: boolean }): Target =>
+    linkTo(pageRoutes.sqlExample, { connectionId }, search),
   /** The records of a dead letter topic, grouped by cause. */
   deadLetters: (connectionId: string, topic: string): Target =>
     linkTo(pageRoutes.deadLetters, { connectionId, topic }),

@@ -1,6 +1,6 @@
 import { useRouter } from '@tanstack/react-router'
 import { ChevronsLeft, ChevronsRight } from 'lucide-react'
-import type { MouseEvent } from 'react'
+import { Fragment, type MouseEvent } from 'react'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { PageLink, useCurrentPage } from '../../navigation/navigation.tsx'
 import type { PageRoute } from '../../navigation/routes.ts'
@@ -9,6 +9,7 @@ import { IconButton } from '../../ui/button.tsx'
 import { Tooltip } from '../../ui/tooltip.tsx'
 import { findPageByPath, type NavEntry, navEntries } from '../features.ts'
 import { ProblemCount } from './problem-count.tsx'
+import { StarredNav } from './starred-nav.tsx'
 
 const SECTIONS: readonly { readonly id?: NavEntry['section']; readonly caption?: string }[] = [
   {},
@@ -31,15 +32,18 @@ export function SideNav({
         if (items.length === 0) return null
         const hasCaption = caption !== undefined && !isCollapsed
         return (
-          <div key={id ?? 'top'} role="group" aria-label={caption}>
-            {hasCaption && (
-              <div className="side-caption" aria-hidden="true">
-                {caption}
-              </div>
-            )}
-            {!hasCaption && id !== undefined && <div className="side-line" />}
-            <NavList items={items} isCollapsed={isCollapsed} />
-          </div>
+          <Fragment key={id ?? 'top'}>
+            {id === 'global' && <StarredNav isCollapsed={isCollapsed} />}
+            <div role="group" aria-label={caption}>
+              {hasCaption && (
+                <div className="side-caption" aria-hidden="true">
+                  {caption}
+                </div>
+              )}
+              {!hasCaption && id !== undefined && <div className="side-line" />}
+              <NavList items={items} isCollapsed={isCollapsed} />
+            </div>
+          </Fragment>
         )
       })}
       <div className="fill" />

@@ -20,6 +20,7 @@ import { UnsavedSamplesBanner } from '../../domain/groups/unsaved-samples.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries } from '../../domain/requests/queries.ts'
 import { Age } from '../../domain/values/age.tsx'
+import { StarButton } from '../../domain/views/star-button.tsx'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
@@ -110,6 +111,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
     <Page
       title={groupId}
       isTitleMonospaced
+      titleAction={<StarButton star={{ kind: 'group', name: groupId }} />}
       views={
         <Tabs
           id="group"

@@ -16,6 +16,7 @@ import { topicQueries, topicRefreshMs } from '../../domain/requests/queries.ts'
 import { PartitionSum } from '../../domain/topics/record-count.tsx'
 import { useTopicSubjects } from '../../domain/topics/topic-schemas.tsx'
 import { Bytes, Count } from '../../domain/values/values.tsx'
+import { StarButton } from '../../domain/views/star-button.tsx'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes, type TopicTab } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
@@ -69,6 +70,7 @@ function TopicPageContent({ name }: { readonly name: string }) {
     <Page
       title={<MiddleTruncatedText text={name} />}
       isTitleMonospaced
+      titleAction={!hasLoadFailed && <StarButton star={{ kind: 'topic', name }} />}
       readAtMs={topicQuery.dataUpdatedAt}
       refreshMs={topicRefreshMs(connectionId, detail)}
       status={detail !== undefined && !isDeleted && <HealthIcon detail={detail} />}
