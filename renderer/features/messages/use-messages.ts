@@ -1,25 +1,29 @@
 /** State of the message browser: filter and range settings, the running scan, and the histogram. */
 
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { useCallback, useEffect, useMemo, useRef } from 'react'
+import { useCallback, useEffect, useEffectEvent, useMemo, useRef } from 'react'
+import { buildScanRequest, requiredKey } from '#contract/logic/records/scan-request'
 import { type Histogram, MAX_KEY_SAMPLES, type PayloadFormat, type ScanInput } from '#contract/messages'
+import { DEFAULT_VIEW, type MessagesView, type SavedView } from '#contract/views'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { REFRESH_STATE_NAME } from '../../domain/records/refresh-messages.ts'
+import { useViews } from '../../domain/views/use-views.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { MessagesTabProps } from '../../navigation/feature.ts'
 import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
 import { persistPageState, usePageState } from '../../navigation/page-state.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
-import { type TopicFormats, useTopicFormats } from './payload-formats.ts'
 import { countNewerOffsets } from './scan/scan-model.ts'
-import { buildScanRequest, requiredKey } from './scan/scan-request.ts'
 import { type Scan, useScan } from './scan/use-scan.ts'
-import { DEFAULT_VIEW, linkToView, MessagesLink, type MessagesView, parseView } from './view.ts'
+import { linkToView, MessagesLink, parseView } from './view.ts'
+import { type Arrangement, useArrangement } from './views/use-arrangement.ts'
 
-export interface MessageBrowserState extends TopicFormats {
+export interface MessageBrowserState extends Arrangement {
+  /** Replaces the filter, the range and the arrangement. Null shows all records. */
+  readonly openView: (view: SavedView | null) => void
   readonly view: MessagesView
   readonly change: (change: Partial<MessagesView>) => void
   readonly scan: Scan
@@ -45,8 +49,19 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
   const { settings } = useSettings()
   const [view, setView] = usePageState(VIEW_STATE_KEY, DEFAULT_VIEW, parseView)
   const [refreshCount, setRefreshCount] = usePageState(REFRESH_STATE_NAME, 0)
-  const isApplyingLink = useDeepLink(setView)
-  const { formats, setFormats } = useTopicFormats(topic)
+  const arrangement = useArrangement(topic)
+  const { formats, arrangeAs } = arrangement
+  const { path } = useCurrentPage()
+  const openView = useCallback(
+    (savedView: SavedView | null) => {
+      setView({ ...DEFAULT_VIEW, ...savedView?.search })
+      arrangeAs(savedView)
+      setRefreshCount(refreshCount + 1) // a relative range starts from now
+      keepTabOpen(path)
+    },
+    [setView, arrangeAs, refreshCount, setRefreshCount, path],
+  )
+  const isApplyingLink = useDeepLink(topic, { setView, openView })
   const keyPartitionLookup = useKeyPartition(topic, view, formats.key)
   const request = useMemo(() => {
     // Leave `scope` out of the request key, so that changing it does not restart the scan.
@@ -90,8 +105,21 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
     problem: request.isReady ? null : request.problem,
     histogram,
     newerRecordCount: scan.input?.to.type === 'latest' ? countNewerOffsets(scan.model, endOffsets) : 0,
-    formats,
-    setFormats,
+    ...arrangement,
+    setSort: useSortOutsideLive(scan, arrangement),
+    openView,
+  }
+}
+
+/** Sorting pauses a live tail, whose new rows would appear anywhere. Continuing the tail removes the sort. */
+function useSortOutsideLive({ input, state, pause }: Scan, { setSort }: Arrangement): Arrangement['setSort'] {
+  const isTailing = input?.from.type === 'live' && state === 'running'
+  useEffect(() => {
+    if (isTailing) setSort(null)
+  }, [isTailing, setSort])
+  return (sort) => {
+    if (isTailing) pause()
+    setSort(sort)
   }
 }
 
@@ -146,18 +174,30 @@ function useRefreshWhenRecordsArrive(
 }
 
 /**
- * Applies the range and partitions from a deep link, and removes these parameters from the URL. Returns true until the
- * link has been applied.
+ * Applies the range, the partitions or the saved view of a link, and removes these parameters from the URL. Returns
+ * true until the link has been applied.
  */
-function useDeepLink(setView: (view: MessagesView) => void): boolean {
+function useDeepLink(
+  topic: string,
+  {
+    setView,
+    openView,
+  }: Pick<MessageBrowserState, 'openView'> & { readonly setView: (view: MessagesView) => void },
+): boolean {
   const [link, setLink] = useSearchState(MessagesLink)
+  const { views, isPending } = useViews()
   const viewFromLink = useMemo(() => linkToView(link), [link])
+  const isLink = viewFromLink !== null || link.savedView !== undefined
+  const apply = useEffectEvent(() => {
+    openView(views.find((view) => view.topic === topic && `~${view.name}` === link.savedView) ?? null)
+    if (viewFromLink !== null) setView(viewFromLink)
+    setLink({ since: undefined, parts: undefined, where: undefined, savedView: undefined })
+  })
+  const isReady = isLink && (link.savedView === undefined || !isPending)
   useEffect(() => {
-    if (viewFromLink === null) return
-    setView(viewFromLink)
-    setLink({ since: undefined, parts: undefined, where: undefined })
-  }, [viewFromLink, setView, setLink])
-  return viewFromLink !== null
+    if (isReady) apply()
+  }, [isReady, link])
+  return isLink
 }
 
 /**

@@ -1,0 +1,84 @@
+/**
+ * The layout, the formats and the sort of a tab. Layout and formats belong to the topic. While a saved view is open,
+ * the tab has its own, so that opening a view changes nothing that the user has chosen for the topic.
+ */
+import { useCallback, useState } from 'react'
+import { z } from 'zod'
+import { PayloadFormats } from '#contract/messages'
+import { DEFAULT_RECORD_LAYOUT, RecordLayout, RecordSort, type SavedView } from '#contract/views'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { useOpenViewName, useViews } from '../../../domain/views/use-views.ts'
+import { readStored, writeStored } from '../../../lib/local-store.ts'
+import { usePageState } from '../../../navigation/page-state.ts'
+import { type TopicFormats, useTopicFormats } from '../payload-formats.ts'
+
+const StoredLayout = RecordLayout.extend({ version: z.literal(1) })
+const ViewArrangement = z.object({ version: z.literal(1), layout: RecordLayout, formats: PayloadFormats })
+const parseArrangement = (stored: unknown) => ViewArrangement.safeParse(stored).data ?? null
+const parseSort = (stored: unknown) => RecordSort.safeParse(stored).data ?? null
+
+export interface Arrangement extends TopicFormats {
+  readonly layout: RecordLayout
+  readonly setLayout: (layout: RecordLayout) => void
+  readonly sort: RecordSort | null
+  readonly setSort: (sort: RecordSort | null) => void
+  /** The open view as it is saved, without the edits of this tab. */
+  readonly savedView: SavedView | null
+  /** Takes the layout, the formats and the sort of a view, or with null those of the topic. */
+  readonly arrangeAs: (view: SavedView | null) => void
+}
+
+export function useArrangement(topic: string): Arrangement {
+  const topicFormats = useTopicFormats(topic)
+  const [topicLayout, setTopicLayout] = useTopicLayout(topic)
+  const [name, setName] = useOpenViewName()
+  const [own, setOwn] = usePageState('messages.arrangement', null, parseArrangement)
+  const [sort, setSort] = usePageState('messages.sort', null, parseSort)
+  const { views } = useViews()
+  return {
+    formats: own?.formats ?? topicFormats.formats,
+    setFormats: own === null ? topicFormats.setFormats : (formats) => setOwn({ ...own, formats }),
+    layout: own?.layout ?? topicLayout,
+    setLayout: useCallback(
+      (layout) => (own === null ? setTopicLayout(layout) : setOwn({ ...own, layout })),
+      [own, setOwn, setTopicLayout],
+    ),
+    sort,
+    setSort,
+    savedView: views.find((view) => view.topic === topic && view.name === name) ?? null,
+    arrangeAs: useCallback(
+      (view) => {
+        setName(view?.name ?? null)
+        setOwn(view && { version: 1, layout: view.layout, formats: view.formats })
+        setSort(view?.sort ?? null)
+      },
+      [setName, setOwn, setSort],
+    ),
+  }
+}
+
+function useTopicLayout(topic: string): readonly [RecordLayout, (layout: RecordLayout) => void] {
+  const address = `${useConnectionId()}.${topic}`
+  const [layout, setLayout] = useState(
+    (): RecordLayout =>
+      readStored(`layout.${address}`, (stored) =>
+        StoredLayout.safeParse(stored).success ? RecordLayout.parse(stored) : null,
+      ) ?? {
+        ...DEFAULT_RECORD_LAYOUT,
+        // Version 0.2.0 stored only the added fields.
+        addedFields:
+          readStored(
+            `columns.${address}`,
+            (stored) => RecordLayout.shape.addedFields.safeParse(stored).data ?? null,
+          ) ?? [],
+      },
+  )
+  const save = useCallback(
+    (next: RecordLayout) => {
+      setLayout(next)
+      writeStored(`layout.${address}`, { version: 1, ...next })
+    },
+    [address],
+  )
+  return [layout, save]
+}
