@@ -27,11 +27,12 @@ import { useInspector } from '../../ui/slots.tsx'
 import { STATS_COLUMN_IDS, topicColumns } from './columns.tsx'
 import { CreateTopicDialog } from './create-topic-dialog.tsx'
 import { isUnhealthy, parseTopicFilter } from './topic-filter.ts'
+import { isFolder, type ListRow, listRowKey, toSelectedNames, withSelectedFolders } from './topic-folders.ts'
 import { TopicInspector } from './topic-inspector.tsx'
-import { type TopicRow, topicRowKey } from './topic-row.ts'
 import { TopicsStatusText } from './topics-status-text.tsx'
 import { TopicsToolbar } from './topics-toolbar.tsx'
 import { useTopicActions } from './use-topic-actions.tsx'
+import { useTopicFolders } from './use-topic-folders.tsx'
 import { useTopicRows } from './use-topic-rows.ts'
 import './topics.css'
 import { isPlumbing } from '#contract/topics'
@@ -77,10 +78,16 @@ export function TopicsPage() {
   const sortedRows = useSortedRows(allRows, topicColumns, preferences.sort)
   const rows = useMemo(() => sortedRows.filter(filter.test), [sortedRows, filter])
   const onVisibleRows = useCallback(
-    (visibleRows: readonly TopicRow[]) => setVisibleNames(visibleRows.map(topicRowKey)),
+    (visibleRows: readonly ListRow[]) =>
+      setVisibleNames(visibleRows.filter((row) => !isFolder(row)).map(listRowKey)),
     [],
   )
-  const openTopic = (row: TopicRow) => switchToPage(routes.topic(connectionId, row.topic.name))
+  const folders = useTopicFolders(rows, filterText !== '')
+  const selectedKeys = useMemo(
+    () => withSelectedFolders(folders.rows, selectedNameSet),
+    [folders.rows, selectedNameSet],
+  )
+  const isIncomplete = useHiddenReason('topics') !== null
   const hiddenInternalCount = (topicsQuery.data?.length ?? 0) - topics.length
 
   return (
@@ -121,16 +128,19 @@ export function TopicsPage() {
         onFilterChange={setFilterText}
         onFocusRows={() => table.current?.focus()}
         preferences={preferences}
+        isFolded={folders.isFolded}
+        onFoldedChange={folders.setFolded}
         actions={actions}
         readOnlyReason={readOnlyReason}
       />
       <DataTable
         ref={table}
         label="Topics"
-        rows={rows}
+        rows={folders.rows}
+        csv={{ rows, isIncomplete }}
         isSorted
-        rowKey={topicRowKey}
-        columns={topicColumns}
+        rowKey={listRowKey}
+        columns={folders.columns}
         shouldReuseRowElements
         storageKey="topics"
         preferences={preferences}
@@ -150,13 +160,24 @@ export function TopicsPage() {
             readOnlyReason={readOnlyReason}
           />
         }
-        rowTone={({ topic }) => (topic.leaderlessCount > 0 ? 'bad' : undefined)}
-        selection={{ selected: selectedNameSet, onChange: (names) => setSelectedNames([...names]) }}
-        onOpen={openTopic}
+        rowTone={(row) =>
+          (isFolder(row) ? row.topics : [row]).some(({ topic }) => topic.leaderlessCount > 0)
+            ? 'bad'
+            : undefined
+        }
+        selection={{
+          selected: selectedKeys,
+          onChange: (keys) => setSelectedNames(toSelectedNames(folders.rows, selectedKeys, keys)),
+        }}
+        onOpen={(row) =>
+          isFolder(row) ? folders.toggle(row) : switchToPage(routes.topic(connectionId, row.topic.name))
+        }
         onPreview={inspector.toggle}
         initialActiveKey={activeTopicName}
-        onActiveChange={(row) => setActiveTopicName(row === null ? null : topicRowKey(row))}
-        rowMenu={(row) => actions.rowMenuItems(row.topic, row.stats?.cleanupPolicy ?? null)}
+        onActiveChange={(row) => setActiveTopicName(row === null || isFolder(row) ? null : listRowKey(row))}
+        rowMenu={(row) =>
+          isFolder(row) ? [] : actions.rowMenuItems(row.topic, row.stats?.cleanupPolicy ?? null)
+        }
         onVisibleRows={onVisibleRows}
       />
       <TopicsStatusText

@@ -1,4 +1,4 @@
-import { Ellipsis } from 'lucide-react'
+import { Ellipsis, FolderTree } from 'lucide-react'
 import { plural } from '#contract/logic/format-number'
 import { ListCount, ListFilter, QuickFilters } from '../../domain/lists/list-filter.tsx'
 import { Bytes } from '../../domain/values/values.tsx'
@@ -24,6 +24,8 @@ export interface TopicsToolbarProps {
   /** Called to move the focus from the filter field to the table. */
   readonly onFocusRows: () => void
   readonly preferences: TablePreferences
+  readonly isFolded: boolean
+  readonly onFoldedChange: (isFolded: boolean) => void
   readonly actions: TopicActions
   readonly readOnlyReason: string | null
 }
@@ -47,6 +49,13 @@ export function TopicsToolbar(props: TopicsToolbarProps) {
           onFocusRows={props.onFocusRows}
           problem={filter.problem}
         />
+        <Button
+          icon={<FolderTree size={14} aria-hidden="true" />}
+          aria-pressed={props.isFolded}
+          onClick={() => props.onFoldedChange(!props.isFolded)}
+        >
+          Fold by prefix
+        </Button>
         <ColumnsButton columns={topicColumns} preferences={props.preferences} />
       </div>
       <div className="list-row">
