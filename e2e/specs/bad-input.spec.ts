@@ -176,7 +176,7 @@ test('opens a value of 8 MiB', async ({ loupe: { page } }) => {
     }),
   )
   await goToRoute(page, '#/c/local/topics/e2e.large')
-  await recordGrid(page, 'e2e.large').getByText('"first"').click()
+  await recordGrid(page, 'e2e.large').getByText('0 @ 0').click()
   await expect(inspectorPanel(page).getByRole('radio', { name: 'Text' })).toBeVisible()
   await page.getByRole('combobox', { name: 'Filter records' }).fill('END OF the value')
   await page.keyboard.press('Enter')

@@ -90,6 +90,7 @@ test('adds a field of the selected value as a column and as a filter', async ({ 
   const { page } = loupe
   await filterChip(page, 'Remove c-').click()
   await expect(recordGrid(page)).toContainText('currency')
+  await page.getByRole('radio', { name: 'JSON' }).click()
   const valueCell = recordGrid(page).getByRole('gridcell').filter({ hasText: '"orderId"' }).first()
   await valueCell.click({ button: 'right', position: { x: 60, y: 12 } })
   await page.getByRole('menuitem', { name: /Add column/ }).click()
@@ -166,7 +167,7 @@ test('lists the changes between records with the same key, and filters by a fiel
   const { page } = loupe
   await goToRoute(page, '#/c/local/topics/customers')
   const grid = recordGrid(page, 'customers')
-  await grid.getByRole('row').filter({ hasText: 'updatedAt' }).first().click()
+  await grid.getByRole('row').filter({ hasText: /c-\d/, hasNotText: 'tombstone' }).first().click()
   const inspector = page.getByRole('complementary', { name: 'Inspector' })
   await inspector.getByRole('button', { name: 'Records with this key' }).click()
   const keyHistory = inspector.getByRole('region', { name: 'Records with this key' })
@@ -209,7 +210,7 @@ test('shows matches during a search, stops within 200 ms of a click on "Stop", a
     createTopic(client, { name: 'e2e.search', values }),
   )
   await goToRoute(page, '#/c/local/topics/e2e.search')
-  await expect(recordGrid(page, 'e2e.search')).toContainText('"id"')
+  await expect(recordGrid(page, 'e2e.search')).toContainText('39999')
   await page.getByRole('button', { name: 'JavaScript condition' }).click()
   const conditionField = page.getByRole('textbox', { name: 'JavaScript condition' })
   // The search must still be running when the test stops it. Each record therefore takes a fixed time on any machine,

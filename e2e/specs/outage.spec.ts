@@ -55,7 +55,7 @@ test('shows only the last known health of topics while the cluster is unreachabl
 test('filters the loaded records while the cluster does not respond', async ({ loupe: { page } }) => {
   const filter = page.getByRole('combobox', { name: 'Filter records' })
   const grid = page.getByRole('grid', { name: 'Records of orders' })
-  const rows = grid.getByRole('row').filter({ hasText: 'orderId' })
+  const rows = grid.getByRole('row').filter({ hasText: /c-\d/ })
   const customerId = /c-\d+/.exec((await rows.first().textContent()) ?? '')?.[0] ?? ''
   await filter.fill(customerId)
   await filter.press('Enter')

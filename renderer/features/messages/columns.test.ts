@@ -11,6 +11,7 @@ describe('record table columns', () => {
     const timestampColumnWidth = (hasDates: boolean) =>
       recordColumns({
         zone: 'UTC',
+        timeZone: 'utc',
         hasDates,
         fields: [],
         numericFlags: [],

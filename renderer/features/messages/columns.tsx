@@ -1,12 +1,13 @@
 import { pathText } from '#contract/logic/filter/condition'
-import { findJsonValue, readJsonScalar } from '#contract/logic/json-outline'
+import { fieldColumnId, readFieldCell } from '#contract/logic/records/cells'
 import type { RecordPreview } from '#contract/messages'
 import { Bytes, Count, MissingValue, OffsetText, Timestamp } from '../../domain/values/values.tsx'
 import { dayBounds, type TimeZone } from '../../lib/format-time.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
-import type { FieldPath } from './field-columns.ts'
 import type { Highlighter } from './filter/highlight.ts'
 import { PreviewText } from './filter/preview-text.tsx'
+import type { FieldPath } from './table/field-catalog.ts'
+import { FieldCell } from './table/field-cell.tsx'
 
 export function recordRowKey({ topicId, partition, offset }: RecordPreview): string {
   return `${partition}@${offset}/${topicId}`
@@ -38,7 +39,10 @@ const CELL_PADDING = 20
 
 /** Returns a width that fits the keys. It changes in steps, so that the columns of a live tail rarely move. */
 export function measureKeyWidth(records: readonly RecordPreview[]): number {
-  const maxLength = Math.max(0, ...records.slice(0, SAMPLED_ROW_COUNT).map(({ key }) => key.text.length))
+  return widthOfKeys(Math.max(0, ...records.slice(0, SAMPLED_ROW_COUNT).map(({ key }) => key.text.length)))
+}
+
+export function widthOfKeys(maxLength: number): number {
   const length = KEY_LENGTHS.find((candidate) => candidate >= maxLength) ?? Math.max(...KEY_LENGTHS)
   return Math.ceil(length * CHARACTER_WIDTH) + CELL_PADDING
 }
@@ -47,8 +51,8 @@ export function measureKeyWidth(records: readonly RecordPreview[]): number {
 export function isNumericField(records: readonly RecordPreview[], path: FieldPath): boolean {
   const texts = records
     .slice(0, SAMPLED_ROW_COUNT)
-    .flatMap(({ value }) => fieldText(value, path) ?? [])
-    .filter((text) => text !== 'null')
+    .map(({ value }) => readFieldCell(value, path))
+    .flatMap(({ type, text }) => (type === 'null' || type === 'missing' || type === 'unread' ? [] : text))
   return texts.length > 0 && texts.every((text) => /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(text))
 }
 
@@ -58,6 +62,7 @@ export interface RecordColumnOptions {
   readonly numericFlags: readonly boolean[]
   /** Label of the time zone, such as `UTC+1`. */
   readonly zone: string
+  readonly timeZone: TimeZone
   /** True if the time column shows dates, which need a wider column. */
   readonly hasDates: boolean
   /** JSON fields that get their own column, to the left of the Value column. */
@@ -100,7 +105,10 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
       minWidth: 60,
       cell: ({ key }) => <PreviewText payload={key} part="key" highlight={highlight} />,
     },
-    ...fields.map((path, index) => ({ ...fieldColumn(path), isNumeric: numericFlags[index] === true })),
+    ...fields.map((path, index) => ({
+      ...fieldColumn(path, options),
+      isNumeric: numericFlags[index] === true,
+    })),
     {
       id: 'value',
       header: 'Value',
@@ -111,14 +119,7 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
       isAlwaysVisible: true,
       cell: (row) => (
         <>
-          {row.isAborted === true && (
-            <span
-              className="payload-word aborted-mark"
-              title="The producer aborted the transaction of this record."
-            >
-              aborted
-            </span>
-          )}
+          {row.isAborted === true && <AbortedMark />}
           <PreviewText payload={row.value} part="value" highlight={highlight} />
           {row === justSent?.row && <span className="just-sent">{justSent.remark}</span>}
         </>
@@ -163,43 +164,22 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
   ]
 }
 
-const FIELD_PREFIX = 'field:'
+export function AbortedMark() {
+  return (
+    <span className="payload-word aborted-mark" title="The producer aborted the transaction of this record.">
+      aborted
+    </span>
+  )
+}
 
-function fieldColumn(path: FieldPath): Column<RecordPreview> {
+function fieldColumn(path: FieldPath, { highlight, timeZone }: RecordColumnOptions): Column<RecordPreview> {
   return {
-    id: FIELD_PREFIX + JSON.stringify(path),
+    id: fieldColumnId(path),
     header: pathText(path),
     hint: 'A field of the JSON value. Right-click a cell to remove this column.',
     width: 110,
-    cell: ({ value }) => <FieldValue value={value} path={path} />,
+    cell: ({ value }) => (
+      <FieldCell cell={readFieldCell(value, path)} kind="text" timeZone={timeZone} highlight={highlight} />
+    ),
   }
-}
-
-/** Returns the JSON path that a field column shows, or null for other columns. */
-export function pathOfColumn(columnId: string): FieldPath | null {
-  if (!columnId.startsWith(FIELD_PREFIX)) return null
-  return JSON.parse(columnId.slice(FIELD_PREFIX.length)) as FieldPath // the cast is safe, because `fieldColumn` created this id
-}
-
-/**
- * Returns the text of a field. Returns undefined if the record does not have the field, and null if the field might be
- * in the truncated part of the value.
- */
-export function fieldText(value: RecordPreview['value'], path: FieldPath): string | null | undefined {
-  const span = value.kind === 'json' ? findJsonValue(value.text, path) : null
-  if (span !== null && (span.end < value.text.length || !value.isTruncated))
-    return readJsonScalar(value.text, span)
-  return value.isTruncated ? null : undefined
-}
-
-function FieldValue({ value, path }: { readonly value: RecordPreview['value']; readonly path: FieldPath }) {
-  const text = fieldText(value, path)
-  if (text === undefined) return <MissingValue reason="The record does not have this field." />
-  if (text === null)
-    return <MissingValue reason="The value is too long to show this field here. Open the record." />
-  return (
-    <span className="mono truncate" title={text}>
-      {text}
-    </span>
-  )
 }

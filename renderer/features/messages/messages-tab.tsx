@@ -1,8 +1,10 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
 import type { Condition } from '#contract/logic/filter/condition'
+import { fieldColumnId } from '#contract/logic/records/cells'
 import type { RecordPreview } from '#contract/messages'
 import { RUN_HEADER } from '#contract/producing'
+import { DEFAULT_VIEW, isFiltered, MAX_CONDITIONS, type MessagesView } from '#contract/views'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { formatDateTime } from '../../lib/format-time.ts'
@@ -10,10 +12,10 @@ import type { MessagesTabProps, TopicTabProps } from '../../navigation/feature.t
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
+import { Segmented } from '../../ui/segmented.tsx'
 import { StatusBarText, useInspector, useIsInspectorBelow } from '../../ui/slots.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
 import { recordRowKey } from './columns.tsx'
-import { type FieldColumns, useFieldColumns } from './field-columns.ts'
 import { createHighlighter } from './filter/highlight.ts'
 import { type FilterActions, FilterActionsContext } from './filter-actions.ts'
 import { RecordInspector } from './inspector/record-inspector.tsx'
@@ -27,12 +29,21 @@ import { storeScanSpeed } from './run/scan-speed.ts'
 import { ScanStatusBar } from './run/scan-status-bar.tsx'
 import { ScanNotes } from './scan-notes.tsx'
 import { formatScanSummary } from './scan-summary.ts'
+import { removeField, setVisible } from './table/arrange-columns.ts'
+import { ColumnsButton } from './table/columns-button.tsx'
+import { FieldNotes, SortNote } from './table/table-notes.tsx'
+import { type RecordTable, useRecordTable } from './table/use-record-table.ts'
 import { UnknownFieldNotes } from './unknown-field-note.tsx'
 import { useComparison } from './use-comparison.tsx'
 import { useCopyAs } from './use-copy-as.ts'
 import { type MessageBrowserState, useMessages } from './use-messages.ts'
-import { DEFAULT_VIEW, isFiltered, MAX_CONDITIONS, type MessagesView } from './view.ts'
 import './messages.css'
+import './table/table.css'
+
+const MODES = [
+  { value: 'table', label: 'Table' },
+  { value: 'json', label: 'JSON' },
+] as const
 
 const SearchParams = z.object({ produce: z.boolean().catch(false) })
 
@@ -56,17 +67,18 @@ export function MessagesTab(props: MessagesTabProps) {
   // Do not focus the Produce panel while a dialog is asking whether to replace the draft.
   const producePanelRef = useFocusOnOpen(produce && dialog === false)
   const gridRef = useRef<DataTableHandle>(null)
-  const columns = useFieldColumns(topic)
-  const actions = useCreateFilterActions(messages, { addColumn: columns.add, select: setActiveRow })
+  const { table, actions } = useTableWithActions(messages, setActiveRow)
   useStopShortcut(messages)
   useSaveScanSpeed(messages)
   useScrollToTop(view, gridRef)
+  useScrollToTop(messages.sort, gridRef)
   const hasRoomForInspector = useExclusiveBottomPanel(produce, () => setSearch({ produce: false }))
   return (
     <FilterActionsContext value={actions}>
       <MessagesToolbar
         {...props}
         messages={messages}
+        table={table}
         onRefresh={() => {
           setJustSent(null)
           refresh()
@@ -84,7 +96,7 @@ export function MessagesTab(props: MessagesTabProps) {
           <RecordsPane
             {...props}
             messages={messages}
-            columns={columns}
+            table={table}
             actions={actions}
             gridRef={gridRef}
             opensInspector={hasRoomForInspector}
@@ -119,6 +131,7 @@ export function MessagesTab(props: MessagesTabProps) {
                 )
                 // If the record is already listed, select it and do not change the user's filter.
                 if (row !== undefined && gridRef.current?.activate(recordRowKey(row)) === true) return
+                messages.setSort(null)
                 change({
                   ...DEFAULT_VIEW,
                   range: { from: `offset ${offset}`, to: '' },
@@ -146,7 +159,7 @@ function bulkRunCondition(id: string): Condition {
 
 interface RecordsPaneProps extends TopicTabProps {
   readonly messages: MessageBrowserState
-  readonly columns: FieldColumns
+  readonly table: RecordTable
   readonly actions: FilterActions
   readonly gridRef: React.Ref<DataTableHandle>
   /** Whether selecting a row with the arrow keys opens the inspector. */
@@ -162,7 +175,7 @@ function RecordsPane({
   topic,
   partitionCount,
   messages,
-  columns,
+  table,
   actions,
   active,
   onActive,
@@ -176,16 +189,18 @@ function RecordsPane({
   const copyAs = useCopyAs(topic, messages.formats)
   const comparison = useComparison(topic, messages.formats)
   const { setOpen } = inspector
+  const { isTable, layout, setLayout } = table
   const menu = useMemo(
     () => ({
       openInspector: () => setOpen(true),
       addCondition: actions.add,
-      addColumn: columns.add,
-      removeColumn: columns.remove,
+      addColumn: actions.addColumn,
+      removeColumn: (path: readonly string[]) =>
+        setLayout(isTable ? setVisible(layout, [fieldColumnId(path)], false) : removeField(layout, path)),
       copyAs,
       compareEntries: comparison.menuEntries,
     }),
-    [setOpen, actions, columns.add, columns.remove, comparison.menuEntries, copyAs],
+    [setOpen, actions, isTable, layout, setLayout, comparison.menuEntries, copyAs],
   )
   const activate = useCallback(
     (row: RecordPreview | null) => {
@@ -205,7 +220,21 @@ function RecordsPane({
         onSelectTimeRange={({ fromMs, toMs }) =>
           change({ range: { from: formatDateTime(fromMs, timeZone), to: formatDateTime(toMs, timeZone) } })
         }
-      />
+        sortNote={table.sort && <SortNote messages={messages} table={table} />}
+      >
+        <span className="table-controls">
+          {isTable && <ColumnsButton table={table} />}
+          {(isTable || table.fields.size > 0) && (
+            <Segmented
+              label="Show the values as"
+              value={isTable ? 'table' : 'json'}
+              options={MODES}
+              onChange={(mode) => setLayout({ ...layout, mode })}
+            />
+          )}
+        </span>
+      </ScanStatusBar>
+      <FieldNotes messages={messages} table={table} />
       <UnknownFieldNotes
         scan={scan}
         conditions={view.conditions}
@@ -219,7 +248,8 @@ function RecordsPane({
         conditions={view.conditions}
         problem={problem}
         isWholeTopic={view.range.from === '' && view.range.to === '' && view.partitions === ''}
-        columns={columns}
+        messages={messages}
+        table={table}
         menu={menu}
         active={active}
         onActive={activate}
@@ -234,10 +264,8 @@ function RecordsPane({
   )
 }
 
-function useCreateFilterActions(
-  { view, change, formats }: MessageBrowserState,
-  { addColumn, select }: Pick<FilterActions, 'addColumn' | 'select'>,
-): FilterActions {
+function useTableWithActions(messages: MessageBrowserState, select: FilterActions['select']) {
+  const { view, change, formats } = messages
   const { conditions, isCaseSensitive } = view
   const highlight = useMemo(
     () => createHighlighter(conditions, isCaseSensitive),
@@ -247,10 +275,13 @@ function useCreateFilterActions(
     (condition: Condition) => change({ conditions: [...conditions, condition].slice(-MAX_CONDITIONS) }),
     [conditions, change],
   )
-  return useMemo(
-    () => ({ add, addColumn, select, highlight, formats }),
-    [add, addColumn, select, highlight, formats],
+  const table = useRecordTable(messages, highlight)
+  const { addColumns } = table
+  const actions = useMemo(
+    (): FilterActions => ({ add, addColumn: (path) => addColumns([path]), select, highlight, formats }),
+    [add, addColumns, select, highlight, formats],
   )
+  return { table, actions }
 }
 
 /** Stops the scan when the user presses `Ctrl+.` or `Cmd+.` anywhere on the page. */
@@ -267,8 +298,8 @@ function useStopShortcut({ scan }: MessageBrowserState): void {
   }, [stop])
 }
 
-/** Scrolls to the top when the filter or range changes, because the table then shows different records. */
-function useScrollToTop(view: MessagesView, gridRef: React.RefObject<DataTableHandle | null>): void {
+/** Scrolls to the top when the filter, the range or the sort changes, because the table then shows different records. */
+function useScrollToTop(view: unknown, gridRef: React.RefObject<DataTableHandle | null>): void {
   const previousView = useRef(view)
   useEffect(() => {
     if (previousView.current !== view) gridRef.current?.scrollToTop()
@@ -308,7 +339,9 @@ function useExclusiveBottomPanel(isProducePanelOpen: boolean, closeProducePanel:
 function isRowClick(event: React.MouseEvent): boolean {
   const isOnBody =
     event.target instanceof Element && event.target.closest('.table-body [role="row"]') !== null
-  return isOnBody && !event.shiftKey && document.getSelection()?.isCollapsed !== false
+  const hasSelectedCells =
+    event.currentTarget.querySelectorAll('[role="gridcell"][aria-selected="true"]').length > 1
+  return isOnBody && !event.shiftKey && !hasSelectedCells && document.getSelection()?.isCollapsed !== false
 }
 
 /**

@@ -1,23 +1,26 @@
 import { CopyPlus, Download, RefreshCw } from 'lucide-react'
 import { useCallback, useRef, useState } from 'react'
+import { type FieldSamples, sampleFields } from '#contract/logic/records/field-samples'
+import { rangeLabel } from '#contract/logic/records/range'
+import { SEARCH_READ_LIMIT } from '#contract/logic/records/scan-request'
+import { isFiltered } from '#contract/views'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
-import { type FieldSamples, sampleFields } from '../../domain/record-filter/field-samples.ts'
 import { FilterField } from '../../domain/record-filter/filter-field.tsx'
-import { rangeLabel } from '../../domain/records/range.ts'
 import type { TopicTabProps } from '../../navigation/feature.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { ExportDialog } from './export-dialog.tsx'
 import { OptionsButton } from './options-button.tsx'
 import { RangeButton } from './range/range-button.tsx'
 import { estimateScanDurationMs } from './run/scan-speed.ts'
-import { SEARCH_READ_LIMIT } from './scan/scan-request.ts'
 import { type SearchCost, searchTexts } from './search-texts.ts'
+import type { RecordTable } from './table/use-record-table.ts'
 import type { MessageBrowserState } from './use-messages.ts'
-import { isFiltered } from './view.ts'
+import { ViewsButton } from './views/views-button.tsx'
 
 export interface MessagesToolbarProps extends TopicTabProps {
   readonly messages: MessageBrowserState
+  readonly table: RecordTable
   readonly onRefresh: () => void
   /** Moves the focus to the record table. */
   readonly onFocusRows: () => void
@@ -34,6 +37,7 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
   return (
     <>
       <div className="page-toolbar messages-toolbar">
+        <ViewsButton topic={topic} messages={messages} table={props.table} />
         <FilterField
           {...view}
           getSamples={useSamples(messages)}

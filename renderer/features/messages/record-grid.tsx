@@ -2,6 +2,7 @@
  * The record table of the message browser. During a live tail, the table stops adding new rows when the user scrolls or
  * selects a record.
  */
+
 import { ArrowUp } from 'lucide-react'
 import { type KeyboardEvent, type Ref, useCallback, useEffect, useMemo, useRef } from 'react'
 import { plural } from '#contract/logic/format-number'
@@ -12,7 +13,9 @@ import { cx } from '../../lib/cx.ts'
 import { zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
-import { type CellPoint, DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
+import type { CellPoint } from '../../ui/data-table/columns.ts'
+import type { DataTableProps } from '../../ui/data-table/data-table.tsx'
+import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import {
   hasRecordsFromOtherDays,
   isNumericField,
@@ -21,15 +24,20 @@ import {
   recordColumns,
   recordRowKey,
 } from './columns.tsx'
-import type { FieldColumns } from './field-columns.ts'
 import { useFilterActions } from './filter-actions.ts'
 import { NoRecords, type NoRecordsProps } from './no-records.tsx'
 import { type RecordMenuActions, recordMenu } from './record-menu.ts'
+import { moveColumn } from './table/arrange-columns.ts'
+import { describeFieldless } from './table/field-cell.tsx'
+import { useHeaderMenu } from './table/use-header-menu.tsx'
+import type { RecordTable } from './table/use-record-table.ts'
 import { useFrozenRows } from './use-frozen-rows.ts'
+import type { MessageBrowserState } from './use-messages.ts'
 import { useRecordSelection } from './use-record-selection.ts'
 
 export interface RecordGridProps extends NoRecordsProps {
-  readonly columns: FieldColumns
+  readonly messages: MessageBrowserState
+  readonly table: RecordTable
   readonly menu: RecordMenuActions
   readonly gridRef: Ref<DataTableHandle>
   /** The last record that was sent from the Produce panel. It is shown as the first row until the scan returns it. */
@@ -39,22 +47,34 @@ export interface RecordGridProps extends NoRecordsProps {
   readonly onPreview: () => void
 }
 
+const NO_ROWS: readonly RecordPreview[] = []
+
 export function RecordGrid(props: RecordGridProps) {
-  const { scan, topic, gridRef, columns: fieldColumns, menu, onActive } = props
+  const { scan, topic, gridRef, table, menu, onActive } = props
   const { highlight } = useFilterActions()
   const { model, state } = scan
   const isLive = scan.input?.from.type === 'live'
   const isBusy = state === 'running' || state === 'idle'
   const hasFailed = state === 'failed'
-  const visibleRows = scan.staleRows.length > 0 && (isBusy || hasFailed) ? scan.staleRows : model.rows
+  const { rows: visibleRows, sortRows } = table
   // Dims the previous results while the filter is invalid, and while a search has not found its first row.
   const isFilterInvalid = hasFailed && scan.error?.code === 'invalid-input'
   const isOutdated = visibleRows !== model.rows && !scan.staleRowsMatchFilter && props.isFiltered
   const frozenRows = useFrozenRows(visibleRows, { isLive, receivedCount: model.matchedRecords })
   const { freeze, unfreeze } = frozenRows
-  const { rows, justSent } = useJustSent(frozenRows.rows, props)
+  // A sort covers all loaded rows, also those that a frozen tail has not shown yet.
+  const unsortedRows = table.sort === null ? frozenRows.rows : visibleRows
+  const { rows, justSent } = useJustSent(
+    useMemo(() => sortRows(unsortedRows), [sortRows, unsortedRows]),
+    props,
+  )
   const storedKey = usePersistedSelection(rows, props)
-  const columns = useRecordColumns(rows, { fields: fieldColumns.paths, highlight, justSent })
+  const columns = useRecordColumns(table.isTable ? NO_ROWS : rows, {
+    fields: table.layout.addedFields,
+    highlight,
+    justSent,
+  })
+  const sheetProps = useSheetProps(props, justSent)
   const { selectionEntries, selectionProps } = useRecordSelection(topic, rows)
   const rowMenu = useCallback(
     (row: RecordPreview, clickedCell: CellPoint | null) => [
@@ -103,6 +123,8 @@ export function RecordGrid(props: RecordGridProps) {
         rowMenu={rowMenu}
         {...selectionProps}
         copyText={({ value }) => value.text}
+        csv={false}
+        {...(table.isTable && sheetProps)}
         error={
           state === 'failed' && rows.length === 0 && scan.error?.code !== 'invalid-input' ? (
             <LoadFailure what="Records" error={scan.error} onRetry={props.onRetry} />
@@ -110,7 +132,7 @@ export function RecordGrid(props: RecordGridProps) {
         }
         empty={<NoRecords {...props} />}
       />
-      {frozenRows.newRowCount !== null && frozenRows.newRowCount > 0 && (
+      {table.sort === null && frozenRows.newRowCount !== null && frozenRows.newRowCount > 0 && (
         <button type="button" className="newer-records" title="Home" onClick={scrollToTop}>
           <ArrowUp size={12} aria-hidden="true" />
           {plural(
@@ -122,6 +144,38 @@ export function RecordGrid(props: RecordGridProps) {
       )}
     </div>
   )
+}
+
+/** Returns the properties that turn the list into a table with a column for each field. */
+function useSheetProps({ messages, table }: RecordGridProps, justSent: RecordColumnOptions['justSent']) {
+  const { columns, layout, setLayout, sort } = table
+  const { highlight } = useFilterActions()
+  return {
+    columns,
+    isSorted: true,
+    onVisibleRows: table.onVisibleRows,
+    csv: { isIncomplete: !table.isComplete },
+    preferences: {
+      layout,
+      sort,
+      setSort: messages.setSort,
+      setLayout: (change) => setLayout({ ...layout, ...change(layout) }),
+    },
+    sheet: {
+      headerMenu: useHeaderMenu(messages, table),
+      onMoveColumn: (columnId, targetId) =>
+        setLayout(
+          moveColumn(
+            layout,
+            columns.map(({ id }) => id),
+            [columnId, targetId],
+          ),
+        ),
+      spanOf: useCallback((row: RecordPreview) => describeFieldless(row, highlight), [highlight]),
+      remarkOf: (row) =>
+        row === justSent?.row ? <span className="just-sent">{justSent.remark}</span> : null,
+    },
+  } satisfies Partial<DataTableProps<RecordPreview>>
 }
 
 /**
@@ -159,6 +213,7 @@ function useRecordColumns(
         keyWidth,
         numericFlags: alignments.split('').map((alignment) => alignment === 'r'),
         zone: zoneLabel(timeZone, nowMs()),
+        timeZone,
         hasDates: showsDates,
         fields,
         highlight,

@@ -5,15 +5,17 @@
 
 import { type Condition, conditionText, fieldCondition, pathText } from '#contract/logic/filter/condition'
 import { findJsonPathAtPosition, readJsonScalar } from '#contract/logic/json-outline'
+import { pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
 import type { RecordPreview } from '#contract/messages'
 import { copyText } from '../../lib/clipboard.ts'
 import { timestampAsText } from '../../lib/record-time.ts'
-import type { CellPoint } from '../../ui/data-table/data-table.tsx'
+import type { CellPoint } from '../../ui/data-table/columns.ts'
 import type { MenuEntry } from '../../ui/menu.tsx'
-import { fieldText, pathOfColumn } from './columns.tsx'
-import type { FieldPath } from './field-columns.ts'
 import { payloadCharIndexAt } from './filter/preview-text.tsx'
+import type { FieldPath } from './table/field-catalog.ts'
 import { type CopyAs, copyAsEntries } from './use-copy-as.ts'
+
+const MAX_CONDITION_CHARACTERS = 10_000
 
 export interface RecordMenuActions {
   readonly openInspector: () => void
@@ -64,7 +66,11 @@ function cellMenuEntries(
   const entries: MenuEntry[] = [
     { caption: conditionText(condition) },
     { id: 'include', label: 'Include', onSelect: () => addCondition(condition) },
-    { id: 'exclude', label: 'Exclude', onSelect: () => addCondition({ ...condition, isNegated: true }) },
+    {
+      id: 'exclude',
+      label: 'Exclude',
+      onSelect: () => addCondition({ ...condition, isNegated: !condition.isNegated }),
+    },
   ]
   if (target.type === 'field') {
     const { path } = target
@@ -81,10 +87,13 @@ function cellMenuEntries(
 function cellCondition(row: RecordPreview, clickedCell: CellPoint): Condition | null {
   const path = pathOfColumn(clickedCell.columnId)
   if (path !== null) {
-    const text = fieldText(row.value, path)
-    return typeof text === 'string' ? fieldCondition(path, text) : null
+    const { type, text } = readFieldCell(row.value, path)
+    if (type === 'missing')
+      return { target: { type: 'field', path }, operator: 'exists', value: '', isNegated: true }
+    return type === 'unread' || text.length > MAX_CONDITION_CHARACTERS ? null : fieldCondition(path, text)
   }
   switch (clickedCell.columnId) {
+    case 'record':
     case 'partition':
       return equalsCondition('partition', String(row.partition))
     case 'key':

@@ -64,7 +64,7 @@ function Placeholder({ children }: { readonly children: ReactNode }) {
  * Marks the matches in the text and shows the punctuation of JSON in grey. The length of the text must not change,
  * because the context menu finds JSON fields by character index.
  */
-function renderWithMatches(
+export function renderWithMatches(
   text: string,
   { start, end }: Match,
   { matches, isJson }: { readonly matches: readonly Match[]; readonly isJson: boolean },

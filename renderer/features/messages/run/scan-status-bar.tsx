@@ -4,7 +4,7 @@
  */
 import { useQuery } from '@tanstack/react-query'
 import { Pause, Play, Square } from 'lucide-react'
-import { useMemo } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import { formatRate } from '#contract/logic/format-bytes'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger, plural } from '#contract/logic/format-number'
@@ -26,6 +26,9 @@ export interface ScanStatusBarProps {
   readonly histogram: Histogram | null
   readonly newerRecordCount: number
   readonly onSelectTimeRange: (timeRange: { readonly fromMs: number; readonly toMs: number }) => void
+  /** Replaces the histogram. */
+  readonly sortNote: ReactNode
+  readonly children: ReactNode
 }
 
 export function ScanStatusBar(props: ScanStatusBarProps) {
@@ -37,7 +40,7 @@ export function ScanStatusBar(props: ScanStatusBarProps) {
       <strong role="status" className="scan-count">
         {formatResultCount(scan, isFiltered)}
       </strong>
-      {isLive ? <LiveHistogram {...props} /> : <RangeHistogram {...props} />}
+      {props.sortNote ?? (isLive ? <LiveHistogram {...props} /> : <RangeHistogram {...props} />)}
       <span className="secondary nowrap">
         {isLive ? <LiveProgress scan={scan} /> : <ReadProgress {...props} />}
       </span>
@@ -59,6 +62,7 @@ export function ScanStatusBar(props: ScanStatusBarProps) {
         )}
         {state === 'ended' && !isLive && model.rest.length > 0 && <ReadMoreButton {...props} />}
       </span>
+      {props.children}
     </div>
   )
 }

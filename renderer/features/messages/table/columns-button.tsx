@@ -1,0 +1,117 @@
+import { useMemo, useState } from 'react'
+import { pathText } from '#contract/logic/filter/condition'
+import { formatInteger } from '#contract/logic/format-number'
+import { fieldColumnId } from '#contract/logic/records/cells'
+import { DEFAULT_RECORD_LAYOUT } from '#contract/views'
+import { Button } from '../../../ui/button.tsx'
+import { PopoverButton } from '../../../ui/popover-button.tsx'
+import { Checkbox, TextField } from '../../../ui/text-field.tsx'
+import { addFields, setVisible } from './arrange-columns.ts'
+import { listNestedFields } from './field-catalog.ts'
+import type { RecordTable } from './use-record-table.ts'
+
+/** More check boxes would make the panel slow. The search finds the others. */
+const MAX_LISTED_COLUMNS = 100
+
+/** Shows and hides the columns of the table, and adds nested fields. */
+export function ColumnsButton({ table }: { readonly table: RecordTable }) {
+  const hiddenCount =
+    [...table.fields.keys()].length - table.visibleIds.filter((id) => table.fields.has(id)).length
+  return (
+    <PopoverButton
+      label={hiddenCount > 0 ? `Columns (${hiddenCount} hidden)` : 'Columns'}
+      panelLabel="Columns"
+      width={320}
+    >
+      {() => <ColumnsPanel table={table} />}
+    </PopoverButton>
+  )
+}
+
+function ColumnsPanel({ table }: { readonly table: RecordTable }) {
+  const { columns, layout, setLayout } = table
+  const [search, setSearch] = useState('')
+  // The list keeps its order while it is open, although an added field moves next to its parent.
+  const [choices] = useState(() => [
+    ...new Map<string, Choice>([
+      ...columns.slice(1).map(({ id, header }) => [id, { id, name: header, path: null }] as const),
+      ...listNestedFields(table.rows).map(
+        (path) => [fieldColumnId(path), { id: fieldColumnId(path), name: pathText(path), path }] as const,
+      ),
+    ]).values(),
+  ])
+  const matches = useMemo(
+    () => choices.filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase())),
+    [choices, search],
+  )
+  const visibleIds = new Set(table.visibleIds)
+  const show = (chosen: readonly Choice[], isVisible: boolean) => {
+    const paths = isVisible ? chosen.flatMap(({ path }) => (path === null ? [] : [path])) : []
+    const layoutWithFields =
+      paths.length === 0
+        ? layout
+        : addFields(
+            layout,
+            columns.map(({ id }) => id),
+            paths,
+          )
+    setLayout(
+      setVisible(
+        layoutWithFields,
+        chosen.map(({ id }) => id),
+        isVisible,
+      ),
+    )
+  }
+  return (
+    <div className="options-panel">
+      <TextField
+        ariaLabel="Find a column"
+        placeholder="Find a column"
+        value={search}
+        onChange={setSearch}
+        autoFocus
+        isData
+      />
+      <div className="column-choices">
+        {matches.slice(0, MAX_LISTED_COLUMNS).map((choice) => (
+          <Checkbox
+            key={choice.id}
+            label={choice.name}
+            isChecked={visibleIds.has(choice.id)}
+            onChange={(isChecked) => show([choice], isChecked)}
+          />
+        ))}
+        {matches.length === 0 && <span className="muted">No loaded record has such a field.</span>}
+        {matches.length > MAX_LISTED_COLUMNS && (
+          <span className="muted">
+            {formatInteger(matches.length - MAX_LISTED_COLUMNS)} more. Type a name to find them.
+          </span>
+        )}
+      </div>
+      <div className="row">
+        <Button isSmall onClick={() => show(matches, true)}>
+          Show these
+        </Button>
+        <Button isSmall onClick={() => show(matches, false)}>
+          Hide these
+        </Button>
+        <span className="fill" />
+        <Button
+          isSmall
+          variant="quiet"
+          onClick={() => setLayout({ ...DEFAULT_RECORD_LAYOUT, mode: layout.mode })}
+        >
+          Reset columns
+        </Button>
+      </div>
+    </div>
+  )
+}
+
+interface Choice {
+  readonly id: string
+  readonly name: string
+  /** Set for a nested field. */
+  readonly path: readonly string[] | null
+}

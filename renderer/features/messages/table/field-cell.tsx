@@ -1,0 +1,68 @@
+import type { Cell } from '#contract/logic/records/cells'
+import { listFields } from '#contract/logic/records/cells'
+import type { RecordPreview } from '#contract/messages'
+import { MissingValue } from '../../../domain/values/values.tsx'
+import { cx } from '../../../lib/cx.ts'
+import type { TimeZone } from '../../../lib/format-time.ts'
+import type { Highlighter } from '../filter/highlight.ts'
+import { PreviewText, renderWithMatches } from '../filter/preview-text.tsx'
+import { formatInstant, summarizeCell } from './cell-text.ts'
+import type { TableField } from './table-fields.ts'
+
+const MAX_TITLE_CHARACTERS = 1_000
+const MAX_RAW_CHARACTERS = 120
+
+export interface FieldCellProps {
+  readonly cell: Cell
+  readonly kind: TableField['kind']
+  readonly timeZone: TimeZone
+  readonly highlight: Highlighter
+}
+
+export function FieldCell({ cell, kind, timeZone, highlight }: FieldCellProps) {
+  const { type } = cell
+  if (type === 'missing') return <MissingValue reason="The record does not have this field." />
+  if (type === 'unread')
+    return (
+      <span
+        className="payload-word truncate"
+        title="The value is too long to show this field here. Open the record."
+      >
+        not loaded
+      </span>
+    )
+  if (type === 'null' || cell.text === '') return <span className="payload-word">{cell.text || 'empty'}</span>
+  const summary = (kind === 'time' ? formatInstant(cell.text, timeZone) : null) ?? summarizeCell(cell)
+  // In a column of several types, "5" and 5 must look different.
+  const text = kind === 'mixed' && type === 'string' ? `"${summary}"` : summary
+  const isWord = kind === 'enum' || type === 'boolean'
+  return (
+    <span
+      className={cx(
+        'mono truncate field-value',
+        isWord && 'field-value--word',
+        (type === 'object' || type === 'array') && 'secondary',
+      )}
+      title={cell.text.slice(0, MAX_TITLE_CHARACTERS)}
+    >
+      {renderWithMatches(
+        text,
+        { start: 0, end: text.length },
+        { matches: highlight(text, 'value'), isJson: false },
+      )}
+    </span>
+  )
+}
+
+/** Returns what stands in place of the fields of a value that has none, or null. */
+export function describeFieldless({ value }: RecordPreview, highlight: Highlighter) {
+  if (listFields(value) !== null) return null
+  if (value.undecodedReason === undefined)
+    return <PreviewText payload={value} part="value" highlight={highlight} />
+  return (
+    <span className="truncate undecoded-note" title={value.undecodedReason}>
+      Not decoded. {value.undecodedReason}{' '}
+      <span className="mono muted">{value.text.slice(0, MAX_RAW_CHARACTERS)}</span>
+    </span>
+  )
+}

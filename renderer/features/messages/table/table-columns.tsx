@@ -1,0 +1,145 @@
+/** The columns of the records table: the position, the time, the key, and one for each field. */
+import { pathText } from '#contract/logic/filter/condition'
+import { columnName, compileCellReader, listFields, readFieldCell } from '#contract/logic/records/cells'
+import type { RecordPreview } from '#contract/messages'
+import { MAX_DATE_MS } from '#contract/values'
+import { formatIso, type TimeZone } from '../../../lib/format-time.ts'
+import type { PlainValue } from '../../../lib/sheet-text.ts'
+import type { Column } from '../../../ui/data-table/columns.ts'
+import { AbortedMark, type RecordColumnOptions, recordColumns } from '../columns.tsx'
+import { toPlainValue } from './cell-text.ts'
+import { FieldCell } from './field-cell.tsx'
+import type { TableField } from './table-fields.ts'
+
+const CHARACTER_WIDTH = 7.3
+/** Of the header's proportional fonts, with room for wide letters. */
+const NAME_CHARACTER_WIDTH = 7.6
+const DETAIL_CHARACTER_WIDTH = 6
+/** The padding of a cell, and room for one more digit or for the arrow of a sort. */
+const CELL_PADDING = 32
+const MIN_FIELD_WIDTH = 76
+/** For a field that has had no value yet. */
+const UNKNOWN_TEXT_LENGTH = 10
+const MAX_NAME_WIDTH = 560
+
+export interface TableColumnOptions
+  extends Pick<RecordColumnOptions, 'zone' | 'hasDates' | 'highlight' | 'keyWidth'> {
+  readonly fields: readonly TableField[]
+  readonly timeZone: TimeZone
+  readonly positionLength: number
+  readonly showsAborted: boolean
+}
+
+export function widthOfText(length: number): number {
+  return Math.ceil(length * CHARACTER_WIDTH) + CELL_PADDING
+}
+
+export function tableColumns(options: TableColumnOptions): readonly Column<RecordPreview>[] {
+  const { fields, timeZone, zone, positionLength, showsAborted } = options
+  const plainColumns = recordColumns({ ...options, fields: [], numericFlags: [], justSent: null })
+  const reuse = (id: string, changes: Partial<Column<RecordPreview>>): Column<RecordPreview>[] => {
+    const read = compileCellReader(id)
+    return plainColumns
+      .filter((column) => column.id === id)
+      .map((column) => ({
+        ...column,
+        plainValue: (row) => toPlainValue(read(row)),
+        plainHeader: id,
+        ...changes,
+      }))
+  }
+  const readKey = compileCellReader('key')
+  return [
+    {
+      id: 'record',
+      header: 'Record',
+      detail: 'partition @ offset',
+      plainHeader: 'record',
+      width: Math.max(124, widthOfText(positionLength + (showsAborted ? 'aborted '.length : 0))),
+      isAlwaysVisible: true,
+      cell: (row) => (
+        <>
+          {row.isAborted === true && <AbortedMark />}
+          <span className="mono truncate secondary">
+            {row.partition} @ {row.offset}
+          </span>
+        </>
+      ),
+      plainValue: (row) => ({ text: `${row.partition} @ ${row.offset}${row.isAborted ? ' (aborted)' : ''}` }),
+    },
+    ...reuse('timestamp', {
+      header: 'Time',
+      detail: zone,
+      plainValue: ({ timestampMs }) => toPlainTime(timestampMs, timeZone),
+    }),
+    ...reuse('key', {
+      detail: 'as text',
+      plainValue: (row) =>
+        row.key.kind === 'binary'
+          ? { text: `0x${row.key.text.replaceAll(' ', '')}` }
+          : toPlainValue(readKey(row)),
+    }),
+    ...fields.map((field, index) => fieldColumn(field, index === 0, options)),
+    ...reuse('value', {
+      detail: 'whole',
+      width: 420,
+      isFlexible: false,
+      isAlwaysVisible: false,
+      isHiddenByDefault: fields.length > 0,
+    }),
+    ...reuse('headers', { width: 80, detail: 'count' }),
+    ...reuse('schema', { width: 80, detail: 'id' }),
+    ...reuse('size', { width: 80, isHiddenByDefault: true }),
+  ]
+}
+
+function fieldColumn(
+  field: TableField,
+  isFirst: boolean,
+  { timeZone, zone, highlight }: TableColumnOptions,
+): Column<RecordPreview> {
+  const { id, path, kind } = field
+  const header = pathText(path)
+  const detail = kind === 'time' ? `${field.type}, ${zone}` : field.type
+  return {
+    id,
+    header,
+    detail,
+    hint: header,
+    plainHeader: columnName(id),
+    width: Math.max(
+      MIN_FIELD_WIDTH,
+      widthOfText(
+        field.textLength > 'null'.length || field.type !== '' ? field.textLength : UNKNOWN_TEXT_LENGTH,
+      ),
+      Math.min(MAX_NAME_WIDTH, Math.ceil(header.length * NAME_CHARACTER_WIDTH) + CELL_PADDING),
+      Math.ceil(detail.length * DETAIL_CHARACTER_WIDTH) + CELL_PADDING / 2,
+    ),
+    isNumeric: kind === 'number',
+    isSpanned: true,
+    cell: ({ value }) => (
+      <FieldCell cell={readFieldCell(value, path)} kind={kind} timeZone={timeZone} highlight={highlight} />
+    ),
+    plainValue: ({ value }) => {
+      if (listFields(value) === null) return isFirst ? describeFieldlessValue(value) : null
+      const cell = readFieldCell(value, path)
+      // Protobuf writes its 64-bit numbers as strings.
+      return toPlainValue(
+        kind === 'number' && !field.isDigits && cell.type === 'string' ? { ...cell, type: 'number' } : cell,
+      )
+    },
+  }
+}
+
+/** An empty line in a spreadsheet would look like a record whose fields are all null. */
+function describeFieldlessValue({ kind, undecodedReason }: RecordPreview['value']): PlainValue {
+  return {
+    text:
+      undecodedReason !== undefined ? '(not decoded)' : kind === 'null' ? '(tombstone)' : '(no JSON object)',
+  }
+}
+
+function toPlainTime(timestampMs: RecordPreview['timestampMs'], timeZone: TimeZone): PlainValue {
+  const ms = Number(timestampMs)
+  return ms < 0 ? null : { text: ms <= MAX_DATE_MS ? formatIso(ms, timeZone) : String(timestampMs) }
+}

@@ -1,0 +1,64 @@
+import { formatInteger } from '#contract/logic/format-number'
+import { columnName } from '#contract/logic/records/cells'
+import { isFiltered, MAX_FIELD_COLUMNS } from '#contract/views'
+import { LinkButton } from '../../../ui/button.tsx'
+import { Notice } from '../../../ui/notice.tsx'
+import type { MessageBrowserState } from '../use-messages.ts'
+import { describeRows } from './use-header-menu.tsx'
+import { useOpenSql } from './use-open-sql.ts'
+import type { RecordTable } from './use-record-table.ts'
+
+const MAX_NAMED_FIELDS = 8
+
+interface TableNoteProps {
+  readonly messages: MessageBrowserState
+  readonly table: RecordTable
+}
+
+/** Stands in place of the histogram, which is only in the order of time. */
+export function SortNote({ messages, table }: TableNoteProps) {
+  const openSql = useOpenSql(messages, table)
+  const { sort, isComplete } = table
+  if (sort === null) return null
+  const sortInSql = isComplete ? null : openSql({ sort })
+  return (
+    <span className="fill sort-note" role="status">
+      {isComplete
+        ? `Sorted by ${columnName(sort.columnId)}. `
+        : `The sort by ${columnName(sort.columnId)} covers only ${describeRows(table, isFiltered(messages.view))}. `}
+      {sortInSql === null ? (
+        <LinkButton onClick={() => messages.setSort(null)}>Remove the sort</LinkButton>
+      ) : (
+        <LinkButton onClick={sortInSql}>Sort the whole topic in SQL</LinkButton>
+      )}
+    </span>
+  )
+}
+
+/** Names the fields that the table lacks, and those of a saved view that the records lack. */
+export function FieldNotes({ messages: { savedView, scan }, table }: TableNoteProps) {
+  const hasFields = [...table.fields.values()].some(({ isKnown }) => isKnown)
+  const isSettled =
+    scan.state === 'ended' && scan.model.rows.length > 0 && (hasFields || scan.model.undecoded === null)
+  const names = (savedView?.columns ?? [])
+    .filter((id) => table.fields.get(id)?.isKnown === false)
+    .map(columnName)
+  const moreCount = names.length - MAX_NAMED_FIELDS
+  return (
+    <>
+      {isSettled && names.length > 0 && (
+        <Notice tone="neutral" role="status">
+          The view has {names.length === 1 ? 'a field' : 'fields'} that Loupe has not found in the loaded
+          records: {names.slice(0, MAX_NAMED_FIELDS).join(', ')}
+          {moreCount > 0 && ` and ${formatInteger(moreCount)} more`}.
+        </Notice>
+      )}
+      {table.isTable && table.hasOmittedFields && (
+        <Notice tone="neutral" role="status">
+          The records have more than {formatInteger(MAX_FIELD_COLUMNS)} different fields. The others have no
+          column; open a record, or choose JSON.
+        </Notice>
+      )}
+    </>
+  )
+}
