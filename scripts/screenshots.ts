@@ -35,6 +35,12 @@ const PICTURES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.getByRole('link', { name: 'DEMO_TAKINGS' }).first().click()
   },
   'connector-light': (page) => goToRoute(page, '#/c/local/connect/warehouse-deliveries'),
+  'records-table-light': async (page) => {
+    await goToRoute(page, '#/c/local/topics/payments')
+    await page.getByRole('columnheader', { name: /^amount/ }).click()
+    await page.getByRole('menuitem', { name: 'Sort descending' }).click()
+    await page.getByRole('columnheader', { name: /^method/ }).click()
+  },
   'messages-light': async (page) => {
     await goToRoute(page, '#/welcome')
     await page.getByRole('link', { name: 'Find a record' }).click()
@@ -65,6 +71,7 @@ try {
   page.setDefaultTimeout(WARM_UP_MS)
   await page.setViewportSize({ width: 1440, height: 900 })
   for (const [name, open] of Object.entries(PICTURES)) {
+    await page.keyboard.press('Escape') // closes the menu of the previous picture
     await page.emulateMedia({
       colorScheme: name.endsWith('dark') ? 'dark' : 'light',
       reducedMotion: 'reduce',
