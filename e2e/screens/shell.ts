@@ -46,3 +46,13 @@ export async function goToRoute(page: Page, route: string): Promise<void> {
     location.hash = hash
   }, route)
 }
+
+/** Opens a view of the current page, whether it is a tab or under "More". */
+export async function openView(page: Page, name: string): Promise<void> {
+  const tabs = page.locator('.page-tabs')
+  await expect(tabs).toBeVisible()
+  const tab = tabs.getByRole('tab', { name })
+  if (await tab.isVisible()) return tab.click()
+  await tabs.getByRole('button', { name: /^More/ }).click()
+  await page.getByRole('menuitem', { name }).click()
+}

@@ -1,4 +1,5 @@
 import { type ReactNode, useContext, useRef } from 'react'
+import { PageHeader, type PageHeaderProps } from './page-header.tsx'
 import { useScrollMemory } from './scroll-memory.ts'
 import { RefreshContext, StaleContext } from './stale-context.ts'
 import { useIsOutdated } from './use-is-outdated.ts'
@@ -7,21 +8,7 @@ import './page.css'
 /** Data that is older than this is stale. The value is three times the refresh interval of the lists. */
 const STALE_AFTER_MS = 15_000
 
-export interface PageProps {
-  /** The name of the page or of the displayed object. */
-  readonly title: ReactNode
-  /** If true, the title uses the monospaced font. Set it for resource names, such as a topic name. */
-  readonly isTitleMonospaced?: boolean
-  /** A status dot, right after the title. */
-  readonly status?: ReactNode
-  /** A small control for the displayed object, such as a star. It follows the title and its status. */
-  readonly titleAction?: ReactNode
-  /** Tabs shown next to the title. If they are present, the summary moves to the right. */
-  readonly views?: ReactNode
-  /** The status and key statistics, shown next to the title. */
-  readonly summary?: ReactNode
-  /** Buttons at the right of the header. At most one button is primary. */
-  readonly actions?: ReactNode
+export interface PageProps extends PageHeaderProps {
   /** Filters or tabs, below the header. */
   readonly toolbar?: ReactNode
   /**
@@ -36,7 +23,7 @@ export interface PageProps {
 
 /** The layout of a page: header, optional toolbar, and a body that fills the remaining height. */
 export function Page(props: PageProps) {
-  const { title, isTitleMonospaced, views, summary, actions, toolbar, readAtMs = 0, children } = props
+  const { toolbar, readAtMs = 0, children } = props
   const usualRefreshMs = useContext(RefreshContext)
   const isOutdated = useIsOutdated(
     readAtMs === 0 ? null : readAtMs,
@@ -46,20 +33,7 @@ export function Page(props: PageProps) {
   return (
     <StaleContext value={isStale}>
       <section className="page" data-stale={isStale}>
-        <header className={views === undefined ? 'page-header' : 'page-header page-header--views'}>
-          <h1 className={isTitleMonospaced === true ? 'page-title page-title--data' : 'page-title'}>
-            {title}
-          </h1>
-          {Boolean(props.status || props.titleAction) && (
-            <div className="page-marks">
-              {props.status}
-              {props.titleAction}
-            </div>
-          )}
-          {views}
-          <div className="page-summary">{summary}</div>
-          <div className="page-actions">{actions}</div>
-        </header>
+        <PageHeader {...props} />
         {toolbar !== undefined && <div className="page-toolbar">{toolbar}</div>}
         <div className="page-body">{children}</div>
       </section>

@@ -32,7 +32,7 @@ export function Inspector({ title, children }: { readonly title: ReactNode; read
 }
 
 function InspectorTitle({ children }: { readonly children: ReactNode }) {
-  return <h2 className="inspector-title truncate">{children}</h2>
+  return <h2 className="inspector-title">{children}</h2>
 }
 
 export interface InspectorControl {

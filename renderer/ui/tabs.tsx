@@ -5,8 +5,8 @@ import './tabs.css'
 export interface TabOption<T extends string> {
   readonly value: T
   readonly label: string
-  /** A number after the label. */
-  readonly count?: number
+  /** A number after the label. Undefined while it is unknown. */
+  readonly count?: number | undefined
 }
 
 export interface TabsProps<T extends string> {
@@ -21,12 +21,9 @@ export interface TabsProps<T extends string> {
 /** Tabs within a page. The arrow keys, Home and End select another tab. */
 export function Tabs<T extends string>({ label, value, options, onChange, id }: TabsProps<T>) {
   const list = useRef<HTMLDivElement>(null)
+  const selectedIndex = options.findIndex((option) => option.value === value)
   const onKeyDown = (event: KeyboardEvent) => {
-    const nextIndex = getNextTabPosition(
-      event.key,
-      options.findIndex((option) => option.value === value),
-      options.length,
-    )
+    const nextIndex = getNextTabPosition(event.key, Math.max(0, selectedIndex), options.length)
     const nextOption = nextIndex === null ? undefined : options[nextIndex]
     if (nextIndex === null || nextOption === undefined) return
     event.preventDefault()
@@ -36,7 +33,7 @@ export function Tabs<T extends string>({ label, value, options, onChange, id }: 
   }
   return (
     <div className="tabs" role="tablist" aria-label={label} ref={list} onKeyDown={onKeyDown}>
-      {options.map((option) => (
+      {options.map((option, index) => (
         <button
           key={option.value}
           id={`${id}-tab-${option.value}`}
@@ -44,7 +41,7 @@ export function Tabs<T extends string>({ label, value, options, onChange, id }: 
           role="tab"
           aria-selected={option.value === value}
           aria-controls={option.value === value ? `${id}-panel` : undefined}
-          tabIndex={option.value === value ? 0 : -1}
+          tabIndex={index === Math.max(0, selectedIndex) ? 0 : -1}
           onClick={() => onChange(option.value)}
         >
           {option.label}
