@@ -24,6 +24,7 @@ export function Button(props: ButtonProps) {
       {...rest}
       className={cx('button', `button--${variant}`, isSmall && 'button--small', className)}
       aria-disabled={isDisabled}
+      aria-description={disabledReason ?? undefined}
       aria-busy={isBusy}
       onClick={(event) => {
         if (isDisabled) event.preventDefault()
@@ -34,7 +35,18 @@ export function Button(props: ButtonProps) {
       {children}
     </button>
   )
-  return disabledReason ? <Tooltip label={disabledReason}>{button}</Tooltip> : button
+  // The tooltip stays while there is no reason. Adding or removing it would replace the button, which loses the focus.
+  if (!('disabledReason' in props)) return button
+  return (
+    <Tooltip label={disabledReason} isUrgent>
+      {button}
+    </Tooltip>
+  )
+}
+
+/** Shows beside a main button why it is disabled. Screen readers get the reason from the button. */
+export function DisabledReason({ reason }: { readonly reason: string | null | undefined }) {
+  return reason ? <span className="disabled-reason" data-reason={reason} aria-hidden="true" /> : null
 }
 
 /** The main button of a list. "New topic" opens a form, and the form's "Create topic" makes the change. */
@@ -68,11 +80,16 @@ export function IconButton(props: IconButtonProps) {
   const { label, icon, shortcut, isSmall, disabledReason, className, ...rest } = props
   const isDisabled = disabledReason !== null && disabledReason !== undefined
   return (
-    <Tooltip label={disabledReason ?? label} {...(shortcut === undefined ? {} : { shortcut })}>
+    <Tooltip
+      label={disabledReason ?? label}
+      isUrgent={isDisabled}
+      {...(shortcut === undefined ? {} : { shortcut })}
+    >
       <button
         type="button"
         aria-label={label}
         aria-disabled={isDisabled}
+        aria-description={disabledReason ?? undefined}
         {...rest}
         className={cx('icon-button', isSmall && 'icon-button--small', className)}
         onClick={(event) => {

@@ -1,6 +1,6 @@
 import { Modal } from '@mantine/core'
 import { type ReactNode, useId } from 'react'
-import { Button } from './button.tsx'
+import { Button, DisabledReason } from './button.tsx'
 import './dialog.css'
 
 export interface DialogProps {
@@ -81,7 +81,7 @@ export interface DialogFooterProps {
   readonly confirmLabel: string
   readonly isDanger?: boolean
   readonly isBusy?: boolean
-  /** If set, the confirm button is disabled and its tooltip shows this reason. */
+  /** If set, the confirm button is disabled and the footer shows this reason. */
   readonly disabledReason?: string | null
   readonly cancelLabel?: string
   readonly onCancel: () => void
@@ -97,6 +97,7 @@ export function DialogFooter(props: DialogFooterProps) {
   return (
     <>
       <div className="fill">{aside}</div>
+      <DisabledReason reason={disabledReason} />
       <Button onClick={onCancel}>{cancelLabel}</Button>
       <Button
         variant={isDanger === true ? 'danger' : 'primary'}

@@ -28,11 +28,19 @@ export interface MenuButtonProps {
   readonly children: ReactElement
   readonly position?: 'bottom-start' | 'bottom-end'
   readonly label?: string
+  /** True if the entries move the focus. It then does not return to the button. */
+  readonly movesFocus?: boolean
 }
 
-export function MenuButton({ entries, children, position = 'bottom-start', label }: MenuButtonProps) {
+export function MenuButton({
+  entries,
+  children,
+  position = 'bottom-start',
+  label,
+  movesFocus,
+}: MenuButtonProps) {
   return (
-    <MantineMenu position={position} {...MENU_DEFAULTS}>
+    <MantineMenu position={position} {...MENU_DEFAULTS} returnFocus={!movesFocus}>
       <MantineMenu.Target>{children}</MantineMenu.Target>
       <MantineMenu.Dropdown aria-label={label}>
         <MenuEntries entries={entries} />

@@ -1,6 +1,7 @@
 import { Select } from '@mantine/core'
-import { type ReactNode, useContext } from 'react'
+import { type ReactNode, useContext, useRef } from 'react'
 import { PopoverContext } from './popover-context.ts'
+import { revealField } from './reveal-field.ts'
 
 /** Maximum number of matches that a searchable field shows. Rendering thousands of options would block the UI. */
 const MAX_SHOWN_OPTIONS = 200
@@ -25,8 +26,10 @@ export interface SelectFieldProps<T extends string> {
 export function SelectField<T extends string>(props: SelectFieldProps<T>) {
   const { value, options, onChange, label, ariaLabel, help, error, width, isSearchable = false } = props
   const isInPopover = useContext(PopoverContext)
+  const input = useRef<HTMLInputElement>(null)
   return (
     <Select
+      ref={input}
       value={value}
       data={[...options]}
       label={label}
@@ -42,7 +45,7 @@ export function SelectField<T extends string>(props: SelectFieldProps<T>) {
       comboboxProps={{ shadow: 'none', transitionProps: { duration: 80 }, withinPortal: !isInPopover }}
       onChange={(next) => {
         const selectedOption = options.find((option) => option.value === next)
-        if (selectedOption !== undefined) onChange(selectedOption.value)
+        if (selectedOption !== undefined) revealField(input.current, () => onChange(selectedOption.value))
       }}
     />
   )

@@ -5,14 +5,17 @@ import { KeyHint } from './key-hint.tsx'
 export interface TooltipProps {
   readonly label: ReactNode
   readonly shortcut?: string
+  /** True for a text that the user waits for, such as the reason why a button is disabled. */
+  readonly isUrgent?: boolean
   readonly children: ReactElement
 }
 
 /** A text that appears on hover and focus. Do not put essential information into a tooltip. */
-export function Tooltip({ label, shortcut, children }: TooltipProps) {
+export function Tooltip({ label, shortcut, isUrgent, children }: TooltipProps) {
   return (
     <MantineTooltip
-      openDelay={450}
+      openDelay={isUrgent ? 100 : 450}
+      disabled={!label}
       withinPortal
       multiline
       maw={320}

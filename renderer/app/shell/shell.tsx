@@ -38,6 +38,7 @@ import { DemoSignals } from './demo-signals.ts'
 import { DiagnosisDialog } from './diagnosis-dialog.tsx'
 import { DisconnectedBanner } from './disconnected-banner.tsx'
 import { InspectorPanel } from './inspector-panel.tsx'
+import { focusPage, keepFocus } from './keep-focus.ts'
 import { OutageBanner } from './outage-banner.tsx'
 import { RestrictedBanner } from './restricted-banner.tsx'
 import { ShortcutHelp } from './shortcut-help.tsx'
@@ -117,6 +118,7 @@ function ShellLayout() {
   })
   const scrollPositions = useScrollPositions()
   useFocusAfterPageChange()
+  useEffect(keepFocus, [])
   useDoubleClickGuard()
   const connectionName = current?.name
   useEffect(() => {
@@ -209,10 +211,7 @@ function useFocusAfterPageChange(): void {
   useEffect(() => {
     const frame = requestAnimationFrame(() => {
       const isNothingFocused = document.activeElement === null || document.activeElement === document.body
-      if (!isNothingFocused || path === '') return
-      const main = document.getElementById('main')
-      const focusTarget = main?.querySelector<HTMLElement>('[data-grid]') ?? main
-      focusTarget?.focus({ preventScroll: true })
+      if (isNothingFocused && path !== '') focusPage()
     })
     return () => cancelAnimationFrame(frame)
   }, [path])

@@ -96,7 +96,7 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
           tickFormatter={(value: number) =>
             stackedAxis?.format(value) ??
             (value === axisMax
-              ? `${formatCompact(value)}${NO_BREAK_SPACE}${props.unit}`
+              ? `${formatCompact(value)}${NO_BREAK_SPACE}${value === 1 && props.unit === 'records' ? 'record' : props.unit}`
               : formatValueTick(value))
           }
           tickSize={0}
