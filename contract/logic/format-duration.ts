@@ -3,7 +3,7 @@ const MINUTE_MS = 60 * SECOND_MS
 const HOUR_MS = 60 * MINUTE_MS
 const DAY_MS = 24 * HOUR_MS
 
-/** Formats `252000` as `4 m 12 s`. Shows the two largest units. Durations below a second are in `ms`. */
+/** Formats `252000` as `4 min 12 s`. Shows the two largest units. Durations below a second are in `ms`. */
 export function formatDuration(ms: number): string {
   if (ms < 0) return `\u2212${formatDuration(-ms)}`
   if (ms < 1) return '0 ms'
@@ -11,17 +11,17 @@ export function formatDuration(ms: number): string {
   if (ms < 10 * SECOND_MS && ms % SECOND_MS !== 0) return `${(ms / SECOND_MS).toFixed(1)} s`
   if (ms < MINUTE_MS) return `${Math.floor(ms / SECOND_MS)} s`
   if (ms < HOUR_MS)
-    return formatTwoUnits(ms, { unitMs: MINUTE_MS, name: 'm', minorUnitMs: SECOND_MS, minorName: 's' })
+    return formatTwoUnits(ms, { unitMs: MINUTE_MS, name: 'min', minorUnitMs: SECOND_MS, minorName: 's' })
   if (ms < DAY_MS)
-    return formatTwoUnits(ms, { unitMs: HOUR_MS, name: 'h', minorUnitMs: MINUTE_MS, minorName: 'm' })
+    return formatTwoUnits(ms, { unitMs: HOUR_MS, name: 'h', minorUnitMs: MINUTE_MS, minorName: 'min' })
   return formatTwoUnits(ms, { unitMs: DAY_MS, name: 'd', minorUnitMs: HOUR_MS, minorName: 'h' })
 }
 
-/** Formats an age in one unit: `4 s ago`, `12 m ago`, `3 d ago`. */
+/** Formats an age in one unit: `4 s ago`, `12 min ago`, `3 d ago`. */
 export function formatAgo(ageMs: number): string {
   if (ageMs < 1_500) return 'just now'
   if (ageMs < MINUTE_MS) return `${Math.floor(ageMs / SECOND_MS)} s ago`
-  if (ageMs < HOUR_MS) return `${Math.floor(ageMs / MINUTE_MS)} m ago`
+  if (ageMs < HOUR_MS) return `${Math.floor(ageMs / MINUTE_MS)} min ago`
   if (ageMs < DAY_MS) return `${Math.floor(ageMs / HOUR_MS)} h ago`
   return `${Math.floor(ageMs / DAY_MS)} d ago`
 }
@@ -57,7 +57,7 @@ const UNITS_MS: readonly (readonly [names: string, ms: number])[] = [
 const AMOUNT_WITH_UNIT_PATTERN = String.raw`(\d+(?:\.\d+)?)\s*(${UNITS_MS.map(([names]) => names).join('|')})(?![a-z])`
 const DURATION_PATTERN = new RegExp(String.raw`^(?:${AMOUNT_WITH_UNIT_PATTERN}\s*)+$`, 'i')
 
-/** Parses a duration such as `90 minutes` or `1 h 30 m`. Returns milliseconds, or null if the text is invalid. */
+/** Parses a duration such as `90 minutes` or `1 h 30 min`. Returns milliseconds, or null if the text is invalid. */
 export function parseDuration(text: string): number | null {
   const trimmedText = text.trim()
   if (!DURATION_PATTERN.test(trimmedText)) return null

@@ -31,7 +31,7 @@ test('keeps a bulk produce job running while the panel is closed, and lets the u
   await panel.getByRole('textbox', { name: 'Records/s' }).fill('50')
   await panel.getByRole('textbox', { name: 'Total' }).fill('100000')
   await page.keyboard.press('Enter')
-  await expect(panel.getByRole('region', { name: 'Plan' })).toContainText('33 m 20 s')
+  await expect(panel.getByRole('region', { name: 'Plan' })).toContainText('33 min 20 s')
   await panel.getByRole('button', { name: /^Start/ }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click()
   await expect(panel.getByRole('status')).toContainText('sent')

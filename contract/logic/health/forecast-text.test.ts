@@ -14,7 +14,7 @@ const forecast = (
 
 it.each([
   [
-    'falling, catches up in about 7 m',
+    'falling, catches up in about 7 min',
     [forecast('falling', -900, 33), forecast('falling', -2, 420), forecast('keepsUp')],
   ],
   ['falling', [forecast('falling', -900, 33), forecast('steady')]],

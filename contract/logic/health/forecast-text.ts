@@ -13,7 +13,7 @@ export const NO_ESTIMATE_REASONS: Readonly<Record<LagForecast['trend'], string>>
   unclear: 'the trend is unclear',
 }
 
-/** Returns a phrase in lower case, such as `catches up in about 6 m`. */
+/** Returns a phrase in lower case, such as `catches up in about 6 min`. */
 export function forecastText({ trend, changePerSecond, secondsUntilCaughtUp }: LagForecast): string {
   if (secondsUntilCaughtUp !== null) return `catches up in about ${formatRoughDuration(secondsUntilCaughtUp)}`
   const texts = {
@@ -41,7 +41,7 @@ export function totalForecastText(forecasts: readonly LagForecast[]): string {
   return Number.isFinite(seconds) ? `falling, catches up in about ${formatRoughDuration(seconds)}` : 'falling'
 }
 
-/** Rounds an estimated duration to whole seconds, minutes or hours, and formats it: `6 m` instead of `6 m 12 s`. */
+/** Rounds an estimated duration to whole seconds, minutes or hours, and formats it: `6 min` instead of `6 min 12 s`. */
 export function formatRoughDuration(seconds: number): string {
   const unitSeconds = seconds < 60 ? 1 : seconds < 3_600 ? 60 : 3_600
   return formatDuration(Math.max(1, Math.round(seconds / unitSeconds)) * unitSeconds * 1_000)

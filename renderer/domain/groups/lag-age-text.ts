@@ -7,7 +7,7 @@ export function formatRoundedSeconds(seconds: number): string {
 }
 
 /**
- * Formats the age of the oldest unread record, for example `2 m 1 s` or `<1 s`. If the record is older than the oldest
+ * Formats the age of the oldest unread record, for example `2 min 1 s` or `<1 s`. If the record is older than the oldest
  * offset sample, the age is a lower bound, such as `>6 h`.
  */
 export function ageText({ seconds, isLowerBound }: LagAge): string {

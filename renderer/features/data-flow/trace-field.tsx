@@ -10,7 +10,7 @@ import type { TraceControl } from './use-trace.ts'
 
 /** The values are minutes. */
 const PERIODS = [
-  { value: '15', label: 'Last 15 m' },
+  { value: '15', label: 'Last 15 min' },
   { value: '60', label: 'Last hour' },
   { value: '1440', label: 'Last 24 h' },
   { value: '10080', label: 'Last 7 days' },

@@ -24,7 +24,7 @@ describe('groupEvents', () => {
     ]
     expect(eventTexts(...spans)).toEqual([
       'a-1.0 joined, 1 member',
-      'Empty for 4 m',
+      'Empty for 4 min',
       'a-1.1 replaced a-1.0',
       'a-1.0 left, 1 member',
       'a-1.0 joined, 2 members',

@@ -26,7 +26,7 @@ describe('trendText', () => {
     ['Keeps up', 900, statsWith('keepsUp')],
     ['The lag is steady', 5_000, statsWith('steady')],
     ['The lag grows by 60 rec/s', 5_000, statsWith('rising', 60)],
-    ['Catches up in about 2 m', 5_000, statsWith('falling', -50, 100)],
+    ['Catches up in about 2 min', 5_000, statsWith('falling', -50, 100)],
     ['Catches up slowly', 90_000_000, statsWith('falling', -10)],
     ['', 5_000, statsWith('unclear')],
     ['Rates appear after two samples', 5_000, null],

@@ -13,7 +13,7 @@ export function countPartitionsWithUnknownLag(partitions: readonly GroupPartitio
   ).length
 }
 
-/** Returns text such as `Catches up in about 3 m`. The text is empty if the trend is unclear. */
+/** Returns text such as `Catches up in about 3 min`. The text is empty if the trend is unclear. */
 export function trendText(
   { kind, lagRecords, members }: Pick<GroupDetail, 'kind' | 'lagRecords' | 'members'>,
   stats: Pick<GroupStats, 'readPerSecond' | 'forecast'> | null,

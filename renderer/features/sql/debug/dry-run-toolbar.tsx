@@ -128,7 +128,7 @@ function InputForm({
 }) {
   const { timeZone } = useSettings().settings
   const [kind, setKind] = useState(STARTS.find(({ value }) => value === state.start.type)?.value ?? 'custom')
-  const [text, setText] = useState('15 m ago')
+  const [text, setText] = useState('15 min ago')
   const [recordCount, setRecordCount] = useState<number | null>(state.recordCount)
   const start = kind === 'custom' ? readStart(parseStart(text, { nowMs: nowMs(), timeZone })) : { type: kind }
   return (

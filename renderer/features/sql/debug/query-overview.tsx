@@ -27,7 +27,7 @@ import { TopologyGraph } from './topology-graph.tsx'
 const MAX_REREAD_RECORDS = 50_000
 
 export const PERIODS = [
-  { value: 'minute', label: '1 m', ms: 60_000, text: 'in the last minute' },
+  { value: 'minute', label: '1 min', ms: 60_000, text: 'in the last minute' },
   { value: 'hour', label: '1 h', ms: 3_600_000, text: 'in the last hour' },
   { value: 'start', label: 'Since the start', ms: null, text: 'since the start' },
 ] as const

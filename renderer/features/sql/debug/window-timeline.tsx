@@ -107,7 +107,7 @@ interface AdvanceFormProps {
 function AdvanceForm({ streamTimeMs, nextCloseMs, onSubmit }: AdvanceFormProps) {
   const timeText = useTimeText()
   const { timeZone } = useSettings().settings
-  const [text, setText] = useState('1 m')
+  const [text, setText] = useState('1 min')
   const durationMs = parseDuration(text)
   const timeMs =
     durationMs === null
