@@ -63,6 +63,15 @@ test('filters the loaded records while the cluster does not respond', async ({ l
   await expect(rows.filter({ hasNotText: customerId })).toHaveCount(0)
 })
 
+test('describes the outage only in the banner of the overview', async ({ loupe: { page } }) => {
+  await goTo(page, 'Overview')
+  await expect(page.getByRole('alert').filter({ hasText: 'stopped responding' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Overview' })).toBeVisible()
+  await expect(page.locator('main')).not.toContainText(/Last known: Health|under-replicated|Needs attention/)
+  await expect(page.locator('main table .skeleton')).toHaveCount(0)
+  await saveScreenshot(page, 'outage-overview')
+})
+
 test('hides the banner when the brokers respond again', async ({ loupe: { page } }) => {
   await goTo(page, 'Local clusters')
   for (const id of BROKER_IDS)

@@ -95,7 +95,7 @@ describe('findAttentionItems', () => {
       'Controller 101 is down',
       'Broker 2 is down',
       '1 replica is out of sync',
-      'billing is 371\u202f152 behind',
+      'billing is 371\u202f152 records behind',
     ])
   })
 
@@ -133,7 +133,7 @@ describe('findAttentionItems', () => {
       lagHistories: new Map([['billing', { since, absence }]]),
     })
     expect(item).toMatchObject({
-      reason: '1 of 3 members was absent for 22 m, catches up in about 6 m',
+      reason: '1 of 3 members was absent for 22 min, catches up in about 6 min',
       since,
     })
   })
@@ -199,6 +199,12 @@ describe('joinNames', () => {
   })
 })
 
+it('does not call the partitions of the only broker under-replicated', () => {
+  const { brokers, ...rest } = summary({})
+  const stopped = { ...rest, brokers: brokers.slice(0, 1).map((each) => ({ ...each, isFenced: true })) }
+  expect(attentionItemsWith({ summary: stopped })[0]?.reason).toMatch(/^\d+ replicas are offline$/)
+})
+
 describe('alert rules', () => {
   const rule = (overrides: Partial<ClusterFacts['rules'][number]>): ClusterFacts['rules'][number] => ({
     id: 'idle',
@@ -218,7 +224,11 @@ describe('alert rules', () => {
 
   it('reports a broker that is 0 % idle before the alert fires', () => {
     expect(attentionItemsWith({ rules: [rule({}), rule({ state: 'ok', breach: null })] })).toMatchObject([
-      { tone: 'notice', reason: 'Broker 2: 0\u00a0%, below 30\u00a0%. The alert fires if this lasts' },
+      {
+        tone: 'notice',
+        reason:
+          'Broker 2: “Request handler idle” is 0\u00a0%, below the limit of 30\u00a0%. The alert fires if this lasts',
+      },
     ])
   })
 

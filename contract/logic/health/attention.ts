@@ -83,14 +83,15 @@ export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[
 function ruleItems(rules: AlertListing['rules']): AttentionItem[] {
   return rules.flatMap(({ id, name, metric, comparison, threshold, severity, state, breach }) => {
     if (breach === null) return []
-    const format = (value: number) => formatValue(value, resolveMetricDefinition(metric)?.unit ?? 'count')
+    const definition = resolveMetricDefinition(metric)
+    const format = (value: number) => formatValue(value, definition?.unit ?? 'count')
     const subjectText = breach.subject === '' ? '' : `${breach.subject}: `
     const stateText = state === 'firing' ? 'The alert is firing' : 'The alert fires if this lasts'
     return {
       id: `rule-${id}`,
       tone: state === 'firing' && severity === 'critical' ? 'bad' : 'notice',
       title: name,
-      reason: `${subjectText.replace(/^broker/, 'Broker')}${format(breach.value)}, ${comparison} ${format(threshold)}. ${stateText}`,
+      reason: `${subjectText.replace(/^broker/, 'Broker')}“${definition?.title ?? metric}” is ${format(breach.value)}, ${comparison} the limit of ${format(threshold)}. ${stateText}`,
       since: toSince(breach.sinceMs),
       destination: { page: 'alerts' },
     }
@@ -128,9 +129,14 @@ function controllerItems({ lostControllers }: ClusterFacts): AttentionItem[] {
   ]
 }
 
+/** The summary and the map are read at different times. The worse one counts, so that a page gives one number. */
+export function countLeaderless({ summary, map }: Pick<ClusterFacts, 'summary' | 'map'>): number {
+  return Math.max(summary.leaderlessCount, leaderlessPartitionNames(map).length)
+}
+
 function leaderlessItems({ summary, map }: ClusterFacts): AttentionItem[] {
   const names = leaderlessPartitionNames(map)
-  const count = Math.max(summary.leaderlessCount, names.length)
+  const count = countLeaderless({ summary, map })
   if (count === 0) return []
   const unavailableSinceMs =
     (map?.unavailability?.openCount ?? 0) > 0 ? map?.unavailability?.sinceMs : undefined
@@ -146,8 +152,11 @@ function leaderlessItems({ summary, map }: ClusterFacts): AttentionItem[] {
   ]
 }
 
-function brokerItems({ summary, nodes }: ClusterFacts): AttentionItem[] {
+function brokerItems({ summary, nodes, map }: ClusterFacts): AttentionItem[] {
   const fencedBrokers = summary.brokers.filter(({ isFenced }) => isFenced)
+  // A partition whose only replica is on the broker is not under-replicated: it has no leader.
+  const mayBeLeaderless =
+    countLeaderless({ summary, map }) > 0 || fencedBrokers.length === summary.brokers.length
   return fencedBrokers.map(({ id, partitionCount }) => {
     const node = nodes.find((candidate) => candidate.id === id)
     // The state of a running node is as old as its start, which is not when it was fenced.
@@ -159,7 +168,9 @@ function brokerItems({ summary, nodes }: ClusterFacts): AttentionItem[] {
       reason:
         partitionCount === 0
           ? 'The broker has no replicas'
-          : `${plural(partitionCount, 'partition is', 'partitions are')} under-replicated`,
+          : mayBeLeaderless
+            ? `${plural(partitionCount, 'replica is', 'replicas are')} offline`
+            : `${plural(partitionCount, 'partition is', 'partitions are')} under-replicated`,
       since: toSince(isRunning ? null : (node?.sinceMs ?? null)),
       destination: node === undefined ? { page: 'broker', brokerId: id } : { page: 'localCluster' },
     }
@@ -200,7 +211,7 @@ function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
     return {
       id: `group-${group.groupId}`,
       tone: 'notice',
-      title: `${group.groupId} is ${formatInteger(group.lagRecords ?? 0)} behind`,
+      title: `${group.groupId} is ${plural(group.lagRecords ?? 0, 'record')} behind`,
       reason: capitalize(
         [absenceReason(lagHistory?.absence ?? null), catchUpReason(group)]
           .filter((text) => text !== '')

@@ -1,16 +1,19 @@
+import { useContext } from 'react'
 import { explainGaps } from '#contract/gaps'
 import { plural } from '#contract/logic/format-number'
 import {
+  type ClusterFacts,
+  countLeaderless,
   describePartitionHealth,
   findAttentionItems,
-  type HealthFacts,
 } from '#contract/logic/health/attention'
 import { StateDot } from '../../ui/badge.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
+import { OutageContext, StaleContext } from '../../ui/stale-context.ts'
 import './health.css'
 
 export interface HealthVerdictProps {
-  readonly facts: HealthFacts | undefined
+  readonly facts: ClusterFacts | undefined
   /** True if the cluster did not answer the last request. */
   readonly isFailed: boolean
   /** True on a page that does not list the problems itself. */
@@ -19,11 +22,18 @@ export interface HealthVerdictProps {
 
 /** Says whether the cluster has problems. This is the only verdict on a cluster's health. */
 export function HealthVerdict({ facts, isFailed, namesProblems = false }: HealthVerdictProps) {
-  if (isFailed) return <StateDot tone="unknown" label="Health unknown" />
+  // The banner above the page describes an outage.
+  if (useContext(OutageContext)) return null
+  if (isFailed)
+    return (
+      <StaleContext value={false}>
+        <StateDot tone="unknown" label="The health of the cluster could not be checked" />
+      </StaleContext>
+    )
   if (facts === undefined) return <Skeleton width={280} />
   const items = findAttentionItems(facts)
   const [mostSeriousItem] = items
-  const partitionsText = `${describePartitionHealth(facts.summary)}${explainGaps(facts.summary.gaps, 'topics') === null ? '' : ' in the topics that you see'}${facts.isLagUnknown ? '. Lag was not checked' : ''}`
+  const partitionsText = `${describePartitionHealth({ ...facts.summary, leaderlessCount: countLeaderless(facts) })}${explainGaps(facts.summary.gaps, 'topics') === null ? '' : ' in the topics that you see'}${facts.isLagUnknown ? '. Lag was not checked' : ''}`
   const gapsText = facts.services?.gaps.join(' ') ?? ''
   if (mostSeriousItem === undefined && gapsText !== '')
     return <StateDot tone="unknown" label={`${partitionsText}. Some checks are missing`} />

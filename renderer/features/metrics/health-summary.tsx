@@ -1,5 +1,7 @@
+import { useContext } from 'react'
 import { HealthVerdict } from '../../domain/health/health-verdict.tsx'
 import { useClusterHealth } from '../../domain/health/use-cluster-health.ts'
+import { OutageContext } from '../../ui/stale-context.ts'
 import { type ChartContext, formatTimeOrDateTime } from './chart-context.ts'
 
 /** Shows the health of the cluster, followed by the two most recent broker events. */
@@ -9,6 +11,8 @@ export function HealthSummary({
   readonly chartContext: ChartContext
 }) {
   const { facts, summaryQuery } = useClusterHealth()
+  const hasOutage = useContext(OutageContext)
+  if (hasOutage) return null
   const clusterProblem = status?.clusterProblem ?? null
   const recentBrokerEvents = events
     .filter(({ tone }) => tone !== 'neutral')

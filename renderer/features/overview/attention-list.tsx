@@ -11,6 +11,7 @@ import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 
 const MAX_COLLAPSED_ITEMS = 5
+const RECENT_MS = 12 * 3_600_000
 
 /** The problems of the cluster, with links to the pages that show the details. */
 export function AttentionList({
@@ -34,12 +35,8 @@ export function AttentionList({
           return (
             <li key={id}>
               <StateDot tone={tone} label={tone === 'bad' ? 'Problem' : 'Notice'} isLabelHidden />
-              <strong className="truncate" title={title}>
-                {title}
-              </strong>
-              <span className="secondary truncate" title={reason}>
-                {reason}
-              </span>
+              <strong>{title}</strong>
+              <span className="secondary">{reason}</span>
               <span className="muted figure">
                 {since !== null && <SinceText since={since} timeZone={timeZone} />}
               </span>
@@ -67,9 +64,11 @@ function SinceText({ since, timeZone }: { readonly since: Since; readonly timeZo
   const date = formatDate(timeMs, timeZone)
   const time = formatTimeOfDay(timeMs, timeZone).slice(0, 'hh:mm'.length)
   const isToday = date === formatDate(nowMs(), timeZone)
+  // Shortly after midnight, the date would hide that a problem has only just begun.
+  const isRecent = nowMs() - timeMs < RECENT_MS
   return (
     <time dateTime={new Date(timeMs).toISOString()} title={formatIso(timeMs, timeZone)}>
-      {isBeforeHistory ? 'before' : 'since'} {isToday ? time : date}
+      {isBeforeHistory ? 'before' : 'since'} {isToday || isRecent ? time : date}
     </time>
   )
 }

@@ -1,3 +1,4 @@
+import { useContext } from 'react'
 import { explainGaps, type Gap } from '#contract/gaps'
 import type { GroupListing } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
@@ -14,6 +15,7 @@ import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { AtLeast } from '../../ui/at-least.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
+import { OutageContext } from '../../ui/stale-context.ts'
 import { SkeletonRows } from './skeleton-rows.tsx'
 
 export interface GroupTableProps {
@@ -38,9 +40,12 @@ export interface GroupTableProps {
 export function GroupTable({ stats, error, groups, unreachableBrokerIds, gaps, maxRows }: GroupTableProps) {
   const connectionId = useConnectionId()
   const missingGroupsNote = missingGroupsText(unreachableBrokerIds)
-  const rows = stats ?? []
+  const hasOutage = useContext(OutageContext)
+  const plumbingIds = new Set(groups?.filter(({ owner }) => owner?.isInternal).map(({ groupId }) => groupId))
+  const rows = (stats ?? []).filter((group) => !plumbingIds.has(group.groupId) || isLagging(group))
+  const hasNoGroups = groups?.length === plumbingIds.size
   const refusal = explainGaps(gaps, 'groups')
-  const isEmpty = rows.length === 0 && error === null && groups?.length !== 0
+  const isEmpty = rows.length === 0 && (error === null || hasOutage) && !hasNoGroups
   // If every listed group is refused, no sample will ever have one.
   const isLoading = isEmpty && (refusal === null || groups === undefined)
   return (
@@ -62,10 +67,10 @@ export function GroupTable({ stats, error, groups, unreachableBrokerIds, gaps, m
       </PlainTable>
       {rows.length > maxRows && (
         <PageLink className="overview-more" to={routes.groups(connectionId)}>
-          All {formatInteger(rows.length)} groups
+          All {formatInteger(stats?.length ?? rows.length)} groups
         </PageLink>
       )}
-      {rows.length === 0 && groups?.length === 0 && missingGroupsNote === null && (
+      {rows.length === 0 && hasNoGroups && missingGroupsNote === null && (
         <p className="overview-none">
           {refusal === null
             ? 'No consumer groups yet. A group appears when a consumer commits an offset.'
@@ -73,8 +78,10 @@ export function GroupTable({ stats, error, groups, unreachableBrokerIds, gaps, m
         </p>
       )}
       {isEmpty && !isLoading && <p className="overview-none">No lag is known so far. {refusal}</p>}
-      {rows.length === 0 && error !== null && <p className="overview-none">{errorMessage(error)}</p>}
-      {missingGroupsNote !== null && <p className="overview-none">{missingGroupsNote}</p>}
+      {rows.length === 0 && error !== null && !hasOutage && (
+        <p className="overview-none">{errorMessage(error)}</p>
+      )}
+      {missingGroupsNote !== null && !hasOutage && <p className="overview-none">{missingGroupsNote}</p>}
     </section>
   )
 }

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { useMemo } from 'react'
+import { useContext, useMemo } from 'react'
 import type { ClusterSummary } from '#contract/brokers'
 import { type ClusterMap, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import { explainGaps } from '#contract/gaps'
@@ -19,6 +19,7 @@ import { useTopicStats } from '../../domain/topics/use-topic-stats.ts'
 import { Age } from '../../domain/values/age.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
+import { OutageContext } from '../../ui/stale-context.ts'
 import { AttentionList } from './attention-list.tsx'
 import { BrokerTable } from './broker-table.tsx'
 import { GroupTable } from './group-table.tsx'
@@ -64,12 +65,15 @@ export function OverviewPage() {
     needsAllRows: true,
   })
   const loadedTopicCount = rankedNames.filter((name) => statsByName.has(name)).length
-  const items = facts === undefined ? [] : findAttentionItems({ ...facts, lagHistories, ...replicaProblems })
+  const allFacts = facts && { ...facts, lagHistories, ...replicaProblems }
+  const items = allFacts === undefined ? [] : findAttentionItems(allFacts)
+  // During an outage, the problems follow from it or are out of date, and the banner above the page describes it.
+  const hasOutage = useContext(OutageContext)
   return (
     <Page
       title="Overview"
       readAtMs={summaryQuery.dataUpdatedAt}
-      summary={<HealthVerdict facts={facts} isFailed={summaryQuery.isError} />}
+      summary={<HealthVerdict facts={allFacts} isFailed={summaryQuery.isError} />}
     >
       <UnsavedSamplesBanner />
       <PageScroll>
@@ -83,7 +87,7 @@ export function OverviewPage() {
             />
           ) : (
             <>
-              <AttentionList items={items} gaps={facts?.services?.gaps} />
+              {!hasOutage && <AttentionList items={items} gaps={facts?.services?.gaps} />}
               <div className="overview-columns">
                 <BrokerTable brokers={summary?.brokers} />
                 <GroupTable
@@ -97,6 +101,7 @@ export function OverviewPage() {
               </div>
               <TopicTable
                 topics={nonInternalTopics}
+                error={topicsQuery.error}
                 statsByName={statsByName}
                 candidateNames={busiestNames}
                 hiddenReason={explainGaps(gaps, 'topics')}

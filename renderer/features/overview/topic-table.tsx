@@ -19,6 +19,7 @@ const SORT_INTERVAL_MS = 60_000
 export interface TopicTableProps {
   /** All topics that are not internal. Undefined while they load. */
   readonly topics: readonly TopicSummary[] | undefined
+  readonly error: unknown
   readonly statsByName: LoadedStatsByName<TopicStats>
   /** The topics to choose from, or null for all. */
   readonly candidateNames: readonly string[] | null
@@ -27,7 +28,7 @@ export interface TopicTableProps {
 }
 
 /** Lists the busiest topics, sorted by produce rate and then by size. */
-export function TopicTable({ topics, statsByName, candidateNames, hiddenReason }: TopicTableProps) {
+export function TopicTable({ topics, error, statsByName, candidateNames, hiddenReason }: TopicTableProps) {
   const connectionId = useConnectionId()
   const candidates = useMemo(
     () => (candidateNames === null ? topics : topics?.filter(({ name }) => candidateNames.includes(name))),
@@ -48,7 +49,7 @@ export function TopicTable({ topics, statsByName, candidateNames, hiddenReason }
         headers={['Topics', 'Trend', 'Produced', 'Partitions', 'Records', 'Size per copy']}
       >
         {topics === undefined ? (
-          <SkeletonRows count={5} columnCount={6} />
+          <SkeletonRows count={5} columnCount={6} error={error} />
         ) : (
           rows.map(({ topic, stats }) => (
             <tr key={topic.name}>
