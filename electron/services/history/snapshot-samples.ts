@@ -73,22 +73,37 @@ export function computeSamples(
       consumedCount: null,
       producedCount,
     }))
+  const producedCount = sum([...producedByTopic.values()]) ?? (current.endOffsets.size > 0 ? null : 0)
+  // Idle partitions that were read say nothing about those that were not.
+  const isIdleUnproven = producedCount === 0 && producedByPartition.size < current.endOffsets.size
   const clusterSample: Sample = {
     ...CLUSTER_SERIES,
-    lagRecords: sum(groupSamples.map(({ total }) => total.lagRecords)),
+    lagRecords: missesLag(previous, current) ? null : sum(groupSamples.map(({ total }) => total.lagRecords)),
     // Without a single known count, the sum is 0 only if there is nothing to count.
     consumedCount: isFirstSnapshot
       ? null
       : (sum(groupSamples.map(({ total }) => total.consumedCount)) ?? (current.gaps?.length ? null : 0)),
-    producedCount: isFirstSnapshot
-      ? null
-      : (sum([...producedByTopic.values()]) ?? (current.endOffsets.size > 0 ? null : 0)),
+    producedCount: isFirstSnapshot || isIdleUnproven ? null : producedCount,
   }
   return [
     clusterSample,
     ...topicSamples,
     ...groupSamples.flatMap(({ total, partitions }) => [total, ...partitions]),
   ]
+}
+
+/**
+ * True if a consumed partition could not be read, or a group of the previous snapshot. The sum of the rest would look
+ * like a fall of the lag. What a login may never see is in no snapshot, and the pages mark such a sum with "at least".
+ */
+function missesLag(previous: OffsetsSnapshot | null, current: OffsetsSnapshot): boolean {
+  const isUnread = (partition: GroupPartitionSample) =>
+    current.endOffsets.get(partitionKey(partition)) === null
+  if (current.groups.some(({ partitions }) => partitions.some(isUnread))) return true
+  const groupIds = new Set(current.groups.map(({ groupId }) => groupId))
+  return (
+    Boolean(current.gaps?.length) && (previous?.groups ?? []).some(({ groupId }) => !groupIds.has(groupId))
+  )
 }
 
 /** Returns the samples of one group. The snapshots can cover different parts of the cluster. */
