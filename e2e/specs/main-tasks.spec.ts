@@ -137,7 +137,7 @@ test('opens the "Reset offsets" page from a point in the lag history, using the 
   await page.keyboard.press('Enter')
   await page.getByRole('menuitem', { name: 'Reset offsets to here' }).press('Enter')
   await expect(page.getByRole('heading', { name: 'click-analytics / Reset offsets' })).toBeVisible()
-  await expect(page.getByRole('radio', { name: 'Date and time' })).toHaveAttribute('aria-checked', 'true')
+  await expect(page.getByRole('radio', { name: 'Time' })).toHaveAttribute('aria-checked', 'true')
 })
 
 test('shows under-replicated partitions while a broker is stopped', async ({ loupe }) => {

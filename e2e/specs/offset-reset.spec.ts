@@ -88,6 +88,12 @@ async function pressTabUntilFocused(page: Page, name: string): Promise<void> {
   throw new TypeError(`No tab stop has the name ${name}.`)
 }
 
+async function chooseUnderMore(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: /^More/ }).click()
+  await page.getByRole('menuitem', { name }).click()
+  await expect(page.locator('.reset-bar input').first()).toBeFocused()
+}
+
 test('changes only the selected partitions, and restores offsets and metadata on Undo', async ({ loupe }) => {
   const { page } = loupe
   const kafkaClient = await getOrCreateClient(loupe)
@@ -95,7 +101,7 @@ test('changes only the selected partitions, and restores offsets and metadata on
   await openResetPage(page, 'audit')
   await page.getByRole('radio', { name: 'Earliest' }).click()
   await page.getByRole('checkbox', { name: `Change ${TOPIC}-2` }).click()
-  await expect(effectRegion(page)).toContainText('20 read again')
+  await expect(effectRegion(page)).toContainText('20 records read again')
   await expect(effectRegion(page)).toContainText(`${TOPIC}-2 does not change`)
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
@@ -107,7 +113,7 @@ test('changes only the selected partitions, and restores offsets and metadata on
   expect(await readCommittedOffsets(kafkaClient, 'audit')).toEqual(['0', '0', '10 checkpoint 2'])
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect(page.getByText('The group is empty:')).toBeVisible()
+  await expect(page.getByText('The reset is undone:')).toBeVisible()
   expect(await readCommittedOffsets(kafkaClient, 'audit')).toEqual([
     '10 checkpoint 0',
     '10 checkpoint 1',
@@ -127,14 +133,14 @@ test('reports a target time or offset that is outside the log, and uses the log 
   await expect(effectRegion(page)).toContainText(
     'all records are older than this time, so the new offset is the log end',
   )
-  await expect(effectRegion(page)).toContainText('30 skipped')
+  await expect(effectRegion(page)).toContainText('30 records skipped')
   await expect(newOffsetField(page, 1)).toHaveValue('20')
-  await page.getByRole('radio', { name: 'Shift' }).click()
+  await chooseUnderMore(page, 'Shift by records')
   const shiftField = page.getByRole('textbox', { name: 'Number of records' })
   await shiftField.fill('-15')
   await shiftField.press('Enter')
   await expect(effectRegion(page)).toContainText('the new offset is the log start')
-  await expect(effectRegion(page)).toContainText('30 read again')
+  await expect(effectRegion(page)).toContainText('30 records read again')
   await expect(newOffsetField(page, 1)).toHaveValue('0')
   await goToRoute(page, `#/c/local/groups/limits?view=reset&at=${Date.UTC(2026, 0, 2, 3, 4, 5)}`)
   await expect(timeField).toHaveValue(/^2026-01-0\d \d\d:\d\d:05$/)
@@ -147,7 +153,7 @@ test('moves the offsets of all partitions with the time slider, and the offset o
   await commitOffsets(await getOrCreateClient(loupe), 'dragged', 10)
   await openResetPage(page, 'dragged')
   await page.getByRole('radio', { name: 'Earliest' }).click()
-  await expect(effectRegion(page)).toContainText('30 read again')
+  await expect(effectRegion(page)).toContainText('30 records read again')
   const partitionSlider = page.getByRole('slider', { name: `Offset of ${TOPIC}-1` })
   const dragTo = async (handle: Locator, widthFraction: number) => {
     const { x = 0, y = 0, width = 0 } = (await partitionSlider.boundingBox()) ?? {}
@@ -166,8 +172,8 @@ test('moves the offsets of all partitions with the time slider, and the offset o
     .poll(async () => Number(await timeSlider.getAttribute('aria-valuemin')))
     .toBeGreaterThan(Date.now() - 2 * RECORDS_PER_PARTITION * RECORD_INTERVAL_MS)
   await dragTo(timeSlider, 0.8)
-  await expect(page.getByRole('radio', { name: 'Date and time' })).toBeChecked()
-  await expect(effectRegion(page)).toContainText('None read again')
+  await expect(page.getByRole('radio', { name: 'Time' })).toBeChecked()
+  await expect(effectRegion(page)).toContainText(/^0 records read again/)
   await expect(effectRegion(page)).toHaveAttribute('aria-busy', 'false')
   const [offsetAtSliderTime = 0] = await readNewOffsets()
   expect(offsetAtSliderTime).toBeGreaterThan(10)
@@ -183,7 +189,7 @@ test('resets each partition to the first record that matches the filter', async 
   const kafkaClient = await getOrCreateClient(loupe)
   await commitOffsets(kafkaClient, 'matching', 10)
   await openResetPage(page, 'matching')
-  await page.getByRole('radio', { name: 'Filter match' }).click()
+  await chooseUnderMore(page, 'Filter match')
   const filter = page.getByRole('combobox', { name: 'Filter records' })
   await filter.fill('index >= 7')
   await filter.press('Enter')
@@ -192,13 +198,13 @@ test('resets each partition to the first record that matches the filter', async 
   await filter.fill('partition = 1')
   await filter.press('Enter')
   await expect(effectRegion(page)).toContainText(`${TOPIC}-0 and ${TOPIC}-2: no record matches`)
-  await expect(effectRegion(page)).toContainText('3 read again')
+  await expect(effectRegion(page)).toContainText('3 records read again')
   // Another client commits an offset for the group. The page does not rerun the search automatically, so it still shows
   // the old plan.
   await kafkaClient.admin.alterGroupOffsets('matching', [{ topic: TOPIC, partition: 1, offset: 2 }])
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(`The plan for ${TOPIC}-1 was out of date.`)).toBeVisible()
-  await expect(effectRegion(page)).toContainText('5 skipped')
+  await expect(effectRegion(page)).toContainText('5 records skipped')
   expect(await readCommittedOffsets(kafkaClient, 'matching')).toContain('2')
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
@@ -284,11 +290,11 @@ test('resets the offsets of a group using only the keyboard', { tag: '@electron'
   await goToRoute(page, '#/c/local/groups/nightly-report')
   await pressTabUntilFocused(page, 'Reset offsets')
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('radio', { name: 'Date and time' })).toBeFocused()
+  await expect(page.getByRole('radio', { name: 'Time' })).toBeFocused()
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.press('ArrowLeft')
   await expect(page.getByRole('radio', { name: 'Earliest' })).toBeChecked()
-  await expect(effectRegion(page)).toContainText('36 read again')
+  await expect(effectRegion(page)).toContainText('36 records read again')
   await pressTabUntilFocused(page, `Offset of ${TOPIC}-0`)
   await page.keyboard.press('Space')
   await page.keyboard.press('ArrowDown')
@@ -298,14 +304,14 @@ test('resets the offsets of a group using only the keyboard', { tag: '@electron'
   await page.keyboard.press('Enter')
   await page.keyboard.type('5')
   await page.keyboard.press('Enter')
-  await expect(effectRegion(page)).toContainText('19 read again')
+  await expect(effectRegion(page)).toContainText('19 records read again')
   await pressTabUntilFocused(page, 'Apply')
   await page.keyboard.press('Enter')
   await expect(page.getByText(/^Applied at/)).toBeVisible()
   expect(await readCommittedOffsets(kafkaClient, 'nightly-report')).toEqual(['12 checkpoint 0', '5', '0'])
   await pressTabUntilFocused(page, 'Undo')
   await page.keyboard.press('Enter')
-  await expect(page.getByText('The group is empty:')).toBeVisible()
+  await expect(page.getByText('The reset is undone:')).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('link', { name: 'Reset offsets' })).toBeVisible()
 })

@@ -53,6 +53,12 @@ export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
       </Banner>
     )
   }
+  if (reset.isUndone)
+    return (
+      <Banner tone="good" title="The reset is undone:">
+        the group has its earlier offsets again
+      </Banner>
+    )
   if (isLocal && members.some(({ clientId }) => isDemoClient(clientId))) return <DemoBanner />
   if (membersToWaitFor !== null)
     return (
@@ -104,7 +110,7 @@ function DemoBanner() {
     >
       {turnOff.isError
         ? errorMessage(turnOff.error)
-        : 'a reset waits until the demo is off. The Local cluster page turns it on again'}
+        : 'a reset waits until the demo is off. You can turn it on again under Local clusters'}
     </Banner>
   )
 }

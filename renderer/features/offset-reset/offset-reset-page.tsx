@@ -69,7 +69,13 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
         isNewGroup={plannedOffsets?.every(({ committedOffset }) => committedOffset === null) ?? false}
       />
       <FieldProblemContext value={setFieldProblem}>
-        <StrategyBar groupId={groupId} draft={visibleDraft} isDisabled={isApplied} onChange={changeDraft} />
+        <StrategyBar
+          groupId={groupId}
+          draft={visibleDraft}
+          isDisabled={isApplied}
+          disabledReason={draft.isUntouched && !isApplied ? reset.disabledReason : null}
+          onChange={changeDraft}
+        />
       </FieldProblemContext>
       {plannedOffsets !== undefined && (
         <PlanView

@@ -23,8 +23,8 @@ export function PlanSummary({ totals, scope, catchUpMs, notices, isOutdated }: P
       aria-label="Effect"
       aria-busy={isOutdated}
     >
-      <SummaryValue count={totals.readAgainCount} label="read again" />
-      <SummaryValue count={totals.skippedCount} label="skipped" warnIfNonZero />
+      <SummaryValue count={totals.readAgainCount} verb="read again" />
+      <SummaryValue count={totals.skippedCount} verb="skipped" warnIfNonZero />
       <div className="reset-facts">
         <p title={scope}>{scope}</p>
         {catchUpMs !== null && <p>Catches up in about {formatDuration(Math.max(1_000, catchUpMs))}</p>}
@@ -41,13 +41,16 @@ export function PlanSummary({ totals, scope, catchUpMs, notices, isOutdated }: P
 
 function SummaryValue(props: {
   readonly count: number
-  readonly label: string
+  readonly verb: string
   readonly warnIfNonZero?: boolean
 }) {
-  const { count, label, warnIfNonZero = false } = props
+  const { count, verb, warnIfNonZero = false } = props
   return (
-    <Figure label={label} tone={warnIfNonZero && count > 0 ? 'notice' : undefined}>
-      {count === 0 ? 'None' : formatInteger(count)}
+    <Figure
+      label={`${count === 1 ? 'record' : 'records'} ${verb}`}
+      tone={warnIfNonZero && count > 0 ? 'notice' : undefined}
+    >
+      {formatInteger(count)}
     </Figure>
   )
 }

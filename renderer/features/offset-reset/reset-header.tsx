@@ -1,5 +1,6 @@
 import { ArrowLeft, Undo2 } from 'lucide-react'
 import { Button, IconButton } from '../../ui/button.tsx'
+import { PageHeader } from '../../ui/page-header.tsx'
 import type { Reset } from './use-reset.ts'
 
 export interface ResetHeaderProps {
@@ -16,19 +17,29 @@ export function ResetHeader({ groupId, memberCount, reset, onLeave }: ResetHeade
     onLeave()
   }
   return (
-    <header className="page-header">
-      <IconButton label="Back to the group" icon={<ArrowLeft size={15} />} shortcut="Esc" onClick={onLeave} />
-      <h1 className="reset-title truncate">
-        <span className="page-title--data">{groupId}</span> <span className="muted">/</span> Reset offsets
-      </h1>
-      <span className="fill" />
-      <div className="page-actions">
-        <Button variant="quiet" onClick={close}>
-          {applied === null ? 'Cancel' : 'Close'}
-        </Button>
-        <MainAction reset={reset} memberCount={memberCount} />
-      </div>
-    </header>
+    <PageHeader
+      back={
+        <IconButton
+          label="Back to the group"
+          icon={<ArrowLeft size={15} />}
+          shortcut="Esc"
+          onClick={onLeave}
+        />
+      }
+      title={
+        <span className="reset-title">
+          <span className="page-title--data">{groupId}</span> <span className="muted">/</span> Reset offsets
+        </span>
+      }
+      actions={
+        <>
+          <Button variant="quiet" onClick={close}>
+            {applied === null ? 'Cancel' : 'Close'}
+          </Button>
+          <MainAction reset={reset} memberCount={memberCount} />
+        </>
+      }
+    />
   )
 }
 
@@ -47,7 +58,12 @@ function MainAction({ reset, memberCount }: Pick<ResetHeaderProps, 'reset' | 'me
         Undo
       </Button>
     )
-  if (membersToWaitFor !== null) return <Button onClick={reset.stopWaiting}>Stop waiting</Button>
+  if (membersToWaitFor !== null)
+    return (
+      <Button disabledReason={null} onClick={reset.stopWaiting}>
+        Stop waiting
+      </Button>
+    )
   const hasMembers = memberCount > 0
   return (
     <Button

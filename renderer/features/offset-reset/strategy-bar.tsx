@@ -1,9 +1,13 @@
-import { useEffect, useRef } from 'react'
+import { ChevronDown } from 'lucide-react'
+import { useEffect, useRef, useState } from 'react'
 import { formatDuration, parseDuration } from '#contract/logic/format-duration'
 import { parseTime } from '#contract/logic/parse-time'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { formatDateTime, zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
+import { Button, DisabledReason } from '../../ui/button.tsx'
+import { MenuButton } from '../../ui/menu.tsx'
+import { revealField } from '../../ui/reveal-field.ts'
 import { Segmented, type SegmentedOption } from '../../ui/segmented.tsx'
 import { DeferredTextField } from './deferred-text-field.tsx'
 import type { ResetDraft, StrategyName } from './draft.ts'
@@ -13,41 +17,70 @@ import { SnapshotField, SourceGroupField } from './source-fields.tsx'
 const STRATEGIES: readonly SegmentedOption<StrategyName>[] = [
   { value: 'earliest', label: 'Earliest' },
   { value: 'latest', label: 'Latest' },
-  { value: 'time', label: 'Date and time' },
-  { value: 'ago', label: 'Ago' },
-  { value: 'shift', label: 'Shift' },
+  { value: 'time', label: 'Time' },
   { value: 'offset', label: 'Offset' },
-  { value: 'group', label: 'Another group' },
-  { value: 'snapshot', label: 'Saved' },
-  { value: 'match', label: 'Filter match' },
 ]
+
+const RARE_STRATEGIES = [
+  { value: 'ago', label: 'A duration ago' },
+  { value: 'shift', label: 'Shift by records' },
+  { value: 'group', label: 'Another group' },
+  { value: 'snapshot', label: 'Saved offsets' },
+  { value: 'match', label: 'Filter match' },
+] as const
 
 export interface StrategyBarProps {
   readonly groupId: string
   readonly draft: ResetDraft
   readonly isDisabled: boolean
+  /** Why Apply is disabled, if no other part of the page says it. */
+  readonly disabledReason: string | null
   readonly onChange: (draft: ResetDraft) => void
 }
 
 /** The toolbar that selects the reset strategy and its value. */
-export function StrategyBar({ groupId, draft, isDisabled, onChange }: StrategyBarProps) {
+export function StrategyBar({ groupId, draft, isDisabled, disabledReason, onChange }: StrategyBarProps) {
   const bar = useRef<HTMLDivElement>(null)
   // The button that opened this page no longer exists, so move the focus to the selected strategy.
-  useEffect(() => bar.current?.querySelector<HTMLElement>('[aria-checked="true"]')?.focus(), [])
+  useEffect(
+    () => bar.current?.querySelector<HTMLElement>('[aria-checked="true"], [data-selected="true"]')?.focus(),
+    [],
+  )
+  const [choiceCount, setChoiceCount] = useState(0)
+  const choose = (strategy: StrategyName) => {
+    setChoiceCount(choiceCount + 1)
+    onChange({ ...draft, strategy, moved: [] })
+  }
+  const rareStrategy = RARE_STRATEGIES.find(({ value }) => value === draft.strategy)
   return (
-    <div className="reset-bar" ref={bar} inert={isDisabled}>
-      <Segmented
-        label="Strategy"
-        value={draft.strategy}
-        options={STRATEGIES}
-        onChange={(strategy) => onChange({ ...draft, strategy, moved: [] })}
+    <div className="reset-bar" ref={bar} inert={isDisabled} data-choice>
+      <Segmented label="Strategy" value={draft.strategy} options={STRATEGIES} onChange={choose} />
+      <MenuButton
+        movesFocus
+        entries={RARE_STRATEGIES.map(({ value, label }) => ({
+          id: value,
+          label,
+          onSelect: () => revealField(bar.current, () => choose(value)),
+        }))}
+      >
+        <Button variant={rareStrategy ? 'default' : 'quiet'} data-selected={rareStrategy !== undefined}>
+          {rareStrategy ? `More: ${rareStrategy.label}` : 'More'}
+          <ChevronDown size={14} aria-hidden="true" />
+        </Button>
+      </MenuButton>
+      {/* Any choice replaces the field, so that choosing Time on the untouched page focuses it too. */}
+      <StrategyField
+        key={`${draft.strategy} ${choiceCount}`}
+        groupId={groupId}
+        draft={draft}
+        onChange={onChange}
       />
-      <StrategyField key={draft.strategy} groupId={groupId} draft={draft} onChange={onChange} />
+      <DisabledReason reason={disabledReason} />
     </div>
   )
 }
 
-type FieldProps = Omit<StrategyBarProps, 'isDisabled'>
+type FieldProps = Omit<StrategyBarProps, 'isDisabled' | 'disabledReason'>
 
 function StrategyField(props: FieldProps) {
   const { draft, onChange } = props
@@ -65,7 +98,7 @@ function StrategyField(props: FieldProps) {
           text={formatDuration(draft.agoMs)}
           onApply={(text) => {
             const agoMs = parseDuration(text)
-            if (agoMs === null) return 'Enter a duration such as 50 m or 1 h 30 m.'
+            if (agoMs === null) return 'Enter a duration such as 50 min or 1 h 30 min.'
             onChange({ ...draft, agoMs, moved: [] })
             return null
           }}

@@ -45,6 +45,8 @@ export interface Reset {
   readonly undo: () => void
   /** Clears the result of the applied reset, so that the user can start another one. */
   readonly clearResult: () => void
+  /** True after Undo has restored all offsets, until the next change. */
+  readonly isUndone: boolean
   readonly isBusy: boolean
   readonly problem: ResetProblem | null
   /** Clears the error of the last action. */
@@ -134,7 +136,7 @@ export function useReset(input: ResetInput): Reset {
         confirmLabel: 'Undo',
         objectName: groupId,
       })
-      if (confirmationResult === null) return null
+      if (confirmationResult === null) return { isUndone: false, problem: null }
       const expected = partitions.filter(({ error }) => error === null)
       const restoreResult = await client.offsets.restore({
         ...group,
@@ -145,7 +147,7 @@ export function useReset(input: ResetInput): Reset {
       void refresh()
       const partialUndo = describePartialUndo(restoreResult)
       if (partialUndo === null) setApplied(null)
-      return partialUndo
+      return { isUndone: partialUndo === null, problem: partialUndo }
     },
   })
   const mutations = [applyMutation, scheduleMutation, undoMutation]
@@ -170,8 +172,9 @@ export function useReset(input: ResetInput): Reset {
       if (applied !== null) startAction(() => undoMutation.mutate(applied.result))
     },
     clearResult: () => setApplied(null),
+    isUndone: undoMutation.data?.isUndone === true,
     isBusy: mutations.some(({ isPending }) => isPending),
-    problem: text === null ? (undoMutation.data ?? null) : { title, text },
+    problem: text === null ? (undoMutation.data?.problem ?? null) : { title, text },
     dismissProblem,
     disabledReason: readOnlyReason ?? (applied === null ? planProblem(input) : null),
   }
@@ -180,7 +183,8 @@ export function useReset(input: ResetInput): Reset {
 /** Returns the reason why Apply is disabled, or null. The user may apply only the plan that the page shows. */
 function planProblem({ draft, query, fieldProblem }: ResetInput): string | null {
   if (fieldProblem !== null) return fieldProblem
-  if (draft.isUntouched === true) return 'Choose where the group starts. One hour ago is only a preview.'
+  if (draft.isUntouched === true)
+    return 'This is only a preview. To apply a reset, first choose where the group starts.'
   if (query.input === null) return missingValueText(draft)
   return query.isOutdated ? 'The plan is loading. Review it before you apply it.' : null
 }
