@@ -7,17 +7,14 @@ import { expectAccessible } from '../screens/accessibility.ts'
 import { addConnection } from '../screens/connections.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
-import { goTo, waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, openView, waitForLocalCluster } from '../screens/shell.ts'
 
 test.use({ sampleSeconds: 1 })
-
-const openDashboard = (page: Page, name: string) =>
-  page.getByRole('tablist', { name: 'Dashboards' }).getByRole('tab', { name }).click()
 
 async function openMetrics(page: Page): Promise<void> {
   await waitForLocalCluster(page)
   await page.getByRole('link', { name: 'Metrics', exact: true }).first().click()
-  await openDashboard(page, 'Health')
+  await openView(page, 'Health')
 }
 
 async function selectMenuItem(page: Page, menuLabel: string, itemLabel: string): Promise<void> {
@@ -30,7 +27,7 @@ test('charts an MBean, fires an alert, and zooms in on a time range', { tag: '@e
 }) => {
   await openMetrics(page)
   await selectMenuItem(page, 'Under-replicated partitions', 'Pin')
-  await openDashboard(page, 'All MBeans')
+  await openView(page, 'All MBeans')
   await page.getByLabel('Search MBeans').fill('brokerstate')
   await page.getByRole('treeitem', { name: 'BrokerState' }).click()
   await page.getByRole('button', { name: 'Pin as a chart' }).click()
@@ -47,16 +44,16 @@ test('charts an MBean, fires an alert, and zooms in on a time range', { tag: '@e
   )
   await expectAccessible(page)
 
-  await openDashboard(page, 'Alerts')
+  await openView(page, 'Alerts')
   await expect(
     page.getByRole('table', { name: 'History' }).getByRole('row', { name: /BrokerState/ }),
   ).toContainText('Firing')
   await selectMenuItem(page, 'BrokerState Value actions', 'Silence for 1 hour')
   await expect(page.getByText(/Silenced until/)).toBeVisible()
-  await openDashboard(page, 'Pinned')
+  await openView(page, 'Pinned')
   await expect(page.locator('.metric-row')).toHaveCount(2)
 
-  await openDashboard(page, 'Health')
+  await openView(page, 'Health')
   const handlerIdleChart = page.getByRole('region', { name: 'Request handler idle' })
   await expect(handlerIdleChart).toContainText(/\d+ %, lowest/)
   await page.getByRole('slider').press('ArrowRight')
@@ -78,7 +75,7 @@ test('exports a chart, the rules and a Grafana dashboard', async ({ loupe: { pag
     ])
     return fs.readFileSync(await file.path(), 'latin1')
   }
-  await openDashboard(page, 'Quorum')
+  await openView(page, 'Quorum')
   await expect(
     page.getByRole('region', { name: 'Active controllers' }).locator('.recharts-area'),
   ).toBeAttached()
@@ -126,6 +123,6 @@ test('shows charts for a remote cluster that has no metrics endpoint, and then a
   await expect(dialog.getByRole('button', { name: 'Remove the address of Broker 1' })).toBeVisible()
   await saveScreenshot(page, 'metrics-addresses')
   await page.keyboard.press('Escape')
-  await openDashboard(page, 'All MBeans')
+  await openView(page, 'All MBeans')
   await expect(page.getByRole('treeitem', { name: 'jvm_memory_used_bytes' })).toBeVisible()
 })

@@ -62,8 +62,8 @@ export function PinnedView({ chartContext }: { readonly chartContext: ChartConte
   if (charts.length === 0)
     return (
       <EmptyState title="No pinned charts">
-        Click the title of any chart, and then choose “Pin”. You can also open “All MBeans” and pin any
-        numeric attribute.
+        Click the title of any chart, and then choose “Pin”. You can also open “All MBeans” under “More”, and
+        pin any numeric attribute.
       </EmptyState>
     )
   return <ChartStack name="pinned" charts={charts} chartContext={chartContext} />

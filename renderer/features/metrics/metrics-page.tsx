@@ -8,8 +8,9 @@ import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Page } from '../../ui/page.tsx'
+import { PageTabs } from '../../ui/page-tabs.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
-import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { TabPanel } from '../../ui/tabs.tsx'
 import { AlertsView } from './alerts-view.tsx'
 import { type ChartContext, formatTimeOrDateTime, nodeLabel } from './chart-context.ts'
 import { DashboardView, PinnedView } from './dashboard-view.tsx'
@@ -27,11 +28,12 @@ import './metrics.css'
 import { Notice } from '../../ui/notice.tsx'
 
 const VIEWS = [
-  ...DASHBOARDS.map(({ id, label }) => ({ value: id, label })),
   { value: 'pinned', label: 'Pinned' },
+  ...DASHBOARDS.map(({ id, label }) => ({ value: id, label })),
   { value: 'alerts', label: 'Alerts' },
   { value: 'mbeans', label: 'All MBeans' },
 ]
+const COMMON_VIEWS = new Set(['health', 'brokers', 'topics', 'groups', 'alerts'])
 const SearchParams = z.object({ view: z.enum(VIEWS.map(({ value }) => value)).catch('health') })
 const TABS_ID = 'metrics'
 
@@ -64,9 +66,11 @@ export function MetricsPage() {
   const dashboard = DASHBOARDS.find(({ id }) => id === view)
   const firingCount = chartContext.rules.filter(({ state }) => state === 'firing').length
   const failedEndpoints = status?.endpoints.filter(({ problem }) => problem !== null) ?? []
-  const tabs = VIEWS.map((tab) =>
-    tab.value === 'alerts' && firingCount > 0 ? { ...tab, count: firingCount } : tab,
-  )
+  const tabs = VIEWS.map((tab) => ({
+    ...tab,
+    isRare: !COMMON_VIEWS.has(tab.value),
+    ...(tab.value === 'alerts' && firingCount > 0 && { count: firingCount }),
+  }))
   if (status === undefined && error !== null)
     return (
       <Page title="Metrics">
@@ -85,15 +89,13 @@ export function MetricsPage() {
         </>
       }
       views={
-        <div className="metric-tabs">
-          <Tabs
-            id={TABS_ID}
-            label="Dashboards"
-            value={view}
-            options={tabs}
-            onChange={(next) => setSearch({ view: next })}
-          />
-        </div>
+        <PageTabs
+          id={TABS_ID}
+          label="Dashboards"
+          value={view}
+          options={tabs}
+          onChange={(next) => setSearch({ view: next })}
+        />
       }
     >
       {action.isError && (

@@ -66,7 +66,7 @@ export function RuleDialog({
   return (
     <Dialog
       isOpen
-      title={initial.id === undefined ? 'Add alert rule' : 'Edit alert rule'}
+      title={initial.id === undefined ? 'New alert rule' : 'Edit alert rule'}
       width={500}
       onClose={onClose}
       onSubmit={submit}
