@@ -22,8 +22,10 @@ export function listFixes(
   if (settings === undefined) return []
   const libraries = LIBRARIES.find(([pattern]) => pattern.test(software ?? name))?.[1]
   if (libraries !== undefined) return libraries.map((library) => ({ library, setting: settings[library] }))
-  const javaFix = { library: 'As in Java', setting: settings.Java }
-  return software === undefined ? [javaFix, { library: 'If kafkajs', setting: settings.kafkajs }] : [javaFix]
+  const javaFix = { library: 'Java setting', setting: settings.Java }
+  return software === undefined
+    ? [javaFix, { library: 'kafkajs setting', setting: settings.kafkajs }]
+    : [javaFix]
 }
 
 const IDEMPOTENCE: Settings = {

@@ -6,6 +6,7 @@ import { FaultText } from '../../domain/clients/active-faults.tsx'
 import { ClientLink, toVisibleText } from '../../domain/clients/client-links.tsx'
 import { GroupLink } from '../../domain/topics/topic-link.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'
+import { cx } from '../../lib/cx.ts'
 import { useFilterText } from '../../navigation/use-filter-text.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Sparkline } from '../../ui/charts/sparkline.tsx'
@@ -52,6 +53,7 @@ export function ApplicationList({
         .toLowerCase()
         .includes(filterText.trim().toLowerCase()),
   )
+  const connectedRows = rows.filter(({ isOwn, connectionCount }) => !isOwn && connectionCount > 0)
   const ownRows = rows.filter(({ isOwn }) => isOwn)
   const goneRows = rows.filter(({ isOwn, connectionCount }) => !isOwn && connectionCount === 0)
   const moveFocus = (step: number) => {
@@ -61,7 +63,7 @@ export function ApplicationList({
   const renderTable = (label: string, applications: readonly Application[]) => (
     <PlainTable
       label={label}
-      className="client-table client-applications"
+      className={cx('client-table client-applications', isObserved && 'client-observed')}
       headers={isObserved ? OBSERVED_HEADERS : ['Client id', '#Members', 'Reads', 'Groups']}
     >
       {applications.map((each) =>
@@ -75,7 +77,7 @@ export function ApplicationList({
   )
   return (
     <PageScroll>
-      <div className="row">
+      <div className="row client-filters">
         <FilterBox
           label="Filter applications"
           placeholder="Client id, topic, group or software"
@@ -88,7 +90,7 @@ export function ApplicationList({
       </div>
       <div
         ref={element}
-        className="stack"
+        className="stack client-lists"
         role="presentation"
         onKeyDown={(event) => {
           if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
@@ -99,10 +101,7 @@ export function ApplicationList({
         {rows.length === 0 ? (
           <EmptyState title="No application matches" />
         ) : (
-          renderTable(
-            'Applications',
-            rows.filter(({ isOwn, connectionCount }) => !isOwn && connectionCount > 0),
-          )
+          connectedRows.length > 0 && renderTable('Applications', connectedRows)
         )}
         {goneRows.length > 0 && (
           <Fold title={`No longer connected (${goneRows.length})`} startsOpen>

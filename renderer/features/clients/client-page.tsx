@@ -4,20 +4,22 @@ import { Zap } from 'lucide-react'
 import { useState } from 'react'
 import { z } from 'zod'
 import type { FaultMatch } from '#broker/applications/model/fault'
-import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#broker/base/units'
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#broker/base/units'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { nowMs } from '../../lib/now.ts'
 import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { Page } from '../../ui/page.tsx'
+import { PageTabs } from '../../ui/page-tabs.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
-import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { TabPanel } from '../../ui/tabs.tsx'
 import { ClientDetails } from './client-details.tsx'
 import { ClientTimeline, type TimeSpan } from './client-timeline.tsx'
 import { DeriveAclsDialog } from './derive-acls-dialog.tsx'
@@ -28,6 +30,8 @@ import { RequestPanel } from './request-panel.tsx'
 import { SurvivalView } from './survival-view.tsx'
 
 const SearchParams = z.object({ view: z.enum(['activity', 'survive', 'details']).catch('activity') })
+const DEFAULT_PERIOD_MS = 5 * MINUTE_MS
+const PERIODS_MS = [MINUTE_MS, DEFAULT_PERIOD_MS, 15 * MINUTE_MS, HOUR_MS, DAY_MS]
 const VIEWS = [
   { value: 'activity', label: 'Activity' },
   { value: 'survive', label: 'Does it survive?' },
@@ -42,7 +46,9 @@ export function ClientPage() {
 function ApplicationPage({ client }: { readonly client: string }) {
   const connectionId = useConnectionId()
   const [{ view }, setSearch] = useSearchState(SearchParams)
-  const [periodMs, setPeriodMs] = usePageState('period', 5 * MINUTE_MS)
+  const [chosenPeriodMs, setPeriodMs] = usePageState('period', 0)
+  const [fittingPeriodMs, setFittingPeriodMs] = useState<number | null>(null)
+  const periodMs = chosenPeriodMs || (fittingPeriodMs ?? DEFAULT_PERIOD_MS)
   const [heldPeriod, setHeldPeriod] = useState<TimeSpan | null>(null)
   const [match, setMatch] = useState<FaultMatch>({ client, api: 'Produce' })
   const [isDeriving, setIsDeriving] = useState(false)
@@ -52,6 +58,11 @@ function ApplicationPage({ client }: { readonly client: string }) {
     placeholderData: keepPreviousData,
   })
   const application = query.isError ? undefined : query.data
+  // An application that has left opens on a period that contains its last requests.
+  if (application !== undefined && fittingPeriodMs === null) {
+    const neededMs = Math.max(DEFAULT_PERIOD_MS, nowMs() - application.lastAtMs + MINUTE_MS)
+    setFittingPeriodMs(PERIODS_MS.find((ms) => ms >= neededMs) ?? DAY_MS)
+  }
   const breakIt = () => setSearch({ view: 'survive' })
   useHotkeys([['b', breakIt]])
   return (
@@ -60,7 +71,7 @@ function ApplicationPage({ client }: { readonly client: string }) {
       isTitleMonospaced
       readAtMs={query.dataUpdatedAt}
       views={
-        <Tabs
+        <PageTabs
           id="client"
           label="Views of the application"
           value={view}
@@ -116,13 +127,7 @@ function ApplicationPage({ client }: { readonly client: string }) {
               application={application}
               heldPeriod={heldPeriod}
               onHold={setHeldPeriod}
-              aside={
-                <PeriodPicker
-                  periodMs={periodMs}
-                  choicesMs={[MINUTE_MS, 5 * MINUTE_MS, 15 * MINUTE_MS, HOUR_MS]}
-                  onChange={setPeriodMs}
-                />
-              }
+              aside={<PeriodPicker periodMs={periodMs} choicesMs={PERIODS_MS} onChange={setPeriodMs} />}
             />
             <RequestPanel
               client={client}

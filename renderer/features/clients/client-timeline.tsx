@@ -4,8 +4,9 @@ import type { ApplicationDetail, ApplicationEvent } from '#broker/applications/m
 import { SECOND_MS } from '#broker/base/units'
 import { formatRate } from '#contract/logic/format-bytes'
 import { formatInteger } from '#contract/logic/format-number'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
-import { Timestamp } from '../../domain/values/values.tsx'
+import { formatTimeOfDay } from '../../lib/format-time.ts'
 import { Section } from '../../ui/section.tsx'
 
 export interface TimeSpan {
@@ -28,6 +29,7 @@ const EVENT_LANES: Readonly<Record<string, readonly ApplicationEvent['kind'][]>>
 
 export function ClientTimeline({ application, heldPeriod, onHold, aside }: ClientTimelineProps) {
   const { timeline, stepMs, events } = application
+  const { timeZone } = useSettings().settings
   const dragStartMs = useRef<number | null>(null)
   const startMs = timeline[0]?.atMs ?? 0
   const lengthMs = timeline.length * stepMs
@@ -109,8 +111,9 @@ export function ClientTimeline({ application, heldPeriod, onHold, aside }: Clien
           )
         })}
         <small className="client-axis">
-          <Timestamp ms={startMs} />
-          <Timestamp ms={startMs + lengthMs / 2} />
+          {[startMs, startMs + lengthMs / 2].map((ms, index) => (
+            <span key={index}>{formatTimeOfDay(ms, timeZone).slice(0, 'hh:mm:ss'.length)}</span>
+          ))}
           now
         </small>
       </div>

@@ -17,8 +17,9 @@ import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
+import { PageTabs } from '../../ui/page-tabs.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { TabPanel } from '../../ui/tabs.tsx'
 import { ApplicationList } from './application-list.tsx'
 import { FindingList, SettingBox } from './finding-list.tsx'
 import { PeriodPicker } from './period-picker.tsx'
@@ -58,7 +59,11 @@ export function ClientsPage() {
   const body = query.isError ? (
     <LoadFailure what="the clients" error={query.error} onRetry={() => void query.refetch()} />
   ) : (
-    (list ?? <Skeleton />)
+    (list ?? (
+      <PageScroll>
+        <Skeleton width="60%" />
+      </PageScroll>
+    ))
   )
   return (
     <Page
@@ -66,7 +71,7 @@ export function ClientsPage() {
       readAtMs={query.dataUpdatedAt}
       views={
         isLocal ? (
-          <Tabs
+          <PageTabs
             id="clients"
             label="Views of the clients"
             value={view}

@@ -6,7 +6,7 @@ import { ClientLink, toVisibleText } from '../../domain/clients/client-links.tsx
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
-import { PageLink } from '../../navigation/navigation.tsx'
+import { PageLink, useCurrentPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
 import { IconButton, LinkButton } from '../../ui/button.tsx'
@@ -32,6 +32,7 @@ export function FindingList({
 }) {
   const [showsAll, setShowsAll] = useState(false)
   const [mutedKeys, setMutedKeys] = useState(() => readStored(MUTED_KEY, asStringList) ?? [])
+  const { client: ownClient } = useCurrentPage().params
   if (findings.length === 0) return null
   const keyOf = ({ kind, client, subject }: Finding) => JSON.stringify([kind, client, subject])
   const isMuted = (finding: Finding) => mutedKeys.includes(keyOf(finding))
@@ -65,7 +66,11 @@ export function FindingList({
           <div className="client-finding" key={`${keyOf(finding)} ${index}`}>
             <StateDot tone={SEVERITY_TONES[finding.severity]} label={finding.severity} isLabelHidden />
             <div className="fill">
-              <ClientLink name={finding.client} />
+              {finding.client === ownClient ? (
+                <span className="mono">{toVisibleText(finding.client)}</span>
+              ) : (
+                <ClientLink name={finding.client} />
+              )}
               {toVisibleText(finding.message.slice(finding.client.length))}
               <small>
                 {toVisibleText(finding.evidence)} Last at <Timestamp ms={finding.lastAtMs} />.{' '}

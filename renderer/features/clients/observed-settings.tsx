@@ -1,9 +1,15 @@
 import type { ApplicationDetail } from '#broker/applications/model/application'
 import { formatBytes } from '#contract/logic/format-bytes'
 import { formatDuration } from '#contract/logic/format-duration'
-import { formatInteger } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/format-number'
 
-/** Unseen settings are dashes, and instances that differ show both values. */
+const ACKS_MEANINGS: Readonly<Record<string, string>> = {
+  '0': 'Waits for no answer',
+  '1': 'Waits only for the leader',
+  all: 'Waits for in-sync replicas',
+}
+
+/** Instances that differ show both values. */
 export function ObservedSettings({ application }: { readonly application: ApplicationDetail }) {
   const { settings, batchCount, writtenBytes, commitCount, commitIntervalMs, writes, transactionalIds } =
     application
@@ -12,13 +18,16 @@ export function ObservedSettings({ application }: { readonly application: Applic
     values ? [`${label} ${join(values.map((ms) => formatDuration(Number(ms))))}`] : []
   const recordCount = writes.reduce((sum, each) => sum + each.recordCount, 0)
   const facts = [
-    { name: 'Acks', value: join(settings.acks) },
+    { name: 'Acks', value: join(settings.acks), remark: ACKS_MEANINGS[join(settings.acks)] },
     {
       name: 'Idempotence',
       value: join(settings.idempotence),
-      remark: transactionalIds.length > 0 && 'With transactions',
+      remark:
+        transactionalIds.length > 0
+          ? 'With transactions'
+          : settings.idempotence?.includes('off') && 'A retry can write twice',
     },
-    { name: 'Codec', value: join(settings.compression) },
+    { name: 'Compression', value: join(settings.compression) },
     {
       name: 'Records per batch',
       value: batchCount > 0 && (recordCount / batchCount).toFixed(1),
@@ -26,8 +35,8 @@ export function ObservedSettings({ application }: { readonly application: Applic
     },
     {
       name: 'Commits',
-      value: commitIntervalMs !== null && `Every ${formatDuration(commitIntervalMs)}`,
-      remark: commitCount > 0 && `${formatInteger(commitCount)} in all`,
+      value: commitCount > 0 && plural(commitCount, 'commit'),
+      remark: commitIntervalMs !== null && `One every ${formatDuration(commitIntervalMs)}`,
     },
     {
       name: 'Group protocol',
@@ -47,7 +56,7 @@ export function ObservedSettings({ application }: { readonly application: Applic
             <small>{name}</small>
           </dt>
           <dd>
-            {value || '–'}
+            {value || <span className="client-unseen">Not seen</span>}
             <small>{remark}</small>
           </dd>
         </div>

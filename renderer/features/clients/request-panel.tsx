@@ -96,6 +96,7 @@ export function RequestPanel({ client, heldPeriod, onHold, onFail }: RequestPane
           <FilterBox
             label="Filter requests"
             placeholder="Request, topic or error"
+            width="100%"
             value={filterText}
             onChange={setFilterText}
             onFocusRows={() => table.current?.focus()}

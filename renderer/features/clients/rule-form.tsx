@@ -65,7 +65,7 @@ export function RuleForm({ draft, asksForClient, readOnlyReason, onChange, onAdd
   }
   return (
     <Section title="New rule">
-      <div className="client-form">
+      <div className="client-form" data-form>
         <SelectField label="Request" width={170} value={api} options={APIS} onChange={changeApi} />
         {asksForClient && api !== REGISTRY_API && renderName('client', 'Client id')}
         {scopes.includes('topic') && renderName('topic', 'Topic')}
@@ -82,7 +82,7 @@ export function RuleForm({ draft, asksForClient, readOnlyReason, onChange, onAdd
         )}
         {scopes.includes('group') && renderName('group', 'Group')}
       </div>
-      <div className="client-form">
+      <div className="client-form" data-form>
         <SelectField
           label="Trigger"
           width={170}
