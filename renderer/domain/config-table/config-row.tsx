@@ -1,5 +1,5 @@
 import { RotateCcw } from 'lucide-react'
-import { type KeyboardEvent, useRef, useState } from 'react'
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { ConfigEntry, ConfigSource } from '#contract/brokers'
 import { Badge, type Tone } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
@@ -30,13 +30,20 @@ type EditState = { readonly draft: string; readonly isBusy: boolean; readonly pr
 export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
   const [editState, setEditState] = useState<EditState | null>(null)
   const valueButtonRef = useRef<HTMLButtonElement>(null)
+  const shouldRefocus = useRef(false)
   const canEdit = onChange !== undefined && !config.isReadOnly
   const [sourceLabel, sourceTone] = SOURCE_BADGES[config.source]
   const isOverridden = config.source === 'topic' || config.source === 'broker' || config.source === 'group'
   const stopEditing = () => {
+    shouldRefocus.current = true
     setEditState(null)
-    requestAnimationFrame(() => valueButtonRef.current?.focus())
   }
+  // On a busy machine, the next frame can come before the button is back.
+  useEffect(() => {
+    if (editState !== null || !shouldRefocus.current) return
+    shouldRefocus.current = false
+    valueButtonRef.current?.focus()
+  }, [editState])
   const apply = async (value: string | null, changeOrStage = onChange) => {
     if (changeOrStage === undefined) return
     setEditState((current) => ({ draft: current?.draft ?? '', isBusy: true, problem: null }))
@@ -138,6 +145,7 @@ function ConfigValue({ config, canEdit, buttonRef, onEdit }: ConfigValueProps) {
       ref={buttonRef}
       type="button"
       className="config-value config-value--button"
+      data-config={config.name}
       aria-label={`Edit ${config.name}: ${readableValue === null ? '' : readableValue}${rawText}`}
       onClick={onEdit}
     >

@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState } from 'react'
+import { type KeyboardEvent, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { ConfigEntry } from '#contract/brokers'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
@@ -25,6 +25,8 @@ export interface ConfigTableProps {
   /** Adds the value to the staged changes instead of setting it. */
   readonly onStage?: (name: string, value: string | null) => Promise<void>
   readonly readOnlyReason?: string | null
+  /** If set, the table opens with this filter, and the focus is on the best match. */
+  readonly initialFilter?: string | undefined
 }
 
 /**
@@ -33,7 +35,7 @@ export interface ConfigTableProps {
  */
 export function ConfigTable(props: ConfigTableProps) {
   const { label, configs, error, onRetry, onChange, onStage, readOnlyReason } = props
-  const [filter, setFilter] = useState('')
+  const [filter, setFilter] = useState(props.initialFilter ?? '')
   const [category, setCategory] = useState<string | null>(null)
   const [isOverridesOnly, setIsOverridesOnly] = useState(false)
   const showsSkeleton = useDelayedFlag(configs === undefined && error === null)
@@ -52,6 +54,33 @@ export function ConfigTable(props: ConfigTableProps) {
       : matchingConfigs.filter(({ name }) => configCategory(name) === category)
   const scrollContainerRef = useRef<HTMLDivElement>(null)
   useScrollMemory(scrollContainerRef, 'configs')
+  const listValues = () => [
+    ...(scrollContainerRef.current?.querySelectorAll<HTMLElement>('button.config-value') ?? []),
+  ]
+  /** Prefers a name that starts with the filter: `retention.ms` before `delete.retention.ms`. */
+  const focusBestMatch = () => {
+    const values = listValues()
+    const text = filter.trim().toLowerCase()
+    const named = (name: string) => values.find(({ dataset }) => dataset['config'] === name)
+    const target =
+      named(text) ??
+      named(`${text}.ms`) ??
+      values.find(({ dataset }) => dataset['config']?.startsWith(text)) ??
+      values[0]
+    ;(target ?? scrollContainerRef.current)?.focus()
+  }
+  const focusOnOpen = useEffectEvent(focusBestMatch)
+  const shouldFocus = props.initialFilter !== undefined && configs !== undefined
+  useEffect(() => {
+    if (shouldFocus) focusOnOpen()
+  }, [shouldFocus])
+  const moveFocus = (event: KeyboardEvent) => {
+    const values = listValues()
+    const index = values.findIndex((value) => value === event.target)
+    if (index < 0 || (event.key !== 'ArrowDown' && event.key !== 'ArrowUp')) return
+    event.preventDefault()
+    values[index + (event.key === 'ArrowDown' ? 1 : -1)]?.focus()
+  }
   if (error !== null && configs === undefined)
     return <LoadFailure what="The configuration" error={error} onRetry={onRetry} />
   return (
@@ -63,6 +92,7 @@ export function ConfigTable(props: ConfigTableProps) {
           value={filter}
           onChange={setFilter}
           width={260}
+          onFocusRows={focusBestMatch}
         />
         <Switch label="Overrides only" isChecked={isOverridesOnly} onChange={setIsOverridesOnly} />
         <span className="fill" />
@@ -71,7 +101,7 @@ export function ConfigTable(props: ConfigTableProps) {
       <div className="config-frame">
         <CategoryList
           categoryCounts={categoryCounts}
-          total={configs?.length ?? 0}
+          total={configs?.length}
           selectedCategory={category}
           onSelect={setCategory}
         />
@@ -79,6 +109,7 @@ export function ConfigTable(props: ConfigTableProps) {
           ref={scrollContainerRef}
           className="config-scroll"
           tabIndex={0}
+          onKeyDown={moveFocus}
           role="group"
           aria-label={`Configs of ${label}`}
         >
@@ -135,13 +166,13 @@ export function isOverride({ source }: ConfigEntry): boolean {
 
 interface CategoryListProps {
   readonly categoryCounts: readonly (readonly [string, number])[]
-  readonly total: number
+  readonly total: number | undefined
   readonly selectedCategory: string | null
   readonly onSelect: (category: string | null) => void
 }
 
 function CategoryList({ categoryCounts, total, selectedCategory, onSelect }: CategoryListProps) {
-  const categoryOptions: readonly (readonly [string | null, string, number])[] = [
+  const categoryOptions: readonly (readonly [string | null, string, number | undefined])[] = [
     [null, 'All', total],
     ...categoryCounts.map(([name, count]) => [name, name, count] as const),
   ]

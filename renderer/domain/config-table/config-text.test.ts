@@ -8,6 +8,7 @@ describe('readableConfigValue', () => {
     ['segment.bytes', '1073741824', '1.0 GiB'],
     ['flush.ms', '9223372036854775807', 'never'],
     ['offsets.retention.minutes', '10080', '7 d'],
+    ['local.retention.ms', '-2', 'same as retention.ms'],
   ])('formats %s=%s as %s', (name, value, expectedText) => {
     expect(readableConfigValue(name, value)).toBe(expectedText)
   })

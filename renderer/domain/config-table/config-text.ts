@@ -13,6 +13,8 @@ const CONFIGS_ALLOWING_UNLIMITED = new Set([
   'retention.bytes',
   'log.retention.ms',
   'log.retention.bytes',
+  'local.retention.ms',
+  'local.retention.bytes',
 ])
 
 /** The unit of a config value: either bytes or a time unit. `ms` is the length of the time unit in milliseconds. */
@@ -36,6 +38,8 @@ export function readableConfigValue(name: string, value: string | null): string 
   if (value === null) return null
   if (value === LONG_MAX) return 'never'
   if (value === '-1') return CONFIGS_ALLOWING_UNLIMITED.has(name) ? 'no limit' : null
+  if (value === '-2' && /local\.retention\.(ms|bytes)$/.test(name))
+    return `same as ${name.replace('local.', '')}`
   if (!/^\d+$/.test(value) || value === '0') return null
   const number = Number(value)
   const unit = configUnit(name)

@@ -41,7 +41,7 @@ const TOPIC_COMMANDS = [
   {
     id: 'topic.config',
     title: 'Change configuration of topic…',
-    keywords: 'stage retention edit settings',
+    keywords: 'stage edit settings',
     search: { tab: 'configuration' },
   },
   {
@@ -49,6 +49,18 @@ const TOPIC_COMMANDS = [
     title: 'Add partitions to topic…',
     keywords: 'stage more',
     search: { tab: 'partitions', dialog: 'addPartitions' },
+  },
+  {
+    id: 'topic.retention',
+    title: 'Change retention of topic…',
+    keywords: 'retention.ms retention.bytes ttl expire keep',
+    search: { tab: 'configuration', config: 'retention' },
+  },
+  {
+    id: 'topic.empty',
+    title: 'Delete all records of topic…',
+    keywords: 'purge empty clear truncate',
+    search: { tab: 'partitions', dialog: 'empty' },
   },
   {
     id: 'topic.delete',

@@ -22,11 +22,11 @@ import { routes, type TopicTab } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
-import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
+import { PageTabs } from '../../ui/page-tabs.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { TabPanel } from '../../ui/tabs.tsx'
 import { ConfigurationTab } from './configuration-tab.tsx'
 import { ConsumersTab } from './consumers-tab.tsx'
 import { PartitionsTab } from './partitions-tab.tsx'
@@ -44,7 +44,7 @@ const SearchParams = z.object({
   /** Whether the Messages tab shows the Produce panel. */
   produce: z.boolean().catch(false),
   /** The dialog to open. The command palette sets this parameter. */
-  dialog: z.enum(['addPartitions', 'delete']).optional().catch(undefined),
+  dialog: z.enum(['addPartitions', 'empty', 'delete']).optional().catch(undefined),
 })
 
 export function TopicPage() {
@@ -68,7 +68,7 @@ function TopicPageContent({ name }: { readonly name: string }) {
   const hasLoadFailed = topicQuery.isError && detail === undefined
   return (
     <Page
-      title={<MiddleTruncatedText text={name} />}
+      title={name}
       isTitleMonospaced
       titleAction={!hasLoadFailed && <StarButton star={{ kind: 'topic', name }} />}
       readAtMs={topicQuery.dataUpdatedAt}
@@ -76,7 +76,7 @@ function TopicPageContent({ name }: { readonly name: string }) {
       status={detail !== undefined && !isDeleted && <HealthIcon detail={detail} />}
       views={
         hasLoadFailed ? undefined : (
-          <Tabs<TopicTab>
+          <PageTabs<TopicTab>
             id="topic"
             label={`Tabs of ${name}`}
             value={tab}
@@ -93,8 +93,8 @@ function TopicPageContent({ name }: { readonly name: string }) {
               },
               { value: 'configuration', label: 'Configuration' },
               { value: 'consumers', label: 'Consumers' },
-              { value: 'access', label: 'Access' },
-              { value: 'statistics', label: 'Statistics' },
+              { value: 'access', label: 'Access', isRare: true },
+              { value: 'statistics', label: 'Statistics', isRare: true },
             ]}
           />
         )

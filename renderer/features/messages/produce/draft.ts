@@ -96,6 +96,8 @@ export const MAX_EDITABLE_BYTES = 512 * 1024
 export interface DraftEncoding {
   readonly schema: DraftSchema | null
   readonly format: FormatName | undefined
+  /** Set while it is not known whether the topic has a schema. `schema` is then null. */
+  readonly unknownSchema?: 'loading' | 'failed' | undefined
 }
 
 /** Returns the fields of a `PayloadInput` that select its encoding. */

@@ -60,6 +60,7 @@ export function EncodingPickers({ topic, part, draft, encoding, onChange }: Enco
           topic={topic}
           part={part}
           schema={schema}
+          unknownSchema={encoding.unknownSchema}
           onChange={(next) => onChange({ ...draft, schema: next })}
           onInsertSample={(text) => onChange({ ...draft, text })}
         />

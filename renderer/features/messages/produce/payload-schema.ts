@@ -64,8 +64,10 @@ export function usePayloadEncoding(
   const latestQuery = latestSchemaQuery(client, connectionId, queryClient, { topic, part })
   const latest = useQuery({ ...latestQuery, enabled: selectedSchema === undefined })
   const schema = selectedSchema === undefined ? (latest.data ?? null) : selectedSchema
+  const isUnknown = selectedSchema === undefined && latest.data === undefined
+  const unknownSchema = isUnknown ? (latest.isError ? 'failed' : 'loading') : undefined
   return {
-    encoding: useMemo(() => ({ schema, format }), [schema, format]),
+    encoding: useMemo(() => ({ schema, format, unknownSchema }), [schema, format, unknownSchema]),
     load: async () => {
       const loadedFormat = payload.mode === 'text' ? await loadFormat() : format
       const loadedSchema = selectSchema(loadedFormat)

@@ -8,7 +8,7 @@ import { schemaQueries } from '../../../domain/requests/queries.ts'
 import { Button } from '../../../ui/button.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
-import type { DraftSchema } from './draft.ts'
+import type { DraftEncoding, DraftSchema } from './draft.ts'
 import {
   defaultSubject,
   inferSubjectNameStrategy,
@@ -17,10 +17,13 @@ import {
 } from './payload-schema.ts'
 import { useSchemaDescription } from './schema-text.ts'
 
+const ABSENT_SCHEMA_LABELS = { none: 'No schema', loading: 'Loading the schema', failed: 'Schema not loaded' }
+
 export interface SchemaPickerProps {
   readonly topic: string
   readonly part: SchemaPart
   readonly schema: DraftSchema | null
+  readonly unknownSchema: DraftEncoding['unknownSchema']
   /** Called with null if the user chooses to send the text without a schema. */
   readonly onChange: (schema: DraftSchema | null) => void
   readonly onInsertSample: (text: string) => void
@@ -40,7 +43,7 @@ export function SchemaPicker(props: SchemaPickerProps) {
     <PopoverButton
       label={
         schema === null
-          ? 'No schema'
+          ? ABSENT_SCHEMA_LABELS[props.unknownSchema ?? 'none']
           : 'id' in schema
             ? `${schema.subject} v${schema.version}`
             : describeDirect(schema).name
