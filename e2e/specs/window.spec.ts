@@ -8,6 +8,10 @@ test('names the connection in the title, and runs the items of the menu bar @ele
   await expect(page).toHaveTitle('Local cluster – Loupe')
   await choose('Settings…', 'ControlOrMeta+,')
   await expect(page).toHaveURL(/#\/settings/)
+  if (clickMenuItem) {
+    await clickMenuItem('Tutorial')
+    await expect(page).toHaveURL(/#\/manual\/tutorial/)
+  }
   await choose('Keyboard Shortcuts', '?')
   await expect(page.getByRole('dialog')).toContainText('Open the settings')
   await page.keyboard.press('Escape')

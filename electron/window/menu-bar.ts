@@ -74,6 +74,12 @@ export function setMenuBar({ dataDirectory, showWindow, checkForUpdates }: MenuB
       role: 'help',
       label: '&Help',
       submenu: [
+        item('Guide for This Page', 'F1'),
+        // These have no shortcut, so they send the names that `help-menu.tsx` listens for.
+        item('Manual', 'HelpManual'),
+        item('Tutorial', 'HelpTutorial'),
+        item('Welcome', 'HelpWelcome'),
+        SEPARATOR,
         item('Keyboard Shortcuts', '?'),
         { label: 'Open Data Directory', click: () => void shell.openPath(dataDirectory) },
         ...(isMac ? [] : [SEPARATOR, ...about]),

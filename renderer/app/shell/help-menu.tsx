@@ -9,6 +9,13 @@ import { MenuButton } from '../../ui/menu.tsx'
 import { findPageByPath } from '../features.ts'
 import { findPageGuide } from './page-guides.ts'
 
+/** Electron's menu bar sends each `key` as a key press. No keyboard has these keys. */
+const HELP_PAGES = [
+  { key: 'HelpManual', label: 'Manual', target: linkToGuide('README') },
+  { key: 'HelpTutorial', label: 'Tutorial', target: linkToGuide('tutorial') },
+  { key: 'HelpWelcome', label: 'Welcome', target: routes.welcome() },
+]
+
 export function HelpMenu({ onOpenShortcuts }: { readonly onOpenShortcuts: () => void }) {
   const { path, pathPattern, search } = useCurrentPage()
   const openPage = useOpenPage()
@@ -17,9 +24,12 @@ export function HelpMenu({ onOpenShortcuts }: { readonly onOpenShortcuts: () => 
     openPage(linkToGuide(findPageGuide(findPageByPath(pathPattern)?.route.name ?? '', search)))
   }
   useWindowEvent('keydown', (event) => {
-    if (event.key !== 'F1' || event.defaultPrevented) return
+    const helpPage = HELP_PAGES.find(({ key }) => key === event.key)
+    if ((event.key !== 'F1' && helpPage === undefined) || event.defaultPrevented) return
     event.preventDefault()
-    if (document.querySelector('.dialog-form') === null) openGuide()
+    if (document.querySelector('.dialog-form') !== null) return
+    if (helpPage === undefined) openGuide()
+    else openPage(helpPage.target)
   })
   return (
     <MenuButton
@@ -29,9 +39,7 @@ export function HelpMenu({ onOpenShortcuts }: { readonly onOpenShortcuts: () => 
         { id: 'guide', label: 'Guide for this page', shortcut: 'F1', onSelect: openGuide },
         { id: 'keys', label: 'Keyboard shortcuts', shortcut: '?', onSelect: onOpenShortcuts },
         'divider',
-        { id: 'manual', label: 'Manual', onSelect: () => openPage(linkToGuide('README')) },
-        { id: 'tutorial', label: 'Tutorial', onSelect: () => openPage(linkToGuide('tutorial')) },
-        { id: 'welcome', label: 'Welcome', onSelect: () => openPage(routes.welcome()) },
+        ...HELP_PAGES.map(({ key, label, target }) => ({ id: key, label, onSelect: () => openPage(target) })),
       ]}
     >
       <IconButton label="Help" icon={<CircleHelp size={15} />} />

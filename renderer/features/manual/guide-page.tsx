@@ -6,13 +6,16 @@ import { PageLink, useCurrentPage, useSearchState } from '../../navigation/navig
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
-import { GUIDES } from './guides.ts'
+import { findLinkedGuide, findPictureUrl, GUIDES } from './guides.ts'
+import { ManualNav } from './manual-nav.tsx'
+import { toAnchor } from './sections.ts'
 import './manual.css'
 
 const SearchParams = z.object({ section: z.string().catch('') })
 const OPTIONS = {
   disableParsingRawHTML: true,
-  overrides: { a: GuideLink, table: PlainTable, img: () => null },
+  overrides: { a: GuideLink, table: PlainTable, img: GuidePicture },
+  slugify: toAnchor,
 }
 
 export function GuidePage() {
@@ -20,22 +23,26 @@ export function GuidePage() {
   const [{ section }] = useSearchState(SearchParams)
   const guide = GUIDES.find((each) => each.id === id)
   useEffect(() => {
-    document.getElementById(section)?.scrollIntoView()
+    // The id of a heading can equal that of another element of the window, such as `main`.
+    if (section !== '') document.querySelector(`.guide #${CSS.escape(section)}`)?.scrollIntoView()
   }, [id, section])
   return (
     <Page
       title={guide?.title ?? 'Manual'}
       actions={<PageLink to={linkToGuide('README')}>All guides</PageLink>}
     >
-      {guide === undefined ? (
-        <EmptyState title="The manual has no such page" />
-      ) : (
-        <PageScroll key={id}>
-          <article className="guide">
-            <Markdown options={OPTIONS}>{guide.text}</Markdown>
-          </article>
-        </PageScroll>
-      )}
+      <div className="manual">
+        <ManualNav guideId={id ?? ''} />
+        {guide === undefined ? (
+          <EmptyState title="The manual has no such page" />
+        ) : (
+          <PageScroll key={id}>
+            <article className="guide">
+              <Markdown options={OPTIONS}>{guide.text}</Markdown>
+            </article>
+          </PageScroll>
+        )}
+      </div>
     </Page>
   )
 }
@@ -49,11 +56,15 @@ function GuideLink({ href = '', children }: ComponentProps<'a'>) {
         {children}
       </a>
     )
-  const { pathname, hash } = new URL(href, `file:///docs/${currentId.replace('.', '/')}.md`)
-  const guide = GUIDES.find(({ id }) => pathname === `/docs/${id.replace('.', '/')}.md`)
-  return guide === undefined ? (
+  const link = findLinkedGuide(href, currentId)
+  return link === undefined ? (
     children
   ) : (
-    <PageLink to={linkToGuide(guide.id, hash.slice(1))}>{children}</PageLink>
+    <PageLink to={linkToGuide(link.guide.id, link.anchor)}>{children}</PageLink>
   )
+}
+
+function GuidePicture({ src = '', alt }: ComponentProps<'img'>) {
+  const url = findPictureUrl(src, useCurrentPage().params['guide'] ?? '')
+  return url === undefined ? null : <img src={url} alt={alt} />
 }
