@@ -167,7 +167,7 @@ export class Connections implements ClusterAccess {
     const connectionId = fromAssistantId(id) ?? id
     const { bootstrapServers, name } = this.profileOf(connectionId)
     if (bootstrapServers === '') {
-      throw new AppError('not-connected', `${name} is not running. Start it on the Local cluster page.`, {
+      throw new AppError('not-connected', `${name} is not running. Start it on the page Local clusters.`, {
         isRetriable: true,
       })
     }

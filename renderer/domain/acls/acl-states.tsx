@@ -34,7 +34,7 @@ export function NoAuthorizerNotice() {
           </PageLink>
         }
       >
-        To use ACLs, turn on “Secure this cluster” on the Local cluster page.
+        To use ACLs, turn on “Secure this cluster” on the page Local clusters.
       </EmptyState>
     )
   return (

@@ -10,7 +10,8 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
-import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { PageTabs } from '../../ui/page-tabs.tsx'
+import { TabPanel } from '../../ui/tabs.tsx'
 import { AclList } from './acl-list.tsx'
 import { AddDialog } from './add-dialog.tsx'
 import { QuotaList } from './quotas/quota-list.tsx'
@@ -65,7 +66,7 @@ export function AclsPage() {
     <Page
       title="ACLs"
       views={
-        <Tabs
+        <PageTabs
           id={TABS_ID}
           label="ACLs, users and quotas"
           value={view}

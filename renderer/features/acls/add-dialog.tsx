@@ -50,7 +50,7 @@ export function AddDialog({ existingAcls, principals, onClose }: AddDialogProps)
   const problem = validateForm({ principal, missingField: missingField?.label, acls, newAcls })
   return (
     <ChangeDialog
-      title="Add ACLs"
+      title="New ACLs"
       confirmLabel={newAcls.length === 0 ? 'Add' : `Add ${plural(newAcls.length, 'ACL')}`}
       changes={problem !== null ? [] : newAcls.map((acl) => ({ type: 'createAcl', acl }))}
       problem={problem}

@@ -22,9 +22,10 @@ import { Button, IconButton } from '../../ui/button.tsx'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Page } from '../../ui/page.tsx'
+import { PageTabs } from '../../ui/page-tabs.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
-import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { TabPanel } from '../../ui/tabs.tsx'
 import { BalancerView } from './balancer/balancer-view.tsx'
 import { brokerColumns } from './columns.tsx'
 import { QuorumView } from './quorum-view.tsx'
@@ -78,7 +79,7 @@ export function BrokersPage() {
       }
       actions={actions.menu}
       views={
-        <Tabs<View>
+        <PageTabs<View>
           id="brokers"
           label="View"
           value={search.view}
@@ -88,8 +89,8 @@ export function BrokersPage() {
             { value: 'map', label: 'Replica map' },
             { value: 'balancer', label: 'Balancer' },
             { value: 'events', label: 'Events' },
-            { value: 'transactions', label: 'Transactions' },
-            { value: 'quorum', label: 'Quorum' },
+            { value: 'transactions', label: 'Transactions', isRare: true },
+            { value: 'quorum', label: 'Quorum', isRare: true },
           ]}
         />
       }

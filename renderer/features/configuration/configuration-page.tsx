@@ -3,7 +3,8 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Page } from '../../ui/page.tsx'
-import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { PageTabs } from '../../ui/page-tabs.tsx'
+import { TabPanel } from '../../ui/tabs.tsx'
 import { CompareView } from './compare/compare-view.tsx'
 import { LocalCopyDialog } from './compare/local-copy-dialog.tsx'
 import { ExportDialog } from './files/export-dialog.tsx'
@@ -31,7 +32,7 @@ export function ConfigurationPage() {
     <Page
       title="Config as code"
       views={
-        <Tabs
+        <PageTabs
           id={TABS_ID}
           label="Files and comparison"
           value={view}

@@ -8,8 +8,9 @@ import { Badge } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
+import { PageTabs } from '../../ui/page-tabs.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { TabPanel } from '../../ui/tabs.tsx'
 import { describeClass } from './catalogue/connector-kinds.ts'
 import { linkToConnect, POLL_INTERVAL_MS, useConnectCluster } from './connect-cluster.ts'
 import { ConnectFailure, LastKnownState } from './connect-failure.tsx'
@@ -64,7 +65,7 @@ function ConnectorView({ name }: { readonly name: string }) {
       isTitleMonospaced
       readAtMs={query.dataUpdatedAt}
       views={
-        <Tabs
+        <PageTabs
           id="connector"
           label="Connector"
           value={tab}

@@ -1,6 +1,8 @@
+import { Plus } from 'lucide-react'
 import { useState } from 'react'
 import type { ConnectionSecurity } from '#contract/connections'
 import { Button } from '../../ui/button.tsx'
+import { revealField } from '../../ui/reveal-field.ts'
 import { TextField } from '../../ui/text-field.tsx'
 import { SecretField, type SecurityFieldsProps } from './secret-field.tsx'
 
@@ -15,7 +17,10 @@ export function EngineFields(props: SecurityFieldsProps) {
   if (!isExpanded)
     return (
       <div className="row">
-        <Button variant="quiet" onClick={() => setIsExpanded(true)}>
+        <Button
+          icon={<Plus size={14} aria-hidden="true" />}
+          onClick={(event) => revealField(event.currentTarget, () => setIsExpanded(true))}
+        >
           Use ksqlDB or Flink
         </Button>
       </div>

@@ -1,5 +1,7 @@
+import { Plus } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '../../ui/button.tsx'
+import { revealField } from '../../ui/reveal-field.ts'
 import { TextField } from '../../ui/text-field.tsx'
 import { NEW_KUBERNETES_SETTINGS } from './connection-form.ts'
 import { EngineFields } from './engine-fields.tsx'
@@ -61,13 +63,20 @@ export function NetworkFields(props: SecurityFieldsProps) {
         </>
       ) : (
         <div className="row">
-          <Button variant="quiet" onClick={() => setIsExpanded(true)}>
+          <Button
+            icon={<Plus size={14} aria-hidden="true" />}
+            onClick={(event) => revealField(event.currentTarget, () => setIsExpanded(true))}
+          >
             Use a proxy or an SSH tunnel
           </Button>
           {!security.kubernetes && (
             <Button
-              variant="quiet"
-              onClick={() => onChange({ security: { ...security, kubernetes: NEW_KUBERNETES_SETTINGS } })}
+              icon={<Plus size={14} aria-hidden="true" />}
+              onClick={(event) =>
+                revealField(event.currentTarget, () =>
+                  onChange({ security: { ...security, kubernetes: NEW_KUBERNETES_SETTINGS } }),
+                )
+              }
             >
               Use kubectl
             </Button>

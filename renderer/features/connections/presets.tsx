@@ -1,5 +1,6 @@
 import type { ConnectionSecurity } from '#contract/connections'
 import { GOOGLE_LOGIN, toAzureLogin } from '#contract/logic/token-presets'
+import { revealField } from '../../ui/reveal-field.ts'
 import { NEW_KUBERNETES_SETTINGS } from './connection-form.ts'
 
 interface Preset {
@@ -49,7 +50,7 @@ const PRESETS: readonly Preset[] = [
   },
 ]
 
-/** Fills the form with the defaults of a managed service. */
+/** Fills the form with the defaults of a managed service, or of a cluster without security. */
 export function Presets({
   onSelect,
 }: {
@@ -57,11 +58,14 @@ export function Presets({
 }) {
   return (
     <section className="presets" aria-label="Presets">
-      <h3>Start with the defaults of a managed service</h3>
+      <h3>Start with the defaults for your kind of cluster</h3>
       <ul>
         {PRESETS.map(({ name, description, security }) => (
           <li key={name}>
-            <button type="button" onClick={() => onSelect(security)}>
+            <button
+              type="button"
+              onClick={(event) => revealField(event.currentTarget, () => onSelect(security))}
+            >
               <span>{name}</span>
               <span className="muted">{description}</span>
             </button>

@@ -84,7 +84,7 @@ export function CopyLayout({
       }
     >
       <div className="copy-layout">
-        <div className="copy-form">
+        <div className="copy-form" data-form>
           <fieldset disabled={state !== null}>
             <SourceSection {...form} upload={upload} />
             <FilterAndRules {...form} />

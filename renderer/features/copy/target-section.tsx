@@ -129,7 +129,7 @@ export function SpeedSection({
       title="Speed"
       help={`${speed.type === 'recorded' ? 'Keeps the time between the records' : 'Counts written records'}. It can be changed during the copy.`}
     >
-      <div className="row">
+      <div className="row" data-choice>
         <Segmented
           label="Speed"
           value={speed.type}

@@ -14,7 +14,7 @@ import { EmptyState } from '../../ui/empty-state.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { Page } from '../../ui/page.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { Skeleton, useDelayedFlag } from '../../ui/skeleton.tsx'
+import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
 import type { GraphNode } from './flow-graph.ts'
@@ -133,7 +133,7 @@ export function DataFlowPage() {
       />
       <StatusBarText>
         {[
-          'Rates in records per second, over 1 m',
+          'Rates in records per second, over 1 min',
           !params.internal && 'Internal topics hidden',
           query.data?.isLoading && 'Waiting for connectors, queries or producers',
         ]
@@ -171,16 +171,13 @@ function NoNodes({ view, hasNodes }: { readonly view: FlowView; readonly hasNode
     mutationFn: () => client.localCluster.demo({ connectionId, isEnabled: true }),
     onSuccess: () => query.refetch(),
   })
-  const isSlow = useDelayedFlag(query.isPending)
   if (query.isPending)
     return (
-      isSlow && (
-        <div className="flow-skeleton">
-          {[1, 2, 3, 4, 5, 6].map((key) => (
-            <Skeleton key={key} width="70%" height={38} />
-          ))}
-        </div>
-      )
+      <div className="flow-skeleton">
+        {[1, 2, 3, 4, 5, 6].map((key) => (
+          <Skeleton key={key} width="70%" height={38} />
+        ))}
+      </div>
     )
   if (query.data === undefined)
     return <LoadFailure what="The data flow" error={query.error} onRetry={() => void query.refetch()} />

@@ -54,7 +54,7 @@ export function FlowMap({
     () => (result === null || width === 0 ? null : placeGraph(result, width)),
     [result, width],
   )
-  const { zoom, zoomBy, fit } = useZoom(scroller, placed)
+  const { zoom, zoomBy, fit } = useZoom(scroller, placed, width)
   const nodes = placed?.nodes ?? []
   const tabStop =
     nodes.find(({ node }) => node.id === selectedId) ??

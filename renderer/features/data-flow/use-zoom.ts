@@ -3,6 +3,8 @@ import { flushSync } from 'react-dom'
 
 export const ZOOM_STEP = 1.25
 const MIN_ZOOM = 0.1
+/** Until the user zooms, the content shrinks to the available width, but not below this. */
+const MIN_READABLE_ZOOM = 0.7
 const MAX_ZOOM = 2
 /** The wheel distance that doubles the zoom. */
 const WHEEL_PIXELS = 400
@@ -11,8 +13,11 @@ const WHEEL_PIXELS = 400
 export function useZoom(
   scroller: RefObject<HTMLElement | null>,
   content: { readonly width: number; readonly height: number } | null,
+  availableWidth: number,
 ) {
-  const [zoom, setZoom] = useState(1)
+  const [chosenZoom, setZoom] = useState<number | null>(null)
+  const fittingZoom = content === null || availableWidth === 0 ? 1 : availableWidth / content.width
+  const zoom = chosenZoom ?? Math.min(1, Math.max(MIN_READABLE_ZOOM, fittingZoom))
   const zoomBy = useCallback(
     (factor: number, point = { x: 0, y: 0 }) => {
       const element = scroller.current

@@ -11,7 +11,6 @@ import { routes } from '../../navigation/routes.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
-import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
 import { useInspector } from '../../ui/slots.tsx'
 import { CauseList } from './cause-list.tsx'
@@ -43,6 +42,8 @@ function DeadLetters({ topic }: { readonly topic: string }) {
   const [active, setActive] = useState<DeadLetter | null>(null)
   const [request, setRequest] = useState<SendBackRequest | null>(null)
   const [isNamingHeaders, setNamingHeaders] = useState(false)
+  // After a send, the loaded records lack their marks until they are read again.
+  const isRecounting = sentCount > 0 && (query.isFetching || query.isError)
   const cause = causes.find(({ id }) => id === causeId)
   const rows = cause?.letters ?? letters
   const lettersToSend = rows.filter((row) =>
@@ -50,7 +51,7 @@ function DeadLetters({ topic }: { readonly topic: string }) {
   )
   return (
     <Page
-      title={<MiddleTruncatedText text={topic} />}
+      title={topic}
       isTitleMonospaced
       summary={
         query.data !== undefined && (
@@ -58,7 +59,11 @@ function DeadLetters({ topic }: { readonly topic: string }) {
             <Stat label={letters.length === 1 ? 'dead letter' : 'dead letters'}>
               {formatInteger(letters.length)}
             </Stat>
-            <Stat label="sent back">{formatInteger(letters.filter(({ sent }) => sent !== null).length)}</Stat>
+            {!isRecounting && (
+              <Stat label="sent back">
+                {formatInteger(letters.filter(({ sent }) => sent !== null).length)}
+              </Stat>
+            )}
             <PageLink to={routes.topic(connectionId, topic)}>Open the topic</PageLink>
           </>
         )
@@ -78,7 +83,7 @@ function DeadLetters({ topic }: { readonly topic: string }) {
             }
             onClick={() => setRequest({ letters: lettersToSend })}
           >
-            Send back{lettersToSend.length > 0 && ` ${formatInteger(lettersToSend.length)}`}
+            Send back{lettersToSend.length > 0 && !isRecounting && ` ${formatInteger(lettersToSend.length)}`}
             {selected.size > 0 && ' selected'}…
           </Button>
         </>

@@ -52,7 +52,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     id: 'catch-up',
     header: 'Catches up in',
     hint: 'Estimated time until the lag is 0, if the lag fell steadily during the last minute',
-    width: 100,
+    width: 112,
     isNumeric: true,
     sortBy: ({ sampledStats }) => sampledStats?.forecast.secondsUntilCaughtUp ?? null,
     cell: ({ sampledStats }) => <CatchUpTime forecast={sampledStats?.forecast} />,

@@ -28,9 +28,10 @@ import { IconButton } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { Page } from '../../ui/page.tsx'
+import { PageTabs } from '../../ui/page-tabs.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusBarText, useInspector } from '../../ui/slots.tsx'
-import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { TabPanel } from '../../ui/tabs.tsx'
 import { useIsOutdated } from '../../ui/use-is-outdated.ts'
 import { EventsPanel } from './events-panel.tsx'
 import { epochText, stateExplanation, stateSummary } from './group-text.ts'
@@ -113,7 +114,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
       isTitleMonospaced
       titleAction={<StarButton star={{ kind: 'group', name: groupId }} />}
       views={
-        <Tabs
+        <PageTabs
           id="group"
           label={`Tabs of ${groupId}`}
           value={tab}

@@ -39,6 +39,12 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
   const { readOnlyReason } = useGuardedAction()
   return [
     {
+      id: 'group.lagging',
+      title: 'Show groups with lag',
+      keywords: 'lagging behind slow consumer',
+      run: () => openPage(routes.groups(connectionId, { q: 'lagging' })),
+    },
+    {
       id: 'group.stuck',
       title: 'Why is this group stuck?',
       keywords: 'poison pill skip record consumer',

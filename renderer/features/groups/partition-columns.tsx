@@ -66,7 +66,7 @@ const createColumns = (
     header: 'Relative lag',
     hint: 'Lag relative to the partition with the largest lag',
     width: 130,
-    minWidth: 60,
+    minWidth: 96,
     isFlexible: true,
     maxWidth: 240,
     cell: (row) =>

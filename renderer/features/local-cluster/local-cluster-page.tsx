@@ -164,7 +164,7 @@ function ClusterPage() {
             { value: 'events', label: 'Events' },
             { value: 'log', label: 'Log' },
             { value: 'snapshots', label: 'Snapshots' },
-            { value: 'all', label: 'All events', count: events.length },
+            { value: 'all', label: 'All events', count: events.length || undefined },
           ]}
         />
         <TabPanel id="tail" value={bottomTab}>

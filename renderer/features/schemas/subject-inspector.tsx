@@ -40,7 +40,7 @@ export function SubjectInspector({ row, actions }: SubjectInspectorProps) {
     <Inspector
       title={
         <span className="row">
-          <span className="mono truncate">{subject}</span>
+          <span className="mono fill">{subject}</span>
           {details !== undefined && <Badge>{TYPE_LABELS[details.type]}</Badge>}
         </span>
       }

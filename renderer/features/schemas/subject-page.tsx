@@ -8,13 +8,13 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes, type SchemaTab } from '../../navigation/routes.ts'
 import { Badge } from '../../ui/badge.tsx'
-import { Button, IconButton } from '../../ui/button.tsx'
+import { IconButton } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
-import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
 import { Page } from '../../ui/page.tsx'
+import { PageTabs } from '../../ui/page-tabs.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { type TabOption, TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { type TabOption, TabPanel } from '../../ui/tabs.tsx'
 import { EvolveActions } from './evolve/evolve-actions.tsx'
 import { EvolveTab } from './evolve/evolve-tab.tsx'
 import { type DraftState, useDraftState } from './evolve/use-draft-state.ts'
@@ -67,7 +67,7 @@ function SubjectContent({ subject }: { readonly subject: string }) {
   const referenceCount = loadedVersions?.find(({ isDeleted }) => !isDeleted)?.references.length
   return (
     <Page
-      title={<MiddleTruncatedText text={subject} />}
+      title={subject}
       isTitleMonospaced
       summary={
         !isUnavailable && (
@@ -83,10 +83,8 @@ function SubjectContent({ subject }: { readonly subject: string }) {
       actions={
         !isUnavailable && (
           <>
-            {tab === 'evolve' && draftState !== null ? (
+            {tab === 'evolve' && draftState !== null && (
               <EvolveActions subject={subject} draftState={draftState} />
-            ) : (
-              <Button onClick={() => setTab('evolve')}>Evolve</Button>
             )}
             {details !== undefined && !isNewSubject && (
               <MenuButton
@@ -102,7 +100,7 @@ function SubjectContent({ subject }: { readonly subject: string }) {
       }
       views={
         !isUnavailable && (
-          <Tabs<SchemaTab>
+          <PageTabs<SchemaTab>
             id="schema"
             label={`Tabs of ${subject}`}
             value={tab}

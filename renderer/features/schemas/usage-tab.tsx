@@ -22,7 +22,7 @@ export function UsageTab({ usage }: { readonly usage: UseQueryResult<SubjectUsag
         >
           {topics.map((name) => (
             <tr key={name}>
-              <th scope="row">
+              <th scope="row" data-wraps>
                 <TopicLink name={name} />
               </th>
             </tr>

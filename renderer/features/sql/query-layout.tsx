@@ -5,7 +5,8 @@ import { SplitPane } from '../../ui/split-pane.tsx'
 import { QueryActions } from './query-actions.tsx'
 import { changeQueryState, type Engine, queryTabTitle } from './query-tabs.ts'
 import './sql.css'
-import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { PageTabs } from '../../ui/page-tabs.tsx'
+import { TabPanel } from '../../ui/tabs.tsx'
 
 /** The current statement is validated when the user has stopped typing for this long. */
 export const VALIDATION_DELAY_MS = 600
@@ -42,7 +43,7 @@ export function QueryLayout(props: QueryLayoutProps) {
     <Page
       title={queryTabTitle(name)}
       views={
-        <Tabs
+        <PageTabs
           id="engine"
           label="Engine"
           value={props.engine}

@@ -29,11 +29,13 @@ export function isLargeScan(scans: Scans): boolean {
 export function describeScans(scans: Scans): { readonly title: string; readonly detail: string } {
   const sizeBytes = sum(scans, (scan) => scan.sizeBytes)
   const skippedCount = sum(scans, (scan) => scan.skippedCount)
+  const recordCount = sum(scans, (scan) => scan.recordCount)
+  const hasSnapshot = scans.some(({ snapshot }) => snapshot !== null)
   return {
-    title: `${plural(
-      sum(scans, (scan) => scan.recordCount),
-      'record',
-    )} to read from Kafka${sizeBytes > 0 ? `, ${formatBytes(sizeBytes)}` : ''}`,
+    title:
+      hasSnapshot && recordCount === 0 && skippedCount === 0
+        ? 'The local snapshot is up to date'
+        : `${plural(recordCount, 'record')} to read from Kafka${sizeBytes > 0 ? `, ${formatBytes(sizeBytes)}` : ''}`,
     detail: `${plural(
       sum(scans, (scan) => scan.partitionCount),
       'partition',

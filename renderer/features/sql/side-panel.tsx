@@ -24,7 +24,8 @@ const MAX_DRAFT_LABEL_LENGTH = 200
 export const SidePanel = memo(function SidePanel(actions: TableActions) {
   const [tab, setTab] = usePageState('side', 'tables', asText)
   const [text, setText] = usePageState('sideFilter', '', asText)
-  const savedQueryNames = useQuery(sqlQueries.saved(useClient())).data?.map(({ name }) => name) ?? []
+  const savedQueries = useQuery(sqlQueries.saved(useClient())).data
+  const savedQueryNames = savedQueries?.map(({ name }) => name) ?? []
   const filter = text.trim().toLowerCase()
   const label = tab === 'tables' ? 'Find a table or column' : 'Find a query'
   return (
@@ -37,7 +38,7 @@ export const SidePanel = memo(function SidePanel(actions: TableActions) {
           onChange={setTab}
           options={[
             { value: 'tables', label: 'Tables' },
-            { value: 'saved', label: 'Saved', count: savedQueryNames.length },
+            { value: 'saved', label: 'Saved', count: savedQueries?.length },
           ]}
         />
       </div>

@@ -12,6 +12,7 @@ import {
   resourceNoun,
 } from '#contract/acls'
 import { plural } from '#contract/logic/format-number'
+import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { aclQueries } from '../../../domain/acls/acl-queries.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
@@ -52,7 +53,8 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
   const [host] = useDebouncedValue(draft.host.trim() || ACL_WILDCARD, DEBOUNCE_MS)
   const { data: topics } = useQuery({
     ...topicQueries.list(client, connectionId),
-    select: (allTopics) => allTopics.map(({ name }) => name),
+    select: (allTopics) =>
+      allTopics.toSorted((a, b) => Number(isPlumbing(a)) - Number(isPlumbing(b))).map(({ name }) => name),
   })
   const groups = useQuery({ ...groupQueries.list(client, connectionId), enabled: type === 'GROUP' }).data
     ?.groups
@@ -64,7 +66,9 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
   const { names, principals } = useMemo(() => {
     const namesByResourceType = {
       TOPIC: topics,
-      GROUP: groups?.map(({ groupId }) => groupId),
+      GROUP: groups
+        ?.toSorted((a, b) => Number(a.owner?.isInternal === true) - Number(b.owner?.isInternal === true))
+        .map(({ groupId }) => groupId),
       CLUSTER: [CLUSTER_RESOURCE_NAME],
       TRANSACTIONAL_ID: listing.acls
         .filter(({ resourceType }) => resourceType === type)

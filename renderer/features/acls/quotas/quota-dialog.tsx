@@ -59,7 +59,7 @@ export function QuotaDialog({ quotas, editedEntity, onClose }: QuotaDialogProps)
       : `${QUOTA_TEXTS[invalidField.quota].label}: enter a number above 0.`
   return (
     <ChangeDialog
-      title={editedEntity === null ? 'Add quota' : 'Edit quota'}
+      title={editedEntity === null ? 'New quota' : 'Edit quota'}
       confirmLabel="Save quota"
       problem={problem}
       changes={

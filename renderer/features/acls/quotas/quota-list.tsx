@@ -166,6 +166,7 @@ function createColumns(resolveQuota: QuotaResolver): readonly Column<EntityQuota
       id: 'entity',
       header: 'Entity',
       width: 260,
+      minWidth: 160,
       isFlexible: true,
       isAlwaysVisible: true,
       sortBy: ({ entity }) => formatQuotaEntity(entity),
@@ -176,7 +177,7 @@ function createColumns(resolveQuota: QuotaResolver): readonly Column<EntityQuota
         id: name,
         header: QUOTA_TEXTS[name].label,
         hint: `${name} on each broker. A value in parentheses comes from the quota of another entity`,
-        width: 140,
+        width: name === 'controller_mutation_rate' ? 140 : 116,
         isNumeric: true,
         sortBy: ({ entity }) => resolveQuota(entity, name)?.value ?? null,
         cell: ({ entity, values }) => {

@@ -51,7 +51,7 @@ export function RoleDialog({ role, cluster, principals, onClose }: RoleDialogPro
     : (ClusterChange.safeParse(change).error?.issues[0]?.message ?? findRoleProblem(definition))
   return (
     <ChangeDialog
-      title={role === null ? 'Add role' : `Edit role ${name}`}
+      title={role === null ? 'New role' : `Edit role ${name}`}
       confirmLabel="Save role"
       width={780}
       changes={problem === null ? [change] : []}

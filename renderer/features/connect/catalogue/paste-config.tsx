@@ -43,7 +43,7 @@ export function PasteConfig({ onRead }: { readonly onRead: (config: ConnectorCon
         isData
       />
       <div className="row">
-        <span className="fill section-help">Passwords become references</span>
+        <span className="fill section-help">Loupe moves passwords to its secret store</span>
         <Button
           variant={text === '' ? 'default' : 'primary'}
           isBusy={read.isPending}

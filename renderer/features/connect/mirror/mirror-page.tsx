@@ -11,10 +11,11 @@ import { PageLink, useCurrentPage, useSearchState } from '../../../navigation/na
 import { Badge } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { Page, PageScroll } from '../../../ui/page.tsx'
+import { PageTabs } from '../../../ui/page-tabs.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { Skeleton } from '../../../ui/skeleton.tsx'
-import { TabPanel, Tabs } from '../../../ui/tabs.tsx'
+import { TabPanel } from '../../../ui/tabs.tsx'
 import { linkToConnect, POLL_INTERVAL_MS, useConnectCluster } from '../connect-cluster.ts'
 import { ConnectFailure, LastKnownState } from '../connect-failure.tsx'
 import { ConnectorState, capitalize } from '../connector-state.tsx'
@@ -109,7 +110,7 @@ function MirrorView({ mirror, address, storageKey, query, onChoose }: MirrorView
       isTitleMonospaced
       readAtMs={query.dataUpdatedAt}
       views={
-        <Tabs
+        <PageTabs
           id="mirror"
           label="Mirror"
           value={tab}

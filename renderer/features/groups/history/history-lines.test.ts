@@ -32,11 +32,12 @@ describe('sampledRange', () => {
 
   it.each([
     [40, 40],
-    [59, 55],
+    [59, 59],
+    [60, 59],
     [1, 1],
     [99, 0],
   ])(
-    'with the first sample at minute %d, starts at minute %d and spans at least 5 minutes',
+    'with the first sample at minute %d, starts at minute %d and spans at least a minute',
     (firstSampleMinute, expectedStartMinute) => {
       expect(sampledRange(pointsFrom(firstSampleMinute), range)).toEqual({
         fromMs: expectedStartMinute * MINUTE_MS,

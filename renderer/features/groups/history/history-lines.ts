@@ -21,7 +21,7 @@ export interface Scale {
 }
 
 /** The time axis spans at least this duration. */
-const MIN_SPAN_MS = 5 * 60_000
+const MIN_SPAN_MS = 60_000
 
 /**
  * Moves the start of the time range to the first sample, so that a short history fills the whole width of the chart.

@@ -21,8 +21,9 @@ import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { MenuButton } from '../../../ui/menu.tsx'
 import { Page } from '../../../ui/page.tsx'
+import { PageTabs } from '../../../ui/page-tabs.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
-import { TabPanel, Tabs } from '../../../ui/tabs.tsx'
+import { TabPanel } from '../../../ui/tabs.tsx'
 import { RunOnFlinkDialog } from '../streaming/run-on-flink-dialog.tsx'
 import { QUERY_STATES } from '../streaming/streams-columns.tsx'
 import { asReplacement, useCatalogActions } from '../streaming/use-catalog-actions.ts'
@@ -114,7 +115,7 @@ export function QueryPage() {
       isTitleMonospaced
       readAtMs={dataUpdatedAt}
       views={
-        <Tabs
+        <PageTabs
           id="query"
           label="Views of the query"
           value={view}

@@ -13,6 +13,8 @@ import './debug.css'
 
 const MAX_DATE_MS = 8.64e15
 const CHARACTER_WIDTH = 7.3
+/** Headers are in capitals of the proportional font, which are wider. */
+const HEADER_EXTRA_LENGTH = 2
 const MEASURED_ROW_COUNT = 50
 
 /** Leaves out the date of today, and milliseconds that are 0. */
@@ -70,7 +72,11 @@ export function textColumn<Row>(
     header,
     width: Math.min(
       240,
-      Math.ceil(22 + CHARACTER_WIDTH * Math.max(header.length, ...texts.map(({ length }) => length))),
+      Math.ceil(
+        22 +
+          CHARACTER_WIDTH *
+            Math.max(header.length + HEADER_EXTRA_LENGTH, ...texts.map(({ length }) => length)),
+      ),
     ),
     isNumeric: texts.length > 0 && texts.every((text) => /^-?[\d.]{1,40}$/.test(text)),
     cell: (row) => <span className="mono truncate">{textOf(row)}</span>,

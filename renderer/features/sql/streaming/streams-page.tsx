@@ -18,8 +18,9 @@ import { EmptyState } from '../../../ui/empty-state.tsx'
 import { FilterBox } from '../../../ui/filter-box.tsx'
 import type { MenuAction } from '../../../ui/menu.tsx'
 import { Page } from '../../../ui/page.tsx'
+import { PageTabs } from '../../../ui/page-tabs.tsx'
 import { SplitPane } from '../../../ui/split-pane.tsx'
-import { TabPanel, Tabs } from '../../../ui/tabs.tsx'
+import { TabPanel } from '../../../ui/tabs.tsx'
 import { newQueryLink } from '../query-tabs.ts'
 import { EngineJobs } from './engine-jobs.tsx'
 import { ENGINE_LABELS, remoteEnginesOf } from './remote-engines.ts'
@@ -105,15 +106,15 @@ export function StreamsPage() {
       title="Streams"
       readAtMs={catalog.dataUpdatedAt}
       views={
-        <Tabs
+        <PageTabs
           id="streams"
           label="Queries, streams and tables"
           value={tab}
           onChange={setTab}
           options={[
-            { value: 'queries', label: 'Queries', count: queries.length },
-            { value: 'STREAM', label: 'Streams', count: sourcesOf('STREAM').length },
-            { value: 'TABLE', label: 'Tables', count: sourcesOf('TABLE').length },
+            { value: 'queries', label: 'Queries', count: catalog.data && queries.length },
+            { value: 'STREAM', label: 'Streams', count: catalog.data && sourcesOf('STREAM').length },
+            { value: 'TABLE', label: 'Tables', count: catalog.data && sourcesOf('TABLE').length },
             ...engines.map((engine) => ({ value: engine, label: `Jobs of ${ENGINE_LABELS[engine]}` })),
           ]}
         />
