@@ -26,6 +26,7 @@ export async function inspectSides(view: MirrorView): Promise<Pick<MirrorPlan, '
   const warnings = [
     ...(topics.length === 0 ? [`No topic of ${call.source.name} matches yet.`] : []),
     ...source.omissions,
+    ...target.omissions,
   ]
   return {
     topics,

@@ -32,6 +32,8 @@ export interface SideTopics {
   /** The partition count of each topic, sorted by name. */
   readonly counts: ReadonlyMap<string, number>
   readonly partitions: readonly TopicPartition[]
+  /** True if a topic that is absent can exist, because the login may not describe it. */
+  readonly mayHideTopics: boolean
   readonly omissions: readonly string[]
 }
 
@@ -51,8 +53,11 @@ export function toSideTopic({ names }: MirrorView, side: SideName, topic: string
 /** Leaves out heartbeats. */
 export async function readTopics(view: MirrorView, side: SideName): Promise<SideTopics> {
   const { names, signal } = view
-  const metadata = await onSide(view, side, () =>
-    view.client(side).metadata({ fresh: true, signal, timeoutMs: REQUEST_TIMEOUT_MS }),
+  const [metadata, hidden] = await onSide(view, side, () =>
+    Promise.all([
+      view.client(side).metadata({ fresh: true, signal, timeoutMs: REQUEST_TIMEOUT_MS }),
+      view.client(side).rights.findGaps(['topics'], signal),
+    ]),
   )
   const counts = new Map<string, number>()
   const partitions: TopicPartition[] = []
@@ -68,8 +73,20 @@ export async function readTopics(view: MirrorView, side: SideName): Promise<Side
       for (let partition = 0; partition < own.length; partition += 1) partitions.push({ topic, partition })
     }
   }
-  const omission = `${omittedCount} topics of ${view.call[side].name} are left out. Loupe reads at most ${MAX_PARTITIONS} partitions of a mirror.`
-  return { metadata, counts, partitions, omissions: omittedCount > 0 ? [omission] : [] }
+  const { name } = view.call[side]
+  // A mirror that names its topics lacks none if all of them are visible.
+  const seesAll = (view.call.config['topics'] ?? '.*').split(',').every((topic) => counts.has(topic.trim()))
+  const omissions = seesAll ? [] : hidden.map(({ reason }) => `${name}: ${reason}`)
+  if (omittedCount > 0)
+    omissions.push(
+      `${omittedCount} topics of ${name} are left out. Loupe reads at most ${MAX_PARTITIONS} partitions of a mirror.`,
+    )
+  return { metadata, counts, partitions, mayHideTopics: hidden.length > 0, omissions }
+}
+
+/** Says why a topic that the target does not list is not called missing. */
+export function explainUnseenCopy({ names, call }: MirrorView, topic: string): string {
+  return `${names.toRemoteTopic(topic)} does not exist on ${call.target.name}, or your user is not authorized to describe it.`
 }
 
 /** By `partitionKey`. A partition whose leader does not answer is absent. */

@@ -13,7 +13,15 @@ import { MAX_COMPARED_OFFSETS, readFingerprints, readTraits } from './fingerprin
 import { findLost, judgeFailOver } from './match-records.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { createPace } from './pace.ts'
-import { type Bounds, onSide, readBounds, readGroups, readTopics, waitForCoordinators } from './read-sides.ts'
+import {
+  type Bounds,
+  explainUnseenCopy,
+  onSide,
+  readBounds,
+  readGroups,
+  readTopics,
+  waitForCoordinators,
+} from './read-sides.ts'
 import { findGaps } from './read-status.ts'
 import type { DrillCall, GroupOffsets, TargetNote } from './worker-contract.ts'
 
@@ -31,7 +39,7 @@ interface Rehearsal extends TopicPartition, Bounds {
 }
 
 export async function noteTarget(view: MirrorView): Promise<TargetNote> {
-  const { partitions } = await readTopics(view, 'target')
+  const { partitions, mayHideTopics } = await readTopics(view, 'target')
   const groups = await readGroups(view, 'target')
   await onSide(view, 'target', () => view.readCheckpoints())
   const checkpoints: GroupOffsets = [...view.memory.checkpoints].map(([groupId, ofGroup]) => [
@@ -47,7 +55,14 @@ export async function noteTarget(view: MirrorView): Promise<TargetNote> {
   // -1 stands for a partition that exists and does not answer.
   const ends = partitions.map(partitionKey).map((key) => [key, bounds.get(key)?.end ?? -1])
   const { offsets: committed, activeGroupIds, omissions } = groups
-  return { endOffsets: Object.fromEntries(ends), committed, checkpoints, activeGroupIds, omissions }
+  return {
+    endOffsets: Object.fromEntries(ends),
+    committed,
+    checkpoints,
+    activeGroupIds,
+    mayHideTopics,
+    omissions,
+  }
 }
 
 export async function* runDrill(view: MirrorView, call: DrillCall): AsyncGenerator<Drill> {
@@ -84,6 +99,11 @@ export async function* runDrill(view: MirrorView, call: DrillCall): AsyncGenerat
   for (const [index, partition] of topics.partitions.entries()) {
     if (isDue()) yield { ...report, progressRatio: index / topics.partitions.length }
     const { topic } = partition
+    if (note.mayHideTopics && !(partitionKey({ topic, partition: 0 }) in note.endOffsets)) {
+      if (partition.partition === 0)
+        report.omissions.push(`${topic} is not counted: ${explainUnseenCopy(view, topic)}`)
+      continue
+    }
     if (partition.partition === 0) report.topics.push({ topic, lostCount: 0, firstLost: null })
     const key = partitionKey(partition)
     const [ownBounds, remoteEnd = 0] = [bounds.get(key), note.endOffsets[key]]

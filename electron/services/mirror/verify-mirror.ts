@@ -8,7 +8,7 @@ import { MAX_COMPARED_OFFSETS, readFingerprints, readTraits, type TopicTraits } 
 import { type Fingerprint, judgeRecords, type Verdict } from './match-records.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { createPace } from './pace.ts'
-import { type Bounds, onSide, readBounds, readTopics } from './read-sides.ts'
+import { type Bounds, explainUnseenCopy, onSide, readBounds, readTopics } from './read-sides.ts'
 import { findGaps } from './read-status.ts'
 
 /** The counts go on beyond it. */
@@ -47,6 +47,11 @@ export async function* verifyMirror(view: MirrorView): AsyncGenerator<Verificati
   const isDue = createPace()
   let doneCount = 0
   for (const [topic, partitionCount] of source.counts) {
+    if (target.mayHideTopics && !target.counts.has(topic)) {
+      report.omissions.push(`${topic} is not compared: ${explainUnseenCopy(view, topic)}`)
+      doneCount += partitionCount
+      continue
+    }
     const counts = {
       topic,
       equal: 0,

@@ -32,6 +32,7 @@ export interface TargetNote {
   readonly committed: GroupOffsets
   readonly checkpoints: GroupOffsets
   readonly activeGroupIds: readonly string[]
+  readonly mayHideTopics: boolean
   readonly omissions: readonly string[]
 }
 

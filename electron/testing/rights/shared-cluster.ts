@@ -24,7 +24,7 @@ export const TOPICS_BY_GROUP = {
 }
 export const GROUPS = Object.keys(TOPICS_BY_GROUP)
 const TRANSACTIONAL_ID = 'other.writer'
-const PASSWORD = 'only-for-this-test'
+export const PASSWORD = 'only-for-this-test'
 
 /** Whoever connects to `open` is a super user. `secured` asks for a SCRAM login. */
 export interface Listeners {
