@@ -222,6 +222,8 @@ export const ChangePreview = z.object({
   destroysData: z.boolean().optional(),
   /** Only for a cluster-wide change: what it applies to. */
   affects: z.string().optional(),
+  /** Only for a topic to delete: the signs that it is in use, or why Loupe cannot tell. `consequence` repeats it. */
+  use: z.string().optional(),
   /** Equals `problem` if the only obstacle is that the object of an undo has changed since. The user can override it. */
   conflict: z.string().optional(),
   command: z.string(),

@@ -33,6 +33,7 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
     return changes.map(({ topic, onlyIfEmpty = false }) => {
       const recordCount = recordCounts.get(topic)
       const error = topics.get(topic)?.error
+      const use = uses?.get(topic)
       const emptinessProblem =
         onlyIfEmpty && recordCount !== 0
           ? `Topic ${topic} may have records, so Undo keeps it. Delete the topic if you do not need them.`
@@ -43,13 +44,10 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
         property: 'records',
         before: recordCount === undefined ? null : String(recordCount),
         after: null,
-        consequence: [
-          owners?.get(topic),
-          uses?.get(topic),
-          'Deletes the topic, its records and its configuration.',
-        ]
+        consequence: [owners?.get(topic), use, 'Deletes the topic, its records and its configuration.']
           .filter(Boolean)
           .join(' '),
+        ...(use !== undefined && { use }),
         destroysData: !onlyIfEmpty,
         state: {
           object: `topic/${topic}`,

@@ -7,7 +7,7 @@ import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
-import { type DeleteOutcome, deleteConfirmationText, useDeleteTopics } from './queries.ts'
+import { type DeleteOutcome, deleteConfirmationText, useDeleteTopics, useTopicUses } from './queries.ts'
 import './topics.css'
 import { useClient } from '../../bridge/client-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
@@ -24,6 +24,7 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
   const connection = useConnection()
   const [outcomes, setOutcomes] = useState<ReadonlyMap<string, DeleteOutcome>>(new Map())
   const deleteMutation = useDeleteTopics()
+  const uses = useTopicUses(names)
   const notDeletedCount = names.length - [...outcomes.values()].filter(({ error }) => error === null).length
   const isDone = deleteMutation.isSuccess || (deleteMutation.isError && outcomes.size > 0)
 
@@ -78,15 +79,30 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
           : 'These topics, all their records and their configuration'}{' '}
         will be permanently deleted from <strong>{connection.name}</strong>.
       </p>
-      <TopicList names={names} outcomes={outcomes} />
+      <TopicList names={names} outcomes={outcomes} uses={uses.data} />
+      <p className="secondary" role="status">
+        {uses.isError
+          ? `Not checked whether ${names.length === 1 ? 'it is' : 'they are'} in use: ${errorMessage(uses.error)}`
+          : uses.data === undefined
+            ? 'Looking for groups and recent records…'
+            : describeUses(uses.data.size, names.length)}
+      </p>
     </ConfirmDialog>
   )
+}
+
+function describeUses(usedCount: number, topicCount: number): string {
+  if (usedCount === 0)
+    return `No group reads ${topicCount === 1 ? 'it' : 'them'}, and no record is from the last 24 hours.`
+  return topicCount === 1 ? '' : `Read the warnings of ${usedCount} of the ${topicCount} topics.`
 }
 
 function TopicList({
   names,
   outcomes,
+  uses,
 }: {
+  readonly uses?: ReadonlyMap<string, string> | undefined
   readonly names: readonly string[]
   readonly outcomes: ReadonlyMap<string, DeleteOutcome>
 }) {
@@ -102,6 +118,7 @@ function TopicList({
             {outcome === undefined && owners.get(name) && (
               <StateDot tone="notice" label={`Belongs to ${owners.get(name)}`} />
             )}
+            {outcome === undefined && uses?.has(name) && <span className="plan-use">{uses.get(name)}</span>}
             {outcome !== undefined && (
               <StateDot tone={outcome.error === null ? 'good' : 'bad'} label={outcome.error ?? 'Deleted'} />
             )}

@@ -1,5 +1,6 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import type { ClusterChange } from '#contract/changes'
+import { MAX_CHANGES } from '#contract/changes'
 import { requireDone } from '#contract/logic/single-change'
 import { MAX_STATS_TOPICS } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -41,6 +42,31 @@ export interface DeleteOutcome {
 /** Returns the text that the user must type to confirm a deletion: the name of the topic, or the number of topics. */
 export function deleteConfirmationText(names: readonly string[]): string {
   return names.length === 1 ? (names[0] ?? '') : `${names.length} topics`
+}
+
+/** Loads the signs that topics are in use, or why they cannot be deleted, by name. A topic without an entry is unused. */
+export function useTopicUses(names: readonly string[]) {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  return useQuery({
+    // The key is outside that of the connection, because a deletion must not start the check again.
+    queryKey: ['topic-uses', connectionId, names],
+    queryFn: async ({ signal }) => {
+      const uses = new Map<string, string>()
+      for (let start = 0; start < names.length; start += MAX_CHANGES) {
+        const changes = names
+          .slice(start, start + MAX_CHANGES)
+          .map((topic) => ({ type: 'deleteTopic', topic }) as const)
+        const previews = await client.changes.preview({ connectionId, changes }, { signal })
+        for (const { objectName, use, problem } of previews)
+          if (use || problem) uses.set(objectName, [problem, use].filter(Boolean).join(' '))
+      }
+      return uses
+    },
+    refetchOnWindowFocus: false,
+    retry: false,
+    gcTime: 0,
+  })
 }
 
 /** Returns a mutation that deletes topics in batches. It reports the outcomes of each batch to `onBatch`. */

@@ -92,6 +92,14 @@ describe('parseTopicFilter', () => {
     expect([row({ lag: null }), row({ lag: undefined }), row()].map(test)).toEqual([true, false, false])
   })
 
+  it('tells the page that `unused` depends on the groups that Loupe cannot read', () => {
+    expect(['unused', 'empty', '"unused"'].map((text) => parseTopicFilter(text).needsAllGroups)).toEqual([
+      true,
+      false,
+      false,
+    ])
+  })
+
   it('includes internal topics when a word starts with an underscore', () => {
     expect(parseTopicFilter('__consumer').includesInternal).toBe(true)
     expect(parseTopicFilter('consumer').includesInternal).toBe(false)

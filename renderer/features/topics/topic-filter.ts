@@ -20,11 +20,14 @@ export interface TopicFilter {
   readonly needsStats: boolean
   /** True if the list must include internal topics. */
   readonly includesInternal: boolean
+  /** True if a group that Loupe cannot read could change the result. */
+  readonly needsAllGroups: boolean
   readonly problem: string | null
 }
 
 interface TopicCondition extends FilterCondition<TopicRow> {
   readonly includesInternal?: boolean
+  readonly needsAllGroups?: boolean
 }
 
 const WITHOUT_STATS = { needsStats: false } as const
@@ -38,7 +41,7 @@ const TOPIC_FILTER_LANGUAGE: FilterLanguage<TopicRow, TopicCondition> = {
     internal: { test: ({ topic }) => topic.isInternal, includesInternal: true },
     unhealthy: { test: ({ topic }) => isUnhealthy(topic) },
     'under-replicated': { test: ({ topic }) => topic.underReplicatedCount > 0 },
-    unused: { test: ({ lag }) => lag === null },
+    unused: { test: ({ lag }) => lag === null, needsAllGroups: true },
   },
   operators: {
     rf: numberOperator<TopicRow>('rf', { valueOf: ({ topic }) => topic.replicationFactor, ...WITHOUT_STATS }),
@@ -72,6 +75,7 @@ export function parseTopicFilter(text: string): TopicFilter {
   const { conditions, ...filter } = parseFilter(text, TOPIC_FILTER_LANGUAGE)
   return {
     ...filter,
+    needsAllGroups: conditions.some((condition) => 'needsAllGroups' in condition),
     // Names of internal topics start with an underscore.
     includesInternal:
       tokenizeFilter(text).some((word) => word.startsWith('_')) ||

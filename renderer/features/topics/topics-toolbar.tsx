@@ -8,6 +8,7 @@ import { ColumnsButton } from '../../ui/data-table/column-menu.tsx'
 import type { TablePreferences } from '../../ui/data-table/use-table-preferences.ts'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { topicColumns } from './columns.tsx'
 import { FILTER_PRESETS, type TopicFilter } from './topic-filter.ts'
 import { type TopicRow, topicRowKey } from './topic-row.ts'
@@ -38,37 +39,45 @@ export function TopicsToolbar(props: TopicsToolbarProps) {
   const { rows, totalCount, selectedNames, filter, filterText, onFilterChange } = props
   const selectedRows =
     selectedNames.size === 0 ? [] : rows.filter((row) => selectedNames.has(topicRowKey(row)))
+  const lagGap = filter.needsAllGroups ? rows[0]?.lagGap : undefined
   return (
-    <div className="list-head">
-      <div className="list-row">
-        <ListFilter
-          label="Filter topics"
-          placeholder="Filter by name, rf:<3, size:>1GB, lag:>0"
-          value={filterText}
-          onChange={onFilterChange}
-          onFocusRows={props.onFocusRows}
-          problem={filter.problem}
-        />
-        <Button
-          icon={<FolderTree size={14} aria-hidden="true" />}
-          aria-pressed={props.isFolded}
-          onClick={() => props.onFoldedChange(!props.isFolded)}
-        >
-          Fold by prefix
-        </Button>
-        <ColumnsButton columns={topicColumns} preferences={props.preferences} />
+    <>
+      <div className="list-head">
+        <div className="list-row">
+          <ListFilter
+            label="Filter topics"
+            placeholder="Filter by name, rf:<3, size:>1GB, lag:>0"
+            value={filterText}
+            onChange={onFilterChange}
+            onFocusRows={props.onFocusRows}
+            problem={filter.problem}
+          />
+          <Button
+            icon={<FolderTree size={14} aria-hidden="true" />}
+            aria-pressed={props.isFolded}
+            onClick={() => props.onFoldedChange(!props.isFolded)}
+          >
+            Fold by prefix
+          </Button>
+          <ColumnsButton columns={topicColumns} preferences={props.preferences} />
+        </div>
+        <div className="list-row">
+          {selectedRows.length > 0 && filter.problem === null ? (
+            <SelectionActions {...props} selectedRows={selectedRows} />
+          ) : (
+            <>
+              <QuickFilters presets={FILTER_PRESETS} value={filterText} onChange={onFilterChange} />
+              <ListCount count={rows.length} totalCount={totalCount} noun="topic" problem={filter.problem} />
+            </>
+          )}
+        </div>
       </div>
-      <div className="list-row">
-        {selectedRows.length > 0 && filter.problem === null ? (
-          <SelectionActions {...props} selectedRows={selectedRows} />
-        ) : (
-          <>
-            <QuickFilters presets={FILTER_PRESETS} value={filterText} onChange={onFilterChange} />
-            <ListCount count={rows.length} totalCount={totalCount} noun="topic" problem={filter.problem} />
-          </>
-        )}
-      </div>
-    </div>
+      {lagGap !== undefined && (
+        <Notice role="status">
+          These topics may be in use, because not all groups can be read. {lagGap}
+        </Notice>
+      )}
+    </>
   )
 }
 

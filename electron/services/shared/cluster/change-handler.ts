@@ -73,7 +73,8 @@ export function toPropertyState(
   return { object, before: toProperties(values.before), after: toProperties(values.after) }
 }
 
-export interface ChangeDescription extends Pick<ChangePreview, 'destroysData' | 'affects' | 'conflict'> {
+export interface ChangeDescription
+  extends Pick<ChangePreview, 'destroysData' | 'affects' | 'conflict' | 'use'> {
   readonly state?: ObjectState
   /** What is applied instead if the user overrides `conflict`. */
   readonly forcedChange?: ClusterChange
