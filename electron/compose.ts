@@ -63,6 +63,7 @@ import { createRolesService } from './services/roles/roles-service.ts'
 import { schemasContract } from './services/schemas/schemas-contract.ts'
 import { createSchemasService } from './services/schemas/schemas-service.ts'
 import { createSettingsService } from './services/settings/settings-service.ts'
+import { withFreshPlans } from './services/shared/cluster/fresh-plans.ts'
 import { maskServices } from './services/shared/cluster/masking-gate.ts'
 import { protectServices } from './services/shared/cluster/write-protection.ts'
 import { createKsqlRequests } from './services/shared/ksql-requests.ts'
@@ -473,7 +474,10 @@ function createServices(
     views: createViewsService(platform.dataDirectory, logger.child('views')),
     workspace: createWorkspaceService(workspace, () => reader.prepare()),
   })
-  const services: AppServices = maskServices((id) => connections.maskingFor(id), protectedServices)
+  const services: AppServices = maskServices(
+    (id) => connections.maskingFor(id),
+    withFreshPlans(connections, protectedServices),
+  )
   return { services, copies }
 }
 

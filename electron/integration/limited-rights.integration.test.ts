@@ -15,6 +15,7 @@ import {
 } from '../testing/rights/shared-cluster.ts'
 
 const resources = new AsyncDisposableStack()
+let loupe: ReturnType<typeof createCommandFixture>
 let client: AppClient
 let owner: KafkaClient
 let proxy: CountingProxy
@@ -26,7 +27,7 @@ beforeAll(async () => {
   proxy = resources.adopt(await startCountingProxy(listeners.secured, { findsRefusals: true }), (each) =>
     each.close(),
   )
-  const loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
+  loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
   resources.adopt(await loupe.startApp(), (each) => each.dispose())
   const backend = resources.adopt(
     await openBackend(loupe.dataDirectory, 'read'),
@@ -48,6 +49,25 @@ it('does not call a topic unused whose only reader is hidden', async () => {
   expect((await client.topics.consumers({ connectionId, name: 'team.audit' })).gaps).toMatchObject([
     { subject: 'groups', extent: 'partial' },
   ])
+})
+
+it('notices in a plan that the login no longer sees all groups', async () => {
+  await grant(owner, 'lead', [
+    ...TEAM_RULES,
+    ['ALLOW', 'DESCRIBE', 'CLUSTER', 'kafka-cluster'],
+    ['ALLOW', 'DESCRIBE', 'GROUP', '*'],
+  ])
+  const input = { connectionId: await saveConnection(client, 'Lead', proxy, 'lead') }
+  const readUse = async () =>
+    (await client.changes.preview({ ...input, changes: [{ type: 'deleteTopic', topic: 'team.audit' }] }))[0]
+      ?.use
+  expect(await readUse()).toMatch(/^In use: read by other.fraud/)
+  await grant(owner, 'lead', [
+    ['DENY', 'DESCRIBE', 'CLUSTER', 'kafka-cluster'],
+    ['DENY', 'DESCRIBE', 'GROUP', 'other.'],
+  ])
+  expect(await readUse()).toContain('Not all groups can be read')
+  await client.connections.disconnect(input)
 })
 
 it('says what the health check has not seen', async () => {

@@ -14,6 +14,7 @@ const BATCH_BYTES = 10_000
 const resources = new AsyncDisposableStack()
 let cluster: RunningCluster
 let client: AppClient
+let owner: KafkaClient
 
 async function connect(name: string) {
   const proxy = resources.adopt(await startCountingProxy(cluster.bootstrap), (each) => each.close())
@@ -23,7 +24,7 @@ async function connect(name: string) {
 beforeAll(async () => {
   cluster = resources.adopt(await startCluster({ brokers: 1 }), (each) => each.stop())
   const options = { bootstrapServers: [cluster.bootstrap], clientId: 'owner', runtime: systemRuntime }
-  const owner = resources.adopt(new KafkaClient(options), (each) => each.close())
+  owner = resources.adopt(new KafkaClient(options), (each) => each.close())
   await owner.admin.createTopics([
     { name: 'orders', partitionCount: 2, replicationFactor: 1 },
     { name: 'wide', partitionCount: 200, replicationFactor: 1 },
@@ -101,4 +102,24 @@ it('lets an unused or hidden connection rest, unless it keeps its history', asyn
   expect([...unused.proxy.take(), ...hidden.proxy.take()]).toEqual([])
   expect(kept.proxy.take().map(({ api }) => api)).toContain('ListOffsets')
   expect(await client.topics.list({ connectionId: unused.connectionId })).toHaveLength(2)
+})
+
+it('plans with the groups and topics of this moment, not with those of the round', async () => {
+  const { connectionId } = await connect('Plans')
+  const preview = () =>
+    client.changes.preview({ connectionId, changes: [{ type: 'deleteTopic', topic: 'wide' }] })
+  await owner.admin.alterGroupOffsets('early', [{ topic: 'orders', partition: 0, offset: 0 }])
+  await client.topics.list({ connectionId })
+  await preview()
+  await owner.admin.alterGroupOffsets('late', [{ topic: 'wide', partition: 0, offset: 0 }])
+  expect((await preview())[0]?.consequence).toContain('read by late')
+
+  await client.topics.list({ connectionId })
+  await owner.admin.createTopics([{ name: 'late', partitionCount: 1, replicationFactor: 1 }])
+  await expect.poll(async () => (await owner.metadata({ fresh: true })).topics.has('late')).toBe(true)
+  const exported = await client.configFiles.export({
+    connectionId,
+    scopes: [{ kind: 'topic', pattern: '*' }],
+  })
+  expect(exported.text).toContain('name: late')
 })

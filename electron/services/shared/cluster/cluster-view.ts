@@ -111,6 +111,12 @@ export class ClusterView extends KafkaClient {
     this.invalidateMetadata()
   }
 
+  /** Forgets the shared reads, and whether the list of groups is complete. The refusals stay. */
+  prepareForPlan(): void {
+    this.rights.forgetGroups()
+    this.#forgetReads()
+  }
+
   noteAclChange(): void {
     for (const cancel of this.#cancelTimers) cancel()
     if (this.link === null) return

@@ -39,6 +39,7 @@ export class Rights {
   readonly #clock: Clock
   readonly #clusterOperations: SharedRead<readonly AclOperation[] | null>
   readonly #hiddenLists: Readonly<Record<ListSubject, SharedRead<boolean>>>
+  #mayDescribeCluster = false
 
   constructor(client: Pick<KafkaClient, 'send'>, clock: Clock) {
     this.#client = client
@@ -61,7 +62,9 @@ export class Rights {
         .send(describeCluster, { includeClusterAuthorizedOperations: true }, ANY_BROKER)
         .catch(nullIfUnsupported)
       const bits = response?.errorCode === 0 ? response.clusterAuthorizedOperations : -1
-      return bits < 0 ? null : toOperations(bits)
+      const operations = bits < 0 ? null : toOperations(bits)
+      this.#mayDescribeCluster = operations?.includes('DESCRIBE') === true
+      return operations
     })
   }
 
@@ -100,6 +103,16 @@ export class Rights {
 
   forget(): void {
     for (const read of [this.#clusterOperations, ...Object.values(this.#hiddenLists)]) read.forget()
+  }
+
+  /**
+   * Makes the next caller check again that it sees all groups. Without Describe on the cluster, the list counts as
+   * partial anyway, and the brokers would log the check.
+   */
+  forgetGroups(): void {
+    if (!this.#mayDescribeCluster) return
+    this.#clusterOperations.forget()
+    this.#hiddenLists.groups.forget()
   }
 
   #recent(signal: AbortSignal | undefined) {
