@@ -70,6 +70,13 @@ it('notices in a plan that the login no longer sees all groups', async () => {
   await client.connections.disconnect(input)
 })
 
+it('exports what the login may read, and names the rest', async () => {
+  const { warnings } = await client.configFiles.export({ connectionId, scopes: [] })
+  expect(warnings).toContainEqual(expect.stringMatching(/^This export lacks users, ACLs and roles/))
+  const scopes = [{ kind: 'user', pattern: '*' } as const]
+  await expect(client.configFiles.export({ connectionId, scopes })).rejects.toThrow('Describe permission')
+})
+
 it('says what the health check has not seen', async () => {
   expect(JSON.stringify(await client.health.check({ connectionId }))).toContain('authorized to describe')
 })

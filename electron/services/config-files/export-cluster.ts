@@ -1,22 +1,30 @@
 /** Writes a cluster as YAML, and says what the files cannot express. */
 import type { ObjectScope } from '#contract/config-files'
+import { AppError } from '#contract/errors'
 import { toScopeFilter } from './cluster-state.ts'
 import { formatState } from './format-state.ts'
-import { describeRefusedTopics, type LiveCluster, readLiveState } from './read-live-state.ts'
+import { ACLS_DENIED, describeRefusedTopics, type LiveCluster, readLiveState } from './read-live-state.ts'
 
 export async function exportCluster(
   cluster: LiveCluster,
   scopes: readonly ObjectScope[],
 ): Promise<{ text: string; warnings: string[] }> {
   const selection = scopes.length > 0 ? scopes : cluster.kinds.map((kind) => ({ kind, pattern: '*' }))
+  let lacksUsers = false
   const state = await readLiveState(cluster, {
     kinds: [...new Set(selection.map(({ kind }) => kind))],
     filter: toScopeFilter(selection),
+    onError: (_kind, error) => {
+      // The refusal is fatal only if the user has asked for these objects by name.
+      if (scopes.length > 0 || !(error instanceof AppError) || error.message !== ACLS_DENIED) throw error
+      lacksUsers = true
+    },
   })
   const gaps = [
     ...(state.hiddenTopics === null ? [] : [state.hiddenTopics]),
     ...describeRefusedTopics(state),
   ].map((reason) => `This export can lack topics. ${reason}`)
+  if (lacksUsers) gaps.push(`This export lacks users, ACLs and roles. ${ACLS_DENIED}`)
   const warnings = [...gaps, ...new Set(state.warnings)]
   if (state.otherAcls.length > 0)
     warnings.push(`ACLs that a KafkaUser cannot express are left out: ${state.otherAcls.length}.`)

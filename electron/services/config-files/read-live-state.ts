@@ -35,7 +35,7 @@ const REFUSALS = [
   'POLICY_VIOLATION',
 ]
 
-const ACLS_DENIED =
+export const ACLS_DENIED =
   'Users and ACLs cannot be read. The connection needs the Describe permission on the cluster.'
 
 export interface LiveCluster {
