@@ -8,6 +8,7 @@ import { EXIT_CODES, toPrintableText } from './terminal.ts'
 
 /** A longer value is printed in full, but does not widen its column. */
 const MAX_COLUMN_WIDTH = 60
+const LOWER_BOUND = /^≥\d+$/
 
 type Cell = string | number | boolean | null | readonly (string | number)[]
 export type Row = Readonly<Record<string, Cell>>
@@ -54,7 +55,9 @@ export function formatTable<Field extends string>(
   rows: readonly Readonly<Record<Field, Cell>>[],
 ): string {
   const lines = [fields.map(toHeading), ...rows.map((row) => fields.map((field) => toText(row[field], '-')))]
-  const isNumber = fields.map((field) => rows.some((row) => typeof row[field] === 'number'))
+  const isNumber = fields.map((field) =>
+    rows.some((row) => typeof row[field] === 'number' || LOWER_BOUND.test(String(row[field]))),
+  )
   return lines.map(createLineFormatter(lines, isNumber)).join('')
 }
 
@@ -120,6 +123,11 @@ export function reportGaps(
 /** Scripts read CSV by position, so a released list gets no further column there. */
 export function listOwnerField({ flags }: OutputCall): 'owner'[] {
   return flags.format === 'csv' ? [] : ['owner']
+}
+
+/** Marks a lower bound in a table. JSON and CSV keep the number. */
+export function markLowerBound({ flags }: OutputCall, value: number | null, isPartial: boolean): Cell {
+  return flags.format === 'table' && isPartial && value !== null ? `≥${value}` : value
 }
 
 /** Fields that only JSON has, because a table says the same in a note. */

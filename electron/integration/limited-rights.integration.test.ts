@@ -77,6 +77,13 @@ it('exports what the login may read, and names the rest', async () => {
   await expect(client.configFiles.export({ connectionId, scopes })).rejects.toThrow('Describe permission')
 })
 
+it.each(['groups list', 'groups describe team.reports'])(
+  'marks a partial lag in the table of %s',
+  async (line) => {
+    expect((await loupe.run([...line.split(' '), '--connection', 'Shared'])).stdout).toContain('≥3')
+  },
+)
+
 it('says what the health check has not seen', async () => {
   expect(JSON.stringify(await client.health.check({ connectionId }))).toContain('authorized to describe')
 })

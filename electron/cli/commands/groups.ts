@@ -12,6 +12,7 @@ import {
   countText,
   listJsonFields,
   listOwnerField,
+  markLowerBound,
   printObject,
   printRows,
   reportGaps,
@@ -42,7 +43,7 @@ const list = readCommand({
         ...listOwnerField(call),
         ...listJsonFields(call, 'isLagPartial'),
       ],
-      rows,
+      rows.map((row) => ({ ...row, lag: markLowerBound(call, row.lag, row.isLagPartial) })),
     )
     return reportGaps(call, { warnings, gaps })
   },
@@ -55,7 +56,8 @@ const describe = readCommand({
   flags: {},
   run: async (call) => {
     const { facts, warnings, gaps, ...lists } = await describeGroup(call, call.args[0] ?? '')
-    await printObject(call, facts, { ...lists, ...toGapList(call, gaps) })
+    const lag = markLowerBound(call, facts.lag, gaps.length > 0 || warnings.length > 0)
+    await printObject(call, { ...facts, lag }, { ...lists, ...toGapList(call, gaps) })
     return reportGaps(call, { warnings, gaps })
   },
 })

@@ -46,7 +46,9 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     width: 84,
     isNumeric: true,
     sortBy: ({ sampledStats }) => sampledStats?.lagAge?.seconds ?? null,
-    cell: ({ sampledStats }) => <LagAge age={sampledStats?.lagAge ?? null} />,
+    cell: ({ sampledStats, summary }) => (
+      <LagAge age={sampledStats?.lagAge ?? null} isPartial={summary?.isLagPartial === true} />
+    ),
   },
   {
     id: 'catch-up',

@@ -41,7 +41,7 @@ export function LagSummary({ detail, stats, age, points }: LagSummaryProps) {
           label="delay"
           title="Age of the oldest unread record in all partitions, estimated from the sampled offsets"
         >
-          {ageText(displayedAge)}
+          <AtLeast reason={displayedAge.isLowerBound ? null : hiddenReason}>{ageText(displayedAge)}</AtLeast>
         </Figure>
       )}
       <Figure label={`${lagRecords === 1 ? 'record' : 'records'}${kind === 'share' ? ' unprocessed' : ''}`}>

@@ -31,13 +31,20 @@ describe('trendText', () => {
     ['', 5_000, statsWith('unclear')],
     ['Rates appear after two samples', 5_000, null],
   ])('says %j', (text, lagRecords, stats) => {
-    expect(trendText({ kind: 'classic', lagRecords, members: [MEMBER] }, stats)).toBe(text)
+    expect(trendText({ kind: 'classic', lagRecords, members: [MEMBER], gaps: [] }, stats)).toBe(text)
+  })
+
+  it('does not say that all records are read if topics can be hidden', () => {
+    const gaps = [{ subject: 'topics', extent: 'partial', reason: 'Hidden.' } as const]
+    expect(trendText({ kind: 'classic', lagRecords: 0, members: [], gaps }, null)).toBe(
+      'No lag in the topics that you see',
+    )
   })
 
   it('reports how the lag grows if the group has no members', () => {
-    expect(trendText({ kind: 'classic', lagRecords: 9, members: [] }, statsWith('rising', 46))).toBe(
-      'No members, the lag grows by 46 rec/s',
-    )
+    expect(
+      trendText({ kind: 'classic', lagRecords: 9, members: [], gaps: [] }, statsWith('rising', 46)),
+    ).toBe('No members, the lag grows by 46 rec/s')
   })
 })
 

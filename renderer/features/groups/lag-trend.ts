@@ -1,4 +1,5 @@
 /** Describes how the lag of a group changes. */
+import { explainGaps } from '#contract/gaps'
 import type { GroupDetail, GroupPartition } from '#contract/groups'
 import type { GroupStats, LagAge } from '#contract/history'
 import { capitalize, forecastText } from '#contract/logic/health/forecast-text'
@@ -15,9 +16,10 @@ export function countPartitionsWithUnknownLag(partitions: readonly GroupPartitio
 
 /** Returns text such as `Catches up in about 3 min`. The text is empty if the trend is unclear. */
 export function trendText(
-  { kind, lagRecords, members }: Pick<GroupDetail, 'kind' | 'lagRecords' | 'members'>,
+  { kind, lagRecords, members, gaps }: Pick<GroupDetail, 'kind' | 'lagRecords' | 'members' | 'gaps'>,
   stats: Pick<GroupStats, 'readPerSecond' | 'forecast'> | null,
 ): string {
+  if (lagRecords === 0 && explainGaps(gaps, 'topics') !== null) return 'No lag in the topics that you see'
   if (lagRecords === 0) return kind === 'share' ? 'All records are processed' : 'All records are read'
   if (members.length === 0)
     return stats?.forecast.trend === 'rising' ? `No members, ${forecastText(stats.forecast)}` : 'No members'

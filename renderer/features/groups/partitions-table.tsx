@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { explainGaps } from '#contract/gaps'
 import type { GroupDetail } from '#contract/groups'
 import type { LagAge } from '#contract/history'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
@@ -129,8 +130,9 @@ export function PartitionsTable({ detail, ages, onActiveChange, onPreview }: Par
         rowTone={(row) => (row.kind === 'partition' && row.isUnassigned ? 'notice' : undefined)}
         empty={
           <EmptyState title="No partitions">
-            The group has {detail?.kind === 'share' ? 'not started on any partition' : 'committed no offsets'}{' '}
-            and its members have no partitions assigned.
+            The group has {detail?.kind === 'share' ? 'not started on any partition' : 'committed no offsets'}
+            {explainGaps(detail?.gaps, 'topics') !== null && ' in the topics that you see'}, and its members
+            have no partitions assigned.
           </EmptyState>
         }
       />

@@ -108,7 +108,7 @@ function GroupRow({
         </AtLeast>
       </td>
       <td>
-        <LagAge age={lagAge} />
+        <LagAge age={lagAge} isPartial={hiddenReason !== null} />
       </td>
       <td>
         <CatchUpTime forecast={forecast} />
