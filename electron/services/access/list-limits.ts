@@ -46,7 +46,7 @@ export function listLimits({
     limits.push({
       id: 'configs',
       title: 'The configs of the brokers',
-      effect: 'Loupe cannot show or compare them, or the quotas.',
+      effect: 'Loupe cannot show or compare the configs of brokers, or the quotas.',
       right: onAll('DescribeConfigs', 'cluster'),
     })
   if (hasGap('groups') || groups.some(({ operations }) => operations?.length === 0))

@@ -25,30 +25,37 @@ export function RequestPanel({
   const text = formatAccessRequest(limits, { format, principal, clusterName: useConnection().name })
   return (
     <aside className="access-request" aria-labelledby="access-request">
-      <h2 id="access-request">Request for an administrator</h2>
-      {limits.length === 0 ? (
-        <p className="secondary">Tick a right to build a request.</p>
-      ) : (
-        <>
-          <p className="secondary">
-            It asks for the {limits.length === 1 ? 'ticked right' : `${limits.length} ticked rights`}. You
-            send it yourself.
-            {principal === null && ' Add your principal, which this login does not reveal.'}
-          </p>
-          <div className="row">
-            <Segmented label="Format of the request" value={format} options={FORMATS} onChange={setFormat} />
-            <span className="fill" />
-            <Button
-              variant="primary"
-              icon={<Copy size={13} aria-hidden="true" />}
-              onClick={() => void copyText(text).then((isDone) => setCopy({ text, isDone }))}
-            >
-              {copy?.text !== text ? 'Copy the request' : copy.isDone ? 'Copied' : 'Copying failed'}
-            </Button>
-          </div>
-          <pre className="mono">{text}</pre>
-        </>
-      )}
+      <div className="access-request-content">
+        <h2 id="access-request">Request for an administrator</h2>
+        {limits.length === 0 ? (
+          <p className="secondary">Tick a right to build a request.</p>
+        ) : (
+          <>
+            <p className="secondary">
+              It asks for the {limits.length === 1 ? 'ticked right' : `${limits.length} ticked rights`}. You
+              send it yourself.
+              {principal === null && ' Add your principal, which this login does not reveal.'}
+            </p>
+            <div className="row">
+              <Segmented
+                label="Format of the request"
+                value={format}
+                options={FORMATS}
+                onChange={setFormat}
+              />
+              <span className="fill" />
+              <Button
+                variant="primary"
+                icon={<Copy size={13} aria-hidden="true" />}
+                onClick={() => void copyText(text).then((isDone) => setCopy({ text, isDone }))}
+              >
+                {copy?.text !== text ? 'Copy the request' : copy.isDone ? 'Copied' : 'Copying failed'}
+              </Button>
+            </div>
+            <pre className="mono">{text}</pre>
+          </>
+        )}
+      </div>
     </aside>
   )
 }
