@@ -10,6 +10,8 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
+import { createClientRoutes } from '../../electron/client-routes.ts'
+import { createTestRoutes } from '../../electron/test-control/test-routes.ts'
 import { commandScript } from '../../electron/testing/command-script.ts'
 
 const repositoryRoot = path.resolve(import.meta.dirname, '../..')
@@ -86,14 +88,10 @@ describe('a command', () => {
       const [method = '', path] = route.split(' ')
       return (await fetch(`http://127.0.0.1:${controlPort}${path}`, { method, headers })).status
     }
-    for (const route of [
-      'GET /topics/a/records',
-      'POST /keep',
-      'POST /reset',
-      'GET /clients',
-      'POST /faults',
-    ])
-      expect(await statusOf(route), route).toBe(401)
+    // Only the methods and paths are read, so the routes need nothing to act on.
+    const routes = [...createClientRoutes(Object.create(null)), ...createTestRoutes(() => Promise.reject())]
+    for (const { method, path } of routes)
+      expect.soft(await statusOf(`${method} ${path.replaceAll(/\{\w+\}/g, 'a')}`), path).toBe(401)
     expect(await statusOf('GET /clients', { authorization: `Bearer ${controlToken}` })).toBe(200)
     expect(await statusOf('GET /status')).toBe(200)
   })

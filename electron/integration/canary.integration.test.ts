@@ -401,8 +401,8 @@ it('shows no canary in any query or stream', async () => {
     failures['rule'] = await call('copy.get', { id: ruleId })
     expect(failures['rule']).toContain('The function failed')
   }, WAIT_TIMEOUT_MS)
-  expect(failures['connect.describe cast']).toContain('[hidden by masking] in iban cannot be cast to int32')
   expectNoCanary({ ...results, ...failures })
+  expect(failures['connect.describe cast']).toContain('[hidden by masking] in iban cannot be cast to int32')
   expectOnly(results, /^(FAILED|INVALID)/, {
     'localCluster.adminPassword': 'not secured',
     'producing.describeSchema': 'not found',
