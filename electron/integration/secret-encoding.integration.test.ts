@@ -5,8 +5,8 @@ import { PropertyReader } from '#broker/client/properties/property-reader'
 import { readClientAccess } from '#broker/client/properties/security-properties'
 import { forgetAccessTokens, getAccessToken } from '#broker/http/access-token'
 import { NO_CONNECTION_SECURITY } from '#contract/connections'
-import { buildClientAccess } from '../connections/client-access.ts'
-import { toClientProperties } from './client-properties.ts'
+import { buildClientAccess } from '../services/connections/client-access.ts'
+import { toClientProperties } from '../services/mirror/client-properties.ts'
 
 const TOKEN_URL = 'https://login.example.org'
 const read = (properties: Readonly<Record<string, string>>) =>
