@@ -230,7 +230,7 @@ test('commits the chosen offsets for a new group, and deletes them on Undo', asy
   await expect(page.getByText(/^Applied at/)).toBeVisible()
   expect(await readCommittedOffsets(kafkaClient, 'replica-of-audit')).toEqual(['0', '7', '0'])
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect(page.getByText('The group has no offsets yet:')).toBeVisible()
+  await expect(page.getByText('the group has no offsets, as before')).toBeVisible()
   expect(await readCommittedOffsets(kafkaClient, 'replica-of-audit')).toEqual([])
 })
 

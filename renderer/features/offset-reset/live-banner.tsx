@@ -56,7 +56,7 @@ export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
   if (reset.isUndone)
     return (
       <Banner tone="good" title="The reset is undone:">
-        the group has its earlier offsets again
+        {isNewGroup ? 'the group has no offsets, as before' : 'the group has its earlier offsets again'}
       </Banner>
     )
   if (isLocal && members.some(({ clientId }) => isDemoClient(clientId))) return <DemoBanner />
