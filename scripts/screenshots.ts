@@ -1,9 +1,11 @@
-/** `npm run screenshots`: takes the README's pictures of the app with a fresh demo shop. */
+/** `npm run screenshots`: takes the pictures of the README and the manual with a fresh demo shop. With names as arguments, it saves only those. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { openLauncher } from '../e2e/launch-app.ts'
+import { readBrokerAddress } from '../e2e/screens/local-cluster.ts'
 import { goTo, goToRoute } from '../e2e/screens/shell.ts'
 import { findChromium } from './test-tools.ts'
 
@@ -24,7 +26,7 @@ const PICTURES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   'client-dark': async (page) => {
     await goToRoute(page, '#/c/local/clients/demo-payments')
     await page.getByRole('button', { name: /^Show \d+ hint/ }).click()
-    await page.getByRole('radio', { name: '1 m', exact: true }).click()
+    await page.getByRole('radio', { name: '1 min', exact: true }).click()
     await page
       .getByRole('row', { name: /Produce/ })
       .first()
@@ -50,8 +52,40 @@ const PICTURES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
       .nth(2)
       .click()
   },
+  'produce-light': async (page) => {
+    await page.keyboard.press('Escape')
+    await goToRoute(page, '#/c/local/topics/customers?tab=messages&produce=true')
+    await page
+      .getByRole('combobox', { name: 'Key' })
+      .or(page.getByRole('textbox', { name: 'Key' }))
+      .first()
+      .fill('c-0042')
+    await page.locator('.produce .monaco-editor').click()
+    await page.keyboard.insertText('{"name": "Ada Lovelace", "country": "GB"}')
+    await page.getByRole('button', { name: /^Send/ }).first().click()
+  },
+  'reset-light': async (page) => {
+    await goToRoute(page, '#/c/local/groups/order-fulfilment?view=reset')
+    await page.getByRole('radio', { name: 'Time' }).click()
+    await page.keyboard.type('30 s ago\n')
+  },
+  'dead-letters-light': (page) => goToRoute(page, '#/c/local/topics/orders.dead-letters/dead-letters'),
+  'sql-light': async (page) => {
+    await goToRoute(page, '#/c/local/sql-example')
+    await page.getByText('wallet').first().waitFor()
+  },
+  'connection-light': async (page) => {
+    await goTo(page, 'Local clusters')
+    const address = await readBrokerAddress(page)
+    await page.locator('.connection-button').click()
+    await page.getByRole('menuitem', { name: 'Add connection' }).click()
+    await page.getByLabel('Bootstrap servers').fill(address)
+    await page.getByLabel('Name', { exact: true }).fill('Staging')
+    await page.getByRole('button', { name: 'Test', exact: true }).click()
+  },
 }
 
+const wantedNames = process.argv.slice(2)
 const chromium = findChromium()
 if (chromium.path === null) {
   process.stderr.write(`The pictures need Chromium: ${chromium.reason}\n`)
@@ -68,9 +102,11 @@ const { page, close } = await launcher.launch({
   },
 })
 try {
-  page.setDefaultTimeout(WARM_UP_MS)
+  page.setDefaultTimeout(scaleTimeout(WARM_UP_MS))
   await page.setViewportSize({ width: 1440, height: 900 })
+  if (wantedNames.length > 0 && !wantedNames.includes('welcome-light')) await page.waitForTimeout(WARM_UP_MS)
   for (const [name, open] of Object.entries(PICTURES)) {
+    if (wantedNames.length > 0 && !wantedNames.includes(name)) continue
     await page.keyboard.press('Escape') // closes the menu of the previous picture
     await page.emulateMedia({
       colorScheme: name.endsWith('dark') ? 'dark' : 'light',
