@@ -56,7 +56,7 @@ test('filters the loaded records while the cluster does not respond', async ({ l
   const filter = page.getByRole('combobox', { name: 'Filter records' })
   const grid = page.getByRole('grid', { name: 'Records of orders' })
   const rows = grid.getByRole('row').filter({ hasText: /c-\d/ })
-  const customerId = /c-\d+/.exec((await rows.first().textContent()) ?? '')?.[0] ?? ''
+  const customerId = /c-\d{4}/.exec((await rows.first().textContent()) ?? '')?.[0] ?? ''
   await filter.fill(customerId)
   await filter.press('Enter')
   await expect(grid.locator('mark').first()).toHaveText(customerId)
