@@ -144,6 +144,28 @@ it.each(SEEDS)('counts, filters and sorts as the search and DuckDB do, with seed
   expect(tagCounts).toHaveLength(3)
 })
 
+it('does not mistake a field for one with a similar name, and sorts mixed types by number', async () => {
+  await app.createTopic('names')
+  await app.produce('names', [
+    '{"Status":"up","_offset":7,"size":10,"payer":{"ID":1}}',
+    '{"status":"paid","_offset":5,"size":"n/a","payer":{"id":1}}',
+    '{"":1,"_offset":6,"size":9}',
+  ])
+  const { rows, input } = await scan('names')
+  const seen = new FieldCatalog().observe(rows, { addedFields: [], maxCharacters: 1e9, canWiden: true })
+  const fields = new Map(listTableFields(seen.fields, [], []).map((field) => [field.id, field]))
+  const sortSql = (name: string) =>
+    toViewSql(input, fields, {
+      sort: { columnId: fieldColumnId([name]), isDescending: false },
+    })?.text.replace('SELECT *', 'SELECT _offset')
+  expect(['status', 'Status', ''].map(sortSql)).toEqual([undefined, undefined, undefined])
+  expect(await queryOffsets(sortSql('_offset') ?? '')).toEqual([1, 2, 0])
+  expect(await queryOffsets(sortSql('size') ?? '')).toEqual([2, 0, 1])
+  for (const fieldPath of [['status'], ['payer', 'id']])
+    for (const { conditions, count } of countTopValues(rows, fieldColumnId(fieldPath), false)?.counts ?? [])
+      expect((await scan('names', conditions ?? [])).rows, JSON.stringify(conditions)).toHaveLength(count)
+})
+
 it('loads all fields of a wide value, and marks those of a longer one as unread', async () => {
   const valueOf = (count: number) =>
     JSON.stringify(

@@ -3,7 +3,7 @@ import { compareValues, JSON_NUMBER_PATTERN } from '#contract/logic/compare-valu
 import type { Comparison, Condition } from '#contract/logic/filter/condition'
 import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
 import { foldCase } from '#contract/logic/letter-case'
-import { type Cell, compileCellReader, pathOfColumn } from '#contract/logic/records/cells'
+import { type Cell, listFields, pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
 import { parseInstant } from '#contract/logic/records/sort-records'
 import type { FilterTarget, RecordPreview } from '#contract/messages'
 
@@ -39,11 +39,11 @@ export function countTopValues(
   const target = targetOfColumn(columnId)
   if (target === null) return null
   const read =
-    target.type === 'partition'
-      ? readPartition
+    target.type === 'field'
+      ? (row: RecordPreview) => readField(row, target.path, isCaseSensitive)
       : target.type === 'key'
         ? readKey
-        : compileCellReader(columnId)
+        : readPartition
   const groups = new Map<string, { readonly text: string; count: number }>()
   const totals = { missing: 0, unread: 0 }
   let hasArrays = false
@@ -106,6 +106,28 @@ function targetOfColumn(columnId: string): FilterTarget | null {
 }
 
 const readPartition = ({ partition }: RecordPreview): Cell => ({ type: 'number', text: String(partition) })
+
+/** As in a condition, a name that an object lacks stands for a name that differs only in letter case. */
+function readField({ value }: RecordPreview, path: readonly string[], isCaseSensitive: boolean): Cell {
+  const cell = readFieldCell(value, path)
+  if (cell.type !== 'missing' || isCaseSensitive) return cell
+  const listNames = (parentPath: readonly string[]) => {
+    if (parentPath.length === 0) return [...(listFields(value)?.keys() ?? [])]
+    const { type, text } = readFieldCell(value, parentPath)
+    if (type !== 'object') return []
+    return listJsonChildren(text, findJsonRoot(text), Number.POSITIVE_INFINITY).children.map(
+      ({ name }) => name,
+    )
+  }
+  const foundPath: string[] = []
+  for (const name of path) {
+    const names = listNames(foundPath)
+    const lowerCaseName = name.toLowerCase()
+    const twin = names.includes(name) ? name : names.find((other) => other.toLowerCase() === lowerCaseName)
+    foundPath.push(twin ?? name)
+  }
+  return readFieldCell(value, foundPath)
+}
 
 function readKey({ key }: RecordPreview): Cell {
   if (key.kind === 'null') return { type: 'missing', text: '' }

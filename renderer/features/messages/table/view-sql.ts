@@ -21,7 +21,12 @@ const RECORD_COLUMNS: Readonly<Record<string, string>> = {
   headers: 'cardinality(_headers)',
 }
 
-type Fields = ReadonlyMap<string, Pick<TableField, 'path' | 'kind' | 'isDigits'>>
+/** SQL calls a field with one of these names `value._key`. */
+const RENAMED_FIELD = /^_(key|partition|offset|timestamp|headers|value)$/i
+/** These are renamed only in some statements. An empty name gets no column. */
+const UNREACHABLE_FIELD = /^(_(bytes|key_size|value_size|schema_id))?$/i
+
+type Fields = ReadonlyMap<string, Pick<TableField, 'path' | 'kind' | 'isDigits' | 'isKnown'>>
 type Question = { readonly sort: RecordSort } | { readonly countBy: string }
 
 export interface ViewSql {
@@ -34,8 +39,8 @@ export interface ViewSql {
 export function toViewSql(input: ScanInput, fields: Fields, question: Question): ViewSql | null {
   const columnId = 'sort' in question ? question.sort.columnId : question.countBy
   const path = pathOfColumn(columnId)
-  const column = path === null ? RECORD_COLUMNS[columnId] : quotePath(path)
-  if (column === undefined) return null
+  const column = path === null ? (RECORD_COLUMNS[columnId] ?? null) : toColumn(path, fields)
+  if (column === null) return null
   const omissions = [
     ...(input.predicate === '' ? [] : ['the JavaScript condition']),
     ...(input.from.type === 'group' ? ['the start at the offsets of a group'] : []),
@@ -51,11 +56,10 @@ export function toViewSql(input: ScanInput, fields: Fields, question: Question):
   const direction = 'sort' in question && question.sort.isDescending ? ' DESC' : ''
   const field = fields.get(columnId)
   const sortKeys = [
-    ...(field?.isDigits
-      ? [`TRY_CAST(${column} AS DOUBLE)`]
-      : field?.kind === 'array'
-        ? [`len(${column})`]
-        : []),
+    ...(field?.isDigits ? [`TRY_CAST(${column} AS DOUBLE)`] : []),
+    // A field with mixed types is text in SQL, where 10 comes before 9.
+    ...(field?.kind === 'mixed' ? [`TRY_CAST(${column}::VARCHAR AS DOUBLE)`] : []),
+    ...(field?.kind === 'array' ? [`len(${column})`] : []),
     column,
     ...(columnId === 'record' ? ['_offset'] : []),
   ]
@@ -85,7 +89,16 @@ function countLines(lines: readonly string[], commentCount: number): string[] {
   ]
 }
 
-const quotePath = (path: readonly string[]) => path.map(quoteIdentifier).join('.')
+/** Returns null if the name would select no column, or that of another field: SQL ignores letter case. */
+function toColumn([name = '', ...names]: readonly string[], fields: Fields): string | null {
+  const hasTwin = [...fields.values()].some(
+    ({ path: [other = ''], isKnown }) =>
+      isKnown && other !== name && other.toLowerCase() === name.toLowerCase(),
+  )
+  if (hasTwin || UNREACHABLE_FIELD.test(name)) return null
+  return [RENAMED_FIELD.test(name) ? `value.${name}` : name, ...names].map(quoteIdentifier).join('.')
+}
+
 const toTimestamp = (ms: number | string) => `epoch_ms(${BigInt(ms)})`
 
 function listRangeConditions({ from, to, partitions }: ScanInput): string[] {
@@ -132,18 +145,20 @@ function toPositiveCondition(filter: RecordFilter, fields: Fields): string | nul
         filter,
       )
     case 'field':
-      return compareField(fields.get(fieldColumnId(target.path)), filter)
+      return compareField(target.path, fields, filter)
     default:
       // A search of the text also sees the names of fields, and the punctuation of JSON.
       return null
   }
 }
 
-function compareField(field: ReturnType<Fields['get']>, filter: RecordFilter): string | null {
+function compareField(path: readonly string[], fields: Fields, filter: RecordFilter): string | null {
   const { operator, value } = filter
+  const field = fields.get(fieldColumnId(path))
+  const column = toColumn(path, fields)
+  if (field === undefined || column === null) return null
   // In SQL, a null and a missing field are the same.
-  if (field === undefined || operator === 'exists' || value.toLowerCase() === 'null') return null
-  const column = quotePath(field.path)
+  if (operator === 'exists' || value.toLowerCase() === 'null') return null
   const symbol = operator === 'contains' || operator === 'matches' ? null : SYMBOLS[operator]
   switch (field.kind) {
     case 'number':
