@@ -87,6 +87,23 @@ export function zoneLabel(zone: TimeZone, atMs: number): string {
   return `UTC${offsetMinutes < 0 ? '\u2212' : '+'}${hours}${minutes === 0 ? '' : `:${padTwoDigits(minutes)}`}`
 }
 
+/**
+ * Names the zone of a column of times. An offset would be wrong for half of the year in a zone with daylight saving
+ * time, so such a zone has its name.
+ */
+export function columnZoneLabel(zone: TimeZone, nowMs: number): string {
+  const labels = new Set(
+    Array.from({ length: 13 }, (_, month) => zoneLabel(zone, nowMs - month * 28 * DAY_MS)),
+  )
+  if (labels.size === 1) return zoneLabel(zone, nowMs)
+  return zone === 'local' ? 'local' : zoneCity(zone)
+}
+
+/** Returns `New York` for `America/New_York`. */
+export function zoneCity(zone: TimeZone): string {
+  return zone.replace(/.*\//, '').replaceAll('_', ' ')
+}
+
 function toDateParts(timestampMs: number, zone: TimeZone): DateParts {
   const date = new Date(toWallClockMs(timestampMs, zone))
   return {

@@ -1,7 +1,14 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { parseTime } from '#contract/logic/parse-time'
-import { dayBounds, formatDate, formatDateTime, formatIso, zoneLabel } from './format-time.ts'
+import {
+  columnZoneLabel,
+  dayBounds,
+  formatDate,
+  formatDateTime,
+  formatIso,
+  zoneLabel,
+} from './format-time.ts'
 
 it('shows and parses times in every zone as Intl does', () => {
   const random = new SeededRandom(65)
@@ -27,4 +34,10 @@ it('knows a day of 23 hours, and labels an unknown zone as the UTC that it shows
     'UTC',
     '1970-01-01 00:00:00.000',
   ])
+})
+
+it('labels a column with an offset only if it holds all year', () => {
+  const zones = ['utc', 'Asia/Kolkata', 'Europe/London', 'America/New_York']
+  const labels = zones.map((zone) => columnZoneLabel(zone, Date.UTC(2026, 11, 30)))
+  expect(labels).toEqual(['UTC', 'UTC+5:30', 'London', 'New York'])
 })

@@ -6,7 +6,7 @@ import { useBrokerCount } from '../../domain/cluster/use-cluster-summary.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { connectionIndicator, GUARD_EXPLANATIONS, GUARD_STATES } from '../../domain/connection/environment.ts'
 import { useAlerts } from '../../domain/health/use-cluster-health.ts'
-import { zoneLabel } from '../../lib/format-time.ts'
+import { zoneCity, zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
@@ -24,10 +24,7 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
       <div className="status-scope" ref={summaryRef} />
       {timeZone !== 'local' && (
         <PageLink to={routes.settings({ setting: 'timeZone' })}>
-          Times in{' '}
-          {timeZone === 'utc'
-            ? 'UTC'
-            : `${timeZone.replace(/.*\//, '').replaceAll('_', ' ')} (${zoneLabel(timeZone, nowMs())})`}
+          Times in {timeZone === 'utc' ? 'UTC' : `${zoneCity(timeZone)} (${zoneLabel(timeZone, nowMs())})`}
         </PageLink>
       )}
       {profile !== undefined && (

@@ -60,7 +60,7 @@ export interface RecordColumnOptions {
   readonly keyWidth: number
   /** For each of `fields`, whether its column is right-aligned. */
   readonly numericFlags: readonly boolean[]
-  /** Label of the time zone, such as `UTC+1`. */
+  /** Label of the time zone, such as `UTC+9` or `Zurich`. */
   readonly zone: string
   readonly timeZone: TimeZone
   /** True if the time column shows dates, which need a wider column. */

@@ -10,7 +10,7 @@ import type { RecordPreview } from '#contract/messages'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { cx } from '../../lib/cx.ts'
-import { zoneLabel } from '../../lib/format-time.ts'
+import { columnZoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import type { CellPoint } from '../../ui/data-table/columns.ts'
@@ -212,7 +212,7 @@ function useRecordColumns(
       recordColumns({
         keyWidth,
         numericFlags: alignments.split('').map((alignment) => alignment === 'r'),
-        zone: zoneLabel(timeZone, nowMs()),
+        zone: columnZoneLabel(timeZone, nowMs()),
         timeZone,
         hasDates: showsDates,
         fields,

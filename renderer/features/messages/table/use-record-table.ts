@@ -9,7 +9,7 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { zoneLabel } from '../../../lib/format-time.ts'
+import { columnZoneLabel } from '../../../lib/format-time.ts'
 import { nowMs } from '../../../lib/now.ts'
 import { type Column, isColumnVisible } from '../../../ui/data-table/columns.ts'
 import { hasRecordsFromOtherDays, widthOfKeys } from '../columns.tsx'
@@ -96,7 +96,11 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
   const columns = useMemo(() => {
     const options = { fields, timeZone, hasDates, highlight, positionLength, showsAborted }
     return orderColumns(
-      tableColumns({ ...options, zone: zoneLabel(timeZone, nowMs()), keyWidth: widthOfKeys(keyLength) }),
+      tableColumns({
+        ...options,
+        zone: columnZoneLabel(timeZone, nowMs()),
+        keyWidth: widthOfKeys(keyLength),
+      }),
       layout.order,
     )
   }, [fields, timeZone, hasDates, highlight, positionLength, showsAborted, keyLength, layout.order])
