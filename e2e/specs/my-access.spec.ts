@@ -44,6 +44,8 @@ test('marks counts and lag as lower bounds', async ({ loupe: { page, dataDirecto
   await saveScreenshot(page, 'limited-groups')
   await goToRoute(page, `${home}/topics/team.audit`)
   await expect(page.getByText('You may not read team.audit')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Progress' }).getByRole('status')).toHaveText('Not read')
+  await expect(page.getByRole('button', { name: 'Read more' })).toBeHidden()
   await saveScreenshot(page, 'limited-records')
 })
 

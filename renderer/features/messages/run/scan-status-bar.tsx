@@ -13,7 +13,7 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { Button } from '../../../ui/button.tsx'
 import { liveBars, recentRate } from '../scan/live-series.ts'
-import { calculateLag, failedPartitions, type ScanModel } from '../scan/scan-model.ts'
+import { calculateLag, failedPartitions, hasReadNothing, type ScanModel } from '../scan/scan-model.ts'
 import { formatResultCount } from '../scan/scan-text.ts'
 import type { Scan } from '../scan/use-scan.ts'
 import { countMatchesPerBar, estimateScannedBars, type TimeBars } from './histogram-model.ts'
@@ -60,7 +60,9 @@ export function ScanStatusBar(props: ScanStatusBarProps) {
             Stop
           </Button>
         )}
-        {state === 'ended' && !isLive && model.rest.length > 0 && <ReadMoreButton {...props} />}
+        {state === 'ended' && !isLive && model.rest.length > 0 && !hasReadNothing(model) && (
+          <ReadMoreButton {...props} />
+        )}
       </span>
       {props.children}
     </div>
@@ -169,6 +171,7 @@ function ReadProgress({ scan, histogram, newerRecordCount }: ScanStatusBarProps)
   const readCountText = formatInteger(model.scannedRecords)
   const rangeRecordCount = histogram === null ? null : Math.max(histogram.recordCount, model.scannedRecords)
   if (state === 'idle' || (state === 'failed' && model.scannedRecords === 0)) return ''
+  if (state === 'ended' && hasReadNothing(model)) return ''
   if (model.end === 'end') {
     const { length: partitionCount } = model.partitions
     const { length: failedCount } = failedPartitions(model)
@@ -185,8 +188,9 @@ function ReadProgress({ scan, histogram, newerRecordCount }: ScanStatusBarProps)
       ? rangeRecordCount
       : Math.min(rangeRecordCount, input?.readLimit ?? rangeRecordCount)
   const progress = `${readCountText} of ${formatInteger(recordsToRead)} read`
-  const remainingMs =
-    (model.elapsedMs * (recordsToRead - model.scannedRecords)) / Math.max(1, model.scannedRecords)
+  // Without a record there is no speed, for example while the link is down.
+  if (model.scannedRecords === 0) return progress
+  const remainingMs = (model.elapsedMs * (recordsToRead - model.scannedRecords)) / model.scannedRecords
   const showsTimeLeft =
     state === 'running' && model.elapsedMs > MIN_ELAPSED_MS_FOR_ESTIMATE && remainingMs >= 1_000
   return showsTimeLeft

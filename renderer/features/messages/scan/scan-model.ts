@@ -187,6 +187,11 @@ export function failedPartitions({ partitions }: ScanModel): readonly PartitionP
   return partitions.filter(({ error }) => error !== null).sort((a, b) => a.partition - b.partition)
 }
 
+/** True if every partition failed before it delivered a record, so that the scan says nothing about the topic. */
+export function hasReadNothing({ partitions, scannedRecords }: ScanModel): boolean {
+  return scannedRecords === 0 && partitions.length > 0 && partitions.every(({ error }) => error !== null)
+}
+
 function raiseEndOffsets(endOffsets: ScanModel['endOffsets'], partitions: readonly PartitionProgress[]) {
   const raisedOffsets = new Map(endOffsets)
   for (const { partition, toOffset } of partitions)

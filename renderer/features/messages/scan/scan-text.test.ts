@@ -80,6 +80,16 @@ describe('the record count shown for an incomplete scan', () => {
     expect(formatResultCount({ ...scan, state: 'ended', error: null }, true)).toBe('0 matches')
   })
 
+  it('calls the matches loaded while a search has read nothing', () => {
+    expect(formatResultCount({ ...scan, state: 'running', error: null }, true)).toBe('2 loaded matches')
+  })
+
+  it('claims no count if no partition could be read', () => {
+    const model = { ...EMPTY_SCAN, partitions: [failedPartition(0)] }
+    expect(formatResultCount({ ...scan, model, state: 'ended', staleRows: [] }, false)).toBe('Not read')
+    expect(formatResultCount({ ...scan, staleRows: [] }, true)).toBe('Not searched')
+  })
+
   it('does not count rows that the filter was not applied to', () => {
     expect(formatResultCount({ ...scan, staleRowsMatchFilter: false }, true)).toBe('Not searched')
   })

@@ -3,15 +3,15 @@
 import { formatInteger, plural } from '#contract/logic/format-number'
 import { formatPartitions } from '#contract/logic/records/partition-text'
 import type { PartitionProgress } from '#contract/messages'
-import type { SkippedPartition } from './scan-model.ts'
+import { hasReadNothing, type SkippedPartition } from './scan-model.ts'
 import type { ScanSnapshot } from './scan-session.ts'
 
 /** Maximum number of partitions to list. Any further partitions are shown as a count. */
 const MAX_LISTED_PARTITIONS = 5
 
 /**
- * Formats the number of records or matches. If the scan failed, counts the previously loaded rows that the table still
- * shows.
+ * Formats the number of records or matches. If the scan failed or has read nothing yet, counts the previously loaded
+ * rows that the table still shows.
  */
 export function formatResultCount(scan: Omit<ScanSnapshot, 'samples'>, isFiltered: boolean): string {
   const { model, state, staleRows, staleRowsMatchFilter } = scan
@@ -21,6 +21,10 @@ export function formatResultCount(scan: Omit<ScanSnapshot, 'samples'>, isFiltere
     return staleRowsMatchFilter ? plural(staleRows.length, 'loaded match', 'loaded matches') : 'Not searched'
   }
   const staleCount = staleRowsMatchFilter && state === 'running' ? staleRows.length : 0
+  if (staleCount > 0 && isFiltered && model.scannedRecords === 0)
+    return plural(staleCount, 'loaded match', 'loaded matches')
+  if (hasReadNothing(model) || (state === 'failed' && model.scannedRecords === 0 && model.rows.length === 0))
+    return isFiltered ? 'Not searched' : 'Not read'
   const matchCount = Math.max(staleCount, model.matchedRecords)
   if (isFiltered) return plural(matchCount, 'match', 'matches')
   return plural(scan.input?.from.type === 'live' ? matchCount : model.rows.length, 'record')
