@@ -214,11 +214,12 @@ export function describeRows({ rows, isComplete }: RecordTable, isFiltered: bool
 
 function labelOf({ texts }: ValueCount, timeZone: TimeZone | null): string {
   if (texts.length === 0) return '(missing)'
-  const [first = '', last] = texts.map(
-    (text) =>
-      (timeZone === null ? null : formatInstant(text, timeZone)?.replace(/\.\d+$/, '')) ??
-      (text || '(empty)'),
-  )
+  const [first = '', last] = texts.map((text) => {
+    const time = timeZone === null ? null : formatInstant(text, timeZone)
+    // Ranges divide at whole seconds, but two single values can differ in their fraction alone.
+    if (time !== null) return texts.length > 1 ? time.replace(/\.\d+$/, '') : time
+    return text === text.trim() ? text || '(empty)' : JSON.stringify(text)
+  })
   const isSameDay = timeZone !== null && last?.slice(0, 10) === first.slice(0, 10)
   const label = last === undefined ? first : `${first} to ${isSameDay ? last.slice(11) : last}`
   return label.length > MAX_LABEL_CHARACTERS ? `${label.slice(0, MAX_LABEL_CHARACTERS)}…` : label
