@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { Command, PaletteTarget } from '../../navigation/feature.ts'
 import { routes } from '../../navigation/routes.ts'
-import { findCommandRows, findTargetRows, splitAtHighlights, type TargetSources } from './palette-model.ts'
+import {
+  findCommandRows,
+  findTargetRows,
+  joinRows,
+  splitAtHighlights,
+  type TargetSources,
+} from './palette-model.ts'
 
 const topicTarget = (name: string): PaletteTarget => ({
   id: name,
@@ -50,6 +56,15 @@ describe('findCommandRows', () => {
     expect(commandLabels('> night')).toEqual(['Use dark theme'])
     expect(commandLabels('')).toEqual([])
   })
+})
+
+it('lists a command with the words of the query before names with its scattered letters', () => {
+  const resources = [topicTarget('dead-parking'), topicTarget('darkroom')]
+  const rows = joinRows('dark', {
+    targets: findTargetRows('dark', { ...sources, resources }),
+    commands: findCommandRows('dark', commands),
+  })
+  expect(rows.map(({ label }) => label)).toEqual(['darkroom', 'Use dark theme', 'dead-parking'])
 })
 
 describe('splitAtHighlights', () => {

@@ -115,6 +115,25 @@ export function findCommandRows(query: string, commands: readonly Command[]): re
     }))
 }
 
+/** Lists commands after the targets, but a command with the words of the query before targets with scattered letters. */
+export function joinRows(
+  query: string,
+  { targets, commands }: Readonly<Record<'targets' | 'commands', readonly PaletteRow[]>>,
+): readonly PaletteRow[] {
+  const text = query.trim().toLowerCase()
+  const namedCommands = commands.filter(
+    (row) => text.length >= MIN_KEYWORD_LENGTH && !row.disabledReason && hasWords(row, text),
+  )
+  const position =
+    targets.findLastIndex(
+      ({ label, item }) => label.toLowerCase().includes(text) || hasWords({ ...item, label }, text),
+    ) + 1
+  return [
+    ...targets.toSpliced(position, 0, ...namedCommands),
+    ...commands.filter((row) => !namedCommands.includes(row)),
+  ]
+}
+
 /** Guides come after everything that does the job, and letters scattered over their long titles do not count. */
 export function findGuideRows(query: string, guides: readonly PaletteTarget[]): readonly PaletteRow[] {
   if (query.trim().length < MIN_KEYWORD_LENGTH) return []

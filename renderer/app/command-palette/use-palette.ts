@@ -3,7 +3,7 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
 import type { Command, ResourceChoice } from '../../navigation/feature.ts'
 import { useSwitchToPage } from '../../navigation/navigation.tsx'
-import { findCommandRows, findGuideRows, findTargetRows, type PaletteRow } from './palette-model.ts'
+import { findCommandRows, findGuideRows, findTargetRows, joinRows, type PaletteRow } from './palette-model.ts'
 import { usePaletteSources } from './use-palette-sources.ts'
 import { type ShellActions, useShellCommands } from './use-shell-commands.ts'
 
@@ -52,8 +52,7 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
   const rows =
     command === null
       ? [
-          ...targets,
-          ...findCommandRows(query, [...commands, ...shellCommands]),
+          ...joinRows(query, { targets, commands: findCommandRows(query, [...commands, ...shellCommands]) }),
           ...findGuideRows(query, guides),
         ]
       : targets
