@@ -40,6 +40,8 @@ export function SelectField<T extends string>(props: SelectFieldProps<T>) {
       allowDeselect={false}
       searchable={isSearchable}
       {...(isSearchable ? { limit: MAX_SHOWN_OPTIONS } : {})}
+      // Typing replaces the label of the current option.
+      onFocus={(event) => isSearchable && event.currentTarget.select()}
       maxDropdownHeight={320}
       {...(width === undefined ? {} : { w: width })}
       comboboxProps={{ shadow: 'none', transitionProps: { duration: 80 }, withinPortal: !isInPopover }}
