@@ -36,6 +36,16 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
     ],
   },
   {
+    title: 'Records table',
+    shortcuts: [
+      { keys: '→', description: 'Select a cell; also ←. Shift with an arrow selects several cells' },
+      { keys: 'mod+a', description: 'Select all cells' },
+      { keys: 'mod+c', description: 'Copy the selected cells for a spreadsheet' },
+      { keys: 'alt+↓', description: 'Open the menu of the column' },
+      { keys: 'alt+Enter', description: 'Exclude a value in the menu of the column' },
+    ],
+  },
+  {
     title: 'Editors',
     shortcuts: [
       { keys: 'mod+Enter', description: 'Run the SQL query' },
