@@ -112,9 +112,9 @@ it.each(SEEDS)('counts, filters and sorts as the search and DuckDB do, with seed
       const conditions = valueCount.conditions ?? expect.fail()
       const isExcluding = random.below(2) === 0
       const found = await scan(topic, isExcluding ? [negate(conditions) ?? expect.fail()] : conditions)
-      expect(found.rows, JSON.stringify(conditions)).toHaveLength(
-        isExcluding ? RECORD_COUNT - valueCount.count : valueCount.count,
-      )
+      expect
+        .soft(found.rows, JSON.stringify(conditions))
+        .toHaveLength(isExcluding ? RECORD_COUNT - valueCount.count : valueCount.count)
       const sql =
         toViewSql(found.input, fields, { sort: { columnId: 'record', isDescending: false } }) ?? expect.fail()
       if (sql.isComplete && sampled.includes(valueCount))
@@ -134,7 +134,7 @@ it.each(SEEDS)('counts, filters and sorts as the search and DuckDB do, with seed
     const expected = await queryOffsets(
       `SELECT _offset FROM "${topic}" WHERE "${name}" IS NOT NULL ORDER BY "${name}"::${type} ${isDescending ? 'DESC' : ''}, _offset`,
     )
-    expect(offsetsOf(sorted).slice(0, expected.length), name).toEqual(expected)
+    expect.soft(offsetsOf(sorted).slice(0, expected.length), name).toEqual(expected)
   }
   const tags = fieldColumnId(['tags'])
   const { rows: tagCounts } = await app.run(toViewSql(wholeInput, fields, { countBy: tags })?.text ?? '')
