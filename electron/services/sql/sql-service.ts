@@ -4,6 +4,7 @@
  */
 
 import { createHash, randomUUID } from 'node:crypto'
+import fs from 'node:fs/promises'
 import path from 'node:path'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
@@ -16,6 +17,7 @@ import {
   MAX_RESULT_ROWS,
   type SqlProgress,
   type SqlResult,
+  type SqlRow,
   type SqlRun,
   type SqlScope,
   SqlStatement,
@@ -59,6 +61,9 @@ const DEFAULT_LIMITS: SqlLimits = {
   resultRows: MAX_RESULT_ROWS,
   timeoutMs: 120_000,
 }
+
+/** An audit of a large topic joins many records, and the user cannot raise its limit. */
+const SERVICE_QUERY_TIMEOUT_MS = 3_600_000
 
 /** Number of a statement's topics whose formats are compared with the topic to which its result is produced. */
 const MAX_COMPARED_TOPICS = 4
@@ -174,6 +179,36 @@ export class SqlService {
     }
   }
 
+  /** Runs a statement for another service, and returns all its rows. It can read no file, and leaves no history. */
+  async *query(connectionId: ConnectionId, text: string, context: CallContext) {
+    const id = randomUUID()
+    const resultFile = this.#history.resultFilePath(id)
+    const options = {
+      id,
+      scope: 'all',
+      filesFolder: path.join(this.#settings.folder, 'no-files'),
+      limits: { timeoutMs: SERVICE_QUERY_TIMEOUT_MS },
+      maskingId: this.#currentMaskingId(connectionId),
+    } as const
+    try {
+      for await (const event of this.#execute({ connectionId, text, parameters: {} }, options, context)) {
+        if ('step' in event) {
+          yield event
+          continue
+        }
+        const { columns, rowCount, notes } = event
+        const rows: SqlRow[] = []
+        const engine = await this.#getEngine()
+        while (rows.length < rowCount)
+          rows.push(...(await engine.rows({ resultFile, columns, rowCount, offset: rows.length }, context)))
+        return { columns, rows, notes }
+      }
+      throw new AppError('cancelled', 'The query was stopped.')
+    } finally {
+      await fs.rm(resultFile, { force: true })
+    }
+  }
+
   dispose(): Promise<void> {
     return this.#thread.dispose()
   }
@@ -273,10 +308,10 @@ export class SqlService {
 
   async *#run(
     statement: SqlStatement,
-    { scope, filesFolder, limits }: RunOptions,
+    options: RunOptions,
     context: CallContext,
   ): AsyncGenerator<SqlProgress | SqlRun> {
-    const { clock, services, logger } = this.#dependencies
+    const { clock, logger } = this.#dependencies
     const runInfo = {
       ...statement,
       id: randomUUID(),
@@ -302,57 +337,9 @@ export class SqlService {
     }
     let failureMessage: string | null = 'The query was stopped.'
     try {
-      const {
-        tables,
-        files,
-        edits,
-        notes: fileNotes,
-      } = await this.#resolveTables(statement, filesFolder, context)
-      const sources: Record<string, TopicSource | RowSource | FileSource> = Object.fromEntries(files)
-      for (const [view, table] of tables) {
-        if ('state' in table) {
-          const notes: string[] = []
-          const addWarning = (text: string) => void notes.push(`kafka.${table.state.name}: ${text}`)
-          const rows = await this.#createOutage(table.connectionId, context.signal).outlast(() => {
-            notes.length = 0
-            return table.state.readRows({
-              ...context,
-              services: services(),
-              connectionId: table.connectionId,
-              nowMs: clock.nowMs(),
-              addWarning,
-            })
-          })
-          sources[view] = { columns: table.state.columns, rows, notes }
-        } else
-          sources[view] = withSizes(
-            scope === 'snapshot'
-              ? await this.#createTopicSource(table)
-              : await this.#createTopicSourceWithStats(table, context),
-            statement,
-          )
-      }
-      if (runInfo.maskingId !== this.#currentMaskingId(statement.connectionId))
-        throw new AppError('invalid-input', 'Masking was changed during the query. Run it again.')
-      const maskingNotes = runInfo.maskingId === undefined ? [] : [MASKING_NOTE]
-      const call = {
-        folder: this.#settings.folder,
-        filesFolder,
-        limits: { ...this.#settings.limits, ...limits },
-        statement,
-        scope,
-        sources,
-        edits,
-        resultFile: this.#history.resultFilePath(runInfo.id),
-      }
-      for await (const progressOrResult of (await this.#getEngine()).run(call, context)) {
-        if ('columns' in progressOrResult) failureMessage = null
-        yield 'columns' in progressOrResult
-          ? saveRunToHistory(
-              { ...progressOrResult, notes: [...maskingNotes, ...fileNotes, ...progressOrResult.notes] },
-              null,
-            )
-          : progressOrResult
+      for await (const event of this.#execute(statement, { ...options, ...runInfo }, context)) {
+        if ('columns' in event) failureMessage = null
+        yield 'columns' in event ? saveRunToHistory(event, null) : event
       }
     } catch (error) {
       if (context.signal.aborted) return
@@ -361,6 +348,59 @@ export class SqlService {
     } finally {
       if (failureMessage !== null) saveRunToHistory(null, failureMessage)
     }
+  }
+
+  async *#execute(
+    statement: SqlStatement,
+    { scope, filesFolder, limits, id, maskingId }: RunOptions & Pick<SqlRun, 'id' | 'maskingId'>,
+    context: CallContext,
+  ): AsyncGenerator<SqlProgress | SqlResult> {
+    const { clock, services } = this.#dependencies
+    const {
+      tables,
+      files,
+      edits,
+      notes: fileNotes,
+    } = await this.#resolveTables(statement, filesFolder, context)
+    const sources: Record<string, TopicSource | RowSource | FileSource> = Object.fromEntries(files)
+    for (const [view, table] of tables) {
+      if ('state' in table) {
+        const notes: string[] = []
+        const addWarning = (text: string) => void notes.push(`kafka.${table.state.name}: ${text}`)
+        const rows = await this.#createOutage(table.connectionId, context.signal).outlast(() => {
+          notes.length = 0
+          return table.state.readRows({
+            ...context,
+            services: services(),
+            connectionId: table.connectionId,
+            nowMs: clock.nowMs(),
+            addWarning,
+          })
+        })
+        sources[view] = { columns: table.state.columns, rows, notes }
+      } else
+        sources[view] = withSizes(
+          scope === 'snapshot'
+            ? await this.#createTopicSource(table)
+            : await this.#createTopicSourceWithStats(table, context),
+          statement,
+        )
+    }
+    if (maskingId !== this.#currentMaskingId(statement.connectionId))
+      throw new AppError('invalid-input', 'Masking was changed during the query. Run it again.')
+    const maskingNotes = maskingId === undefined ? [] : [MASKING_NOTE]
+    const call = {
+      folder: this.#settings.folder,
+      filesFolder,
+      limits: { ...this.#settings.limits, ...limits },
+      statement,
+      scope,
+      sources,
+      edits,
+      resultFile: this.#history.resultFilePath(id),
+    }
+    for await (const event of (await this.#getEngine()).run(call, context))
+      yield 'columns' in event ? { ...event, notes: [...maskingNotes, ...fileNotes, ...event.notes] } : event
   }
 
   async #createProduceCall(
