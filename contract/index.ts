@@ -3,6 +3,7 @@
 import { access } from './access.ts'
 import { acls } from './acls.ts'
 import { activity } from './activity.ts'
+import { audit } from './audit.ts'
 import { balancer } from './balancer.ts'
 import { brokers } from './brokers.ts'
 import { changes } from './changes.ts'
@@ -67,6 +68,7 @@ export const contract = {
   ksql,
   streamDebug,
   sql,
+  audit,
   access,
   acls,
   users,

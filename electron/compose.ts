@@ -21,6 +21,7 @@ import type { Platform } from './platform/platform.ts'
 import { createAccessService } from './services/access/access-service.ts'
 import { createAclsService } from './services/acls/acls-service.ts'
 import { ActivityLog } from './services/activity/activity.ts'
+import { createAuditService } from './services/audit/audit-service.ts'
 import { BalancerService } from './services/balancer/balancer-service.ts'
 import { createBrokersService } from './services/brokers/brokers-service.ts'
 import { createChangesService } from './services/changes/changes-service.ts'
@@ -426,7 +427,12 @@ function createServices(
     copy: copies.service,
     groups: owners.withGroupOwners(createGroupsService(connections, clock)),
     offsets,
-    clients: createClientsService({ access: connections, findLab: clusters.findLab, formatPermissions }),
+    clients: createClientsService({
+      access: connections,
+      findLab: clusters.findLab,
+      formatPermissions,
+      services: () => services,
+    }),
     recovery: createRecoveryService({
       access: connections,
       clock,
@@ -463,6 +469,12 @@ function createServices(
       hasConnect: (id) => listConnectUrls(core, id).length > 0,
     }),
     sql: sql.service,
+    audit: createAuditService({
+      access: connections,
+      clock,
+      query: (...call) => sql.query(...call),
+      services: () => services,
+    }),
     ksql: ksqlUse.watch(createKsqlService(connections, ksqlServers, remoteEngines)),
     streamDebug: createStreamDebugService(connections, ksqlServers, (chunk, context) =>
       sql.service.addFile(chunk, context),

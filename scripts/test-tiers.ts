@@ -21,8 +21,10 @@ export const FILE_GROUPS = {
     defaultTier: 'fast',
     exceptions: [
       'admin-commands',
+      'audit',
       'balancer',
       'canary',
+      'client-mistakes',
       'clients',
       'cluster-host',
       'cluster-watch',

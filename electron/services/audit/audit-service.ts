@@ -1,0 +1,43 @@
+/** The `audit` service. The SQL engine reads, decodes and masks the records, and joins them in bounded memory. */
+import type { Clock } from '#broker/base/clock'
+import type { AppServices } from '#contract'
+import type { CallContext } from '#contract/define'
+import type { ConnectionId } from '#contract/values'
+import { type ClusterAccess, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { learnFromTopics } from './learn-from-topics.ts'
+import { type AuditedCluster, runAudit } from './run-audit.ts'
+
+interface Dependencies {
+  readonly access: ClusterAccess
+  readonly clock: Clock
+  readonly query: (
+    connectionId: ConnectionId,
+    text: string,
+    context: CallContext,
+  ) => ReturnType<AuditedCluster['query']>
+  readonly services: () => Pick<AppServices, 'topics'>
+}
+
+export function createAuditService({ access, clock, query, services }: Dependencies): AppServices['audit'] {
+  const reach = (connectionId: ConnectionId, context: CallContext): AuditedCluster => ({
+    client: access.client(connectionId),
+    clock,
+    signal: context.signal,
+    query: (text) => query(connectionId, text, context),
+    readCleanupPolicies: async (names) =>
+      (await services().topics.stats({ connectionId, names: [...names] }, context)).map(
+        ({ cleanupPolicy }) => cleanupPolicy,
+      ),
+  })
+  return {
+    run: async function* ({ connectionId, ...options }, context) {
+      try {
+        yield yield* runAudit(options, reach(connectionId, context))
+      } catch (error) {
+        if (!context.signal.aborted) throw toAppError(error, 'The audit')
+      }
+    },
+    learn: ({ connectionId, ...rule }, context) =>
+      withAppErrors('Learning the rule', () => learnFromTopics(rule, reach(connectionId, context))),
+  }
+}

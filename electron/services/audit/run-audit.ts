@@ -1,0 +1,155 @@
+/**
+ * Runs an audit. An input is lost only if the application had passed it `graceMs` before the outputs were read, and no
+ * open transaction can hide its output. So the statement runs again until that is known.
+ */
+import type { KafkaClient } from '#broker'
+import type { AuditOptions, AuditReport } from '#broker/applications/model/audit'
+import { type Clock, delay } from '#broker/base/clock'
+import { SECOND_MS } from '#broker/base/units'
+import { AppError } from '#contract/errors'
+import { quoteIdentifier } from '#contract/logic/sql-text'
+import type { SqlProgress, SqlRow } from '#contract/sql'
+import { type AuditQuery, type AuditRows, buildAuditStatement, parseAuditRows } from './audit-statement.ts'
+import { findRemovals } from './find-removals.ts'
+import { parseMatch } from './parse-match.ts'
+import { LogReader, listPositions, type Offsets, offsetOf, toOffsets } from './read-logs.ts'
+import { listRawOutcomes, toReport } from './to-report.ts'
+
+export const DEFAULT_GRACE_MS = 10 * SECOND_MS
+const DEFAULT_LIMIT = 100
+const MIN_PAUSE_MS = 500
+const MAX_PAUSE_MS = 10 * SECOND_MS
+
+export interface QueryResult {
+  readonly columns: readonly { readonly name: string; readonly type: string }[]
+  readonly rows: readonly SqlRow[]
+  readonly notes: readonly string[]
+}
+
+/** One cluster, as an audit reaches it. */
+export interface AuditedCluster {
+  readonly client: KafkaClient
+  readonly clock: Clock
+  readonly signal: AbortSignal
+  query(text: string): AsyncGenerator<SqlProgress, QueryResult>
+  /** Null if the login may not read the config. */
+  readCleanupPolicies(topics: readonly string[]): Promise<(string | null)[]>
+}
+
+/** How far the application had come at one time, and how much had been written by then. */
+interface Front {
+  readonly atMs: number
+  readonly passed: Offsets
+  readonly written: Offsets
+}
+
+export async function* runAudit(
+  options: AuditOptions,
+  cluster: AuditedCluster,
+): AsyncGenerator<SqlProgress, AuditReport> {
+  const { from, to, deadLetters = [], group, graceMs = DEFAULT_GRACE_MS, waitMs = 0 } = options
+  const { clock, signal } = cluster
+  const topics = listTopics(options)
+  const outputTopics = [...to, ...deadLetters]
+  const match = parseMatch(options.match?.trim() || 'key', options.where)
+  const logs = await LogReader.open(cluster.client, topics, signal)
+  const inputEnds = await logs.ends('readUncommitted')
+  const starts = toOffsets(options.startOffsets ?? [])
+  const deadlineMs = clock.monotonicMs() + waitMs
+  const fronts: Front[] = []
+  const addFront = async (passed: Offsets) =>
+    fronts.push({ passed, written: await logs.ends('readUncommitted'), atMs: clock.monotonicMs() })
+  for (;;) {
+    const committed = group === undefined ? null : await logs.committed(group)
+    if (committed !== null) await addFront(committed)
+    const startMs = clock.monotonicMs()
+    const stableEnds = await logs.ends('readCommitted')
+    const isVisible = ({ written }: Front) =>
+      listPositions(written, outputTopics).every((end) => end.offset <= offsetOf(stableEnds, end))
+    const front = fronts.findLast((each) => startMs - each.atMs >= graceMs && isVisible(each))
+    const removals = await findRemovals(options, { cluster, logs, committed })
+    const query: AuditQuery = {
+      match,
+      sources: topics.map((topic) => ({
+        topic,
+        role: from.includes(topic) ? 'input' : to.includes(topic) ? 'output' : 'dead-letter',
+        starts: starts.get(topic) ?? [],
+        ends: (from.includes(topic) ? inputEnds : stableEnds).get(topic) ?? [],
+        passed: front?.passed.get(topic) ?? [],
+      })),
+      outputsPerInput: options.outputsPerInput ?? 1,
+      sinceMs: options.sinceMs,
+      removedUntilMs: removals.removedUntilMs,
+      listedOutcomes: listRawOutcomes(options),
+      limit: options.limit ?? DEFAULT_LIMIT,
+    }
+    const result = yield* runStatement(query, cluster)
+    const rows = parseAuditRows(result.rows)
+    if (committed === null) await addFront(findLastOutputs(rows, topics))
+    // Later fronts do not count, so that an audit of a running application ends.
+    const lastFront = fronts.find(({ atMs }) => atMs >= deadlineMs) ?? fronts.at(-1)
+    const waiting = rows.partition.flatMap(({ source, part, firstWaiting }) =>
+      firstWaiting === null ? [] : { topic: topics[source] ?? '', partition: part, offset: firstWaiting },
+    )
+    const isOverdue = waiting.some((first) => lastFront && first.offset < offsetOf(lastFront.passed, first))
+    const endMs = isOverdue ? Math.max(deadlineMs, (lastFront?.atMs ?? 0) + graceMs) : deadlineMs
+    const isHeld = listPositions(inputEnds, from).some((end) => offsetOf(stableEnds, end) < end.offset)
+    if ((waiting.length === 0 && (!isHeld || startMs >= deadlineMs)) || startMs >= endMs) {
+      const hasNoCommit =
+        committed !== null && listPositions(committed, from).every(({ offset }) => offset < 0)
+      return toReport(rows, {
+        options,
+        query,
+        removals,
+        notes: result.notes,
+        hasNoCommit,
+        isInputHeld: isHeld,
+        isOutputHeld: isOverdue,
+      })
+    }
+    yield { step: 'Waiting for the application', doneRecords: 0, totalRecords: 0 }
+    const nowMs = clock.monotonicMs()
+    const pauseMs = Math.min(MAX_PAUSE_MS, Math.max(MIN_PAUSE_MS, 2 * (nowMs - startMs)))
+    await delay(
+      clock,
+      Math.max(0, nowMs >= deadlineMs ? endMs - nowMs : Math.min(pauseMs, endMs - nowMs)),
+      signal,
+    )
+  }
+}
+
+/** @throws AppError if a topic is named twice. */
+export function listTopics({ from, to, deadLetters = [] }: AuditOptions): string[] {
+  const topics = [...from, ...to, ...deadLetters]
+  const repeated = topics.find((topic, index) => topics.indexOf(topic) !== index)
+  if (repeated !== undefined) throw new AppError('invalid-input', `The audit names ${repeated} twice.`)
+  return topics
+}
+
+/** Without a group, the application has passed an input if a later input of the partition came out. */
+function findLastOutputs({ partition }: AuditRows, topics: readonly string[]): Offsets {
+  return toOffsets(
+    partition.map(({ source, part, lastOut }) => ({
+      topic: topics[source] ?? '',
+      partition: part,
+      offset: lastOut ?? -1,
+    })),
+  )
+}
+
+/** A topic without committed records has no fields, so the statement can fail because of it. */
+async function* runStatement(query: AuditQuery, cluster: AuditedCluster) {
+  try {
+    return yield* cluster.query(buildAuditStatement(query, new Set()))
+  } catch (error) {
+    if (!(error instanceof AppError) || error.code !== 'invalid-input') throw error
+    const topics = query.sources.map(({ topic }) => topic)
+    const counts = topics.map(
+      (topic) => `(SELECT count(*) FROM (SELECT _offset FROM ${quoteIdentifier(topic)} LIMIT 1))`,
+    )
+    const [row = []] = (yield* cluster.query(`SELECT ${counts.join(', ')}`)).rows
+    return yield* cluster.query(
+      buildAuditStatement(query, new Set(topics.filter((_, index) => row[index] === '0'))),
+    )
+  }
+}
