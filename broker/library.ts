@@ -11,6 +11,7 @@ export type {
   KeptRequest,
 } from './applications/model/application.ts'
 export type { Clients, Faults } from './applications/model/application-lab.ts'
+export type { AuditOptions, AuditReport } from './applications/model/audit.ts'
 export {
   type FaultAction,
   FaultError,

@@ -1,5 +1,7 @@
 /** What a test can do with a running cluster. It needs the services of the app, so `electron/test-control/` implements it. */
 
+import type { AuditOptions, AuditReport } from '../applications/model/audit.ts'
+
 /** A wait rejects after `timeoutMs` (default: 30 s), with a message that says what it saw instead. */
 export interface WaitOptions {
   readonly timeoutMs?: number | undefined
@@ -60,6 +62,8 @@ export interface TestControl {
   ): Promise<readonly TestRecord[]>
   /** Returns the committed records, oldest first. */
   records(topic: string, query?: RecordQuery): Promise<readonly TestRecord[]>
+  /** Compares the input of an application with its output. Here, `waitMs` defaults to 30 s. */
+  audit(options: AuditOptions & Pick<WaitOptions, 'signal'>): Promise<AuditReport>
   produce(topic: string, records: readonly NewTestRecord[]): Promise<void>
   createTopic(
     topic: string,

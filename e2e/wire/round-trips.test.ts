@@ -17,7 +17,7 @@ it('has a way for each converter, format, serde, command and tool that carries r
   const withoutRoundTrip = {
     serde: 'structured timeWindowed sessionWindowed nullable', // for state, or around another serde
     command:
-      'app cluster topics groups schemas connectors access acls roles plan apply export-config compare promote local-copy balancer rest-proxy connections activity undo connect mirror mcp completion health clients faults run trace dead-letters users quotas brokers transactions local-clusters snapshots',
+      'app cluster topics groups schemas connectors access acls roles plan apply export-config compare promote local-copy balancer rest-proxy connections activity undo connect mirror mcp completion health clients faults run trace audit dead-letters users quotas brokers transactions local-clusters snapshots',
     tool: 'search_records', // it cuts long values, and is otherwise get_record
   }
   const known = new Set([

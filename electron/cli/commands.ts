@@ -22,6 +22,7 @@ export const COMMAND_LOADERS: Readonly<Record<string, () => Promise<Command | Co
   consume: async () => (await import('./commands/consume.ts')).consume,
   produce: async () => (await import('./commands/produce.ts')).produce,
   trace: async () => (await import('./commands/trace.ts')).trace,
+  audit: async () => (await import('./commands/audit.ts')).audit,
   'dead-letters': async () => (await import('./commands/dead-letters.ts')).deadLetters,
   copy: async () => (await import('./commands/copy.ts')).copy,
   import: async () => (await import('./commands/copy.ts')).importRecords,

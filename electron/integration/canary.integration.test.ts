@@ -51,6 +51,7 @@ const SINK = { name: 'preview', 'connector.class': 'FileStreamSink', file: 'out.
 const SELECT = `SELECT *, UCASE(c.iban) AS loud, CAST(c.payer AS STRING), CAST(c.iban AS INT) AS broken
   FROM cards c JOIN moved m WITHIN 1 HOUR ON c.k = m.k EMIT CHANGES`
 const SCHEMA = { type: 'AVRO', text: '"string"', references: [] }
+const AUDIT = { from: ['cards'], to: ['cards.dlq'], match: 'iban' }
 const YAML =
   'apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata: {name: fresh}\nspec: {partitions: 1}\n'
 
@@ -368,7 +369,10 @@ it('shows no canary in any query or stream', async () => {
     'schemas.subjectOf': { part: 'value' },
     'schemas.compare': { from: 1, to: 1 },
     'copy.schema': { id: 1 },
+    'messages.fields': { schemaKey: 1 },
     'flow.trace': { value: 'k' },
+    'audit.run': AUDIT,
+    'audit.learn': { ...AUDIT, graceMs: 0 },
     'ksql.read': select,
     'ksql.check': select,
     'ksql.translate': select,
@@ -433,6 +437,7 @@ it('shows no canary to an assistant, and lets no filter find one', async () => {
   const results: Record<string, string> = {}
   const inputs: Record<string, object> = {
     preview_connector: { settings: RENAME },
+    audit_topics: AUDIT,
     trace_key: { value: 'visible', topics: ['cards'] },
   }
   for (const { name } of TOOLS.filter(({ effect }) => effect === 'read'))
@@ -485,6 +490,7 @@ it('shows no canary in any reading command', async () => {
       'acls check': ['--principal', 'User:reader', '--operation', 'read', '--topic', 'cards'],
       'ksql run': ['SELECT * FROM totals;'],
       'connections test': ['Frozen'],
+      audit: '--from cards --to cards.dlq --match iban --grace 0'.split(' '),
       plan: ['a.yaml'],
       import: ['bad.csv', 'cards', '--dry-run'],
       'faults remove': ['all'],
@@ -497,6 +503,7 @@ it('shows no canary in any reading command', async () => {
     'acls list': 'no authorizer',
     'connections discover': 'Pass --kube-context',
     'balancer check-stop': 'not safe',
+    audit: 'had no id',
     health: 'broken',
   })
 })

@@ -25,6 +25,7 @@ export async function openTestControl(
     waitForRecords: async (topic, options) =>
       toRecords(await (await load()).waitForRecords({ ...options, topic })),
     records: async (topic, query) => toRecords(await (await load()).records({ ...query, topic })),
+    audit: async (options) => (await load()).audit(options),
     produce: async (topic, records) => (await load()).produce({ topic, records }),
     createTopic: async (topic, options) => (await load()).createTopic({ ...options, topic }),
     compact: async (topic) => (await load()).compact({ topic }),

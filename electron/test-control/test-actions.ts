@@ -4,13 +4,15 @@ import { createClientRuntime, internalAccessOf } from '#broker'
 import { HOUR_MS } from '#broker/base/units'
 import { throwFirstError } from '#broker/client/failures'
 import { KafkaClient } from '#broker/client/index'
+import { AUDIT_FIELDS } from '#contract/audit'
 import { AppError } from '#contract/errors'
 import { TopicName } from '#contract/values'
 import type { attachServices } from '../attach-services.ts'
+import { runAudit } from '../cli/run-audit.ts'
 import { Baseline } from './baseline.ts'
 import { keepData } from './keep-data.ts'
 import { waitForMetadata } from './reset-topics.ts'
-import { runOnBrokers, type TestCluster } from './test-cluster.ts'
+import { DEFAULT_TIMEOUT_MS, runOnBrokers, type TestCluster } from './test-cluster.ts'
 import { listRecords, MAX_RECORDS, NewRecords, produce, waitForRecords } from './test-records.ts'
 import { waitUntilAssigned, waitUntilCaughtUp } from './wait-for-group.ts'
 
@@ -79,6 +81,11 @@ export function createTestActions(parts: ControlledParts, readyAtMs: number) {
       (input) => waitForRecords(test, input.topic, input),
     ),
     records: action(QUERY, (input) => listRecords(test, input.topic, input)),
+    audit: action(
+      { ...AUDIT_FIELDS, signal: WAIT.signal },
+      async ({ signal, waitMs = DEFAULT_TIMEOUT_MS, ...options }) =>
+        runAudit(await test.reachApp(signal), { ...options, waitMs }),
+    ),
     produce: action({ topic: TopicName, records: NewRecords }, ({ topic, records }) =>
       produce(test, topic, records),
     ),

@@ -9,7 +9,7 @@ import { KafkaError } from '#broker/wire/kafka-error'
 import { AppError } from '#contract/errors'
 import type { ClusterContext } from '../cli/read-cluster.ts'
 
-const DEFAULT_TIMEOUT_MS = 30_000
+export const DEFAULT_TIMEOUT_MS = 30_000
 /** How long a check can run beyond the timeout.  */
 const CHECK_GRACE_MS = 5_000
 const MIN_PAUSE_MS = 5

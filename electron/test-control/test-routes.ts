@@ -23,7 +23,7 @@ export function createTestRoutes(load: () => Promise<TestActions>): HttpRoute[] 
       const input = {
         ...(method === 'GET' ? Object.fromEntries(request.query) : parseBody((await request.text()) || '{}')),
         ...(path.includes('{topic}') && { topic: request.param('topic') }),
-        ...(path.startsWith('/wait/') && { signal: request.signal }),
+        ...((path.startsWith('/wait/') || name === 'audit') && { signal: request.signal }),
       }
       const result = await (await load())[name](input).catch(async (error: unknown) => {
         const { AppError } = await import('#contract/errors') // its schemas would slow every start
@@ -39,6 +39,7 @@ export function createTestRoutes(load: () => Promise<TestActions>): HttpRoute[] 
     route('POST', '/wait/assigned', 'waitUntilAssigned'),
     route('POST', '/wait/caught-up', 'waitUntilCaughtUp'),
     route('POST', '/wait/records', 'waitForRecords'),
+    route('POST', '/audit', 'audit'),
     route('POST', '/topics', 'createTopic'),
     route('GET', '/topics/{topic}/records', 'records'),
     route('POST', '/topics/{topic}/records', 'produce'),

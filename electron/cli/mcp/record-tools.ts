@@ -3,14 +3,18 @@ import fs from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { z } from 'zod'
+import { AUDIT_FIELDS, AUDIT_RULE_FIELDS } from '#contract/audit'
 import { AppError } from '#contract/errors'
-import { parseEnd, parseFilters, parseStart } from '../read-records.ts'
+import { parseEnd, parseFilters, parseStart, parseTimeText } from '../read-records.ts'
+import { runAudit } from '../run-audit.ts'
 import { runSql } from '../run-sql.ts'
 import { readRecords, toTextRecord } from '../text-records.ts'
 import { traceValue } from '../trace-value.ts'
 import { clusterTool, type Tool } from './tool.ts'
 
 const MAX_RECORDS = 200
+/** For each outcome. */
+const MAX_AUDITED_RECORDS = 10
 const MAX_SQL_ROWS = 1_000
 /** Keeps a search of a large topic from running for minutes. */
 const DEFAULT_READ_LIMIT = 200_000
@@ -93,6 +97,22 @@ export const RECORD_TOOLS: readonly Tool[] = [
       from: z.string().optional().describe('A time ("2h ago", ISO 8601)'),
     },
     run: ({ value, topics, from }, target) => traceValue(target, { value, topics, from, allowsLarge: false }),
+  }),
+  clusterTool({
+    name: 'audit_topics',
+    description:
+      'Compares the committed input of an application with its committed output, and lists the inputs that came out never, twice, out of order or not yet. match is key, header:NAME, a field, or SQL such as in.id = out.orderId. where is a SQL condition for the inputs that should give output. Give the consumer group, so that an unread input is not confused with a lost one. It reads the whole topics, unless since is given. A masked field cannot be matched.',
+    effect: 'read',
+    input: {
+      ...AUDIT_RULE_FIELDS,
+      since: z.string().optional().describe('For example "2h ago"'),
+      waitMs: AUDIT_FIELDS.waitMs,
+    },
+    run: async ({ since, ...options }, target) => {
+      const sinceMs = since === undefined ? undefined : Number(parseTimeText(since))
+      const report = await runAudit(target, { ...options, sinceMs, limit: MAX_AUDITED_RECORDS })
+      return { ...report, steps: undefined, stepMs: undefined }
+    },
   }),
   clusterTool({
     name: 'run_sql',

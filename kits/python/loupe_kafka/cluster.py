@@ -107,6 +107,11 @@ class Loupe:
         reply = self.call("GET", f"/topics/{quote(topic)}/records?filter={quote(filter)}")
         return _to_records(reply)
 
+    def audit(self, source: str | Sequence[str], target: str | Sequence[str], **options: object) -> dict[str, Any]:
+        """Compares input with output. `options` are fields of `POST /audit`, such as `match` and `group`."""
+        topics = [[names] if isinstance(names, str) else list(names) for names in (source, target)]
+        return self.call("POST", "/audit", {"from": topics[0], "to": topics[1], **options})
+
     def produce(
         self,
         topic: str,
@@ -177,7 +182,7 @@ class Loupe:
     def call(self, method: str, path: str, body: Mapping[str, Any] | None = None) -> dict[str, Any]:
         """Calls any route of the control port."""
         __tracebackhide__ = True
-        timeout = CALL_SECONDS + (body or {}).get("timeoutMs", 0) / 1000
+        timeout = CALL_SECONDS + sum((body or {}).get(name, 0) for name in ("timeoutMs", "waitMs", "graceMs")) / 1000
         # urllib would send the call to the user's HTTP proxy.
         connection = HTTPConnection("127.0.0.1", self.addresses["controlPort"], timeout=timeout)
         data = None if body is None else json.dumps(dict(body), separators=(",", ":"), ensure_ascii=False).encode()

@@ -113,6 +113,15 @@ public final class Loupe implements AutoCloseable {
     return toRecords(call("GET", "/topics/" + escape(topic) + "/records?filter=" + escape(filter), ""));
   }
 
+  public JsonObject audit(String from, String to, String match, String group) {
+    return audit(JsonWriter.string(Map.of("from", List.of(from), "to", List.of(to), "match", match, "group", group)));
+  }
+
+  /** Compares input with output. The JSON has the fields of {@code POST /audit}, whose own limits end the call. */
+  public JsonObject audit(String json) {
+    return send(request("POST", "/audit", json));
+  }
+
   public void produce(String topic, String key, String value) {
     produce(topic, key, value, Map.of());
   }
