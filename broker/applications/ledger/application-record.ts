@@ -2,6 +2,7 @@ import { BoundedCache } from '../../base/bounded-cache.ts'
 import type { ApplicationEvent, Instance } from '../model/application.ts'
 import type { ClientIdentity, ClientReport, ReadRange, Tally } from '../model/messages.ts'
 import { Tallies } from '../tallies.ts'
+import { Progress } from './progress.ts'
 import { Timeline } from './timeline.ts'
 
 const MAX_INSTANCES = 200
@@ -26,6 +27,7 @@ export class ApplicationRecord {
   hasTraffic = false
   readonly tallies = new Tallies()
   readonly timeline = new Timeline()
+  readonly progress = new Progress()
   readonly events: ApplicationEvent[] = []
   /** For each topic, the hash functions that explain its newest keys, and the number of those keys. */
   readonly hashing = new BoundedCache<
@@ -71,7 +73,11 @@ export class ApplicationRecord {
     this.#updateInstance(observer, report)
     this.tallies.isIncomplete ||= report.isIncomplete
     for (const tally of report.tallies) this.#addTally(tally)
-    for (const range of report.reads) this.#addRange(range)
+    for (const range of report.reads) {
+      this.#addRange(range)
+      this.progress.addRead(range)
+    }
+    for (const commit of report.commits) this.progress.addCommit(commit)
   }
 
   addEvent(event: ApplicationEvent): void {

@@ -3,6 +3,7 @@ import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
 import type { View } from '../findings/draft.ts'
 import { listFindings } from '../findings/list-findings.ts'
 import type { Application, ApplicationDetail, Permission, TopicUse } from '../model/application.ts'
+import type { Tally } from '../model/messages.ts'
 import { MAX_TALLIES, type Tallies } from '../tallies.ts'
 
 const RATE_SECONDS = 10
@@ -80,6 +81,8 @@ export function describeApplication(view: View, timelineMs: number): Omit<Applic
     maxCount: TIMELINE_STEPS,
   })
   const commits = tallies.total('commit')
+  const logins = tallies.list('allowedTo')
+  const userOf = ({ detail }: Tally) => detail.split(' ').slice(2).join(' ')
   return {
     ...summarizeApplication(view),
     instances: application.instances,
@@ -93,7 +96,13 @@ export function describeApplication(view: View, timelineMs: number): Omit<Applic
     events: application.events
       .filter(({ atMs }) => atMs >= nowMs - timelineMs)
       .sort((a, b) => a.atMs - b.atMs),
-    permissions: listPermissions(tallies),
+    permissions: listPermissions(tallies.list('allowed')),
+    permissionsByPrincipal: Object.fromEntries(
+      [...new Set(logins.map(userOf))].map((user) => [
+        `User:${user}`,
+        listPermissions(logins.filter((tally) => userOf(tally) === user)),
+      ]),
+    ),
     registryCalls: ledger.registryCalls.toReversed(),
   }
 }
@@ -122,14 +131,14 @@ function listCurrentValues(tallies: Tallies, setting: string): string[] {
     .map(({ detail }) => detail)
 }
 
-function listPermissions(tallies: Tallies): Permission[] {
-  return tallies
-    .subjects('allowed')
+function listPermissions(allowed: readonly Tally[]): Permission[] {
+  return [...new Set(allowed.map(({ subject }) => subject))]
+    .sort()
     .filter(Boolean)
     .flatMap((resourceName) => {
-      const accesses = tallies
-        .list('allowed', resourceName)
-        .map(({ detail }) => detail)
+      const accesses = allowed
+        .filter(({ subject }) => subject === resourceName)
+        .map(({ detail }) => detail.split(' ', 2).join(' '))
         .sort()
       return accesses.flatMap((access) => {
         const [resourceType = '', operation = ''] = access.split(' ')

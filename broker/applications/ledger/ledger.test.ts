@@ -35,6 +35,7 @@ function createLedger() {
             isIncomplete: false,
             keys: [],
             reads: [],
+            commits: [],
             ...fields,
           },
         ],
@@ -67,7 +68,9 @@ it.each(listSeeds(20))(
       }
       for (let delta = 0; delta < range.recordCount; delta += 1)
         deliveries.push(`${range.partition} ${range.offset + delta}`)
-      report({ reads: [{ ...range, endOffset: range.offset + range.recordCount }] })
+      report({
+        reads: [{ ...range, endOffset: range.offset + range.recordCount, lastRecordOffset: 0, atMs: 0 }],
+      })
     }
     expect(ledger.applications.get('shop')?.tallies.total('readAgain').amount).toBe(
       deliveries.length - new Set(deliveries).size,
@@ -126,6 +129,9 @@ it.each([
   ['-1', '-1'],
   ['', '(no client id)'],
   ['count-0f8fad5b-d9cb-469f-a165-70867728950e-StreamThread-1-producer', 'count'],
+  ['count-0f8fad5b-d9cb-469f-a165-70867728950e-admin', 'count'],
+  ['count-0f8fad5b-d9cb-469f-a165-70867728950e-StateUpdater-1-restore-consumer', 'count'],
+  ['shop-admin', 'shop-admin'],
 ])('folds the client id "%s" into %s', (clientId, name) => {
   expect(toApplicationName(clientId)).toBe(name)
 })

@@ -31,7 +31,10 @@ export class Ledger {
   /** The records of each unanswered batch that have not been written again. */
   readonly unansweredCounts = new BoundedCache<string, number>(MAX_UNANSWERED_BATCHES)
   readonly #gaps = new BoundedCache<string, null>(MAX_GAPS)
-  readonly #keys = new BoundedCache<string, { readonly name: string; readonly sample: KeySample }>(MAX_KEYS)
+  readonly #keys = new BoundedCache<
+    string,
+    { readonly name: string; readonly sample: KeySample; readonly moveCount: number }
+  >(MAX_KEYS)
 
   get gaps(): string[] {
     return [...this.#gaps.keys()]
@@ -87,7 +90,9 @@ export class Ledger {
         const owner = this.ownerOf(id)
         if (owner === undefined) return
         owner.tallies.nowMs = atMs
-        owner.tallies.count('timedOut', id)
+        const isGone =
+          owner.tallies.total('abandoned', id).lastAtMs >= owner.tallies.total('transaction', id).lastAtMs
+        owner.tallies.count('timedOut', id, isGone || !owner.isConnected ? 'gone' : 'alive')
         owner.addEvent({ atMs, kind: 'error', text: `The transaction of ${id} timed out` })
         return
       }
@@ -124,9 +129,16 @@ export class Ledger {
     )
     const key = `${sample.digest} ${sample.partitionCount} ${sample.topic}`
     const other = this.#keys.get(key)
-    const own = { name, sample }
-    this.#keys.set(key, own)
-    if (other === undefined || other.name === name || other.sample.partition === sample.partition) return
+    const hasMoved = other !== undefined && other.sample.partition !== sample.partition
+    const moveCount = other?.name === name ? other.moveCount + Number(hasMoved) : 0
+    this.#keys.set(key, { name, sample, moveCount })
+    if (!hasMoved) return
+    if (other.name === name) {
+      // A new partitioner moves a key once.
+      if (moveCount > 1)
+        application.tallies.count('spreadKey', sample.topic).records = [other.sample, sample].map(toPlace)
+      return
+    }
     // Java's hash is the common ground, so the other writer must change.
     const isOwnFault = !sample.hashes.includes('murmur2')
     const culprit = isOwnFault ? application : this.applications.get(other.name)

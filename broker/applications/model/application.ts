@@ -4,27 +4,38 @@
 export type Severity = 'serious' | 'warning' | 'hint'
 
 /** The kinds of findings. `docs/guides/clients.md` gives the evidence of each. */
-export type FindingKind =
-  | 'duplicates'
-  | 'no-idempotence'
-  | 'acks-0'
-  | 'acks-1'
-  | 'split-keys'
-  | 'producer-per-record'
-  | 'commit-per-record'
-  | 'poll-interval'
-  | 'rebalance-loop'
-  | 'mixed-subscriptions'
-  | 'idle-members'
-  | 'never-commits'
-  | 'aborted-reads'
-  | 'open-transaction'
-  | 'shared-transactional-id'
-  | 'topic-typo'
-  | 'denied'
-  | 'record-too-large'
-  | 'malformed-request'
-  | 'only-in-loupe'
+export const FINDING_KINDS = [
+  'duplicates',
+  'no-idempotence',
+  'acks-0',
+  'acks-1',
+  'split-keys',
+  'producer-per-record',
+  'commit-per-record',
+  'poll-interval',
+  'rebalance-loop',
+  'mixed-subscriptions',
+  'idle-members',
+  'never-commits',
+  'aborted-reads',
+  'open-transaction',
+  'shared-transactional-id',
+  'topic-typo',
+  'denied',
+  'record-too-large',
+  'malformed-request',
+  'only-in-loupe',
+  'commit-off-by-one',
+  'stuck-record',
+  'reset-skipped',
+  'spread-keys',
+  'producer-per-request',
+  'unclosed-producers',
+  'refused-not-resent',
+] as const
+
+/** One of `FINDING_KINDS`. */
+export type FindingKind = (typeof FINDING_KINDS)[number]
 
 /** The place of a record. */
 export interface RecordPlace {
@@ -170,6 +181,8 @@ export interface ApplicationDetail extends Application {
   readonly events: readonly ApplicationEvent[]
   /** The least permissions that allow what it has done. */
   readonly permissions: readonly Permission[]
+  /** The same for each login, by principal. Empty if nobody has logged in. */
+  readonly permissionsByPrincipal: Readonly<Record<string, readonly Permission[]>>
   readonly registryCalls: readonly RegistryCall[]
   readonly gaps: readonly string[]
 }

@@ -1,15 +1,29 @@
 /** A longer client id, or any other text from a client, is cut. */
 export const MAX_NAME_LENGTH = 256
 
+/** The topics that Kafka Streams creates for itself. */
+export const STREAMS_TOPIC = /-(changelog|repartition|subscription-(registration|response)(-\d+)?-topic)$/
+/** The usual names of dead letter topics. */
+export const DEAD_LETTER_TOPIC = /(^|[._-])(dlq|dlt|dead[._-]?letters?)([._-]|$)/i
+/** The clients of Kafka Streams that belong to no stream thread. */
+export const STREAMS_PART = /-(admin|global-consumer)$/
+
 const UUID = /[._-][\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g
-const STREAMS_SUFFIX = /-(Global)?StreamThread\b.*$/s
+const STREAMS_SUFFIX = /-((Global)?StreamThread|StateUpdater)\b.*$/s
+const STREAMS_PROCESS_PART = new RegExp(UUID.source + STREAMS_PART.source)
 const INSTANCE_NUMBERS = /([._#-]\d+)+$/
 
 /** Returns the name of the application to which a client id belongs: `billing-2` belongs to `billing`. */
 export function toApplicationName(clientId: string): string {
   const id = clientId.slice(0, MAX_NAME_LENGTH)
   return (
-    id.replace(UUID, '').replace(STREAMS_SUFFIX, '').replace(INSTANCE_NUMBERS, '') || id || '(no client id)'
+    id
+      .replace(STREAMS_PROCESS_PART, '')
+      .replace(UUID, '')
+      .replace(STREAMS_SUFFIX, '')
+      .replace(INSTANCE_NUMBERS, '') ||
+    id ||
+    '(no client id)'
   )
 }
 

@@ -12,6 +12,7 @@ export type TallyKind =
   | 'principal' // principal
   | 'setting' // name, value
   | 'allowed' // resource name, resource type and operation
+  | 'allowedTo' // the same, followed by the user; only after a login
   | 'denied' // the same
   | 'write' // topic, `0`, `1`, `all` or `idempotent`; records
   | 'writtenBytes' // topic; bytes
@@ -20,6 +21,12 @@ export type TallyKind =
   | 'unanswered' // topic; records
   | 'duplicate' // topic; records
   | 'singleWrite' // topic; counts connections that closed after one record
+  | 'singleRequest' // topic; counts connections that closed after one Produce request with several records
+  | 'writer' // topic of the first write, `opened` or `closed`; counts connections
+  | 'refused' // topic, error; records
+  | 'resent' // topic; refused records that were written later
+  | 'skipped' // topic; offsets that a reset has jumped over
+  | 'spreadKey' // topic
   | 'read' // topic, isolation; records
   | 'delivered' // topic; counts reports with records
   | 'readAgain' // topic; records
@@ -33,7 +40,8 @@ export type TallyKind =
   | 'slowPoll' // group, evidence
   | 'transaction' // transactional id; starts of a new producer
   | 'fenced' // transactional id
-  | 'timedOut' // transactional id
+  | 'timedOut' // transactional id, `alive` or `gone`
+  | 'abandoned' // transactional id; counts connections that closed after a write with it
 
 /** A counter. Its first three fields are its key. */
 export interface Tally {
@@ -70,6 +78,14 @@ export interface ReadRange extends RecordPlace {
   readonly topicId: string
   endOffset: number
   recordCount: number
+  /** It is below `endOffset - 1` if the range ends with a marker. */
+  lastRecordOffset: number
+  atMs: number
+}
+
+/** The newest offset that a client has committed for a partition. */
+export interface Commit extends RecordPlace {
+  readonly atMs: number
 }
 
 /** What one client has done on one broker since the last report. */
@@ -80,6 +96,7 @@ export interface ClientReport {
   readonly isIncomplete: boolean
   readonly keys: readonly KeySample[]
   readonly reads: readonly ReadRange[]
+  readonly commits: readonly Commit[]
 }
 
 /** A member has joined its group, or has changed its subscription. */

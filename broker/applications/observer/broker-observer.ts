@@ -21,7 +21,8 @@ import { ArmedRules, type MatchCounter } from './armed-rules.ts'
 import { DuplicateDetector } from './duplicate-detector.ts'
 import { KeptRequests } from './kept-requests.ts'
 import { type IncomingRequest, ObservedCall } from './observed-call.ts'
-import { ObservedClient, type ObservedConnection } from './observed-client.ts'
+import { countAllowed, ObservedClient, type ObservedConnection } from './observed-client.ts'
+import { RefusedRecords } from './refused-records.ts'
 import { Reporter } from './reporter.ts'
 import { resumeKeyBudget } from './sample-keys.ts'
 
@@ -37,6 +38,7 @@ export class BrokerObserver {
   readonly reporter: Reporter
   readonly rules: ArmedRules
   readonly duplicates = new DuplicateDetector()
+  refusals = new RefusedRecords()
   /** Null unless the user has asked for requests. */
   kept: KeptRequests | null = null
   /** Null before the first request. */
@@ -66,6 +68,7 @@ export class BrokerObserver {
     else if (command.type === 'forget') {
       this.kept &&= new KeptRequests()
       this.duplicates.clear()
+      this.refusals = new RefusedRecords()
       for (const client of this.#clients.values()) this.reporter.include(client)
     } else {
       const requests = command.query && this.#services ? this.kept?.list(command.query, this.#services) : []
@@ -142,12 +145,16 @@ export class BrokerObserver {
       client,
       writtenCount: 0,
       writtenTopic: '',
+      writeRequestCount: 0,
     }
     this.#connections.set(session, connection)
     session.onAccess = client.identity.isOwn
       ? null
-      : (access, name, isAllowed) =>
-          this.talliesOf(client).count(isAllowed ? 'allowed' : 'denied', name, access)
+      : (access, name, isAllowed) => {
+          const tallies = this.talliesOf(client)
+          if (isAllowed) countAllowed({ tallies, context: { session } }, name, access)
+          else tallies.count('denied', name, access)
+        }
     return connection
   }
 
@@ -177,6 +184,10 @@ export class BrokerObserver {
     const { client } = connection
     const tallies = this.talliesOf(client)
     if (connection.writtenCount === 1) tallies.count('singleWrite', connection.writtenTopic)
+    else if (connection.writeRequestCount === 1 && Number.isFinite(connection.writtenCount))
+      tallies.count('singleRequest', connection.writtenTopic)
+    if (connection.firstTopic !== undefined) tallies.count('writer', connection.firstTopic, 'closed')
+    if (connection.transactionalId !== undefined) tallies.count('abandoned', connection.transactionalId)
     client.connectionCount -= 1
     if (client.connectionCount > 0) return
     const key = JSON.stringify(client.identity)

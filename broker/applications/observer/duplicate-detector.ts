@@ -6,7 +6,7 @@ import { BoundedCache } from '../../base/bounded-cache.ts'
 import { MINUTE_MS } from '../../base/units.ts'
 import type { UnansweredBatch } from '../model/messages.ts'
 import type { Exchange } from './observed-client.ts'
-import { digestOf, visitRecords, type WrittenBatch } from './written-batch.ts'
+import { listDigests, type WrittenBatch } from './written-batch.ts'
 
 const MAX_EXPECTED_BATCHES = 64
 const MAX_RECORDS_PER_BATCH = 20_000
@@ -36,7 +36,7 @@ export class DuplicateDetector {
       partition,
       offset,
       leaderEpoch,
-      digests: listDigests(written),
+      digests: listDigests(written, MAX_RECORDS_PER_BATCH),
     }
     if (this.#expected.size === MAX_EXPECTED_BATCHES || header.recordCount > MAX_RECORDS_PER_BATCH)
       reporter.observe({
@@ -79,7 +79,7 @@ export class DuplicateDetector {
       if (batch.clientId !== identity.clientId || batch.topic !== written.topic) continue
       // Batches that miss their answers together are no retries of each other.
       if (!exchange.isAnswered && batchId.startsWith(`${exchange.connection.id} `)) continue
-      digests ??= listDigests(written)
+      digests ??= listDigests(written, MAX_RECORDS_PER_BATCH)
       expected.comparedCount += digests.length
       const firstIndex = digests.findIndex((digest) => countByDigest.has(digest))
       if (firstIndex < 0) continue
@@ -139,12 +139,4 @@ function takeMatches(countByDigest: Map<number, number>, digests: number[]): num
 
 function placeOf({ topic, partition, offset }: UnansweredBatch | WrittenBatch, index: number) {
   return { topic, partition, offset: offset + index }
-}
-
-function listDigests(batch: WrittenBatch): number[] {
-  const digests: number[] = []
-  visitRecords(batch, MAX_RECORDS_PER_BATCH, ({ bytes, keyStart, keyEnd, valueEnd }) => {
-    digests.push(digestOf(bytes.subarray(keyStart < 0 ? keyEnd : keyStart, valueEnd)))
-  })
-  return digests
 }

@@ -5,7 +5,7 @@ import type { Partition } from '../../replication/partition.ts'
 import { type AbortedTransaction, AbortedTransactionFilter } from '../../wire/aborted-transactions.ts'
 import { decodeMarker } from '../../wire/control-record.ts'
 import type { FetchRequest } from '../../wire/generated/fetch.ts'
-import { KafkaError } from '../../wire/kafka-error.ts'
+import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
 import {
   BATCH_ATTRIBUTES,
   BATCH_HEADER_BYTES,
@@ -16,6 +16,7 @@ import {
 import type { ReadRange } from '../model/messages.ts'
 import type { Exchange } from './observed-client.ts'
 
+const OFFSET_OUT_OF_RANGE = errorCode('OFFSET_OUT_OF_RANGE')
 const MAX_OPEN_TRANSACTIONS = 1_000
 const MAX_RANGES_PER_REPORT = 10_000
 
@@ -30,12 +31,19 @@ export function observeFetch(
   if (results.length > 0) exchange.tallies.count('setting', 'isolation', isolation)
   if (!exchange.isAnswered) return
   for (const { partition, fetchPartition, partitionResponse } of results) {
+    const { missedOffsets } = exchange.connection.client
+    const { topic: fetchedTopic, request: fetched } = fetchPartition
+    if (partitionResponse.errorCode === OFFSET_OUT_OF_RANGE) {
+      const topic = fetchedTopic || exchange.context.services.replicas.topicName(fetchPartition.topicId)
+      missedOffsets.set(`${fetched.partition} ${topic}`, fetched.fetchOffset)
+    }
     if (partition === null) continue
+    if (missedOffsets.size > 0) noteReset(exchange, partition, fetched.fetchOffset)
     const tally = exchange.tallies.count('read', partition.topic, isolation)
     const { records: bytes } = partitionResponse
     if (!Buffer.isBuffer(bytes) || bytes.length === 0) continue
     const { topic, topicId } = partition
-    const offset = fetchPartition.request.fetchOffset
+    const offset = fetched.fetchOffset
     const range = {
       topic,
       topicId,
@@ -43,6 +51,8 @@ export function observeFetch(
       offset,
       endOffset: offset,
       recordCount: 0,
+      lastRecordOffset: -1,
+      atMs: exchange.tallies.nowMs,
     }
     walkBatches(bytes, range, isolation === 'read_uncommitted' ? exchange : null)
     if (partitionResponse.abortedTransactions?.length)
@@ -52,6 +62,22 @@ export function observeFetch(
     if (range.recordCount > 0) exchange.records.push({ topic, partition: range.partition, offset })
     addRange(exchange, partition, range)
   }
+}
+
+/** The first fetch after OFFSET_OUT_OF_RANGE shows where the consumer has reset its offset to. */
+function noteReset(
+  { connection, tallies }: Exchange,
+  { topic, partition, log }: Partition,
+  fetchOffset: number,
+): void {
+  const { missedOffsets } = connection.client
+  const key = `${partition} ${topic}`
+  const offset = Math.max(missedOffsets.get(key) ?? fetchOffset, log.logStartOffset)
+  missedOffsets.delete(key)
+  if (fetchOffset <= offset) return
+  const tally = tallies.count('skipped', topic)
+  tally.amount += fetchOffset - offset
+  tally.records = [{ topic, partition, offset }]
 }
 
 /** Extends `range` over the complete batches. Transactions are followed only for an `uncommittedReader`. */
@@ -64,7 +90,10 @@ function walkBatches(bytes: Buffer, range: ReadRange, uncommittedReader: Exchang
       readClampedInt64(bytes, position) + bytes.readInt32BE(position + FIELD.lastOffsetDelta) + 1
     // The first batch can start before the fetch offset.
     const count = Math.min(bytes.readInt32BE(position + FIELD.recordCount), range.endOffset - range.offset)
-    if ((attributes & BATCH_ATTRIBUTES.control) === 0) range.recordCount += count
+    if ((attributes & BATCH_ATTRIBUTES.control) === 0) {
+      range.recordCount += count
+      range.lastRecordOffset = range.endOffset - 1
+    }
     if (uncommittedReader !== null && (attributes & BATCH_ATTRIBUTES.transactional) !== 0)
       followTransaction(uncommittedReader, range, { bytes, position, count })
     position += sizeBytes
@@ -129,6 +158,8 @@ function addRange(
   if (last?.endOffset === range.offset) {
     last.endOffset = range.endOffset
     last.recordCount += range.recordCount
+    last.lastRecordOffset = Math.max(last.lastRecordOffset, range.lastRecordOffset)
+    last.atMs = range.atMs
   } else if (client.reads.length < MAX_RANGES_PER_REPORT) {
     client.reads.push(range)
     client.lastReads.set(partition, range)

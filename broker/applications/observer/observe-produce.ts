@@ -6,6 +6,7 @@ import { errorNameOf } from '../../wire/kafka-error.ts'
 import { tryReadBatchHeader } from '../../wire/record-batch.ts'
 import type { DuplicateDetector } from './duplicate-detector.ts'
 import type { Exchange } from './observed-client.ts'
+import type { RefusedRecords } from './refused-records.ts'
 import { sampleKeys } from './sample-keys.ts'
 import type { WrittenBatch } from './written-batch.ts'
 
@@ -13,11 +14,14 @@ import type { WrittenBatch } from './written-batch.ts'
 export function observeProduce(
   exchange: Exchange,
   { request, response }: { readonly request: ProduceRequest; readonly response: ProduceResponseInput },
-  duplicates: DuplicateDetector,
+  { duplicates, refusals }: { readonly duplicates: DuplicateDetector; readonly refusals: RefusedRecords },
 ): void {
+  const { connection } = exchange
+  connection.writeRequestCount += 1
   const acks = request.acks === -1 ? 'all' : String(request.acks)
   exchange.tallies.count('setting', 'acks', acks)
-  if (request.transactionalId !== null) exchange.tallies.count('transaction', request.transactionalId)
+  if (request.transactionalId !== null)
+    connection.transactionalId = exchange.tallies.count('transaction', request.transactionalId).subject
   withEachPartitionOnce(request).topicData.forEach((topicData, topicIndex) => {
     const topic = topicNameOf(topicData, exchange.context) ?? topicData.topicId
     topicData.partitionData.forEach(({ index: partition, records: bytes }, index) => {
@@ -25,12 +29,17 @@ export function observeProduce(
       const header = bytes && tryReadBatchHeader(bytes)
       if (result === undefined || bytes === null || header === null) return
       const { errorCode, baseOffset: offset, uncommitted } = result
-      if (errorCode !== 0 && errorCode === exchange.injectedCode) return
       const batch = { topic, partition, offset, bytes, header, ...uncommitted }
       const error = errorCode === 0 ? null : errorNameOf(errorCode)
-      if (error !== null && uncommitted === undefined) return countRefusal(exchange, batch, { error, acks })
+      const { isOwn } = connection.client.identity
+      if (error !== null && uncommitted === undefined) {
+        if (!isOwn && acks !== '0') refusals.noteRefusal(exchange, batch, error)
+        if (errorCode !== exchange.injectedCode) countRefusal(exchange, batch, { error, acks })
+        return
+      }
       countWrite(exchange, batch, acks)
-      if (exchange.connection.client.identity.isOwn) return
+      if (isOwn) return
+      refusals.noteWrite(exchange, batch)
       if (error === null) sampleKeys(exchange, batch)
       if (header.producerId >= 0 || acks === '0') return
       duplicates.check(exchange, batch)
@@ -56,6 +65,7 @@ function countWrite(
   tallies.count('setting', 'compression', header.compression)
   connection.writtenCount += header.recordCount
   connection.writtenTopic = topic
+  connection.firstTopic ??= tallies.count('writer', topic, 'opened').subject
   exchange.recordCount += header.recordCount
   exchange.records.push({ topic, partition, offset })
 }

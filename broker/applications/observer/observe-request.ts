@@ -1,6 +1,7 @@
 /** Counts what the requests about groups, transactions and topics reveal. */
 
 import { BoundedCache } from '../../base/bounded-cache.ts'
+import type { Int64 } from '../../base/int64.ts'
 import { CONFIG_RESOURCE } from '../../metadata/configs.ts'
 import type { AnyApiCodec, ApiCodec } from '../../wire/codec.ts'
 import { decodeSubscribedTopics } from '../../wire/consumer-protocol.ts'
@@ -27,7 +28,7 @@ import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
 import { clip } from '../tallies.ts'
 import { findSimilarTopic } from './find-similar-topic.ts'
 import { observeConfigs } from './observe-configs.ts'
-import type { Exchange, ObservedJoin } from './observed-client.ts'
+import { countAllowed, type Exchange, type ObservedJoin } from './observed-client.ts'
 
 const MAX_SUBSCRIBED_TOPICS = 200
 const MAX_COMMITTED_PARTITIONS = 1_000
@@ -134,9 +135,11 @@ const OBSERVERS = new Map([
   on(offsetCommit, (exchange, { request, isOk }) => {
     const tally = exchange.tallies.count('commit', request.groupId, isOk ? 'ok' : 'failed')
     if (isOk && isQuickSingleCommit(exchange, request)) tally.amount += 1
+    if (isOk) noteCommit(exchange, request)
   }),
-  on(txnOffsetCommit, ({ tallies }, { request, isOk }) => {
-    tallies.count('commit', request.groupId, isOk ? 'ok' : 'failed')
+  on(txnOffsetCommit, (exchange, { request, isOk }) => {
+    exchange.tallies.count('commit', request.groupId, isOk ? 'ok' : 'failed')
+    if (isOk) noteCommit(exchange, request)
   }),
   on(shareFetch, (exchange, { request, response, isOk }) => {
     if (!isOk || !exchange.isAnswered) return
@@ -188,7 +191,7 @@ const OBSERVERS = new Map([
     observeConfigs(exchange, request.resources, response.responses),
   ),
   on(createTopics, (exchange, { request, response }) => {
-    const { tallies, context } = exchange
+    const { context } = exchange
     const toResource = <Topic extends { readonly name: string }>(topic: Topic) => ({
       ...topic,
       resourceType: CONFIG_RESOURCE.TOPIC,
@@ -197,15 +200,17 @@ const OBSERVERS = new Map([
     observeConfigs(exchange, request.topics.map(toResource), response.topics.map(toResource))
     // Without an authorizer, the handler checks nothing.
     if (!context.session.hasAuthorizer)
-      for (const { name } of request.topics) tallies.count('allowed', name, 'TOPIC CREATE')
+      for (const { name } of request.topics) countAllowed(exchange, name, 'TOPIC CREATE')
   }),
-  on(metadata, ({ tallies, context: { services, session } }, { request, response }) => {
+  on(metadata, (exchange, { request, response }) => {
+    const { tallies } = exchange
+    const { services, session } = exchange.context
     if (!request.topics?.length) return
     const creates = request.allowAutoTopicCreation && services.configs.broker.autoCreateTopics
     let newTopicCount = 0
     for (const { name, errorCode: code } of response.topics) {
       if (!name || code === errorCode('INVALID_TOPIC_EXCEPTION')) continue
-      if (code !== errorCode('TOPIC_AUTHORIZATION_FAILED')) tallies.count('allowed', name, 'TOPIC DESCRIBE')
+      if (code !== errorCode('TOPIC_AUTHORIZATION_FAILED')) countAllowed(exchange, name, 'TOPIC DESCRIBE')
       else
         tallies.count(
           'denied',
@@ -213,7 +218,7 @@ const OBSERVERS = new Map([
           session.authorize('DESCRIBE', 'TOPIC', name) ? 'TOPIC CREATE' : 'TOPIC DESCRIBE',
         )
       if (!creates || code !== errorCode('UNKNOWN_TOPIC_OR_PARTITION')) continue
-      tallies.count('allowed', name, 'TOPIC CREATE')
+      countAllowed(exchange, name, 'TOPIC CREATE')
       newTopicCount += 1
       const similarName =
         newTopicCount > MAX_CHECKED_NEW_TOPICS ? null : findSimilarTopic(name, services.image.topics.all())
@@ -223,13 +228,11 @@ const OBSERVERS = new Map([
 ])
 
 /** The handlers filter these topics without a log entry, so the session does not report them. */
-function noteDescribed({ tallies }: Exchange, topic: string | null | undefined, code = 0): void {
-  if (topic)
-    tallies.count(
-      code === errorCode('TOPIC_AUTHORIZATION_FAILED') ? 'denied' : 'allowed',
-      topic,
-      'TOPIC DESCRIBE',
-    )
+function noteDescribed(exchange: Exchange, topic: string | null | undefined, code = 0): void {
+  if (!topic) return
+  if (code === errorCode('TOPIC_AUTHORIZATION_FAILED'))
+    exchange.tallies.count('denied', topic, 'TOPIC DESCRIBE')
+  else countAllowed(exchange, topic, 'TOPIC DESCRIBE')
 }
 
 function noteJoin(
@@ -266,6 +269,29 @@ function readSubscription({ protocolType, protocols: [protocol] }: JoinGroupRequ
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     return [] // the broker does not require a readable subscription
+  }
+}
+
+function noteCommit(
+  { connection: { client }, context, tallies }: Exchange,
+  request: {
+    readonly topics: readonly {
+      readonly name: string
+      readonly topicId?: string
+      readonly partitions: readonly { readonly partitionIndex: number; readonly committedOffset: Int64 }[]
+    }[]
+  },
+): void {
+  for (const { name, topicId = '', partitions } of request.topics) {
+    const topic = name || (context.services.image.topics.getById(topicId)?.name ?? '')
+    for (const { partitionIndex: partition, committedOffset } of partitions)
+      if (client.commits.size < MAX_COMMITTED_PARTITIONS)
+        client.commits.set(`${partition} ${topic}`, {
+          topic,
+          partition,
+          offset: Number(committedOffset),
+          atMs: tallies.nowMs,
+        })
   }
 }
 

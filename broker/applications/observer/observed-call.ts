@@ -21,6 +21,7 @@ import { observeProduce } from './observe-produce.ts'
 import { observeRequest } from './observe-request.ts'
 import type { Exchange, ObservedClient, ObservedConnection } from './observed-client.ts'
 import { refuseRequest } from './refuse-request.ts'
+import type { RefusedRecords } from './refused-records.ts'
 import type { Reporter } from './reporter.ts'
 
 /** A decoded request. `body` is valid until the response is ready. */
@@ -36,6 +37,7 @@ interface Observer {
   readonly reporter: Reporter
   readonly rules: ArmedRules
   readonly duplicates: DuplicateDetector
+  readonly refusals: RefusedRecords
   readonly kept: KeptRequests | null
   talliesOf(client: ObservedClient): Tallies
 }
@@ -45,6 +47,13 @@ const ROUTINE_ERRORS: ReadonlySet<string> = new Set([
   'JoinGroup MEMBER_ID_REQUIRED',
   'Heartbeat REBALANCE_IN_PROGRESS',
   'FindCoordinator COORDINATOR_NOT_AVAILABLE',
+  'SyncGroup REBALANCE_IN_PROGRESS',
+  'Metadata LEADER_NOT_AVAILABLE',
+  'InitProducerId CONCURRENT_TRANSACTIONS',
+  'AddPartitionsToTxn CONCURRENT_TRANSACTIONS',
+  'AddOffsetsToTxn CONCURRENT_TRANSACTIONS',
+  'Produce CONCURRENT_TRANSACTIONS',
+  'OffsetFetch UNSTABLE_OFFSET_COMMIT',
 ])
 
 /** The request loop calls `handle` in place of the handler, and then `complete`. */
@@ -142,7 +151,7 @@ export class ObservedCall {
       request,
       context,
     } = this.#incoming
-    const { reporter, kept, duplicates } = this.#observer
+    const { reporter, kept } = this.#observer
     const { client } = this.#connection
     const tallies = this.#observer.talliesOf(client)
     const rule = this.#rule
@@ -162,7 +171,11 @@ export class ObservedCall {
     tallies.count('request', api.name)
     if (context.session.authentication?.identity !== null)
       tallies.count('principal', context.session.principal.name)
-    if (error !== null && !ROUTINE_ERRORS.has(`${api.name} ${error}`))
+    if (
+      error !== null &&
+      error !== 'COORDINATOR_LOAD_IN_PROGRESS' &&
+      !ROUTINE_ERRORS.has(`${api.name} ${error}`)
+    )
       exchange.problem = tallies.count('error', api.name, error).detail
     if (error === 'PRODUCER_FENCED' || error === 'INVALID_PRODUCER_EPOCH') {
       const { transactionalId, v3AndBelowTransactionalId } = fieldsOf(request)
@@ -174,7 +187,7 @@ export class ObservedCall {
       observeProduce(
         exchange,
         { request: request as ProduceRequest, response: (body ?? context.outcome) as ProduceResponseInput },
-        duplicates,
+        this.#observer,
       )
     else if (api.name === 'Fetch')
       observeFetch(exchange, request as FetchRequest, (context.outcome ?? []) as PartitionReadResult[])

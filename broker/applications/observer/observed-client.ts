@@ -1,12 +1,21 @@
 /** What one broker remembers about a client, its connections and one request. */
-import type { BoundedCache } from '../../base/bounded-cache.ts'
+import { BoundedCache } from '../../base/bounded-cache.ts'
 import type { RequestContext } from '../../handlers/handler.ts'
 import type { BrokerServices } from '../../handlers/services.ts'
-import type { ClientSoftware } from '../../handlers/session.ts'
+import type { ClientSoftware, Session } from '../../handlers/session.ts'
 import type { RecordPlace } from '../model/application.ts'
-import type { ClientIdentity, ClientReport, KeySample, MemberJoin, ReadRange } from '../model/messages.ts'
+import type {
+  ClientIdentity,
+  ClientReport,
+  Commit,
+  KeySample,
+  MemberJoin,
+  ReadRange,
+} from '../model/messages.ts'
 import { Tallies } from '../tallies.ts'
 import type { Reporter } from './reporter.ts'
+
+const MAX_MISSED_OFFSETS = 1_000
 
 /** It exists while the client has a connection. */
 export class ObservedClient {
@@ -17,6 +26,10 @@ export class ObservedClient {
   readonly reads: ReadRange[] = []
   /** The newest entry of `reads` for each partition. */
   readonly lastReads = new Map<object, ReadRange>()
+  /** By partition. */
+  readonly commits = new Map<string, Commit>()
+  /** The offsets that were out of range, by partition, until the next fetch shows the reset. */
+  readonly missedOffsets = new BoundedCache<string, number>(MAX_MISSED_OFFSETS)
   /** The time until which the budget for reading keys is spent. */
   keyBudgetAtMs = 0
 
@@ -32,6 +45,8 @@ export class ObservedClient {
     const { identity, tallies } = this
     this.tallies = new Tallies()
     this.lastReads.clear()
+    const commits = [...this.commits.values()]
+    this.commits.clear()
     return {
       identity,
       connectionCount: this.#countConnections(),
@@ -39,6 +54,7 @@ export class ObservedClient {
       isIncomplete: tallies.isIncomplete,
       keys: this.keys.splice(0),
       reads: this.reads.splice(0),
+      commits,
     }
   }
 }
@@ -56,6 +72,10 @@ export interface ObservedConnection {
   readonly client: ObservedClient
   writtenCount: number
   writtenTopic: string
+  writeRequestCount: number
+  /** The topic under which the connection is counted as a writer. */
+  firstTopic?: string
+  transactionalId?: string
   /** Resolves when a delayed answer is due. Later answers wait behind it. */
   delay?: Promise<unknown> | undefined
   /** The newest subscription of a KIP-848 member, which its heartbeats do not repeat. */
@@ -79,4 +99,15 @@ export interface Exchange {
   readonly records: RecordPlace[]
   recordCount: number
   problem: string | null
+}
+
+/** Counts a permission that a request has used. Two logins can share a client id, so it is also kept for the login. */
+export function countAllowed(
+  { tallies, context }: { readonly tallies: Tallies; readonly context: { readonly session: Session } },
+  name: string,
+  access: string,
+): void {
+  const user = context.session.principal.name
+  tallies.count('allowed', name, access)
+  if (user !== 'ANONYMOUS') tallies.count('allowedTo', name, `${access} ${user}`)
 }

@@ -36,3 +36,12 @@ export function visitRecords(
 export function digestOf(bytes: Buffer): number {
   return crc32(bytes) * 2 ** 21 + (crc32c(bytes, 0, bytes.length) >>> 11)
 }
+
+/** Returns a digest of the key and value of each of the first `maxCount` records. */
+export function listDigests(batch: WrittenBatch, maxCount: number): number[] {
+  const digests: number[] = []
+  visitRecords(batch, maxCount, ({ bytes, keyStart, keyEnd, valueEnd }) => {
+    digests.push(digestOf(bytes.subarray(keyStart < 0 ? keyEnd : keyStart, valueEnd)))
+  })
+  return digests
+}

@@ -1,0 +1,69 @@
+/** Follows the fetches and the commits of one application through each partition. */
+import { BoundedCache } from '../../base/bounded-cache.ts'
+import type { RecordPlace } from '../model/application.ts'
+import type { Commit, ReadRange } from '../model/messages.ts'
+
+const MAX_EVENTS = 2_000
+const MAX_PARTITIONS = 2_000
+
+/** For a commit, `endOffset` equals `offset`. */
+export interface ProgressEvent extends RecordPlace {
+  readonly kind: 'read' | 'commit'
+  readonly endOffset: number
+  readonly atMs: number
+}
+
+/** What the findings need to know about one partition. */
+export interface PartitionProgress {
+  readonly topic: string
+  readonly partition: number
+  read: ReadRange | null
+  commit: Commit | null
+  /** Commits of the offset of the last delivered record, each after a delivery of its own. */
+  shortCommitCount: number
+  /** True once a commit has been beyond the last delivered record. */
+  hasCaughtUp: boolean
+  /** The offset that it has gone back to last, and how often in a row. */
+  rewind: { readonly offset: number; readonly count: number; readonly atMs: number } | null
+}
+
+/** The reports of a leader and a coordinator arrive in any order, so only their times are compared. */
+export class Progress {
+  /** The oldest half goes when it is full. */
+  readonly events: ProgressEvent[] = []
+  readonly partitions = new BoundedCache<string, PartitionProgress>(MAX_PARTITIONS)
+
+  addRead(range: ReadRange): void {
+    if (range.recordCount <= 0) return
+    const state = this.#add({ ...range, kind: 'read' })
+    const { offset, atMs } = range
+    if (offset < (state.read?.endOffset ?? 0))
+      state.rewind = { offset, atMs, count: state.rewind?.offset === offset ? state.rewind.count + 1 : 1 }
+    state.read = range
+  }
+
+  addCommit(commit: Commit): void {
+    const state = this.#add({ ...commit, kind: 'commit', endOffset: commit.offset })
+    const { read } = state
+    if (read !== null && read.atMs <= commit.atMs) {
+      state.hasCaughtUp ||= commit.offset > read.lastRecordOffset
+      if (commit.offset === read.lastRecordOffset && (state.commit?.atMs ?? 0) < read.atMs)
+        state.shortCommitCount += 1
+    }
+    state.commit = commit
+  }
+
+  #add({ kind, topic, partition, offset, endOffset, atMs }: ProgressEvent): PartitionProgress {
+    if (this.events.push({ kind, topic, partition, offset, endOffset, atMs }) > MAX_EVENTS)
+      this.events.splice(0, MAX_EVENTS / 2)
+    return this.partitions.getOrCreate(`${partition} ${topic}`, () => ({
+      topic,
+      partition,
+      read: null,
+      commit: null,
+      shortCommitCount: 0,
+      hasCaughtUp: false,
+      rewind: null,
+    }))
+  }
+}
