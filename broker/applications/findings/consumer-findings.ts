@@ -1,6 +1,6 @@
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
 import { countOf } from '../model/describe-fault.ts'
-import { type Draft, isCured, type View } from './draft.ts'
+import { type Draft, type View } from './draft.ts'
 
 const MIN_SINGLE_COMMITS = 20
 const MIN_RETURNS = 4
@@ -13,20 +13,14 @@ const MAX_QUOTED_NAMES = 5
 export function* findConsumerProblems(view: View): Iterable<Draft> {
   const { tallies } = view.application
   for (const source of tallies.list('aborted'))
-    if (
-      !isCured(
-        source,
-        tallies.list('read', source.subject).filter(({ detail }) => detail === 'read_committed'),
-      )
-    )
-      yield {
-        kind: 'aborted-reads',
-        severity: 'serious',
-        label: 'Reads aborted records',
-        source: { ...source, count: source.amount },
-        predicate: `read ${countOf(source.amount, 'aborted record')} of ${source.subject}, because it reads uncommitted.`,
-        evidence: `It received the records and the abort marker of ${countOf(source.count, 'transaction')}.`,
-      }
+    yield {
+      kind: 'aborted-reads',
+      severity: 'serious',
+      label: 'Reads aborted records',
+      source: { ...source, count: source.amount },
+      predicate: `read ${countOf(source.amount, 'aborted record')} of ${source.subject}, because it reads uncommitted.`,
+      evidence: `It received the records and the abort marker of ${countOf(source.count, 'transaction')}.`,
+    }
   for (const source of tallies.list('commit'))
     if (source.amount >= MIN_SINGLE_COMMITS && source.amount * 2 >= source.count)
       yield {

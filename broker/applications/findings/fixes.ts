@@ -2,6 +2,8 @@
 import type { FindingKind, Fix } from '../model/application.ts'
 
 type Library = 'Java' | 'Spring' | 'librdkafka' | 'Sarama' | 'franz-go' | 'kafkajs'
+/** The last two are found by a run of faults. */
+type Problem = FindingKind | 'commits-early' | 'reprocessed'
 type Settings = Readonly<Record<Library, string>>
 
 /** kafkajs reports no software, so only its default client id tells. */
@@ -15,7 +17,7 @@ const LIBRARIES: readonly (readonly [RegExp, readonly Library[]])[] = [
 
 /** Unknown software gets the setting of Java, marked as such. */
 export function listFixes(
-  kind: FindingKind,
+  kind: Problem,
   { name, software: [software] }: { readonly name: string; readonly software: readonly string[] },
 ): Fix[] {
   const settings = FIXES[kind]
@@ -55,9 +57,19 @@ const AUTO_COMMIT: Settings = {
   kafkajs: 'run({ autoCommit: true, autoCommitInterval: 5000 })',
 }
 
+const ONE_PRODUCER: Settings = {
+  Java: 'Share one KafkaProducer',
+  Spring: 'Inject one KafkaTemplate',
+  librdkafka: 'Share one Producer',
+  Sarama: 'Share one SyncProducer or AsyncProducer',
+  'franz-go': 'Share one kgo.Client',
+  kafkajs: 'Call producer.connect() once',
+}
+
+const DEAD_LETTERS = 'Limit the retries, and then write the record to a dead letter topic'
 const FEWER_MEMBERS = 'Run fewer consumers, or add partitions'
 
-const FIXES: Readonly<Partial<Record<FindingKind, Settings>>> = {
+const FIXES: Readonly<Partial<Record<Problem, Settings>>> = {
   duplicates: IDEMPOTENCE,
   'no-idempotence': IDEMPOTENCE,
   'acks-0': ACKS,
@@ -79,13 +91,64 @@ const FIXES: Readonly<Partial<Record<FindingKind, Settings>>> = {
     'franz-go': 'kgo.RecordPartitioner(kgo.StickyKeyPartitioner(nil))',
     kafkajs: 'producer({ createPartitioner: Partitioners.DefaultPartitioner })',
   },
-  'producer-per-record': {
-    Java: 'Share one KafkaProducer',
-    Spring: 'Inject one KafkaTemplate',
-    librdkafka: 'Share one Producer',
-    Sarama: 'Share one SyncProducer or AsyncProducer',
-    'franz-go': 'Share one kgo.Client',
-    kafkajs: 'Call producer.connect() once',
+  'producer-per-record': ONE_PRODUCER,
+  'producer-per-request': ONE_PRODUCER,
+  'unclosed-producers': ONE_PRODUCER,
+  'spread-keys': {
+    Java: 'Remove partitioner.class and partitioner.ignore.keys',
+    Spring: 'Remove spring.kafka.producer.properties.partitioner.class',
+    librdkafka: 'partitioner=murmur2_random',
+    Sarama: 'Producer.Partitioner = sarama.NewHashPartitioner',
+    'franz-go': 'kgo.RecordPartitioner(kgo.StickyKeyPartitioner(nil))',
+    kafkajs: 'producer({ createPartitioner: Partitioners.DefaultPartitioner })',
+  },
+  'commit-off-by-one': {
+    Java: 'new OffsetAndMetadata(record.offset() + 1)',
+    Spring: 'Call acknowledgment.acknowledge() instead of committing offsets',
+    librdkafka: 'Commit the message itself, or its offset + 1',
+    Sarama: 'session.MarkMessage(message, "")',
+    'franz-go': 'client.CommitRecords(ctx, record)',
+    kafkajs: 'offset: String(BigInt(message.offset) + 1n)',
+  },
+  'stuck-record': {
+    Java: DEAD_LETTERS,
+    Spring: 'new DefaultErrorHandler(new DeadLetterPublishingRecoverer(template))',
+    librdkafka: DEAD_LETTERS,
+    Sarama: DEAD_LETTERS,
+    'franz-go': DEAD_LETTERS,
+    kafkajs: DEAD_LETTERS,
+  },
+  'reset-skipped': {
+    Java: 'auto.offset.reset=earliest',
+    Spring: 'spring.kafka.consumer.auto-offset-reset=earliest',
+    librdkafka: 'auto.offset.reset=earliest',
+    Sarama: 'Consumer.Offsets.Initial = sarama.OffsetOldest',
+    'franz-go': 'kgo.ConsumeResetOffset(kgo.NewOffset().AtStart())',
+    kafkajs: 'subscribe({ fromBeginning: true })',
+  },
+  'refused-not-resent': {
+    Java: 'Remove retries=0, and check the Future or Callback of send()',
+    Spring: 'Remove spring.kafka.producer.retries, and check the future of send()',
+    librdkafka: 'Remove retries=0, and check each delivery report',
+    Sarama: 'Raise Producer.Retry.Max, and read Errors()',
+    'franz-go': 'Remove kgo.RecordRetries, and check the error of each promise',
+    kafkajs: 'Remove retry: { retries: 0 }, and await send()',
+  },
+  'commits-early': {
+    Java: 'enable.auto.commit=false; producer.flush(); consumer.commitSync()',
+    Spring: 'Wait for the future of send() before the listener returns',
+    librdkafka: 'enable.auto.offset.store=false; store_offsets() in the delivery report',
+    Sarama: 'Call session.MarkMessage after SendMessage has returned',
+    'franz-go': 'kgo.AutoCommitMarks(), with MarkCommitRecords after ProduceSync',
+    kafkajs: 'await producer.send() inside eachMessage',
+  },
+  reprocessed: {
+    Java: 'transactional.id with sendOffsetsToTransaction(); in Streams, processing.guarantee=exactly_once_v2',
+    Spring: 'spring.kafka.producer.transaction-id-prefix=NAME-INSTANCE-',
+    librdkafka: 'transactional.id with send_offsets_to_transaction()',
+    Sarama: 'Producer.Transaction.ID with AddMessageToTxn',
+    'franz-go': 'kgo.NewGroupTransactSession',
+    kafkajs: 'transactionalId with transaction.sendOffsets()',
   },
   'poll-interval': {
     Java: 'Lower max.poll.records, or raise max.poll.interval.ms',

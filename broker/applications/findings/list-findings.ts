@@ -4,16 +4,22 @@ import { findConsumerProblems } from './consumer-findings.ts'
 import type { Draft, View } from './draft.ts'
 import { listFixes } from './fixes.ts'
 import { findProducerProblems } from './producer-findings.ts'
+import { findProgressProblems } from './progress-findings.ts'
 
 const SEVERITIES: readonly Severity[] = ['serious', 'warning', 'hint']
 const MAX_FINDINGS = 50
 
-/** Returns the findings of an application whose evidence is in the period. */
+/** Returns the findings of an application whose evidence is in the period. Evidence of harm never expires. */
 export function listFindings(view: View): Finding[] {
   const { name, isOwn, software } = view.application
   if (isOwn) return []
-  return [...findProducerProblems(view), ...findConsumerProblems(view), ...findRequestProblems(view)]
-    .filter(({ source }) => source.lastAtMs >= view.nowMs - view.periodMs)
+  return [
+    ...findProducerProblems(view),
+    ...findConsumerProblems(view),
+    ...findProgressProblems(view),
+    ...findRequestProblems(view),
+  ]
+    .filter(({ source, severity }) => severity === 'serious' || source.lastAtMs >= view.nowMs - view.periodMs)
     .map(({ predicate, source: { subject, count, lastAtMs, records = [] }, fixes, ...draft }) => ({
       ...draft,
       client: name,

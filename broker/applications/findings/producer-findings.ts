@@ -1,8 +1,17 @@
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
+import { DEAD_LETTER_TOPIC, STREAMS_TOPIC } from '../model/client-name.ts'
 import { countOf } from '../model/describe-fault.ts'
 import { type Draft, isCured, type View } from './draft.ts'
 
 const MIN_SINGLE_WRITES = 10
+const MIN_SINGLE_REQUESTS = 20
+const MIN_UNCLOSED_PRODUCERS = 30
+const MAX_REQUESTS_OF_UNCLOSED_PRODUCER = 3
+const MIN_SPREAD_KEYS = 3
+const MAX_RETRY_WAIT_MS = 30 * SECOND_MS
+/** A hand-over fences once. Instances that take the id from each other do it often, and quickly. */
+const MIN_TAKEOVERS = 3
+const MAX_TAKEOVER_INTERVAL_MS = 20 * SECOND_MS
 /** Fewer keys can fit a hash function by chance. */
 const MIN_HASHED_KEYS = 5
 const MIN_KEYS_TO_CURE = 20
@@ -15,18 +24,8 @@ export function* findProducerProblems(view: View): Iterable<Draft> {
   const { tallies } = view.application
   for (const topic of new Set([...tallies.subjects('write'), ...tallies.subjects('dropped')]))
     yield* checkDelivery(view, topic)
-  for (const source of tallies.list('singleWrite')) {
-    const { count: batchCount } = tallies.total('write', source.subject)
-    if (source.count >= MIN_SINGLE_WRITES && source.count * 2 >= batchCount)
-      yield {
-        kind: 'producer-per-record',
-        severity: 'warning',
-        label: 'Connects for each record',
-        source,
-        predicate: `opens a producer or connection for each record of ${source.subject}, which is slow and loses their order.`,
-        evidence: `${countOf(source.count, 'connection')} closed after one record.`,
-      }
-  }
+  yield* checkConnections(view)
+  yield* checkRefusals(view)
   // Some clients split a batch that is too large, and lose nothing.
   for (const source of tallies.list('tooLarge'))
     yield {
@@ -48,7 +47,7 @@ function* checkDelivery({ application: { tallies } }: View, topic: string): Iter
   const [dropped] = tallies.list('dropped', topic)
   const blindWrites = [...tallies.list('dropped', topic), ...writesWith('0')]
   const [blind] = blindWrites
-  if (blind && !blindWrites.every((each) => isCured(each, [...safeWrites, ...writesWith('1')])))
+  if (blind && (dropped || !blindWrites.every((each) => isCured(each, [...safeWrites, ...writesWith('1')]))))
     yield {
       kind: 'acks-0',
       severity: dropped ? 'serious' : 'warning',
@@ -69,7 +68,7 @@ function* checkDelivery({ application: { tallies } }: View, topic: string): Iter
       }
   const plainWrites = writesWith('1', 'all').filter((each) => !isCured(each, writesWith('idempotent')))
   const [duplicates] = tallies.list('duplicate', topic)
-  if (duplicates && plainWrites.length > 0)
+  if (duplicates)
     yield {
       kind: 'duplicates',
       severity: 'serious',
@@ -90,7 +89,81 @@ function* checkDelivery({ application: { tallies } }: View, topic: string): Iter
       }
 }
 
+function* checkConnections({ application: { tallies, instances } }: View): Iterable<Draft> {
+  const requestCount = tallies.total('request', 'Produce').count
+  for (const source of tallies.list('singleWrite'))
+    if (source.count >= MIN_SINGLE_WRITES && source.count * 2 >= tallies.total('write', source.subject).count)
+      yield {
+        kind: 'producer-per-record',
+        severity: 'warning',
+        label: 'Connects for each record',
+        source,
+        predicate: `opens a producer or connection for each record of ${source.subject}, which is slow and loses their order.`,
+        evidence: `${countOf(source.count, 'connection')} closed after one record.`,
+      }
+  for (const source of tallies.list('singleRequest'))
+    if (source.count >= MIN_SINGLE_REQUESTS && source.count * 2 >= requestCount)
+      yield {
+        kind: 'producer-per-request',
+        severity: 'warning',
+        label: 'Connects for each request',
+        source,
+        predicate: `opens a producer for each write to ${source.subject}, which is slow, and leaves a producer id in the brokers each time if it is idempotent.`,
+        evidence: `${countOf(source.count, 'connection')} closed after one Produce request.`,
+      }
+  const connectionCount = instances.reduce((sum, instance) => sum + instance.connectionCount, 0)
+  for (const source of tallies.list('writer').filter(({ detail }) => detail === 'opened')) {
+    const closedCount = tallies.total('writer', source.subject).count - source.count
+    const count = Math.min(connectionCount, source.count - closedCount)
+    if (count >= MIN_UNCLOSED_PRODUCERS && requestCount <= source.count * MAX_REQUESTS_OF_UNCLOSED_PRODUCER)
+      yield {
+        kind: 'unclosed-producers',
+        severity: 'warning',
+        label: 'Never closes its producers',
+        source: { ...source, count },
+        predicate: `opens producers for ${source.subject} and does not close them, until it runs out of memory or connections.`,
+        evidence: `${count} connections are still open, after ${countOf(requestCount, 'Produce request')} in all.`,
+      }
+  }
+}
+
+/** It can have told its own caller about the failure, so this is no proof of harm. */
+function* checkRefusals({ application: { tallies, isConnected }, nowMs }: View): Iterable<Draft> {
+  for (const subject of tallies.subjects('refused')) {
+    const { amount, lastAtMs } = tallies.total('refused', subject)
+    const count = amount - tallies.total('resent', subject).amount
+    const hasMovedOn = tallies.total('write', subject).lastAtMs >= lastAtMs
+    if (count > 0 && hasMovedOn && (!isConnected || nowMs - lastAtMs > MAX_RETRY_WAIT_MS))
+      yield {
+        kind: 'refused-not-resent',
+        severity: 'warning',
+        label: 'Drops refused writes',
+        source: { subject, count, lastAtMs },
+        predicate: `did not send ${countOf(count, 'refused record')} to ${subject} again, and went on with others.`,
+        evidence: `The brokers refused ${countOf(amount, 'record')} with ${tallies
+          .list('refused', subject)
+          .map(({ detail }) => detail)
+          .join(' and ')}.`,
+      }
+  }
+}
+
 function* checkKeys({ application, ledger }: View): Iterable<Draft> {
+  // A changelog and a dead letter follow the partition of their input.
+  for (const source of application.tallies.list('spreadKey'))
+    if (
+      source.count >= MIN_SPREAD_KEYS &&
+      !STREAMS_TOPIC.test(source.subject) &&
+      !DEAD_LETTER_TOPIC.test(source.subject)
+    )
+      yield {
+        kind: 'spread-keys',
+        severity: 'warning',
+        label: 'Spreads keys',
+        source,
+        predicate: `sends one key to several partitions of ${source.subject}, so its records can be read out of order.`,
+        evidence: `Seen ${countOf(source.count, 'time')} in a sample of the keys.`,
+      }
   for (const source of application.tallies.list('splitKey')) {
     const { subject: topic, detail: otherName } = source
     const own = application.hashing.get(topic)
@@ -118,10 +191,18 @@ function* checkTransactions({ application, ledger, nowMs }: View): Iterable<Draf
     yield {
       kind,
       label,
-      severity: 'serious',
       source,
-      predicate: `left a transaction of ${source.subject} open until it timed out, which held back all read_committed consumers.`,
       evidence: `The coordinator aborted ${countOf(source.count, 'transaction')}.`,
+      ...(source.detail === 'alive'
+        ? {
+            severity: 'serious',
+            predicate: `left a transaction of ${source.subject} open until it timed out, which held back all read_committed consumers.`,
+          }
+        : {
+            severity: 'hint',
+            predicate: `went away in a transaction of ${source.subject}, as in a crash. That held back read_committed consumers until it timed out.`,
+            fixes: [],
+          }),
     }
   for (const { transactionalId: subject, startedAtMs } of ledger.openTransactions) {
     const isLeftOpen = nowMs - startedAtMs >= LONG_TRANSACTION_MS || !application.isConnected
@@ -137,6 +218,10 @@ function* checkTransactions({ application, ledger, nowMs }: View): Iterable<Draf
         source: { subject, count: 1, lastAtMs: nowMs },
         predicate: `has left a transaction of ${subject} open, which holds back all read_committed consumers.`,
         evidence: `It is ${Math.round((nowMs - startedAtMs) / SECOND_MS)} s old${application.isConnected ? '' : ', and its producer has gone'}.`,
+        // Kafka Streams ends its transactions itself.
+        ...(application.instances.some(({ clientId }) => clientId.includes('-StreamThread')) && {
+          fixes: [],
+        }),
       }
   }
   for (const source of tallies.list('fenced')) {
@@ -150,13 +235,26 @@ function* checkTransactions({ application, ledger, nowMs }: View): Iterable<Draf
         each.tallies.total(each.isOwn ? 'transaction' : 'timedOut', source.subject).lastAtMs >
         source.lastAtMs - MAX_FENCE_DELAY_MS,
     )
-    if (startCount >= 2 && !hasOtherCause)
+    const takeoverCount = Math.min(startCount - 1, source.count)
+    const isFight =
+      takeoverCount >= MIN_TAKEOVERS &&
+      source.lastAtMs - source.firstAtMs < takeoverCount * MAX_TAKEOVER_INTERVAL_MS
+    if (takeoverCount > 0 && !hasOtherCause)
       yield {
         kind: 'shared-transactional-id',
-        severity: 'serious',
-        label: 'Shares a transactional id',
         source,
-        predicate: `was fenced, because another instance also uses the transactional id ${source.subject}.`,
+        ...(isFight
+          ? {
+              severity: 'serious',
+              label: 'Shares a transactional id',
+              predicate: `is fenced again and again, because another instance also uses the transactional id ${source.subject}.`,
+            }
+          : {
+              severity: 'hint',
+              label: 'Was fenced',
+              predicate: `was fenced by a newer instance with the transactional id ${source.subject}. In a hand-over, that is intended. If both should run, each needs its own id.`,
+              fixes: [],
+            }),
         evidence: `${startCount} producers started with this id, and the brokers refused ${countOf(source.count, 'request')} of an older one.`,
       }
   }
