@@ -7,6 +7,7 @@ import spawn from 'cross-spawn'
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
 import { readLines } from '#broker/http/read-lines'
+import type { Check } from '../cli/check-findings.ts'
 import { toPrintableText } from '../cli/terminal.ts'
 import { LONG_RUNNING_NODE_FLAGS } from '../launcher/run-program.mjs'
 import { USAGE_EXIT_CODE } from '../options.ts'
@@ -17,6 +18,8 @@ Starts a throw-away cluster with one broker on free ports, runs the command, and
 
   --apply FILES     start with the topics, schemas, users and connectors of these YAML files or folders
   --check           exit with 1 if the command succeeds, but a client has a serious finding
+  --fail-on WHAT    like --check, for a severity and all above it, or for a kind of finding; can be repeated
+  --accept FILE     like --check, but the findings in this file pass
   --keep-failed DIR after a failure, keep the data in a new folder in DIR, for "loupe app"
 Other options are those of "loupe cluster", such as --brokers and --config.
 
@@ -42,14 +45,23 @@ const NOT_FOUND_EXIT_CODE = 127
 
 const Report = z.object({
   findings: z.array(
-    z.object({ severity: z.string(), client: z.string(), message: z.string(), evidence: z.string() }),
+    z.object({
+      kind: z.string(),
+      subject: z.string(),
+      severity: z.string(),
+      client: z.string(),
+      message: z.string(),
+      evidence: z.string(),
+    }),
   ),
   gaps: z.array(z.string()),
 })
 
 export async function runWithCluster(clusterScript: string, args: readonly string[]): Promise<number> {
   const end = args.includes('--') ? args.indexOf('--') : args.length
-  const flags = args.slice(0, end).flatMap((arg) => /^(--keep-failed)=(.*)/s.exec(arg)?.slice(1) ?? arg)
+  const flags = args
+    .slice(0, end)
+    .flatMap((arg) => /^(--keep-failed|--fail-on|--accept)=(.*)/s.exec(arg)?.slice(1) ?? arg)
   const command = args.slice(end + 1)
   if (flags.includes('--help') || flags.includes('-h')) {
     process.stdout.write(HELP)
@@ -64,6 +76,20 @@ export async function runWithCluster(clusterScript: string, args: readonly strin
         ? 'Put the command after --, as in: loupe run -- go test'
         : '--keep-failed needs a folder.',
     )
+    return USAGE_EXIT_CODE
+  }
+  const takeValues = (flag: string) => {
+    const values: string[] = []
+    while (flags.includes(flag)) values.push(flags.splice(flags.indexOf(flag), 2)[1] ?? '')
+    return values
+  }
+  const checkFlags = { 'fail-on': takeValues('--fail-on'), accept: takeValues('--accept') }
+  let check: Check | undefined
+  try {
+    if (flags.includes('--check') || Object.values(checkFlags).flat().length > 0)
+      check = await (await import('../cli/check-findings.ts')).readCheck(checkFlags)
+  } catch (error) {
+    note(describeError(error))
     return USAGE_EXIT_CODE
   }
   const token = randomUUID()
@@ -88,7 +114,7 @@ export async function runWithCluster(clusterScript: string, args: readonly strin
       (await import('../cli/reach-lab.ts'))
         .openControlClient({ port: addresses.controlPort, token })
         .request(schema, request)
-    const isFlagged = flags.includes('--check') && printFindings(await call(Report, { path: 'findings' }))
+    const isFlagged = check !== undefined && printFindings(await call(Report, { path: 'findings' }), check)
     if (keepFlag !== undefined && (exitCode !== 0 || isFlagged)) {
       const body = { folder: path.resolve(keepFolder, `run-${randomUUID().slice(0, 8)}`) }
       note(
@@ -122,12 +148,13 @@ async function runCommand(
   }
 }
 
-/** Returns true if a finding is serious, or if findings can be missing. */
-function printFindings({ findings, gaps }: z.output<typeof Report>): boolean {
+/** Returns true if a finding fails the check, or if findings can be missing. */
+function printFindings({ findings, gaps }: z.output<typeof Report>, check: Check): boolean {
   for (const { severity, client, message, evidence } of findings)
     note(`${severity}: ${client}: ${message} ${evidence}`)
-  gaps.forEach(note)
-  return gaps.length > 0 || findings.some(({ severity }) => severity === 'serious')
+  const { hasFailed, notes } = check.judge(findings)
+  for (const line of [...gaps, ...notes]) note(line)
+  return gaps.length > 0 || hasFailed
 }
 
 function note(line: string): void {
