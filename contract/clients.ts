@@ -7,6 +7,7 @@ import {
   type FaultRule,
   type NewFaultRule,
   SURVIVAL_FAULTS,
+  type SurvivalOptions,
   type SurvivalRun,
 } from '#broker/applications/model/fault'
 import { isObject } from '#broker/base/objects'
@@ -121,6 +122,7 @@ export const clients = {
       client: z.string(),
       faults: z.array(z.enum(SURVIVAL_FAULTS)).readonly().optional(),
       timeoutMs: z.int().optional(),
+      rule: z.custom<SurvivalOptions['rule']>(isObject).optional(),
     }),
     output: z.custom<SurvivalRun>(),
     errors: CHANGE_ERRORS,
@@ -129,6 +131,13 @@ export const clients = {
     doc: 'The runs of an application, the newest first.',
     input: OfClient,
     output: z.custom<readonly SurvivalRun[]>(),
+    errors: READ_ERRORS,
+  }),
+  confirmCrash: mutation({
+    doc: 'Tells a run whose `isCrashDue` that the command has killed the application.',
+    effect: 'local-setting',
+    input: Cluster,
+    output: z.object({}),
     errors: READ_ERRORS,
   }),
   stopRun: mutation({

@@ -42,6 +42,10 @@ export function createClientRoutes({ clients, faults }: ApplicationLab): HttpRou
     route('POST', '/clients/{name}/survive', async (request) =>
       clients.survive(request.param('name'), parseSurvivalOptions(await request.json()), request.signal),
     ),
+    route('GET', '/clients/{name}/runs', async (request) => ({
+      runs: clients.runs().filter(({ client }) => client === request.param('name')),
+    })),
+    route('POST', '/clients/{name}/crashed', () => clients.confirmCrash().then(() => ({}))),
     route('GET', '/faults', listRules),
     route('POST', '/faults', async (request) => {
       const body = await request.json()

@@ -8,6 +8,7 @@ import { launchCluster } from '#broker/launch/start-cluster'
 import { checkStartOptions } from '#broker/launch/start-options'
 import { KafkaError, type StartClusterOptions } from '#broker/library'
 import type { RunningCluster } from '#broker/package-types'
+import { attachAuditor } from './attach-auditor.ts'
 import { openTestControl } from './test-control/open-test-control.ts'
 
 export * from '#broker/library'
@@ -33,6 +34,7 @@ export async function startCluster(allOptions: StartClusterOptions = {}): Promis
   try {
     const applyFiles = async () => project?.applyTo(cluster.supervisor, services.urls)
     const passwordsFile = await applyFiles()
+    attachAuditor(cluster.supervisor, services.urls)
     const control = await openTestControl(
       { cluster: cluster.supervisor, services, applyFiles },
       { hasFiles: project !== undefined },

@@ -22,6 +22,7 @@ import {
 import { deferred } from '#broker/base/deferred'
 import { describeError } from '#broker/base/logger'
 import type { Demo } from '../resources/demo/demo.ts'
+import { attachAuditor } from './attach-auditor.ts'
 import { CLUSTER_HELP, type ClusterSettings, evenQuorumHint, parseClusterFlags } from './cluster-flags.ts'
 import { type ControlServer, openControlPort, openLabPort } from './control-port.ts'
 import { onInputEnd, onStopRequest } from './lifetime.ts'
@@ -121,6 +122,7 @@ async function main(): Promise<void> {
   let passwordsFile: string | undefined
   try {
     const { urls } = services
+    attachAuditor(cluster, urls)
     const applyFiles = async () => project?.applyTo(cluster, urls)
     passwordsFile = await applyFiles()
     if (controlServer !== null) {

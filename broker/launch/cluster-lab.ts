@@ -2,6 +2,7 @@
 
 import { createLab } from '../applications/control/create-lab.ts'
 import type { Observers } from '../applications/control/observers.ts'
+import type { OpenAuditor } from '../applications/control/run-auditor.ts'
 import type { ApplicationLab } from '../applications/model/application-lab.ts'
 import { assert } from '../base/assert.ts'
 import { KafkaClient } from '../client/index.ts'
@@ -13,15 +14,17 @@ import { createClientRuntime, internalCredentials } from './internal-access.ts'
 
 /** The supervisor cannot hold its lab, because it must not depend on the Kafka client. */
 const labs = new WeakMap<object, ApplicationLab>()
+const auditors = new WeakMap<ApplicationLab, () => Promise<OpenAuditor>>()
 const registries = new WeakMap<object, HttpEndpoint>()
 
 /** Creates the lab of a cluster. Rules, runs and observations end when the cluster stops. */
 export function attachLab(cluster: LocalCluster, observers: Observers): void {
   // Killing every node is a fault like any other, and ends nothing.
   const isStopped = () => cluster.state === 'stopped' && !cluster.nodes.some(({ isKilled }) => isKilled)
-  const lab = createLab(observers, {
+  const lab: ApplicationLab = createLab(observers, {
     files: counterFiles,
     isStopped,
+    openAuditor: async () => auditors.get(lab)?.() ?? null,
     openRegistry: async () => {
       const { RegistryClient } = await import('../registry-client/registry-client.ts') // few clusters need it
       const endpoint = registries.get(cluster)
@@ -67,4 +70,9 @@ export function observeRegistry({ options }: LocalCluster, { port, whenEnded }: 
 /** Tells the lab where the registry of its cluster is. */
 export function setLabRegistry(cluster: LocalCluster, endpoint: HttpEndpoint): void {
   registries.set(cluster, endpoint)
+}
+
+/** Gives a lab the audit, which needs the services of the app. Each run opens it, and closes it at its end. */
+export function setLabAuditor(lab: ApplicationLab, open: () => Promise<OpenAuditor>): void {
+  auditors.set(lab, open)
 }

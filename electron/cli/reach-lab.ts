@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import type { ClientList } from '#broker/applications/model/application'
 import type { Clients, Faults } from '#broker/applications/model/application-lab'
-import type { FaultRule } from '#broker/applications/model/fault'
+import type { FaultRule, SurvivalRun } from '#broker/applications/model/fault'
 import { isObject } from '#broker/base/objects'
 import { HOUR_MS } from '#broker/base/units'
 import { ServiceClient, type ServiceRequest } from '#broker/http/service-client'
@@ -17,6 +17,8 @@ const MAX_RUN_MS = 6 * HOUR_MS
 export interface ReachedLab {
   readonly clients: Pick<Clients, 'describe' | 'requests' | 'survive'> & {
     list(): Promise<ClientList & { readonly isObserved?: boolean }>
+    runs(client: string): readonly SurvivalRun[] | Promise<readonly SurvivalRun[]>
+    confirmCrash(client: string): Promise<unknown>
   }
   readonly faults: Pick<Faults, 'list' | 'add' | 'remove' | 'cause'>
 }
@@ -45,6 +47,8 @@ export function reachLab(
       describe: (client) => clients.describe({ connectionId, client }, options),
       requests: (query) => clients.requests({ connectionId, ...query }, options),
       survive: (client, run) => clients.survive({ ...change, client, ...run }, options),
+      runs: (client) => clients.runs({ connectionId, client }, options),
+      confirmCrash: () => clients.confirmCrash({ connectionId }, options),
     },
     faults: {
       list: () => clients.rules({ connectionId }, options),
@@ -82,6 +86,8 @@ function reachControlPort(controlPort: ControlPort, options: LabAddress['options
       describe: (client) => call(pathOf(client)),
       requests: ({ client }) => call(`${pathOf(client)}/requests`),
       survive: (client, body = {}) => call(`${pathOf(client)}/survive`, { body, timeoutMs: MAX_RUN_MS }),
+      runs: async (client) => (await call<{ runs: SurvivalRun[] }>(`${pathOf(client)}/runs`)).runs,
+      confirmCrash: (client) => call(`${pathOf(client)}/crashed`, { body: {} }),
     },
     faults: {
       list: async () => (await call<{ faults: FaultRule[] }>('faults')).faults,

@@ -11,12 +11,13 @@ import {
 } from '../ledger/describe-application.ts'
 import { MAX_LISTED_REQUESTS } from '../model/application.ts'
 import type { ApplicationLab, Clients } from '../model/application-lab.ts'
-import { toApplicationName } from '../model/client-name.ts'
+import { STREAMS_PART, toApplicationName } from '../model/client-name.ts'
 import { type FaultAction, FaultError } from '../model/fault.ts'
 import { parseFaultAction, parseSurvivalOptions } from '../model/parse-fault.ts'
 import type { Observers } from './observers.ts'
 import { type CounterFiles, findMatchWarning, RuleBook } from './rule-book.ts'
 import { runAction } from './run-action.ts'
+import { type OpenAuditor, RunAuditor } from './run-auditor.ts'
 import { SurvivalRunner } from './survival-runner.ts'
 
 const MAX_RUNS = 20
@@ -26,6 +27,8 @@ export interface LabCluster {
   readonly files: CounterFiles
   isStopped(): boolean
   openClient(): KafkaClient
+  /** Resolves with null if the services of the app are missing, which have the SQL engine. */
+  openAuditor(): Promise<OpenAuditor | null>
   /** Resolves with null if the cluster has no registry. */
   openRegistry(): Promise<RegistryClient | null>
 }
@@ -70,6 +73,12 @@ export function createLab(observers: Observers, cluster: LabCluster): Applicatio
       application,
       observers,
       rules,
+      auditor: new RunAuditor({
+        application,
+        cluster,
+        clock: observers.clock,
+        given: options.rule ?? {},
+      }),
       writeNewSchema: (topic) => tryNewSchema(cluster, { topic, nowMs: observers.clock.nowMs() }),
       act: (action) => act(action, application.name),
     })
@@ -85,6 +94,7 @@ export function createLab(observers: Observers, cluster: LabCluster): Applicatio
       survive,
       runs: () => runners.map(({ report }) => report),
       stopRun: () => runners[0]?.stop(),
+      confirmCrash: async () => runners[0]?.confirmCrash(),
       forget: async () => {
         runners[0]?.stop()
         await observers.sync()
@@ -163,7 +173,10 @@ function createReaders(observers: Observers): Pick<Clients, 'list' | 'describe' 
 }
 
 function requireApplication({ ledger }: Observers, client: string) {
-  const application = ledger.applications.get(client) ?? ledger.applications.get(toApplicationName(client))
+  // `count-admin` has been the name of a part of the Kafka Streams application `count`.
+  const application = [client, toApplicationName(client), client.replace(STREAMS_PART, '')]
+    .map((name) => ledger.applications.get(name))
+    .find((each) => each !== undefined)
   if (application === undefined)
     throw new FaultError('not-found', `The brokers have not seen a client named ${client}.`)
   return application

@@ -7,7 +7,13 @@ import type { TallyKind } from '../model/messages.ts'
 import type { Tallies } from '../tallies.ts'
 
 const MAX_TOPICS = 10
-const REDELIVERED_RECORDS = 50
+export const REDELIVERED_RECORDS = 50
+const REFUSED_WRITES = 3
+const REFUSAL = { error: 'NOT_ENOUGH_REPLICAS' }
+/** Longer than the 5 s between automatic commits. */
+const COMMIT_WAIT_MS = 6 * SECOND_MS
+/** The application is dead long before. */
+const HELD_ANSWER_MS = 600 * SECOND_MS
 const REGISTRY_OUTAGE_MS = 20 * SECOND_MS
 
 /** The means of one run. */
@@ -20,14 +26,18 @@ export interface Stage {
   /** Returns false if the topic has no record with a schema. */
   readonly writeNewSchema: (topic: string) => Promise<boolean>
   readonly act: (action: FaultAction) => Promise<string>
+  /** Has the application killed once the rule has hit, and it has committed or `commitWaitMs` have passed. */
+  readonly crashDuring: (rule: NewFaultRule, commitWaitMs: number) => Promise<void>
+  /** Returns false if these successes do not follow in time. */
+  readonly recover: (recovery: readonly TallyKind[]) => Promise<boolean>
 }
 
 /** A fault that has happened. */
 export interface CausedFault {
   readonly done: string
-  readonly cause: NewFaultRule | FaultAction
-  /** The successes that must follow, in this order. */
-  readonly recovery: readonly TallyKind[]
+  readonly cause: NewFaultRule | FaultAction | null
+  /** The successes that must follow, in this order. Null if it is known not to have recovered. */
+  readonly recovery: readonly TallyKind[] | null
 }
 
 /** Each function throws a FaultError that says why its fault cannot be tested. */
@@ -38,6 +48,28 @@ export const CAUSE_FAULT: Readonly<Record<SurvivalFault, (stage: Stage) => Promi
     const cause = { match: { client, api: 'Produce' }, trigger: { times: 1 }, effect: 'lose-answer' } as const
     await applyRule(cause)
     return { cause, done: 'Wrote one request, and lost its answer.', recovery: ['write'] }
+  },
+  'refused-write': async ({ client, tallies, applyRule }) => {
+    if (tallies.list('write').length === 0) skip('It writes nothing.')
+    const cause = { match: { client, api: 'Produce' }, trigger: { times: REFUSED_WRITES }, effect: REFUSAL }
+    const done = `Refused ${countOf(await applyRule(cause), 'write')} for lack of replicas.`
+    return { cause, done, recovery: ['write'] }
+  },
+  crash: async ({ client, tallies, crashDuring, recover }) => {
+    if (tallies.list('write').length === 0)
+      skip('It writes nothing, so the brokers see no moment between a write and a commit.')
+    const match = { client, api: 'Produce' }
+    const recovery: TallyKind[] =
+      tallies.list('member').length > 0 ? ['assigned', 'read', 'write'] : ['write']
+    await crashDuring({ match, trigger: { times: 1 }, effect: { delayMs: HELD_ANSWER_MS } }, 0)
+    if (!(await recover(recovery)))
+      return { cause: null, done: 'Killed it after a write, before its answer.', recovery: null }
+    await crashDuring({ match, effect: REFUSAL }, COMMIT_WAIT_MS)
+    return {
+      cause: null,
+      done: 'Killed it after a write, before its answer, and again while it could commit but not write.',
+      recovery,
+    }
   },
   'leader-change': async ({ tallies, act }) => {
     const topics = [...new Set([...tallies.subjects('write'), ...tallies.subjects('read')])].slice(
@@ -98,9 +130,12 @@ function listTraffic(tallies: Tallies): TallyKind[] {
 }
 
 function requireGroup(tallies: Tallies): string {
-  return (
-    tallies.list('member').sort((a, b) => b.lastAtMs - a.lastAtMs)[0]?.subject ?? skip('It is in no group.')
-  )
+  return findGroup(tallies) ?? skip('It is in no group.')
+}
+
+/** Returns the group in which an application was last active. */
+export function findGroup(tallies: Tallies): string | undefined {
+  return tallies.list('member').sort((a, b) => b.lastAtMs - a.lastAtMs)[0]?.subject
 }
 
 function skip(reason: string): never {

@@ -1,9 +1,7 @@
-/** "Does it survive?": causes one fault after another, and compares the counters of the application around each. */
+/** "Does it survive?": causes one fault after another, and audits the records of the application after each. */
 import { delay } from '../../base/clock.ts'
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
-import { listFixes } from '../findings/fixes.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
-import { countOf } from '../model/describe-fault.ts'
 import {
   FaultError,
   type NewFaultRule,
@@ -15,8 +13,10 @@ import {
   type SurvivalRun,
 } from '../model/fault.ts'
 import type { TallyKind } from '../model/messages.ts'
+import { judgeFault, summarizeRun } from './judge-run.ts'
 import type { Observers } from './observers.ts'
 import type { RuleBook } from './rule-book.ts'
+import { type RunAuditor } from './run-auditor.ts'
 import { CAUSE_FAULT, type Stage } from './survival-faults.ts'
 
 const DEFAULT_TIMEOUT_MS = 2 * MINUTE_MS
@@ -24,6 +24,7 @@ const POLL_INTERVAL_MS = 100
 /** Repeats can follow the first success. */
 const SETTLE_MS = 2 * SECOND_MS
 const MAX_REPEAT_WAIT_MS = 15 * SECOND_MS
+const MAX_KILL_WAIT_MS = 15 * SECOND_MS
 const LEAD_MS = 10 * SECOND_MS
 const TIMELINE_STEPS = 40
 
@@ -31,6 +32,7 @@ interface RunnerOptions extends SurvivalOptions, Pick<Stage, 'act' | 'writeNewSc
   readonly application: ApplicationRecord
   readonly observers: Observers
   readonly rules: RuleBook
+  readonly auditor: RunAuditor
 }
 
 /** One run. */
@@ -40,6 +42,10 @@ export class SurvivalRunner {
   readonly #startedAtMs: number
   #rows: SurvivalRow[]
   #isRunning = true
+  #isCrashDue = false
+  /** When the newest fault began, or the application was killed. Only members from then on show a recovery. */
+  #faultAtMs = 0
+  #whenCrashed: Promise<unknown> = Promise.resolve()
   /** Why the run has ended early. */
   #interruption: string | null = null
 
@@ -53,6 +59,8 @@ export class SurvivalRunner {
       seen: '',
       duplicateCount: 0,
       readAgainCount: 0,
+      audit: null,
+      loss: null,
       recoveryMs: null,
       period: null,
       timeline: [],
@@ -63,18 +71,24 @@ export class SurvivalRunner {
 
   get report(): SurvivalRun {
     const rows = this.#rows
+    const { audit, uncheckedReason, isLearning } = this.#options.auditor
     const progress = {
       verdict: 'running',
       summary: rows.some(({ verdict }) => verdict === 'running')
         ? 'Running one fault at a time.'
-        : 'Waiting for the application to write or read.',
+        : isLearning
+          ? 'Learning from calm traffic how its outputs match its inputs.'
+          : 'Waiting for the application to write or read.',
     } as const
     return {
       client: this.#options.application.name,
       startedAtMs: this.#startedAtMs,
-      ...(this.#isRunning ? progress : summarize(rows, this.#interruption)),
+      ...(this.#isRunning ? progress : summarizeRun(rows, this.#interruption)),
       rows,
       unknowns: SURVIVAL_UNKNOWNS,
+      audit,
+      uncheckedReason,
+      isCrashDue: this.#isCrashDue,
     }
   }
 
@@ -82,8 +96,14 @@ export class SurvivalRunner {
     this.#stop.abort()
   }
 
+  /** Resolves when the fault has ended, so that it cannot hit the next process. */
+  async confirmCrash(): Promise<void> {
+    this.#isCrashDue = false
+    await this.#whenCrashed
+  }
+
   async run(): Promise<SurvivalRun> {
-    const { rules, application } = this.#options
+    const { rules, application, auditor } = this.#options
     try {
       await rules.pauseFor(application.name)
       await this.#runFaults()
@@ -95,14 +115,15 @@ export class SurvivalRunner {
         row.verdict === 'waiting' || row.verdict === 'running' ? { ...row, verdict: 'not-run' } : row,
       )
       await rules.pauseFor(null)
+      await auditor.close()
       this.#isRunning = false
     }
     return this.report
   }
 
   async #runFaults(): Promise<void> {
-    const { application } = this.#options
-    for (const { fault } of this.#rows) {
+    const { application, auditor, timeoutMs = DEFAULT_TIMEOUT_MS } = this.#options
+    for (const [index, { fault }] of this.#rows.entries()) {
       const countTraffic = () => this.#countSuccesses('write') + this.#countSuccesses('delivered')
       const countBefore = countTraffic()
       if (!(await this.#waitUntil(() => countTraffic() > countBefore))) {
@@ -111,18 +132,19 @@ export class SurvivalRunner {
           : 'the application is no longer connected'
         return
       }
+      if (index === 0) await auditor.prepare({ signal: this.#stop.signal, timeoutMs })
       this.#update(fault, { verdict: 'running' })
       const result = await this.#runFault(fault).catch((error: unknown) => {
         if (!(error instanceof FaultError) || this.#stop.signal.aborted) throw error
         return { verdict: 'not-tested', seen: error.message } as const
       })
       this.#update(fault, result)
-      if (result.verdict === 'never-recovered') return
+      if (result.verdict !== 'not-tested' && result.recoveryMs === null) return
     }
   }
 
   async #runFault(fault: SurvivalFault): Promise<Partial<SurvivalRow>> {
-    const { application, observers, act, writeNewSchema } = this.#options
+    const { application, observers, act, writeNewSchema, auditor } = this.#options
     const { tallies } = application
     const measure = (kind: TallyKind) => {
       const before = tallies.total(kind).amount
@@ -132,30 +154,35 @@ export class SurvivalRunner {
       duplicate: measure('duplicate'),
       readAgain: measure('readAgain'),
       unanswered: measure('unanswered'),
+      refused: measure('refused'),
+      resent: measure('resent'),
     }
     const fromMs = this.#nowMs
+    this.#faultAtMs = fromMs
     const { recovery, ...caused } = await CAUSE_FAULT[fault]({
       client: application.name,
       tallies,
       hasRegistryCalls: observers.ledger.registryCalls.length > 0,
       applyRule: (rule, provoke) => this.#applyRule(rule, provoke),
+      crashDuring: (rule, commitWaitMs) => {
+        const crash = this.#crashDuring(rule, commitWaitMs)
+        this.#whenCrashed = Promise.allSettled([crash])
+        return crash
+      },
+      recover: (kinds) => this.#recover(kinds),
       writeNewSchema,
       act,
     })
     this.#update(fault, caused)
     const endedAtMs = this.#nowMs
-    await observers.sync()
-    let hasRecovered = true
-    for (const kind of recovery) {
-      const countBefore = this.#countSuccesses(kind)
-      hasRecovered &&= await this.#waitUntil(() =>
-        kind === 'assigned' ? this.#hasRejoined(fromMs) : this.#countSuccesses(kind) > countBefore,
-      )
-    }
+    let hasRecovered = recovery !== null && (await this.#recover(recovery))
     const recoveryMs = this.#nowMs - endedAtMs
     if (hasRecovered) {
       const hasRepeated = () =>
-        counts.duplicate() >= counts.unanswered() && (fault !== 'redelivery' || counts.readAgain() > 0)
+        fault === 'crash' ||
+        (counts.duplicate() >= counts.unanswered() &&
+          counts.resent() >= counts.refused() &&
+          (fault !== 'redelivery' || counts.readAgain() > 0))
       await this.#waitUntil(hasRepeated, MAX_REPEAT_WAIT_MS)
       await delay(observers.clock, SETTLE_MS, this.#stop.signal)
       hasRecovered = await this.#waitUntil(
@@ -164,25 +191,60 @@ export class SurvivalRunner {
     }
     const toMs = this.#nowMs
     const facts = {
-      duplicateCount: counts.duplicate(),
+      fault,
+      application,
       readAgainCount: counts.readAgain(),
       recoveryMs: hasRecovered ? recoveryMs : null,
+      faultAtMs: this.#faultAtMs,
+      // The audit can take long, and the ledger keeps only the newest.
+      progress: [...application.progress.events],
     }
+    const audit = await auditor.check({ waits: hasRecovered })
     return {
-      ...facts,
-      ...judge({
+      ...judgeFault({
         ...facts,
-        fault,
+        audit,
+        uncheckedReason: auditor.uncheckedReason,
+        duplicateCount: counts.duplicate(),
         unansweredCount: counts.unanswered(),
-        isConnected: application.isConnected,
+        refusedCount: counts.refused(),
+        resentCount: counts.resent(),
       }),
-      fixes: facts.duplicateCount > 0 ? listFixes('duplicates', application) : [],
       period: { fromMs, toMs },
       timeline: application.timeline.read({
         toMs,
         periodMs: toMs - fromMs + LEAD_MS,
         maxCount: TIMELINE_STEPS,
       }).steps,
+    }
+  }
+
+  async #recover(recovery: readonly TallyKind[]): Promise<boolean> {
+    await this.#options.observers.sync()
+    for (const kind of recovery) {
+      const countBefore = this.#countSuccesses(kind)
+      const isDone = () =>
+        kind === 'assigned' ? this.#hasRejoined(this.#faultAtMs) : this.#countSuccesses(kind) > countBefore
+      if (!(await this.#waitUntil(isDone))) return false
+    }
+    return true
+  }
+
+  async #crashDuring(rule: NewFaultRule, commitWaitMs: number): Promise<void> {
+    const { rules } = this.#options
+    const { id } = await rules.add(rule, { isOfRun: true })
+    try {
+      if (!(await this.#waitUntil(() => rules.get(id).hitCount > 0)))
+        throw new FaultError('not-found', 'No Produce request came while Loupe waited.')
+      const commitCount = this.#countSuccesses('commit')
+      await this.#waitUntil(() => this.#countSuccesses('commit') > commitCount, commitWaitMs)
+      this.#isCrashDue = true
+      if (!(await this.#waitUntil(() => !this.#isCrashDue, MAX_KILL_WAIT_MS)))
+        throw new FaultError('not-found', 'Nobody killed it. Use loupe clients survive with --command.')
+      this.#faultAtMs = this.#nowMs
+    } finally {
+      this.#isCrashDue = false
+      await rules.remove(id)
     }
   }
 
@@ -246,66 +308,4 @@ export class SurvivalRunner {
   get #nowMs(): number {
     return this.#options.observers.clock.nowMs()
   }
-}
-
-function judge(
-  facts: Pick<SurvivalRow, 'fault' | 'duplicateCount' | 'readAgainCount' | 'recoveryMs'> & {
-    readonly unansweredCount: number
-    readonly isConnected: boolean
-  },
-): Pick<SurvivalRow, 'verdict' | 'seen'> {
-  if (facts.recoveryMs === null)
-    return {
-      verdict: 'never-recovered',
-      seen: facts.isConnected
-        ? 'It is connected, but did not continue in time.'
-        : 'All its connections closed, and it did not come back.',
-    }
-  if (facts.duplicateCount > 0)
-    return { verdict: 'duplicates', seen: `It sent ${countOf(facts.duplicateCount, 'record')} again.` }
-  if (facts.readAgainCount > 0)
-    return {
-      verdict: 'cannot-tell',
-      seen: `It fetched ${countOf(facts.readAgainCount, 'record')} again, which can include unused prefetches.`,
-    }
-  if (facts.unansweredCount > 0)
-    return {
-      verdict: 'cannot-tell',
-      seen: 'It is not idempotent, and sent no equal record again. It may take the write for failed.',
-    }
-  if (facts.fault === 'redelivery')
-    return {
-      verdict: 'cannot-tell',
-      seen: 'It joined again, but fetched no record that the brokers had seen it read.',
-    }
-  if (facts.fault === 'registry-outage')
-    return {
-      verdict: 'cannot-tell',
-      seen: 'It continued. It may have skipped the records whose schema it could not get.',
-    }
-  return { verdict: 'survived', seen: 'It continued, and repeated nothing.' }
-}
-
-function summarize(
-  rows: readonly SurvivalRow[],
-  interruption: string | null,
-): Pick<SurvivalRun, 'verdict' | 'summary'> {
-  const countRows = (verdict: SurvivalRow['verdict']) => rows.filter((row) => row.verdict === verdict).length
-  const duplicateCount = rows.reduce((sum, row) => sum + row.duplicateCount, 0)
-  const fatal = rows.find(({ verdict }) => verdict === 'never-recovered')
-  const damage = [
-    duplicateCount > 0 && `wrote ${countOf(duplicateCount, 'duplicate')}`,
-    fatal && `never came back after the ${fatal.fault.replace('-', ' ')}`,
-  ].filter(Boolean)
-  if (damage.length > 0) return { verdict: 'not-safe', summary: `Not safe: it ${damage.join(', and ')}.` }
-  if (interruption !== null || countRows('not-tested') === rows.length)
-    return { verdict: 'incomplete', summary: `Incomplete: ${interruption ?? 'no fault could be tested'}.` }
-  const untested =
-    countRows('not-tested') > 0 ? ` ${countOf(countRows('not-tested'), 'fault')} could not be tested.` : ''
-  return countRows('cannot-tell') > 0
-    ? {
-        verdict: 'cannot-tell',
-        summary: `It recovered, but for ${countOf(countRows('cannot-tell'), 'fault')} the broker cannot tell the damage.${untested}`,
-      }
-    : { verdict: 'survived', summary: `It survived ${countOf(countRows('survived'), 'fault')}.${untested}` }
 }

@@ -24,6 +24,8 @@ export interface Clients {
   runs(): readonly SurvivalRun[]
   /** Ends the current run. Its finished rows stay. */
   stopRun(): void
+  /** Tells a run whose `isCrashDue` that the application is dead. Start it again afterwards. */
+  confirmCrash(): Promise<void>
 }
 
 /** The faults for applications. A change resolves when every running broker has it. */

@@ -1,5 +1,6 @@
 /** Fault rules, one-time faults, and the runs of "Does it survive?". */
 import type { Fix, TrafficStep } from './application.ts'
+import type { AuditRecord, AuditReport, AuditRule } from './audit.ts'
 
 /** A request matches if it has every given part. */
 export interface FaultMatch {
@@ -59,9 +60,11 @@ export type FaultAction =
 /** The faults of a run, in their order. */
 export const SURVIVAL_FAULTS = [
   'lost-answer',
+  'refused-write',
   'leader-change',
   'failed-commit',
   'rebalance',
+  'crash',
   'redelivery',
   'registry-outage',
 ] as const
@@ -69,16 +72,49 @@ export const SURVIVAL_FAULTS = [
 /** One of `SURVIVAL_FAULTS`. */
 export type SurvivalFault = (typeof SURVIVAL_FAULTS)[number]
 
+/** A crash needs a caller that has started the application, and can kill it. */
+export const DEFAULT_SURVIVAL_FAULTS: readonly SurvivalFault[] = SURVIVAL_FAULTS.filter(
+  (fault) => fault !== 'crash',
+)
+
 /** What a run changes. Show it before the run starts. */
 export const SURVIVAL_NOTICE =
-  'A run moves committed offsets back, and its duplicates stay in the topics. The registry outage repeats one record with a new schema id. Leader changes and registry outages also reach other applications.'
+  'The redelivery moves committed offsets back, so the application processes records again. That changes its state, such as counts and database rows, for good. Duplicates stay in the topics. The registry outage repeats one record with a new schema id. Leader changes and registry outages also reach other applications.'
 
 /** What no run can tell. */
 export const SURVIVAL_UNKNOWNS: readonly string[] = [
-  'What your code did with the records that it read again.',
-  'Whether a repeat with a new id is a duplicate. Only an equal key and value after a missed answer count.',
+  'What your code did outside Kafka, for example in a database.',
+  'Whether the content of an output is right. The audit only pairs it with its input.',
   'Why an application stopped. Its own log may say.',
 ]
+
+/** What the audit found for the inputs that a fault could reach. */
+export interface FaultAudit {
+  readonly inputCount: number
+  readonly onceCount: number
+  readonly lostCount: number
+  /** Inputs that came out more often than before the fault. */
+  readonly twiceCount: number
+  readonly outOfOrderCount: number
+  /** Inputs whose outcome is unknown, or that the application did not reach in time. */
+  readonly openCount: number
+  /** The first of the lost and repeated inputs. */
+  readonly records: readonly AuditRecord[]
+}
+
+/** How the first lost record was lost, as the brokers saw it. */
+export interface LossExplanation {
+  readonly sentence: string
+  readonly steps: readonly { readonly atMs: number; readonly text: string; readonly isCause: boolean }[]
+  readonly advice: string
+}
+
+/** The audit of a whole run. */
+export interface RunAudit extends Pick<AuditReport, 'counts' | 'steps' | 'stepMs' | 'notes'> {
+  readonly rule: AuditRule
+  /** The number of calm inputs that the rule explains. Null if the caller has given the match. */
+  readonly learnedFromCount: number | null
+}
 
 /** The result of one fault. */
 export interface SurvivalRow {
@@ -87,6 +123,7 @@ export interface SurvivalRow {
     | 'waiting'
     | 'running'
     | 'survived'
+    | 'lost'
     | 'duplicates'
     | 'cannot-tell'
     | 'never-recovered'
@@ -98,6 +135,9 @@ export interface SurvivalRow {
   readonly seen: string
   readonly duplicateCount: number
   readonly readAgainCount: number
+  /** Null if loss was not checked. */
+  readonly audit: FaultAudit | null
+  readonly loss: LossExplanation | null
   /** From the end of the fault to the first success. */
   readonly recoveryMs: number | null
   readonly period: { readonly fromMs: number; readonly toMs: number } | null
@@ -115,14 +155,21 @@ export interface SurvivalRun {
   readonly summary: string
   readonly rows: readonly SurvivalRow[]
   readonly unknowns: readonly string[]
+  readonly audit: RunAudit | null
+  /** Why there is no audit. Null while Loupe still learns the rule. */
+  readonly uncheckedReason: string | null
+  /** True while the run waits for its caller to kill the application, and to call `confirmCrash`. */
+  readonly isCrashDue: boolean
 }
 
 /** The options of a run. */
 export interface SurvivalOptions {
-  /** Default: all. */
+  /** Default: all but `crash`. */
   readonly faults?: readonly SurvivalFault[] | undefined
   /** How long to wait for traffic, and for each recovery. Default: 2 minutes. */
   readonly timeoutMs?: number | undefined
+  /** How outputs match inputs. Loupe learns the missing parts from calm traffic. */
+  readonly rule?: Partial<AuditRule> | undefined
 }
 
 /** A call about clients or faults cannot be served. */

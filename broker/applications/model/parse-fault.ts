@@ -1,7 +1,9 @@
 /** Validates rules, actions and runs, with the same messages in the form, the commands, the library and over HTTP. */
 import { fieldsOf, isObject } from '../../base/objects.ts'
+import type { AuditRule } from './audit.ts'
 import { MAX_NAME_LENGTH } from './client-name.ts'
 import {
+  DEFAULT_SURVIVAL_FAULTS,
   type FaultAction,
   type FaultEffect,
   FaultError,
@@ -49,12 +51,49 @@ export function parseFaultAction(value: unknown): FaultAction {
 
 /** @throws FaultError. */
 export function parseSurvivalOptions(value: unknown): SurvivalOptions {
-  const { faults = SURVIVAL_FAULTS, timeoutMs } = readFields(value, 'A run', ['faults', 'timeoutMs'])
+  const {
+    faults = DEFAULT_SURVIVAL_FAULTS,
+    timeoutMs,
+    rule,
+  } = readFields(value, 'A run', ['faults', 'timeoutMs', 'rule'])
   if (!Array.isArray(faults) || faults.length === 0) refuse('faults must list at least one fault.')
   return {
     faults: faults.map((fault) => readChoice(fault, 'A fault', SURVIVAL_FAULTS)),
     timeoutMs: readInteger(timeoutMs, 'timeoutMs', { max: MAX_DELAY_MS }),
+    rule: rule === undefined ? undefined : parseAuditRule(rule),
   }
+}
+
+/** The audit checks the names and the SQL. */
+function parseAuditRule(value: unknown): Partial<AuditRule> {
+  const fields = readFields(value, 'rule', [
+    'from',
+    'to',
+    'deadLetters',
+    'match',
+    'where',
+    'outputsPerInput',
+    'group',
+  ])
+  const readTopics = (name: 'from' | 'to' | 'deadLetters') => {
+    const topics = fields[name]
+    if (topics !== undefined && !Array.isArray(topics)) refuse(`${name} must be a list of topics.`)
+    return topics?.flatMap((topic) => readName(topic, name) ?? [])
+  }
+  const readText = (name: 'match' | 'where') => {
+    const text = fields[name]
+    return text === undefined || typeof text === 'string' ? text : refuse(`${name} must be a text.`)
+  }
+  const rule = {
+    from: readTopics('from'),
+    to: readTopics('to'),
+    deadLetters: readTopics('deadLetters'),
+    match: readText('match'),
+    where: readText('where'),
+    outputsPerInput: readInteger(fields.outputsPerInput, 'outputsPerInput'),
+    group: readName(fields.group, 'group'),
+  }
+  return Object.fromEntries(Object.entries(rule).filter(([, part]) => part !== undefined))
 }
 
 function parseMatch(value: unknown): FaultMatch {

@@ -1,5 +1,6 @@
 /** The tools that see and break the applications of a local or throw-away cluster. */
 import { z } from 'zod'
+import { hideRecordContent } from '#broker/applications/model/describe-audit'
 import { SURVIVAL_FAULTS, SURVIVAL_NOTICE } from '#broker/applications/model/fault'
 import { parseFaultAction, parseFaultRule } from '#broker/applications/model/parse-fault'
 import { AppError } from '#contract/errors'
@@ -51,17 +52,24 @@ export const CLIENT_TOOLS: readonly Tool[] = [
   }),
   clusterTool({
     name: 'test_survival',
-    description: `Runs faults one by one against an application that is writing or reading, and reports duplicates, records read again and the time to recover. Each fault takes several seconds. ${SURVIVAL_NOTICE}`,
+    description: `Runs faults one by one against an application that is writing or reading, and audits its output against its input after each: lost records, duplicates and the time to recover. The verdict cannot-tell means that loss was not checked. A crash needs the user to run loupe clients survive --command. Each fault takes several seconds. ${SURVIVAL_NOTICE}`,
     effect: 'destroy',
     input: {
       client: z.string().describe('A name from list_clients'),
-      faults: z.array(z.enum(SURVIVAL_FAULTS)).optional().describe('Default: all'),
+      faults: z
+        .array(z.enum(SURVIVAL_FAULTS).exclude(['crash']))
+        .optional()
+        .describe('Default: all'),
       timeoutMs: z.int().default(30_000).describe('The wait for traffic, and for each recovery'),
     },
     run: ({ client, faults, timeoutMs }, target) =>
       withOpenLab(target, async ({ clients }) => {
-        const run = await clients.survive(client, { faults, timeoutMs }, target.signal)
-        return { ...run, rows: run.rows.map((row) => ({ ...row, timeline: undefined })) }
+        const run = hideRecordContent(await clients.survive(client, { faults, timeoutMs }, target.signal))
+        return {
+          ...run,
+          audit: run.audit && { ...run.audit, steps: undefined },
+          rows: run.rows.map((row) => ({ ...row, timeline: undefined })),
+        }
       }),
   }),
 ]

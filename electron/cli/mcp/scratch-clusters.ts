@@ -1,6 +1,7 @@
 /** The throw-away clusters of an assistant. They run in the process of the MCP server, and end with it. */
 import type { RunningCluster } from '#broker'
 import { AppError } from '#contract/errors'
+import { attachAuditor } from '../../attach-auditor.ts'
 
 /** Each cluster needs up to a few hundred MiB of memory. */
 const MAX_CLUSTERS = 3
@@ -25,6 +26,7 @@ export class ScratchClusters {
       )
     const { startCluster } = await import('#broker')
     const cluster = await startCluster({ ...options, schemaRegistry: true, profile: 'fast' })
+    attachAuditor(cluster.supervisor, { schemaRegistry: cluster.schemaRegistry })
     this.#startedCount += 1
     const name = `throw-away-${this.#startedCount}`
     this.#clusters.set(name, cluster)

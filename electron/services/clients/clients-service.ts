@@ -1,7 +1,9 @@
 /** The `clients` service. It passes calls to the lab of a local cluster, and adds masking and the activity log. */
 import type { ApplicationDetail, MessageContent } from '#broker/applications/model/application'
 import type { ApplicationLab } from '#broker/applications/model/application-lab'
+import { hideRecordContent } from '#broker/applications/model/describe-audit'
 import { describeRule } from '#broker/applications/model/describe-fault'
+import { setLabAuditor } from '#broker/launch/cluster-lab'
 import { Masker } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
 import type { AclFileKind } from '#contract/clients'
@@ -9,12 +11,14 @@ import { AppError } from '#contract/errors'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { type ClusterAccess, runLoggedChange, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { withFaultErrors } from '../shared/cluster/with-fault-errors.ts'
+import { createAuditor } from '../shared/create-auditor.ts'
 import { listGroupClients } from './list-group-clients.ts'
 
 interface ClientsDependencies {
   readonly access: ClusterAccess
   /** Returns null unless this process runs the cluster. */
   readonly findLab: (id: ConnectionId) => ApplicationLab | null
+  readonly services: () => Pick<AppServices, 'audit'>
   readonly formatPermissions: (application: ApplicationDetail, kind: AclFileKind) => string
 }
 
@@ -22,6 +26,7 @@ export function createClientsService({
   access,
   findLab,
   formatPermissions,
+  services,
 }: ClientsDependencies): AppServices['clients'] {
   const withLab = <Result>(id: ConnectionId, task: (lab: ApplicationLab) => Result | Promise<Result>) =>
     withFaultErrors(async () => {
@@ -93,14 +98,26 @@ export function createClientsService({
         ({ faults }) => faults.cause(fault),
         (done) => done,
       ),
-    survive: ({ connectionId, client, faults, timeoutMs }, { signal }) =>
+    survive: ({ connectionId, client, faults, timeoutMs, rule }, { signal }) =>
       logged(
         { connectionId, action: 'Run faults', objectName: client },
-        ({ clients }) => clients.survive(client, { faults, timeoutMs }, signal),
+        (lab) => {
+          const auditor = createAuditor(services().audit, connectionId)
+          setLabAuditor(lab, async () => ({ ...auditor, close: async () => {} }))
+          return lab.clients.survive(client, { faults, timeoutMs, rule }, signal)
+        },
         ({ summary }) => summary,
       ),
     runs: ({ connectionId, client }) =>
-      withLab(connectionId, ({ clients }) => clients.runs().filter((each) => each.client === client)),
+      withLab(connectionId, ({ clients }) =>
+        clients
+          .runs()
+          .filter((each) => each.client === client)
+          .map((each) =>
+            access.address(connectionId).masking === undefined ? each : hideRecordContent(each),
+          ),
+      ),
+    confirmCrash: ({ connectionId }) => run(connectionId, ({ clients }) => clients.confirmCrash()),
     stopRun: ({ connectionId }) => run(connectionId, ({ clients }) => clients.stopRun()),
   }
 }

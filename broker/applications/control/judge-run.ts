@@ -1,0 +1,170 @@
+/** The verdicts of a run. "Survived" needs evidence: an audit, or for a refused write the records that came again. */
+import { listFixes } from '../findings/fixes.ts'
+import type { ApplicationRecord } from '../ledger/application-record.ts'
+import type { ProgressEvent } from '../ledger/progress.ts'
+import { countOf } from '../model/describe-fault.ts'
+import type { LossExplanation, SurvivalRow, SurvivalRun } from '../model/fault.ts'
+
+/** What the brokers and the audit saw around one fault. */
+export interface FaultFacts
+  extends Pick<SurvivalRow, 'fault' | 'audit' | 'duplicateCount' | 'readAgainCount' | 'recoveryMs'> {
+  readonly application: Pick<ApplicationRecord, 'name' | 'software' | 'isConnected' | 'tallies'>
+  readonly uncheckedReason: string | null
+  readonly unansweredCount: number
+  readonly refusedCount: number
+  readonly resentCount: number
+  readonly faultAtMs: number
+  readonly progress: readonly ProgressEvent[]
+}
+
+/** Returns the fields of a row that the facts decide. */
+export function judgeFault(facts: FaultFacts): Omit<SurvivalRow, 'done' | 'cause' | 'period' | 'timeline'> {
+  const { fault, audit, application, readAgainCount, recoveryMs } = facts
+  const isExactlyOnce = application.tallies.list('request', 'TxnOffsetCommit').length > 0
+  const isExcused = fault === 'redelivery' && isExactlyOnce
+  const duplicateCount = Math.max(facts.duplicateCount, isExcused ? 0 : (audit?.twiceCount ?? 0))
+  const loss = explainLoss(facts)
+  const duplicateCause = facts.duplicateCount > 0 ? 'duplicates' : 'reprocessed'
+  return {
+    fault,
+    audit,
+    duplicateCount,
+    readAgainCount,
+    recoveryMs,
+    loss,
+    ...decide({ ...facts, duplicateCount }),
+    fixes: [
+      ...(loss === null
+        ? []
+        : listFixes(fault === 'refused-write' ? 'refused-not-resent' : 'commits-early', application)),
+      // No setting of Kafka prevents the duplicates of a redelivery.
+      ...(duplicateCount > 0 && fault !== 'redelivery' ? listFixes(duplicateCause, application) : []),
+    ],
+  }
+}
+
+function decide(facts: FaultFacts): Pick<SurvivalRow, 'verdict' | 'seen'> {
+  const { audit, duplicateCount } = facts
+  const failure =
+    facts.recoveryMs === null &&
+    (facts.application.isConnected
+      ? 'It is connected, but did not continue in time.'
+      : 'All its connections closed, and it did not come back.')
+  if (audit !== null && audit.lostCount > 0) {
+    const duplicates = duplicateCount > 0 ? `, and wrote ${countOf(duplicateCount, 'duplicate')}` : ''
+    return {
+      verdict: 'lost',
+      seen: `It lost ${countOf(audit.lostCount, 'record')}${duplicates}. ${failure || ''}`.trim(),
+    }
+  }
+  if (failure) return { verdict: 'never-recovered', seen: failure }
+  if (duplicateCount > 0) {
+    const rest = audit === null ? ' Loss was not checked.' : audit.openCount === 0 ? ' It lost none.' : ''
+    return { verdict: 'duplicates', seen: `It sent ${countOf(duplicateCount, 'record')} again.${rest}` }
+  }
+  if (audit === null) return decideWithoutAudit(facts)
+  if (audit.openCount > 0 || audit.inputCount === 0)
+    return {
+      verdict: 'cannot-tell',
+      seen:
+        audit.inputCount === 0
+          ? 'It recovered, but no input came that could have been lost.'
+          : `It recovered, but ${audit.openCount} of ${countOf(audit.inputCount, 'input')} could not be accounted for.`,
+    }
+  const sentences = [
+    `All ${countOf(audit.inputCount, 'input')} came out.`,
+    audit.twiceCount > 0 &&
+      `${audit.twiceCount} came out again because Loupe moved the offsets, which exactly-once does not prevent.`,
+    audit.outOfOrderCount > 0 && `${audit.outOfOrderCount} came out of order for their key.`,
+  ]
+  return { verdict: 'survived', seen: sentences.filter(Boolean).join(' ') }
+}
+
+function decideWithoutAudit(facts: FaultFacts): Pick<SurvivalRow, 'verdict' | 'seen'> {
+  const { fault, refusedCount, resentCount, readAgainCount } = facts
+  if (fault === 'refused-write' && refusedCount > 0 && resentCount >= refusedCount)
+    return { verdict: 'survived', seen: `It sent all ${countOf(refusedCount, 'refused record')} again.` }
+  const sentences = [
+    'It recovered. Loss was not checked.',
+    facts.uncheckedReason,
+    resentCount < refusedCount &&
+      `It did not send ${countOf(refusedCount - resentCount, 'refused record')} again.`,
+    readAgainCount > 0 &&
+      `It fetched ${countOf(readAgainCount, 'record')} again, which can include unused prefetches.`,
+    facts.unansweredCount > 0 &&
+      'It is not idempotent, and sent no equal record again. It may take the write for failed.',
+  ]
+  return { verdict: 'cannot-tell', seen: sentences.filter(Boolean).join(' ') }
+}
+
+const LOSS_TEXTS: Readonly<
+  Partial<Record<SurvivalRow['fault'], { readonly event: string; readonly effect: string }>>
+> = {
+  rebalance: { event: 'The rebalance began', effect: ', so the next owner skipped them' },
+  redelivery: { event: 'The rebalance began', effect: ', so the next owner skipped them' },
+  crash: { event: 'Loupe killed it', effect: ', so the next process skipped them' },
+  'refused-write': {
+    event: 'Loupe began to refuse writes',
+    effect: ', and did not send the refused writes again',
+  },
+}
+
+function explainLoss({ audit, fault, faultAtMs, progress }: FaultFacts): LossExplanation | null {
+  const first = audit?.records.find(({ outcome }) => outcome === 'lost')
+  if (audit === null || first === undefined) return null
+  const events = progress
+    .filter(({ topic, partition }) => topic === first.topic && partition === first.partition)
+    .toSorted((a, b) => a.atMs - b.atMs)
+  const read = events.find(
+    (event) => event.kind === 'read' && event.offset <= first.offset && first.offset < event.endOffset,
+  )
+  const commit = events.find((event) => event.kind === 'commit' && event.offset > first.offset)
+  const next = events.find(
+    (event) => event.kind === 'read' && event.atMs > faultAtMs && event.offset > first.offset,
+  )
+  const { event = 'The fault began', effect = '' } = LOSS_TEXTS[fault] ?? {}
+  const steps = [
+    read && { atMs: read.atMs, text: `It fetched up to offset ${read.endOffset - 1}`, isCause: false },
+    commit && { atMs: commit.atMs, text: `It committed offset ${commit.offset}`, isCause: true },
+    { atMs: faultAtMs, text: event, isCause: false },
+    next && { atMs: next.atMs, text: `Reading went on at ${next.offset}`, isCause: false },
+  ]
+  return {
+    sentence: `It committed ${countOf(audit.lostCount, 'input')} without their output, from ${first.topic}-${first.partition} at ${first.offset}${effect}.`,
+    steps: steps.filter((step) => step !== undefined).sort((a, b) => a.atMs - b.atMs),
+    advice:
+      fault === 'refused-write'
+        ? 'Let the producer retry, check the result of each write, and do not commit an input whose write has failed.'
+        : 'Turn off automatic commits, and commit an input only after the broker has acknowledged its output.',
+  }
+}
+
+/** Returns the verdict of a run that has ended. */
+export function summarizeRun(
+  rows: readonly SurvivalRow[],
+  interruption: string | null,
+): Pick<SurvivalRun, 'verdict' | 'summary'> {
+  const countRows = (verdict: SurvivalRow['verdict']) => rows.filter((row) => row.verdict === verdict).length
+  const duplicateCount = rows.reduce((sum, row) => sum + row.duplicateCount, 0)
+  const nameOf = ({ fault }: SurvivalRow) => fault.replace('-', ' ')
+  const losses = rows.flatMap((row) =>
+    row.audit?.lostCount ? `${countOf(row.audit.lostCount, 'record')} in the ${nameOf(row)}` : [],
+  )
+  const fatal = rows.find(({ period, recoveryMs }) => period !== null && recoveryMs === null)
+  const damage = [
+    losses.length > 0 && `lost ${losses.join(' and ')}`,
+    duplicateCount > 0 && `wrote ${countOf(duplicateCount, 'duplicate')}`,
+    fatal && `never came back after the ${nameOf(fatal)}`,
+  ].filter(Boolean)
+  if (damage.length > 0) return { verdict: 'not-safe', summary: `Not safe: it ${damage.join(', and ')}.` }
+  if (interruption !== null || countRows('not-tested') === rows.length)
+    return { verdict: 'incomplete', summary: `Incomplete: ${interruption ?? 'no fault could be tested'}.` }
+  const untested =
+    countRows('not-tested') > 0 ? ` ${countOf(countRows('not-tested'), 'fault')} could not be tested.` : ''
+  return countRows('cannot-tell') > 0
+    ? {
+        verdict: 'cannot-tell',
+        summary: `It recovered, but for ${countOf(countRows('cannot-tell'), 'fault')} loss was not checked.${untested}`,
+      }
+    : { verdict: 'survived', summary: `It survived ${countOf(countRows('survived'), 'fault')}.${untested}` }
+}
