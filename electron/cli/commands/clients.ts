@@ -1,24 +1,25 @@
 /** `loupe clients` */
 import type { Application, Finding } from '#broker/applications/model/application'
-import { SURVIVAL_FAULTS, SURVIVAL_NOTICE } from '#broker/applications/model/fault'
-import { SECOND_MS } from '#broker/base/units'
 import { AclFileKind } from '#contract/clients'
-import { type CommandGroup, changeCommand, clusterCommand, readCommand } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
-import { choiceFlag, integerFlag, listFlag, parseChoice, switchFlag } from '../flags.ts'
+import { CHECK_FLAGS, readCheck } from '../check-findings.ts'
+import { type CommandGroup, clusterCommand, readCommand } from '../command.ts'
+import { choiceFlag, switchFlag } from '../flags.ts'
 import { LAB_FLAGS, labOfCall } from '../lab-flags.ts'
 import { printObject, printRows, reportWarnings } from '../output.ts'
 import { EXIT_CODES } from '../terminal.ts'
+import { survive } from './survive.ts'
 
 const list = readCommand({
   usage: 'list',
   summary: 'list the applications and what is wrong with them',
-  examples: ['clients', 'clients --check'],
+  examples: ['clients', 'clients --check', 'clients --fail-on warning --accept accepted.json'],
   flags: {
     ...LAB_FLAGS,
     check: switchFlag('exit with 1 on a serious finding, or if the result is incomplete'),
+    ...CHECK_FLAGS,
   },
   run: async (call) => {
+    const check = await readCheck(call.flags)
     const { clients, findings, gaps, isObserved = true } = await labOfCall(call).clients.list()
     const rows = clients.filter(({ isOwn }) => !isOwn).map((each) => toRow(each, isObserved))
     await printObject(
@@ -29,8 +30,10 @@ const list = readCommand({
     const exitCode = reportWarnings(call, gaps)
     if (!isObserved)
       call.terminal.note('For `loupe cluster --ephemeral`, pass --control-port to both commands.')
-    if (!call.flags.check) return 0
-    return findings.some(({ severity }) => severity === 'serious') ? EXIT_CODES.failed : exitCode
+    if (!call.flags.check && !check.isRequested) return 0
+    const { hasFailed, notes } = check.judge(findings)
+    for (const note of notes) call.terminal.note(note)
+    return hasFailed ? EXIT_CODES.failed : exitCode
   },
 })
 
@@ -91,49 +94,7 @@ export const clients: CommandGroup = {
         return reportWarnings(call, application.gaps)
       },
     }),
-    changeCommand({
-      usage: 'survive <client>',
-      summary: 'run faults against a running application; exit code 1 after damage or an incomplete run',
-      examples: ['clients survive billing --fault lost-answer --yes'],
-      flags: {
-        ...LAB_FLAGS,
-        fault: listFlag('NAME', `one of ${SURVIVAL_FAULTS.join(', ')} (default: all)`),
-        timeout: integerFlag('the seconds to wait for traffic and for each recovery (default: 120)', {
-          min: 1,
-          max: 600,
-        }),
-      },
-      run: async (call) => {
-        const {
-          args: [client = ''],
-          flags,
-          terminal,
-        } = call
-        const faults =
-          flags.fault.length === 0
-            ? SURVIVAL_FAULTS
-            : flags.fault.map((text) => parseChoice(text, SURVIVAL_FAULTS, '--fault'))
-        const confirmation = await confirmPlan(call, {
-          rows: faults.map((fault) => ({ client, fault })),
-          notes: [SURVIVAL_NOTICE],
-          objectName: call.connection.name,
-        })
-        if (confirmation === null) return 0
-        terminal.note(`Each fault starts when ${client} writes or reads. Ctrl-C stops the run.`)
-        const run = await labOfCall(call, confirmation).clients.survive(client, {
-          faults,
-          timeoutMs: flags.timeout && flags.timeout * SECOND_MS,
-        })
-        await printRows(
-          call,
-          ['fault', 'verdict', 'duplicateCount', 'readAgainCount', 'recoveryMs', 'done', 'seen'],
-          run.rows,
-        )
-        terminal.note(run.summary)
-        terminal.note(`A broker cannot know: ${run.unknowns.join(' ')}`)
-        return run.verdict === 'not-safe' || run.verdict === 'incomplete' ? EXIT_CODES.failed : 0
-      },
-    }),
+    survive,
   ],
 }
 

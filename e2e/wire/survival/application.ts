@@ -1,0 +1,75 @@
+/**
+ * A small kafkajs application that copies `NAME.in` to `NAME.out`, built from choices. Arguments: BOOTSTRAP NAME JSON.
+ * It exits if its consumer gives up, so that a test cannot mistake that for a recovery.
+ */
+import { type EachMessagePayload, Kafka, logLevel, Partitioners } from 'kafkajs'
+
+export interface Choices {
+  /** `early` commits at once, writes a second later, and forgets its pending work in a rebalance. */
+  readonly commit: 'after' | 'early' | 'transaction'
+  /** If false, it ignores a failed write. */
+  readonly retries: boolean
+  /** If true, an input whose kind is `test` gives no output. */
+  readonly filters: boolean
+  readonly fanOut: number
+}
+
+const [bootstrap = '', name = '', json = ''] = process.argv.slice(2)
+const choices: Choices = JSON.parse(json)
+const isTransactional = choices.commit === 'transaction'
+const kafka = new Kafka({
+  clientId: name,
+  brokers: bootstrap.split(','),
+  logLevel: logLevel.NOTHING,
+  connectionTimeout: 30_000,
+  retry: { retries: 50, maxRetryTime: 1_000 },
+})
+const producer = kafka.producer({
+  createPartitioner: Partitioners.DefaultPartitioner,
+  ...(choices.retries ? { idempotent: true } : { retry: { retries: 0 } }),
+  ...(isTransactional && { transactionalId: name }),
+})
+const consumer = kafka.consumer({
+  groupId: name,
+  heartbeatInterval: 300,
+  sessionTimeout: 6_000,
+  maxWaitTimeInMs: 200,
+})
+let generation = 0
+let pendingWrites: Promise<unknown> = Promise.resolve()
+
+async function copy({ topic, partition, message }: EachMessagePayload): Promise<void> {
+  const { id, kind } = JSON.parse(String(message.value))
+  const messages = Array.from(
+    { length: choices.filters && kind === 'test' ? 0 : choices.fanOut },
+    (_, part) => ({
+      value: JSON.stringify({ order: { ref: id }, part }),
+    }),
+  )
+  const output = { topic: `${name}.out`, messages }
+  const send = async () => {
+    if (messages.length > 0)
+      await producer.send(output).catch((error: unknown) => choices.retries && Promise.reject(error))
+  }
+  if (choices.commit === 'after') return send()
+  if (choices.commit === 'early') {
+    const ownGeneration = generation
+    setTimeout(() => {
+      if (generation === ownGeneration) pendingWrites = pendingWrites.then(send).catch(() => {})
+    }, 1_500)
+    return
+  }
+  const transaction = await producer.transaction()
+  if (messages.length > 0) await transaction.send(output)
+  const partitions = [{ partition, offset: String(Number(message.offset) + 1) }]
+  await transaction.sendOffsets({ consumerGroupId: name, topics: [{ topic, partitions }] })
+  await transaction.commit()
+}
+
+consumer.on(consumer.events.GROUP_JOIN, () => (generation += 1))
+consumer.on(consumer.events.CRASH, ({ payload }) => payload.restart || process.exit(1))
+await producer.connect()
+// The first transaction aborts what a dead process has left open.
+if (isTransactional) await (await producer.transaction()).abort()
+await consumer.subscribe({ topic: `${name}.in`, fromBeginning: true })
+await consumer.run({ autoCommit: !isTransactional, eachMessage: copy })

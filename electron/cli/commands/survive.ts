@@ -1,0 +1,114 @@
+/** `loupe clients survive` */
+import { describeAuditRule } from '#broker/applications/model/describe-audit'
+import {
+  DEFAULT_SURVIVAL_FAULTS,
+  SURVIVAL_FAULTS,
+  SURVIVAL_NOTICE,
+  type SurvivalRun,
+} from '#broker/applications/model/fault'
+import { SECOND_MS } from '#broker/base/units'
+import { UsageError } from '../../options.ts'
+import { AUDIT_RULE_FLAGS, readAuditRule } from '../audit-flags.ts'
+import { changeCommand } from '../command.ts'
+import { confirmPlan } from '../confirm-plan.ts'
+import { integerFlag, listFlag, parseChoice, textFlag } from '../flags.ts'
+import { LAB_FLAGS, labOfCall } from '../lab-flags.ts'
+import { type OutputCall, printRows } from '../output.ts'
+import { superviseApplication } from '../supervise-application.ts'
+import { EXIT_CODES } from '../terminal.ts'
+
+const DEFAULT_TIMEOUT_SECONDS = 120
+
+export const survive = changeCommand({
+  usage: 'survive <client>',
+  summary:
+    'run faults against an application, and audit its records; exit code 1 after damage or an incomplete run',
+  examples: [
+    'clients survive billing --fault lost-answer --yes',
+    'clients survive billing --command "java -jar billing.jar" --match orderId --yes',
+  ],
+  flags: {
+    ...LAB_FLAGS,
+    fault: listFlag('NAME', `one of ${SURVIVAL_FAULTS.join(', ')} (default: all that are possible)`),
+    timeout: integerFlag(
+      `the seconds to wait for traffic and for each recovery (default: ${DEFAULT_TIMEOUT_SECONDS})`,
+      {
+        min: 1,
+        max: 600,
+      },
+    ),
+    command: textFlag('COMMAND', 'start the application with this shell command, so that Loupe can crash it'),
+    ...AUDIT_RULE_FLAGS,
+  },
+  run: async (call) => {
+    const { flags, terminal, connection } = call
+    const [client = ''] = call.args
+    const { command } = flags
+    const chosen = flags.fault.map((text) => parseChoice(text, SURVIVAL_FAULTS, '--fault'))
+    if (command === undefined && chosen.includes('crash'))
+      throw new UsageError('--fault crash needs --command.')
+    const possible = command === undefined ? DEFAULT_SURVIVAL_FAULTS : SURVIVAL_FAULTS
+    const faults = chosen.length === 0 ? possible : chosen
+    const confirmation = await confirmPlan(call, {
+      rows: faults.map((fault) => ({ client, fault })),
+      notes: [SURVIVAL_NOTICE],
+      objectName: connection.name,
+    })
+    if (confirmation === null) return 0
+    terminal.note(`Each fault starts when ${client} writes or reads. Ctrl-C stops the run.`)
+    const { clients } = labOfCall(call, confirmation)
+    const timeoutMs = (flags.timeout ?? DEFAULT_TIMEOUT_SECONDS) * SECOND_MS
+    const start = () => clients.survive(client, { faults, timeoutMs, rule: readAuditRule(flags) })
+    const run = await (command === undefined
+      ? start()
+      : superviseApplication({ command, client, clients, timeoutMs, signal: terminal.signal }, start))
+    await printRun(call, run)
+    return run.verdict === 'not-safe' || run.verdict === 'incomplete' ? EXIT_CODES.failed : 0
+  },
+})
+
+async function printRun(call: OutputCall, { rows, audit, summary, unknowns }: SurvivalRun): Promise<void> {
+  const { terminal, flags } = call
+  // Scripts read CSV by position.
+  const counts = flags.format === 'csv' ? [] : (['inputCount', 'lostCount'] as const)
+  const details = flags.format === 'json' ? (['lostRecords', 'explanation'] as const) : []
+  const reports = rows.map((row) => ({
+    ...row,
+    inputCount: row.audit?.inputCount ?? null,
+    lostCount: row.audit?.lostCount ?? null,
+    lostRecords: (row.audit?.records ?? []).flatMap(({ outcome, topic, partition, offset }) =>
+      outcome === 'lost' ? `${topic}-${partition}@${offset}` : [],
+    ),
+    explanation: row.loss && `${row.loss.sentence} ${row.loss.advice}`,
+  }))
+  await printRows(
+    call,
+    [
+      'fault',
+      'verdict',
+      'duplicateCount',
+      'readAgainCount',
+      'recoveryMs',
+      ...counts,
+      'done',
+      'seen',
+      ...details,
+    ],
+    reports,
+  )
+  if (audit !== null) {
+    const origin =
+      audit.learnedFromCount === null
+        ? ''
+        : `, learned from ${audit.learnedFromCount} calm records. Change it with --match`
+    terminal.note(`The audit paired ${describeAuditRule(audit.rule)}${origin}.`)
+    for (const note of audit.notes) terminal.note(note)
+  }
+  for (const { fault, explanation, fixes } of reports) {
+    const settings = fixes.map(({ library, setting }) => `${library}: ${setting}`).join(' | ')
+    if (explanation !== null || settings !== '')
+      terminal.note(`${fault}: ${explanation ?? ''} ${settings}`.replace('  ', ' '))
+  }
+  terminal.note(summary)
+  terminal.note(`Loupe cannot know: ${unknowns.join(' ')}`)
+}

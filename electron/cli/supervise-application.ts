@@ -1,0 +1,77 @@
+/** Runs the user's application for `loupe clients survive --command`, and kills it when the run asks for a crash. */
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { AppError } from '#contract/errors'
+import type { ReachedLab } from './reach-lab.ts'
+
+const POLL_INTERVAL_MS = 100
+
+interface Options {
+  readonly command: string
+  readonly client: string
+  readonly clients: ReachedLab['clients']
+  /** How long the application can take to connect. */
+  readonly timeoutMs: number
+  readonly signal: AbortSignal
+}
+
+/** Starts the application, calls `run` once it has connected, and ends it afterwards. */
+export async function superviseApplication<Result>(
+  options: Options,
+  run: () => Promise<Result>,
+): Promise<Result> {
+  const { command, client, clients, signal } = options
+  const isConnected = async () =>
+    (await clients.list()).clients.some(({ name, connectionCount }) => name === client && connectionCount > 0)
+  if (await isConnected())
+    throw new AppError(
+      'invalid-input',
+      `${client} is already running. Stop it, so that --command can start it.`,
+    )
+  // Its output goes to stderr, because stdout has the report. A process group lets a kill reach what the shell starts.
+  const start = () =>
+    spawn(command, { shell: true, stdio: ['ignore', 2, 2], detached: process.platform !== 'win32' })
+  let child = start()
+  const killOnExit = () => kill(child)
+  process.once('exit', killOnExit)
+  try {
+    for (const deadlineMs = Date.now() + options.timeoutMs; !(await isConnected()); ) {
+      if (child.exitCode !== null)
+        throw new AppError(
+          'invalid-input',
+          `The command ended with code ${child.exitCode} before ${client} connected.`,
+        )
+      if (Date.now() > deadlineMs)
+        throw new AppError(
+          'timeout',
+          `The command runs, but no client named ${client} has connected. See loupe clients.`,
+        )
+      await sleep(POLL_INTERVAL_MS, null, { signal })
+    }
+    const running = run().then((result) => ({ result }))
+    for (;;) {
+      const ended = await Promise.race([running, sleep(POLL_INTERVAL_MS, null)])
+      if (ended !== null) return ended.result
+      if (!(await clients.runs(client))[0]?.isCrashDue) continue
+      const whenDead = child.exitCode === null && child.signalCode === null ? once(child, 'exit') : null
+      kill(child)
+      await whenDead
+      await clients.confirmCrash(client)
+      child = start()
+    }
+  } finally {
+    process.off('exit', killOnExit)
+    kill(child)
+  }
+}
+
+function kill({ pid }: ChildProcess): void {
+  if (pid === undefined) return
+  try {
+    if (process.platform === 'win32') spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'])
+    else process.kill(-pid, 'SIGKILL')
+  } catch {
+    // It has already ended.
+  }
+}
