@@ -1,5 +1,7 @@
 /** The pages of Clients, with a careless kafkajs application. */
 
+import { spawn } from 'node:child_process'
+import path from 'node:path'
 import { Kafka, logLevel, Partitioners } from 'kafkajs'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
@@ -10,6 +12,7 @@ import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 const CLIENT_ID = '<b>pay/service'
+const HASTY_APPLICATION = path.join(import.meta.dirname, '../wire/survival/application.ts')
 const SLOW = { timeout: scaleTimeout(60_000) }
 
 async function startApplication(address: string): Promise<() => Promise<void>> {
@@ -54,7 +57,7 @@ test('sees an application, breaks it, and shows the damage with its fix', async 
     await page.getByRole('link', { name: CLIENT_ID }).click()
     await click('Break it')
     await page.getByRole('checkbox', { name: 'Forced rebalance' }).uncheck()
-    await click('Run 5 faults')
+    await click('Run 6 faults')
     await expect(page.getByText('Not safe: it wrote 1 duplicate.')).toBeVisible(SLOW)
     await expect(page.getByRole('row', { name: /Leader change/ })).toContainText('no second replica')
     await page.getByRole('textbox', { name: 'Topic' }).fill('refunds')
@@ -64,7 +67,8 @@ test('sees an application, breaks it, and shows the damage with its fix', async 
     await expectAccessible(page)
     await saveScreenshotVariants(page, 'client-survival')
 
-    await page.getByRole('button', { name: 'Requests' }).first().click()
+    await click('Show the details of Lost acknowledgement')
+    await click('Requests')
     await page.getByRole('textbox', { name: 'Filter requests' }).fill('twice')
     await page.getByRole('row', { name: /Written twice/ }).click()
     await expect(page.getByRole('group', { name: 'Decoded request' })).toContainText('producer_id: -1')
@@ -102,4 +106,68 @@ test('says that it does not know a client', async ({ loupe: { page } }) => {
   await page.goto(page.url().replace(/#.*/, '#/c/local/clients/nobody'))
   await expect(page.getByText('The brokers have not seen a client named nobody.')).toBeVisible()
   await saveScreenshot(page, 'client-unknown')
+})
+
+test('lists the records that an application loses, in a run and in an audit', async ({ loupe: { page } }) => {
+  test.slow()
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).click()
+  await waitForLocalCluster(page)
+  const address = await readBrokerAddress(page)
+  await withKafkaClient(address, async (client) => {
+    const choices = { commit: 'early', retries: true, filters: false, fanOut: 1 }
+    for (const name of ['billing.in', 'billing.out']) await createTopic(client, { name, values: [] })
+    const application = spawn(
+      process.execPath,
+      [HASTY_APPLICATION, address, 'billing', JSON.stringify(choices)],
+      { stdio: 'ignore' },
+    )
+    const producer = client.producer()
+    let id = 0
+    const feeding = setInterval(() => {
+      const value = Buffer.from(JSON.stringify({ id: `order-${id++}` }))
+      producer.send({ topic: 'billing.in', key: null, value }).catch(() => {})
+    }, 150)
+    try {
+      await goTo(page, 'Clients')
+      await page.getByRole('link', { name: 'billing', exact: true }).first().click(SLOW)
+      await click('Break it')
+      for (const name of [
+        'Lost acknowledgement',
+        'Refused write',
+        'Leader change',
+        'Failed commit',
+        'Redelivery',
+        'Registry outage',
+      ])
+        await page.getByRole('checkbox', { name }).uncheck()
+      await click('Run 1 fault')
+      await expect(page.getByRole('heading', { name: /it lost \d+ records in the rebalance/ })).toBeVisible({
+        timeout: 2 * SLOW.timeout,
+      })
+    } finally {
+      clearInterval(feeding)
+      application.kill()
+    }
+  })
+  await expect(page.getByText('so the next owner skipped them')).toBeVisible()
+  await expectAccessible(page)
+  await saveScreenshotVariants(page, 'client-loss')
+  const firstLost = await page
+    .getByRole('link', { name: /^billing\.in-0 at/ })
+    .first()
+    .innerText()
+
+  await goTo(page, 'Clients')
+  await page.getByRole('tab', { name: 'Audit' }).click()
+  await page.getByLabel('Input topics').first().fill('billing.in')
+  await page.getByLabel('Output topics').first().fill('billing.out')
+  await page.getByRole('textbox', { name: 'Match' }).fill('in.idd = out.order.ref')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('alert')).toContainText('idd', SLOW)
+  await saveScreenshot(page, 'audit-failed')
+  await page.getByRole('textbox', { name: 'Match' }).fill('in.id = out.order.ref')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('row', { name: firstLost }).first()).toContainText('lost', SLOW)
+  await expectAccessible(page)
+  await saveScreenshotVariants(page, 'audit')
 })

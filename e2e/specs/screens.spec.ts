@@ -28,6 +28,7 @@ const SCREENS = [
   ['groups', '#/c/local/groups', 'click-analytics'],
   ['group', '#/c/local/groups/click-analytics', 'clicks'],
   ['clients', '#/c/local/clients', 'demo-payments'],
+  ['audit', '#/c/local/clients?view=audit', 'Account for every record'],
   ['client', '#/c/local/clients/demo-payments', 'Records per batch'],
   ['brokers', '#/c/local/brokers', '127.0.0.1'],
   ['replica-map', '#/c/local/brokers?view=map', 'preferred'],

@@ -14,6 +14,8 @@ const FAULT = JSON.stringify({
   match: { client: `it's "$x" \\u0022`, api: 'Produce' },
   effect: 'lose-answer',
 })
+/** No application runs in these tests. */
+const expectNoHit = (snippet: string) => snippet.replace(' > 0', ' == 0')
 const needs = (command: string) => ({
   timeout,
   ...skipUnless(spawnSync(command, { shell: true }).status === 0, `"${command}" fails`),
@@ -48,7 +50,9 @@ describe('without Node', {
 
   it('runs any command, with its exit code, and leaves nothing after a kill', async () => {
     project.write('fault.sh', TEST_SNIPPETS.curl(FAULT))
-    expect(await project.run('loupe run --check -- sh -e fault.sh')).toContain('"hitCount":0')
+    await expect(project.run('loupe run --check -- sh -e fault.sh')).rejects.toThrow(
+      /code 1: .*"hitCount":0/s,
+    )
     await expect(project.run(`loupe run --keep-failed kept -- sh -c 'exit 7'`)).rejects.toThrow(
       /code 7.*loupe app --data-dir/s,
     )
@@ -61,9 +65,8 @@ describe('without Node', {
     const fault = '{"match":{"api":"Produce"},"trigger":{"times":1},"effect":"lose-answer"}'
     project.write(
       'careless.sh',
-      `${TEST_SNIPPETS.curl(fault)}
-      echo lamp | kcat -P -E -b $KAFKA_BOOTSTRAP_SERVERS -t orders
-      ${TEST_SNIPPETS.curl('{}').replace('/faults', '/reset')}`,
+      `${TEST_SNIPPETS.curl(fault).replace(/# Run your.*/, 'echo lamp | kcat -P -E -b $KAFKA_BOOTSTRAP_SERVERS -t orders')}
+      call "$LOUPE_CONTROL_URL/reset" --json '{}'`,
     )
     await expect(project.run('loupe run --check -- sh -e careless.sh')).rejects.toThrow(
       /code 1: .*keptGroups.*serious: rdkafka/s,
@@ -87,11 +90,14 @@ describe('without Node', {
       ruff check --no-cache "$ROOT/kits"; ruff format --no-cache --check "$ROOT/kits"; mypy --strict "$ROOT/kits/python"`)
       project.write(
         'python/test_more.py',
-        `${TEST_SNIPPETS.pytest(FAULT)}
+        `${expectNoHit(TEST_SNIPPETS.pytest(FAULT))}
 def test_exact(loupe):
     loupe.produce("orders", {"id": 2**63 - 1}, key=b"\\xff", headers=[("a", None), ("a", "é")])
     [record] = loupe.wait_for_records("orders", filter="id > 1")
-    assert (record.offset, record.key, record.json(), record.headers) == (0, b"\\xff", {"id": 2**63 - 1}, [("a", None), ("a", "é")])`,
+    assert (record.offset, record.key, record.json(), record.headers) == (0, b"\\xff", {"id": 2**63 - 1}, [("a", None), ("a", "é")])
+    loupe.create_topic("copies")
+    loupe.produce("copies", {"id": 2**63 - 1})
+    assert loupe.audit("orders", "copies", match="id")["summary"] == "1 once."`,
       )
       expect(await project.run(`cd python; pytest -n 2 --count ${REPEATS}`)).toContain(
         `${3 * REPEATS} passed`,
@@ -112,7 +118,7 @@ def test_exact(loupe):
 
   it('runs the Spring example, and a plain JUnit test', needs('mvn --version'), async () => {
     await project.installJars()
-    project.write('spring/src/test/java/FaultTest.java', TEST_SNIPPETS.JUnit(FAULT))
+    project.write('spring/src/test/java/FaultTest.java', expectNoHit(TEST_SNIPPETS.JUnit(FAULT)))
     project.edit(
       'spring/src/test/java/example/BillingTest.java',
       '@Test',

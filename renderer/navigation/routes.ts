@@ -97,7 +97,7 @@ export const routes = {
     linkTo(pageRoutes.group, { connectionId, groupId }, search),
   clients: (
     connectionId: string,
-    search: { readonly view?: 'faults'; readonly q?: string | undefined } = {},
+    search: { readonly view?: 'audit' | 'faults'; readonly q?: string | undefined } = {},
   ): Target => linkTo(pageRoutes.clients, { connectionId }, search),
   client: (connectionId: string, client: string, search: { readonly view?: 'survive' } = {}): Target =>
     linkTo(pageRoutes.client, { connectionId, client }, search),

@@ -27,6 +27,7 @@ export const PAGE_GUIDES: Readonly<Record<string, string>> = {
   'group/topology': 'guides.streams-groups',
   'group/access': 'guides.acls',
   clients: 'guides.clients',
+  'clients/audit': 'guides.audit',
   'clients/faults': 'guides.faults',
   client: 'guides.clients',
   'client/survive': 'guides.faults',

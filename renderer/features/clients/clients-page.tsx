@@ -21,6 +21,7 @@ import { PageTabs } from '../../ui/page-tabs.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { TabPanel } from '../../ui/tabs.tsx'
 import { ApplicationList } from './application-list.tsx'
+import { AuditView } from './audit-view.tsx'
 import { FindingList, SettingBox } from './finding-list.tsx'
 import { PeriodPicker } from './period-picker.tsx'
 import { RulePanel } from './rule-panel.tsx'
@@ -28,14 +29,14 @@ import { useClientChange } from './use-client-change.tsx'
 
 const REFRESH_MS = 2_000
 const MAX_SHOWN_FINDINGS = 5
-const SearchParams = z.object({ view: z.enum(['applications', 'faults']).catch('applications') })
+const SearchParams = z.object({ view: z.enum(['applications', 'audit', 'faults']).catch('applications') })
 
 export function ClientsPage() {
   const { connectionId, service, run, notice } = useClientChange()
   const [search, setSearch] = useSearchState(SearchParams)
   const [periodMs, setPeriodMs] = usePageState('period', HOUR_MS)
   const isLocal = isLocalId(connectionId)
-  const view = isLocal ? search.view : 'applications'
+  const view = isLocal || search.view !== 'faults' ? search.view : 'applications'
   const query = useQuery({
     ...contractQuery(useClient(), 'clients.list', { connectionId, periodMs }),
     refetchInterval: isLocal ? REFRESH_MS : 5 * REFRESH_MS,
@@ -70,22 +71,22 @@ export function ClientsPage() {
       title="Clients"
       readAtMs={query.dataUpdatedAt}
       views={
-        isLocal ? (
-          <PageTabs
-            id="clients"
-            label="Views of the clients"
-            value={view}
-            onChange={(next) => setSearch({ view: next })}
-            options={[
-              { value: 'applications', label: 'Applications' },
-              { value: 'faults', label: 'Fault rules' },
-            ]}
-          />
-        ) : undefined
+        <PageTabs
+          id="clients"
+          label="Views of the clients"
+          value={view}
+          onChange={(next) => setSearch({ view: next })}
+          options={[
+            { value: 'applications', label: 'Applications' },
+            { value: 'audit', label: 'Audit' },
+            ...(isLocal ? [{ value: 'faults', label: 'Fault rules' } as const] : []),
+          ]}
+        />
       }
       summary={data && `${plural(connectedCount, 'application')} ${isLocal ? 'connected' : 'in groups'}`}
       actions={
-        isLocal && (
+        isLocal &&
+        view !== 'audit' && (
           <>
             <PeriodPicker
               periodMs={periodMs}
@@ -113,19 +114,15 @@ export function ClientsPage() {
       }
     >
       {notice}
-      {isLocal ? (
-        <TabPanel id="clients" value={view}>
-          {view === 'faults' ? (
-            <PageScroll>
-              <RulePanel match={{ api: 'Produce' }} />
-            </PageScroll>
-          ) : (
-            body
-          )}
-        </TabPanel>
-      ) : (
-        body
-      )}
+      <TabPanel id="clients" value={view}>
+        {view === 'applications' && body}
+        {view === 'audit' && <AuditView key={connectionId} />}
+        {view === 'faults' && (
+          <PageScroll>
+            <RulePanel match={{ api: 'Produce' }} />
+          </PageScroll>
+        )}
+      </TabPanel>
     </Page>
   )
 }

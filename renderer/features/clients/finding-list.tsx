@@ -12,6 +12,7 @@ import { StateDot, type StateTone } from '../../ui/badge.tsx'
 import { IconButton, LinkButton } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Section } from '../../ui/section.tsx'
+import { AcceptFindingsDialog, findingKeyOf } from './accept-findings-dialog.tsx'
 
 const MUTED_KEY = 'clients.muted'
 const MAX_MUTED = 200
@@ -33,13 +34,13 @@ export function FindingList({
   const [showsAll, setShowsAll] = useState(false)
   const [mutedKeys, setMutedKeys] = useState(() => readStored(MUTED_KEY, asStringList) ?? [])
   const { client: ownClient } = useCurrentPage().params
+  const [isAccepting, setIsAccepting] = useState(false)
   if (findings.length === 0) return null
-  const keyOf = ({ kind, client, subject }: Finding) => JSON.stringify([kind, client, subject])
-  const isMuted = (finding: Finding) => mutedKeys.includes(keyOf(finding))
+  const isMuted = (finding: Finding) => mutedKeys.includes(findingKeyOf(finding))
   const toggleMute = (finding: Finding) => {
     const keys = isMuted(finding)
-      ? mutedKeys.filter((key) => key !== keyOf(finding))
-      : [...mutedKeys, keyOf(finding)].slice(-MAX_MUTED)
+      ? mutedKeys.filter((key) => key !== findingKeyOf(finding))
+      : [...mutedKeys, findingKeyOf(finding)].slice(-MAX_MUTED)
     writeStored(MUTED_KEY, keys)
     setMutedKeys(keys)
   }
@@ -56,14 +57,19 @@ export function FindingList({
         title={plural(findings.length, 'finding')}
         aside={
           others.length > 0 && (
-            <LinkButton onClick={() => setShowsAll(!showsAll)}>
-              {showsAll ? 'Show fewer' : `Show ${othersText}`}
-            </LinkButton>
+            <>
+              {findings.some(isMuted) && (
+                <LinkButton onClick={() => setIsAccepting(true)}>Accept the muted for CI…</LinkButton>
+              )}
+              <LinkButton onClick={() => setShowsAll(!showsAll)}>
+                {showsAll ? 'Show fewer' : `Show ${othersText}`}
+              </LinkButton>
+            </>
           )
         }
       >
         {(showsAll ? findings : mainFindings).map((finding, index) => (
-          <div className="client-finding" key={`${keyOf(finding)} ${index}`}>
+          <div className="client-finding" key={`${findingKeyOf(finding)} ${index}`}>
             <StateDot tone={SEVERITY_TONES[finding.severity]} label={finding.severity} isLabelHidden />
             <div className="fill">
               {finding.client === ownClient ? (
@@ -94,6 +100,9 @@ export function FindingList({
           </div>
         ))}
       </Section>
+      {isAccepting && (
+        <AcceptFindingsDialog findings={findings.filter(isMuted)} onClose={() => setIsAccepting(false)} />
+      )}
     </div>
   )
 }

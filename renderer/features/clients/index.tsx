@@ -28,8 +28,14 @@ export const clientsFeature: Feature = {
     section: 'cluster',
     target: (connectionId) => routes.clients(connectionId),
   },
-  useCommands: ({ connectionId, openPage }) =>
-    isLocalId(connectionId)
+  useCommands: ({ connectionId, openPage }) => [
+    {
+      id: 'audit',
+      title: 'Audit an application’s records',
+      keywords: 'lost duplicates compare input output',
+      run: () => openPage(routes.clients(connectionId, { view: 'audit' })),
+    },
+    ...(isLocalId(connectionId)
       ? [
           {
             id: 'fault-rule',
@@ -42,12 +48,13 @@ export const clientsFeature: Feature = {
             title: 'Break an application…',
             keywords: 'survive',
             run: {
-              kind: 'Client',
-              onChoose: (name) => openPage(routes.client(connectionId, name, { view: 'survive' })),
+              kind: 'Client' as const,
+              onChoose: (name: string) => openPage(routes.client(connectionId, name, { view: 'survive' })),
             },
           },
         ]
-      : [],
+      : []),
+  ],
   usePaletteTargets: (connectionId) =>
     useObservedClients().map(({ name }) => ({
       id: `client:${name}`,

@@ -1,6 +1,7 @@
 import { Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import type { Application } from '#broker/applications/model/application'
+import type { AuditRule } from '#broker/applications/model/audit'
 import { describeRule } from '#broker/applications/model/describe-fault'
 import type {
   FaultAction,
@@ -33,10 +34,11 @@ interface RulePanelProps {
   readonly application?: Application
   /** Replaces the rule of the form in "Copy as test". */
   readonly cause?: SurvivalRow['cause']
+  readonly audit?: AuditRule | undefined
   readonly onEdit?: () => void
 }
 
-export function RulePanel({ match, application, cause, onEdit }: RulePanelProps) {
+export function RulePanel({ match, application, cause, audit, onEdit }: RulePanelProps) {
   const { connectionId, service, run, runGuarded, readOnlyReason, notice } = useClientChange()
   const rules = useFaultRules()
   const [draft, setDraft] = useState<RuleDraft>({
@@ -166,7 +168,7 @@ export function RulePanel({ match, application, cause, onEdit }: RulePanelProps)
           }}
         />
       </div>
-      <TestSnippet fault={cause ?? toRule(draft).rule} />
+      <TestSnippet audit={audit} fault={cause ?? toRule(draft).rule} />
     </div>
   )
 }

@@ -2,64 +2,37 @@ import { useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
 import { useState } from 'react'
 import type { Application } from '#broker/applications/model/application'
+import { describeAuditRule } from '#broker/applications/model/describe-audit'
 import {
+  DEFAULT_SURVIVAL_FAULTS,
   type FaultMatch,
-  SURVIVAL_FAULTS,
   SURVIVAL_NOTICE,
   type SurvivalFault,
   type SurvivalRow,
   type SurvivalRun,
 } from '#broker/applications/model/fault'
 import { SECOND_MS } from '#broker/base/units'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { saveFile } from '../../lib/save-file.ts'
-import { StateDot, type StateTone } from '../../ui/badge.tsx'
-import { Button } from '../../ui/button.tsx'
+import { StateDot } from '../../ui/badge.tsx'
+import { Button, LinkButton } from '../../ui/button.tsx'
+import { Fold } from '../../ui/fold.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { Section } from '../../ui/section.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { Checkbox } from '../../ui/text-field.tsx'
-import { type TimeSpan, TrafficBars } from './client-timeline.tsx'
+import { AuditChart } from './audit-chart.tsx'
+import { AuditRuleFields, toAuditDraft, toAuditRule, useAuditDraft } from './audit-rule-fields.tsx'
+import type { TimeSpan } from './client-timeline.tsx'
 import { RulePanel } from './rule-panel.tsx'
+import { FAULT_TEXTS, ResultRow, ROW_HEADERS, VERDICTS } from './survival-row.tsx'
 import { useClientChange } from './use-client-change.tsx'
-
-const FAULT_TEXTS: Readonly<Record<SurvivalFault, { readonly title: string; readonly plan: string }>> = {
-  'lost-answer': {
-    title: 'Lost acknowledgement',
-    plan: 'Writes one request, and closes the connection instead of answering',
-  },
-  'leader-change': { title: 'Leader change', plan: 'Lets another replica lead each partition of its topics' },
-  'failed-commit': { title: 'Failed commit', plan: 'Refuses two of its commits' },
-  rebalance: { title: 'Forced rebalance', plan: 'Removes one instance from its group' },
-  redelivery: { title: 'Redelivery', plan: 'Moves its offsets back by 50 in each partition' },
-  'registry-outage': {
-    title: 'Registry outage',
-    plan: 'Answers 503 for 20 s, just as a record with a new schema id comes',
-  },
-}
-
-const VERDICTS: Readonly<
-  Record<
-    SurvivalRow['verdict'] | SurvivalRun['verdict'],
-    { readonly tone: StateTone; readonly label: string }
-  >
-> = {
-  waiting: { tone: 'unknown', label: 'Waiting' },
-  running: { tone: 'busy', label: 'Running' },
-  survived: { tone: 'good', label: 'Survived' },
-  duplicates: { tone: 'bad', label: 'Wrote duplicates' },
-  'cannot-tell': { tone: 'notice', label: 'Cannot tell' },
-  'never-recovered': { tone: 'bad', label: 'Never came back' },
-  'not-tested': { tone: 'unknown', label: 'Not tested' },
-  'not-run': { tone: 'unknown', label: 'Not run' },
-  'not-safe': { tone: 'bad', label: 'Not safe' },
-  incomplete: { tone: 'notice', label: 'Incomplete' },
-}
 
 interface SurvivalViewProps {
   readonly application: Application
@@ -74,16 +47,18 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
     ...contractQuery(useClient(), 'clients.runs', { connectionId, client }),
     refetchInterval: SECOND_MS,
   })
-  const [faults, setFaults] = useState<readonly SurvivalFault[]>(SURVIVAL_FAULTS)
+  const [faults, setFaults] = useState<readonly SurvivalFault[]>(DEFAULT_SURVIVAL_FAULTS)
   const [isChoosing, setIsChoosing] = useState(false)
   const [runIndex, setRunIndex] = useState(0)
   const [cause, setCause] = useState<SurvivalRow['cause']>(null)
+  const [draft, setDraft] = useAuditDraft()
+  const rule = toAuditRule(draft)
   const report = isChoosing ? undefined : runs[runIndex]
   const start = () =>
     runGuarded('Start the run', SURVIVAL_NOTICE, (target) => {
       setIsChoosing(false)
       setRunIndex(0)
-      return service.survive({ ...target, client, faults })
+      return service.survive({ ...target, client, faults, rule })
     })
   return (
     <>
@@ -104,7 +79,7 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
               </Button>
             }
           >
-            {SURVIVAL_FAULTS.map((fault) => (
+            {DEFAULT_SURVIVAL_FAULTS.map((fault) => (
               <Checkbox
                 key={fault}
                 label={FAULT_TEXTS[fault].title}
@@ -115,6 +90,14 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
                 }
               />
             ))}
+            <p className="muted">{FAULT_TEXTS.crash.plan}</p>
+            <Fold
+              title="How outputs match inputs"
+              summary="Loupe learns what you leave empty"
+              startsOpen={isChoosing || Object.keys(rule).length > 0}
+            >
+              <AuditRuleFields defaultMatch="Learned from calm traffic" />
+            </Fold>
           </Section>
         ) : (
           <>
@@ -147,82 +130,68 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
                 </Button>
               )}
             </div>
-            <PlainTable
-              label="Faults of the run"
-              className="client-table"
-              headers={[
-                'Fault, and what Loupe did',
-                'Traffic',
-                '#Duplicates written',
-                '#Read again',
-                '#Recovered in',
-                'What the broker saw',
-                '',
-              ]}
-            >
+            <AuditSummary
+              report={report}
+              onChange={() => {
+                if (report.audit !== null) setDraft(toAuditDraft(report.audit.rule))
+                setIsChoosing(true)
+              }}
+            />
+            <PlainTable label="Faults of the run" className="client-table" headers={ROW_HEADERS}>
               {report.rows.map((row) => (
-                <ResultRow key={row.fault} row={row} onOpen={onOpen} onSelect={() => setCause(row.cause)} />
+                <ResultRow
+                  key={`${report.startedAtMs} ${row.fault}`}
+                  row={row}
+                  onOpen={onOpen}
+                  onSelect={() => setCause(row.cause)}
+                />
               ))}
             </PlainTable>
             <div className="client-unknowns">
-              <b>What the broker cannot know</b>
+              <b>What Loupe cannot know</b>
               {report.unknowns.map((text) => (
                 <span key={text}>{text}</span>
               ))}
             </div>
           </>
         )}
-        <RulePanel match={match} application={application} cause={cause} onEdit={() => setCause(null)} />
+        <RulePanel
+          match={match}
+          application={application}
+          cause={cause}
+          audit={runs[runIndex]?.audit?.rule}
+          onEdit={() => setCause(null)}
+        />
       </PageScroll>
     </>
   )
 }
 
-function ResultRow({
-  row,
-  onOpen,
-  onSelect,
-}: {
-  readonly row: SurvivalRow
-  readonly onOpen: SurvivalViewProps['onOpen']
-  readonly onSelect: () => void
-}) {
-  const { period, recoveryMs } = row
+function AuditSummary({ report, onChange }: { readonly report: SurvivalRun; readonly onChange: () => void }) {
+  const { audit, uncheckedReason, rows } = report
+  const change = report.verdict !== 'running' && <LinkButton onClick={onChange}>Change</LinkButton>
+  if (audit === null)
+    return (
+      uncheckedReason !== null && (
+        <Notice>
+          Loss is not checked. {toVisibleText(uncheckedReason)} {change}
+        </Notice>
+      )
+    )
+  const faults = rows.flatMap(({ fault, period }) =>
+    period ? { atMs: period.fromMs, title: FAULT_TEXTS[fault].title } : [],
+  )
   return (
-    <tr>
-      <th scope="row" data-wraps>
-        {FAULT_TEXTS[row.fault].title}
-        <small>{toVisibleText(row.done)}</small>
-      </th>
-      <td width={150}>
-        {period && <TrafficBars values={row.timeline.map((step) => step.writtenCount + step.readCount)} />}
-      </td>
-      <td data-numeric>{period && formatInteger(row.duplicateCount)}</td>
-      <td data-numeric>{period && formatInteger(row.readAgainCount)}</td>
-      <td data-numeric>
-        {period && (recoveryMs === null ? 'Never' : `${(recoveryMs / SECOND_MS).toFixed(1)} s`)}
-      </td>
-      <td data-wraps>
-        <StateDot {...VERDICTS[row.verdict]} />
-        <small>{toVisibleText(row.seen)}</small>
-        {row.fixes.map(({ library, setting }) => (
-          <small key={library}>
-            {library}: <code className="mono">{setting}</code>
-          </small>
-        ))}
-      </td>
-      <td>
-        {period && (
-          <span className="row">
-            <Button isSmall onClick={() => onOpen(period)}>
-              Requests
-            </Button>
-            <Button isSmall onClick={onSelect}>
-              As test
-            </Button>
-          </span>
-        )}
-      </td>
-    </tr>
+    <>
+      <p className="muted">
+        The audit paired <code className="mono">{toVisibleText(describeAuditRule(audit.rule))}</code>
+        {audit.learnedFromCount !== null && `, learned from ${plural(audit.learnedFromCount, 'calm record')}`}
+        . {change}
+      </p>
+      {audit.notes.map((note) => (
+        <Notice key={note}>{toVisibleText(note)}</Notice>
+      ))}
+      <AuditChart audit={audit} faults={faults} />
+    </>
   )
 }

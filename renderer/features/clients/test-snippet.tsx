@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import type { AuditRule } from '#broker/applications/model/audit'
 import type { FaultAction, NewFaultRule } from '#broker/applications/model/fault'
 import { TEST_SNIPPETS } from '#contract/logic/test-snippets'
 import { CopyButton } from '../../ui/copy-button.tsx'
@@ -7,9 +8,15 @@ import { Segmented } from '../../ui/segmented.tsx'
 
 const LANGUAGES = (['pytest', 'JUnit', 'curl'] as const).map((value) => ({ value, label: value }))
 
-export function TestSnippet({ fault }: { readonly fault: NewFaultRule | FaultAction | null }) {
+export function TestSnippet({
+  fault,
+  audit,
+}: {
+  readonly fault: NewFaultRule | FaultAction | null
+  readonly audit: AuditRule | undefined
+}) {
   const [language, setLanguage] = useState<keyof typeof TEST_SNIPPETS>('pytest')
-  const text = fault === null ? '' : TEST_SNIPPETS[language](JSON.stringify(fault))
+  const text = fault === null ? '' : TEST_SNIPPETS[language](JSON.stringify(fault), audit)
   return (
     <Section
       title="Copy as test"
