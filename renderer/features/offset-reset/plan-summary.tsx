@@ -6,7 +6,8 @@ import { Figure } from '../../ui/figure.tsx'
 import type { Totals } from './plan-rows.ts'
 
 export interface PlanSummaryProps {
-  readonly totals: Totals
+  /** Null while the strategy lacks its value. */
+  readonly totals: Totals | null
   readonly scope: string
   /** Estimated time until the group has no lag; null if it is unknown. */
   readonly catchUpMs: number | null
@@ -23,8 +24,8 @@ export function PlanSummary({ totals, scope, catchUpMs, notices, isOutdated }: P
       aria-label="Effect"
       aria-busy={isOutdated}
     >
-      <SummaryValue count={totals.readAgainCount} verb="read again" />
-      <SummaryValue count={totals.skippedCount} verb="skipped" warnIfNonZero />
+      <SummaryValue count={totals?.readAgainCount} verb="read again" />
+      <SummaryValue count={totals?.skippedCount} verb="skipped" warnIfNonZero />
       <div className="reset-facts">
         <p title={scope}>{scope}</p>
         {catchUpMs !== null && <p>Catches up in about {formatDuration(Math.max(1_000, catchUpMs))}</p>}
@@ -40,7 +41,7 @@ export function PlanSummary({ totals, scope, catchUpMs, notices, isOutdated }: P
 }
 
 function SummaryValue(props: {
-  readonly count: number
+  readonly count: number | undefined
   readonly verb: string
   readonly warnIfNonZero?: boolean
 }) {
@@ -48,9 +49,9 @@ function SummaryValue(props: {
   return (
     <Figure
       label={`${count === 1 ? 'record' : 'records'} ${verb}`}
-      tone={warnIfNonZero && count > 0 ? 'notice' : undefined}
+      tone={warnIfNonZero && count ? 'notice' : undefined}
     >
-      {formatInteger(count)}
+      {count === undefined ? '–' : formatInteger(count)}
     </Figure>
   )
 }

@@ -95,7 +95,7 @@ export function PlanView(props: PlanViewProps) {
   return (
     <>
       <PlanSummary
-        totals={calculateTotals(partitions)}
+        totals={isDraftComplete || draft.moved.length > 0 ? calculateTotals(partitions) : null}
         scope={
           isDraftComplete
             ? describeResetScope(partitions, {
