@@ -3,7 +3,6 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
-import { scaleTimeout } from '#broker/testing/time-limits'
 import { openLauncher } from '../e2e/launch-app.ts'
 import { readBrokerAddress } from '../e2e/screens/local-cluster.ts'
 import { goTo, goToRoute } from '../e2e/screens/shell.ts'
@@ -102,7 +101,7 @@ const { page, close } = await launcher.launch({
   },
 })
 try {
-  page.setDefaultTimeout(scaleTimeout(WARM_UP_MS))
+  page.setDefaultTimeout(2 * WARM_UP_MS)
   await page.setViewportSize({ width: 1440, height: 900 })
   if (wantedNames.length > 0 && !wantedNames.includes('welcome-light')) await page.waitForTimeout(WARM_UP_MS)
   for (const [name, open] of Object.entries(PICTURES)) {

@@ -4,8 +4,9 @@ import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import type { ConnectionId } from '#contract/values'
 import { type ClusterAccess, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import type { AuditedCluster } from './audited-cluster.ts'
 import { learnFromTopics } from './learn-from-topics.ts'
-import { type AuditedCluster, runAudit } from './run-audit.ts'
+import { runAudit } from './run-audit.ts'
 
 interface Dependencies {
   readonly access: ClusterAccess

@@ -1,7 +1,7 @@
 /** Finds out which records of an audit retention or compaction may have removed. */
 import type { AuditOptions } from '#broker/applications/model/audit'
+import type { AuditedCluster } from './audited-cluster.ts'
 import { type LogReader, listPositions, type Offsets, offsetOf, toOffsets } from './read-logs.ts'
-import type { AuditedCluster } from './run-audit.ts'
 
 export interface Removals {
   /** The offsets of the input topics that are gone. Markers of transactions have offsets too. */

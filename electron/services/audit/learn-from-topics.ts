@@ -4,9 +4,10 @@ import type { LearnedRule, LearnOptions } from '#broker/applications/model/audit
 import { delay } from '#broker/base/clock'
 import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { classifySqlType, quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
+import type { AuditedCluster } from './audited-cluster.ts'
 import { type Fields, learnRule, MIN_LEARNED_RECORDS } from './learn-rule.ts'
 import { LogReader, type Offsets, offsetOf, toOffsets } from './read-logs.ts'
-import { type AuditedCluster, DEFAULT_GRACE_MS, listTopics } from './run-audit.ts'
+import { DEFAULT_GRACE_MS, listTopics } from './run-audit.ts'
 
 const MAX_INPUTS = 500
 /** More than inputs, because of fan-out and of the outputs of inputs that are not committed yet. */

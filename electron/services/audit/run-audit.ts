@@ -2,14 +2,14 @@
  * Runs an audit. An input is lost only if the application had passed it `graceMs` before the outputs were read, and no
  * open transaction can hide its output. So the statement runs again until that is known.
  */
-import type { KafkaClient } from '#broker'
 import type { AuditOptions, AuditReport } from '#broker/applications/model/audit'
-import { type Clock, delay } from '#broker/base/clock'
+import { delay } from '#broker/base/clock'
 import { SECOND_MS } from '#broker/base/units'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier } from '#contract/logic/sql-text'
-import type { SqlProgress, SqlRow } from '#contract/sql'
+import type { SqlProgress } from '#contract/sql'
 import { type AuditQuery, type AuditRows, buildAuditStatement, parseAuditRows } from './audit-statement.ts'
+import type { AuditedCluster } from './audited-cluster.ts'
 import { findRemovals } from './find-removals.ts'
 import { parseMatch } from './parse-match.ts'
 import { LogReader, listPositions, type Offsets, offsetOf, toOffsets } from './read-logs.ts'
@@ -19,22 +19,6 @@ export const DEFAULT_GRACE_MS = 10 * SECOND_MS
 const DEFAULT_LIMIT = 100
 const MIN_PAUSE_MS = 500
 const MAX_PAUSE_MS = 10 * SECOND_MS
-
-export interface QueryResult {
-  readonly columns: readonly { readonly name: string; readonly type: string }[]
-  readonly rows: readonly SqlRow[]
-  readonly notes: readonly string[]
-}
-
-/** One cluster, as an audit reaches it. */
-export interface AuditedCluster {
-  readonly client: KafkaClient
-  readonly clock: Clock
-  readonly signal: AbortSignal
-  query(text: string): AsyncGenerator<SqlProgress, QueryResult>
-  /** Null if the login may not read the config. */
-  readCleanupPolicies(topics: readonly string[]): Promise<(string | null)[]>
-}
 
 /** How far the application had come at one time, and how much had been written by then. */
 interface Front {

@@ -1,0 +1,19 @@
+import type { KafkaClient } from '#broker'
+import type { Clock } from '#broker/base/clock'
+import type { SqlProgress, SqlRow } from '#contract/sql'
+
+export interface QueryResult {
+  readonly columns: readonly { readonly name: string; readonly type: string }[]
+  readonly rows: readonly SqlRow[]
+  readonly notes: readonly string[]
+}
+
+/** One cluster, as an audit reaches it. */
+export interface AuditedCluster {
+  readonly client: KafkaClient
+  readonly clock: Clock
+  readonly signal: AbortSignal
+  query(text: string): AsyncGenerator<SqlProgress, QueryResult>
+  /** Null if the login may not read the config. */
+  readCleanupPolicies(topics: readonly string[]): Promise<(string | null)[]>
+}
