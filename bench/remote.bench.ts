@@ -208,6 +208,7 @@ async function measurePages(setup: Setup): Promise<Metric[]> {
   const hidden = await openPage(setup, PAGES[2], 'Hidden')
   await sleep(SETTLE_MS)
   await hidden.page.evaluate(`Object.defineProperty(document, 'visibilityState', { value: 'hidden' })
+    Object.defineProperty(document, 'hidden', { value: true })
     document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))`)
   for (const { proxy } of windows) proxy.take()
   await sleep(REST_AFTER_MS)
