@@ -13,8 +13,10 @@ const AcceptedFinding = z.strictObject({
   subject: z.string().optional(),
   reason: z.string().trim().min(1, 'Say why the finding is accepted.'),
 })
+/** One entry of the file. */
 export type AcceptedFinding = z.infer<typeof AcceptedFinding>
 
+/** Returns the text of the file. */
 export function formatAcceptedFindings(accepted: readonly AcceptedFinding[]): string {
   return `${JSON.stringify({ loupeAcceptedFindings: FORMAT_VERSION, accepted }, null, 2)}\n`
 }

@@ -19,7 +19,7 @@ const WITHOUT_COMMAND = {
     'localCluster.rollingRestart localCluster.cancelRollingRestart localCluster.addBroker localCluster.removeBroker localCluster.cancelBrokerRemoval localCluster.cutOff localCluster.delayRacks localCluster.rack localCluster.reset experiments.run',
   '`produce`, `import` and `copy` write records': 'producing.send producing.startRun sql.produce',
   'it steers a job of the app; a command has flags and Ctrl-C':
-    'system.cancelLogin producing.changeRun copy.adjust clients.stopRun clients.confirmCrash jobs.pause offsets.applyWhenEmpty offsets.stopWaiting',
+    'system.cancelLogin producing.changeRun copy.adjust clients.stopRun jobs.pause offsets.applyWhenEmpty offsets.stopWaiting',
   '`faults` adds and removes rules, and removes a member':
     'clients.turnRuleOn clients.turnRuleOff offsets.removeMember',
   '`groups describe`, `groups reset`, `groups delete` and `undo` cover it':

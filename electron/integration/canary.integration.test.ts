@@ -323,7 +323,7 @@ afterAll(async () => {
 it('shows no canary in any query or stream', async () => {
   const dryRun = { text: `${SELECT};`, recordCount: 10 }
   const runId = readField(await call('streamDebug.dryRun', dryRun, /"ready"/), 'runId')
-  values['runId'] = readField(await prepare('sql.run'), 'id')
+  Object.assign(values, { runId: readField(await prepare('sql.run'), 'id'), schemaKey: 1 })
   const copy = {
     source: sampleInput(TopicSource, values),
     rules: [{ action: 'script', source: 'value.moved = value.iban' }],
@@ -369,7 +369,6 @@ it('shows no canary in any query or stream', async () => {
     'schemas.subjectOf': { part: 'value' },
     'schemas.compare': { from: 1, to: 1 },
     'copy.schema': { id: 1 },
-    'messages.fields': { schemaKey: 1 },
     'flow.trace': { value: 'k' },
     'audit.run': AUDIT,
     'audit.learn': { ...AUDIT, graceMs: 0 },

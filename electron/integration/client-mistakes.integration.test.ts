@@ -100,7 +100,7 @@ describe.each([
     await consume(name, {
       eachMessage: async ({ message }) => {
         callCount += 1
-        if (message.offset === '2' && (isWrong || callCount < 20)) throw new Error('cannot parse')
+        if (message.offset === '2' && (isWrong || callCount < 20)) JSON.parse(String(message.value))
       },
     })
     await expect.poll(() => callCount, WAIT).toBeGreaterThanOrEqual(22)

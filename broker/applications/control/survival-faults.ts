@@ -7,6 +7,7 @@ import type { TallyKind } from '../model/messages.ts'
 import type { Tallies } from '../tallies.ts'
 
 const MAX_TOPICS = 10
+/** How far a redelivery moves each committed offset back. */
 export const REDELIVERED_RECORDS = 50
 const REFUSED_WRITES = 3
 const REFUSAL = { error: 'NOT_ENOUGH_REPLICAS' }

@@ -108,7 +108,7 @@ const FIXES: Readonly<Partial<Record<Problem, Settings>>> = {
     librdkafka: 'Commit the message itself, or its offset + 1',
     Sarama: 'session.MarkMessage(message, "")',
     'franz-go': 'client.CommitRecords(ctx, record)',
-    kafkajs: 'offset: String(BigInt(message.offset) + 1n)',
+    kafkajs: 'offset: String(Number(message.offset) + 1)',
   },
   'stuck-record': {
     Java: DEAD_LETTERS,

@@ -24,7 +24,7 @@ async function audit(options: AuditOptions): Promise<AuditReport> {
   const { connectionId } = app
   for await (const event of app.services.audit.run({ connectionId, graceMs: 0, ...options }, CALL_CONTEXT))
     if ('verdict' in event) return event
-  throw new Error('no report')
+  return expect.unreachable('the audit ended without a report')
 }
 
 type Records = Parameters<SqlFixture['produce']>[1]
