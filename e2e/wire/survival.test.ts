@@ -32,6 +32,13 @@ const KINDS = [
     verdicts: ['survived', 'duplicates'],
   },
   { commit: 'after', retries: false, faults: ['refused-write'], verdicts: ['lost'] },
+  {
+    commit: 'after',
+    retries: false,
+    hasDeadLetters: true,
+    faults: ['refused-write'],
+    verdicts: ['survived'],
+  },
 ] as const
 
 let cluster: Awaited<ReturnType<typeof startCluster>>
@@ -55,7 +62,7 @@ it.each(listSeeds(KINDS.length))(
     const { faults, verdicts, ...kind } = KINDS[seed % KINDS.length] ?? KINDS[0]
     const choices: Choices = { ...kind, filters: random.below(3) === 0, fanOut: 1 + random.below(2) }
     const name = `app${seed}`
-    for (const topic of ['in', 'out']) await cluster.createTopic(`${name}.${topic}`, { partitions: 1 })
+    for (const topic of ['in', 'out', 'DLT']) await cluster.createTopic(`${name}.${topic}`, { partitions: 1 })
     const kafka = new Kafka({
       clientId: 'feeder',
       brokers: [cluster.bootstrap],
@@ -97,6 +104,8 @@ it.each(listSeeds(KINDS.length))(
     expect(status).toBe(verdicts.every((verdict) => verdict === 'survived') ? 0 : 1)
 
     const counts = await countOutputs(kafka, name)
+    for (const { value } of await cluster.records(`${name}.DLT`))
+      counts[Number(JSON.parse(value ?? '').id.slice(1))] = choices.fanOut
     const offsets = Array.from({ length: counts.length }, (_, offset) => offset).filter(
       (offset) => !choices.filters || offset % 3 !== 0,
     )
@@ -109,7 +118,7 @@ it.each(listSeeds(KINDS.length))(
       expect(rows.reduce((sum, row) => sum + row.duplicateCount, 0)).toBe(
         offsets.filter((offset) => (counts[offset] ?? 0) > choices.fanOut).length,
       )
-    if (!verdicts.some((verdict) => verdict === 'lost'))
+    if (kind.retries && kind.commit !== 'early')
       expect(
         (await cluster.clients.describe(name)).findings.filter(({ severity }) => severity !== 'hint'),
       ).toEqual([])

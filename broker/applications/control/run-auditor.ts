@@ -91,7 +91,11 @@ export class RunAuditor {
   async #prepare({ signal, timeoutMs }: Limits): Promise<string | null> {
     const { application, cluster, clock, given } = this.#options
     const deadlineMs = clock.nowMs() + Math.min(timeoutMs, MAX_LEARNING_MS)
-    const findRule = () => ({ ...findTopics(application), ...given })
+    const findRule = () => {
+      const { from, to, deadLetters = [], ...rest } = { ...findTopics(application), ...given }
+      const isOther = (topic: string) => !from.includes(topic) && !to.includes(topic)
+      return { ...rest, from, to, deadLetters: deadLetters.filter(isOther) }
+    }
     // An application that has just started has read, but not yet written.
     for (const endMs = clock.nowMs() + Math.min(timeoutMs, GRACE_MS); clock.nowMs() < endMs; ) {
       if (findRule().from.length === 0 || application.tallies.list('write').length > 0) break
@@ -123,6 +127,8 @@ export class RunAuditor {
       auditor.audit(
         {
           ...rule,
+          // A fault can cause the first dead letter.
+          deadLetters: findRule().deadLetters,
           startOffsets,
           graceMs: GRACE_MS,
           waitMs: waits ? timeoutMs : 0,

@@ -7,8 +7,9 @@ import { type EachMessagePayload, Kafka, logLevel, Partitioners } from 'kafkajs'
 export interface Choices {
   /** `early` commits at once, writes a second later, and forgets its pending work in a rebalance. */
   readonly commit: 'after' | 'early' | 'transaction'
-  /** If false, it ignores a failed write. */
+  /** If false, it ignores a failed write, or with `hasDeadLetters` copies its input to `NAME.DLT`. */
   readonly retries: boolean
+  readonly hasDeadLetters?: boolean
   /** If true, an input whose kind is `test` gives no output. */
   readonly filters: boolean
   readonly fanOut: number
@@ -29,6 +30,7 @@ const producer = kafka.producer({
   ...(choices.retries ? { idempotent: true } : { retry: { retries: 0 } }),
   ...(isTransactional && { transactionalId: name }),
 })
+const deadLetters = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner })
 const consumer = kafka.consumer({
   groupId: name,
   heartbeatInterval: 300,
@@ -48,8 +50,13 @@ async function copy({ topic, partition, message }: EachMessagePayload): Promise<
   )
   const output = { topic: `${name}.out`, messages }
   const send = async () => {
-    if (messages.length > 0)
-      await producer.send(output).catch((error: unknown) => choices.retries && Promise.reject(error))
+    try {
+      if (messages.length > 0) await producer.send(output)
+    } catch (error) {
+      if (choices.retries) throw error
+      if (choices.hasDeadLetters)
+        await deadLetters.send({ topic: `${name}.DLT`, messages: [{ value: message.value }] })
+    }
   }
   if (choices.commit === 'after') return send()
   if (choices.commit === 'early') {
@@ -69,6 +76,7 @@ async function copy({ topic, partition, message }: EachMessagePayload): Promise<
 consumer.on(consumer.events.GROUP_JOIN, () => (generation += 1))
 consumer.on(consumer.events.CRASH, ({ payload }) => payload.restart || process.exit(1))
 await producer.connect()
+if (choices.hasDeadLetters) await deadLetters.connect()
 // The first transaction aborts what a dead process has left open.
 if (isTransactional) await (await producer.transaction()).abort()
 await consumer.subscribe({ topic: `${name}.in`, fromBeginning: true })
