@@ -14,7 +14,7 @@ const CARDS = [
   ['See why a consumer is behind', /demo-analytics/],
   ['Ask a topic with SQL', /wallet/],
   ['See what an application really does', /with acks=1/],
-  ['Break an application on purpose', /A run moves committed offsets back/],
+  ['Break an application on purpose', /moves committed offsets back/],
   ['Kill a broker', /Broker 1/],
 ] as const
 
