@@ -100,7 +100,8 @@ describe.each([
     await consume(name, {
       eachMessage: async ({ message }) => {
         callCount += 1
-        if (message.offset === '2' && (isWrong || callCount < 20)) JSON.parse(String(message.value))
+        if (message.offset === '2' && (isWrong || callCount < 20))
+          await Promise.reject(new Error('cannot parse'))
       },
     })
     await expect.poll(() => callCount, WAIT).toBeGreaterThanOrEqual(22)
