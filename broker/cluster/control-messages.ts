@@ -105,9 +105,19 @@ export interface ObserverMessage {
   readonly command: ObserverCommand
 }
 
-/** What a test can ask of a broker. */
+/** What a test can ask of a broker, or with `keep-topic-ids` of a controller. */
 export type BrokerTask =
   | { readonly name: 'list-readers' }
+  /** Ends when the replicas match the metadata that the broker has. */
+  | { readonly name: 'apply-metadata' }
+  | {
+      readonly name: 'keep-topic-ids'
+      readonly topics: readonly {
+        readonly name: string
+        readonly topicId: string
+        readonly leaderEpoch: number
+      }[]
+    }
   | { readonly name: 'compact' | 'apply-retention'; readonly topic: string }
 
 /** The answer to a `BrokerTask`. */

@@ -42,6 +42,11 @@ export interface TopicCreationSettings {
   readonly defaultReplicationFactor: number
   readonly random: Random
   readonly newTopicId: () => Uuid
+  /**
+   * The topics that the reset of a test cluster has deleted, by name. Kafka gives every topic a new id. Loupe gives such a
+   * topic its former id once, because some clients never follow a topic to a new id.
+   */
+  readonly formerTopics?: Map<string, { readonly topicId: Uuid; readonly leaderEpoch: number }> | undefined
   /** @throws KafkaError INVALID_CONFIG. */
   readonly checkConfigs: (configs: ReadonlyMap<string, string | null>) => void
   /** Static broker configs, which topics inherit. */
@@ -154,7 +159,10 @@ function createTopic(
   }
   const configs = validateConfigs(topic, settings)
   const assignments = assignReplicas(topic, context)
-  const topicId = settings.newTopicId()
+  const { topicId, leaderEpoch } = settings.formerTopics?.get(topic.name) ?? {
+    topicId: settings.newTopicId(),
+    leaderEpoch: 0,
+  }
   return {
     topicId,
     configs,
@@ -171,7 +179,9 @@ function createTopic(
           value,
         }),
       ),
-      ...assignments.map((replicas, partition) => partitionRecord(image, { topicId, partition, replicas })),
+      ...assignments.map((replicas, partition) =>
+        partitionRecord(image, { topicId, partition, replicas, leaderEpoch }),
+      ),
     ],
   }
 }
@@ -272,7 +282,12 @@ export function checkReplicaList(image: ClusterImage, replicas: readonly number[
 /** Creates the PartitionRecord for a new partition. All live replicas start in the ISR, because the log is empty. */
 function partitionRecord(
   image: ClusterImage,
-  partition: { readonly topicId: Uuid; readonly partition: number; readonly replicas: readonly number[] },
+  partition: {
+    readonly topicId: Uuid
+    readonly partition: number
+    readonly replicas: readonly number[]
+    readonly leaderEpoch?: number
+  },
 ): MetadataRecord {
   const liveReplicas = partition.replicas.filter(
     (brokerId) => image.brokers.get(brokerId)?.isFenced === false,
@@ -291,7 +306,7 @@ function partitionRecord(
     addingReplicas: [],
     leader,
     leaderRecoveryState: 0,
-    leaderEpoch: 0,
+    leaderEpoch: partition.leaderEpoch ?? 0,
     partitionEpoch: 0,
     directories: partition.replicas.map((brokerId) => initialDirectoryId(image.brokers.get(brokerId))),
     eligibleLeaderReplicas: null,

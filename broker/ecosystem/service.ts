@@ -84,6 +84,9 @@ export interface HostedService {
   /** The URL to use in a container; undefined if containers have no access. */
   readonly containerUrl: string | undefined
   readonly isThreadRunning: boolean
+  /** True if the running thread has accepted a connection. */
+  readonly isUsed: boolean
+  hasStoredWork(): Promise<boolean>
   /** Ends the thread and runs `work`, which may change what the service has stored. The port stays the same. */
   whileSuspended<Result>(work: () => Promise<Result>): Promise<Result>
   stop(): Promise<void>
@@ -106,9 +109,9 @@ export async function hostService<Settings extends ServiceSettings>(
   const { containers } = settings
   const openContainerRelay = (bindHost: string) => {
     const listenOn = (relayPort: number) => openPortRelay(relayPort, async () => port, bindHost)
-    return options.port === null
-      ? listenOnFirstFreePort(definition.defaultPort + CONTAINER_PORT_OFFSET, listenOn)
-      : listenOn(0)
+    return options.port === 0
+      ? listenOn(0)
+      : listenOnFirstFreePort(definition.defaultPort + CONTAINER_PORT_OFFSET, listenOn)
   }
   const containerRelay =
     containers &&
@@ -124,6 +127,10 @@ export async function hostService<Settings extends ServiceSettings>(
     get isThreadRunning() {
       return host.isThreadRunning
     },
+    get isUsed() {
+      return host.isUsed
+    },
+    hasStoredWork: async () => (await definition.hasStoredWork?.(settings)) ?? false,
     whileSuspended: (work) => host.whileSuspended(work),
     stop: async () => {
       await containerRelay?.stop()
@@ -141,6 +148,8 @@ class ServiceHost<Settings extends ServiceSettings> {
   #relay: Promise<OpenService> | null = null
   #unattendedRestartCount = 0
   #isStopped = false
+  /** The thread sets it to 1 at its first connection. */
+  readonly #usedFlag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
   #suspension: Promise<void> | null = null
 
   constructor(definition: ServiceDefinition<Settings>, settings: Settings, options: HostOptions) {
@@ -151,6 +160,10 @@ class ServiceHost<Settings extends ServiceSettings> {
 
   get isThreadRunning(): boolean {
     return this.#thread !== null
+  }
+
+  get isUsed(): boolean {
+    return this.#thread !== null && Atomics.load(this.#usedFlag, 0) === 1
   }
 
   /** Returns the port of the service. */
@@ -207,7 +220,11 @@ class ServiceHost<Settings extends ServiceSettings> {
   #startThread(port: number): Promise<Thread> {
     const { entry, name } = this.#definition
     const launch = async (): Promise<Thread> => {
-      const worker = await startWorker(entry, { name, data: { ...this.#settings, port } })
+      Atomics.store(this.#usedFlag, 0, 0)
+      const worker = await startWorker(entry, {
+        name,
+        data: { ...this.#settings, port, usedFlag: this.#usedFlag },
+      })
       const [boundPort] = await once(worker.port, 'message')
       this.#options.onThread?.(worker)
       worker.port.unref()

@@ -78,8 +78,8 @@ export interface TestControl {
   applyRetention(topic: string): Promise<void>
   /** Returns an ephemeral cluster to its state after `apply`, on the same ports. */
   reset(): Promise<ResetResult>
-  /** Makes later resets keep the present topics, schemas and settings, without records. */
-  saveBaseline(): Promise<void>
+  /** Makes later resets keep the present topics, schemas and settings, and with `records` also the records. */
+  saveBaseline(options?: { readonly records?: boolean | undefined }): Promise<void>
   /** Copies the cluster to a new folder, and returns the command that opens it in the app. */
   keepData(folder: string): Promise<string>
 }

@@ -3,6 +3,7 @@
  * and other controllers.
  */
 
+import { BoundedCache } from '../base/bounded-cache.ts'
 import { DisposableStack } from '../base/disposable.ts'
 import { NEWEST_RELEASE } from '../base/kafka-releases.ts'
 import type { Logger } from '../base/logger.ts'
@@ -70,6 +71,8 @@ export async function startControllerNode(
   }
 }
 
+const MAX_FORMER_TOPICS = 10_000
+
 /** The arguments that all startup steps share. */
 interface StartContext {
   readonly runtime: Runtime
@@ -102,7 +105,6 @@ async function openNode(context: StartContext): Promise<RunningNode> {
     logger: logger.child('controller'),
   })
   resources.defer(() => controller.stop())
-  options.onCreated?.({ controller })
   let ownPort = options.port
   const services = createServices(controller, configs, {
     runtime,
@@ -114,6 +116,7 @@ async function openNode(context: StartContext): Promise<RunningNode> {
         voter.nodeId === options.nodeId ? { ...voter, port: ownPort } : voter,
       ),
   })
+  options.onCreated?.({ controller, formerTopics: services.topicCreationSettings.formerTopics })
   const { listener, port } = await openListener(context, { services, configs, settings: securitySettings })
   ownPort = port
   controller.start()
@@ -275,6 +278,7 @@ function createServices(
       defaultReplicationFactor: configs.defaultReplicationFactor,
       random: runtime.random,
       newTopicId: () => newUuid(runtime.random),
+      formerTopics: new BoundedCache(MAX_FORMER_TOPICS),
       checkConfigs: (topicConfigs) =>
         validateTopicConfigs(topicConfigs, brokerConfigSources(controller.image, staticConfigs)),
       staticConfigs,

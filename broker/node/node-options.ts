@@ -6,6 +6,7 @@ import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
 import type { ListenerSettings, NodeSecurity } from '../cluster/node-security.ts'
 import type { Controller } from '../controller/controller.ts'
+import type { TopicCreationSettings } from '../controller/topic-commands.ts'
 import { type LogDirectories } from '../log/log-directories.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'
@@ -19,9 +20,10 @@ export interface ControllerAddress {
   readonly port: number
 }
 
-/** The components that hold the state of a node. A broker has all but `controller`. */
+/** The components that hold the state of a node. A controller has the first two, and a broker the others. */
 export interface NodeParts {
   readonly controller?: Controller
+  readonly formerTopics?: TopicCreationSettings['formerTopics']
   readonly replicas?: ReplicaManager
   readonly logs?: LogDirectories
   readonly image?: ClusterImage

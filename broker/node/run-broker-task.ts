@@ -14,10 +14,19 @@ const CLEANER_CHECK_INTERVAL_MS = 5
 /** Runs the task on all replicas of the broker. Only leaders report a problem, because a follower can be behind. */
 export async function runBrokerTask(
   task: BrokerTask,
-  { replicas, logs }: NodeParts,
+  { replicas, logs, controller, formerTopics }: NodeParts,
   clock: Clock,
 ): Promise<TaskResult> {
+  if (task.name === 'keep-topic-ids') {
+    if (controller?.isActive) for (const topic of task.topics) formerTopics?.set(topic.name, topic)
+    else formerTopics?.clear()
+    return { problems: [], readers: [] }
+  }
   assert(replicas !== undefined, 'the node is a broker')
+  if (task.name === 'apply-metadata') {
+    await replicas.whenUpToDate()
+    return { problems: [], readers: [] }
+  }
   const partitions = [...replicas.partitions()]
   if (task.name === 'list-readers')
     return {

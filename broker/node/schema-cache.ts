@@ -9,6 +9,7 @@ import { type CompactedTopicReader, KafkaClient } from '../client/index.ts'
 import type { StoredSchema } from '../ecosystem/registry/registry-types.ts'
 import { schemaGuid } from '../ecosystem/registry/schema-guid.ts'
 import type { SchemaLookup } from '../handlers/produce/schema-lookup.ts'
+import { RETIRED_SUBJECT } from '../registry-client/subject-name.ts'
 import type { SchemaIdOrGuid } from '../serde/schema-frame.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { parseSchemaChange, recordNameOf } from './schema-records.ts'
@@ -63,6 +64,8 @@ export class SchemaCache implements SchemaLookup {
   #isInCache(idOrGuid: SchemaIdOrGuid, subjectForRecordName: (recordName: string) => string): boolean {
     const id = typeof idOrGuid === 'number' ? idOrGuid : this.#idsByGuid.get(idOrGuid)
     if (id === undefined) return false
+    // A serializer does not register its schema again after a reset.
+    if (this.#schemaIdsBySubject.get(RETIRED_SUBJECT)?.has(id)) return true
     const versions = this.#schemaIdsBySubject.get(
       subjectForRecordName(this.#recordNamesBySchemaId.get(id) ?? ''),
     )

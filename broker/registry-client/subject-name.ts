@@ -6,6 +6,14 @@
 /** The context of subjects that have no context prefix. */
 export const DEFAULT_CONTEXT = '.'
 
+/** In each context, this hidden subject keeps the ids of the schemas that a reset of a test cluster has removed. */
+export const RETIRED_SUBJECT = '__loupe_reset'
+
+/** True for `RETIRED_SUBJECT` in any context. */
+export function isRetiredSubject(subject: string): boolean {
+  return parseSubject(subject).name === RETIRED_SUBJECT
+}
+
 /** A subject name, split into its context and its name within that context. */
 export interface QualifiedSubject {
   /** The context name, which always starts with a dot. */

@@ -4,7 +4,7 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { labOf } from '#broker'
+import { type HostedService, labOf } from '#broker'
 import { type Finding } from '#broker/applications/model/application'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { throwFirstError } from '#broker/client/failures'
@@ -12,6 +12,7 @@ import { SERVICE_FILES } from '#broker/cluster/data-directory'
 import type { ResetResult } from '#broker/launch/test-control'
 import { AppError } from '#contract/errors'
 import { EMPTY_STATE, readState, restoreSettings } from './cluster-state.ts'
+import { RecordBaseline } from './record-baseline.ts'
 import { resetTopics } from './reset-topics.ts'
 import { SchemaBaseline } from './schema-baseline.ts'
 import { runOnBrokers, type TestCluster, waitFor } from './test-cluster.ts'
@@ -25,6 +26,7 @@ export class Baseline {
   readonly #test: TestCluster
   readonly #readyAtMs: number
   readonly #schemas: SchemaBaseline
+  readonly #records: RecordBaseline
   #state = EMPTY_STATE
   readonly #findings = new BoundedCache<string, Finding>(MAX_FINDINGS)
 
@@ -32,10 +34,19 @@ export class Baseline {
     this.#test = test
     this.#readyAtMs = readyAtMs
     this.#schemas = new SchemaBaseline(test)
+    this.#records = new RecordBaseline(test.kafka)
   }
 
-  async save(): Promise<void> {
-    this.#state = await readState(this.#test.kafka)
+  async save({ records }: { readonly records: boolean }): Promise<void> {
+    const { kafka, services } = this.#test
+    if (records && ((await services.connect?.hasStoredWork()) || (await services.ksql?.hasStoredWork())))
+      throw new AppError(
+        'invalid-input',
+        'A baseline cannot keep records while connectors or queries exist: after a reset, they would write their output twice.',
+      )
+    const state = await readState(kafka)
+    await this.#records.save(records ? state.topics : [])
+    this.#state = state
     await this.#schemas.save()
   }
 
@@ -57,9 +68,9 @@ export class Baseline {
     await faults.remove()
     await this.#heal()
     // These services keep their state in topics and in memory.
-    const running = [services.restProxy, services.ksql, services.connect].flatMap((service) =>
-      service?.isThreadRunning ? service : [],
-    )
+    const running: HostedService[] = []
+    for (const service of [services.restProxy, services.ksql, services.connect])
+      if (service && (service.isUsed || (await service.hasStoredWork()))) running.push(service)
     const clear = ([service, ...others]: typeof running): Promise<ResetResult> =>
       service === undefined ? this.#clear() : service.whileSuspended(() => clear(others))
     const result = await clear(running)
@@ -105,13 +116,17 @@ export class Baseline {
       if (finding.severity === 'serious')
         this.#findings.set(`${finding.kind} ${finding.client} ${finding.subject}`, finding)
     const states = { now, baseline: this.#state }
-    const keptNames = await resetTopics(this.#test, states, usedTopics)
+    const { keptNames, clearedNames } = await resetTopics(this.#test, states, {
+      usedNames: usedTopics,
+      records: this.#records,
+    })
     await restoreSettings(
       kafka,
       states,
       new Set(this.#state.topics.map(({ name }) => name).filter((name) => keptNames.has(name))),
     )
     await this.#schemas.restore()
+    await this.#records.restore(clearedNames)
     for (const name of SERVICE_FILES)
       fs.rmSync(path.join(cluster.directory.path, name), { recursive: true, force: true })
     return { emptiedTopics: [...keptNames].filter((name) => usedTopics.has(name)).toSorted(), keptGroups }

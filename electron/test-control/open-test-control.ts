@@ -31,7 +31,7 @@ export async function openTestControl(
     compact: async (topic) => (await load()).compact({ topic }),
     applyRetention: async (topic) => (await load()).applyRetention({ topic }),
     reset: async () => (await load()).reset({}),
-    saveBaseline: async () => (await load()).saveBaseline({}),
+    saveBaseline: async (options = {}) => (await load()).saveBaseline(options),
     keepData: async (folder) => (await load()).keepData({ folder }),
   }
   const { isEphemeral, security } = parts.cluster.options

@@ -1,93 +1,120 @@
 import { isDeepStrictEqual } from 'node:util'
 import { throwFirstError } from '#broker/client/failures'
 import type { KafkaClient, TopicMetadata } from '#broker/client/index'
-import { metadata } from '#broker/wire/generated/metadata'
 import { AppError } from '#contract/errors'
+import { waitForMetadata } from '../services/shared/cluster/wait-for-metadata.ts'
 import type { ClusterState } from './cluster-state.ts'
-import { listPartitions, readOffsets, type TestCluster, waitFor } from './test-cluster.ts'
+import { type RecordBaseline, readRanges } from './record-baseline.ts'
+import { runOnBrokers, type TestCluster, waitFor } from './test-cluster.ts'
+
+/** An idle producer that refreshes its metadata can create a topic between its deletion and its creation. */
+const MAX_CREATE_ATTEMPTS = 5
+
+type States = Readonly<Record<'now' | 'baseline', ClusterState>>
 
 /**
  * Deletes the topics that have changed, and creates those of the baseline again. A topic in `usedNames` is emptied
- * instead: its consumer would keep its position, and skip the first records of a new topic. Returns the kept topics.
+ * instead: its consumer would keep its position, and skip the first records of a new topic. Returns the kept topics,
+ * and those that need the baseline's records.
  */
 export async function resetTopics(
   test: TestCluster,
-  { now, baseline }: Readonly<Record<'now' | 'baseline', ClusterState>>,
-  usedNames: ReadonlySet<string>,
-): Promise<ReadonlySet<string>> {
+  { now, baseline }: States,
+  { usedNames, records }: { readonly usedNames: ReadonlySet<string>; readonly records: RecordBaseline },
+) {
   const { kafka } = test
-  const ends = await readOffsets(kafka, listPartitions(now.topics), {
-    end: 'last',
-    isolation: 'readUncommitted',
-  })
-  const writtenNames = new Set(ends.filter(({ offset }) => offset > 0).map(({ topic }) => topic))
+  const ranges = await readRanges(kafka, now.topics)
   const keptNames = new Set<string>()
+  const emptiedNames: string[] = []
   for (const topic of now.topics) {
     const { name } = topic
     const original = baseline.topics.find((each) => each.name === name)
-    if (usedNames.has(name)) {
+    const isUsed = usedNames.has(name)
+    const isClean = records.isClean(name, ranges, { isUsed })
+    if (isUsed) {
       if ((original ?? topic).partitions.length !== topic.partitions.length)
         throw new AppError(
           'cluster-error',
           `${name} has got other partitions, and a consumer still reads it. Close the consumer before the reset.`,
         )
-      if (writtenNames.has(name)) await emptyTopic(kafka, topic, configsOf(now, name).get('cleanup.policy'))
       keptNames.add(name)
-    } else if (
-      original !== undefined &&
-      !writtenNames.has(name) &&
-      isDeepStrictEqual(assignmentsOf(original), assignmentsOf(topic))
-    )
+      if (isClean) continue
+      await emptyTopic(kafka, topic, configsOf(now, name).get('cleanup.policy'))
+      emptiedNames.push(name)
+    } else if (isClean && original && isDeepStrictEqual(assignmentsOf(original), assignmentsOf(topic)))
       keptNames.add(name)
   }
-  const deletedNames = now.topics.map(({ name }) => name).filter((name) => !keptNames.has(name))
-  const missingTopics = baseline.topics.filter(({ name }) => !keptNames.has(name))
-  if (deletedNames.length > 0) throwFirstError(await kafka.admin.deleteTopics(deletedNames))
-  const created =
-    missingTopics.length === 0
-      ? []
-      : await kafka.admin.createTopics(
-          missingTopics.map((topic) => ({
-            name: topic.name,
-            partitionCount: -1,
-            replicationFactor: -1,
-            assignments: assignmentsOf(topic),
-            configs: configsOf(baseline, topic.name),
-          })),
-        )
-  const clash = created.find(({ error }) => error?.errorName === 'TOPIC_ALREADY_EXISTS')
-  if (clash !== undefined)
-    throw new AppError(
-      'cluster-error',
-      `A client has created ${clash.name} during the reset. Close it before the reset.`,
-    )
-  throwFirstError(created)
-  const deletedIds = new Set(
-    now.topics.filter(({ name }) => !keptNames.has(name)).map(({ topicId }) => topicId),
-  )
-  if (deletedIds.size + created.length > 0)
-    await waitForMetadata(
-      test,
-      missingTopics.map(({ name }) => name),
-      deletedIds,
-    )
-  return keptNames
+  const isGone = ({ name }: TopicMetadata) => !keptNames.has(name)
+  const missingTopics = baseline.topics.filter(isGone)
+  await replaceTopics(test, { now, baseline }, { deleted: now.topics.filter(isGone), created: missingTopics })
+  return { keptNames, clearedNames: [...emptiedNames, ...missingTopics.map(({ name }) => name)] }
 }
 
-/** Waits until every running broker knows the new topics and none of the deleted ones. */
-export async function waitForMetadata(
-  { cluster, kafka }: TestCluster,
-  newNames: readonly string[],
-  deletedIds: ReadonlySet<string | null> = new Set(),
+async function replaceTopics(
+  test: TestCluster,
+  { now, baseline }: States,
+  topics: Readonly<Record<'deleted' | 'created', readonly TopicMetadata[]>>,
 ): Promise<void> {
-  for (const { nodeId } of cluster.brokers.filter(({ state }) => state === 'running'))
-    await waitFor(`the metadata of broker ${nodeId}`, {}, async (signal) => {
-      const { topics } = await kafka.send(metadata, { topics: null }, { broker: nodeId, signal })
-      const isCurrent =
-        topics.every(({ topicId }) => !deletedIds.has(topicId)) &&
-        newNames.every((name) => topics.some((topic) => topic.name === name))
-      return isCurrent ? null : 'It is behind the controller.'
-    })
+  const { kafka } = test
+  let { deleted, created } = topics
+  let seen = now
+  for (let attempt = 1; deleted.length + created.length > 0; attempt += 1) {
+    if (deleted.length > 0) await deleteTopics(test, deleted, seen)
+    if (created.length === 0) return
+    const results = await kafka.admin.createTopics(
+      created.map((topic) => ({
+        name: topic.name,
+        partitionCount: -1,
+        replicationFactor: -1,
+        assignments: assignmentsOf(topic),
+        configs: configsOf(baseline, topic.name),
+      })),
+    )
+    const clashes = results.filter(({ error }) => error?.errorName === 'TOPIC_ALREADY_EXISTS')
+    throwFirstError(results.filter((result) => !clashes.includes(result)))
+    await waitForMetadata(
+      test,
+      created.map(({ name }) => name),
+    )
+    if (clashes.length === 0) return
+    if (attempt === MAX_CREATE_ATTEMPTS)
+      throw new AppError(
+        'cluster-error',
+        `A client has created ${clashes[0]?.name} during the reset. Close it before the reset.`,
+      )
+    created = created.filter(({ name }) => clashes.some((clash) => clash.name === name))
+    const current = (await kafka.metadata({ fresh: true })).topics
+    deleted = created.flatMap(({ name }) => current.get(name) ?? [])
+    seen = { ...seen, topics: [...seen.topics, ...deleted] }
+  }
+}
+
+/**
+ * Some clients never follow a topic to a new id, and others ignore a leader epoch that goes back. So the controller gives
+ * a topic that comes back its first id in `seen`, and a higher epoch. It learns them only when no broker has the old log.
+ */
+async function deleteTopics(
+  test: TestCluster,
+  topics: readonly TopicMetadata[],
+  seen: ClusterState,
+): Promise<void> {
+  const { cluster, kafka } = test
+  throwFirstError(await kafka.admin.deleteTopics(topics.map(({ name }) => name)))
+  await waitForMetadata(test, [], new Set(topics.map(({ topicId }) => topicId)))
+  const { problems } = await runOnBrokers(cluster, { name: 'apply-metadata' })
+  const formerTopics = topics.flatMap(({ name }) => {
+    const versions = seen.topics.filter((each) => each.name === name)
+    const partitions = versions.flatMap((each) => each.partitions)
+    const topicId = versions[0]?.topicId
+    // A failed disk and the remote tier keep old records under the id.
+    const hasRemains =
+      partitions.some(({ offlineReplicas }) => offlineReplicas.length > 0) ||
+      configsOf(seen, name).has('remote.storage.enable')
+    const leaderEpoch = partitions.reduce((max, each) => Math.max(max, each.leaderEpoch), 0) + 1
+    return !topicId || hasRemains || problems.length > 0 ? [] : [{ name, topicId, leaderEpoch }]
+  })
+  for (const node of cluster.controllers.filter(({ state }) => state === 'running'))
+    await node.runTask({ name: 'keep-topic-ids', topics: formerTopics })
 }
 
 /** Kafka deletes no records of a topic that is only compacted, so such a topic changes its policy meanwhile. */

@@ -1,13 +1,23 @@
 import { fieldsOf } from '#broker/base/objects'
+import { HttpClient } from '#broker/http/http-client'
 import { SCHEMAS_TOPIC } from '#broker/node/schema-cache'
-import { readOffsets, type TestCluster } from './test-cluster.ts'
+import { systemRuntime } from '#broker/node/system-runtime'
+import {
+  isRetiredSubject,
+  parseSubject,
+  qualifySubject,
+  RETIRED_SUBJECT,
+} from '#broker/registry-client/subject-name'
+import { AppError } from '#contract/errors'
+import { DEFAULT_TIMEOUT_MS, readOffsets, type TestCluster } from './test-cluster.ts'
 
-type StoredRecord = Readonly<Record<'key' | 'value', string | null>>
+/** The values of the records of the registry's topic by their keys, in the order of the log. */
+type StoredRecords = ReadonlyMap<string, string>
 
 /** Resets the registry through its topic, which holds everything that it stores. */
 export class SchemaBaseline {
   readonly #test: TestCluster
-  #records: readonly StoredRecord[] = []
+  #records: StoredRecords = new Map()
   /** The end of the topic when it last equalled the baseline. */
   #cleanOffset = 0
 
@@ -17,37 +27,44 @@ export class SchemaBaseline {
 
   async save(): Promise<void> {
     this.#cleanOffset = await this.#readEnd()
-    this.#records = this.#cleanOffset === 0 ? [] : await this.#read()
+    this.#records = this.#cleanOffset === 0 ? new Map() : await this.#read()
   }
 
-  /** New schemas are soft-deleted and stay readable, because a serializer caches their ids and can outlive its producer. */
   async restore(): Promise<void> {
     if ((await this.#readEnd()) === this.#cleanOffset) return
-    await this.#test.services.schemaRegistry?.whileSuspended(async () => {
-      const removals = (await this.#read()).map(({ key, value }) => {
-        const isHidden = fieldsOf(JSON.parse(key ?? '{}'))['keytype'] === 'SCHEMA'
-        return {
-          key,
-          value: isHidden ? JSON.stringify({ ...JSON.parse(value ?? '{}'), deleted: true }) : null,
-        }
-      })
-      const producer = this.#test.kafka.producer()
-      const toBytes = (text: string | null) => (text === null ? null : Buffer.from(text))
-      await producer
-        .sendBatch(
-          SCHEMAS_TOPIC,
-          [...removals, ...this.#records].map(({ key, value }) => ({
-            key: toBytes(key),
-            value: toBytes(value),
-          })),
-        )
-        .finally(() => producer.close())
-      this.#cleanOffset = await this.#readEnd()
-    })
+    const now = await this.#read()
+    const removals = [...now.keys()]
+      .filter((key) => !this.#records.has(key) && !isRetiredSubject(String(parseObject(key)['subject'])))
+      .map((key) => [key, null] as const)
+    const producer = this.#test.kafka.producer()
+    await producer
+      .sendBatch(
+        SCHEMAS_TOPIC,
+        [...retireSchemas(now, this.#records), ...removals, ...this.#records].map(([key, value]) => ({
+          key: Buffer.from(key),
+          value: value === null ? null : Buffer.from(value),
+        })),
+      )
+      .finally(() => producer.close())
+    await this.#waitForRegistry()
+    this.#cleanOffset = await this.#readEnd()
   }
 
-  /** Returns what compaction would keep, in the order of the log. */
-  async #read(): Promise<StoredRecord[]> {
+  /** A registry that does not run reads the topic at its start. */
+  async #waitForRegistry(): Promise<void> {
+    const registry = this.#test.services.schemaRegistry
+    if (!registry?.isThreadRunning) return
+    const { isOk, text } = await new HttpClient(systemRuntime, registry.endpoint).send({
+      method: 'POST',
+      path: 'loupe/catch-up',
+      headers: { connection: 'close', 'user-agent': 'loupe' },
+      signal: AbortSignal.timeout(DEFAULT_TIMEOUT_MS),
+    })
+    if (!isOk) throw new AppError('cluster-error', `The schema registry has not seen the reset: ${text}`)
+  }
+
+  /** Returns what compaction would keep. */
+  async #read(): Promise<StoredRecords> {
     const values = new Map<string, string>()
     const reader = this.#test.kafka.compactedTopicReader({
       topic: SCHEMAS_TOPIC,
@@ -58,7 +75,7 @@ export class SchemaBaseline {
       },
     })
     await reader.catchUp().finally(() => reader.close())
-    return [...values].map(([key, value]) => ({ key, value }))
+    return values
   }
 
   async #readEnd(): Promise<number> {
@@ -66,5 +83,59 @@ export class SchemaBaseline {
     if (!(await kafka.metadata({ fresh: true })).topics.has(SCHEMAS_TOPIC)) return 0
     const [end] = await readOffsets(kafka, [{ topic: SCHEMAS_TOPIC, partition: 0 }], { end: 'last' })
     return end?.offset ?? 0
+  }
+}
+
+/**
+ * A serializer caches the ids of its schemas, and can outlive a test. So each schema that the baseline lacks moves to a
+ * hidden subject, with its id as its version, while the versions of its own subject start again.
+ */
+function retireSchemas(now: StoredRecords, baseline: StoredRecords): (readonly [string, string])[] {
+  const list = (records: StoredRecords) =>
+    [...records]
+      .filter(([key]) => parseObject(key)['keytype'] === 'SCHEMA')
+      .map(([, value]) => parseObject(value))
+      .map((fields) => ({
+        fields,
+        subject: String(fields['subject']),
+        version: fields['version'],
+        id: fields['id'],
+      }))
+  const schemas = list(now)
+  const kept = [...list(baseline), ...schemas.filter(({ subject }) => isRetiredSubject(subject))]
+  const keptIds = new Set(kept.map(({ subject, id }) => `${parseSubject(subject).context} ${String(id)}`))
+  const retiredSubjectOf = (subject: string) => qualifySubject(RETIRED_SUBJECT, parseSubject(subject).context)
+  return schemas.flatMap(({ fields, subject, id }) => {
+    const { context } = parseSubject(subject)
+    if (keptIds.has(`${context} ${String(id)}`)) return []
+    const references = [fields['references'] ?? []].flat().map((item) => {
+      const reference = fieldsOf(item)
+      const name = qualifySubject(String(reference['subject']), context)
+      const target = schemas.find((each) => each.subject === name && each.version === reference['version'])
+      if (target === undefined) return reference
+      const home = kept.find(
+        (each) => each.id === target.id && retiredSubjectOf(each.subject) === retiredSubjectOf(name),
+      )
+      return {
+        ...reference,
+        subject: home?.subject ?? retiredSubjectOf(name),
+        version: home?.version ?? target.id,
+      }
+    })
+    const place = { subject: retiredSubjectOf(subject), version: id }
+    return [
+      [
+        JSON.stringify({ keytype: 'SCHEMA', ...place, magic: 1 }),
+        JSON.stringify({ ...fields, ...place, references, deleted: true }),
+      ] as const,
+    ]
+  })
+}
+
+function parseObject(text: string) {
+  try {
+    return fieldsOf(JSON.parse(text))
+  } catch {
+    return {} // the registry skips such a record too
   }
 }

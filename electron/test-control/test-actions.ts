@@ -9,9 +9,9 @@ import { AppError } from '#contract/errors'
 import { TopicName } from '#contract/values'
 import type { attachServices } from '../attach-services.ts'
 import { runAudit } from '../cli/run-audit.ts'
+import { waitForMetadata } from '../services/shared/cluster/wait-for-metadata.ts'
 import { Baseline } from './baseline.ts'
 import { keepData } from './keep-data.ts'
-import { waitForMetadata } from './reset-topics.ts'
 import { DEFAULT_TIMEOUT_MS, runOnBrokers, type TestCluster } from './test-cluster.ts'
 import { listRecords, MAX_RECORDS, NewRecords, produce, waitForRecords } from './test-records.ts'
 import { waitUntilAssigned, waitUntilCaughtUp } from './wait-for-group.ts'
@@ -39,7 +39,9 @@ export function createTestActions(parts: ControlledParts, readyAtMs: number) {
     ...parts,
     kafka,
     reachApp: async (signal = new AbortController().signal) => {
-      app ??= import('../attach-services.ts').then((module) => module.attachServices(cluster, services.urls))
+      app ??= import('../attach-services.ts').then((module) =>
+        module.attachServices(cluster, { schemaRegistry: services.urls.schemaRegistry }),
+      )
       return { ...(await app), options: { signal } }
     },
   }
@@ -109,7 +111,9 @@ export function createTestActions(parts: ControlledParts, readyAtMs: number) {
     applyRetention: maintain('apply-retention'),
     reset: action({}, () => exclusively(() => baseline.restore())),
     findings: action({}, () => baseline.listFindings()),
-    saveBaseline: action({}, () => exclusively(() => baseline.save())),
+    saveBaseline: action({ records: z.boolean().default(false) }, (input) =>
+      exclusively(() => baseline.save(input)),
+    ),
     keepData: action({ folder: z.string().min(1) }, ({ folder }) =>
       exclusively(() => keepData(cluster, folder)),
     ),

@@ -19,7 +19,7 @@ const MAX_PAUSE_MS = 100
 export interface TestCluster {
   readonly cluster: LocalCluster
   readonly services: ClusterServices
-  /** Applies the configuration files again. */
+  /** Creates the connectors and queries of the configuration files again. */
   readonly applyFiles: () => Promise<unknown>
   readonly kafka: KafkaClient
   /** The app's services, which decode and encode. They start at the first call. */

@@ -118,6 +118,80 @@ it('keeps the id that a serializer has cached, also while no client is connected
   expect(await callRegistry('POST', 'subjects/a-value/versions', { schema: '"int"' })).toMatchObject({ id })
 })
 
+it('starts versions again, and resolves the references of a cached id as before', async () => {
+  const part = (type: string) => `{"type":"record","name":"Part","fields":[{"name":"n","type":"${type}"}]}`
+  const whole = {
+    schema: '{"type":"record","name":"Whole","fields":[{"name":"part","type":"Part"}]}',
+    references: [{ name: 'Part', subject: 'part', version: 1 }],
+  }
+  const ids: unknown[] = []
+  for (const type of ['int', 'string']) {
+    await callRegistry('POST', 'subjects/part/versions', { schema: part(type) })
+    ids.push(fieldsOf(await callRegistry('POST', 'subjects/whole-value/versions', whole))['id'])
+    expect(await callRegistry('GET', 'subjects/part/versions?deleted=true')).toEqual([1])
+    await cluster.reset()
+    expect(await callRegistry('GET', 'subjects?deleted=true')).toEqual(['orders-value'])
+  }
+  const parts = []
+  for (const id of ids) {
+    const { subject, version } = fieldsOf(
+      [fieldsOf(await callRegistry('GET', `schemas/ids/${Number(id)}`))['references']].flat()[0],
+    )
+    parts.push(
+      await callRegistry('GET', `subjects/${String(subject)}/versions/${Number(version)}?deleted=true`),
+    )
+  }
+  expect(parts).toMatchObject([{ schema: part('int') }, { schema: part('string') }])
+})
+
+it('gives a topic that comes back its id and a higher leader epoch, but not one that a test deletes', async () => {
+  const identify = async (name: string) => {
+    const topic = (await client.metadata({ fresh: true })).topics.get(name)
+    return { id: topic?.topicId, epoch: Number(topic?.partitions[0]?.leaderEpoch) }
+  }
+  await cluster.createTopic('own')
+  await cluster.produce('prices', [{ key: 'k', value: 'old' }])
+  const [prices, own] = [await identify('prices'), await identify('own')]
+  await cluster.reset()
+  await cluster.createTopic('own')
+  expect(await identify('prices')).toEqual({ id: prices.id, epoch: prices.epoch + 1 })
+  expect(await identify('own')).toEqual({ id: own.id, epoch: own.epoch + 1 })
+  await cluster.produce('prices', [{ key: 'k', value: 'new' }])
+  expect(await cluster.records('prices')).toMatchObject([{ offset: 0, value: 'new' }])
+  await client.admin.deleteTopics(['own'])
+  await cluster.createTopic('own')
+  expect((await identify('own')).id).not.toBe(own.id)
+})
+
+it('brings back the records of a baseline that keeps them', async () => {
+  onTestFinished(async () => {
+    await cluster.saveBaseline()
+    await cluster.reset()
+  })
+  await cluster.produce('orders', [
+    {
+      key: 'a',
+      value: { id: 1 },
+      partition: 1,
+      headers: { origin: 'shop' },
+      timestampMs: Date.now() - 5_000,
+    },
+    { key: 'b', value: null, partition: 0 },
+  ])
+  const saved = await cluster.records('orders')
+  await cluster.saveBaseline({ records: true })
+  for (const change of [
+    () => cluster.produce('orders', [{ value: { id: 2 } }]),
+    async () => {},
+    () => client.admin.deleteRecords('orders', [{ partition: 1, offset: -1 }]),
+    () => client.admin.deleteTopics(['orders']),
+  ]) {
+    await change()
+    await cluster.reset()
+    expect(await cluster.records('orders')).toEqual(saved)
+  }
+})
+
 it('counts an open transaction as lag, and its marker not', async () => {
   await cluster.createTopic('bills')
   const producer = kafka.producer({ transactionalId: 't' })

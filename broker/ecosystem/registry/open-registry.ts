@@ -1,6 +1,7 @@
 /** Starts the schema registry in this thread. */
 import { MIB } from '../../base/units.ts'
 import { HttpError } from '../../http/http-error.ts'
+import { jsonReply } from '../../http/http-reply.ts'
 import type { HttpRoute } from '../../http/http-routes.ts'
 import { openHttpServer } from '../../http/http-server.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -35,6 +36,12 @@ export async function openRegistry(
     ...registryRoutes(registry),
     ...associationRoutes(registry, schemaLog),
     ...keyRoutes(schemaLog, options.runtime.clock),
+    // The reset of a test cluster writes to the topic itself.
+    {
+      method: 'POST',
+      path: '/loupe/catch-up',
+      handle: () => schemaLog.catchUp().then(() => jsonReply({})),
+    } satisfies HttpRoute,
   ].map(
     (route): HttpRoute => ({
       ...route,

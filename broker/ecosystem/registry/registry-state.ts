@@ -1,6 +1,11 @@
 /** The in-memory state of the registry, replayed from the `_schemas` topic. */
 
-import { DEFAULT_CONTEXT, normalizeSubject, parseSubject } from '../../registry-client/subject-name.ts'
+import {
+  DEFAULT_CONTEXT,
+  isRetiredSubject,
+  normalizeSubject,
+  parseSubject,
+} from '../../registry-client/subject-name.ts'
 import { type RegistryEntry } from './registry-entries.ts'
 import type { RegistryChange } from './registry-record.ts'
 import type { CompatibilityLevel, RegistryConfig, RegistryMode, StoredSchema } from './registry-types.ts'
@@ -66,7 +71,7 @@ export class RegistryState {
   /** Subjects with at least one version, sorted. */
   subjects({ withDeleted }: { readonly withDeleted: boolean }): readonly string[] {
     return [...this.#versionsBySubject.keys()]
-      .filter((subject) => this.versions(subject, { withDeleted }).length > 0)
+      .filter((subject) => !isRetiredSubject(subject) && this.versions(subject, { withDeleted }).length > 0)
       .sort()
   }
 

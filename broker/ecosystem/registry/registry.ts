@@ -1,6 +1,7 @@
 /** Registers, looks up and deletes subjects and schemas. The behaviour follows Confluent's registry. */
 
 import {
+  isRetiredSubject,
   normalizeSubject,
   parseSubject,
   qualifyReferences,
@@ -202,7 +203,9 @@ export class Registry {
       (storedSchema) => storedSchema.id === id,
     )
     if (matchingVersions.length === 0) throw new RegistryError(40403, `Schema ${id} not found`)
-    return matchingVersions.sort((a, b) => Number(b.subject === subject) - Number(a.subject === subject))
+    const rank = (each: StoredSchema) =>
+      Number(each.subject === subject) - Number(isRetiredSubject(each.subject))
+    return matchingVersions.sort((a, b) => rank(b) - rank(a))
   }
 
   /** Returns the schemas that refer to the given version. Ignores soft-deleted schemas. */
@@ -281,7 +284,9 @@ export class Registry {
   /** Deletes an empty context and its settings. @throws RegistryError 42211. */
   deleteContext(context: string): Promise<null> {
     return this.#log.write((state) => {
-      const [remainingVersion] = state.versionsInContext(context)
+      const remainingVersion = [...state.versionsInContext(context)].find(
+        ({ subject }) => !isRetiredSubject(subject),
+      )
       if (remainingVersion !== undefined) {
         const message = `The context ${context} is not empty. Delete the subject ${remainingVersion.subject} permanently first.`
         throw new RegistryError(42211, message)

@@ -72,7 +72,12 @@ export class SchemaLog {
    * if the topic does not exist yet (the first write creates it). Rejects with KafkaError.
    */
   async load(): Promise<void> {
-    if (!this.#isLoaded && (await this.#reader.catchUp({ timeoutMs: READ_TIMEOUT_MS }))) this.#isLoaded = true
+    if (!this.#isLoaded) await this.catchUp()
+  }
+
+  /** Waits until `state` contains what others have written to the topic. Rejects with KafkaError. */
+  async catchUp(): Promise<void> {
+    if (await this.#reader.catchUp({ timeoutMs: READ_TIMEOUT_MS })) this.#isLoaded = true
   }
 
   async stop(): Promise<void> {

@@ -1,4 +1,5 @@
 /** The counterpart of `hostService()` that runs inside the thread of a service. */
+import { subscribe } from 'node:diagnostics_channel'
 import type { MessagePort } from 'node:worker_threads'
 import { createLogger } from '../../base/logger.ts'
 import { runWorker } from '../../cluster/run-worker.ts'
@@ -28,26 +29,30 @@ export function runService(
   name: string,
   open: (context: ServiceContext, access: ServiceAccess, port: MessagePort) => Promise<OpenService>,
 ): Promise<void> {
-  return runWorker<ServiceAccess & { readonly port: number }>(async (data, messagePort) => {
-    const service = await open(
-      {
-        bootstrapServers: data.bootstrapServers,
-        port: data.port,
-        containerHost: data.containers?.advertisedHost,
-        security: data.security && createServiceSecurity(data.security),
-        runtime: createClientRuntime(data.credentials),
-        logger: createLogger({
-          source: name,
-          level: 'error',
-          nowMs: () => systemClock.nowMs(),
-          sink: ({ source, message, fields }) =>
-            process.stderr.write(`loupe: ${source}: ${message} ${JSON.stringify(fields)}\n`),
-        }),
-      },
-      data,
-      messagePort,
-    )
-    messagePort.postMessage(service.port)
-    return service
-  })
+  return runWorker<ServiceAccess & { readonly port: number; readonly usedFlag?: Int32Array }>(
+    async ({ usedFlag, ...data }, messagePort) => {
+      const service = await open(
+        {
+          bootstrapServers: data.bootstrapServers,
+          port: data.port,
+          containerHost: data.containers?.advertisedHost,
+          security: data.security && createServiceSecurity(data.security),
+          runtime: createClientRuntime(data.credentials),
+          logger: createLogger({
+            source: name,
+            level: 'error',
+            nowMs: () => systemClock.nowMs(),
+            sink: ({ source, message, fields }) =>
+              process.stderr.write(`loupe: ${source}: ${message} ${JSON.stringify(fields)}\n`),
+          }),
+        },
+        data,
+        messagePort,
+      )
+      // A channel reports only the sockets of its own thread.
+      if (usedFlag) subscribe('net.server.socket', () => Atomics.store(usedFlag, 0, 1))
+      messagePort.postMessage(service.port)
+      return service
+    },
+  )
 }

@@ -8,9 +8,12 @@ export const controllerCreateTopicsHandler = controllerHandler({
   api: createTopics,
   versions: { min: 2, max: 7 },
   handle: async (request, { services }) => ({
-    topics: await services.controller.submit((image) =>
-      decide(image, request, services.topicCreationSettings),
-    ),
+    topics: await services.controller.submit((image) => {
+      const decision = decide(image, request, services.topicCreationSettings)
+      for (const record of decision.records)
+        if (record.type === 'TopicRecord') services.topicCreationSettings.formerTopics?.delete(record.name)
+      return decision
+    }),
   }),
   fail: failCreateTopics,
 })

@@ -171,9 +171,9 @@ class Loupe:
         """Returns the cluster to its state after `--apply`."""
         return self.call("POST", "/reset")
 
-    def save_baseline(self) -> None:
-        """Makes later resets keep the present topics, schemas and settings."""
-        self.call("POST", "/baseline")
+    def save_baseline(self, *, records: bool = False) -> None:
+        """Makes later resets keep the present topics, schemas and settings, and if asked the records."""
+        self.call("POST", "/baseline", {"records": records})
 
     def keep_data(self, folder: str | os.PathLike[str]) -> str:
         """Copies the cluster to a new folder, and returns the command that opens it."""
