@@ -32,6 +32,7 @@ import {
 } from './options.ts'
 import { defaultDataDirectory } from './platform/data-directory.ts'
 import type { ServerSettings } from './services/config-files/server-resources.ts'
+import type { DeploymentSource } from './services/shared/deployment/read-deployment.ts'
 
 const MAX_CONTROLLERS = 5
 /** What `--for-tests` stands for. The first group of a test would otherwise wait for 50 new partitions. */
@@ -74,6 +75,12 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --config K=V      a broker config, for example audit.log.enable=true; repeat the flag for more configs
   --apply FILES     start with the topics, schemas, users and connectors of these YAML files or folders. A Strimzi Kafka
                     resource gives defaults for --brokers, --kafka-version and --config; see docs/guides/config-as-code.md
+  --compose FILE    start the cluster of a Compose file: its brokers, ports, listeners, users, configs, topics and services; see
+                    docs/guides/replace-docker-kafka.md. Repeat the flag for overrides. The cluster is ephemeral unless you
+                    give --data-dir; --port 0 picks free ports instead of those of the file
+  --server-properties FILE  the same for a broker's own file; repeat the flag for more brokers
+  --bind IP         the listeners of these files bind to this address instead of 127.0.0.1, and advertise the files' host
+                    names as they are. Everyone who reaches this address reaches the cluster
   --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/reference/control-port.md;
                     0 picks a free port and prints it in the JSON line
   --control-token T the control port requires the header "Authorization: Bearer T" (default: the environment variable
@@ -102,7 +109,8 @@ with "schemaRegistry":"http://…" unless --no-registry is given, with "connect"
 with "ksql":"http://…" unless --no-ksql is given, with "restProxy":"http://…" unless --no-rest-proxy is given,
 with "controlPort" if --control-port is given (and "controlToken" if a secured cluster has generated one), with
 "clientProperties":"…" if --security is given, with "listeners":{"NAME":"127.0.0.1:…"} if --security or --listener is given,
-and with "containers":{"bootstrap":"…","schemaRegistry":"…"} if --containers is given.
+with "containers":{"bootstrap":"…","schemaRegistry":"…"} if --containers is given, and with
+"report":{"taken":[…],"leftOut":[…],"docker":[…]} if --compose or --server-properties is given.
 The cluster runs until SIGINT or SIGTERM and then stops cleanly.
 `
 
@@ -141,6 +149,8 @@ export interface ClusterSettings {
   readonly restProxy: RestProxyOptions | null
   /** Null without `--apply`. `brokerCount` is set only by `--brokers`. */
   readonly apply: { readonly paths: readonly string[]; readonly brokerCount: number | undefined } | null
+  /** Undefined without `--compose` and `--server-properties`. */
+  readonly source: DeploymentSource | undefined
   readonly isForTests: boolean
   readonly demo: boolean
   readonly keepRequests: boolean | undefined
@@ -151,16 +161,22 @@ export interface ClusterSettings {
 export function parseClusterFlags(
   argv: readonly string[],
   environment: NodeJS.ProcessEnv = {},
-  project?: ServerSettings,
+  project?: ServerSettings & { readonly racks?: readonly string[] },
 ): ClusterSettings | 'help' | 'version' {
-  const defaults = argv.includes('--for-tests') ? TEST_FLAGS : []
+  const hasSource = argv.some((text) => /^--(compose|server-properties)(=|$)/.test(text))
+  const defaults = (argv.includes('--for-tests') ? TEST_FLAGS : []).filter(
+    (flag) => !hasSource || !/^--(brokers|port)=/.test(flag),
+  )
   const values = parseOptions([...defaults, ...repeatApplyFlag(argv)], {
     'for-tests': { type: 'boolean', default: false },
     apply: { type: 'string', multiple: true },
+    compose: { type: 'string', multiple: true },
+    'server-properties': { type: 'string', multiple: true },
+    bind: { type: 'string' },
     brokers: { type: 'string' },
     controllers: { type: 'string' },
     combined: { type: 'boolean', default: false },
-    port: { type: 'string', default: '9092' },
+    port: { type: 'string', default: hasSource ? undefined : '9092' },
     'data-dir': { type: 'string' },
     ephemeral: { type: 'boolean', default: false },
     profile: { type: 'string', default: 'kafka' },
@@ -205,8 +221,11 @@ export function parseClusterFlags(
     min: 1,
     max: 9,
   })
-  const port = parseFirstPortOption(values.port, brokers)
-  const dataDir = values.ephemeral ? null : parseDataDirectoryOption(values['data-dir'], defaultDataDirectory)
+  const port = parseFirstPortOption(values.port ?? '0', brokers)
+  const containers = parseContainerOptions(values)
+  const source = parseSourceOptions(values, containers)
+  const isEphemeral = values.ephemeral || (hasSource && values['data-dir'] === undefined)
+  const dataDir = isEphemeral ? null : parseDataDirectoryOption(values['data-dir'], defaultDataDirectory)
   const connectFlags = {
     folders: values['connect-folder'],
     pluginFolder: values['connect-plugins'],
@@ -223,7 +242,7 @@ export function parseClusterFlags(
     profile: parseChoiceOption(values.profile, 'profile', TIMER_PROFILES),
     isolation: parseChoiceOption(values.isolation, 'isolation', ISOLATIONS),
     logDirs: parseIntegerOption(values['log-dirs'], { name: 'log-dirs', min: 1, max: 8 }),
-    racks: parseRacksOption(values.racks),
+    racks: values.racks === undefined ? (project?.racks ?? []) : parseRacksOption(values.racks),
     otlp: parseOtlpOption(values.otlp),
     release: parseReleaseOption(values['kafka-version']),
     security:
@@ -231,7 +250,8 @@ export function parseClusterFlags(
         ? undefined
         : parseChoiceOption(values.security, 'security', CLUSTER_PROTOCOLS),
     listeners: (values.listener ?? []).map(parseListenerOption),
-    containers: parseContainerOptions(values),
+    containers: hasSource ? undefined : containers,
+    source,
     configs: { ...project?.configs, ...parseConfigOptions(values.config ?? []) },
     apply:
       values.apply === undefined
@@ -250,6 +270,40 @@ export function parseClusterFlags(
     keepRequests: values['keep-requests'],
     verbose: values.verbose,
   })
+}
+
+/** @throws UsageError. */
+function parseSourceOptions(
+  flags: Readonly<
+    Partial<
+      Record<'compose' | 'server-properties', string[]> &
+        Record<'bind' | 'port' | 'brokers' | 'security', string>
+    >
+  > & { readonly listener?: unknown },
+  containers: ContainerOptions | undefined,
+): DeploymentSource | undefined {
+  const [kind, other] = (['compose', 'server-properties'] as const).filter(
+    (name) => flags[name] !== undefined,
+  )
+  if (kind === undefined) {
+    if (flags.bind === undefined) return undefined
+    throw new UsageError('--bind requires --compose or --server-properties.')
+  }
+  const clash =
+    other ??
+    (['brokers', 'security', 'listener'] as const).find((name) => flags[name] !== undefined) ??
+    (Number(flags.port ?? 0) === 0 ? undefined : 'port')
+  if (clash !== undefined)
+    throw new UsageError(
+      `--${clash} cannot be combined with --${kind}, whose files give the brokers and their listeners. --port 0 picks free ports.`,
+    )
+  return {
+    kind,
+    paths: flags[kind] ?? [],
+    hasFreePorts: flags.port !== undefined,
+    bindHost: flags.bind,
+    containers,
+  }
 }
 
 /** A shell turns `--apply *.yaml` into one flag with several values. */
@@ -376,8 +430,7 @@ function parseOtlpOption(text: string | undefined): string | undefined {
 }
 
 /** @throws UsageError for an empty rack name. */
-function parseRacksOption(text: string | undefined): readonly string[] {
-  if (text === undefined) return []
+function parseRacksOption(text: string): readonly string[] {
   const racks = text.split(',').map((rack) => rack.trim())
   if (racks.includes(''))
     throw new UsageError(`--racks expects comma-separated names such as a,b,c, not "${text}".`)

@@ -1,5 +1,5 @@
 /**
- * The entry of the package: `broker/library.ts`, with the option `apply` and the test control. Both need the services of
+ * The entry of the package: `broker/library.ts`, with the options that name files, and the test control. Both need the services of
  * the app, which `broker/` must not import. `broker/package-types.ts` gives the types.
  */
 
@@ -9,45 +9,72 @@ import { checkStartOptions } from '#broker/launch/start-options'
 import { KafkaError, type StartClusterOptions } from '#broker/library'
 import type { RunningCluster } from '#broker/package-types'
 import { attachAuditor } from './attach-auditor.ts'
+import type { Deployment } from './services/shared/deployment/read-deployment.ts'
+import { openStartFiles } from './start-files.ts'
 import { openTestControl } from './test-control/open-test-control.ts'
 
 export * from '#broker/library'
 
 export async function startCluster(allOptions: StartClusterOptions = {}): Promise<RunningCluster> {
   checkStartOptions(allOptions)
-  const { apply, ...options } = allOptions
-  const project =
-    apply === undefined
-      ? undefined
-      : await (await import('./project.ts')).openProject([apply].flat(), options.brokers).catch(refuse)
+  const { apply, compose, serverProperties, ...options } = allOptions
+  const paths = compose ?? serverProperties
+  const { project, deployment, defaults } = await openStartFiles({
+    apply: apply === undefined ? undefined : [apply].flat(),
+    brokerCount: options.brokers,
+    source:
+      paths === undefined
+        ? undefined
+        : {
+            kind: compose === undefined ? 'server-properties' : 'compose',
+            paths: [paths].flat(),
+            hasFreePorts: options.port === 0,
+            containers: options.containers === true ? {} : options.containers || undefined,
+          },
+  }).catch(refuse)
   const { cluster, services } = await launchCluster(
-    project === undefined
+    defaults === undefined
       ? options
       : {
-          ...project.services,
-          ...(project.release && { kafkaVersion: project.release }),
+          ...project?.services,
+          ...(deployment && servicesOf(deployment)),
+          ...(defaults.release && { kafkaVersion: defaults.release }),
+          racks: defaults.racks,
           ...options,
-          brokers: project.brokers,
-          configs: { ...project.configs, ...options.configs },
+          ...(deployment && { containers: false }),
+          ...(deployment?.security && { security: deployment.security }),
+          brokers: defaults.brokers,
+          configs: { ...defaults.configs, ...options.configs },
         },
+    deployment,
   )
   try {
-    const applyFiles = async () => project?.applyTo(cluster.supervisor, services.urls)
-    const passwordsFile = await applyFiles()
+    const report = await deployment?.finish(cluster.supervisor, services)
+    const passwordsFile = await project?.applyTo(cluster.supervisor, services.urls)
+    const applyFiles = async () => project?.restartWork(cluster.supervisor, services.urls)
     attachAuditor(cluster.supervisor, services.urls)
     const control = await openTestControl(
       { cluster: cluster.supervisor, services, applyFiles },
-      { hasFiles: project !== undefined },
+      { hasFiles: defaults !== undefined },
     )
     return {
       ...cluster,
       ...control.methods,
       passwordsFile,
+      report,
       stop: () => control.close().finally(() => cluster.stop()),
     }
   } catch (error) {
     await cluster.stop()
     return refuse(error)
+  }
+}
+
+function servicesOf({ servicePorts, connect, ksql }: Deployment): StartClusterOptions {
+  return {
+    ...Object.fromEntries(Object.keys(servicePorts).map((name) => [name, true])),
+    ...(connect && { connect }),
+    ...(ksql && { ksql }),
   }
 }
 

@@ -18,6 +18,8 @@ export interface Project extends ServerSettings {
   readonly services: Readonly<Record<ServiceName, boolean>>
   /** Returns the file with the generated passwords, if there is one. @throws AppError. */
   applyTo(cluster: LocalCluster, urls: ServiceUrls): Promise<string | undefined>
+  /** Creates the connectors and queries of the files again, after a reset. */
+  restartWork(cluster: LocalCluster, urls: ServiceUrls): Promise<void>
 }
 
 /** Reads and checks the files before anything starts. Warnings go to stderr. @throws AppError with a line for each problem. */
@@ -34,10 +36,13 @@ export async function openProject(
   warn([...files.flatMap(({ note }) => note ?? []), ...parsed.warnings])
   const { schema, connector, sql } = parsed.state
   const services = { schemaRegistry: schema.size > 0, connect: connector.size > 0, ksql: sql.size > 0 }
-  return {
+  const project: Project = {
     ...settings,
     // Connectors and queries often use formats with schemas.
     services: { ...services, schemaRegistry: Object.values(services).includes(true) },
+    restartWork: async (cluster, urls) => {
+      if (services.connect || services.ksql) await project.applyTo(cluster, urls)
+    },
     applyTo: async (cluster, urls) => {
       if (parsed.isEmpty) return undefined
       refuse(
@@ -46,7 +51,12 @@ export async function openProject(
           .map((name) => `The files need the service ${name}, which does not run.`),
       )
       const passwordsFile = path.resolve(cluster.options.dataDirectory, 'user-passwords.env')
-      const { client, connection, connectionId, close } = await attachServices(cluster, urls)
+      const { client, connection, connectionId, close } = await attachServices(cluster, {
+        // A plan would wake each service that it gets.
+        schemaRegistry: project.services.schemaRegistry ? urls.schemaRegistry : undefined,
+        connect: services.connect || services.ksql ? urls.connect : undefined,
+        ksql: services.ksql ? urls.ksql : undefined,
+      })
       try {
         const plan = await client.configFiles.plan({
           connectionId,
@@ -68,6 +78,7 @@ export async function openProject(
       }
     },
   }
+  return project
 }
 
 function warn(lines: readonly string[]): void {

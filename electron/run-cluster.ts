@@ -21,6 +21,9 @@ import {
 } from '#broker'
 import { deferred } from '#broker/base/deferred'
 import { describeError } from '#broker/base/logger'
+import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
+import { SERVICE_NAMES } from '#broker/launch/start-services'
+import { isPortInUse } from '#broker/ports/claim-port'
 import type { Demo } from '../resources/demo/demo.ts'
 import { attachAuditor } from './attach-auditor.ts'
 import { CLUSTER_HELP, type ClusterSettings, evenQuorumHint, parseClusterFlags } from './cluster-flags.ts'
@@ -31,15 +34,19 @@ import { lockDataDirectory, resolveClusterDirectory } from './platform/data-dire
 import type { LocalAddress } from './platform/local-address.ts'
 import { readVersion } from './platform/version.ts'
 import { withSavedRemoteTier } from './saved-remote-tier.ts'
+import type { Deployment } from './services/shared/deployment/read-deployment.ts'
+import { openStartFiles } from './start-files.ts'
 import { type OpenTestControl, openTestControl } from './test-control/open-test-control.ts'
 import { createTestRoutes } from './test-control/test-routes.ts'
 
+const FILE_PORT_ADVICE =
+  'If the containers of the file still run, stop them. Or pass --port 0, which picks free ports.'
+
 async function main(): Promise<void> {
   const flags = parseClusterFlags(process.argv.slice(2), process.env)
-  const project =
-    typeof flags === 'string' || flags.apply === null ? undefined : await readProject(flags.apply)
+  const { project, deployment, defaults } = await readFiles(typeof flags === 'string' ? {} : flags)
   const settings =
-    project === undefined ? flags : parseClusterFlags(process.argv.slice(2), process.env, project)
+    defaults === undefined ? flags : parseClusterFlags(process.argv.slice(2), process.env, defaults)
   if (settings === 'help' || settings === 'version') {
     process.stdout.write(settings === 'help' ? CLUSTER_HELP : `${readVersion()}\n`)
     return
@@ -51,7 +58,7 @@ async function main(): Promise<void> {
       : await withSavedRemoteTier(resolveClusterDirectory(dataDir), settings.configs)
   const releaseDataDirectory = dataDir === null ? () => {} : lockDataDirectory(dataDir)
   let writeAddress: ((address: LocalAddress | null) => void) | null = null
-  const cluster = openCluster({ ...settings, configs })
+  const cluster = openCluster({ ...settings, configs }, deployment)
   const hint = evenQuorumHint(cluster.options.controllerCount)
   if (hint !== null) process.stderr.write(`loupe: ${hint}\n`)
   for (const warning of exposureWarnings(cluster)) process.stderr.write(`loupe: ${warning}\n`)
@@ -87,8 +94,10 @@ async function main(): Promise<void> {
     if (isStopping) return
     if (!(error instanceof NodeStartError)) throw error
     const portFlags = settings.containers === undefined ? '--port' : '--port or --container-port'
-    const hint =
-      error.code === 'ADDRESS_IN_USE' ? `. Choose another port with ${portFlags}; 0 picks free ports.` : ''
+    const advice = deployment
+      ? FILE_PORT_ADVICE
+      : `Choose another port with ${portFlags}; 0 picks free ports.`
+    const hint = error.code === 'ADDRESS_IN_USE' ? `. ${advice}` : ''
     process.stderr.write(`loupe: ${error.message}${hint}\n`)
     return stop(1)
   }
@@ -106,27 +115,30 @@ async function main(): Promise<void> {
     }
   }
   services = await startServices(cluster, {
-    names: (['schemaRegistry', 'connect', 'ksql', 'restProxy'] as const).filter((name) =>
+    names: SERVICE_NAMES.filter((name) =>
       name === 'schemaRegistry' ? settings.hasRegistry : settings[name],
     ),
-    ksql: settings.ksql ?? undefined,
+    ksql: { ...deployment?.ksql, ...settings.ksql },
     restProxy: settings.restProxy ?? undefined,
-    connect: settings.connect ?? undefined,
+    connect: { ...deployment?.connect, ...settings.connect },
+    deployment,
     port: settings.isForTests ? 0 : null,
     onError: printServiceError,
   }).catch((error: unknown) => {
-    printProblems(error)
+    printProblems(deployment && isPortInUse(error) ? `${describeError(error)}. ${FILE_PORT_ADVICE}` : error)
     return null
   })
   if (services === null) return stop(1)
   let passwordsFile: string | undefined
+  let report: DeploymentReport | undefined
   try {
     const { urls } = services
     attachAuditor(cluster, urls)
-    const applyFiles = async () => project?.applyTo(cluster, urls)
-    passwordsFile = await applyFiles()
+    report = await deployment?.finish(cluster, services)
+    passwordsFile = await project?.applyTo(cluster, urls)
+    const applyFiles = async () => project?.restartWork(cluster, urls)
     if (controlServer !== null) {
-      control = await openTestControl({ cluster, services, applyFiles }, { hasFiles: project !== undefined })
+      control = await openTestControl({ cluster, services, applyFiles }, { hasFiles: defaults !== undefined })
       whenReady.resolve(control)
     }
   } catch (error) {
@@ -141,25 +153,27 @@ async function main(): Promise<void> {
     lab: await openLabPort(cluster),
     propertiesFile: cluster.options.client?.propertiesFile,
   })
+  const bootstrap = bootstrapOf(cluster, deployment)
   process.stdout.write(
-    `${JSON.stringify({ ...describeCluster(cluster, services, controlServer), passwordsFile })}\n`,
+    `${JSON.stringify({ ...describeCluster(cluster, services, controlServer), bootstrap, passwordsFile, report })}\n`,
   )
   if (settings.demo) demo = await startClusterDemo(cluster, services)
 }
 
-async function readProject({ paths, brokerCount }: NonNullable<ClusterSettings['apply']>) {
-  const { openProject } = await import('./project.ts') // it loads all services of the app
-  return openProject(paths, brokerCount).catch((error: unknown) => {
-    printProblems(error)
-    return process.exit(1)
-  })
+function readFiles({ apply, source }: Partial<Pick<ClusterSettings, 'apply' | 'source'>>) {
+  return openStartFiles({ apply: apply?.paths, brokerCount: apply?.brokerCount, source }).catch(
+    (error: unknown) => {
+      printProblems(error)
+      return process.exit(1)
+    },
+  )
 }
 
 function printProblems(error: unknown): void {
   process.stderr.write(`${describeError(error).replaceAll(/^/gm, 'loupe: ')}\n`)
 }
 
-function openCluster(settings: ClusterSettings): LocalCluster {
+function openCluster(settings: ClusterSettings, deployment: Deployment | undefined): LocalCluster {
   const { dataDir } = settings
   return openLocalCluster({
     brokers: settings.brokers,
@@ -179,7 +193,8 @@ function openCluster(settings: ClusterSettings): LocalCluster {
     otlp: settings.otlp,
     keepRequests: settings.keepRequests,
     release: settings.release,
-    security: settings.security,
+    security: deployment?.security ?? settings.security,
+    deployment,
     listeners: settings.listeners,
     containers: settings.containers,
     configs: settings.configs,

@@ -26,6 +26,24 @@ export interface ListenerSettings {
   readonly advertisedHost: string | null
   /** The address to listen on. Default: the address of the broker. */
   readonly bindHost?: string | undefined
+  /** The address of each broker, in the order of the ids. It wins over `port` and `advertisedHost`. */
+  readonly brokers?: readonly { readonly port: number; readonly advertisedHost: string }[] | undefined
+  /** Default: those of the configs `sasl.enabled.mechanisms` and `sasl.jaas.config`. */
+  readonly logins?: ListenerLogins | undefined
+}
+
+/** The SASL settings of one listener. */
+export interface ListenerLogins {
+  readonly mechanisms: readonly string[]
+  /** Passwords by user name. */
+  readonly plainUsers: Readonly<Record<string, string>>
+}
+
+/** A user whose credential the controller stores at its start. */
+export interface ScramUser {
+  readonly name: string
+  readonly mechanism: 'SCRAM-SHA-256' | 'SCRAM-SHA-512'
+  readonly password: string
 }
 
 /** The default listener for connections between brokers. It accepts only the internal user. */
@@ -73,6 +91,8 @@ export interface NodeSecurity {
    * Passwords by user name. PLAIN accepts these users. The controller also stores SCRAM credentials for these users.
    */
   readonly users: Readonly<Record<string, string>>
+  /** Further users, each with one mechanism. */
+  readonly scramUsers?: readonly ScramUser[] | undefined
 }
 
 /** The client settings of a secured cluster. */
@@ -109,10 +129,12 @@ export function withListenerPorts(
     listenerPorts,
   }: { readonly nodeId: number; readonly listenerPorts: Readonly<Record<string, number>> },
 ): readonly ListenerSettings[] {
-  return listeners.map((listener) => ({
-    ...listener,
-    port: listenerPorts[listener.name] ?? (listener.port === 0 ? 0 : listener.port + nodeId - 1),
-  }))
+  return listeners.map((listener) => {
+    const address = listener.brokers?.[nodeId - 1] ?? {
+      port: listener.port === 0 ? 0 : listener.port + nodeId - 1,
+    }
+    return { ...listener, ...address, port: listenerPorts[listener.name] ?? address.port }
+  })
 }
 
 /** Returns the additional listeners that accept clients. */

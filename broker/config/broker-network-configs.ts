@@ -234,7 +234,7 @@ export const brokerNetworkConfigs = [
   password(
     'sasl.jaas.config',
     null,
-    'JAAS login module of a SASL listener, with its options. Loupe reads only keyTab and principal, for GSSAPI.',
+    'JAAS login module of a SASL listener, with its options. Loupe reads user_NAME for PLAIN, and keyTab and principal for GSSAPI.',
     perBroker({ firstRelease: '1.1' }),
   ),
   list(

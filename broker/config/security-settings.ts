@@ -17,7 +17,8 @@ export interface BrokerSecuritySettings {
   readonly clientAuth: 'none' | 'requested' | 'required'
   readonly tls: TlsStoreSettings
   readonly oauth: OAuthSettings
-  readonly kerberos: { readonly jaasConfig: string; readonly nameRules: readonly string[] }
+  readonly jaasConfig: string
+  readonly kerberos: { readonly nameRules: readonly string[] }
   readonly delegationTokens: DelegationTokenSettings
 }
 
@@ -82,8 +83,8 @@ export function securitySettingsFrom(sources: BrokerConfigSources): BrokerSecuri
       maxLifetimeMs: parseNumericValue(readString('delegation.token.max.lifetime.ms')),
       renewalPeriodMs: parseNumericValue(readString('delegation.token.expiry.time.ms')),
     },
+    jaasConfig: readString('sasl.jaas.config'),
     kerberos: {
-      jaasConfig: readString('sasl.jaas.config'),
       nameRules: listItems(readString('sasl.kerberos.principal.to.local.rules')),
     },
     oauth: {

@@ -36,6 +36,7 @@ import {
   createContainerListener,
   exposureWarnings,
 } from './container-access.ts'
+import { bootstrapOf, DEPLOYMENT_ADMIN, type DeploymentAccess, type DeploymentReport } from './deployment.ts'
 import { createClientRuntime, internalCredentials } from './internal-access.ts'
 import {
   type ClusterProtocol,
@@ -45,7 +46,7 @@ import {
   checkStartOptions,
   stringifyConfigs,
 } from './start-options.ts'
-import { type ClusterServices, printServiceError, startServices } from './start-services.ts'
+import { type ClusterServices, printServiceError, SERVICE_NAMES, startServices } from './start-services.ts'
 import { PROFILE_CONFIGS, type TimerProfile } from './timer-profiles.ts'
 
 /** Options of `startCluster`. All are optional. */
@@ -122,6 +123,13 @@ export interface StartClusterOptions {
    * that they need start too. A Strimzi `Kafka` resource gives defaults for `brokers`, `kafkaVersion` and `configs`.
    */
   readonly apply?: string | readonly string[]
+  /**
+   * Compose files, whose brokers, ports, listeners, users, configs, topics and services the cluster takes. With
+   * `port: 0`, it uses free ports instead of those of the files.
+   */
+  readonly compose?: string | readonly string[]
+  /** Like `compose`, for the `server.properties` of each broker. */
+  readonly serverProperties?: string | readonly string[]
 }
 
 /** An additional listener, for example `{ name: 'EXTERNAL', protocol: 'SASL_SSL' }`. */
@@ -157,6 +165,8 @@ export interface RunningCluster extends ApplicationLab {
   readonly containers: ContainerAddresses | undefined
   /** The file with the passwords that `apply` has generated, as lines of `VARIABLE=password`. */
   readonly passwordsFile?: string | undefined
+  /** What the cluster has taken from the files of `compose` or `serverProperties`, and what it has left out. */
+  readonly report?: DeploymentReport | undefined
   /** Startup time in milliseconds, until all brokers were ready to serve requests. */
   readonly readyMs: number
   /**
@@ -237,12 +247,14 @@ export function openLocalCluster(options: {
   readonly security?: ClusterProtocol | undefined
   readonly listeners?: readonly AdditionalListener[] | undefined
   readonly containers?: boolean | ContainerOptions | undefined
+  readonly deployment?: DeploymentAccess | undefined
   /** Stores the generated passwords. Default: files in the data directory that only the owner can read. */
   readonly passwordStore?: PasswordStore | undefined
   readonly keepRequests?: boolean | undefined
   readonly logLevel?: LogLevel
 }): LocalCluster {
-  const { racks = [], passwordStore } = options
+  const { racks = [], passwordStore, deployment } = options
+  const users = deployment && { username: DEPLOYMENT_ADMIN, scramUsers: deployment.scramUsers }
   const layout = planListeners(options)
   const observers = new Observers(systemClock, options.keepRequests ?? false)
   const cluster: LocalCluster = LocalCluster.open({
@@ -268,7 +280,8 @@ export function openLocalCluster(options: {
       ...options.configs,
     },
     unsecuredListeners: layout === null ? resolveAdditionalListeners(options) : [],
-    prepareSecurity: layout && ((dataDirectory) => prepareSecurity({ dataDirectory, layout, passwordStore })),
+    prepareSecurity:
+      layout && ((dataDirectory) => prepareSecurity({ dataDirectory, layout, passwordStore, ...users })),
     reportsKills: options.reportsKills,
     logLevel: options.logLevel ?? 'info',
     clock: systemClock,
@@ -292,7 +305,7 @@ export function planListeners(options: ListenerOptions): ListenerLayout | null {
 type ListenerOptions = Partial<
   Pick<
     Parameters<typeof openLocalCluster>[0],
-    'security' | 'listeners' | 'containers' | 'configs' | 'port' | 'brokers'
+    'security' | 'listeners' | 'containers' | 'configs' | 'port' | 'brokers' | 'deployment'
   >
 >
 
@@ -300,20 +313,21 @@ type ListenerOptions = Partial<
 function resolveAdditionalListeners(options: ListenerOptions): readonly ListenerSettings[] {
   checkSecurity(options)
   checkContainers(options.containers)
-  const { security, listeners = [], containers = false, port = 0 } = options
+  const { security, listeners = [], containers = false, port = 0, deployment } = options
   const first = { protocol: security === undefined ? 'PLAINTEXT' : PROTOCOLS[security], port } as const
   const allListeners =
     containers === false
       ? listeners
       : [...listeners, createContainerListener(containers === true ? {} : containers, first)]
   checkSecurity({ ...options, listeners: allListeners })
-  return allListeners.map(({ name, protocol, port = 0, advertisedHost = null, bindHost }) => ({
+  const requested = allListeners.map(({ name, protocol, port = 0, advertisedHost = null, bindHost }) => ({
     name,
     protocol,
     port,
     advertisedHost,
     bindHost,
   }))
+  return [...(deployment?.listeners ?? []), ...requested]
 }
 
 /**
@@ -346,9 +360,11 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
 /** Like `startCluster`, and also returns the services. */
 export async function launchCluster(
   options: StartClusterOptions,
+  deployment?: DeploymentAccess,
 ): Promise<{ cluster: RunningCluster; services: ClusterServices }> {
   checkStartOptions(options)
-  assert(options.apply === undefined, 'electron/library.ts has handled the option apply')
+  const files = options.apply ?? options.compose ?? options.serverProperties
+  assert(files === undefined, 'electron/library.ts has handled the options that name files')
   checkEphemeral(options)
   const configs = stringifyConfigs(options.configs ?? {})
   planListeners({ ...options, configs }) // reports invalid listeners before any directory is created
@@ -370,6 +386,7 @@ export async function launchCluster(
     security: options.security,
     listeners: options.listeners,
     containers: options.containers,
+    deployment,
     configs,
     logLevel: options.logLevel ?? 'warn',
     keepRequests: options.keepRequests,
@@ -380,11 +397,12 @@ export async function launchCluster(
     await supervisor.start()
     // The caller has asked for these services, and may call them while it blocks this thread.
     services = await startServices(supervisor, {
-      names: (['schemaRegistry', 'connect', 'ksql', 'restProxy'] as const).filter((name) => options[name]),
+      names: SERVICE_NAMES.filter((name) => options[name]),
       connect: typeof options.connect === 'object' ? options.connect : undefined,
       ksql: typeof options.ksql === 'object' ? options.ksql : undefined,
       restProxy: typeof options.restProxy === 'object' ? options.restProxy : undefined,
       port: 0,
+      deployment,
       isEager: true,
       onError: printServiceError,
     })
@@ -398,7 +416,7 @@ export async function launchCluster(
     connect: services.urls.connect,
     ksql: services.urls.ksql,
     restProxy: services.urls.restProxy,
-    bootstrap: supervisor.bootstrapServers,
+    bootstrap: bootstrapOf(supervisor, deployment),
     client: supervisor.options.client ?? undefined,
     listeners: supervisor.listenerServers,
     containers: containerAddressesOf(supervisor, services),

@@ -44,6 +44,8 @@ const OPTION_NAMES: ReadonlySet<string> = new Set([
   'listeners',
   'containers',
   'apply',
+  'compose',
+  'serverProperties',
 ])
 
 /** The security protocols that clients can use to connect to a secured cluster. */
@@ -93,9 +95,7 @@ export function checkStartOptions(options: unknown): void {
     }
   }
   checkNodeOptions(options)
-  const { apply = [] } = options
-  if (![apply].flat().every((each) => typeof each === 'string' && each !== ''))
-    throw invalidOptionError('apply must be the path of a file or folder, or a list of paths')
+  checkFileOptions(options)
   const { dataDir = '.', ephemeral = false, configs = {}, logLevel = 'warn', racks = [] } = options
   if (typeof dataDir !== 'string' || dataDir === '')
     throw invalidOptionError('dataDir must be the path of a folder')
@@ -226,6 +226,24 @@ export function stringifyConfigs(
 function stringifyConfigValue(value: unknown): string | null {
   if (typeof value === 'string') return value
   return typeof value === 'boolean' || Number.isFinite(value) ? String(value) : null
+}
+
+function checkFileOptions(options: Readonly<Record<string, unknown>>): void {
+  for (const name of ['apply', 'compose', 'serverProperties'])
+    if (![options[name] ?? []].flat().every((each) => typeof each === 'string' && each !== ''))
+      throw invalidOptionError(`${name} must be the path of a file or folder, or a list of paths`)
+  const isSet = (name: string) => options[name] !== undefined
+  const [source, ...others] = ['compose', 'serverProperties'].filter(isSet)
+  if (source === undefined) return
+  const [clash] = [
+    ...others,
+    ...['brokers', 'security', 'listeners'].filter(isSet),
+    ...(options['port'] ? ['port'] : []),
+  ]
+  if (clash !== undefined)
+    throw invalidOptionError(
+      `${clash} cannot be combined with ${source}, whose files give the brokers and their listeners. port: 0 selects free ports`,
+    )
 }
 
 function checkNodeOptions(options: Readonly<Record<string, unknown>>): void {

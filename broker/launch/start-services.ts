@@ -44,6 +44,9 @@ export const SERVICES = {
 /** The key of a service in `SERVICES`. */
 export type ServiceName = keyof typeof SERVICES
 
+/** The services in the order of their start. */
+export const SERVICE_NAMES: readonly ServiceName[] = ['schemaRegistry', 'connect', 'ksql', 'restProxy']
+
 /** The services that were started for a cluster. */
 export type ClusterServices = { readonly [Name in ServiceName]?: HostedService } & {
   /** The URL of each started service. */
@@ -60,6 +63,7 @@ export async function startServices(
     ksql,
     portOffset = 0,
     restProxy,
+    deployment,
     ...options
   }: HostOptions & {
     readonly names: readonly ServiceName[]
@@ -68,6 +72,10 @@ export async function startServices(
     readonly connect?: ConnectOptions | undefined
     readonly ksql?: KsqlOptions | undefined
     readonly restProxy?: RestProxyOptions | undefined
+    /** Its ports win over `port`. A service that it lacks takes a free port, and leaves the usual one to Docker. */
+    readonly deployment?:
+      | { readonly servicePorts: Readonly<Partial<Record<ServiceName, number>>> }
+      | undefined
   },
 ): Promise<ClusterServices> {
   const services = new Map<ServiceName, HostedService>()
@@ -79,7 +87,7 @@ export async function startServices(
       const schemaRegistry = services.get('schemaRegistry')?.endpoint ?? null
       const markerFile = connectMarkerFileOf(cluster)
       const settings = {
-        ...serviceAccessOf(cluster),
+        ...(deployment === undefined ? serviceAccessOf(cluster) : openAccessOf(cluster)),
         connect: {
           ...(name === 'connect' && (await prepareWorker(connect, printServiceError))),
           schemaRegistry,
@@ -96,7 +104,11 @@ export async function startServices(
       const definition = { ...SERVICES[name], defaultPort: SERVICES[name].defaultPort + portOffset }
       const onThread =
         name === 'schemaRegistry' ? (worker: RunningWorker) => observeRegistry(cluster, worker) : undefined
-      services.set(name, await hostService<ServiceAccess>(definition, settings, { ...options, onThread }))
+      const port = deployment === undefined ? options.port : (deployment.servicePorts[name] ?? 0)
+      services.set(
+        name,
+        await hostService<ServiceAccess>(definition, settings, { ...options, port, onThread }),
+      )
     }
   } catch (error) {
     await stop()
@@ -115,7 +127,7 @@ function connectMarkerFileOf(cluster: LocalCluster): string {
 /** Returns the settings for the services of a running cluster. The services of a secured cluster are also secured. */
 export function serviceAccessOf(cluster: LocalCluster): ServiceAccess {
   const { security, client, configs } = cluster.options
-  const access = { ...internalAccessOf(cluster), containers: containerHostsOf(cluster) }
+  const access = openAccessOf(cluster)
   if (security === null || client === null) return access
   const listeners = [
     { protocol: security.protocol, servers: cluster.bootstrapServers },
@@ -129,6 +141,10 @@ export function serviceAccessOf(cluster: LocalCluster): ServiceAccess {
     ...access,
     security: { hasTls: usesTls(security.protocol), admin: client, saslListener, configs },
   }
+}
+
+function openAccessOf(cluster: LocalCluster): ServiceAccess {
+  return { ...internalAccessOf(cluster), containers: containerHostsOf(cluster) }
 }
 
 /** Writes the message of a failed service to stderr. */

@@ -9,7 +9,7 @@ import path from 'node:path'
 import { isIpAddress } from '../base/ip-address.ts'
 import { DAY_MS } from '../base/units.ts'
 import { SECURITY_FOLDER } from '../cluster/data-directory.ts'
-import type { ClusterSecurity, SecurityProtocol } from '../cluster/node-security.ts'
+import type { ClusterSecurity, ScramUser, SecurityProtocol } from '../cluster/node-security.ts'
 import {
   type CertificateWithKey,
   createAuthority,
@@ -46,8 +46,11 @@ export function prepareSecurity(options: {
   readonly layout: ListenerLayout
   /** If set, passwords are saved in this store and are not written to the security folder. */
   readonly passwordStore?: PasswordStore | undefined
+  /** The name of the super user. Default: `admin`. */
+  readonly username?: string | undefined
+  readonly scramUsers?: readonly ScramUser[] | undefined
 }): ClusterSecurity {
-  const { layout, passwordStore } = options
+  const { layout, passwordStore, username = ADMIN_USER, scramUsers } = options
   const folder = path.resolve(options.dataDirectory, SECURITY_FOLDER)
   fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
   const files = new SecretFiles(folder)
@@ -55,7 +58,9 @@ export function prepareSecurity(options: {
   const authority = files.loadOrCreateCertificate('ca', (nowMs) =>
     createAuthority('Loupe development CA', nowMs),
   )
-  const advertisedHosts = layout.listeners.flatMap(({ advertisedHost }) => advertisedHost ?? [])
+  const advertisedHosts = layout.listeners
+    .flatMap((listener) => [listener, ...(listener.brokers ?? [])])
+    .flatMap(({ advertisedHost }) => advertisedHost ?? [])
   const hosts = [...new Set(['localhost', '127.0.0.1', '::1', os.hostname(), ...advertisedHosts])]
   files.loadOrCreateCertificate(
     'broker',
@@ -64,16 +69,16 @@ export function prepareSecurity(options: {
   )
   const adminCertificate = files.loadOrCreateCertificate(
     'admin',
-    (nowMs) => createCertificate(authority, { commonName: ADMIN_USER, hosts: [], nowMs }),
+    (nowMs) => createCertificate(authority, { commonName: username, hosts: [], nowMs }),
     { issuer: authority },
   )
   const password = passwords.admin
   files.write('truststore.p12', toTrustStore(authority.certificate, password))
   files.write('admin.p12', toKeyStore(adminCertificate, authority.certificate, password))
-  const passwordInConfigFiles = passwordStore === undefined ? password : null
-  files.write('kcat.conf', kcatConfig(layout.protocol, passwordInConfigFiles, folder))
-  const client = { username: ADMIN_USER, password, authority: authority.certificate, ...adminCertificate }
-  const properties = clientProperties(layout.protocol, passwordInConfigFiles, folder)
+  const login = { username, password: passwordStore === undefined ? password : null }
+  files.write('kcat.conf', kcatConfig(layout.protocol, login, folder))
+  const client = { username, password, authority: authority.certificate, ...adminCertificate }
+  const properties = clientProperties(layout.protocol, login, folder)
   return {
     client: { ...client, propertiesFile: files.write('client.properties', properties) },
     storeBootstrapServers: (servers) =>
@@ -87,11 +92,12 @@ export function prepareSecurity(options: {
           ? createInternalCertificate()
           : undefined,
       },
-      users: { [ADMIN_USER]: password },
+      users: { [username]: password },
+      scramUsers,
     },
     configs: {
       'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
-      'super.users': `User:${ADMIN_USER}`,
+      'super.users': `User:${username}`,
       'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512',
       'delegation.token.secret.key': passwords.tokenSecret,
       'ssl.client.auth': 'requested',
@@ -111,6 +117,12 @@ function createInternalCertificate() {
   const authority = createAuthority('Loupe internal CA', nowMs)
   const { key, certificate } = createCertificate(authority, { commonName: INTERNAL_USER, hosts: [], nowMs })
   return { pem: key + certificate, authority: authority.certificate }
+}
+
+/** The password is null if the files must not contain it. */
+interface Login {
+  readonly username: string
+  readonly password: string | null
 }
 
 interface CertificateRequirements {
@@ -200,7 +212,7 @@ class SecretFiles {
  * Returns the content of a properties file for Kafka's Java client. That client supports PEM files since Kafka 2.7, and
  * environment variables since 3.5 (KIP-887).
  */
-function clientProperties(protocol: SecurityProtocol, password: string | null, folder: string): string {
+function clientProperties(protocol: SecurityProtocol, { username, password }: Login, folder: string): string {
   const file = (name: string) => path.join(folder, name).replaceAll('\\', '/')
   const isSasl = protocol !== 'SSL'
   const loginModule = 'org.apache.kafka.common.security.scram.ScramLoginModule'
@@ -216,7 +228,7 @@ function clientProperties(protocol: SecurityProtocol, password: string | null, f
     ...(isSasl
       ? [
           'sasl.mechanism=SCRAM-SHA-512',
-          `sasl.jaas.config=${loginModule} required username="${ADMIN_USER}" password="${password ?? `\${env:${PASSWORD_VARIABLE}}`}";`,
+          `sasl.jaas.config=${loginModule} required username="${username}" password="${password ?? `\${env:${PASSWORD_VARIABLE}}`}";`,
         ]
       : ['ssl.keystore.type=PEM', `ssl.keystore.location=${file('admin.pem')}`]),
     ...(protocol === 'SASL_PLAINTEXT'
@@ -227,7 +239,7 @@ function clientProperties(protocol: SecurityProtocol, password: string | null, f
 }
 
 /** Returns the content of a librdkafka config file, for use with `kcat -F`. */
-function kcatConfig(protocol: SecurityProtocol, password: string | null, folder: string): string {
+function kcatConfig(protocol: SecurityProtocol, { username, password }: Login, folder: string): string {
   return [
     `security.protocol=${protocol}`,
     `ssl.ca.location=${path.join(folder, 'ca.pem')}`,
@@ -235,7 +247,7 @@ function kcatConfig(protocol: SecurityProtocol, password: string | null, folder:
       ? ['certificate', 'key'].map((part) => `ssl.${part}.location=${path.join(folder, 'admin.pem')}`)
       : [
           'sasl.mechanism=SCRAM-SHA-512',
-          `sasl.username=${ADMIN_USER}`,
+          `sasl.username=${username}`,
           password === null
             ? `# Add to the command: -X sasl.password="$${PASSWORD_VARIABLE}"`
             : `sasl.password=${password}`,

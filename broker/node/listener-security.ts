@@ -5,6 +5,7 @@ import type { Logger } from '../base/logger.ts'
 import type { TlsServerOptions } from '../base/network.ts'
 import {
   INTERNAL_LISTENER,
+  type ListenerSettings,
   type NodeListener,
   type NodeSecurity,
   usesSasl,
@@ -21,6 +22,7 @@ import { gssapiMechanism } from '../security/sasl/gssapi.ts'
 import type { SaslMechanism, SaslMechanisms } from '../security/sasl/mechanism.ts'
 import { oauthBearerMechanism } from '../security/sasl/oauthbearer.ts'
 import { plainMechanism } from '../security/sasl/plain.ts'
+import { readPlainUsers } from '../security/sasl/plain-users.ts'
 import { type FindScramUser, SCRAM_MECHANISMS, scramMechanism } from '../security/sasl/scram.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { followServiceKeys, readTlsIdentity, tokenKeysFrom } from './security-files.ts'
@@ -67,13 +69,17 @@ function isOnlyForNodes({ name }: NodeListener, security: NodeSecurity | null): 
  * Creates the authentication and authorization settings for the connections of a listener. @throws KafkaError
  * INVALID_CONFIG.
  */
-export function createSessionSecurity(listener: NodeListener, context: SecurityContext): SessionSecurity {
+export function createSessionSecurity(
+  listener: NodeListener & Pick<ListenerSettings, 'logins'>,
+  context: SecurityContext,
+): SessionSecurity {
   const { settings, security, access, clock, logger } = context
   if (security === null) return { ...NO_SECURITY, access }
   const { username, password } = security.internal
   const acceptsOnlyNodes = isOnlyForNodes(listener, security)
   const acceptsNodes = acceptsOnlyNodes || listener.name === security.interBroker.name
-  const users = new Map(acceptsOnlyNodes ? [] : Object.entries(security.users))
+  const plainUsers = listener.logins?.plainUsers ?? readPlainUsers(settings.jaasConfig)
+  const users = new Map(acceptsOnlyNodes ? [] : Object.entries({ ...security.users, ...plainUsers }))
   if (acceptsNodes) users.set(username, password)
   const mapPrincipal = parsePrincipalMapping(settings.principalMappingRules)
   return {
@@ -84,7 +90,7 @@ export function createSessionSecurity(listener: NodeListener, context: SecurityC
           clock,
           logger,
           mechanisms: createSaslMechanisms(
-            acceptsOnlyNodes ? ['PLAIN'] : settings.saslMechanisms,
+            acceptsOnlyNodes ? ['PLAIN'] : (listener.logins?.mechanisms ?? settings.saslMechanisms),
             users,
             context,
           ),
@@ -137,7 +143,7 @@ function createSaslMechanisms(
       case 'GSSAPI':
         return gssapiMechanism({
           clock,
-          readKeys: followServiceKeys(settings.kerberos.jaasConfig),
+          readKeys: followServiceKeys(settings.jaasConfig),
           toUsername: parseNameRules(settings.kerberos.nameRules),
         })
       case 'OAUTHBEARER':

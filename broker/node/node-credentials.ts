@@ -45,12 +45,16 @@ export async function createInitialCredentials({
   clusterId,
 }: NodeOptions): Promise<readonly UserScramCredentialRecord[]> {
   const mechanisms = Object.keys(SCRAM_MECHANISMS) as ScramName[] // The cast is safe, because the keys of `SCRAM_MECHANISMS` are the mechanism names.
+  const users = [
+    ...Object.entries(security?.users ?? {}).flatMap(([name, password]) =>
+      mechanisms.map((mechanism) => ({ name, mechanism, password })),
+    ),
+    ...(security?.scramUsers ?? []),
+  ]
   const records: UserScramCredentialRecord[] = []
-  for (const [name, password] of Object.entries(security?.users ?? {})) {
-    for (const mechanism of mechanisms) {
-      const credential = await createScramCredential(mechanism, password, Buffer.from(clusterId + name))
-      records.push({ name, mechanism: SCRAM_MECHANISMS[mechanism].id, ...credential })
-    }
+  for (const { name, mechanism, password } of users) {
+    const credential = await createScramCredential(mechanism, password, Buffer.from(clusterId + name))
+    records.push({ name, mechanism: SCRAM_MECHANISMS[mechanism].id, ...credential })
   }
   return records
 }

@@ -72,7 +72,7 @@ export function createServiceSecurity({
       // Skip the host name check: the brokers run on this machine, but a user-supplied certificate can name any host.
       const tlsOptions =
         saslListener.protocol === 'SASL_SSL' ? { trustedCertificates, checksHostName: false } : null
-      for (const mechanism of ['SCRAM-SHA-512', 'SCRAM-SHA-256'] as const) {
+      for (const mechanism of ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const) {
         const access = { sasl: { mechanism, username, password }, tls: tlsOptions }
         if (settings.saslMechanisms.includes(mechanism) && (await canLogIn(saslListener.servers, access)))
           return true

@@ -237,9 +237,9 @@ export function toLocalSettings({
   if (propertiesFile === undefined)
     return { bootstrapServers, schemaRegistry, ksqlUrl, security, secrets: {} }
   const siblingFilePath = (name: string) => path.join(path.dirname(propertiesFile), name)
-  const protocol = SecurityProtocol.parse(
-    /^security\.protocol=(\w+)/m.exec(fs.readFileSync(propertiesFile, 'utf8'))?.[1],
-  )
+  const properties = fs.readFileSync(propertiesFile, 'utf8')
+  const protocol = SecurityProtocol.parse(/^security\.protocol=(\w+)/m.exec(properties)?.[1])
+  const username = / username="([^"]+)"/.exec(properties)?.[1] ?? 'admin'
   const [password] = fs.readFileSync(siblingFilePath('passwords'), 'utf8').split('\n')
   return {
     bootstrapServers,
@@ -248,9 +248,9 @@ export function toLocalSettings({
     security: {
       ...security,
       protocol,
-      username: 'admin',
-      registryUsername: 'admin',
-      connectUsername: 'admin',
+      username,
+      registryUsername: username,
+      connectUsername: username,
       trustStore: siblingFilePath('ca.pem'),
       keyStore: siblingFilePath('admin.pem'),
     },

@@ -1,4 +1,5 @@
 /** Maps `security.protocol`, `sasl.*` and `ssl.*` to the settings of a secured network. */
+import { splitJaas } from '../../base/jaas-text.ts'
 import { describeError } from '../../base/logger.ts'
 import type { TlsClientOptions } from '../../base/network.ts'
 import { type OauthSources, readExtensions, readOauthSettings } from '../../base/oauth-settings.ts'
@@ -23,13 +24,6 @@ const MISSING_OAUTH_SETTINGS: Readonly<Record<RequiredOauthField, readonly [name
     grantUsername: [JAAS, 'needs the option oauth.password.grant.username'],
     grantSecret: [JAAS, 'needs the option oauth.password.grant.password'],
   }
-/** A quoted string, a comment, a separator, or a word. */
-const JAAS_TOKEN = /"((?:\\.|[^\\"])*)"|'((?:\\.|[^\\'])*)'|(\/\/[^\n]*|\/\*.*?\*\/)|[^\s"';=]+|\S/gs
-/** The escapes of java.io.StreamTokenizer, with which Kafka reads the JAAS config. */
-const JAAS_ESCAPE = /\\([0-3][0-7]{2}|[0-7]{1,2}|.)/gs
-const ESCAPE_LETTERS = 'abtnvfr'
-/** The character code of `\a`. The codes of the other letters follow it in order. */
-const FIRST_ESCAPE_CODE = 7
 
 /** Returns null for PLAINTEXT. @throws KafkaError INVALID_CONFIG. */
 export function readClientAccess(
@@ -148,22 +142,16 @@ function readTokenSource(
 function parseJaasOptions(config: string): Map<string, string> {
   const options = new Map<string, string>()
   if (config === '') return options
-  const tokens = [...config.matchAll(JAAS_TOKEN)].filter((token) => token[3] === undefined)
+  const tokens = splitJaas(config)
   const syntaxError = invalidProperty(JAAS, 'must have the form: MODULE required name="value" … ;')
-  if (tokens.pop()?.[0] !== ';' || tokens.length % 3 !== 2) throw syntaxError
+  if (tokens.pop()?.text !== ';' || tokens.length % 3 !== 2) throw syntaxError
   for (let index = 2; index < tokens.length; index += 3) {
     const [name, separator, value] = tokens.slice(index, index + 3)
-    if (name === undefined || separator?.[0] !== '=' || value === undefined || /^["';=]$/.test(value[0]))
+    if (name === undefined || separator?.text !== '=' || value === undefined || /^["';=]$/.test(value.text))
       throw syntaxError
-    options.set(name[0], (value[1] ?? value[2])?.replaceAll(JAAS_ESCAPE, resolveEscape) ?? value[0])
+    options.set(name.text, value.value)
   }
   return options
-}
-
-function resolveEscape(_match: string, escaped: string): string {
-  if (/^[0-7]/.test(escaped)) return String.fromCharCode(Number.parseInt(escaped, 8))
-  const letterIndex = ESCAPE_LETTERS.indexOf(escaped)
-  return letterIndex < 0 ? escaped : String.fromCharCode(FIRST_ESCAPE_CODE + letterIndex)
 }
 
 function readTls(properties: PropertyReader, readFile: FileReader | undefined): TlsClientOptions {

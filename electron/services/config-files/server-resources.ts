@@ -1,9 +1,9 @@
 /** Turns Strimzi's `Kafka` and `KafkaNodePool` into the settings of a local cluster. It does no I/O. */
 import { z } from 'zod'
-import { checkConfigs, KafkaError, type KafkaRelease, parseRelease } from '#broker'
+import { type KafkaRelease, parseRelease } from '#broker'
 import { brokerConfigs } from '#broker/config/broker-configs'
 import { MAX_LOCAL_BROKERS } from '#contract/local-cluster'
-import { findNearestName } from '#contract/logic/nearest-name'
+import { findReasonToSkip, limitReplicas } from '../shared/deployment/plan-configs.ts'
 import type { ConfigFiles } from './read-files.ts'
 import { choice, resource, Settings } from './resource-fields.ts'
 
@@ -21,10 +21,6 @@ const NodePool = resource(
 )
 
 const DEFAULT_BROKER_COUNT = 3
-const REPLICA_CONFIG = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/
-/** Strimzi ignores most of these too. The files of a project must not change who reaches the cluster, or where it writes. */
-const DEPLOYMENT_CONFIG =
-  /^(listener|advertised\.|inter\.broker\.listener|controller\.listener|sasl\.|ssl\.|security\.|authorizer\.|super\.users|remote\.log\.|rsm\.|rlmm\.|strimzi\.|inter\.broker\.protocol)|\.(dirs?|path|file)$/
 
 export interface ServerSettings {
   readonly brokers: number
@@ -64,7 +60,7 @@ export function readServerSettings(files: ConfigFiles, chosenCount: number | und
     )
   const configs: Record<string, string> = {}
   for (const [name, text] of Object.entries(config)) {
-    const value = REPLICA_CONFIG.test(name) && Number(text) > brokers ? String(brokers) : text
+    const value = limitReplicas(name, text, brokers)
     const reason = findReasonToSkip(name, value)
     if (reason === null) configs[name] = value
     if (reason !== null || value !== text)
@@ -74,19 +70,4 @@ export function readServerSettings(files: ConfigFiles, chosenCount: number | und
     else if (brokerConfigs.get(name)?.hasEffect === false) listUnused(locate('config', name), [name])
   }
   return { brokers, release: release ?? undefined, configs }
-}
-
-function findReasonToSkip(name: string, value: string): string | null {
-  if (DEPLOYMENT_CONFIG.test(name)) return 'It belongs to the deployment.'
-  if (!brokerConfigs.has(name)) {
-    const nearestName = findNearestName(name, [...brokerConfigs.keys()])
-    return nearestName === null ? 'Loupe does not have this config.' : `Did you mean ${nearestName}?`
-  }
-  try {
-    checkConfigs({ [name]: value })
-    return null
-  } catch (error) {
-    if (error instanceof KafkaError) return error.message
-    throw error
-  }
 }

@@ -17,6 +17,8 @@ MAX_NAME_LENGTH = 60
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("loupe_apply", "YAML files or folders that the cluster starts with", type="paths")
+    parser.addini("loupe_compose", "Compose files whose cluster Loupe replaces", type="paths")
+    parser.addini("loupe_server_properties", "the server.properties of each broker", type="paths")
     parser.addini("loupe_args", "flags of `loupe cluster`", type="args")
     parser.addoption("--loupe-keep", metavar="DIR", help="keep the cluster's data of each failed test in DIR")
 
@@ -24,7 +26,11 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 @pytest.fixture(scope="session")
 def loupe_cluster(pytestconfig: pytest.Config) -> Iterator[Loupe]:
     """The cluster, for fixtures that outlive a test."""
-    files = [f"--apply={path}" for path in pytestconfig.getini("loupe_apply")]
+    files = [
+        f"--{option.replace('_', '-')}={path}"
+        for option in ("apply", "compose", "server_properties")
+        for path in pytestconfig.getini(f"loupe_{option}")
+    ]
     with Loupe(*files, *pytestconfig.getini("loupe_args")) as cluster:
         yield cluster
 

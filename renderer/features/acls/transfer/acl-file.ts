@@ -1,6 +1,7 @@
 /** Formats and parses ACLs as CSV, JSON and kafka-acls.sh commands. */
 import { ACL_WILDCARD, Acl, aclCommand, aclKey } from '#contract/acls'
 import { type CsvForm, formatCsvText } from '#contract/logic/csv-text'
+import { parseAclCommands } from '#contract/logic/parse-acl-commands'
 import { formatShellCommand } from '#contract/logic/shell-command'
 import { lineNumberAt, parseJsonFile, unwrapText } from '#contract/logic/text-file'
 import {
@@ -11,7 +12,6 @@ import {
   normalizeColumnName,
   readTable,
 } from '#contract/logic/text-table'
-import { parseAclCommands } from './parse-acl-commands.ts'
 
 export type AclFormat = 'csv' | 'json' | 'sh'
 

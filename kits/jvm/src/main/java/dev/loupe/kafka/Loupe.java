@@ -62,6 +62,8 @@ public final class Loupe implements AutoCloseable {
   static Loupe start(LoupeTest settings) {
     var args = new ArrayList<>(List.of(settings.args()));
     for (var file : settings.apply()) args.add("--apply=" + file);
+    for (var file : settings.compose()) args.add("--compose=" + file);
+    for (var file : settings.serverProperties()) args.add("--server-properties=" + file);
     return new Loupe(args.toArray(String[]::new));
   }
 
@@ -177,6 +179,11 @@ public final class Loupe implements AutoCloseable {
   /** Makes later resets keep the present topics, schemas and settings. */
   public void saveBaseline() {
     post("/baseline", Map.of());
+  }
+
+  /** Like {@link #saveBaseline}, and also keeps the records. */
+  public void saveBaselineWithRecords() {
+    post("/baseline", Map.of("records", true));
   }
 
   /** Copies the cluster to a new folder, and returns the command that opens it. */

@@ -19,6 +19,12 @@ public @interface LoupeTest {
   /** YAML files or folders that the cluster starts with, relative to the working directory. */
   String[] apply() default {};
 
+  /** Compose files whose cluster Loupe replaces. With {@code --port=0} in {@link #args}, it takes free ports. */
+  String[] compose() default {};
+
+  /** Like {@link #compose}, for the server.properties of each broker. */
+  String[] serverProperties() default {};
+
   /** Flags of {@code loupe cluster}. */
   String[] args() default {};
 }

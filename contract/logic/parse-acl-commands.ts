@@ -1,6 +1,6 @@
 /** Parses `kafka-acls.sh --add` commands into ACLs. Source: Kafka's AclCommand. */
 import { split } from 'shlex'
-import { ACL_WILDCARD, AclResourceType, CLUSTER_RESOURCE_NAME, RESOURCE_CLI_OPTIONS } from '#contract/acls'
+import { ACL_WILDCARD, AclResourceType, CLUSTER_RESOURCE_NAME, RESOURCE_CLI_OPTIONS } from '../acls.ts'
 
 type CommandOptions = ReadonlyMap<string, readonly string[]>
 
@@ -33,7 +33,7 @@ const OPERATIONS_BY_ROLE_FLAG: Readonly<Record<string, Partial<Record<AclResourc
 /**
  * Returns the ACLs of the commands without validating them. @throws SyntaxError for a command that does not add ACLs.
  */
-export function parseAclCommands(text: string): readonly object[] {
+export function parseAclCommands(text: string) {
   const lines = text
     .replace(/\r\n?/g, '\n')
     // A line continues after a backslash in sh, a caret in cmd.exe and a backtick in PowerShell.
@@ -63,7 +63,7 @@ function parseOptions(words: readonly string[], commandNumber: number): CommandO
   return options
 }
 
-function resourceOperationsOf(options: CommandOptions): readonly object[] {
+function resourceOperationsOf(options: CommandOptions) {
   const roles = Object.entries(OPERATIONS_BY_ROLE_FLAG).filter(([name]) => options.has(name))
   return AclResourceType.options.flatMap((resourceType) => {
     const operations =
@@ -78,7 +78,7 @@ function resourceOperationsOf(options: CommandOptions): readonly object[] {
   })
 }
 
-function principalsOf(options: CommandOptions): readonly object[] {
+function principalsOf(options: CommandOptions) {
   return ['allow', 'deny'].flatMap((permission) => {
     const hosts = options.get(`--${permission}-host`) ?? [ACL_WILDCARD]
     return (options.get(`--${permission}-principal`) ?? []).flatMap((principal) =>

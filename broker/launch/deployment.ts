@@ -1,0 +1,39 @@
+/**
+ * What a Compose file or a `server.properties` adds to a local cluster. The file's listeners stand beside Loupe's own
+ * listener, on which the brokers, the services and the app reach the cluster whatever the file says.
+ */
+import type { LocalCluster } from '../cluster/local-cluster.ts'
+import type { ListenerSettings, ScramUser } from '../cluster/node-security.ts'
+import type { ServiceName } from './start-services.ts'
+
+/** Loupe's own super user in such a cluster. Many files define an `admin`, with rights of their own. */
+export const DEPLOYMENT_ADMIN = 'loupe-admin'
+
+/** The parts of a file that the other options of a cluster cannot express. */
+export interface DeploymentAccess {
+  /** Applications on this machine use the first one. */
+  readonly listeners: readonly ListenerSettings[]
+  readonly scramUsers: readonly ScramUser[]
+  /** 0 selects a free port. The services ask for no login, as in a Compose file. */
+  readonly servicePorts: Readonly<Partial<Record<ServiceName, number>>>
+}
+
+/** What Loupe has made of a file, as sentences. */
+export interface DeploymentReport {
+  readonly taken: readonly string[]
+  readonly leftOut: readonly string[]
+  /** Which services stay with Docker, and how they reach the cluster. */
+  readonly docker: readonly string[]
+}
+
+/** Returns the addresses for applications on this machine: those of the file, if the cluster has one. */
+export function bootstrapOf(cluster: LocalCluster, deployment: DeploymentAccess | undefined): string {
+  const listener = deployment?.listeners[0]
+  if (listener === undefined) return cluster.bootstrapServers
+  return cluster.brokers
+    .map(({ nodeId, listenerPorts }) => {
+      const host = (listener.brokers?.[nodeId - 1] ?? listener).advertisedHost
+      return `${host}:${listenerPorts[listener.name]}`
+    })
+    .join(',')
+}

@@ -1,0 +1,64 @@
+/** Selects the configs of another cluster that a local cluster can take. */
+import { checkConfigs, KafkaError } from '#broker'
+import { brokerConfigs } from '#broker/config/broker-configs'
+import { groupBy } from '#contract/logic/group-by'
+import { findNearestName } from '#contract/logic/nearest-name'
+import type { BrokerDefinition } from './broker-definition.ts'
+import type { Notes } from './notes.ts'
+
+const REPLICA_CONFIG = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/
+/** Strimzi ignores most of these too. The files of a project must not change who reaches the cluster, or where it writes. */
+const DEPLOYMENT_CONFIG =
+  /^(listener|advertised\.|inter\.broker\.listener|controller\.listener|sasl\.|ssl\.|security\.|authorizer\.|super\.users|remote\.log\.|rsm\.|rlmm\.|strimzi\.|inter\.broker\.protocol)|\.(dirs?|path|file)$/
+/** The plans of the brokers, the listeners and the logins read these, or replace them with Loupe's own nodes. */
+const PLANNED_CONFIG =
+  /^(listeners|listener\.security\.protocol\.map|advertised\..*|port|host\.name|(node|broker)\.id|broker\.rack|process\.roles|zookeeper\..*|controller\.(listener\.names|quorum\.(voters|bootstrap\.servers))|(security\.)?inter\.broker\.(listener\.name|protocol)|sasl\.mechanism\..*|authorizer\.class\.name|super\.users)$|(^|\.)(sasl\.(jaas\.config|enabled\.mechanisms)|ssl\.(client\.auth|principal\.mapping\.rules|(key|trust)(store)?\.(location|password|type)))$/
+
+/** Returns the value, or the number of brokers if the value asks for more replicas. */
+export function limitReplicas(name: string, value: string, brokerCount: number): string {
+  return REPLICA_CONFIG.test(name) && Number(value) > brokerCount ? String(brokerCount) : value
+}
+
+/** Returns null for a config that a local cluster takes. */
+export function findReasonToSkip(name: string, value: string): string | null {
+  if (DEPLOYMENT_CONFIG.test(name)) return 'It belongs to the deployment.'
+  if (!brokerConfigs.has(name)) {
+    const nearestName = findNearestName(name, [...brokerConfigs.keys()])
+    return nearestName === null ? 'Loupe does not have this config.' : `Did you mean ${nearestName}?`
+  }
+  try {
+    checkConfigs({ [name]: value })
+    return null
+  } catch (error) {
+    if (error instanceof KafkaError) return error.message
+    throw error
+  }
+}
+
+/** All brokers of a local cluster have the same configs: those of the first broker that sets them. */
+export function planConfigs(brokers: readonly BrokerDefinition[], notes: Notes): Record<string, string> {
+  const configs: Record<string, string> = {}
+  const skipped: { name: string; reason: string }[] = []
+  const names = new Set(brokers.flatMap(({ properties }) => [...properties.keys()]))
+  for (const name of [...names].filter((each) => !PLANNED_CONFIG.test(each))) {
+    const values = brokers.map(({ properties }) => properties.get(name))
+    const text = values.find((each) => each !== undefined) ?? ''
+    const value = limitReplicas(name, text, brokers.length)
+    const reason = name.startsWith('confluent.')
+      ? 'It belongs to Confluent Platform.'
+      : findReasonToSkip(name, value)
+    if (reason === null) configs[name] = value
+    const remark = [
+      reason,
+      value !== text && `It is lowered to ${brokers.length}, the number of brokers.`,
+      new Set(values).size > 1 && 'It differs between the brokers, which all get the first value.',
+      brokerConfigs.get(name)?.hasEffect === false && 'It has no effect in Loupe.',
+    ].find((each) => typeof each === 'string')
+    if (remark !== undefined) skipped.push({ name, reason: remark })
+  }
+  const takenNames = Object.keys(configs).filter((name) => brokerConfigs.get(name)?.hasEffect !== false)
+  if (takenNames.length > 0) notes.take(`The configs ${takenNames.join(', ')}.`)
+  for (const [reason, items] of groupBy(skipped, (item) => item.reason))
+    notes.leaveOut(`${items.map(({ name }) => name).join(', ')}: ${reason}`)
+  return configs
+}

@@ -1,0 +1,204 @@
+/**
+ * Plans a local cluster that equals the one of Compose files or `server.properties` files. It only reads files: it runs
+ * no command of theirs, and connects to no host that they name.
+ */
+import { type ContainerOptions, findPortRange, type KafkaRelease } from '#broker'
+import { isIpv4Address } from '#broker/base/ip-address'
+import { type ListenerSettings, type ScramUser, usesTls } from '#broker/cluster/node-security'
+import { CONTAINER_PORT_OFFSET } from '#broker/http/port-relay'
+import { createContainerListener } from '#broker/launch/container-access'
+import type { DeploymentAccess, DeploymentReport } from '#broker/launch/deployment'
+import { SERVICE_NAMES, SERVICES } from '#broker/launch/start-services'
+import type { Acl } from '#broker/security/acl'
+import { plural } from '#contract/logic/format-number'
+import type { BrokerDefinition } from './broker-definition.ts'
+import { readLoopbackNames, refuse } from './local-files.ts'
+import { Notes } from './notes.ts'
+import { planConfigs } from './plan-configs.ts'
+import { planListeners } from './plan-listeners.ts'
+import { planSecurityConfigs } from './plan-logins.ts'
+import { describeDocker, type ServicePlan } from './plan-services.ts'
+import type { SetupTopic } from './plan-setup.ts'
+import { readCompose, readProperties } from './read-sources.ts'
+
+/** The names of Loupe's own listeners. */
+const OWN_NAMES: readonly string[] = ['INTERNAL', 'CONTROLLER', 'CONTAINERS']
+const FIRST_CONTAINER_PORT = 9_092 + CONTAINER_PORT_OFFSET
+
+export interface DeploymentSource {
+  readonly kind: 'compose' | 'server-properties'
+  readonly paths: readonly string[]
+  /** True to take free ports instead of those of the files, so that several clusters can run. */
+  readonly hasFreePorts?: boolean | undefined
+  /** The address of the files' listeners, which then advertise the files' names. Default: loopback. */
+  readonly bindHost?: string | undefined
+  /** Default: containers get a listener on loopback if a service stays with Docker. */
+  readonly containers?: ContainerOptions | undefined
+}
+
+export interface Deployment extends DeploymentAccess, Omit<ServicePlan, 'ports'> {
+  readonly brokers: number
+  readonly release: KafkaRelease | undefined
+  readonly racks: readonly string[]
+  readonly configs: Record<string, string>
+  /** The protocol of Loupe's own listener. */
+  readonly security: 'sasl_plaintext' | undefined
+  readonly topics: readonly SetupTopic[]
+  readonly acls: readonly Acl[]
+  /** `addresses` are those for containers, which are known after the start. */
+  describe(addresses?: Parameters<typeof describeDocker>[1]): DeploymentReport
+}
+
+/** @throws AppError with code `invalid-input`, and a message that names the cause. */
+export async function readDeployment(
+  source: DeploymentSource,
+  environment: NodeJS.ProcessEnv = process.env,
+): Promise<Deployment> {
+  const { hasFreePorts = false, bindHost } = source
+  for (const host of [bindHost, source.containers?.bindHost])
+    if (host !== undefined && !isIpv4Address(host))
+      refuse(`A listener binds to an IPv4 address such as 172.17.0.1, not to "${host}".`)
+  const notes = new Notes()
+  const variables = new Map(Object.entries(environment).map(([name, value = '']) => [name, value]))
+  const { brokers, release, setup, plan, takenPorts, docker } =
+    source.kind === 'compose'
+      ? readCompose(source.paths, variables, notes)
+      : readProperties(source.paths, notes)
+  const racks = describeBrokers(brokers, release, notes)
+  const { listeners, inner } = planListeners(
+    brokers,
+    { hasFreePorts, bindHost, loopbackNames: readLoopbackNames() },
+    notes,
+  )
+  for (const listener of listeners) notes.take(describeListener(listener))
+  const { ports, ...services } = plan
+  for (const name of SERVICE_NAMES.filter((each) => ports[each] !== undefined)) {
+    if (hasFreePorts) ports[name] = 0
+    notes.take(
+      `The ${SERVICES[name].name}, on ${ports[name] ? `port ${ports[name]}` : 'a free port'} and without a login.`,
+    )
+  }
+  if (source.containers !== undefined || docker.names.length > 0) {
+    const usedPorts = [
+      ...takenPorts,
+      ...listeners.flatMap((each) => each.brokers?.map(({ port }) => port) ?? []),
+    ]
+    const port =
+      source.containers?.port ??
+      (hasFreePorts ? 0 : await findContainerPort(source, brokers.length, usedPorts))
+    listeners.push({
+      ...createContainerListener({ ...source.containers, port }, { ...inner, port }),
+      logins: inner.logins,
+    })
+  }
+  const [first = refuse('The files have no broker.')] = brokers
+  const hasAuthorizer = Boolean(first.properties.get('authorizer.class.name'))
+  const isSecured = hasAuthorizer || listeners.some(({ protocol }) => protocol !== 'PLAINTEXT')
+  const tlsListener = listeners.find(({ protocol }) => usesTls(protocol))?.name
+  const configs = {
+    ...planConfigs(brokers, notes),
+    ...(isSecured && planSecurityConfigs(first, tlsListener, notes)),
+  }
+  const scramUsers = isSecured ? [...listImageUsers(first, listeners), ...setup.scramUsers] : []
+  describeUsers(listeners, scramUsers, notes)
+  const topics = [...setup.topics.values()]
+  if (topics.length > 0) notes.take(`The topics ${topics.map(({ name }) => name).join(', ')}.`)
+  if (setup.acls.length > 0 && hasAuthorizer) notes.take(`${plural(setup.acls.length, 'ACL')}.`)
+  else if (setup.acls.length > 0) notes.leaveOut('The ACLs: the brokers have no authorizer.')
+  return {
+    ...services,
+    brokers: brokers.length,
+    release,
+    racks,
+    configs,
+    security: isSecured ? 'sasl_plaintext' : undefined,
+    listeners: renameListeners(listeners, { ownName: isSecured ? 'SASL_PLAINTEXT' : 'PLAINTEXT' }),
+    scramUsers,
+    servicePorts: ports,
+    topics,
+    acls: hasAuthorizer ? setup.acls : [],
+    describe: (addresses = {}) => ({
+      taken: [...notes.taken],
+      leftOut: [...notes.leftOut],
+      docker: describeDocker(docker, addresses),
+    }),
+  }
+}
+
+/** Returns the racks. */
+function describeBrokers(
+  brokers: readonly BrokerDefinition[],
+  release: KafkaRelease | undefined,
+  notes: Notes,
+): string[] {
+  const racks = brokers.flatMap(({ properties }) => properties.get('broker.rack') || [])
+  const hasRacks = racks.length === brokers.length
+  notes.take(
+    `${plural(brokers.length, 'broker')} (${brokers.map(({ name }) => name).join(', ')})${release ? `, as Kafka ${release}` : ''}${hasRacks ? `, in the racks ${racks.join(', ')}` : ''}.`,
+  )
+  if (!hasRacks && racks.length > 0) notes.leaveOut('broker.rack: not every broker has one.')
+  const ids = brokers.map(
+    ({ properties }, index) => properties.get('node.id') ?? properties.get('broker.id') ?? String(index + 1),
+  )
+  if (ids.some((id, index) => id !== String(index + 1)))
+    notes.leaveOut(`The broker ids ${ids.join(', ')}: Loupe counts from 1.`)
+  return hasRacks ? racks : []
+}
+
+function describeListener({ name, protocol, brokers = [], logins }: ListenerSettings): string {
+  const addresses = brokers.map(({ advertisedHost, port }) =>
+    port === 0 ? `a free port of ${advertisedHost}` : `${advertisedHost}:${port}`,
+  )
+  return `The listener ${name} (${[protocol, ...(logins?.mechanisms ?? [])].join(', ')}) at ${[...new Set(addresses)].join(', ')}.`
+}
+
+function describeUsers(
+  listeners: readonly ListenerSettings[],
+  scramUsers: readonly ScramUser[],
+  notes: Notes,
+): void {
+  const plainNames = new Set(listeners.flatMap(({ logins }) => Object.keys(logins?.plainUsers ?? {})))
+  const scramNames = new Set(scramUsers.map(({ name }) => name))
+  if (plainNames.size > 0) notes.take(`The PLAIN users ${[...plainNames].join(', ')}.`)
+  if (scramNames.size > 0) notes.take(`The SCRAM users ${[...scramNames].join(', ')}.`)
+  if (plainNames.size + scramNames.size === 0 && listeners.some(({ logins }) => logins !== undefined))
+    notes.leaveOut('The users of SASL: the files define none that Loupe can read.')
+}
+
+function listImageUsers({ users }: BrokerDefinition, listeners: readonly ListenerSettings[]): ScramUser[] {
+  return (['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)
+    .filter((mechanism) => listeners.some(({ logins }) => logins?.mechanisms.includes(mechanism)))
+    .flatMap((mechanism) => Object.entries(users).map(([name, password]) => ({ name, mechanism, password })))
+}
+
+/** Clients never see the name of a listener. One that Loupe needs for itself gets a suffix. */
+function renameListeners(
+  listeners: readonly ListenerSettings[],
+  { ownName }: { readonly ownName: string },
+): ListenerSettings[] {
+  const usedNames = new Set([ownName, ...OWN_NAMES])
+  return listeners.map((listener) => {
+    if (listener.brokers === undefined) return listener
+    let name = listener.name.replaceAll(/\W/g, '_')
+    while (usedNames.has(name)) name += '_FILE'
+    usedNames.add(name)
+    return { ...listener, name }
+  })
+}
+
+async function findContainerPort(
+  { containers }: DeploymentSource,
+  count: number,
+  usedPorts: readonly number[],
+): Promise<number> {
+  const host = containers?.bindHost ?? '127.0.0.1'
+  const overlaps = (first: number) => usedPorts.some((port) => port >= first && port < first + count)
+  let firstPort = FIRST_CONTAINER_PORT
+  while (overlaps(firstPort)) firstPort += 100
+  const port = await findPortRange(host, { firstPort, count }).catch(() =>
+    refuse(
+      `Containers cannot connect, because ${host} is not an address of this machine. Start Docker first, or choose another address.`,
+    ),
+  )
+  return overlaps(port) ? 0 : port
+}

@@ -1,0 +1,84 @@
+/** Recognises what a service of a Compose file is, by its image, its variables and its command. */
+import type { KafkaRelease, ServiceName } from '#broker'
+import { KAFKA_RELEASES } from '#broker'
+import type { ComposeService } from './compose-file.ts'
+
+/** A `tool` has the image of a broker and another command, which usually creates topics. */
+export type ServiceKind = ServiceName | 'kafka' | 'redpanda' | 'zookeeper' | 'ui' | 'tool' | 'other'
+
+const KINDS_BY_IMAGE: readonly (readonly [RegExp, ServiceKind])[] = [
+  [/zookeeper(?!.*kafka)[^/]*$|zoonavigator/, 'zookeeper'],
+  [
+    /kafka-?ui|kafdrop|akhq|kafkahq|kowl|control-center|redpanda.*\/console|vectorized\/console|kafka-manager|cmak|kouncil|kafka-?magic|kpow|conduktor-(console|platform)|kafka-(map|eagle)|(topics|registry|connect)-ui/,
+    'ui',
+  ],
+  [/(^|[/-])schema-registry$/, 'schemaRegistry'],
+  [/cp-(kafka|server)-connect|debezium\/connect|kafka-connect-datagen/, 'connect'],
+  [/ksql(db)?-server$/, 'ksql'],
+  [/kafka-rest$/, 'restProxy'],
+  [/ksql(db)?-cli$|(^|\/)(cp-)?(kcat|kafkacat)$/, 'tool'],
+  [/(^|\/)redpanda(-nightly)?$/, 'redpanda'],
+  [
+    /(^|[/-])(kafka(-native|-kraft|-docker|-zookeeper)?|cp-server|confluent-local|fast-data-dev|kafka_\d.*)$/,
+    'kafka',
+  ],
+]
+const BROKER_VARIABLE = /^KAFKA_(CFG_)?(ADVERTISED_(LISTENERS|HOST_NAME)|PROCESS_ROLES)$/
+const BROKER_COMMAND =
+  /kafka-server-start|docker\/(run|launch)|start-kafka|\/run\.sh|__cacert_entrypoint|^start$/
+
+/** `commands` are those of the service's script. */
+export function kindOf(service: ComposeService, commands: readonly (readonly string[])[]): ServiceKind {
+  const kind = KINDS_BY_IMAGE.find(([pattern]) => pattern.test(splitImage(service).name))?.[1]
+  const words = commands.flat()
+  const hasListeners = [...service.environment].some(
+    ([name, value]) => BROKER_VARIABLE.test(name) && value !== 'ignored',
+  )
+  const isPublished = service.ports.length > 0 || service.usesHostNetwork
+  if (kind === 'redpanda') return words.length === 0 || /\bstart\b/.test(words.join(' ')) ? kind : 'tool'
+  if (
+    words.some((word) => word.includes('zookeeper-server-start')) &&
+    !words.some((word) => BROKER_COMMAND.test(word))
+  )
+    return 'zookeeper'
+  if (kind === 'kafka')
+    return service.command.length === 0 ||
+      words.some((word) => BROKER_COMMAND.test(word)) ||
+      (hasListeners && isPublished)
+      ? kind
+      : 'tool'
+  // An application can get a broker's variables by mistake, or through a shared env_file.
+  const isNamedBroker = /kafka|broker/i.test(`${service.name} ${service.image}`)
+  return (
+    kind ??
+    (hasListeners && isNamedBroker && !/connect|export|consum|produc/i.test(service.name) ? 'kafka' : 'other')
+  )
+}
+
+/** Returns the version of Kafka in the image, such as `3.7`, or null if its tag does not tell. */
+export function findKafkaVersion(service: ComposeService): string | null {
+  const { name, tag } = splitImage(service)
+  // wurstmeister puts the version of Scala first, and Strimzi its own.
+  const [, major, minor = '0'] =
+    /^v?(\d+)(?:\.(\d+))?/.exec(tag.replace(/^(2\.1\d|.*-kafka)-(?=\d+\.)/, '')) ?? []
+  if (/debezium|redpanda|fast-data-dev/.test(name)) return null
+  if (major === undefined) return name.includes('wurstmeister') ? '2.8' : null
+  if (!/(^|\/)(cp-|confluent)/.test(name)) return /^\d+$/.test(tag) ? lastOfMajor(major) : `${major}.${minor}`
+  if (Number(major) >= 7) return `${Number(major) - 4}.${minor}`
+  return Number(major) >= 5 ? `2.${Number(minor) + (major === '6' ? 6 : 0)}` : '1.1'
+}
+
+/** Returns the nearest release that Loupe can act as. */
+export function toRelease(version: string): KafkaRelease | undefined {
+  const isReached = (release: string) => release.localeCompare(version, 'en', { numeric: true }) >= 0
+  return KAFKA_RELEASES.find(isReached)
+}
+
+function lastOfMajor(major: string): string {
+  return KAFKA_RELEASES.findLast((release) => release.startsWith(`${major}.`)) ?? `${major}.0`
+}
+
+function splitImage({ image }: ComposeService) {
+  const [, name = '', tag = ''] = /^(.*?)(?::([^:/@]*))?(?:@.*)?$/s.exec(image.trim().toLowerCase()) ?? []
+  return { name, tag }
+}

@@ -1,0 +1,34 @@
+/** The files with which `loupe cluster` and the library start a cluster. Their readers load only if there are any. */
+import type { ClusterServices, LocalCluster } from '#broker'
+import type { DeploymentSource } from './services/shared/deployment/read-deployment.ts'
+
+/** `defaults` are the settings of the files, over which the user's options win. @throws AppError. */
+export async function openStartFiles({
+  apply,
+  brokerCount,
+  source,
+}: {
+  readonly apply: readonly string[] | undefined
+  readonly brokerCount: number | undefined
+  readonly source: DeploymentSource | undefined
+}) {
+  const deployment = source && (await openDeployment(source))
+  const project =
+    apply && (await (await import('./project.ts')).openProject(apply, deployment?.brokers ?? brokerCount))
+  const defaults = deployment
+    ? { ...deployment, configs: { ...project?.configs, ...deployment.configs } }
+    : project && { ...project, racks: [] }
+  return { project, deployment, defaults }
+}
+
+async function openDeployment(source: DeploymentSource) {
+  const { readDeployment } = await import('./services/shared/deployment/read-deployment.ts')
+  const { finishDeployment, formatReport } = await import('./services/shared/deployment/finish-deployment.ts')
+  const deployment = await readDeployment(source)
+  const finish = async (cluster: LocalCluster, services: ClusterServices) => {
+    const report = await finishDeployment(cluster, services, deployment)
+    for (const line of formatReport(report)) process.stderr.write(`loupe: ${line}\n`)
+    return report
+  }
+  return { ...deployment, finish }
+}
