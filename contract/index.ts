@@ -13,6 +13,7 @@ import { connect } from './connect.ts'
 import { connections } from './connections.ts'
 import { copy } from './copy.ts'
 import type { Client, Implements } from './define.ts'
+import { exactCopy } from './exact-copy.ts'
 import { experiments } from './experiments.ts'
 import { flow } from './flow.ts'
 import { groups } from './groups.ts'
@@ -76,6 +77,7 @@ export const contract = {
   roles,
   changes,
   configFiles,
+  exactCopy,
   jobs,
   activity,
   settings,

@@ -11,6 +11,7 @@ import type { AppServices } from '#contract'
 import { type ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { startDemo } from '../resources/demo/demo.ts'
 import { removeDemo } from '../resources/demo/remove-demo.ts'
+import { createExactCopies } from './compose-copies.ts'
 import { createMonitors, createOverviews, listConnectUrls } from './compose-monitors.ts'
 import { javaFolderOf, toAppConnectOptions } from './connect-flags.ts'
 import { toKsqlOptions } from './ksql-flags.ts'
@@ -468,6 +469,7 @@ function createServices(
       services: () => services,
       hasConnect: (id) => listConnectUrls(core, id).length > 0,
     }),
+    exactCopy: createExactCopies(context, core),
     sql: sql.service,
     audit: createAuditService({
       access: connections,

@@ -4,6 +4,8 @@
  * "no limit", depending on the config. In this type, -1 stays -1, and 2^63-1 becomes `Infinity`.
  */
 export interface LogConfig {
+  /** True for a topic of an exact copy, whose limits of retention and compaction are lifted. */
+  readonly keepsRecords?: boolean
   readonly segmentBytes: number
   readonly segmentMs: number
   readonly segmentJitterMs: number

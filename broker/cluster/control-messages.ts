@@ -105,8 +105,35 @@ export interface ObserverMessage {
   readonly command: ObserverCommand
 }
 
+/** Where a block of batches is in a `.loupe` file. `crc` is the CRC-32 of the stored bytes. */
+export interface CopyBlock {
+  readonly position: number
+  readonly storedBytes: number
+  readonly sizeBytes: number
+  readonly crc: number
+}
+
+/** The log of a copied partition. It contains the offsets from `startOffset` to before `endOffset`. */
+export interface CopiedLog {
+  readonly startOffset: number
+  readonly endOffset: number
+  readonly blocks: readonly CopyBlock[]
+}
+
+/**
+ * Concerns one topic of the `.loupe` file at `path`; `logs` is indexed by partition. `await-copy` reports the replicas
+ * that lack a copied record, and `check-copy` also those that have changed since.
+ */
+export interface CopyTask {
+  readonly name: 'load-copy' | 'await-copy' | 'check-copy'
+  readonly path: string
+  readonly topic: string
+  readonly logs: readonly CopiedLog[]
+}
+
 /** What a test can ask of a broker, or with `keep-topic-ids` of a controller. */
 export type BrokerTask =
+  | CopyTask
   | { readonly name: 'list-readers' }
   /** Ends when the replicas match the metadata that the broker has. */
   | { readonly name: 'apply-metadata' }

@@ -78,9 +78,10 @@ export interface ConfigDefinition {
   readonly firstRelease: string | null
   /**
    * When DescribeConfigs returns the config if nobody has set it: `always`, never (`internal`, as in Kafka), or only to
-   * a request that names it (`by-name`, for broker configs that Kafka 4.4 does not define).
+   * a request that names it (`by-name`, for broker configs that Kafka 4.4 does not define). A `hidden` config
+   * must be named even if it is set.
    */
-  readonly listing: 'always' | 'internal' | 'by-name'
+  readonly listing: 'always' | 'internal' | 'by-name' | 'hidden'
   /** True for a topic config that Apache Kafka refuses. */
   readonly isLoupeOnly: boolean
   /** True for a list from which Kafka removes repeated items. */

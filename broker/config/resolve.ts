@@ -220,8 +220,8 @@ function selectDefinitions(
   return definitions.filter(
     (definition) =>
       definition.listing === 'always' ||
-      (definition.listing === 'by-name' && names !== null) ||
-      isSet(definition),
+      (definition.listing !== 'internal' && names !== null) ||
+      (definition.listing !== 'hidden' && isSet(definition)),
   )
 }
 

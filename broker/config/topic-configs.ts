@@ -191,6 +191,12 @@ export const topicConfigs = createCatalogue([
     'Milliseconds that records are kept on the local disk if tiered storage is enabled; -2 means the same as retention.ms.',
     dynamicOptions('log.local.retention.ms', { min: -2, firstRelease: '3.6' }),
   ),
+  boolean(
+    'loupe.keep.records',
+    false,
+    'Turns off retention and background compaction, so that the topics of an exact copy keep their old records. DescribeConfigs returns it only to a request that names it.',
+    dynamicOptions(null, { listing: 'hidden', isLoupeOnly: true }),
+  ),
   long(
     'max.compaction.lag.ms',
     MAX_LONG,

@@ -4,6 +4,15 @@ import { type BrokerConfigSources, type ConfigValues, resolveTopicConfig } from 
 
 /** The typed configs of a topic. */
 
+/** No log is dirtier than 1, so only a request compacts it. */
+const KEEP_RECORDS = {
+  keepsRecords: true,
+  retentionMs: -1,
+  retentionBytes: -1,
+  minCleanableDirtyRatio: 1,
+  maxCompactionLagMs: Number.POSITIVE_INFINITY,
+} satisfies Partial<LogConfig>
+
 /** The typed settings that apply to each replica of a topic. */
 export interface TopicSettings {
   readonly logConfig: LogConfig
@@ -39,6 +48,7 @@ export function topicSettingsFrom(
     logConfig: {
       ...logConfigFrom(readString),
       ...(testSegmentBytes > 0 && { segmentBytes: testSegmentBytes }),
+      ...(isTrue(readString('loupe.keep.records')) && KEEP_RECORDS),
     },
     minInSyncReplicas: parseNumericValue(readString('min.insync.replicas')),
     isUncleanLeaderElectionEnabled: isTrue(readString('unclean.leader.election.enable')),

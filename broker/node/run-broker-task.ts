@@ -7,6 +7,7 @@ import type { BrokerTask, TaskResult } from '../cluster/control-messages.ts'
 import type { LogManager } from '../log/log-manager.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
+import { runCopyTask } from './load-copied-logs.ts'
 import type { NodeParts } from './node-options.ts'
 
 const CLEANER_CHECK_INTERVAL_MS = 5
@@ -27,6 +28,7 @@ export async function runBrokerTask(
     await replicas.whenUpToDate()
     return { problems: [], readers: [] }
   }
+  if ('logs' in task) return { problems: await runCopyTask(task, replicas), readers: [] }
   const partitions = [...replicas.partitions()]
   if (task.name === 'list-readers')
     return {
@@ -70,6 +72,7 @@ async function compact(log: PartitionLog, { cleaner }: LogManager): Promise<stri
 
 function applyRetention(log: PartitionLog, clock: Clock): string | null {
   if (!log.config.cleanupPolicy.isDelete) return 'Its cleanup.policy does not contain delete.'
+  if (log.config.keepsRecords) return 'Retention deletes nothing in a topic of an exact copy.'
   log.roll()
   log.applyRetention(clock.nowMs())
   return null

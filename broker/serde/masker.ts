@@ -18,6 +18,11 @@ export interface MaskerRules {
 /** The text that replaces a masked value. Its length is fixed, so it does not reveal the length of the value. */
 export const MASK = '••••'
 
+/** Return what replaces the match of a pattern, and the JSON value of a hidden field. */
+type Replacements = Readonly<Record<'text' | 'json', (source: string) => string>>
+
+const FIXED_MASKS: Replacements = { text: () => MASK, json: () => `"${MASK}"` }
+
 /** Replaces a quote in a message. */
 const HIDDEN_QUOTE = '[hidden by masking]'
 
@@ -38,10 +43,12 @@ export class Masker {
   readonly #fields: readonly string[]
   readonly #fieldNamePatterns: readonly RE2JS[]
   readonly #valuePatterns: readonly RE2JS[]
+  readonly #replacements: Replacements
   readonly #isHiddenByName = new Map<string, boolean>()
 
   /** @throws DataError for an invalid pattern. */
-  constructor({ fields, patterns }: MaskerRules) {
+  constructor({ fields, patterns }: MaskerRules, replacements = FIXED_MASKS) {
+    this.#replacements = replacements
     this.#fields = fields
     this.#fieldNamePatterns = fields.map((field) =>
       compilePattern(
@@ -107,7 +114,9 @@ export class Masker {
   #maskMatches(text: string): string {
     return this.#valuePatterns.reduce(
       (maskedText, pattern) =>
-        pattern.test(maskedText) ? pattern.matcher(maskedText).replaceAll(MASK) : maskedText,
+        pattern.test(maskedText)
+          ? pattern.matcher(maskedText).replaceAll((match: string) => this.#replacements.text(match))
+          : maskedText,
       text,
     )
   }
@@ -121,7 +130,7 @@ export class Masker {
       const token = text.slice(start, end)
       if (token === ':' && (this.hidesField(lastString) || (isConfig && isSecretSetting(lastString)))) {
         end = findValueEnd(text, end)
-        maskedText += `:"${MASK}"`
+        maskedText += `:${this.#replacements.json(text.slice(start + 1, end))}`
       } else if (token.startsWith('"')) {
         lastString = decodeJsonString(token)
         const maskedContent = this.mask(

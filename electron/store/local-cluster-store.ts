@@ -43,7 +43,7 @@ export class LocalClusterStore {
       .map((name) => ConnectionId.parse(name))
   }
 
-  folderOf(id: ConnectionId, part: 'data' | 'snapshots'): string {
+  folderOf(id: ConnectionId, part: 'data' | 'snapshots' | 'copy.loupe'): string {
     return path.join(this.#root, id, part)
   }
 

@@ -141,29 +141,12 @@ export class SchemaLog {
    */
   async #openProducer(): Promise<TransactionalProducer> {
     if (this.#producer !== null) return this.#producer
-    if (!this.#isLoaded) await this.#createTopic()
+    if (!this.#isLoaded) await createSchemasTopic(this.#client)
     const producer = this.#client.transactionalProducer({ transactionalId: TRANSACTIONAL_ID, lingerMs: 0 })
     await producer.init()
     await this.#catchUpWithExistingTopic()
     this.#producer = producer
     return producer
-  }
-
-  async #createTopic(): Promise<void> {
-    const { brokers } = await this.#client.admin.describeCluster()
-    const [createResult] = await this.#client.admin.createTopics([
-      {
-        name: SCHEMAS_TOPIC,
-        partitionCount: 1,
-        replicationFactor: Math.min(MAX_REPLICATION_FACTOR, brokers.length),
-        configs: new Map([
-          ['cleanup.policy', 'compact'],
-          ['max.message.bytes', String(MAX_RECORD_BYTES)],
-        ]),
-      },
-    ])
-    const error = createResult?.error ?? null
-    if (error !== null && error.errorName !== 'TOPIC_ALREADY_EXISTS') throw error
   }
 
   async #commit(producer: TransactionalProducer, changes: readonly RegistryChange[]): Promise<void> {
@@ -184,4 +167,22 @@ export class SchemaLog {
     }
     this.#isLoaded = true
   }
+}
+
+/** Creates `_schemas`, unless it exists. Rejects with KafkaError. */
+export async function createSchemasTopic({ admin }: KafkaClient): Promise<void> {
+  const { brokers } = await admin.describeCluster()
+  const [createResult] = await admin.createTopics([
+    {
+      name: SCHEMAS_TOPIC,
+      partitionCount: 1,
+      replicationFactor: Math.min(MAX_REPLICATION_FACTOR, brokers.length),
+      configs: new Map([
+        ['cleanup.policy', 'compact'],
+        ['max.message.bytes', String(MAX_RECORD_BYTES)],
+      ]),
+    },
+  ])
+  const error = createResult?.error ?? null
+  if (error !== null && error.errorName !== 'TOPIC_ALREADY_EXISTS') throw error
 }

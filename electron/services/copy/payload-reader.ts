@@ -6,6 +6,7 @@ import { AppError } from '#contract/errors'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/messages'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { isUtf8, openOwnCodec } from '../shared/payloads/payload-format.ts'
+import type { PayloadWithDecoder } from '../shared/payloads/schema-matcher.ts'
 import type { DecodedPayload, PayloadPart, SchemaPayload } from '../shared/payloads/schema-payload.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
 import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
@@ -60,6 +61,11 @@ export class PayloadReader {
   /** Returns null for a payload that needs no decoding. */
   decode(part: PayloadPart): DecodedPayload | null {
     return this.#decoded.getDecodedPayload(part)
+  }
+
+  /** Returns the schema that may decode the payload, or null. */
+  schemaOf(part: PayloadPart): PayloadWithDecoder | null {
+    return this.#decoded.schemaOf(part)
   }
 
   /** Returns the payload's text, or the reason why it has none. */

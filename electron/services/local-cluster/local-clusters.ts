@@ -94,6 +94,11 @@ export class LocalClusters {
     return cluster
   }
 
+  /** The path at which a cluster keeps the exact copy that it was started from. */
+  copyFileOf(id: ConnectionId): string {
+    return this.#options.store.folderOf(id, 'copy.loupe')
+  }
+
   listConnections(): LocalConnection[] {
     return this.list().map(({ id, slot, settings, host }) => ({ id, slot, name: settings.read().name, host }))
   }

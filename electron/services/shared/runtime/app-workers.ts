@@ -9,6 +9,7 @@ export const APP_WORKERS = {
   },
   balancer: { bundle: 'balancer', source: 'electron/services/balancer/planner-worker.ts', heap: 'large' },
   copier: { bundle: 'copier', source: 'electron/services/copy/copy-worker.ts', heap: 'reader' },
+  exactCopier: { bundle: 'exact-copier', source: 'electron/services/copy/exact/exact-worker.ts' },
   experiment: {
     bundle: 'experiment',
     source: 'electron/services/experiments/experiment-worker.ts',

@@ -30,7 +30,8 @@ export function buildExportFilePath({
   return path.join(targetFolder, `${name}-${time}.${format}`)
 }
 
-function findDownloadsFolder(): string {
+/** Returns the Downloads folder, or the home folder if there is none. */
+export function findDownloadsFolder(): string {
   const downloads = path.join(os.homedir(), 'Downloads')
   return existsSync(downloads) ? downloads : os.homedir()
 }

@@ -1,0 +1,46 @@
+/** Creates the service of exact copies, which joins a source, a worker thread and the local clusters. */
+import type { DisposableStack } from '#broker/base/disposable'
+import type { Logger } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import type { Connections } from './services/connections/connections-service.ts'
+import { createExactCopyService } from './services/exact-copy/exact-copy-service.ts'
+import type { JobManager } from './services/jobs/jobs.ts'
+import { createCopyClusters } from './services/local-cluster/copy-clusters.ts'
+import type { LocalClusters } from './services/local-cluster/local-clusters.ts'
+import { readTopicFormats } from './services/shared/payloads/topic-formats.ts'
+import { APP_WORKERS } from './services/shared/runtime/app-workers.ts'
+import { exactContract } from './services/shared/runtime/exact-copy-contract.ts'
+import { ServiceThread } from './services/shared/runtime/service-thread.ts'
+import type { SettingsStore } from './store/settings-store.ts'
+import type { WorkspaceStore } from './store/workspace-store.ts'
+
+interface Parts {
+  readonly clusters: LocalClusters
+  readonly connections: Connections
+  readonly jobs: JobManager
+  readonly settings: SettingsStore
+  readonly workspace: WorkspaceStore
+}
+
+export function createExactCopies(
+  { logger, resources }: { readonly logger: Logger; readonly resources: DisposableStack },
+  { clusters, connections, jobs, settings, workspace }: Parts,
+): AppServices['exactCopy'] {
+  const thread = new ServiceThread({
+    entry: APP_WORKERS.exactCopier,
+    contract: exactContract,
+    logger: logger.child('exact-copy'),
+  })
+  resources.defer(() => thread.dispose())
+  return createExactCopyService({
+    access: connections,
+    jobs,
+    thread,
+    readRules: () => settings.value.maskingRules,
+    readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),
+    clusters: createCopyClusters(clusters, {
+      listNames: () => connections.profiles().map(({ name }) => name),
+      recordActivity: connections.recordActivity,
+    }),
+  })
+}

@@ -1,0 +1,218 @@
+/** Collects the subjects that the topics and the records of a copy use, with all versions and references. */
+import { z } from 'zod'
+import { findServiceError, nullIfNotFound } from '#broker/http/service-error'
+import type { CopyManifest } from '#broker/node/copy-manifest'
+import { MAX_COPY_SCHEMAS } from '#broker/node/copy-manifest'
+import { type RegistryClient, subjectPath } from '#broker/registry-client/registry-client'
+import { qualifyReferences } from '#broker/registry-client/subject-name'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import type { RecordView } from '#broker/wire/record'
+import { AppError } from '#contract/errors'
+import { findSchemaPayload } from '../../shared/payloads/schema-payload.ts'
+import { inParallel } from '../../shared/runtime/in-parallel.ts'
+import { PARTS } from '../source-record.ts'
+
+const MAX_PARALLEL_REQUESTS = 8
+const MAX_IDS = 5_000
+/** A Long, and other binary data, can start like ever new schema ids. */
+const MAX_DOUBTFUL_IDS = 20
+const MAX_PLAUSIBLE_ID = 2 ** 24
+const LONG_BYTES = 8
+/** A schema such as "string" can have thousands of subjects. */
+const MAX_SUBJECTS_PER_ID = 10
+const MAX_LISTED_IDS = 10
+
+type Registry = CopyManifest['registry']
+type Schema = Registry['schemas'][number]
+
+const Section = z.record(z.string(), z.unknown()).nullable().default(null)
+const Definition = z.object({
+  schema: z.string(),
+  schemaType: z.enum(['AVRO', 'JSON', 'PROTOBUF']).nullish(),
+  references: z.array(z.object({ name: z.string(), subject: z.string(), version: z.int() })).nullish(),
+  metadata: Section,
+  ruleSet: Section,
+})
+const Version = Definition.extend({ id: z.int(), version: z.int(), guid: z.string().nullish() })
+const Config = z.object({
+  compatibilityLevel: z
+    .enum([
+      'NONE',
+      'BACKWARD',
+      'BACKWARD_TRANSITIVE',
+      'FORWARD',
+      'FORWARD_TRANSITIVE',
+      'FULL',
+      'FULL_TRANSITIVE',
+    ])
+    .optional(),
+  compatibilityGroup: z.string().nullish(),
+  normalize: z.boolean().nullish(),
+})
+
+export class CopiedSchemas {
+  readonly #registry: RegistryClient | null
+  readonly #notes: Set<string>
+  /** The value is true if the id may be other binary data. */
+  readonly #seenIds = new Map<SchemaIdOrGuid, boolean>()
+  #doubtfulCount = 0
+  readonly #knownIds = new Set<SchemaIdOrGuid>()
+  readonly #versionsBySubject = new Map<string, readonly Schema[]>()
+  readonly #configs = new Map<string | null, z.infer<typeof Config> | null>()
+
+  constructor(registry: RegistryClient | null, notes: Set<string>) {
+    this.#registry = registry
+    this.#notes = notes
+  }
+
+  /** Notes the schema ids of a record. @throws AppError if the records use too many. */
+  see(record: RecordView): void {
+    for (const part of PARTS) {
+      const payload = findSchemaPayload(record, part)
+      if (payload === null || this.#seenIds.get(payload.key) === false) continue
+      const { key, rawBytes, isInHeader } = payload
+      const isDoubtful =
+        !isInHeader && (rawBytes.length === LONG_BYTES || typeof key === 'string' || key > MAX_PLAUSIBLE_ID)
+      if (isDoubtful && (this.#seenIds.has(key) || this.#doubtfulCount >= MAX_DOUBTFUL_IDS)) continue
+      this.#doubtfulCount += Number(isDoubtful)
+      if (this.#seenIds.size < MAX_IDS) this.#seenIds.set(key, isDoubtful)
+      else
+        this.#notes.add(`The records start with more than ${MAX_IDS} schema ids. The copy can lack schemas.`)
+    }
+  }
+
+  /** Reads what is still missing. After a failure, it can be called again. @throws AppError. */
+  async collect(
+    topics: readonly string[],
+    signal: AbortSignal,
+  ): Promise<{ registry: Registry; missing: string[] }> {
+    const listUnknown = () => [...this.#seenIds.keys()].filter((id) => !this.#knownIds.has(id))
+    if (this.#registry !== null) {
+      await this.#addSubjects(
+        topics.flatMap((topic) => PARTS.map((part) => `${topic}-${part}`)),
+        signal,
+      )
+      for (const id of listUnknown()) if (!this.#knownIds.has(id)) await this.#addId(id, signal)
+      await this.#addReferences(signal)
+      const subjects = [...this.#versionsBySubject].filter(([, versions]) => versions.length > 0)
+      const names = subjects.length === 0 ? [] : [null, ...subjects.map(([name]) => name)]
+      await inParallel(
+        names.filter((name) => !this.#configs.has(name)),
+        MAX_PARALLEL_REQUESTS,
+        async (subject) => {
+          const path = subject === null ? 'config' : `config/${encodeURIComponent(subject)}`
+          this.#configs.set(subject, await this.#read(Config, { path, signal, what: 'compatibility levels' }))
+        },
+      )
+    }
+    const missingIds = listUnknown().filter((id) => this.#seenIds.get(id) === false)
+    const listed = `${missingIds.slice(0, MAX_LISTED_IDS).join(', ')}${missingIds.length > MAX_LISTED_IDS ? ' and more' : ''}`
+    const cause =
+      this.#registry === null ? 'The connection has no schema registry' : 'The registry does not give them'
+    return {
+      registry: {
+        schemas: [...this.#versionsBySubject.values()].flat(),
+        configs: [...this.#configs].flatMap(([subject, config]) =>
+          config === null ? [] : { subject, config },
+        ),
+        highestId: Math.max(0, ...missingIds.filter((id) => typeof id === 'number')),
+      },
+      missing:
+        missingIds.length === 0
+          ? []
+          : [`Records use the schema ids ${listed}. ${cause}, so the copy lacks them too.`],
+    }
+  }
+
+  async #addId(id: SchemaIdOrGuid, signal: AbortSignal): Promise<void> {
+    const versions = await this.#orNull(
+      'the subjects of a schema id',
+      this.#registry?.listSubjectVersions(id, signal),
+    )
+    const subjects = [...new Set(versions?.map(({ subject }) => subject))].slice(0, MAX_SUBJECTS_PER_ID)
+    for (const subject of subjects) this.#versionsBySubject.delete(subject) // the version may be newer than the plan
+    await this.#addSubjects(subjects, signal)
+    if (this.#knownIds.has(id) || typeof id !== 'number') return
+    const definition = await this.#read(Definition, {
+      path: `schemas/ids/${id}`,
+      signal,
+      what: `schema ${id}`,
+    })
+    if (definition === null) return
+    // A deleted version is not listed, and still serves its id.
+    const subject = `loupe-copy-schema-${id}`
+    this.#versionsBySubject.set(subject, [
+      toSchema({ ...definition, id, version: 1 }, { subject, deleted: true }),
+    ])
+    this.#knownIds.add(id)
+    this.#notes.add(`Schema ${id} has no subject that Loupe can read. The copy serves it by its id only.`)
+  }
+
+  async #addReferences(signal: AbortSignal): Promise<void> {
+    for (;;) {
+      const missing = [...this.#versionsBySubject.values()]
+        .flat()
+        .flatMap(({ references, subject }) => qualifyReferences(references, subject))
+        .filter(({ subject }) => !this.#versionsBySubject.has(subject))
+      if (missing.length === 0) return
+      await this.#addSubjects(
+        missing.map(({ subject }) => subject),
+        signal,
+      )
+    }
+  }
+
+  async #addSubjects(subjects: readonly string[], signal: AbortSignal): Promise<void> {
+    const missing = [...new Set(subjects)].filter((subject) => !this.#versionsBySubject.has(subject))
+    await inParallel(missing, MAX_PARALLEL_REQUESTS, async (subject) => {
+      const request = { signal, what: `the subject ${subject}` }
+      const path = `${subjectPath(subject)}/versions`
+      const all = (await this.#read(z.array(z.int()), { ...request, path: `${path}?deleted=true` })) ?? []
+      const live = all.length === 0 ? [] : ((await this.#read(z.array(z.int()), { ...request, path })) ?? [])
+      if ([...this.#versionsBySubject.values()].flat().length + all.length > MAX_COPY_SCHEMAS)
+        throw new AppError('unsupported', `A copy contains at most ${MAX_COPY_SCHEMAS} schema versions.`)
+      const replies = await inParallel(all, MAX_PARALLEL_REQUESTS, (version) =>
+        this.#read(Version, { ...request, path: `${path}/${version}?deleted=true` }),
+      )
+      const versions = replies.filter((reply) => reply !== null)
+      for (const { id, guid } of versions) this.#knownIds.add(id).add(guid ?? id)
+      this.#versionsBySubject.set(
+        subject,
+        versions.map((reply) => toSchema(reply, { subject, deleted: !live.includes(reply.version) })),
+      )
+    })
+  }
+
+  #read<Reply>(
+    reply: z.ZodType<Reply>,
+    { what, ...request }: { path: string; signal: AbortSignal; what: string },
+  ) {
+    return this.#orNull(what, this.#registry?.request(reply, request))
+  }
+
+  async #orNull<Reply>(what: string, request: Promise<Reply> | undefined): Promise<Reply | null> {
+    try {
+      return request === undefined ? null : await nullIfNotFound(request)
+    } catch (error) {
+      if (findServiceError(error)?.status !== 403) throw error
+      this.#notes.add(`The registry does not let this login read ${what}.`)
+      return null
+    }
+  }
+}
+
+function toSchema(
+  { schema, schemaType, references, metadata, ruleSet, id, version }: z.infer<typeof Version>,
+  place: Pick<Schema, 'subject' | 'deleted'>,
+): Schema {
+  return {
+    ...place,
+    version,
+    id,
+    schemaType: schemaType ?? 'AVRO',
+    references: references ?? [],
+    metadata,
+    ruleSet,
+    schema,
+  }
+}

@@ -1,0 +1,94 @@
+/** The entry point of the worker thread that plans, previews and writes exact copies. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { BoundedCache } from '#broker/base/bounded-cache'
+import { describeError, silentLogger } from '#broker/base/logger'
+import { HOUR_MS } from '#broker/base/units'
+import { runWorker } from '#broker/cluster/run-worker'
+import { DataError } from '#broker/serde/model/data-error'
+import type { ImplementsArea } from '#contract/define'
+import { AppError } from '#contract/errors'
+import { createMessagePortTransport } from '../../../host/message-port-transport.ts'
+import { serveTransport } from '../../../host/rpc-server.ts'
+import { ThreadClient } from '../../shared/cluster/client-cache.ts'
+import { type ClusterAddress, toAppError } from '../../shared/cluster/cluster-access.ts'
+import { Outage } from '../../shared/cluster/outage.ts'
+import { exactContract, MAX_PLANS } from '../../shared/runtime/exact-copy-contract.ts'
+import { type Plan, planExactCopy } from './plan-exact-copy.ts'
+import { previewMasking, runExactCopy } from './run-exact-copy.ts'
+import type { Reading } from './source-log.ts'
+
+const PROGRESS_INTERVAL_MS = 100
+
+await runWorker(async (_data: null, port) => {
+  const plans = new BoundedCache<string, Plan>(MAX_PLANS)
+  const runs = new Set<Promise<unknown>>()
+  const getPlan = (id: string) => {
+    const plan = plans.get(id)
+    if (plan === undefined)
+      throw new AppError('not-found', 'The plan of the copy has expired. Start the copy again.')
+    return plan
+  }
+  const exact: ImplementsArea<typeof exactContract.exact> = {
+    plan: (call, { signal }) =>
+      read(call.address, { signal, keepsChunks: true }, async (reading) => {
+        const plan = await new Outage(() => [reading.client], { signal }).outlast(() =>
+          planExactCopy(call, reading),
+        )
+        const { id } = plan.view
+        plans.set(id, plan)
+        setTimeout(() => plans.delete(id), HOUR_MS).unref()
+        return plan.view
+      }),
+    preview: (call, { signal }) =>
+      read(call.address, { signal, keepsChunks: true }, (reading) => {
+        const plan = getPlan(call.planId)
+        return previewMasking(plan, call, { ...reading, notes: plan.notes })
+      }),
+    run: async function* (call, { signal }) {
+      const plan = getPlan(call.planId)
+      const ranges = plan.topics.flatMap((topic) => topic.ranges)
+      const progress = {
+        done: 0,
+        total: ranges.reduce((sum, each) => sum + each.endOffset - each.startOffset, 0),
+        wait: null,
+      }
+      const run = read(call.address, { signal, keepsChunks: false }, (reading) =>
+        runExactCopy(plan, call, { reading, progress }),
+      )
+      const ended = run.catch(() => {}).finally(() => runs.delete(ended)) // the race below throws the error
+      runs.add(ended)
+      for (;;) {
+        const summary = await Promise.race([run, sleep(PROGRESS_INTERVAL_MS, undefined)])
+        if (summary === undefined) yield { ...progress }
+        else {
+          plans.delete(call.planId)
+          return yield { ...progress, summary }
+        }
+      }
+    },
+  }
+  serveTransport(
+    createMessagePortTransport(port, (message) => message),
+    { contract: exactContract, services: { exact }, logger: silentLogger },
+  )
+  // A cancelled run is still deleting its incomplete file.
+  return { stop: async () => void (await Promise.all(runs)) }
+})
+
+async function read<Result>(
+  address: ClusterAddress,
+  options: Pick<Reading, 'signal' | 'keepsChunks'>,
+  work: (reading: Reading) => Promise<Result>,
+): Promise<Result> {
+  const client = new ThreadClient(address, { clientId: 'loupe-copy' })
+  try {
+    return await work({ ...options, client, notes: new Set() })
+  } catch (cause) {
+    if (cause instanceof DataError) throw new AppError('invalid-input', cause.message, { cause })
+    if (cause instanceof Error && 'syscall' in cause)
+      throw new AppError('invalid-input', `The file cannot be written: ${describeError(cause)}`, { cause })
+    throw toAppError(cause, 'Reading the source')
+  } finally {
+    await client.close()
+  }
+}

@@ -1,0 +1,160 @@
+/** Masks the fields of a JSON text so that it still fits its schema. All other text stays as it is. */
+import { isObject } from '#broker/base/objects'
+import type { JsonNode } from '#broker/serde/json-text/json-node'
+import type { Masker } from '#broker/serde/masker'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
+import type { Pseudonyms } from './pseudonyms.ts'
+
+/** Each is another try for a range or a pattern of a JSON Schema. */
+const MAX_VARIANTS = 8
+const MAX_SCHEMA_VALUES = 200
+/** Patterns such as that of an IBAN begin with a few fixed letters. */
+const CODE_WITH_PREFIX = /^[A-Za-z]{1,4}(?=[-_]?\d{4})/
+/** Any other key is data, such as a phone number in a map. */
+const FIELD_NAME = /^[A-Za-z_$@][\w$.-]*$/
+
+type Scalar = Extract<JsonNode, { kind: 'string' | 'number' | 'boolean' }>
+
+/** `json` replaces the text from `start` to `end`. `node` is null for a key. */
+export interface JsonEdit {
+  readonly start: number
+  readonly end: number
+  readonly json: string
+  readonly node: Scalar | null
+}
+
+/** A string, number or boolean. `copy` is null if no rule applies. */
+export interface SeenField {
+  readonly path: string
+  readonly source: string
+  readonly copy: string | null
+}
+
+export interface JsonMasking {
+  readonly masker: Pick<Masker, 'hidesField' | 'mask'>
+  readonly pseudonyms: Pseudonyms
+}
+
+/** Returns the edits in the order of the text. The path of an item is that of its array. */
+export function findEdits(
+  { text, root, path, isHidden }: { text: string; root: JsonNode; path: string; isHidden: boolean },
+  { masker, pseudonyms }: JsonMasking,
+): { readonly edits: JsonEdit[]; readonly fields: SeenField[] } {
+  const edits: JsonEdit[] = []
+  const fields: SeenField[] = []
+  const visitScalar = (node: Scalar, field: string, hidesValue: boolean) => {
+    const source = valueOf(node)
+    const copy =
+      node.kind === 'boolean'
+        ? String(node.value && !hidesValue)
+        : hidesValue
+          ? pseudonyms.text(source)
+          : masker.mask(source)
+    fields.push({ path: field, source, copy: hidesValue || copy !== source ? copy : null })
+    if (copy !== source) edits.push({ start: node.start, end: node.end, json: toJson(node, copy), node })
+  }
+  const visit = (node: JsonNode, field: string, hidesValue: boolean): void => {
+    if (node.kind === 'null') return
+    if (node.kind === 'array') return node.items.forEach((item) => visit(item, field, hidesValue))
+    if (node.kind !== 'object') return visitScalar(node, field, hidesValue)
+    for (const { key, keyText, value } of node.entries) {
+      const name = hidesValue && !FIELD_NAME.test(key) ? pseudonyms.text(key) : masker.mask(key)
+      if (name !== key) {
+        const start = text.lastIndexOf(keyText, value.start - keyText.length)
+        edits.push({ start, end: start + keyText.length, json: JSON.stringify(name), node: null })
+      }
+      const step = name === key ? key : '*'
+      visit(value, field === '' ? step : `${field}.${step}`, hidesValue || masker.hidesField(key))
+    }
+  }
+  visit(root, path, isHidden)
+  return { edits, fields }
+}
+
+export function applyEdits(text: string, edits: readonly JsonEdit[]): string {
+  const parts = edits.map(({ start, json }, index) => text.slice(edits[index - 1]?.end ?? 0, start) + json)
+  return parts.join('') + text.slice(edits.at(-1)?.end ?? 0)
+}
+
+/**
+ * Encodes the edited text. If the schema refuses it, each refused value gets the first other replacement that fits.
+ * Returns null if there is none. `encode` returns null for a text that does not fit.
+ */
+export function encodeEdited(
+  { text, edits }: { readonly text: string; readonly edits: readonly JsonEdit[] },
+  options: { encode: (text: string) => Buffer | null; codec: SchemaCodec | null; pseudonyms: Pseudonyms },
+): Buffer | null {
+  const { encode } = options
+  const bytes = encode(applyEdits(text, edits))
+  if (bytes !== null || encode(text) === null) return bytes
+  const fitted: JsonEdit[] = []
+  for (const edit of edits) {
+    const json = findFirst(
+      listReplacements(edit, options),
+      (each) => encode(applyEdits(text, [{ ...edit, json: each }])) !== null,
+    )
+    if (json === undefined) return null
+    fitted.push({ ...edit, json })
+  }
+  return encode(applyEdits(text, fitted))
+}
+
+function findFirst<Item>(items: Iterable<Item>, isMatch: (item: Item) => boolean): Item | undefined {
+  for (const item of items) if (isMatch(item)) return item
+  return undefined
+}
+
+/** The order depends only on the value, so equal values of a field get equal replacements. */
+function* listReplacements(
+  { json, node }: JsonEdit,
+  { codec, pseudonyms }: { readonly codec: SchemaCodec | null; readonly pseudonyms: Pseudonyms },
+): Generator<string> {
+  yield json
+  if (node === null) return
+  const source = valueOf(node)
+  const { enums, constants } = codec === null ? { enums: [], constants: [] } : readSchemaValues(codec)
+  for (const symbols of enums) {
+    const index = symbols.indexOf(toJson(node, source))
+    if (index >= 0)
+      yield symbols[(index + pseudonyms.pick(symbols.join(), symbols.length)) % symbols.length] ?? json
+  }
+  const prefix = CODE_WITH_PREFIX.exec(source)?.[0]
+  if (prefix !== undefined) yield toJson(node, prefix + pseudonyms.text(source).slice(prefix.length))
+  for (let variant = 1; variant <= MAX_VARIANTS; variant += 1)
+    yield toJson(node, pseudonyms.text(source, variant))
+  yield* constants
+  yield* [node.kind === 'string' ? '""' : '0', 'null']
+}
+
+const schemaValues = new WeakMap<SchemaCodec, { enums: string[][]; constants: string[] }>()
+
+/** Returns, as JSON, the values that the schema itself names. They are no secret. */
+function readSchemaValues(codec: SchemaCodec) {
+  const known = schemaValues.get(codec)
+  if (known !== undefined) return known
+  const enums: string[][] = []
+  const constants: unknown[] = []
+  const visit = (schema: unknown): void => {
+    if (Array.isArray(schema)) return schema.forEach(visit)
+    if (!isObject(schema)) return
+    if (Array.isArray(schema['enum'])) enums.push(schema['enum'].map((each) => JSON.stringify(each)))
+    constants.push(
+      ...['const', 'examples', 'default', 'minimum', 'maximum'].flatMap((name) => schema[name] ?? []),
+    )
+    Object.values(schema).forEach(visit)
+  }
+  visit(codec.describeText())
+  const texts = [...constants, ...(codec.possibleNames() ?? [])].map((each) => JSON.stringify(each))
+  const values = { enums, constants: [...new Set(texts)].slice(0, MAX_SCHEMA_VALUES) }
+  schemaValues.set(codec, values)
+  return values
+}
+
+function valueOf(node: Scalar): string {
+  return node.kind === 'number' ? node.text : String(node.value)
+}
+
+function toJson({ kind }: Scalar, value: string): string {
+  // A pattern that matches only the first digits can leave a leading zero.
+  return kind === 'string' ? JSON.stringify(value) : value.replace(/^(-?)0+(?=\d)/, '$1')
+}

@@ -1,0 +1,419 @@
+/** Decides which offsets of which partitions a copy takes, and estimates their size from a small sample. */
+import { randomUUID } from 'node:crypto'
+import { clampInt64, int64FromJson } from '#broker/base/int64'
+import { GIB, KIB } from '#broker/base/units'
+import { throwFirstError } from '#broker/client/failures'
+import { MAX_COPY_BYTES } from '#broker/node/copy-manifest'
+import { AppError } from '#contract/errors'
+import type { CopyPlace, ExactCopyPlan, ExactCopySpec } from '#contract/exact-copy'
+import { formatPlace } from '#contract/logic/describe-copy'
+import { STREAMS_TOPIC } from '../../shared/owners/owners.ts'
+import { openRegistry } from '../../shared/payloads/open-registry.ts'
+import type { PlanCall } from '../../shared/runtime/exact-copy-contract.ts'
+import { inParallel } from '../../shared/runtime/in-parallel.ts'
+import { CopiedSchemas } from './copied-schemas.ts'
+import { listRecords, type OffsetRange } from './edit-batch.ts'
+import { Pseudonyms } from './pseudonyms.ts'
+import {
+  type CopiedGroup,
+  type ReadTopic,
+  readGroup,
+  readTopics,
+  type SourcePartition,
+} from './read-source.ts'
+import { MAX_PARALLEL_PARTITIONS, type Reading } from './source-log.ts'
+
+/** A compacted topic that the group reads beside others is copied whole up to this many offsets. */
+const MAX_LOOKUP_OFFSETS = 100_000
+const SAMPLE_BYTES = 16 * KIB
+const SAMPLED_PARTITIONS = 3
+/** Markers and emptied batches can come before the next record. */
+const MAX_FETCHES_FOR_RECORD = 5
+
+export interface PlannedRange extends SourcePartition, OffsetRange {
+  readonly position: number | null
+}
+
+export interface Plan {
+  readonly view: ExactCopyPlan
+  readonly group: CopiedGroup | null
+  readonly topics: readonly (ReadTopic & { readonly ranges: readonly PlannedRange[] })[]
+  readonly schemas: CopiedSchemas
+  readonly pseudonyms: Pseudonyms
+  readonly notes: Set<string>
+}
+
+/** @throws AppError, KafkaError. */
+export async function planExactCopy({ spec, address }: PlanCall, reading: Reading): Promise<Plan> {
+  const { notes, signal } = reading
+  const source = spec.groupId === null ? null : await readGroup(reading, spec.groupId)
+  const internalTopics = spec.groupId === null ? [] : await listInternalTopics(reading, spec.groupId)
+  const readNames = source?.topics ?? []
+  const named = [...(spec.record === null ? [] : [spec.record.topic]), ...spec.topics, ...spec.wholeTopics]
+  const names = [...new Set([...readNames, ...named, ...(spec.hasInternalTopics ? internalTopics : [])])]
+  const topics = await readTopics(reading, { names, optional: names.filter((name) => !named.includes(name)) })
+  if (topics.length === 0)
+    throw new AppError(
+      'invalid-input',
+      [
+        source === null
+          ? 'Name a group, a record or a topic.'
+          : `The group ${spec.groupId} has no topic that can be copied.`,
+        ...notes,
+      ].join(' '),
+    )
+  if (source !== null && address.linkId !== undefined && source.group.offsets.length === 0)
+    notes.add(`${spec.groupId} has no committed offset that this login can see.`)
+  if (address.glue !== undefined)
+    notes.add('The schemas in AWS Glue are not copied. The application reads them from Glue.')
+  const committed = new Map(
+    source?.group.offsets.map((each) => [
+      `${each.topic}-${each.partition}`,
+      clampInt64(int64FromJson(each.offset)),
+    ]),
+  )
+  const isWhole = (topic: ReadTopic) => isCopiedWhole(topic, { spec, topics, readNames, internalTopics })
+  const ranged = topics.filter((topic) => !isWhole(topic)).flatMap(({ partitions }) => partitions)
+  const focus = spec.record ?? (spec.period === null ? findFurthestBehind(ranged, committed) : null)
+  const ranges = await findRanges(reading, { spec, focus, committed, partitions: ranged, topics, readNames })
+  const planned = topics.map((topic) => ({
+    ...topic,
+    ranges: topic.partitions.map(
+      (each): PlannedRange => ({
+        ...each,
+        ...(ranges.get(each) ?? {
+          startOffset: each.logStartOffset,
+          endOffset: each.highWatermark,
+          position: null,
+        }),
+      }),
+    ),
+  }))
+  const group =
+    source &&
+    placeGroup(source.group, { spec, readNames, ranges: planned.flatMap((each) => each.ranges), notes })
+  const changelogs = planned.filter(
+    ({ name }) => internalTopics.includes(name) && name.endsWith('-changelog'),
+  )
+  if (group !== null && changelogs.length > 0)
+    await checkState(reading, {
+      group,
+      changelogs,
+      topics,
+      isRunning: (source?.description.members.length ?? 0) > 0,
+    })
+  const schemas = new CopiedSchemas(address.schemaRegistry && openRegistry(address.schemaRegistry), notes)
+  const views = await inParallel(planned, MAX_PARALLEL_PARTITIONS, async (topic) => ({
+    name: topic.name,
+    isWhole: isWhole(topic),
+    isCompacted: topic.isCompacted,
+    isReadByGroup: readNames.includes(topic.name),
+    ...(await estimate(reading, topic.ranges, schemas)),
+    partitions: topic.ranges.map(
+      ({ log, startOffset, endOffset, position, logStartOffset, highWatermark }) => ({
+        partition: log.partition,
+        startOffset,
+        endOffset,
+        position,
+        hasEarlier: logStartOffset < startOffset,
+        hasLater: endOffset < highWatermark,
+      }),
+    ),
+  }))
+  const { registry, missing } = await schemas.collect(
+    topics.map(({ name }) => name),
+    signal,
+  )
+  const sizeBytes = sum(views.map((each) => each.sizeBytes))
+  const view = {
+    id: randomUUID(),
+    focus,
+    topics: views,
+    internalTopics,
+    recordCount: sum(views.map((each) => each.recordCount)),
+    sizeBytes,
+    schemaCount: registry.schemas.length,
+    notes: [
+      ...(sizeBytes > MAX_COPY_BYTES
+        ? [`The range seems too large: a copy contains at most ${MAX_COPY_BYTES / GIB} GiB.`]
+        : []),
+      ...notes,
+      ...missing,
+    ],
+  }
+  return { view, group, topics: planned, schemas, pseudonyms: new Pseudonyms(), notes }
+}
+
+async function listInternalTopics({ client, signal }: Reading, groupId: string): Promise<string[]> {
+  const { topics } = await client.metadata({ signal })
+  return [...topics.keys()]
+    .filter((name) => name.startsWith(`${groupId}-`) && STREAMS_TOPIC.test(name))
+    .sort()
+}
+
+function isCopiedWhole(
+  { name, isCompacted, partitions }: ReadTopic,
+  context: {
+    spec: ExactCopySpec
+    topics: readonly ReadTopic[]
+    readNames: readonly string[]
+    internalTopics: readonly string[]
+  },
+): boolean {
+  const { spec, topics, readNames, internalTopics } = context
+  if (spec.wholeTopics.includes(name)) return true
+  if (spec.partialTopics.includes(name) || name === spec.record?.topic) return false
+  // The configs of a changelog can be hidden from this login.
+  if (internalTopics.includes(name) && name.endsWith('-changelog')) return true
+  if (!isCompacted) return false
+  if (!readNames.includes(name) || spec.topics.includes(name)) return true
+  const offsetCount = sum(partitions.map((each) => each.highWatermark - each.logStartOffset))
+  return (
+    offsetCount <= MAX_LOOKUP_OFFSETS &&
+    topics.some((each) => readNames.includes(each.name) && !each.isCompacted)
+  )
+}
+
+function findFurthestBehind(
+  partitions: readonly SourcePartition[],
+  committed: ReadonlyMap<string, number>,
+): CopyPlace | null {
+  const [furthest] = partitions
+    .map(({ log, logStartOffset, highWatermark }) => {
+      const offset = Math.max(logStartOffset, committed.get(log.name) ?? highWatermark)
+      return {
+        place: { topic: log.topic.name, partition: log.partition, offset },
+        lag: highWatermark - offset,
+      }
+    })
+    .sort((a, b) => b.lag - a.lag)
+  return furthest !== undefined && furthest.lag > 0 ? furthest.place : null
+}
+
+interface RangeQuestion {
+  readonly spec: ExactCopySpec
+  readonly focus: CopyPlace | null
+  readonly committed: ReadonlyMap<string, number>
+  readonly partitions: readonly SourcePartition[]
+  readonly topics: readonly ReadTopic[]
+  readonly readNames: readonly string[]
+}
+
+/** A partition without a position of its own is taken around the time of the focus record, or else at its end. */
+async function findRanges(
+  reading: Reading,
+  { spec, focus, committed, partitions, topics, readNames }: RangeQuestion,
+) {
+  const { period, record } = spec
+  const ranges = new Map<SourcePartition, OffsetRange & Pick<PlannedRange, 'position'>>()
+  if (period !== null) {
+    if (period.toMs !== null && period.toMs <= period.fromMs)
+      throw new AppError('invalid-input', 'The period ends before it starts.')
+    const starts = await findOffsets(reading, partitions, period.fromMs)
+    const ends = await findOffsets(reading, partitions, period.toMs)
+    for (const [index, each] of partitions.entries()) {
+      const startOffset = starts[index] ?? 0
+      ranges.set(each, {
+        startOffset,
+        endOffset: Math.max(startOffset, ends[index] ?? 0),
+        position: startOffset,
+      })
+    }
+    return ranges
+  }
+  const focused = topics.find(({ name }) => name === focus?.topic)?.partitions[focus?.partition ?? 0]
+  if (
+    record !== null &&
+    (focused === undefined ||
+      record.offset < focused.logStartOffset ||
+      record.offset >= focused.highWatermark)
+  )
+    throw new AppError('not-found', `There is no record ${formatPlace(record)}. ${describeLog(focused)}`)
+  const ownPosition = (each: SourcePartition) =>
+    record === null ? committed.get(each.log.name) : each === focused ? record.offset : undefined
+  const others = partitions.filter((each) => ownPosition(each) === undefined)
+  const timeMs = focus && focused && others.length > 0 ? await readTime(reading, focused, focus.offset) : null
+  const offsets = await findOffsets(reading, others, timeMs)
+  for (const each of partitions) {
+    const { logStartOffset, highWatermark, log } = each
+    const wanted = ownPosition(each) ?? offsets[others.indexOf(each)] ?? highWatermark
+    const position = Math.min(Math.max(wanted, logStartOffset), highWatermark)
+    const startOffset = Math.max(logStartOffset, position - spec.beforeCount)
+    ranges.set(each, {
+      startOffset,
+      endOffset: Math.min(highWatermark, position + spec.afterCount),
+      position,
+    })
+    if (
+      record === null &&
+      readNames.includes(log.topic.name) &&
+      !committed.has(log.name) &&
+      logStartOffset < startOffset
+    )
+      reading.notes.add(
+        `The group has no offset in some partitions of ${log.topic.name}. With auto.offset.reset=earliest, it starts later in the copy than in the source.`,
+      )
+  }
+  return ranges
+}
+
+function describeLog(partition: SourcePartition | undefined): string {
+  if (partition === undefined) return 'The topic has no such partition.'
+  const { logStartOffset, highWatermark } = partition
+  return logStartOffset === highWatermark
+    ? 'The partition is empty.'
+    : `The partition has the offsets ${logStartOffset} to ${highWatermark - 1}.`
+}
+
+/** Returns the first offset from `timeMs` on in each partition, or its end. */
+async function findOffsets(
+  { client, signal }: Reading,
+  partitions: readonly SourcePartition[],
+  timeMs: number | null,
+): Promise<number[]> {
+  const queries = partitions.map(({ log }) => ({
+    topic: log.topic.name,
+    partition: log.partition,
+    timestampMs: timeMs ?? 0,
+  }))
+  const results = timeMs === null ? [] : throwFirstError(await client.admin.listOffsets(queries, { signal }))
+  return partitions.map(({ logStartOffset, highWatermark }, index) => {
+    const offset = results[index]?.offset ?? -1
+    return offset < 0 ? highWatermark : Math.min(Math.max(offset, logStartOffset), highWatermark)
+  })
+}
+
+/** Returns the timestamp of the first record from `offset` on, or null. */
+async function readTime(
+  reading: Reading,
+  { log, logStartOffset, highWatermark }: SourcePartition,
+  offset: number,
+) {
+  let fromOffset = Math.max(offset, logStartOffset)
+  for (let count = 0; count < MAX_FETCHES_FOR_RECORD && fromOffset < highWatermark; count += 1) {
+    const chunk = await log.read(reading, { fromOffset, toOffset: fromOffset + 1 })
+    const [record] = chunk.batches.flatMap((batch) =>
+      listRecords(batch, { startOffset: offset, endOffset: highWatermark }),
+    )
+    if (record !== undefined) return record.timestampMs < 0 ? null : clampInt64(record.timestampMs)
+    fromOffset = chunk.nextOffset
+  }
+  return null
+}
+
+function placeGroup(
+  group: CopiedGroup,
+  context: {
+    spec: ExactCopySpec
+    readNames: readonly string[]
+    ranges: readonly PlannedRange[]
+    notes: Set<string>
+  },
+): CopiedGroup {
+  const { spec, readNames, ranges, notes } = context
+  const isRewound = spec.rewindsGroup && (spec.record ?? spec.period) !== null
+  if (isRewound)
+    notes.add(
+      `${group.id} starts at the ${spec.period === null ? 'record' : 'period'}, and not at its committed offsets.`,
+    )
+  const committed = new Map(group.offsets.map((each) => [`${each.topic}-${each.partition}`, each]))
+  const offsets = ranges.flatMap(
+    ({ log, position, startOffset, endOffset, logStartOffset, highWatermark }) => {
+      const { name: topic } = log.topic
+      if (isRewound && position !== null && (readNames.includes(topic) || topic === spec.record?.topic))
+        return { topic, partition: log.partition, offset: position, metadata: '' }
+      const own = committed.get(log.name)
+      if (own === undefined) return []
+      const offset = Number(own.offset)
+      if (offset < logStartOffset || offset > highWatermark)
+        notes.add(
+          `The offset ${own.offset} of ${group.id} is outside the log of ${log.name}, in the source and in the copy.`,
+        )
+      else if (offset < startOffset || offset > endOffset)
+        notes.add(
+          `Offsets of ${group.id} in ${topic} are outside the copied range, so its auto.offset.reset decides where it starts.`,
+        )
+      return own
+    },
+  )
+  return { ...group, offsets }
+}
+
+/** A changelog record has the timestamp of the input record that caused it. */
+async function checkState(
+  reading: Reading,
+  context: {
+    group: CopiedGroup
+    changelogs: readonly ReadTopic[]
+    topics: readonly ReadTopic[]
+    isRunning: boolean
+  },
+): Promise<void> {
+  const { group, changelogs, topics, isRunning } = context
+  const newer = new Set<string>()
+  await inParallel(group.offsets, MAX_PARALLEL_PARTITIONS, async ({ topic, partition, offset }) => {
+    const input = topics.find(({ name }) => name === topic)?.partitions[partition]
+    const timeMs = input === undefined ? null : await readTime(reading, input, Number(offset))
+    const states = changelogs.flatMap(({ partitions }) => partitions[partition] ?? [])
+    for (const [index, found] of (await findOffsets(reading, states, timeMs)).entries())
+      if (found < (states[index]?.highWatermark ?? 0)) newer.add(states[index]?.log.topic.name ?? '')
+  })
+  const effect = 'The application restores that state, and applies those records a second time.'
+  if (newer.size > 0)
+    reading.notes.add(
+      `The state of ${group.id} is newer than its position: ${[...newer].sort().join(', ')} has updates from the time of records that it has yet to read. ${effect}`,
+    )
+  else if (isRunning)
+    reading.notes.add(
+      `${group.id} is running, so its state can be newer than its position by what it has not committed yet.`,
+    )
+}
+
+/** Samples the longest ranges. Compaction leaves more records at the end of a log, so a whole one is sampled twice. */
+async function estimate(reading: Reading, ranges: readonly PlannedRange[], schemas: CopiedSchemas) {
+  const lengthOf = ({ startOffset, endOffset }: OffsetRange) => endOffset - startOffset
+  const sampled = ranges
+    .filter((range) => lengthOf(range) > 0)
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
+    .slice(0, SAMPLED_PARTITIONS)
+  const rates = await inParallel(sampled, SAMPLED_PARTITIONS, async (range) => {
+    const { log, startOffset, endOffset, position } = range
+    const sample = async (fromOffset: number) => {
+      const { batches, nextOffset } = await log.read(reading, {
+        fromOffset,
+        toOffset: endOffset,
+        maxBytes: SAMPLE_BYTES,
+      })
+      const [span, sizes] = [
+        { startOffset: fromOffset, endOffset: Math.min(nextOffset, endOffset) },
+        { records: 0, bytes: 0 },
+      ]
+      for (const batch of batches.filter(({ header }) => header.baseOffset < endOffset)) {
+        const records = listRecords(batch, span)
+        for (const record of records) schemas.see(record)
+        sizes.records += records.length
+        sizes.bytes +=
+          batch.bytes.length *
+          (batch.header.isControl ? 1 : records.length / Math.max(1, batch.header.recordCount))
+      }
+      return {
+        records: sizes.records / lengthOf(span),
+        bytes: sizes.bytes / lengthOf(span),
+        endOffset: span.endOffset,
+      }
+    }
+    const first = await sample(position !== null && position < endOffset ? position : startOffset)
+    if (position !== null || first.endOffset === endOffset) return [first]
+    return [first, await sample(Math.floor((first.endOffset + endOffset) / 2))]
+  })
+  const samples = rates.flat()
+  const scale = sum(ranges.map(lengthOf)) / Math.max(1, samples.length)
+  return {
+    recordCount: Math.round(scale * sum(samples.map(({ records }) => records))),
+    sizeBytes: Math.round(scale * sum(samples.map(({ bytes }) => bytes))),
+  }
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0)
+}
