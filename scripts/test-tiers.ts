@@ -37,6 +37,7 @@ export const FILE_GROUPS = {
       'databases',
       'demo-services',
       'development-security',
+      'exact-copy',
       'experiments',
       'flow',
       'generated-plans',

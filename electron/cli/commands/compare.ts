@@ -7,6 +7,7 @@ import { UsageError } from '../../options.ts'
 import type { BackendCall } from '../call.ts'
 import { backendCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
+import { copyExactly, EXACT_FLAGS, listExactFlags, openCopy, startAgain } from '../exact-copy.ts'
 import { CHANGE_FLAGS, FORMAT_FLAGS, integerFlag, NO_LOGIN_FLAGS, switchFlag } from '../flags.ts'
 import { countText, printRows } from '../output.ts'
 import { planPromotion } from '../plan-promotion.ts'
@@ -93,10 +94,13 @@ export const promote = backendCommand({
 
 export const localCopy = backendCommand({
   usage: 'local-copy <source> [target]',
-  summary: 'create the topics, schemas, ACLs and quotas of a cluster in a local cluster',
+  summary: 'copy the topics, schemas, ACLs and quotas of a cluster to a local one, or reproduce it exactly',
   examples: [
     'local-copy Production',
     "local-copy Production --records 1000 --only 'topic:orders*' --only 'schema:orders*'",
+    'local-copy Production --group billing --exact',
+    'local-copy Production --group billing --exact --to-file stuck.loupe',
+    'local-copy stuck.loupe --dry-run',
   ],
   use: 'change',
   flags: {
@@ -105,10 +109,25 @@ export const localCopy = backendCommand({
       min: 0,
       max: MAX_LOCAL_COPY_RECORDS,
     }),
+    ...EXACT_FLAGS,
     ...CHANGE_FLAGS,
   },
   run: async (call) => {
-    const { client, terminal } = call
+    const { client, terminal, flags, args } = call
+    const [name = '', target] = args
+    const exactFlags = listExactFlags(call)
+    const isFile = /\.loupe$/i.test(name) && !flags.exact
+    if (isFile || exactFlags.length > 0) {
+      const [extra] = exactFlags.filter((flag) => flag !== '--start-again' || isFile)
+      if (extra !== undefined && (!flags.exact || flags['start-again']))
+        throw new UsageError(`${extra} needs --exact and a source cluster.`)
+      if (target !== undefined || flags.only.length > 0 || flags.records !== undefined)
+        throw new UsageError(
+          'An exact copy starts a cluster of its own. It takes no target, --only or --records.',
+        )
+      if (isFile) return openCopy(call, name)
+      return (flags.exact ? copyExactly : startAgain)(call, await selectSide(call, name))
+    }
     const { input, source, connection } = await selectSides(call)
     const recordCount = call.flags.records ?? 0
     const { fields, patterns } = (await client.settings.get({})).maskingRules
@@ -146,29 +165,32 @@ export const localCopy = backendCommand({
 })
 
 async function selectSides(call: BackendCall<typeof FLAGS>) {
-  const profiles = await call.client.connections.list({})
-  const select = (text: string = LOCAL_CONNECTION_ID): Promise<ConnectionProfile> => {
-    const isAddress =
-      /:\d+$/.test(text) &&
-      BootstrapServers.safeParse(text).success &&
-      !profiles.some(({ name }) => name === text)
-    const [connection, bootstrap] = isAddress ? [undefined, text] : [text, undefined]
-    return selectConnection({
-      ...call,
-      flags: {
-        ...call.flags,
-        ...NO_LOGIN_FLAGS,
-        connection,
-        bootstrap,
-        'command-config': undefined,
-        'schema-registry': undefined,
-      },
-    })
-  }
-  const [source, connection] = [await select(call.args[0]), await select(call.args[1])]
+  const [source, connection] = [await selectSide(call, call.args[0]), await selectSide(call, call.args[1])]
   return {
     source,
     connection,
     input: { sourceId: source.id, connectionId: connection.id, scopes: call.flags.only },
   }
+}
+
+async function selectSide(
+  call: BackendCall<typeof FLAGS>,
+  text: string = LOCAL_CONNECTION_ID,
+): Promise<ConnectionProfile> {
+  const isAddress =
+    /:\d+$/.test(text) &&
+    BootstrapServers.safeParse(text).success &&
+    !(await call.client.connections.list({})).some(({ name }) => name === text)
+  const [connection, bootstrap] = isAddress ? [undefined, text] : [text, undefined]
+  return selectConnection({
+    ...call,
+    flags: {
+      ...call.flags,
+      ...NO_LOGIN_FLAGS,
+      connection,
+      bootstrap,
+      'command-config': undefined,
+      'schema-registry': Reflect.get(call.flags, 'schema-registry'), // only an exact copy has this flag
+    },
+  })
 }
