@@ -81,6 +81,8 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --server-properties FILE  the same for a broker's own file; repeat the flag for more brokers
   --bind IP         the listeners of these files bind to this address instead of 127.0.0.1, and advertise the files' host
                     names as they are. Everyone who reaches this address reaches the cluster
+  --from FILE       start an ephemeral cluster, by default of one broker, with the records, schemas and group offsets of this
+                    .loupe file; see docs/guides/reproduce.md
   --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/reference/control-port.md;
                     0 picks a free port and prints it in the JSON line
   --control-token T the control port requires the header "Authorization: Bearer T" (default: the environment variable
@@ -151,6 +153,8 @@ export interface ClusterSettings {
   readonly apply: { readonly paths: readonly string[]; readonly brokerCount: number | undefined } | null
   /** Undefined without `--compose` and `--server-properties`. */
   readonly source: DeploymentSource | undefined
+  /** The path of an exact copy. */
+  readonly from: string | undefined
   readonly isForTests: boolean
   readonly demo: boolean
   readonly keepRequests: boolean | undefined
@@ -173,6 +177,7 @@ export function parseClusterFlags(
     compose: { type: 'string', multiple: true },
     'server-properties': { type: 'string', multiple: true },
     bind: { type: 'string' },
+    from: { type: 'string' },
     brokers: { type: 'string' },
     controllers: { type: 'string' },
     combined: { type: 'boolean', default: false },
@@ -216,15 +221,24 @@ export function parseClusterFlags(
   if (values.ephemeral && values['data-dir'] !== undefined) {
     throw new UsageError('--ephemeral uses a temporary directory and cannot be combined with --data-dir.')
   }
-  const brokers = parseIntegerOption(values.brokers ?? String(project?.brokers ?? 3), {
-    name: 'brokers',
-    min: 1,
-    max: 9,
-  })
+  const { from } = values
+  if (from !== undefined && values['data-dir'] !== undefined)
+    throw new UsageError(
+      '--from starts a new cluster in a temporary directory and cannot be combined with --data-dir.',
+    )
+  const brokers = parseIntegerOption(
+    values.brokers ?? String(project?.brokers ?? (from === undefined ? 3 : 1)),
+    {
+      name: 'brokers',
+      min: 1,
+      max: 9,
+    },
+  )
   const port = parseFirstPortOption(values.port ?? '0', brokers)
   const containers = parseContainerOptions(values)
   const source = parseSourceOptions(values, containers)
-  const isEphemeral = values.ephemeral || (hasSource && values['data-dir'] === undefined)
+  const isEphemeral =
+    values.ephemeral || from !== undefined || (hasSource && values['data-dir'] === undefined)
   const dataDir = isEphemeral ? null : parseDataDirectoryOption(values['data-dir'], defaultDataDirectory)
   const connectFlags = {
     folders: values['connect-folder'],
@@ -252,6 +266,7 @@ export function parseClusterFlags(
     listeners: (values.listener ?? []).map(parseListenerOption),
     containers: hasSource ? undefined : containers,
     source,
+    from,
     configs: { ...project?.configs, ...parseConfigOptions(values.config ?? []) },
     apply:
       values.apply === undefined

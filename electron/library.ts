@@ -17,9 +17,10 @@ export * from '#broker/library'
 
 export async function startCluster(allOptions: StartClusterOptions = {}): Promise<RunningCluster> {
   checkStartOptions(allOptions)
-  const { apply, compose, serverProperties, ...options } = allOptions
+  const { apply, compose, serverProperties, from, ...options } = allOptions
   const paths = compose ?? serverProperties
-  const { project, deployment, defaults } = await openStartFiles({
+  const { project, deployment, defaults, copy } = await openStartFiles({
+    from,
     apply: apply === undefined ? undefined : [apply].flat(),
     brokerCount: options.brokers,
     source:
@@ -34,9 +35,10 @@ export async function startCluster(allOptions: StartClusterOptions = {}): Promis
   }).catch(refuse)
   const { cluster, services } = await launchCluster(
     defaults === undefined
-      ? options
+      ? { ...(copy && { brokers: 1, schemaRegistry: copy.needsRegistry }), ...options }
       : {
           ...project?.services,
+          ...(copy?.needsRegistry && { schemaRegistry: true }),
           ...(deployment && servicesOf(deployment)),
           ...(defaults.release && { kafkaVersion: defaults.release }),
           racks: defaults.racks,
@@ -49,13 +51,14 @@ export async function startCluster(allOptions: StartClusterOptions = {}): Promis
     deployment,
   )
   try {
+    await copy?.load(cluster.supervisor)
     const report = await deployment?.finish(cluster.supervisor, services)
     const passwordsFile = await project?.applyTo(cluster.supervisor, services.urls)
     const applyFiles = async () => project?.restartWork(cluster.supervisor, services.urls)
     attachAuditor(cluster.supervisor, services.urls)
     const control = await openTestControl(
-      { cluster: cluster.supervisor, services, applyFiles },
-      { hasFiles: defaults !== undefined },
+      { cluster: cluster.supervisor, services, applyFiles, copy },
+      { hasFiles: (defaults ?? copy) !== undefined },
     )
     return {
       ...cluster,

@@ -44,7 +44,7 @@ const FILE_PORT_ADVICE =
 
 async function main(): Promise<void> {
   const flags = parseClusterFlags(process.argv.slice(2), process.env)
-  const { project, deployment, defaults } = await readFiles(typeof flags === 'string' ? {} : flags)
+  const { project, deployment, defaults, copy } = await readFiles(typeof flags === 'string' ? {} : flags)
   const settings =
     defaults === undefined ? flags : parseClusterFlags(process.argv.slice(2), process.env, defaults)
   if (settings === 'help' || settings === 'version') {
@@ -134,11 +134,16 @@ async function main(): Promise<void> {
   try {
     const { urls } = services
     attachAuditor(cluster, urls)
+    await copy?.load(cluster)
+    for (const line of copy?.lines ?? []) process.stderr.write(`loupe: ${line}\n`)
     report = await deployment?.finish(cluster, services)
     passwordsFile = await project?.applyTo(cluster, urls)
     const applyFiles = async () => project?.restartWork(cluster, urls)
     if (controlServer !== null) {
-      control = await openTestControl({ cluster, services, applyFiles }, { hasFiles: defaults !== undefined })
+      control = await openTestControl(
+        { cluster, services, applyFiles, copy },
+        { hasFiles: (defaults ?? copy) !== undefined },
+      )
       whenReady.resolve(control)
     }
   } catch (error) {
@@ -160,8 +165,8 @@ async function main(): Promise<void> {
   if (settings.demo) demo = await startClusterDemo(cluster, services)
 }
 
-function readFiles({ apply, source }: Partial<Pick<ClusterSettings, 'apply' | 'source'>>) {
-  return openStartFiles({ apply: apply?.paths, brokerCount: apply?.brokerCount, source }).catch(
+function readFiles({ apply, source, from }: Partial<Pick<ClusterSettings, 'apply' | 'source' | 'from'>>) {
+  return openStartFiles({ apply: apply?.paths, brokerCount: apply?.brokerCount, source, from }).catch(
     (error: unknown) => {
       printProblems(error)
       return process.exit(1)

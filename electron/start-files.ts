@@ -7,18 +7,21 @@ export async function openStartFiles({
   apply,
   brokerCount,
   source,
+  from,
 }: {
   readonly apply: readonly string[] | undefined
   readonly brokerCount: number | undefined
   readonly source: DeploymentSource | undefined
+  readonly from: string | undefined
 }) {
+  const copy = from === undefined ? undefined : await (await import('./start-copy.ts')).openStartCopy(from)
   const deployment = source && (await openDeployment(source))
   const project =
     apply && (await (await import('./project.ts')).openProject(apply, deployment?.brokers ?? brokerCount))
   const defaults = deployment
     ? { ...deployment, configs: { ...project?.configs, ...deployment.configs } }
     : project && { ...project, racks: [] }
-  return { project, deployment, defaults }
+  return { project, deployment, defaults, copy }
 }
 
 async function openDeployment(source: DeploymentSource) {

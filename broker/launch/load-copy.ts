@@ -27,10 +27,14 @@ const MAX_WAIT_MS = 2 * MINUTE_MS
 
 type Topic = CopyManifest['topics'][number]
 
+type DeleteTopics = (names: readonly string[]) => Promise<void>
+
 interface Load {
   readonly cluster: LocalCluster
   readonly kafka: KafkaClient
   readonly file: CopyFile
+  /** Default: the admin API. */
+  readonly deleteTopics?: DeleteTopics
 }
 
 /** Fills a cluster that has no schemas yet. Rejects with a KafkaError that names the cause. */
@@ -53,8 +57,12 @@ export function loadCopy(cluster: LocalCluster, file: CopyFile): Promise<void> {
  * Returns the copied topics and the group to their state after `loadCopy`. A topic that has not changed stays. The
  * members of the group are removed, so that they join again and start at the copied position.
  */
-export function restoreCopy(cluster: LocalCluster, file: CopyFile): Promise<void> {
-  return withClient({ cluster, file }, async (load) => {
+export function restoreCopy(
+  cluster: LocalCluster,
+  file: CopyFile,
+  deleteTopics: DeleteTopics,
+): Promise<void> {
+  return withClient({ cluster, file, deleteTopics }, async (load) => {
     const existing = (await load.kafka.metadata({ fresh: true })).topics
     const changed: Topic[] = []
     for (const topic of file.manifest.topics)
@@ -96,7 +104,8 @@ async function replaceTopics(load: Load, topics: readonly Topic[], attempt = 1):
   const { cluster, kafka } = load
   const existing = (await kafka.metadata({ fresh: true })).topics
   const oldNames = topics.map(({ name }) => name).filter((name) => existing.has(name))
-  if (oldNames.length > 0) throwFirstError(await kafka.admin.deleteTopics(oldNames))
+  if (oldNames.length > 0)
+    await (load.deleteTopics?.(oldNames) ?? kafka.admin.deleteTopics(oldNames).then(throwFirstError))
   const created = await kafka.admin.createTopics(
     topics.map(({ name, partitions, replicationFactor, configs }) => ({
       name,

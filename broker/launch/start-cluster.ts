@@ -130,6 +130,11 @@ export interface StartClusterOptions {
   readonly compose?: string | readonly string[]
   /** Like `compose`, for the `server.properties` of each broker. */
   readonly serverProperties?: string | readonly string[]
+  /**
+   * A `.loupe` file from `loupe local-copy --exact --to-file`. The cluster starts with its records, schemas and group
+   * offsets, by default with one broker, and a reset returns to them. `dataDir` must not contain a cluster.
+   */
+  readonly from?: string
 }
 
 /** An additional listener, for example `{ name: 'EXTERNAL', protocol: 'SASL_SSL' }`. */
@@ -363,7 +368,7 @@ export async function launchCluster(
   deployment?: DeploymentAccess,
 ): Promise<{ cluster: RunningCluster; services: ClusterServices }> {
   checkStartOptions(options)
-  const files = options.apply ?? options.compose ?? options.serverProperties
+  const files = options.apply ?? options.compose ?? options.serverProperties ?? options.from
   assert(files === undefined, 'electron/library.ts has handled the options that name files')
   checkEphemeral(options)
   const configs = stringifyConfigs(options.configs ?? {})

@@ -46,6 +46,7 @@ const OPTION_NAMES: ReadonlySet<string> = new Set([
   'apply',
   'compose',
   'serverProperties',
+  'from',
 ])
 
 /** The security protocols that clients can use to connect to a secured cluster. */
@@ -232,6 +233,11 @@ function checkFileOptions(options: Readonly<Record<string, unknown>>): void {
   for (const name of ['apply', 'compose', 'serverProperties'])
     if (![options[name] ?? []].flat().every((each) => typeof each === 'string' && each !== ''))
       throw invalidOptionError(`${name} must be the path of a file or folder, or a list of paths`)
+  const { from, dataDir } = options
+  if (from !== undefined && (typeof from !== 'string' || from === ''))
+    throw invalidOptionError('from must be the path of a .loupe file')
+  if (from !== undefined && typeof dataDir === 'string' && DataDirectory.existingFiles(dataDir).length > 0)
+    throw invalidOptionError(`from starts a new cluster, but ${path.resolve(dataDir)} contains one`)
   const isSet = (name: string) => options[name] !== undefined
   const [source, ...others] = ['compose', 'serverProperties'].filter(isSet)
   if (source === undefined) return

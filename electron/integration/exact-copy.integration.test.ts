@@ -316,6 +316,41 @@ it('reads little more than it keeps, also with a preview', async () => {
   expect(sumBytes(proxy.take().filter(({ api }) => api === 'Fetch'))).toBeLessThan(1.3 * plan.sizeBytes)
 }, 60_000)
 
+it('starts three brokers from a file, keeps old records, and resets to the file', async () => {
+  await copy(
+    { groupId: 'billing', record: { topic: 'long', partition: 0, offset: 3_999 }, beforeCount: 99 },
+    { file: 'test.loupe' },
+  )
+  const from = path.join(loupe.dataDirectory, 'test.loupe')
+  const cluster = await startCluster({ from, brokers: 3, configs: { 'offsets.topic.num.partitions': 1 } })
+  try {
+    const local = connect(cluster.bootstrap)
+    const readState = async () => ({
+      customers: await cluster.records('customers'),
+      long: await cluster.records('long'),
+      offsets: await local.admin.listGroupOffsets(['billing']),
+      configs: await local.admin.describeConfigs([{ type: 'topic', name: 'long' }]),
+    })
+    const copied = await readState()
+    expect(copied.long[0]?.offset).toBe(3_900)
+    expect(copied.customers[0]?.value).toContain('"cents":-1990')
+    await local.admin.alterConfigs({ type: 'topic', name: 'long' }, [
+      { name: 'retention.ms', value: '1', operation: 'set' },
+    ])
+    // Deleting records also applies retention.
+    await local.admin.deleteRecords('long', [{ partition: 0, offset: 3_901 }])
+    expect(await cluster.records('long')).toHaveLength(99)
+    await local.producer().send({ topic: 'customers', key: null, value: null })
+    await local.admin.alterGroupOffsets('billing', [{ topic: 'customers', partition: 0, offset: 3 }])
+    for (let round = 0; round < 2; round += 1) {
+      expect(await cluster.reset()).toEqual({ emptiedTopics: [], keptGroups: [] })
+      expect(await readState()).toEqual(copied)
+    }
+  } finally {
+    await cluster.stop()
+  }
+}, 120_000)
+
 it('writes, describes and opens a file with the command', async () => {
   const written = await run(
     'local-copy Production --record long-0@100 --before 5 --after 10 --exact --to-file stuck.loupe --format json',

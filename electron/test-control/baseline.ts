@@ -13,6 +13,7 @@ import type { ResetResult } from '#broker/launch/test-control'
 import { AppError } from '#contract/errors'
 import { EMPTY_STATE, readState, restoreSettings } from './cluster-state.ts'
 import { RecordBaseline } from './record-baseline.ts'
+import { resetCopy, withoutCopy } from './reset-copy.ts'
 import { resetTopics } from './reset-topics.ts'
 import { SchemaBaseline } from './schema-baseline.ts'
 import { runOnBrokers, type TestCluster, waitFor } from './test-cluster.ts'
@@ -45,7 +46,7 @@ export class Baseline {
         'A baseline cannot keep records while connectors or queries exist: after a reset, they would write their output twice.',
       )
     const state = await readState(kafka)
-    await this.#records.save(records ? state.topics : [])
+    await this.#records.save(records ? withoutCopy(this.#test, state).topics : [])
     this.#state = state
     await this.#schemas.save()
   }
@@ -115,7 +116,7 @@ export class Baseline {
     for (const finding of findings)
       if (finding.severity === 'serious')
         this.#findings.set(`${finding.kind} ${finding.client} ${finding.subject}`, finding)
-    const states = { now, baseline: this.#state }
+    const states = { now: withoutCopy(this.#test, now), baseline: withoutCopy(this.#test, this.#state) }
     const { keptNames, clearedNames } = await resetTopics(this.#test, states, {
       usedNames: usedTopics,
       records: this.#records,
@@ -126,10 +127,14 @@ export class Baseline {
       new Set(this.#state.topics.map(({ name }) => name).filter((name) => keptNames.has(name))),
     )
     await this.#schemas.restore()
+    await resetCopy(this.#test, { now, baseline: this.#state })
     await this.#records.restore(clearedNames)
     for (const name of SERVICE_FILES)
       fs.rmSync(path.join(cluster.directory.path, name), { recursive: true, force: true })
-    return { emptiedTopics: [...keptNames].filter((name) => usedTopics.has(name)).toSorted(), keptGroups }
+    return {
+      emptiedTopics: [...keptNames].filter((name) => usedTopics.has(name)).toSorted(),
+      keptGroups: keptGroups.filter((id) => id !== this.#test.copy?.groupId),
+    }
   }
 
   /** A member that fetches nothing has ended without leaving, or has no position to lose and joins again. */

@@ -93,7 +93,7 @@ async function replaceTopics(
  * Some clients never follow a topic to a new id, and others ignore a leader epoch that goes back. So the controller gives
  * a topic that comes back its first id in `seen`, and a higher epoch. It learns them only when no broker has the old log.
  */
-async function deleteTopics(
+export async function deleteTopics(
   test: TestCluster,
   topics: readonly TopicMetadata[],
   seen: ClusterState,

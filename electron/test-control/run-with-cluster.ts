@@ -18,6 +18,7 @@ Starts a throw-away cluster with one broker on free ports, runs the command, and
 
   --apply FILES     start with the topics, schemas, users and connectors of these YAML files or folders
   --compose FILE    start the cluster of this Compose file, on its ports; with --port 0, on free ports
+  --from FILE       start with the records, schemas and group offsets of this .loupe file
   --check           exit with 1 if the command succeeds, but a client has a serious finding
   --fail-on WHAT    like --check, for a severity and all above it, or for a kind of finding; can be repeated
   --accept FILE     like --check, but the findings in this file pass

@@ -23,7 +23,7 @@ const WAIT = {
 const QUERY = { topic: TopicName, filter: z.string().optional() }
 const Configs = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]).transform(String))
 
-export type ControlledParts = Pick<TestCluster, 'cluster' | 'services' | 'applyFiles'>
+export type ControlledParts = Pick<TestCluster, 'cluster' | 'services' | 'applyFiles' | 'copy'>
 export type TestActions = ReturnType<typeof createTestActions>
 
 export function createTestActions(parts: ControlledParts, readyAtMs: number) {

@@ -8,6 +8,7 @@ import type { WaitOptions } from '#broker/launch/test-control'
 import { KafkaError } from '#broker/wire/kafka-error'
 import { AppError } from '#contract/errors'
 import type { ClusterContext } from '../cli/read-cluster.ts'
+import type { StartCopy } from '../start-copy.ts'
 
 export const DEFAULT_TIMEOUT_MS = 30_000
 /** How long a check can run beyond the timeout.  */
@@ -21,6 +22,8 @@ export interface TestCluster {
   readonly services: ClusterServices
   /** Creates the connectors and queries of the configuration files again. */
   readonly applyFiles: () => Promise<unknown>
+  /** The exact copy that the cluster has started from. */
+  readonly copy?: StartCopy | undefined
   readonly kafka: KafkaClient
   /** The app's services, which decode and encode. They start at the first call. */
   readonly reachApp: (signal?: AbortSignal) => Promise<ClusterContext>

@@ -19,6 +19,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("loupe_apply", "YAML files or folders that the cluster starts with", type="paths")
     parser.addini("loupe_compose", "Compose files whose cluster Loupe replaces", type="paths")
     parser.addini("loupe_server_properties", "the server.properties of each broker", type="paths")
+    parser.addini("loupe_from", "a .loupe file that the cluster starts with, and each reset returns to", type="paths")
     parser.addini("loupe_args", "flags of `loupe cluster`", type="args")
     parser.addoption("--loupe-keep", metavar="DIR", help="keep the cluster's data of each failed test in DIR")
 
@@ -28,7 +29,7 @@ def loupe_cluster(pytestconfig: pytest.Config) -> Iterator[Loupe]:
     """The cluster, for fixtures that outlive a test."""
     files = [
         f"--{option.replace('_', '-')}={path}"
-        for option in ("apply", "compose", "server_properties")
+        for option in ("apply", "compose", "server_properties", "from")
         for path in pytestconfig.getini(f"loupe_{option}")
     ]
     with Loupe(*files, *pytestconfig.getini("loupe_args")) as cluster:

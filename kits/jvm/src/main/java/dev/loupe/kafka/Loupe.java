@@ -64,6 +64,7 @@ public final class Loupe implements AutoCloseable {
     for (var file : settings.apply()) args.add("--apply=" + file);
     for (var file : settings.compose()) args.add("--compose=" + file);
     for (var file : settings.serverProperties()) args.add("--server-properties=" + file);
+    if (!settings.from().isEmpty()) args.add("--from=" + settings.from());
     return new Loupe(args.toArray(String[]::new));
   }
 

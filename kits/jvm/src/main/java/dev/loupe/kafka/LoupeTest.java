@@ -25,6 +25,9 @@ public @interface LoupeTest {
   /** Like {@link #compose}, for the server.properties of each broker. */
   String[] serverProperties() default {};
 
+  /** A .loupe file, relative to the working directory. The cluster starts with it, and each reset returns to it. */
+  String from() default "";
+
   /** Flags of {@code loupe cluster}. */
   String[] args() default {};
 }
