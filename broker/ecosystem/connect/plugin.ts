@@ -90,6 +90,16 @@ export interface PluginContext {
   allowPath(setting: string, path: string): string
 }
 
+/** Texts that a built-in connector keeps beside its offsets. A change is stored a moment later, in order. */
+export interface Notes {
+  /** Also shows what the worker adds while the task runs. */
+  readonly entries: ReadonlyMap<string, string>
+  /** Null deletes the note. */
+  set(key: string, value: string | null): void
+  /** Removes the warnings with this ending, because their cause is repaired. */
+  withdrawWarnings(ending: string): void
+}
+
 /** The context of a source task. */
 export interface SourceContext extends PluginContext {
   readonly taskId: number
@@ -97,6 +107,8 @@ export interface SourceContext extends PluginContext {
   readonly isPreview: boolean
   /** The `batch.size` of the task's producer, if it is set. */
   readonly batchBytes?: number | undefined
+  /** A preview has none. */
+  readonly notes?: Notes
   /** Returns the committed offset at the start of the task. */
   storedOffset(partition: OffsetFields): OffsetFields | null
   /** Calls `listener` after Kafka has stored an offset, and all records before it. */
@@ -123,6 +135,8 @@ export interface SinkContext extends PluginContext {
       readonly isTolerated: boolean
     },
   ): void
+  /** Adds a line to the log of the task. */
+  log(text: string): void
   /** Reports by name what the task cannot deliver right. The user sees it until they restart the task. */
   warn(text: string): void
 }
@@ -188,6 +202,8 @@ export interface SourcePlugin extends ConnectorDefinition {
   checkOffset?(partition: OffsetFields, offset: OffsetFields): void
   /** Returns the cluster for records and offsets, or null for that of the worker. Only for built-in connectors. */
   openTarget?(settings: Settings, context: PluginContext): Promise<SourceTarget | null>
+  /** Lists the tables of which a user can request a snapshot. Only for built-in connectors. */
+  listTables?(settings: Settings, context: PluginContext): Promise<readonly string[]>
   /** Yields batches until `context.signal` is aborted, or until there are no more records. */
   read(settings: Settings, context: SourceContext): AsyncIterable<SourceBatch>
 }

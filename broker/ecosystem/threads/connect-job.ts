@@ -1,18 +1,23 @@
-/** The entry point of a Connect job, as a thread or as a process. The first message is the job, and the next one stops it. */
+/** The entry point of a Connect job, as a thread or as a process. The first message is the job, and later ones change a note or stop it. */
 import { parentPort } from 'node:worker_threads'
 import { createClientRuntime, type InternalAccess } from '../../launch/internal-access.ts'
 import { tcpNetwork } from '../../node/node-network.ts'
 import { openClient } from '../../node/open-client.ts'
-import { runJob, toFailure } from '../connect/tasks/run-job.ts'
-import type { Job, JobMessage } from '../connect/tasks/task-messages.ts'
+import { applyNote, runJob, toFailure } from '../connect/tasks/run-job.ts'
+import type { Job, JobMessage, Note } from '../connect/tasks/task-messages.ts'
 
 const stop = new AbortController()
+const notes = new Map<string, string>()
 const send = (message: JobMessage) =>
   void (parentPort === null ? process.send?.(message) : parentPort.postMessage(message))
 
-function handleMessage(message: 'stop' | { readonly job: Job; readonly access: InternalAccess }): void {
+function handleMessage(
+  message: 'stop' | { readonly note: Note } | { readonly job: Job; readonly access: InternalAccess },
+): void {
   if (message === 'stop') return stop.abort()
+  if ('note' in message) return applyNote(notes, message.note)
   const { job, access } = message
+  for (const note of job.type === 'task' ? job.notes : []) applyNote(notes, note)
   process.on('uncaughtException', (error) =>
     send({ type: 'ended', failure: toFailure(error, 'secrets' in job ? job.secrets : []) }),
   )
@@ -22,6 +27,7 @@ function handleMessage(message: 'stop' | { readonly job: Job; readonly access: I
     network: tcpNetwork,
     openClient,
     signal: stop.signal,
+    notes,
     send,
   })
 }

@@ -23,7 +23,12 @@ export function createLauncher(access: InternalAccess): LaunchJob {
       })
       const send = (message: object | string) => void child.send(message, () => {}) // `whenExited` reports a dead process
       send({ job, access })
-      return { whenExited, stop: () => send('stop'), kill: () => void child.kill('SIGKILL') }
+      return {
+        whenExited,
+        stop: () => send('stop'),
+        note: (note) => send({ note }),
+        kill: () => void child.kill('SIGKILL'),
+      }
     }
     // With a small heap, a mirror spends a third of its time on full collections that only free buffers.
     const isMirror =
@@ -38,6 +43,7 @@ export function createLauncher(access: InternalAccess): LaunchJob {
     return {
       whenExited: new Promise((resolve) => thread.on('exit', () => resolve(reason))),
       stop: () => thread.postMessage('stop'),
+      note: (note) => thread.postMessage({ note }),
       kill: () => void thread.terminate(),
     }
   }

@@ -25,8 +25,16 @@ export async function keepWarning(
   const warnings = readWarnings(parts, name)
   if (parts.history === undefined || warnings.includes(text) || warnings.length >= MAX_KEPT_WARNINGS) return
   const entry = [toPrefix(name) + text, JSON.stringify({ timeMs: parts.clock.nowMs() })] as const
-  statuses.entries.set(...entry)
-  await statuses.write([entry]).catch(() => null) // it stays in memory
+  await statuses.set([entry]).catch(() => null) // it stays in memory
+}
+
+/** Removes the warnings with an ending. */
+export async function withdrawWarnings(
+  parts: WorkerParts,
+  { name, ending }: { name: string; ending: string },
+): Promise<void> {
+  const texts = readWarnings(parts, name).filter((text) => text.endsWith(ending))
+  await parts.topics.statuses.set(texts.map((text) => [toPrefix(name) + text, null])).catch(() => null) // a user can dismiss them
 }
 
 /** Call it while no task runs, because a task gives each warning only once. */

@@ -1,5 +1,6 @@
 /** What the worker needs of a connector, whether it is built in or runs in Java. */
 import { type Config } from '../settings.ts'
+import { type Note } from '../tasks/task-messages.ts'
 import { type TaskRunner } from './task-runner.ts'
 import { type WorkerParts } from './worker-parts.ts'
 import { type Status, type TargetState } from './worker-topics.ts'
@@ -24,6 +25,12 @@ export interface ManagedConnector {
   readonly hasFailed: boolean
   start(): void
   restartTask(taskId: number): Promise<void>
+  /** Tells the running tasks about a note that is already stored. */
+  note?(note: Note): void
+  /** Restarts the connector without its tasks, if it has a state of its own. */
+  restartInstance?(): Promise<void>
+  /** If `targetState` still differs afterwards, the worker replaces this object. */
+  changeState?(targetState: TargetState): void
   /** Resolves when the offsets are stored. */
   stop(): Promise<void>
   status(): Statuses

@@ -7,9 +7,10 @@ import { type Config, Settings } from '../settings.ts'
 import { findConnector } from '../tasks/pipeline.ts'
 import { toFailure } from '../tasks/run-job.ts'
 import { isRetriable } from '../tasks/task-context.ts'
-import type { JobFailure, TaskJob } from '../tasks/task-messages.ts'
+import type { JobFailure, Note, TaskJob } from '../tasks/task-messages.ts'
 import { readWorkerNames, toJobOptions } from '../worker-options.ts'
-import { keepWarning } from './kept-warnings.ts'
+import { keepNote, readNotes } from './kept-notes.ts'
+import { keepWarning, withdrawWarnings } from './kept-warnings.ts'
 import { type ManagedConnector, publishStatus, publishTopic } from './managed-connector.ts'
 import type { PluginSet } from './plugin-registry.ts'
 import { type SourceStore, withSourceStore } from './source-store.ts'
@@ -86,6 +87,10 @@ export class RunningConnector implements ManagedConnector {
     void this.publishStatus()
   }
 
+  note(note: Note): void {
+    for (const task of this.tasks.values()) task.note(note)
+  }
+
   async stop(): Promise<void> {
     await Promise.all([...this.tasks.values()].map((task) => task.stop()))
   }
@@ -130,6 +135,9 @@ export class RunningConnector implements ManagedConnector {
       onStateChange: () => void this.publishStatus(),
       onTopic: (name) => publishTopic(this.#parts, { name, connector: this.#name, task: taskId }),
       onWarning: (text) => keepWarning(this.#parts, { name: this.#name, text }),
+      onRepaired: (ending) => void withdrawWarnings(this.#parts, { name: this.#name, ending }),
+      readNotes: () => readNotes(this.#parts, this.#name),
+      onNote: (note) => void keepNote(this.#parts, this.#name, note).catch(() => null), // it stays in memory
       onLog: (level, text) => history?.add(this.#name, { level, text, taskId }),
       onCounts: (added) => history?.count(this.#name, added),
     })
@@ -137,7 +145,7 @@ export class RunningConnector implements ManagedConnector {
   }
 
   /** Fences earlier tasks before it reads the offsets, so that none of them can still move an offset. */
-  async #prepareTask(taskId: number, transactionalId: string | null): Promise<TaskJob> {
+  async #prepareTask(taskId: number, transactionalId: string | null): Promise<Omit<TaskJob, 'notes'>> {
     const { plugins, options } = this.#parts
     const pluginSet = await plugins.load()
     const rawConfig = { ...this.config, name: this.#name }

@@ -1,6 +1,6 @@
 /** Starts a job, and ends it if it hangs. A job that loops, leaks or crashes only fails itself. */
 import type { Clock } from '../../../base/clock.ts'
-import type { Job, JobFailure, JobMessage, LaunchJob } from '../tasks/task-messages.ts'
+import type { Job, JobChannel, JobFailure, JobMessage, LaunchJob } from '../tasks/task-messages.ts'
 
 /** A job that sends nothing during this many checks, one per second, is blocked. Counting checks ignores a sleeping laptop. */
 const MAX_SILENT_CHECKS = 30
@@ -10,7 +10,7 @@ const MAX_STARTING_CHECKS = 300
 const STOP_TIMEOUT_MS = 5_000
 
 /** A job that has started. */
-export interface SupervisedJob {
+export interface SupervisedJob extends Pick<JobChannel, 'note'> {
   /** Resolves when the thread or process has exited. */
   readonly outcome: Promise<{ readonly failure: JobFailure | null; readonly result?: unknown }>
   stop(): void
@@ -63,6 +63,7 @@ export function superviseJob(
       for (const cancel of cancelTimers) cancel()
       return ending ?? fail(`The task has crashed: ${reason}`)
     }),
+    note: (note) => channel.note(note),
     stop: () => {
       channel.stop()
       cancelTimers.push(clock.after(STOP_TIMEOUT_MS, () => end(fail('The task did not stop in time.'))))

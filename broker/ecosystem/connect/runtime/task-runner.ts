@@ -4,9 +4,9 @@ import { backoffMs } from '../../../base/backoff.ts'
 import { delay } from '../../../base/clock.ts'
 import type { Random } from '../../../base/random.ts'
 import { toFailure } from '../tasks/run-job.ts'
-import type { JobFailure, JobMessage, TaskCounts, TaskJob } from '../tasks/task-messages.ts'
+import type { JobFailure, JobMessage, Note, TaskCounts, TaskJob } from '../tasks/task-messages.ts'
 import { SKIPPED_WARNING } from './kept-warnings.ts'
-import { type JobRunner, superviseJob } from './supervise-job.ts'
+import { type JobRunner, type SupervisedJob, superviseJob } from './supervise-job.ts'
 
 const FIRST_RESTART_DELAY_MS = 500
 /** A task that has run this long was healthy, so its next failure starts with the shortest delay. */
@@ -22,7 +22,10 @@ export interface TaskLogEntry {
 
 interface TaskRunnerOptions extends JobRunner {
   /** Reads the secrets and offsets anew for each start. */
-  readonly prepare: () => Promise<TaskJob>
+  readonly prepare: () => Promise<Omit<TaskJob, 'notes'>>
+  readonly readNotes: () => Note[]
+  readonly onNote: (note: Note) => void
+  readonly onRepaired: (ending: string) => void
   /** Ends an open transaction of the task, which would block the readers of its topics. */
   readonly cleanUp: () => Promise<void>
   readonly random: Random
@@ -47,7 +50,7 @@ export class TaskRunner {
   restartCount = 0
   readonly log: TaskLogEntry[] = []
   /** Distinct, oldest first. They outlast automatic restarts, because what was left out stays missing. */
-  readonly warnings: string[] = []
+  warnings: string[] = []
   readonly #options: TaskRunnerOptions
   readonly #stop = new AbortController()
   readonly #whenStopped = new Promise<null>((resolve) =>
@@ -55,6 +58,7 @@ export class TaskRunner {
   )
   readonly #loop: Promise<void>
   #countedAtMs = 0
+  #job: SupervisedJob | null = null
 
   constructor(options: TaskRunnerOptions) {
     this.#options = options
@@ -65,6 +69,11 @@ export class TaskRunner {
   stop(): Promise<void> {
     this.#stop.abort()
     return this.#loop
+  }
+
+  /** Tells a running task about a note that is already stored. */
+  note(note: Note): void {
+    this.#job?.note(note)
   }
 
   async #run(): Promise<void> {
@@ -96,10 +105,14 @@ export class TaskRunner {
     const taskJob = await Promise.race([this.#options.prepare(), this.#whenStopped])
     if (taskJob === null || signal.aborted) return null
     this.counts = null
-    const job = superviseJob(taskJob, this.#options, (message) => this.#handleMessage(message))
+    const job = superviseJob({ ...taskJob, notes: this.#options.readNotes() }, this.#options, (message) =>
+      this.#handleMessage(message),
+    )
+    this.#job = job
     const stop = () => job.stop()
     signal.addEventListener('abort', stop)
     const { failure } = await job.outcome
+    this.#job = null
     signal.removeEventListener('abort', stop)
     await this.#keepSkips()
     return failure
@@ -113,6 +126,11 @@ export class TaskRunner {
     if (message.type === 'topic') this.#options.onTopic(message.topic)
     if (message.type === 'log') this.#addLogEntry('INFO', message.text)
     if (message.type === 'warning') this.#addWarning(message.text)
+    if (message.type === 'note') this.#options.onNote(message.note)
+    if (message.type === 'repaired') {
+      this.warnings = this.warnings.filter((text) => !text.endsWith(message.ending))
+      this.#options.onRepaired(message.ending)
+    }
     if (message.type !== 'alive') return
     const nowMs = this.#options.clock.monotonicMs()
     if (this.counts !== null) {

@@ -43,10 +43,7 @@ class TopicMap {
     this.#reader = client.compactedTopicReader({
       topic,
       isFollowing: false,
-      onRecord: ({ key, value }) =>
-        void (value === null
-          ? this.entries.delete(String(key))
-          : this.entries.set(String(key), String(value))),
+      onRecord: ({ key, value }) => this.#apply(String(key), value && String(value)),
     })
   }
 
@@ -61,6 +58,17 @@ class TopicMap {
       value: value === null ? null : Buffer.from(value),
     }))
     if (records.length > 0) await this.#producer.sendBatch(this.#topic, records)
+  }
+
+  /** Like `write`, and changes `entries` at once. */
+  set(entries: readonly Entry[]): Promise<void> {
+    for (const [key, value] of entries) this.#apply(key, value)
+    return this.write(entries)
+  }
+
+  #apply(key: string, value: string | null): void {
+    if (value === null) this.entries.delete(key)
+    else this.entries.set(key, value)
   }
 
   /** Returns undefined for a missing entry, and for one that another program has filled with something else. */

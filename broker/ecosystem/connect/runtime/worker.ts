@@ -174,6 +174,9 @@ export class ConnectWorker {
 
   async #reconcile(): Promise<void> {
     const { topics, plugins } = this.parts
+    for (const [name, connector] of this.running)
+      if (connector.targetState !== topics.targetStateOf(name) && topics.configOf(name) !== undefined)
+        connector.changeState?.(topics.targetStateOf(name))
     const outdated = [...this.running].filter(
       ([name, { config, targetState }]) =>
         !this.#group.isActive ||

@@ -3,7 +3,7 @@ import { SeededRandom } from '../../../base/random.ts'
 import { KafkaClient, type KafkaClientOptions } from '../../../client/index.ts'
 import { BUILT_IN_PLUGINS } from '../catalog.ts'
 import { beforeRecords, describeCause, formatTrace } from '../errors.ts'
-import type { PluginContext } from '../plugin.ts'
+import type { Notes, PluginContext } from '../plugin.ts'
 import { allowPath } from '../system/allowed-paths.ts'
 import { hideSecrets } from '../system/config-providers.ts'
 import { loadUserPlugin } from '../system/user-plugins.ts'
@@ -18,6 +18,7 @@ import type {
   Job,
   JobFailure,
   JobMessage,
+  Note,
   PluginDescription,
   TaskCounts,
 } from './task-messages.ts'
@@ -30,6 +31,8 @@ export interface JobHost
     Pick<PluginContext, 'network'> {
   readonly openClient: OpenClient
   readonly signal: AbortSignal
+  /** The host keeps them up to date. */
+  readonly notes: Map<string, string>
   readonly send: (message: JobMessage) => void
 }
 
@@ -49,6 +52,12 @@ export async function runJob(job: Job, host: JobHost): Promise<void> {
   stopTimer()
   sendCounts()
   host.send({ type: 'ended', ...outcome })
+}
+
+/** Changes or deletes one entry. */
+export function applyNote(notes: Map<string, string>, [key, value]: Note): void {
+  if (value === null) notes.delete(key)
+  else notes.set(key, value)
 }
 
 /** Describes an error without the secrets of its connector. */
@@ -128,6 +137,15 @@ async function runPlugins(
     await beforeRecords(() => connector.validate?.(pipeline.settings, plugin))
   const send = (message: JobMessage) =>
     host.send('text' in message ? { ...message, text: hide(message.text) } : message)
-  const context = { job, client, pipeline, plugin, counts, send, hideSecrets: hide }
+  const notes: Notes = {
+    entries: host.notes,
+    set: (key, value) => {
+      if (value === (host.notes.get(key) ?? null)) return
+      applyNote(host.notes, [key, value])
+      host.send({ type: 'note', note: [key, value] })
+    },
+    withdrawWarnings: (ending) => host.send({ type: 'repaired', ending: hide(ending) }),
+  }
+  const context = { job, client, pipeline, plugin, counts, notes, send, hideSecrets: hide }
   return connector.type === 'source' ? runSourceTask(connector, context) : runSinkTask(connector, context)
 }

@@ -6,6 +6,7 @@ import type { RecordOrigin, SinkPlugin, SinkRecord, SinkTask } from '../plugin.t
 import { DeadLetters } from './dead-letters.ts'
 import { type RawRecord, RecordError } from './pipeline.ts'
 import { quotePluginText, readClientOptions, type TaskContext, tolerate } from './task-context.ts'
+import { TopicWatch } from './topic-watch.ts'
 
 const COMMIT_INTERVAL_MS = 1_000
 /** After a crash, the partitions of the old task are free again after this time. Java's default is 45 s. */
@@ -37,6 +38,7 @@ export async function runSinkTask(connector: SinkPlugin, context: TaskContext): 
     connector.open(settings, {
       ...plugin,
       taskId: job.taskId,
+      log: (text) => context.send({ type: 'log', text: quotePluginText(connector, text) }),
       warn: (text) => context.send({ type: 'warning', text: quotePluginText(connector, text) }),
       reject: ({ origin }, cause, options) =>
         loop.skip(origin, new RecordError(step, { cause, origin }), options),
@@ -61,6 +63,7 @@ class SinkLoop {
   readonly #consumer: Consumer
   readonly #context: TaskContext
   readonly #deadLetters: DeadLetters
+  readonly #topicWatch: TopicWatch
   /** The bytes of each record that the sink still holds, for its dead letter. */
   readonly #rawRecords = new WeakMap<RecordOrigin, RawRecord>()
   /** The last record of each partition that was passed on and is not committed. */
@@ -73,6 +76,7 @@ class SinkLoop {
     this.#consumer = consumer
     this.#context = context
     this.#deadLetters = new DeadLetters(context)
+    this.#topicWatch = new TopicWatch(context)
   }
 
   async run(task: SinkTask): Promise<void> {
@@ -82,8 +86,15 @@ class SinkLoop {
       const rawRecords = await this.#consumer
         .poll({ signal, maxWaitMs: COMMIT_INTERVAL_MS })
         .catch((error: unknown) => (signal.aborted ? [] : Promise.reject(error)))
-      await this.#deliver(task, rawRecords)
-      if (clock.monotonicMs() < commitAtMs) continue
+      const isCommitDue = signal.aborted || clock.monotonicMs() >= commitAtMs
+      const replacedTopics = await this.#followTopics(task, isCommitDue)
+      await this.#deliver(
+        task,
+        replacedTopics.length === 0
+          ? rawRecords
+          : rawRecords.filter(({ topic }) => !replacedTopics.includes(topic)),
+      )
+      if (!isCommitDue) continue
       await this.commit(task, false)
       commitAtMs = clock.monotonicMs() + COMMIT_INTERVAL_MS
     }
@@ -125,6 +136,24 @@ class SinkLoop {
 
   forget(): void {
     this.#lastRecords.clear()
+  }
+
+  /** Starts each replaced topic from its beginning, and returns those topics. */
+  async #followTopics(task: SinkTask, isFresh: boolean): Promise<readonly string[]> {
+    const names = [...this.#consumer.assignment(), ...this.#lastRecords.values()].map(({ topic }) => topic)
+    const { missing, replaced } = await this.#topicWatch.check(names, isFresh)
+    const endedKeys = [...this.#lastRecords].flatMap(([key, { topic }]) =>
+      missing.includes(topic) || replaced.includes(topic) ? key : [],
+    )
+    // The sink has the only copy of the records that it keeps back, and their offsets mean nothing any more.
+    if (endedKeys.length > 0) await task.flush?.(true)
+    for (const key of endedKeys) this.#lastRecords.delete(key)
+    const starts = this.#consumer
+      .assignment()
+      .flatMap(({ topic, partition }) => (replaced.includes(topic) ? { topic, partition, offset: 0 } : []))
+    for (const { topic, partition } of starts) this.#consumer.seek(topic, partition, 0)
+    if (starts.length > 0) await this.#consumer.commit(starts)
+    return replaced
   }
 
   /** If a record fails, the records before it are delivered and committed, so that the task starts at the bad one. */

@@ -50,6 +50,7 @@ export async function runSourceTask(connector: SourcePlugin, context: TaskContex
     signal,
     taskId: job.taskId,
     isPreview: false,
+    notes: context.notes,
     batchBytes: readClientOptions(job, 'producer', connector).producer.batchBytes,
     storedOffset: (partition) => {
       const offset = offsets.get(toPartitionId(partition))

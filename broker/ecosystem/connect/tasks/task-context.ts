@@ -7,7 +7,7 @@ import { fromJavaProperties, type KafkaClient } from '../../../client/index.ts'
 import { ConnectError } from '../../../serde/model/data-error.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
 import { ConfigError, RetriableError } from '../errors.ts'
-import type { ConnectorPlugin, PluginContext } from '../plugin.ts'
+import type { ConnectorPlugin, Notes, PluginContext } from '../plugin.ts'
 import { withPrefix } from '../settings.ts'
 import { type Pipeline, RecordError } from './pipeline.ts'
 import type { ConnectorJob, JobMessage, TaskCounts, TaskJob } from './task-messages.ts'
@@ -19,6 +19,7 @@ export interface TaskContext {
   readonly pipeline: Pipeline
   readonly plugin: PluginContext
   readonly counts: TaskCounts
+  readonly notes: Notes
   readonly send: (message: JobMessage) => void
   readonly hideSecrets: (text: string) => string
 }

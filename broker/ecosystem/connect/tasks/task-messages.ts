@@ -24,7 +24,11 @@ export interface TaskJob extends ConnectorJob {
   readonly offsets: readonly (readonly [partition: string, offset: string])[]
   /** Null unless the task is an exactly-once source. */
   readonly transactionalId: string | null
+  readonly notes: readonly Note[]
 }
+
+/** See `Notes`. */
+export type Note = readonly [key: string, value: string | null]
 
 /** A record to preview. Its key and value are base64. */
 export interface SampleRecord extends RecordOrigin {
@@ -79,6 +83,8 @@ export type JobMessage =
   | { readonly type: 'alive'; readonly counts: TaskCounts }
   | { readonly type: 'topic'; readonly topic: string }
   | { readonly type: 'log' | 'warning'; readonly text: string }
+  | { readonly type: 'note'; readonly note: Note }
+  | { readonly type: 'repaired'; readonly ending: string }
   | { readonly type: 'ended'; readonly failure: JobFailure | null; readonly result?: unknown }
 
 /** The worker's end of a thread or process. */
@@ -86,6 +92,8 @@ export interface JobChannel {
   /** Asks the job to commit its offsets and to end. */
   stop(): void
   kill(): void
+  /** Changes a note of a task. */
+  note(note: Note): void
   /** Resolves when the thread or process has exited, with the reason. */
   readonly whenExited: Promise<string>
 }
