@@ -14,7 +14,7 @@ export interface S3Bucket {
 
 /** A request for an object, or for the bucket if `key` is empty. */
 export interface S3Request {
-  readonly method: 'GET' | 'PUT' | 'POST' | 'DELETE'
+  readonly method: 'HEAD' | 'GET' | 'PUT' | 'POST' | 'DELETE'
   readonly key: string
   readonly query?: Readonly<Record<string, string>>
   readonly body?: Buffer

@@ -185,13 +185,43 @@ describe('the connectors for files and HTTP', () => {
     await expect.poll(async () => (await connect.read('api')).map(({ value }) => value), SOON).toEqual(items)
   })
 
+  it('keeps the archive of a topic that is created again, and reads the new topic from its start', async () => {
+    const produce = (...names: string[]) =>
+      connect.produce(
+        'events',
+        names.map((name) => ({ value: `"${name}"` })),
+      )
+    const readArchive = () =>
+      listFiles('again')
+        .flatMap((file) => fs.readFileSync(path.join(connect.folder, 'again', file), 'utf8').match(/\w+/g))
+        .toSorted((a, b) => String(a).localeCompare(String(b)))
+        .join()
+    await produce('a1', 'a2', 'a3')
+    await connect.put('again', {
+      'connector.class': 'FolderSink',
+      ...PLAIN_JSON,
+      folder: 'again',
+      topics: 'events',
+      'flush.size': '2',
+    })
+    await expect.poll(readArchive, SOON).toBe('a1,a2')
+    await connect.client.admin.deleteTopics(['events'])
+    await produce('b1', 'b2', 'b3', 'b4')
+    await expect.poll(readArchive, SOON).toBe('a1,a2,a3,b1,b2,b3,b4')
+    const { text: tasks } = await connect.call('GET /loupe/tasks')
+    expect(tasks).toContain('The topic events was deleted and created again')
+    expect(tasks).toContain('The archive of events already has files')
+    await connect.call('DELETE /connectors/again')
+  })
+
   it('takes the keys for S3 from the environment, and sends a timed-out upload again, through a proxy', async () => {
     const tokens: unknown[] = []
-    const url = await serve(({ headers }) =>
-      tokens.push(headers['x-amz-security-token']) === 1
+    const url = await serve(({ method, headers }) => {
+      if (method === 'HEAD') return [404, '']
+      return tokens.push(headers['x-amz-security-token']) === 1
         ? [400, '<Error><Code>RequestTimeout</Code></Error>']
-        : [200, ''],
-    )
+        : [200, '']
+    })
     await connect.produce('uploads', [{ value: '{}' }])
     const config = {
       'connector.class': 'S3Sink',

@@ -8,8 +8,11 @@ import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 
-/** Creates or replaces a file as a whole. `key` has its parts separated by slashes. */
-export type PutObject = (key: string, bytes: Buffer) => Promise<void>
+/**
+ * Writes a file as a whole. Returns false, and changes nothing, if the file exists and `bytes` do not start with its
+ * content. `key` has its parts separated by slashes.
+ */
+export type PutObject = (key: string, bytes: Buffer) => Promise<boolean>
 
 /** @throws ConfigError. */
 export function openFolder(settings: Settings, context: PluginContext): PutObject {
@@ -21,14 +24,21 @@ export function openFolder(settings: Settings, context: PluginContext): PutObjec
     try {
       await fs.mkdir(path.dirname(file), { recursive: true })
       await checkSpelling(folder, key)
+      if (existsSync(file) && !(await isStartOf(file, bytes))) return false
       await fs.writeFile(partFile, bytes, { flush: true })
       await fs.rename(partFile, file)
+      return true
     } catch (cause) {
       if (cause instanceof ConfigError) throw cause
       await fs.rm(partFile, { force: true }).catch(() => null) // the first error says more
       throw new RetriableError(`${file} cannot be written: ${describeError(cause)}`, { cause })
     }
   }
+}
+
+async function isStartOf(file: string, bytes: Buffer): Promise<boolean> {
+  const { size } = await fs.stat(file)
+  return size <= bytes.length && (await fs.readFile(file)).equals(bytes.subarray(0, size))
 }
 
 /** On a disk that ignores case, the topics `sales` and `Sales` would overwrite each other's files. */

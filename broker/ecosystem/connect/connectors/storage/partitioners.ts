@@ -25,6 +25,7 @@ export const PARTITIONER_SETTINGS: readonly SettingDefinition[] = [
     doc: 'How records are sorted into folders.',
   },
   { name: 'partition.field.name', type: 'LIST', doc: 'The fields of the FieldPartitioner.' },
+  { name: 'locale', doc: 'Names of months and days are English, so with those it must be English too.' },
   { name: 'path.format', doc: `The folders of the TimeBasedPartitioner, such as ${DAY_FORMAT}.` },
   {
     name: 'partition.duration.ms',
@@ -90,6 +91,8 @@ export function createPartitioner(settings: Settings, { clock }: PluginContext) 
   const letter = /[wWFuL]/.exec(format.replace(/'[^']*'/g, ''))?.[0]
   if (letter !== undefined)
     throw new ConfigError('path.format', `Loupe does not support the letter ${letter} in path.format.`)
+  if (/MMM|[EaGz]/.test(format.replace(/'[^']*'/g, '')) && !/^(en|US|$)/i.test(settings.text('locale')))
+    throw new ConfigError('locale', 'Loupe does not support other names in path.format than English ones.')
   const pattern = settings.timePattern(
     'path.format',
     format.replace(/'[^']*'|Y/g, (token) => (token === 'Y' ? 'y' : token)),

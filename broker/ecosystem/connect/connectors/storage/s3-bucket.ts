@@ -1,4 +1,5 @@
 /** Puts files into an S3 bucket, large ones in parts. */
+import { createHash } from 'node:crypto'
 import { describeError } from '../../../../base/logger.ts'
 import { NetworkError } from '../../../../base/network.ts'
 import { MIB, MINUTE_MS } from '../../../../base/units.ts'
@@ -17,7 +18,16 @@ const PART_TIMEOUT_MS = 5 * MINUTE_MS
 /** Errors below 500 that S3 asks its clients to send again. */
 const TEMPORARY_CODE =
   /<Code>(RequestTimeout|IncompleteBody|BadDigest|OperationAborted|ConditionalRequestConflict|SlowDown|Throttl\w+|ExpiredToken|TokenRefreshRequired|RequestTimeTooSkewed|NoSuchUpload)</
+/** The answer to HEAD has no text, so the upload that follows reports a refusal. */
+const HEAD_STATUSES = [301, 307, 400, 403, 404]
+const NOT_FOUND = 404
+const PRECONDITION_FAILED = 412
 const ROLE = 's3.credentials.provider.sts.role'
+
+interface SendOptions {
+  readonly expectedStatuses?: readonly number[]
+  readonly mustBeNew?: boolean
+}
 
 /** The definitions. */
 export const BUCKET_SETTINGS: readonly SettingDefinition[] = [
@@ -74,23 +84,37 @@ export function openBucket(settings: Settings, context: PluginContext): PutObjec
     },
     context,
   )
-  const send = async (request: S3Request) => {
+  const send = async (request: S3Request, { expectedStatuses = [], mustBeNew = false }: SendOptions = {}) => {
     const bucket = {
       url,
       name: settings.text('s3.bucket.name'),
       ...(await readCredentials(settings, context)),
     }
+    const signed = await signS3Request(bucket, request)
     const response = await server.send({
-      ...(await signS3Request(bucket, request)),
+      ...signed,
+      ...(mustBeNew && { headers: { ...signed.headers, 'if-none-match': '*' } }),
+      expectedStatuses,
       isRepeatable: true,
       timeoutMs: PART_TIMEOUT_MS,
     })
     // The end of an upload can fail after its status 200 was sent.
-    if (response.text.includes('<Error>')) throw new RetriableError(server.describeRefusal(response).message)
+    if (response.isOk && response.text.includes('<Error>'))
+      throw new RetriableError(server.describeRefusal(response).message)
     return response
   }
   return async (key, body) => {
-    if (body.length <= PART_BYTES) return void (await send({ method: 'PUT', key, body }))
+    const head = await send({ method: 'HEAD', key }, { expectedStatuses: HEAD_STATUSES })
+    const start = body.subarray(0, Number(head.headers['content-length']))
+    const tag = head.isOk ? head.headers.etag?.replaceAll('"', '') : undefined
+    if (tag !== undefined && tag !== toEntityTag(start)) return false
+    // A login that may only write cannot see the file, so the server must refuse to replace it.
+    const finish = {
+      mustBeNew: tag === undefined && head.status !== NOT_FOUND,
+      expectedStatuses: [PRECONDITION_FAILED],
+    }
+    if (body.length <= PART_BYTES) return (await send({ method: 'PUT', key, body }, finish)).isOk
+    const abort = (uploadId: string) => send({ method: 'DELETE', key, query: { uploadId } }).catch(() => null) // the result says more
     const uploadId = /<UploadId>([^<]+)</.exec(
       (await send({ method: 'POST', key, query: { uploads: '' } })).text,
     )?.[1]
@@ -107,17 +131,32 @@ export function openBucket(settings: Settings, context: PluginContext): PutObjec
         })
         parts.push(`<Part><PartNumber>${partNumber}</PartNumber><ETag>${headers.etag}</ETag></Part>`)
       }
-      await send({
-        method: 'POST',
-        key,
-        query: { uploadId },
-        body: Buffer.from(`<CompleteMultipartUpload>${parts.join('')}</CompleteMultipartUpload>`),
-      })
+      const { isOk } = await send(
+        {
+          method: 'POST',
+          key,
+          query: { uploadId },
+          body: Buffer.from(`<CompleteMultipartUpload>${parts.join('')}</CompleteMultipartUpload>`),
+        },
+        finish,
+      )
+      if (!isOk) await abort(uploadId)
+      return isOk
     } catch (error) {
-      await send({ method: 'DELETE', key, query: { uploadId } }).catch(() => null) // the first error says more
+      await abort(uploadId)
       throw error
     }
   }
+}
+
+/** The ETag that S3 gives these bytes, unless it encrypts them with KMS. */
+function toEntityTag(bytes: Buffer): string {
+  const hash = (data: Buffer) => createHash('md5').update(data).digest()
+  if (bytes.length <= PART_BYTES) return hash(bytes).toString('hex')
+  const parts = Array.from({ length: Math.ceil(bytes.length / PART_BYTES) }, (_, index) =>
+    hash(bytes.subarray(index * PART_BYTES, (index + 1) * PART_BYTES)),
+  )
+  return `${hash(Buffer.concat(parts)).toString('hex')}-${parts.length}`
 }
 
 async function readCredentials(settings: Settings, { clock, hostEnvironment: environment }: PluginContext) {

@@ -1,7 +1,9 @@
 /**
  * The sinks for S3 and for a folder. A file is named after its first offset, and the committed offset is always the
- * start of a file. So after a crash, the same files are written again instead of new ones.
+ * start of a file. So after a crash, the same files are written again instead of new ones. A file with other records
+ * is never replaced.
  */
+import { createHash } from 'node:crypto'
 import { MIB } from '../../../../base/units.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { type Schema } from '../../../../serde/model/schema.ts'
@@ -15,6 +17,7 @@ import type {
   SinkTask,
 } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
+import { warnOnce } from '../warn-once.ts'
 import { findFileFormat } from './file-formats.ts'
 import { openFolder, type PutObject } from './folder-store.ts'
 import { createPartitioner, PARTITIONER_SETTINGS } from './partitioners.ts'
@@ -24,6 +27,7 @@ import { BUCKET_SETTINGS, openBucket } from './s3-bucket.ts'
 const MAX_PARTITION_BYTES = 64 * MIB
 const MAX_TASK_BYTES = 256 * MIB
 const MAX_NAME_BYTES = 255
+const HASH_DIGITS = 16
 
 const FORMATS = 'io.confluent.connect.s3.format'
 
@@ -89,7 +93,7 @@ const FILE_SETTINGS: readonly SettingDefinition[] = [
     doc: 'The extension of byte files, which have a line feed after each value.',
   },
   ...withoutEffect(
-    'storage.class locale s3.part.size s3.part.retries s3.retry.backoff.ms retry.backoff.ms s3.http.send.expect.continue s3.path.style.access.enabled schema.generator.class s3.compression.level',
+    'storage.class s3.part.size s3.part.retries s3.retry.backoff.ms retry.backoff.ms s3.http.send.expect.continue s3.path.style.access.enabled schema.generator.class s3.compression.level',
   ),
   ...refused(`schema.compatibility=NONE directory.delim=/ file.delim=+ filename.offset.zero.pad.width=10 format.bytearray.separator
     store.kafka.keys=false store.kafka.headers=false`),
@@ -125,7 +129,8 @@ function definePlugin(
       findFileFormat(settings).encode(requireValue(record))
       createPartitioner(settings, context).folderOf(record)
     },
-    open: (settings, context) => openTask(settings, context, openStore(settings, context)),
+    open: (settings, context) =>
+      openTask(settings, { ...context, warn: warnOnce(context) }, openStore(settings, context)),
   }
 }
 
@@ -152,8 +157,15 @@ function openTask(settings: Settings, context: SinkContext, putObject: PutObject
   const write = async (id: string, { schema, files, sizeBytes }: Window) => {
     for (const [folder, { origin, parts }] of files) {
       const bytes = await format.join(schema, parts)
-      const name = `${origin.topic}+${origin.partition}+${String(origin.offset).padStart(10, '0')}${format.extension}`
-      await putObject([settings.text('topics.dir'), folder, name].filter(Boolean).join('/'), bytes)
+      const name = `${origin.topic}+${origin.partition}+${String(origin.offset).padStart(10, '0')}`
+      const stem = [settings.text('topics.dir'), folder, name].filter(Boolean).join('/')
+      if (await putObject(stem + format.extension, bytes)) continue
+      context.warn(
+        `The archive of ${origin.topic} already has files with other records at the same offsets, as after the topic was created again. They stay, and the new files have a hash after their offset. After a rewind or a crash, a record can be in both.`,
+      )
+      // If this file exists too, it has the same bytes.
+      const hash = createHash('sha256').update(bytes).digest('hex').slice(0, HASH_DIGITS)
+      await putObject(`${stem}+${hash}${format.extension}`, bytes)
     }
     windows.delete(id)
     totalBytes -= sizeBytes
