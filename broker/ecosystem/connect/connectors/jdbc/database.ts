@@ -11,7 +11,7 @@ export type ColumnKind = PrimitiveType | 'decimal' | 'date' | 'time' | 'timestam
 export interface Column {
   readonly name: string
   readonly kind: ColumnKind
-  /** Only for a decimal that declares them. */
+  /** Only for a decimal or float that declares them. */
   readonly size?: { readonly precision: number; readonly scale: number } | undefined
   /** True for a timestamp with a time zone, whose values travel in UTC. */
   readonly isInstant?: boolean
@@ -19,6 +19,14 @@ export interface Column {
   readonly isRequired?: boolean
   /** The database's own name, such as `interval`. */
   readonly type?: string
+  /** The type as the table declares it, such as `varchar(20)`. */
+  readonly declaredType?: string
+  /** The digits after the point that a time or timestamp keeps, if they are limited. */
+  readonly fractionDigits?: number | undefined
+  /** True if the database can take different texts for equal, as with a collation that ignores case. */
+  readonly isComparedLoosely?: boolean
+  /** True if a change of the type would lose something else, such as a domain or a default. */
+  readonly isCustomized?: boolean
   /** Only for a bit string of a fixed length. */
   readonly bitCount?: number | undefined
   /** Only for an array. */

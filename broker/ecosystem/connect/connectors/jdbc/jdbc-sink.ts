@@ -51,6 +51,13 @@ function rowSettings(keyPrefix: string): SettingDefinition[] {
       default: '${topic}',
       doc: 'The name of the table. A dot separates its schema.',
     },
+    { name: 'batch.size', type: 'INT', default: '3000', min: 0, doc: 'The most records in one transaction.' },
+    {
+      name: 'loupe.rounding',
+      default: 'fail',
+      choices: ['fail', 'warn'],
+      doc: 'What happens to a value that its column would round or cut. With warn, the database stores what fits.',
+    },
   ]
 }
 
@@ -69,7 +76,7 @@ const CONFLUENT_SETTINGS: readonly SettingDefinition[] = [
     type: 'BOOLEAN',
     default: 'false',
     importance: 'MEDIUM',
-    doc: 'Whether missing columns are added.',
+    doc: 'Whether missing columns are added, and columns for numbers and times are widened.',
   },
   { name: 'fields.whitelist', type: 'LIST', doc: 'The fields to write. Default: all.' },
   {
@@ -85,9 +92,9 @@ const CONFLUENT_SETTINGS: readonly SettingDefinition[] = [
     doc: 'Whether all but letters and digits in a topic become underscores.',
   },
   ...withoutEffect(
-    'batch.size max.retries retry.backoff.ms dialect.name table.types connection.attempts connection.backoff.ms date.timezone',
+    'max.retries retry.backoff.ms dialect.name table.types connection.attempts connection.backoff.ms',
   ),
-  ...refused('topics.to.tables.mapping trim.sensitive.log=false timestamp.fields.list'),
+  ...refused('topics.to.tables.mapping trim.sensitive.log=false timestamp.fields.list date.timezone=UTC'),
 ]
 
 const DEBEZIUM_SETTINGS: readonly SettingDefinition[] = [
@@ -99,7 +106,7 @@ const DEBEZIUM_SETTINGS: readonly SettingDefinition[] = [
     default: 'none',
     choices: ['none', 'basic'],
     importance: 'HIGH',
-    doc: 'With basic, missing tables and columns are created.',
+    doc: 'With basic, missing tables and columns are created, and columns for numbers and times are widened.',
   },
   {
     name: 'collection.name.format',
@@ -123,7 +130,7 @@ const DEBEZIUM_SETTINGS: readonly SettingDefinition[] = [
     default: 'false',
     doc: 'Without it, PostgreSQL gets names in lower case.',
   },
-  ...withoutEffect(`batch.size use.reduction.buffer flush.max.retries flush.retry.delay.ms connection.provider connection.pool.min_size
+  ...withoutEffect(`use.reduction.buffer flush.max.retries flush.retry.delay.ms connection.provider connection.pool.min_size
     connection.pool.max_size connection.pool.acquire_increment connection.pool.timeout connection.restart.on.errors`),
   ...refused('collection.naming.strategy table.naming.strategy column.naming.strategy'),
 ]
@@ -178,6 +185,7 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
     truncatesTables: isDebezium && settings.flag('truncate.enabled'),
     createsTables: isDebezium ? evolves : settings.flag('auto.create'),
     addsColumns: isDebezium ? evolves : settings.flag('auto.evolve'),
+    allowsRounding: settings.text('loupe.rounding') === 'warn',
     readsEnvelopes: isDebezium,
     keepsLetterCase: isDebezium
       ? settings.flag('quote.identifiers')
@@ -218,7 +226,14 @@ export const JDBC_SINKS: readonly SinkPlugin[] = [
       )
       const warn = warnOnce(context)
       const writer = new TableWriter(database, readOptions(settings, isDebezium, warn), { ...context, warn })
-      return { put: (records) => writer.write(records), close: () => database.close() }
+      const batchSize = Math.max(1, settings.number('batch.size'))
+      return {
+        put: async (records) => {
+          for (let start = 0; start < records.length; start += batchSize)
+            await writer.write(records.slice(start, start + batchSize))
+        },
+        close: () => database.close(),
+      }
     },
   }
 })

@@ -41,6 +41,7 @@ const SETTINGS: readonly SettingDefinition[] = [
     choices: ['TABLE', 'VIEW'],
     doc: 'With VIEW, views are read too.',
   },
+  { name: 'catalog.pattern', doc: 'The only database to read.' },
   { name: 'schema.pattern', doc: 'The only schema to read.' },
   {
     name: 'query',
@@ -98,9 +99,9 @@ const SETTINGS: readonly SettingDefinition[] = [
     doc: 'Whether the columns of the mode must be NOT NULL. Rows with null there are never read.',
   },
   ...withoutEffect(
-    'dialect.name table.poll.interval.ms connection.attempts connection.backoff.ms query.retry.attempts quote.sql.identifiers catalog.pattern table.monitoring.startup.polling.limit.ms',
+    'dialect.name table.poll.interval.ms connection.attempts connection.backoff.ms query.retry.attempts table.monitoring.startup.polling.limit.ms',
   ),
-  ...refused(`query.suffix transaction.isolation.mode=DEFAULT
+  ...refused(`query.suffix quote.sql.identifiers=always transaction.isolation.mode=DEFAULT
     numeric.precision.mapping=false incrementing.initial=-1 timestamp.columns.mapping incrementing.column.mapping`),
 ]
 
@@ -129,6 +130,7 @@ async function listTables(database: Database, settings: Settings): Promise<Table
     (table) =>
       (includesAll || isListed(table, 'table.whitelist', 'table.include.list')) &&
       !isListed(table, 'table.blacklist', 'table.exclude.list') &&
+      (table.length === 1 || ['', '%', table[0]].includes(settings.text('catalog.pattern'))) &&
       ['', table.at(-2)].includes(settings.text('schema.pattern')),
   )
 }

@@ -52,6 +52,10 @@ export async function openMysqlDatabase(address: MysqlAddress, context: SessionC
   await session.query(
     `SET sql_mode = CONCAT_WS(',', NULLIF(@@sql_mode, ''), 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO')`,
   )
+  // With other collations, keys that differ in letter case or in spaces at the end would be one row.
+  const [[keyCollation = 'utf8mb4_bin'] = []] = await session.query(
+    `SHOW COLLATION WHERE Collation IN ('utf8mb4_nopad_bin', 'utf8mb4_0900_bin')`,
+  )
   return {
     dialect: 'mysql',
     quote: quoteMysqlName,
@@ -59,8 +63,8 @@ export async function openMysqlDatabase(address: MysqlAddress, context: SessionC
     typeName: ({ kind, size }, isKey) => {
       if (kind === 'decimal')
         return `DECIMAL(65, ${Math.min(Math.max(size?.scale ?? MAX_SCALE, 0), MAX_SCALE)})`
-      // With the default collation, keys that differ in letter case would be one row.
-      if (isKey && kind === 'string') return 'VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin'
+      if (isKey && kind === 'string')
+        return `VARCHAR(255) CHARACTER SET utf8mb4 COLLATE ${String(keyCollation)}`
       if (kind === 'string') return `${TYPE_NAMES.string} CHARACTER SET utf8mb4`
       return isKey && kind === 'bytes' ? 'VARBINARY(1024)' : TYPE_NAMES[kind]
     },
@@ -83,25 +87,14 @@ export async function openMysqlDatabase(address: MysqlAddress, context: SessionC
       const columns: Column[] = []
       try {
         // `SELECT *` would leave out invisible columns.
-        const rows = await session.query(`SHOW COLUMNS FROM ${quotePath(table)}`)
+        const rows = await session.query(`SHOW FULL COLUMNS FROM ${quotePath(table)}`)
         const names = rows.map(([name]) => quoteMysqlName(String(name))).join(', ')
         for await (const { fields } of session.read(
           `SELECT ${names} FROM ${quotePath(table)} LIMIT 0`,
           [],
           1,
         ))
-          columns.push(
-            ...fields.map(
-              (field, index): Column => ({
-                ...toColumn(field),
-                isRequired: hasFlag(field, FLAGS.notNull),
-                type: String(rows[index]?.[1]).replace(/\W.*/s, ''),
-                generation: /(VIRTUAL|STORED) GENERATED/.test(String(rows[index]?.[5]))
-                  ? 'computed'
-                  : undefined,
-              }),
-            ),
-          )
+          columns.push(...fields.map((field, index) => toTableColumn(field, rows[index] ?? [])))
       } catch (error) {
         if (fieldsOf(fieldsOf(error)['cause'])['errno'] !== NO_SUCH_TABLE) throw error
       }
@@ -127,6 +120,26 @@ function toColumn(field: FieldPacket): Column {
     kind,
     isInstant: columnType === TIMESTAMP_TYPE,
     size: kind === 'decimal' ? { precision, scale } : undefined,
+  }
+}
+
+/** `row` is that of SHOW FULL COLUMNS. */
+function toTableColumn(field: FieldPacket, row: readonly MysqlValue[]): Column {
+  const [, declaredType = '', collation = '', , , , extra = '', , comment] = row.map((part) =>
+    String(part ?? ''),
+  )
+  const column = toColumn(field)
+  const [, precision, scale] = /^(?:float|double)\((\d+),(\d+)/.exec(declaredType) ?? []
+  return {
+    ...column,
+    ...(scale !== undefined && { size: { precision: Number(precision), scale: Number(scale) } }),
+    isRequired: hasFlag(field, FLAGS.notNull),
+    type: declaredType.replace(/\W.*/s, ''),
+    declaredType,
+    fractionDigits: column.kind.startsWith('time') ? field.decimals : undefined,
+    isComparedLoosely: /char|text/.test(declaredType) && !/(nopad|0900)_bin$/.test(collation),
+    isCustomized: row[5] !== null || extra !== '' || comment !== '' || /unsigned|year/.test(declaredType),
+    generation: /(VIRTUAL|STORED) GENERATED/.test(extra) ? 'computed' : undefined,
   }
 }
 

@@ -102,15 +102,30 @@ export async function openPostgresDatabase(
     },
     describeTable: async (table) => {
       const { rows } = await query(
-        `SELECT attname, atttypid, atttypmod, attnotnull, to_jsonb(a) ->> 'attgenerated', attidentity FROM pg_attribute a
+        `SELECT attname, atttypid, atttypmod, attnotnull, to_jsonb(a) ->> 'attgenerated', attidentity,
+            format_type(atttypid, atttypmod), (SELECT typtype FROM pg_type WHERE oid = atttypid),
+            (SELECT to_jsonb(c) ->> 'collisdeterministic' FROM pg_collation c WHERE oid = attcollation) FROM pg_attribute a
           WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped ORDER BY attnum`,
         [table.map(quoteIdentifier).join('.')],
       )
       const columns: Column[] = []
-      for (const [name, oid, modifier, isRequired, generated, identity] of rows)
+      for (const [
+        name,
+        oid,
+        modifier,
+        isRequired,
+        generated,
+        identity,
+        declaredType,
+        typeClass,
+        isExact,
+      ] of rows)
         columns.push({
           ...(await readColumn(String(name), Number(oid), Number(modifier))),
           isRequired: isRequired === 't',
+          declaredType: String(declaredType),
+          isCustomized: typeClass !== 'b' || Boolean(generated),
+          isComparedLoosely: isExact === 'false' || declaredType === 'citext',
           generation: generated ? 'computed' : identity === 'a' ? 'identity' : undefined,
         })
       return columns
@@ -129,6 +144,7 @@ function toColumn(name: string, { name: type, modifier, element }: PostgresType)
     size: kind === 'decimal' && modifier >= 0 ? size : undefined,
     type,
     isInstant: type === 'timestamptz',
+    fractionDigits: type.startsWith('time') ? (modifier < 0 ? 6 : modifier) : undefined,
     bitCount: type === 'bit' ? modifier : undefined,
     items: element === null ? undefined : toColumn(name, element),
   }

@@ -31,7 +31,9 @@ export interface SinkOptions {
   readonly deletesRows: boolean
   readonly truncatesTables: boolean
   readonly createsTables: boolean
+  /** Also allows wider columns. */
   readonly addsColumns: boolean
+  readonly allowsRounding: boolean
   /** True if a value can be one of Debezium's change events. */
   readonly readsEnvelopes: boolean
   /** False if PostgreSQL should see names in lower case, as it does without quotes. */

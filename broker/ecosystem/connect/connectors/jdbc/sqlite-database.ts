@@ -103,6 +103,8 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
       selectAll('SELECT * FROM pragma_table_xinfo(?) WHERE hidden <> 1', table.join('.')).map(
         ({ name, type, notnull, pk, hidden }) => ({
           ...toColumn(String(name), String(type)),
+          declaredType: String(type),
+          isComparedLoosely: /CHAR|CLOB|TEXT/i.test(String(type)), // no pragma shows the collation
           generation: hidden === 0 ? undefined : 'computed',
           isRequired: notnull === 1 || (pk === 1 && /^INTEGER$/i.test(String(type))),
         }),

@@ -1,9 +1,12 @@
-/** Writes row changes to a database, in order, and creates the tables and columns that they need. */
+/** Writes row changes to a database, in order, and creates or widens the tables and columns that they need. */
 
 import { BoundedCache } from '../../../../base/bounded-cache.ts'
 import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
+import { describeCause, RetriableError } from '../../errors.ts'
 import type { SinkContext, SinkRecord } from '../../plugin.ts'
+import { findLoss, isOutOfRange, toWidening } from './column-fit.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
+import { findMergedKeys, type KeyedRow } from './merged-keys.ts'
 import { type Cell, type RowChange, type SinkOptions, toRowChange } from './sink-rows.ts'
 import { toColumn, toSqlValue } from './sql-values.ts'
 
@@ -20,15 +23,19 @@ interface Table {
 }
 
 /** A change with the columns and values for its statement. The keys come first. */
-interface Row {
+interface Row extends KeyedRow {
   readonly record: SinkRecord
-  readonly verb: string
   readonly table: Table
-  readonly columns: readonly Column[]
   /** The columns for which the record has only a placeholder. */
   readonly unavailableColumns: readonly Column[]
-  readonly keyCount: number
-  readonly values: readonly SqlValue[]
+  readonly misfits: readonly Misfit[]
+}
+
+/** A value that is too large for its column, or of which the column would lose a part. */
+interface Misfit {
+  readonly cell: Cell
+  readonly column: Column
+  readonly loss: string | null
 }
 
 /** One connection of a sink task. */
@@ -53,24 +60,60 @@ export class TableWriter {
         const name = change && this.#options.tableOf(record)
         if (change === null || name === null) continue
         const cachedTable = this.#tables.get(name)
-        const row = (cachedTable && this.#toRow(change, cachedTable)) ?? (await this.#prepare(change, name))
-        if (row !== null) rows.push(row)
+        const cachedRow = cachedTable && this.#toRow(change, cachedTable)
+        const isReady = cachedRow?.misfits.every((misfit) => this.#isAccepted(misfit))
+        const row = isReady ? cachedRow : await this.#prepare(change, name)
+        if (!row) continue
+        this.#reportLosses(row)
+        if (row.verb === 'truncate') await this.#checkTruncate(row)
+        rows.push(row)
       } catch (error) {
         if (!(error instanceof DataError)) throw error
         this.#context.reject(record, error)
       }
     }
+    const rejectedRows = new Set<Row>()
     try {
       await this.#inTransaction(async () => {
         for (const group of groupRows(rows)) await this.#run(group)
       })
     } catch (error) {
       if (!(error instanceof DataError)) throw error
-      await this.#inTransaction(() => this.#writeSingly(rows))
+      await this.#inTransaction(() => this.#writeSingly(rows, rejectedRows))
+    }
+    const writtenRows = rows.filter((row) => !rejectedRows.has(row) && row.unavailableColumns.length === 0)
+    for (const text of await findMergedKeys(this.#database, writtenRows)) this.#context.warn(text)
+  }
+
+  /** False if the table must be read again: the sink can widen it, or a user may have done so. */
+  #isAccepted({ cell, column, loss }: Misfit): boolean {
+    const { addsColumns, allowsRounding } = this.#options
+    if (addsColumns && toWidening(this.#database, column, cell) !== null) return false
+    return loss === null || allowsRounding
+  }
+
+  /** @throws DataError unless the settings allow the loss. */
+  #reportLosses({ table, misfits }: Row): void {
+    for (const { column, loss } of misfits) {
+      if (loss === null) continue
+      const subject = `The column ${column.name} of ${table.name.join('.')} is a ${column.declaredType}, which`
+      if (!this.#options.allowsRounding)
+        throw new DataError(
+          `${subject} would lose ${loss}. Change its type, or set loupe.rounding=warn to accept this.`,
+        )
+      this.#context.warn(`${subject} loses ${loss}.`)
     }
   }
 
-  async #writeSingly(rows: readonly Row[]): Promise<void> {
+  async #checkTruncate({ record: { origin }, table }: Row): Promise<void> {
+    const { topics } = await this.#context.kafka.own.metadata({ topics: [origin.topic] })
+    if ((topics.get(origin.topic)?.partitions.length ?? 0) > 1)
+      this.#context.warn(
+        `The table ${table.name.join('.')} was emptied, but ${origin.topic} has several partitions, so the truncate can have removed later rows, or missed earlier ones.`,
+      )
+  }
+
+  async #writeSingly(rows: readonly Row[], rejectedRows: Set<Row>): Promise<void> {
     for (const row of rows) {
       await this.#database.run('SAVEPOINT one_row')
       try {
@@ -78,7 +121,12 @@ export class TableWriter {
       } catch (error) {
         if (!(error instanceof DataError)) throw error
         await this.#database.run('ROLLBACK TO SAVEPOINT one_row')
-        this.#context.reject(row.record, error)
+        rejectedRows.add(row)
+        // PostgreSQL does not name the column.
+        const column = row.misfits.find(({ loss }) => loss === null)?.column
+        const text =
+          column && `A value is too large for the column ${column.name} of ${row.table.name.join('.')}.`
+        this.#context.reject(row.record, text ? new DataError(text, { cause: error }) : error)
       }
       await this.#database.run('RELEASE SAVEPOINT one_row')
     }
@@ -112,12 +160,16 @@ export class TableWriter {
     const target = { dialect: this.#database.dialect, zone }
     const columns: Column[] = []
     const values: SqlValue[] = []
+    const misfits: Misfit[] = []
     for (const cell of [...keys, ...cells]) {
       const column = this.#findColumn(table, cell)
       if (column === undefined) return null
       if (column.generation === 'computed' && !keys.includes(cell)) continue
       columns.push(column)
-      values.push(toSqlValue(cell, column, target))
+      const text = toSqlValue(cell, column, target)
+      const loss = findLoss({ ...cell, text }, column, target)
+      if (loss !== null || isOutOfRange(text, column)) misfits.push({ cell, column, loss })
+      values.push(text)
     }
     const unavailableColumns = unavailableCells.map(
       (cell) => this.#findColumn(table, cell) ?? toColumn(cell.name, cell.schema),
@@ -128,6 +180,7 @@ export class TableWriter {
       table,
       columns,
       unavailableColumns,
+      misfits,
       keyCount: keys.length,
       values,
     }
@@ -165,6 +218,19 @@ export class TableWriter {
           `The table ${text} has no column ${cell.name}. Add it, or set ${this.#evolutionSetting('auto.evolve')}.`,
         )
       await this.#alter(`ALTER TABLE ${quoteTable(database, name)} ADD COLUMN ${define(cell)}`, table)
+      table = await describe()
+    }
+    for (const { cell, column } of (addsColumns && this.#toRow(change, table)?.misfits) || []) {
+      const clause = toWidening(database, column, cell)
+      if (clause === null) continue
+      await database.run(`ALTER TABLE ${quoteTable(database, name)} ${clause}`).catch((cause: unknown) => {
+        if (cause instanceof RetriableError) throw cause
+        throw new DataError(
+          `The column ${column.name} of ${text} cannot be widened. ${describeCause(cause)}`,
+          { cause },
+        )
+      })
+      this.#context.log(`Widened the column ${column.name} of ${text}, which was a ${column.declaredType}.`)
       table = await describe()
     }
     this.#tables.set(tableName, table)
