@@ -110,7 +110,8 @@ const SETTINGS: readonly SettingDefinition[] = [
     ),
   ]),
   ...withoutEffect(`confluent.license confluent.topic.bootstrap.servers confluent.topic.replication.factor reporter.bootstrap.servers
-    max.retries retry.backoff.ms http.connect.timeout.ms http.request.timeout.ms https.ssl.protocol`),
+    max.retries retry.backoff.ms http.connect.timeout.ms http.request.timeout.ms`),
+  { name: 'https.ssl.protocol', choices: ['TLS', 'TLSv1.2'], doc: 'Loupe uses TLS 1.2 or later.' },
   { name: 'http.proxy.host', doc: 'An HTTP proxy that allows CONNECT.' },
   { name: 'http.proxy.port', type: 'INT', default: '80', doc: 'The port of that proxy.' },
   { name: 'http.proxy.user', doc: 'The user of that proxy.' },

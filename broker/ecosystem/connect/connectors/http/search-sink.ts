@@ -6,7 +6,7 @@ import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import { formatJavaText } from '../../../../serde/model/java-text.ts'
 import { isMap, Struct } from '../../../../serde/model/schema.ts'
 import { writeReadableJson } from '../../../../serde/model/write-json.ts'
-import { describeCause, RetriableError } from '../../errors.ts'
+import { ConfigError, describeCause, RetriableError } from '../../errors.ts'
 import type { PluginContext, SinkContext, SinkPlugin, SinkRecord } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { openHttpService, toEndpoint } from '../../system/http-service.ts'
@@ -53,12 +53,17 @@ const SETTINGS: readonly SettingDefinition[] = [
     default: 'false',
     doc: 'Whether a record that cannot become a document is skipped and counted.',
   },
+  {
+    name: 'elastic.security.protocol',
+    choices: ['PLAINTEXT', 'SSL'],
+    doc: 'With SSL, the URL must start with https.',
+  },
   { name: 'topic.index.map', type: 'LIST', doc: 'Other names for indexes, as TOPIC:INDEX.' },
   { name: 'batch.size', type: 'INT', default: '2000', min: 1, doc: 'The most documents in one request.' },
-  ...withoutEffect(`schema.ignore topic.schema.ignore type.name max.in.flight.requests max.buffered.records linger.ms flush.timeout.ms
+  ...withoutEffect(`topic.schema.ignore type.name max.in.flight.requests max.buffered.records linger.ms flush.timeout.ms
     flush.synchronously max.retries retry.backoff.ms connection.timeout.ms read.timeout.ms connection.compression bulk.size.bytes
-    max.connection.idle.time.ms elastic.security.protocol`),
-  ...refused(`compact.map.entries=true data.stream.type=none data.stream.dataset data.stream.enabled=false
+    max.connection.idle.time.ms`),
+  ...refused(`schema.ignore=true compact.map.entries=true data.stream.type=none data.stream.dataset data.stream.enabled=false
     kerberos.user.principal proxy.host external.version.header elastic.https.ssl.truststore.location
     elastic.https.ssl.keystore.location key.ignore.id.strategy=topic.partition.offset index.write.method=insert`),
 ]
@@ -111,6 +116,11 @@ export const SEARCH_SINKS: readonly SinkPlugin[] = [
 
 function openServer(settings: Settings, context: PluginContext): ServiceClient {
   const [url = ''] = settings.list('connection.url')
+  if (settings.text('elastic.security.protocol') === 'SSL' && !/^https:/i.test(url))
+    throw new ConfigError(
+      'connection.url',
+      'With elastic.security.protocol=SSL, the URL must start with https.',
+    )
   const endpoint = toEndpoint(
     'connection.url',
     url,

@@ -29,6 +29,11 @@ const SETTINGS: readonly SettingDefinition[] = [
     doc: 'The schema registry. Default: that of the built-in cluster.',
   },
   { name: 'basic.auth.user.info', type: 'PASSWORD', doc: 'USER:PASSWORD for the registry.' },
+  {
+    name: 'basic.auth.credentials.source',
+    choices: ['URL', 'USER_INFO'],
+    doc: 'Loupe takes the login from either place.',
+  },
   { name: 'bearer.auth.token', type: 'PASSWORD', doc: 'A token for the registry.' },
   {
     name: 'auto.register.schemas',
@@ -54,11 +59,12 @@ const SETTINGS: readonly SettingDefinition[] = [
     choices: ['false'],
     doc: 'Null stays null.',
   },
-  ...withoutEffect(`schemas.enable schemas.cache.config schemas.cache.size basic.auth.credentials.source
-    bearer.auth.credentials.source enhanced.avro.schema.support enhanced.protobuf.schema.support normalize.schemas
-    ignore.default.for.nullables latest.compatibility.strict`),
+  ...withoutEffect(`schemas.enable schemas.cache.config schemas.cache.size
+    enhanced.avro.schema.support enhanced.protobuf.schema.support normalize.schemas
+    latest.compatibility.strict`),
   ...refused(`use.latest.version=false use.schema.id=-1 connect.meta.data=true scrub.invalid.names=false
-    generalized.sum.type.support=false wrapper.for.nullables=false`),
+    generalized.sum.type.support=false wrapper.for.nullables=false ignore.default.for.nullables=true
+    bearer.auth.credentials.source=STATIC_TOKEN`),
 ]
 
 /** The formats are loaded at first use, because their libraries are large. */
