@@ -1,6 +1,10 @@
-/** A connector in the JVM, with one config and target state. A paused or stopped one does not exist in the JVM. */
+/**
+ * A connector in the JVM, with one config. A pause keeps its tasks, and with them their subscriptions (KIP-52). One that
+ * is stopped, or has not run since its pause began, does not exist in the JVM.
+ */
 import { z } from 'zod'
 import { backoffMs } from '../../../base/backoff.ts'
+import { ChangeNotifier } from '../../../base/change-notifier.ts'
 import { delay } from '../../../base/clock.ts'
 import { describeError } from '../../../base/logger.ts'
 import { findServiceError, nullIfNotFound } from '../../../http/service-error.ts'
@@ -29,7 +33,7 @@ const MAX_CRASHES = 3
 const HEALTHY_RUN_MS = 120_000
 
 const State = z.object({
-  state: z.enum(['UNASSIGNED', 'RUNNING', 'FAILED', 'RESTARTING']).catch('UNASSIGNED'),
+  state: z.enum(['UNASSIGNED', 'RUNNING', 'PAUSED', 'FAILED', 'RESTARTING']).catch('UNASSIGNED'),
   trace: z.string().nullish(),
   version: z.string().nullish(),
 })
@@ -39,7 +43,7 @@ const ActiveTopics = z.record(z.string(), z.object({ topics: z.array(z.string())
 /** Creates the connector in each new JVM, and follows its status. */
 export class JavaConnector implements ManagedConnector {
   readonly config: Config
-  readonly targetState: TargetState
+  targetState: TargetState
   readonly #parts: WorkerParts
   readonly #java: JavaWorker
   readonly #name: string
@@ -49,6 +53,7 @@ export class JavaConnector implements ManagedConnector {
   #status: z.infer<typeof JavaStatus> = { connector: { state: 'UNASSIGNED' }, tasks: [] }
   #session: JavaSession | null = null
   #visit: Promise<unknown> = Promise.resolve()
+  readonly #stateChanges = new ChangeNotifier()
   #restartCount = 0
   #crashCount = 0
   #skippedCount = 0
@@ -92,6 +97,16 @@ export class JavaConnector implements ManagedConnector {
     void this.publishStatus()
   }
 
+  changeState(targetState: TargetState): void {
+    if (targetState === 'STOPPED' || this.targetState === 'STOPPED' || this.#session === null) return
+    this.targetState = targetState
+    this.#stateChanges.notify()
+  }
+
+  async restartInstance(): Promise<void> {
+    await this.#session?.rest.send({ method: 'POST', path: `${this.#path}/restart` })
+  }
+
   async restartTask(taskId: number): Promise<void> {
     await this.#session?.rest.send({ method: 'POST', path: `${this.#path}/tasks/${taskId}/restart` })
   }
@@ -111,7 +126,7 @@ export class JavaConnector implements ManagedConnector {
 
   status() {
     const toStatus = ({ state, trace, version = null }: z.infer<typeof State>): Status => ({
-      state: this.targetState === 'STARTED' ? state : this.targetState,
+      state: this.targetState === 'STARTED' || this.#session !== null ? state : this.targetState,
       trace: trace ? this.#java.hide(trace) : null,
       worker_id: this.#parts.workerId(),
       version,
@@ -129,7 +144,7 @@ export class JavaConnector implements ManagedConnector {
   async #run(): Promise<void> {
     const { clock, random } = this.#parts
     const { signal } = this.#stop
-    for (let failureCount = 0; !signal.aborted; this.#restartCount += 1) {
+    for (let failureCount = 0; !signal.aborted && this.targetState === 'STARTED'; this.#restartCount += 1) {
       const startedAtMs = clock.monotonicMs()
       try {
         this.#java.catalog.requireClass(this.config['connector.class'])
@@ -166,9 +181,17 @@ export class JavaConnector implements ManagedConnector {
     this.#java.logListeners.add(this.#readLog)
     try {
       await session.rest.send({ method: 'PUT', path: `${this.#path}/config`, body })
-      while (!signal.aborted) {
+      for (let javaState: TargetState = 'STARTED'; !signal.aborted; ) {
+        const isChanging = javaState !== this.targetState
+        javaState = this.targetState
+        if (isChanging)
+          await session.rest.send({
+            method: 'PUT',
+            path: `${this.#path}/${javaState === 'PAUSED' ? 'pause' : 'resume'}`,
+          })
         await this.#refresh(session)
-        await delay(clock, STATUS_INTERVAL_MS, signal).catch(() => null) // the loop ends
+        if (javaState === this.targetState)
+          await this.#stateChanges.wait(clock, STATUS_INTERVAL_MS, signal).catch(() => null) // the loop ends
       }
       await session.rest.send({ method: 'DELETE', path: this.#path })
     } catch (cause) {
@@ -184,6 +207,11 @@ export class JavaConnector implements ManagedConnector {
       await this.#java.stop(session)
       throw new RetriableError(exit ?? describeError(cause))
     } finally {
+      if (this.targetState === 'PAUSED' && !signal.aborted)
+        void keepWarning(this.#parts, {
+          name: this.#name,
+          text: 'The Java worker ended during a pause. A source without an offset misses what happens until it is resumed.',
+        })
       this.#session = null
       this.#java.logListeners.delete(this.#readLog)
       await this.#java.saveOffsets()

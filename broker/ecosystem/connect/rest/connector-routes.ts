@@ -213,9 +213,9 @@ async function restartConnector(worker: ConnectWorker, name: string, query: URLS
   const taskIds = includesTasks
     ? status.tasks.filter(({ state }) => needsRestart(state)).map(({ id }) => id)
     : []
-  // A healthy connector has no state apart from its tasks, so without them there is nothing to restart.
   if (connector === undefined || connector.hasFailed || (includesTasks && !isOnlyFailed))
     await worker.restart(name)
+  else if (!isOnlyFailed) await connector.restartInstance?.()
   else await Promise.all(taskIds.map((id) => connector.restartTask(id)))
   if (!includesTasks && !isOnlyFailed) return emptyReply(204)
   const mark = <Item extends { state: string }>(item: Item, isRestarting: boolean) =>
