@@ -15,6 +15,7 @@ import { javaRoutes } from './rest/java-routes.ts'
 import { loggerRoutes } from './rest/logger-routes.ts'
 import { offsetRoutes } from './rest/offset-routes.ts'
 import { pluginRoutes } from './rest/plugin-routes.ts'
+import { snapshotRoutes } from './rest/snapshot-routes.ts'
 import { ConnectorHistory } from './runtime/connector-history.ts'
 import { LogLevels } from './runtime/log-levels.ts'
 import { PluginRegistry } from './runtime/plugin-registry.ts'
@@ -75,7 +76,7 @@ export async function openConnect(
   )
   const guard = security && new ServiceGuard(security, { readAcls: () => client.admin.describeAcls(), clock })
   const topic = readWorkerNames(options).configTopic
-  const routes = [pluginRoutes, connectorRoutes, offsetRoutes, loggerRoutes, javaRoutes]
+  const routes = [pluginRoutes, connectorRoutes, offsetRoutes, snapshotRoutes, loggerRoutes, javaRoutes]
     .flatMap((list) => list(worker))
     .map(
       (route): HttpRoute => ({

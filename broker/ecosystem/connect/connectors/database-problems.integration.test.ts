@@ -69,10 +69,73 @@ for (const { name, skipReason, start } of WORKLOAD_SERVERS)
     })
     afterAll(() => server.stop())
     testAnyServer(name)
+    testSnapshots()
+    testNarrowColumns(name)
     if (name === 'PostgreSQL') testPostgres()
     else testBinaryLog()
     if (name === 'MySQL') testMysql()
   })
+
+function testSnapshots(): void {
+  it('reads single tables on a signal from a table or a topic, and on request', async () => {
+    const signals = 'CREATE TABLE signals (id varchar(9) PRIMARY KEY, type varchar(32), data varchar(200))'
+    await capture([...TABLE, 'INSERT INTO c VALUES (2, 2, 2), (3, 3, 3)', signals], {
+      'snapshot.mode': 'no_data',
+      'incremental.snapshot.chunk.size': '2',
+      'signal.data.collection': `t${testCount + 1}.signals`,
+      'signal.enabled.channels': 'source,kafka',
+      'signal.kafka.topic': 'signals',
+    })
+    const data = { 'data-collections': [`${space}[.]c`, 'typo'] }
+    const requests = [
+      () => run(`INSERT INTO signals VALUES ('1', 'execute-snapshot', '${JSON.stringify(data)}')`),
+      () =>
+        connect.produce('signals', [
+          { key: space, value: JSON.stringify({ type: 'execute-snapshot', data }) },
+        ]),
+      () => connect.call(`POST /connectors/${space}/snapshots`, { tables: ['c'] }),
+    ]
+    const readEvents = async () =>
+      (await readValues()).map(({ op, after, source }) => `${op}${after.id} ${source.snapshot}`)
+    for (const [index, request] of requests.entries()) {
+      await request()
+      const rows = Array.from({ length: 3 * (index + 1) }, (_, row) => `r${(row % 3) + 1} incremental`)
+      await expect.poll(readEvents, SOON).toEqual(rows)
+    }
+    await expectWarnings('A signal asks for typo')
+    expect((await connect.call(`POST /connectors/${space}/snapshots`, { tables: ['d'] })).text).toContain(
+      'captures no table d',
+    )
+  })
+}
+
+function testNarrowColumns(product: string): void {
+  it('stores no rounded value unless the sink allows it, and notices keys that the table merges', async () => {
+    await prepare(['CREATE TABLE fees (id varchar(9) PRIMARY KEY, rate decimal(8,2))'])
+    const fields = ['id', 'rate'].map((field) => ({ field, type: 'string' }))
+    const toRecord = (id: string, rate: string) => ({
+      value: JSON.stringify({ schema: { type: 'struct', fields }, payload: { id, rate } }),
+    })
+    await connect.produce(space, [toRecord('a', '1.2500'), toRecord('A', '0.004999')])
+    const config = {
+      'connector.class': 'io.confluent.connect.jdbc.JdbcSinkConnector',
+      'connection.url': server.jdbcUrl(space),
+      topics: space,
+      'table.name.format': 'fees',
+      'insert.mode': 'upsert',
+      'pk.mode': 'record_value',
+      'pk.fields': 'id',
+    }
+    await connect.put(space, config)
+    await expectFailure('offset 1 of')
+    await expectFailure('The column rate of fees')
+    await connect.put(space, { ...config, 'loupe.rounding': 'warn' })
+    await expectWarnings(
+      'loses digits after the point',
+      ...(product === 'PostgreSQL' ? [] : ['values of its key id']),
+    )
+  })
+}
 
 function testAnyServer(product: string): void {
   it('fails if the log has lost the stored offset, and reads the tables again with when_needed', async () => {
@@ -291,6 +354,14 @@ function testBinaryLog(): void {
 }
 
 function testMysql(): void {
+  it('takes no global lock with snapshot.locking.mode=none', async () => {
+    const countFlushes = () => server.run('mysql', [`SHOW GLOBAL STATUS LIKE 'Com_flush'`])
+    const before = await countFlushes()
+    await capture(TABLE, { 'snapshot.locking.mode': 'none' })
+    expect(await readValues()).toMatchObject([{ op: 'r' }])
+    expect(await countFlushes()).toEqual(before)
+  })
+
   it('applies partial updates of JSON', async () => {
     await capture([
       'CREATE TABLE c (id int PRIMARY KEY, other json, j json)',

@@ -12,7 +12,7 @@ import { readWarnings } from '../runtime/kept-warnings.ts'
 import { superviseJob } from '../runtime/supervise-job.ts'
 import { type CheckedSetting, resolveConfig, toRestDefinition } from '../runtime/validate-config.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'
-import { Settings } from '../settings.ts'
+import { type Config, Settings } from '../settings.ts'
 import { hideSecrets } from '../system/config-providers.ts'
 import { withKafkaClients } from '../tasks/kafka-clients.ts'
 import { findConnector } from '../tasks/pipeline.ts'
@@ -127,15 +127,16 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
       handle: async (request) =>
         jsonReply({
           findings:
-            (await callConnector(worker, request, (connector, ...args) => connector.inspect?.(...args))) ??
-            [],
+            (await callConnector(worker, { request }, (connector, ...args) =>
+              connector.inspect?.(...args),
+            )) ?? [],
         }),
     },
     {
       method: 'POST',
       path: '/loupe/release',
       handle: (request) =>
-        callConnector(worker, request, (connector, ...args) => connector.release?.(...args)).then(() =>
+        callConnector(worker, { request }, (connector, ...args) => connector.release?.(...args)).then(() =>
           emptyReply(204),
         ),
     },
@@ -197,13 +198,14 @@ function toValidationReply(
   }
 }
 
-/** Takes the config from the request, so that it also works for a connector that is deleted, or on another worker. */
-async function callConnector<Result>(
+/** By default, takes the config from the request, so that it also works for a connector that is deleted, or on another worker. */
+export async function callConnector<Result>(
   { parts, java }: ConnectWorker,
-  request: HttpRequest,
+  { request, config: storedConfig }: { readonly request: HttpRequest; readonly config?: Config },
   call: (connector: ConnectorPlugin, settings: Settings, context: PluginContext) => Result,
 ): Promise<Awaited<Result> | undefined> {
-  const rawConfig = withoutNulls(readSettingValues(getJsonProperty(await readBody(request), 'config')))
+  const rawConfig =
+    storedConfig ?? withoutNulls(readSettingValues(getJsonProperty(await readBody(request), 'config')))
   // The built-in connector can also look at the server of its original.
   if (java.catalog.isNeededBy({ ...rawConfig, 'loupe.runtime': 'auto' })) return undefined
   const { config, secrets } = resolveConfig(rawConfig, parts.appSecrets.authorize(request, rawConfig))

@@ -6,8 +6,8 @@ import { QUERY_TIMEOUT_MS } from '../watch-answer.ts'
 const inGroup = (group: string, definitions: readonly SettingDefinition[]) =>
   definitions.map((definition) => ({ group, ...definition }))
 
-/** Returns the shared settings. */
-export function captureSettings(defaultPort: number): SettingDefinition[] {
+/** Returns the shared settings. The first of `lockingModes` is the default. */
+export function captureSettings(defaultPort: number, lockingModes: readonly string[]): SettingDefinition[] {
   return [
     ...inGroup('Connection', [
       {
@@ -84,6 +84,54 @@ export function captureSettings(defaultPort: number): SettingDefinition[] {
         choices: ['initial', 'initial_only', 'always', 'when_needed', 'no_data', 'never', 'schema_only'],
         importance: 'MEDIUM',
         doc: 'When the existing rows are read: at the first start (initial), also after the log has lost the stored offset (when_needed), at each start (always), or not at all (no_data). initial_only reads no changes.',
+      },
+      {
+        name: 'snapshot.locking.mode',
+        default: lockingModes[0] ?? '',
+        choices: lockingModes,
+        doc: 'With none or minimal_percona, MySQL gets no global lock, and some changes repeat. With none, PostgreSQL locks only the table that is being read against DDL.',
+      },
+      {
+        name: 'snapshot.lock.timeout.ms',
+        type: 'LONG',
+        default: '10000',
+        min: 0,
+        doc: 'How long the first snapshot waits for a lock before the task starts again.',
+      },
+      {
+        name: 'snapshot.delay.ms',
+        type: 'LONG',
+        default: '0',
+        min: 0,
+        doc: 'The wait before that snapshot.',
+      },
+      {
+        name: 'snapshot.fetch.size',
+        type: 'INT',
+        min: 0,
+        doc: 'The most rows that a snapshot fetches at a time.',
+      },
+      {
+        name: 'incremental.snapshot.chunk.size',
+        type: 'INT',
+        default: '1024',
+        min: 1,
+        doc: 'The rows that the snapshot of a single table reads between two batches of the stream.',
+      },
+      {
+        name: 'signal.data.collection',
+        doc: 'A table with the columns id, type and data, whose new rows are signals, such as execute-snapshot. It is always captured.',
+      },
+      {
+        name: 'signal.enabled.channels',
+        type: 'LIST',
+        default: 'source',
+        choices: ['source', 'kafka'],
+        doc: 'Where signals come from: that table (source), or a topic (kafka).',
+      },
+      {
+        name: 'signal.kafka.topic',
+        doc: "A topic of the worker's cluster with signals, whose key is topic.prefix.",
       },
     ]),
     ...inGroup('Events', [
@@ -163,11 +211,12 @@ export function captureSettings(defaultPort: number): SettingDefinition[] {
         doc: 'The form of field.name.adjustment.mode=avro in Debezium 1.',
       },
     ]),
-    ...withoutEffect(`max.batch.size max.queue.size max.queue.size.in.bytes poll.interval.ms snapshot.fetch.size snapshot.delay.ms
-      snapshot.max.threads snapshot.lock.timeout.ms snapshot.locking.mode query.fetch.size retriable.restart.connector.wait.ms
+    ...withoutEffect(`max.batch.size max.queue.size max.queue.size.in.bytes poll.interval.ms
+      snapshot.max.threads query.fetch.size retriable.restart.connector.wait.ms
       errors.max.retries topic.cache.size custom.metric.tags streaming.delay.ms
-      table.ignore.builtin database.tcpKeepAlive`),
-    ...refused(`converters signal.data.collection signal.kafka.topic notification.enabled.channels post.processors
+      database.tcpKeepAlive read.only incremental.snapshot.watermarking.strategy
+      incremental.snapshot.allow.schema.changes signal.poll.interval.ms signal.kafka.bootstrap.servers signal.kafka.groupId`),
+    ...refused(`converters table.ignore.builtin=true notification.enabled.channels post.processors
       snapshot.select.statement.overrides snapshot.include.collection.list column.propagate.source.type
       datatype.propagate.source.type heartbeat.action.query database.initial.statements skip.messages.without.change=false
       topic.naming.strategy=io.debezium.schema.SchemaTopicNamingStrategy topic.transaction=transaction`),
@@ -188,6 +237,8 @@ export function checkCaptureSettings(settings: Settings): void {
       maskName,
       `Loupe does not support the setting ${maskName}. Use column.exclude.list or MaskField.`,
     )
+  if (/kafka/i.test(settings.text('signal.enabled.channels')) && settings.text('signal.kafka.topic') === '')
+    throw new ConfigError('signal.kafka.topic', 'The channel kafka needs the setting signal.kafka.topic.')
   for (const kind of ['table', 'column']) createNameFilter(settings, kind)
 }
 
@@ -199,8 +250,19 @@ export function createNameFilter(settings: Settings, kind: string): (name: strin
   if (included.length > 0 && excluded.length > 0)
     throw new ConfigError(`${kind}.exclude.list`, `Set either ${kind}.include.list or ${kind}.exclude.list.`)
   return (name) =>
-    (included.length === 0 || included.some((pattern) => pattern.test(name))) &&
-    !excluded.some((pattern) => pattern.test(name))
+    (kind === 'column' && isSignalTable(settings, name.replace(/\.[^.]*$/, ''))) ||
+    ((included.length === 0 || included.some((pattern) => pattern.test(name))) &&
+      !excluded.some((pattern) => pattern.test(name)))
+}
+
+/** `id` is `schema.table`. */
+export function isSignalTable(settings: Settings, id: string): boolean {
+  return settings.text('signal.data.collection').replaceAll('"', '').toLowerCase() === id.toLowerCase()
+}
+
+/** Returns the most rows for one fetch of a snapshot. */
+export function limitFetch(settings: Settings, rowCount: number): number {
+  return Math.min(rowCount, settings.number('snapshot.fetch.size') || rowCount)
 }
 
 /** Returns the key columns that `message.key.columns` gives a table, or null. */

@@ -19,7 +19,7 @@ import { Decimal } from '../../../../serde/values/decimal.ts'
 import type { ConnectRecord, Header, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { CaptureProblems } from './capture-problems.ts'
-import { adjustName, createNameFilter, findCustomKey } from './capture-settings.ts'
+import { adjustName, createNameFilter, findCustomKey, isSignalTable } from './capture-settings.ts'
 import { semanticSchema } from './column-types.ts'
 
 const MAX_REMEMBERED_TOPICS = 10_000
@@ -88,6 +88,7 @@ export interface EventTable {
   /** `schema.table` */
   readonly id: string
   readonly topic: string
+  readonly hasSignals: boolean
   readonly columns: readonly Field[]
   readonly key: Projection | null
   readonly value: Projection
@@ -126,6 +127,8 @@ export function snapshotMarker(
 /** Creates the records of one run of a task. */
 export class ChangeEvents {
   readonly problems: CaptureProblems
+  /** Receives each new row of the signal table. */
+  onSignal: ((row: Row) => void) | null = null
   readonly #tablesByTopic = new BoundedCache<string, string>(MAX_REMEMBERED_TOPICS)
   readonly #settings: Settings
   readonly #clock: Clock
@@ -228,6 +231,7 @@ export class ChangeEvents {
     return {
       id,
       topic: this.#nameTopic(path),
+      hasSignals: isSignalTable(settings, id),
       columns,
       key: hasWholeKey && key.indexes.length > 0 ? key : null,
       defaultedIndexes: replacesNull(settings)
@@ -258,6 +262,7 @@ export class ChangeEvents {
       return []
     }
     const { op, before, after } = change
+    if (table.hasSignals && op === 'c' && after !== null) this.onSignal?.(after)
     if (op === 't' && this.#settings.config['skipped.operations'] === undefined)
       this.problems.warn(
         `${table.id} was truncated, which gives no event. Set skipped.operations to none for one, or to t to accept this.`,

@@ -8,7 +8,7 @@ import {
 } from '../../../../serde/model/schema.ts'
 import type { OffsetFields, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
-import { createNameFilter } from '../debezium/capture-settings.ts'
+import { createNameFilter, isSignalTable } from '../debezium/capture-settings.ts'
 import {
   ChangeEvents,
   DEBEZIUM_VERSION,
@@ -44,6 +44,14 @@ export interface ChangePlace extends BinlogPosition {
   readonly snapshot: string | null
 }
 
+/** Returns a function that says whether the settings include a table. */
+export function createMysqlTableFilter(settings: Settings): (path: TablePath) => boolean {
+  const [isDatabase, isTable] = [createNameFilter(settings, 'database'), createNameFilter(settings, 'table')]
+  return (path) =>
+    (!SYSTEM_DATABASES.includes(path[0]) && isDatabase(path[0]) && isTable(path.join('.'))) ||
+    isSignalTable(settings, path.join('.'))
+}
+
 /** One run of a task. */
 export class MysqlCapture {
   readonly session: MysqlSession
@@ -63,13 +71,12 @@ export class MysqlCapture {
   ) {
     const { settings, context, connector } = options
     const isDatabase = createNameFilter(settings, 'database')
-    const isTable = createNameFilter(settings, 'table')
     this.session = session
     this.settings = settings
     this.context = context
     this.partition = { server: settings.text('topic.prefix') }
     this.isDatabaseCaptured = (name) => !SYSTEM_DATABASES.includes(name) && isDatabase(name)
-    this.isCaptured = (path) => this.isDatabaseCaptured(path[0]) && isTable(path.join('.'))
+    this.isCaptured = createMysqlTableFilter(settings)
     this.connector = connector
     this.sourceSchema = structOf(
       { name: `io.debezium.connector.${connector}.Source`, version: 1 },

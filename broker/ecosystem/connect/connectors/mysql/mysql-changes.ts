@@ -4,17 +4,22 @@
  */
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { ConnectRecord, SourceBatch } from '../../plugin.ts'
+import type { Signals } from '../debezium/signals.ts'
+import type { StreamPosition, TableSnapshots } from '../debezium/table-snapshots.ts'
 import { BinlogDecoder, type BinlogEvent, type EventHeader, type RowsEvent } from './binlog/binlog-events.ts'
 import type { BinlogPosition } from './binlog/binlog-stream.ts'
 import type { RowImage } from './binlog/table-map.ts'
 import { type LoggedTable, LoggedTables } from './logged-tables.ts'
 import { type ChangePlace, type MysqlCapture, type MysqlTable, SYSTEM_DATABASES } from './mysql-capture.ts'
 import { describeMysqlTable, type TablePath } from './mysql-catalog.ts'
+import { readLogEnd } from './mysql-snapshot.ts'
 import { toLogId } from './mysql-start.ts'
 import { readStatement, type Statement } from './read-statement.ts'
 import { toSchemaChange } from './schema-changes.ts'
 
 const MAX_BATCH_RECORDS = 1_000
+/** The place in the header of an event that says where the event ends. */
+const END_POS_OFFSET = 13
 
 type StatementEvent = Extract<BinlogEvent, { type: 'statement' }>
 
@@ -27,6 +32,10 @@ export class MysqlChanges {
   /** The captured tables of all XA transactions so far. The log has their rows before their outcome. */
   readonly #preparedTables = new Set<string>()
   readonly #records: ConnectRecord[] = []
+  readonly #snapshots: TableSnapshots
+  readonly #signals: Signals
+  /** The end of the last event of any type, in the file of `#position`. */
+  #readPos = 0
   #position: BinlogPosition
   #logId: string | null = null
   #rowCount = 0
@@ -37,7 +46,13 @@ export class MysqlChanges {
   #gtid: string | null = null
   #thread: number | null = null
 
-  constructor(capture: MysqlCapture, start: BinlogPosition & { readonly rowCount: number }) {
+  constructor(
+    capture: MysqlCapture,
+    start: BinlogPosition & { readonly rowCount: number },
+    { snapshots, signals }: { readonly snapshots: TableSnapshots; readonly signals: Signals },
+  ) {
+    this.#snapshots = snapshots
+    this.#signals = signals
     this.#capture = capture
     this.#tables = new LoggedTables(capture)
     this.#position = { file: start.file, pos: start.pos }
@@ -49,22 +64,42 @@ export class MysqlChanges {
     const { pos } = this.#position
     const logId = this.#logId
     try {
-      for (const packet of packets)
+      for (const packet of packets) {
+        this.#readPos = packet.readUInt32LE(END_POS_OFFSET)
         for (const event of this.#decoder.decode(packet)) {
           await this.#handle(event)
-          if (this.#records.length >= MAX_BATCH_RECORDS) yield this.#takeBatch()
+          if (this.#records.length < MAX_BATCH_RECORDS) continue
+          await this.#signals.apply()
+          yield this.#takeBatch()
         }
+      }
+      await this.#signals.apply()
     } catch (error) {
-      yield this.#takeBatch()
+      if (!this.#signals.isPending) yield this.#takeBatch()
       throw error
     }
     this.#records.push(...this.#capture.events.toHeartbeat())
     if (this.#records.length > 0 || pos !== this.#position.pos || logId !== this.#logId)
       yield this.#takeBatch()
+    yield* this.#snapshots.step(this.#streamPosition)
+  }
+
+  readonly #streamPosition: StreamPosition = {
+    takeBatch: () => this.#takeBatch(),
+    markLogEnd: async () => {
+      const end = await readLogEnd(this.#capture.session)
+      return () => {
+        const { file, pos } = this.#position
+        return file === end.file
+          ? Math.max(pos, this.#readPos) >= end.pos
+          : file.localeCompare(end.file, 'en', { numeric: true }) > 0
+      }
+    },
   }
 
   #takeBatch(): SourceBatch {
     const records = this.#records.splice(0)
+    this.#snapshots.noteChanges(records)
     if (this.#logId === null) return { records }
     const rowCount = Math.max(this.#rowCount, this.#skippedRowCount)
     const offset = {
@@ -94,6 +129,7 @@ export class MysqlChanges {
       case 'rotate':
         if (event.file !== this.#position.file) this.#commit(event)
         this.#position = { file: event.file, pos: event.pos }
+        this.#readPos = 0
         return
       case 'format':
         this.#logId = toLogId(this.#position.file, event)
@@ -162,6 +198,7 @@ export class MysqlChanges {
         )
     } else if (kind !== 'commit' && kind !== 'other') {
       this.#tables.forget()
+      this.#noteDefinition(statement)
       const records = await this.#readDefinition(statement, event)
       if (this.#skippedRowCount === 0) this.#records.push(...records)
     }
@@ -185,10 +222,33 @@ export class MysqlChanges {
       )
   }
 
-  async #readDefinition(
-    { kind, paths, movesRows }: Statement,
-    event: StatementEvent,
-  ): Promise<ConnectRecord[]> {
+  #noteDefinition({ kind, paths, renames, drops, movesRows }: Statement): void {
+    const { isCaptured, events } = this.#capture
+    const { tables } = this.#snapshots
+    const [[, database] = []] = kind === 'database' ? paths : []
+    const namedIds =
+      database === undefined
+        ? paths.filter(isCaptured).map((path) => path.join('.'))
+        : tables.ids.filter((id) => tables.find(id)?.path[0] === database)
+    for (const id of drops ? namedIds : []) tables.noteRemoved(id)
+    for (const path of paths.filter(isCaptured)) {
+      if (kind === 'create') tables.noteCreated(path)
+      if (movesRows)
+        events.problems.warn(
+          `A statement has moved rows into or out of ${path.join('.')} as a whole, which gives no events.`,
+        )
+    }
+    for (const [oldPath, path] of renames) {
+      if (isCaptured(oldPath)) tables.noteRemoved(oldPath.join('.'))
+      if (!isCaptured(path)) continue
+      tables.noteMissingRows(path.join('.'), 'got its name by a rename, so its existing rows have no events')
+      tables.noteCreated(path)
+    }
+    if (namedIds.length > 0 || renames.flat().some(isCaptured))
+      this.#snapshots.checkTables({ isOutdated: true })
+  }
+
+  async #readDefinition({ kind, paths }: Statement, event: StatementEvent): Promise<ConnectRecord[]> {
     const capture = this.#capture
     const { events, session, settings } = capture
     const place = this.#placeOf(event, 0)
@@ -197,10 +257,6 @@ export class MysqlChanges {
       const [database, table] = kind === 'database' ? [path[1], null] : path
       if (!(table === null ? capture.isDatabaseCaptured(database) : capture.isCaptured(path))) continue
       const oldPath = kind === 'rename' && index % 2 === 1 ? paths[index - 1] : undefined
-      if (movesRows || (oldPath !== undefined && !capture.isCaptured(oldPath)))
-        events.problems.warn(
-          `A statement has moved rows into or out of ${path.join('.')} as a whole, which gives no events.`,
-        )
       if (kind === 'truncate') {
         const source = capture.toSource(path, place)
         const emptied = capture.defineTable(path, await describeMysqlTable(session, path))

@@ -4,12 +4,16 @@ import { ConfigError } from '../../errors.ts'
 import type { Finding, PluginContext, SourcePlugin } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { captureSettings, checkCaptureSettings, createNameFilter } from '../debezium/capture-settings.ts'
+import { Signals } from '../debezium/signals.ts'
+import { TableSnapshots } from '../debezium/table-snapshots.ts'
 import { type BinlogPosition, readBinlog } from './binlog/binlog-stream.ts'
-import { MysqlCapture } from './mysql-capture.ts'
+import { createMysqlTableFilter, MysqlCapture } from './mysql-capture.ts'
+import { listMysqlTables } from './mysql-catalog.ts'
 import { MysqlChanges } from './mysql-changes.ts'
 import { connectToMysql, type MysqlAddress, type MysqlSession } from './mysql-client.ts'
 import { readSnapshot } from './mysql-snapshot.ts'
 import { findStart, warnOfUnloggedChanges } from './mysql-start.ts'
+import { createMysqlTableReader } from './mysql-table-reader.ts'
 
 /** With FULL metadata, the log names the columns as they were, so no history of schemas is needed. */
 const REQUIRED_VARIABLES = {
@@ -32,7 +36,7 @@ const SSL_MODES: Readonly<Record<string, string>> = {
 }
 
 const SETTINGS: readonly SettingDefinition[] = [
-  ...captureSettings(3_306),
+  ...captureSettings(3_306, ['minimal', 'minimal_percona', 'extended', 'none']),
   {
     name: 'database.server.id',
     type: 'LONG',
@@ -116,6 +120,8 @@ export const MYSQL_CONNECTORS: readonly SourcePlugin[] = ['MySql', 'MariaDb'].ma
       Promise.reject(new ConfigError('database.hostname', cause.message, { cause })),
     )
   },
+  listTables: (settings, context) =>
+    withSession(settings, context, (session) => listCapturedIds(session, settings)),
   checkOffset: (_, { file, pos }) => {
     if (typeof file !== 'string' || typeof pos !== 'number')
       throw new ConnectError('The offset needs a file and a pos.')
@@ -127,12 +133,22 @@ export const MYSQL_CONNECTORS: readonly SourcePlugin[] = ['MySql', 'MariaDb'].ma
       if (context.isPreview) return yield* readSnapshot(capture, null)
       await requireLog(session)
       const serverId = settings.number('database.server.id')
+      const snapshots = new TableSnapshots(settings, context, createMysqlTableReader(capture))
+      const signals = new Signals(capture, snapshots, () => listCapturedIds(session, settings))
+      capture.events.onSignal = (row) => signals.addRow(row)
+      await snapshots.start(
+        context.storedOffset(capture.partition) !== null && settings.text('snapshot.mode') !== 'always',
+      )
       const openLog = (position: BinlogPosition) =>
-        readBinlog(readAddress(settings), { ...position, serverId }, context)
+        readBinlog(
+          readAddress(settings),
+          { ...position, serverId },
+          { ...context, isBusy: () => snapshots.isBusy },
+        )
       const start = yield* findStart(capture, openLog)
       if (settings.text('snapshot.mode') === 'initial_only') return undefined
       await warnOfUnloggedChanges(capture)
-      const changes = new MysqlChanges(capture, start)
+      const changes = new MysqlChanges(capture, start, { snapshots, signals })
       for await (const packets of openLog(start)) yield* changes.read(packets)
       return undefined
     } finally {
@@ -140,6 +156,12 @@ export const MYSQL_CONNECTORS: readonly SourcePlugin[] = ['MySql', 'MariaDb'].ma
     }
   },
 }))
+
+async function listCapturedIds(session: MysqlSession, settings: Settings): Promise<string[]> {
+  return (await listMysqlTables(session))
+    .filter(createMysqlTableFilter(settings))
+    .map((path) => path.join('.'))
+}
 
 function readAddress(settings: Settings): MysqlAddress {
   return {

@@ -1,16 +1,20 @@
 /** Reads the existing rows of all captured tables, as they are at one position of the binary log. */
 
 import { ChangeNotifier } from '../../../../base/change-notifier.ts'
+import { delay } from '../../../../base/clock.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { SourceBatch } from '../../plugin.ts'
+import { limitFetch } from '../debezium/capture-settings.ts'
 import { snapshotMarker } from '../debezium/change-events.ts'
+import { COMMIT_MARGIN_MS } from '../debezium/table-snapshots.ts'
 import type { BinlogPosition } from './binlog/binlog-stream.ts'
 import type { MysqlCapture } from './mysql-capture.ts'
 import { describeMysqlTable, quotePath, type TablePath } from './mysql-catalog.ts'
 import { type MysqlSession, type MysqlValue, quoteMysqlName } from './mysql-client.ts'
 import { toSchemaChange } from './schema-changes.ts'
 
-const BATCH_ROWS = 500
+/** The rows of one batch of a snapshot. */
+export const BATCH_ROWS = 500
 /** Only an exactly-once task commits later, and it stores its rows together with their offset. */
 const MAX_COMMIT_WAIT_MS = 10_000
 
@@ -43,6 +47,7 @@ export async function* readSnapshot(
   firstPosition: BinlogPosition | null,
 ): AsyncGenerator<SourceBatch, BinlogPosition> {
   const { session, events, partition, context, settings } = capture
+  if (!context.isPreview) await delay(context.clock, settings.number('snapshot.delay.ms'), context.signal)
   const currentPosition = await beginTransaction(capture)
   const position = firstPosition ?? currentPosition
   const offset = { ...position, snapshot: 'INITIAL' }
@@ -97,7 +102,7 @@ export async function* readSnapshot(
     for await (const batch of session.read(
       `SELECT ${names.join(', ')} FROM ${quotePath(path)}`,
       [],
-      BATCH_ROWS,
+      limitFetch(settings, BATCH_ROWS),
     )) {
       const rows = [...heldRows, ...batch.rows]
       heldRows = rows.splice(-1)
@@ -107,15 +112,28 @@ export async function* readSnapshot(
     yield { records, partition, offset: tableIndex === paths.length - 1 ? { ...position } : offset }
   }
   await session.query('COMMIT')
+  await session.query('SET SESSION lock_wait_timeout = DEFAULT')
   yield { records: [], partition, offset: { ...position } }
   return position
 }
 
-/** MariaDB names the position of a transaction. MySQL needs a short lock, so that nothing commits in between. */
-async function beginTransaction({ session, context }: MysqlCapture): Promise<BinlogPosition> {
+/**
+ * MariaDB names the position of a transaction. MySQL needs a short lock, so that nothing commits in between.
+ * Without the lock, the stream starts earlier.
+ */
+async function beginTransaction({ session, context, settings }: MysqlCapture): Promise<BinlogPosition> {
   const readStatus = () => session.query(`SHOW STATUS LIKE 'binlog_snapshot_%'`)
   const needsLock = !context.isPreview && (await readStatus()).length === 0
   await session.query('SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ')
+  await session.query(
+    `SET SESSION lock_wait_timeout = ${Math.max(1, Math.ceil(settings.number('snapshot.lock.timeout.ms') / 1_000))}`,
+  )
+  if (needsLock && ['none', 'minimal_percona'].includes(settings.text('snapshot.locking.mode'))) {
+    const position = await readLogEnd(session)
+    await delay(context.clock, COMMIT_MARGIN_MS, context.signal)
+    await session.query('START TRANSACTION WITH CONSISTENT SNAPSHOT')
+    return position
+  }
   if (needsLock) await session.query('FLUSH TABLES WITH READ LOCK')
   await session.query('START TRANSACTION WITH CONSISTENT SNAPSHOT')
   if (needsLock) {

@@ -17,3 +17,14 @@ it.each([
   const statement = readStatement({ sql, database: 'shop' })
   expect([statement.kind, statement.paths.map((path) => path.join('/')).join(' ')]).toEqual([kind, paths])
 })
+
+it.each([
+  ['RENAME TABLE a TO b, x.c TO a', 'shop.a>shop.b x.c>shop.a'],
+  ['alter table a add b int, rename to `x y`.`to`', 'shop.a>x y.to'],
+  ['ALTER TABLE a RENAME b', 'shop.a>shop.b'],
+  ['ALTER TABLE a RENAME COLUMN b TO c, RENAME INDEX i TO j', ''],
+  [`ALTER TABLE a COMMENT ' RENAME TO b '`, ''],
+])('finds the renames in %j', (sql, expected) => {
+  const { renames } = readStatement({ sql, database: 'shop' })
+  expect(renames.map((pair) => pair.map((path) => path.join('.')).join('>')).join(' ')).toBe(expected)
+})

@@ -32,6 +32,10 @@ export interface Statement {
   readonly paths: readonly TablePath[]
   /** True for DDL that adds or removes rows without logging them. */
   readonly movesRows: boolean
+  /** Each old and new name, in their order. */
+  readonly renames: readonly (readonly [TablePath, TablePath])[]
+  /** True for DDL that removes existing tables, such as CREATE OR REPLACE. */
+  readonly drops: boolean
 }
 
 /** `database` is the default of the session. */
@@ -53,16 +57,33 @@ export function readStatement({
     if (kind === 'rows') return index >= start && previous !== '.' && tokens[index] !== '.'
     return index === start || ((kind === 'drop' || kind === 'rename') && /^(,|TO)$/i.test(previous))
   }
-  const paths = tokens.flatMap((token, index): TablePath[] => {
-    if (!isName(index)) return []
-    return [
-      tokens[index + 1] === '.' ? [unquote(token), unquote(tokens[index + 2])] : [database, unquote(token)],
-    ]
+  const pathAt = (index: number): TablePath =>
+    tokens[index + 1] === '.'
+      ? [unquote(tokens[index]), unquote(tokens[index + 2])]
+      : [database, unquote(tokens[index])]
+  const paths = tokens.flatMap((_, index) => (isName(index) ? [pathAt(index)] : []))
+  const renaming =
+    kind === 'alter' ? /^.*? RENAME (?!COLUMN |INDEX |KEY )(TO |AS )?/.exec(words)?.[0] : undefined
+  const names =
+    renaming === undefined
+      ? kind === 'rename'
+        ? paths
+        : []
+      : [...paths, pathAt(renaming.split(' ').length - 1)]
+  const renames = names.flatMap((path, index) => {
+    const oldPath = index % 2 === 1 ? names[index - 1] : undefined
+    return oldPath === undefined ? [] : [[oldPath, path] as const]
   })
   const movesRows =
     kind === 'alter' &&
     / ((DROP|TRUNCATE|EXCHANGE|CONVERT|IMPORT) (PARTITION|TABLESPACE|TABLE)|IGNORE TABLE) /.test(words)
-  return { kind, paths, movesRows }
+  return {
+    kind,
+    paths,
+    movesRows,
+    renames,
+    drops: /^(DROP|CREATE OR REPLACE) (TABLES?|DATABASE|SCHEMA) /.test(words),
+  }
 }
 
 function unquote(token = ''): string {

@@ -2,7 +2,7 @@
 
 import type { Schema, Value } from '../../../../serde/model/schema.ts'
 import type { Settings } from '../../settings.ts'
-import { createNameFilter } from '../debezium/capture-settings.ts'
+import { createNameFilter, isSignalTable } from '../debezium/capture-settings.ts'
 import type { ChangeEvents, EventTable } from '../debezium/change-events.ts'
 import type { ColumnType } from '../debezium/column-types.ts'
 import { toPlaceholder, withPlaceholder } from '../debezium/unavailable-values.ts'
@@ -61,11 +61,12 @@ const TYPE = `SELECT typname, typbasetype, typtypmod, CASE WHEN typcategory = 'A
 /** Returns a function that says whether the settings include a table. */
 export function createTableFilter(settings: Settings): (table: Omit<TableName, 'oid'>) => boolean {
   const [hasSchema, hasTable] = [createNameFilter(settings, 'schema'), createNameFilter(settings, 'table')]
-  return ({ schema, name }) => hasSchema(schema) && hasTable(`${schema}.${name}`)
+  return ({ schema, name }) =>
+    (hasSchema(schema) && hasTable(`${schema}.${name}`)) || isSignalTable(settings, `${schema}.${name}`)
 }
 
 /** Returns the name of a table for SQL. */
-export function quoteTableName({ schema, name }: TableName): string {
+export function quoteTableName({ schema, name }: Omit<TableName, 'oid'>): string {
   return `${quoteIdentifier(schema)}.${quoteIdentifier(name)}`
 }
 

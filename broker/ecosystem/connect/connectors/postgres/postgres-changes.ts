@@ -2,8 +2,11 @@
  * Turns the replication stream into change events. PostgreSQL resends whole transactions, so an offset inside one names
  * the end of the previous transaction and the last event, and a restart skips up to that event.
  */
+import { BoundedCache } from '../../../../base/bounded-cache.ts'
 import { type Int64, readInt64 } from '../../../../base/int64.ts'
 import type { ConnectRecord, OffsetFields, SourceBatch } from '../../plugin.ts'
+import type { Signals } from '../debezium/signals.ts'
+import type { StreamPosition, TableSnapshots } from '../debezium/table-snapshots.ts'
 import { decodePgoutput, type RowMessage, type Tuple } from './pgoutput.ts'
 import { type Capture, createSourceBuilder, toCommitOffset } from './postgres-capture.ts'
 import {
@@ -13,6 +16,8 @@ import {
   type TableName,
 } from './postgres-catalog.ts'
 import { findMissingChanges } from './postgres-publication.ts'
+import { LOG_END } from './postgres-table-reader.ts'
+import { parseLsn } from './postgres-text.ts'
 import type { ReplicationStream } from './replication-stream.ts'
 import { readUnchangedValues } from './unchanged-values.ts'
 
@@ -21,6 +26,9 @@ const MAX_BATCH_RECORDS = 1_000
 const IDLE_OFFSET_INTERVAL_MS = 10_000
 /** Tables can be created, or leave the publication, without a trace in the stream. */
 const PUBLICATION_CHECK_INTERVAL_MS = 30_000
+/** Each has a session that waits for its commit, and a server has fewer sessions. */
+const MAX_INVISIBLE_TRANSACTIONS = 5_000
+const OPEN_TRANSACTIONS = `SELECT transactionid FROM pg_locks WHERE locktype = 'transactionid' AND mode = 'ExclusiveLock'`
 const WAL_DATA = 0x77
 /** The type, two positions and a time come before the message of `pgoutput`. */
 const WAL_HEADER_BYTES = 25
@@ -44,6 +52,9 @@ export class ChangeReader {
   readonly #capture: Capture
   readonly #toSource: ReturnType<typeof createSourceBuilder>
   readonly #isCaptured: ReturnType<typeof createTableFilter>
+  readonly #snapshots: TableSnapshots
+  readonly #signals: Signals
+  readonly #streamedTransactions = new BoundedCache<number, true>(MAX_INVISIBLE_TRANSACTIONS)
   readonly #relations = new Map<number, Relation>()
   /** Null once the stream has passed it. */
   #resumeOffset: OffsetFields | null
@@ -53,8 +64,13 @@ export class ChangeReader {
   #lastTransactionId: number | null = null
   #records: ConnectRecord[] = []
 
-  constructor(capture: Capture, start: { readonly lsn: Int64; readonly offset: OffsetFields | null }) {
+  constructor(
+    capture: Capture & { readonly snapshots: TableSnapshots; readonly signals: Signals },
+    start: { readonly lsn: Int64; readonly offset: OffsetFields | null },
+  ) {
     this.#capture = capture
+    this.#snapshots = capture.snapshots
+    this.#signals = capture.signals
     this.#toSource = createSourceBuilder(capture.settings)
     this.#isCaptured = createTableFilter(capture.settings)
     this.#commitLsn = start.lsn
@@ -67,13 +83,20 @@ export class ChangeReader {
     let storedLsn = this.#commitLsn
     let storeAtMs = 0
     let hasOpenOffset = false
+    const position = this.#toPosition(stream)
     while (!context.signal.aborted) {
       if (context.clock.monotonicMs() >= checkAtMs) {
         for (const text of await stream.whileAlive(findMissingChanges(session, settings)))
           events.problems.warn(text)
         checkAtMs = context.clock.monotonicMs() + PUBLICATION_CHECK_INTERVAL_MS
+        this.#snapshots.checkTables()
       }
-      for (const bytes of await stream.next(context.signal)) {
+      for (const steps = this.#snapshots.step(position); ; ) {
+        const { done, value } = await stream.whileAlive(steps.next())
+        if (done) break
+        yield value
+      }
+      for (const bytes of await stream.next(context.signal, this.#snapshots.isBusy)) {
         const lastEvent = this.#event
         try {
           const waiting = this.#handle(bytes)
@@ -81,11 +104,14 @@ export class ChangeReader {
         } catch (error) {
           // The changes before the failure are delivered.
           this.#event = lastEvent
-          yield this.#takeBatch()
+          if (!this.#signals.isPending) yield this.#takeBatch()
           throw error
         }
-        if (this.#records.length >= MAX_BATCH_RECORDS) yield this.#takeBatch()
+        if (this.#records.length < MAX_BATCH_RECORDS) continue
+        await stream.whileAlive(this.#signals.apply())
+        yield this.#takeBatch()
       }
+      await stream.whileAlive(this.#signals.apply())
       this.#records.push(...events.toHeartbeat())
       const hasMoved = this.#transaction === null && this.#commitLsn > storedLsn
       if (
@@ -97,6 +123,21 @@ export class ChangeReader {
       storeAtMs = context.clock.monotonicMs() + IDLE_OFFSET_INTERVAL_MS
       hasOpenOffset = this.#transaction !== null
       yield this.#takeBatch()
+    }
+  }
+
+  #toPosition(stream: ReplicationStream): StreamPosition {
+    const { session } = this.#capture
+    return {
+      takeBatch: () => this.#takeBatch(),
+      markLogEnd: async () => {
+        const endLsn = parseLsn((await session.query(`SELECT ${LOG_END}`))[0]?.[0])
+        stream.requestPosition()
+        return () => this.#commitLsn >= endLsn
+      },
+      // A commit is in the stream before other sessions see it, and long before if it waits for a standby.
+      isVisible: async () =>
+        !(await session.query(OPEN_TRANSACTIONS)).some(([id]) => this.#streamedTransactions.has(Number(id))),
     }
   }
 
@@ -144,6 +185,7 @@ export class ChangeReader {
     switch (message.type) {
       case 'BEGIN':
         this.#transaction = message
+        this.#streamedTransactions.set(message.transactionId, true)
         this.#event = { lsn, count: 0, type: 'BEGIN' }
         // The transaction of the stored offset is the first that the server sends, unless the slot has passed it.
         if (this.#resumeOffset?.['txId'] !== message.transactionId) this.#resumeOffset = null
@@ -167,6 +209,10 @@ export class ChangeReader {
         return undefined
       }
       case 'relation':
+        if (
+          this.#snapshots.tables.noteStreamed(message.table.oid, [message.table.schema, message.table.name])
+        )
+          this.#snapshots.checkTables()
         return this.#describe(message.table, { ...message, nullableNames: new Set() })
       case 'other':
         return undefined

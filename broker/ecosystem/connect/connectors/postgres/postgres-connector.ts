@@ -9,6 +9,8 @@ import type { OffsetFields, PluginContext, SourceBatch, SourcePlugin } from '../
 import { refused, type Settings, withoutEffect } from '../../settings.ts'
 import { captureSettings, checkCaptureSettings } from '../debezium/capture-settings.ts'
 import { ChangeEvents } from '../debezium/change-events.ts'
+import { Signals } from '../debezium/signals.ts'
+import { TableSnapshots } from '../debezium/table-snapshots.ts'
 import { UNAVAILABLE_VALUE } from '../debezium/unavailable-values.ts'
 import { readPem } from '../jdbc/jdbc-url.ts'
 import { type Capture, SOURCE_SCHEMA, toCommitOffset } from './postgres-capture.ts'
@@ -22,8 +24,9 @@ import {
   quoteIdentifier,
   type TextRow,
 } from './postgres-client.ts'
-import { preparePublication } from './postgres-publication.ts'
+import { listTables, preparePublication, selectCaptured } from './postgres-publication.ts'
 import { readSnapshot } from './postgres-snapshot.ts'
+import { createPostgresTableReader } from './postgres-table-reader.ts'
 import { parseLsn } from './postgres-text.ts'
 import { ReplicationStream } from './replication-stream.ts'
 
@@ -44,7 +47,7 @@ export const postgresConnector: SourcePlugin = {
   name: 'io.debezium.connector.postgresql.PostgresConnector',
   supportsExactlyOnce: true,
   config: [
-    ...captureSettings(5_432),
+    ...captureSettings(5_432, ['shared', 'none']),
     {
       name: 'database.dbname',
       required: true,
@@ -150,11 +153,15 @@ export const postgresConnector: SourcePlugin = {
       group: 'Events',
       doc: 'Stands for a large value that did not change.',
     },
-    ...withoutEffect(
-      'slot.max.retries slot.retry.delay.ms status.update.interval.ms xmin.fetch.interval.ms schema.refresh.mode snapshot.isolation.mode',
-    ),
+    {
+      name: 'snapshot.isolation.mode',
+      choices: ['serializable', 'repeatable_read'],
+      group: 'Tables',
+      doc: 'The first snapshot is always one read-only transaction with REPEATABLE READ.',
+    },
+    ...withoutEffect('slot.max.retries slot.retry.delay.ms status.update.interval.ms schema.refresh.mode'),
     ...refused(`slot.drop.on.stop=false slot.stream.params slot.failover=false replica.identity.autoset.values
-      flush.lsn.source=true message.prefix.include.list`),
+      xmin.fetch.interval.ms=0 flush.lsn.source=true message.prefix.include.list`),
   ],
   async validate(settings, context) {
     checkCaptureSettings(settings)
@@ -189,6 +196,8 @@ export const postgresConnector: SourcePlugin = {
         }
       }
     }),
+  listTables: (settings, context) =>
+    withSession(settings, context, (session) => listCapturedIds(session, settings)),
   checkOffset: (partition, offset) => {
     if (typeof partition['server'] !== 'string' || readLsn(offset, 'lsn') === null)
       throw new ConnectError('The partition needs a server, and the offset an lsn.')
@@ -211,8 +220,11 @@ export const postgresConnector: SourcePlugin = {
         partition: { server: settings.text('topic.prefix') },
       }
       if (context.isPreview || settings.text('snapshot.mode') === 'initial_only') {
-        if (!hasSnapshot(context.storedOffset(capture.partition)))
+        if (!hasSnapshot(context.storedOffset(capture.partition))) {
+          if (!context.isPreview)
+            await delay(context.clock, settings.number('snapshot.delay.ms'), context.signal)
           yield* readSnapshot(capture, { name: null, lsn: 0 })
+        }
       } else yield* captureChanges(capture)
     } finally {
       await session.close()
@@ -237,6 +249,14 @@ async function* captureChanges(capture: Capture): AsyncGenerator<SourceBatch> {
     capture.events.problems.reportGap(gap, mode === 'always' || !hasSnapshot(offset))
     offset = null
   }
+  const isSnapshotDue =
+    mode === 'always' ||
+    (!hasSnapshot(offset) && mode !== 'no_data' && mode !== 'never' && mode !== 'schema_only')
+  if (isSnapshotDue) await delay(context.clock, settings.number('snapshot.delay.ms'), context.signal)
+  const snapshots = new TableSnapshots(settings, context, createPostgresTableReader(capture))
+  const signals = new Signals(capture, snapshots, () => listCapturedIds(session, settings))
+  capture.events.onSignal = (row) => signals.addRow(row)
+  await snapshots.start(offset !== null && mode !== 'always')
   const replication = await connectToPostgres(readAddress(settings, context), {
     ...context,
     isReplication: true,
@@ -252,10 +272,7 @@ async function* captureChanges(capture: Capture): AsyncGenerator<SourceBatch> {
     const lsn =
       (hasSnapshot(offset) ? readLsn(offset, 'lsn_commit', 'lsn') : null) ??
       parseLsn(created?.[1] ?? slotRow?.[0])
-    if (
-      mode === 'always' ||
-      (!hasSnapshot(offset) && mode !== 'no_data' && mode !== 'never' && mode !== 'schema_only')
-    ) {
+    if (isSnapshotDue) {
       // With an older slot, the stream repeats changes that the snapshot contains. Starting later could lose a delete.
       yield* readSnapshot(capture, { name: created?.[2] ?? null, lsn })
       offset = null
@@ -264,14 +281,23 @@ async function* captureChanges(capture: Capture): AsyncGenerator<SourceBatch> {
     const startedStream = new ReplicationStream(replication, context.clock, { slot, publication, lsn })
     stream = startedStream
     context.onCommitted((committed) => startedStream.confirm(readLsn(committed, 'lsn_commit') ?? lsn))
-    yield* new ChangeReader(capture, {
-      lsn,
-      offset: offset?.['snapshot'] === undefined ? offset : null,
-    }).read(startedStream)
+    yield* new ChangeReader(
+      { ...capture, snapshots, signals },
+      {
+        lsn,
+        offset: offset?.['snapshot'] === undefined ? offset : null,
+      },
+    ).read(startedStream)
   } finally {
     stream?.close()
     await replication.close()
   }
+}
+
+async function listCapturedIds(session: PostgresSession, settings: Settings): Promise<string[]> {
+  return selectCaptured(await listTables(session, settings), settings).map(
+    ({ schema, name }) => `${schema}.${name}`,
+  )
 }
 
 function hasSnapshot(offset: Readonly<Record<string, unknown>> | null): boolean {

@@ -3,9 +3,10 @@ import type { Int64 } from '../../../../base/int64.ts'
 import { MIB } from '../../../../base/units.ts'
 import { RetriableError } from '../../errors.ts'
 import type { SourceBatch } from '../../plugin.ts'
+import { limitFetch } from '../debezium/capture-settings.ts'
 import { snapshotMarker } from '../debezium/change-events.ts'
 import { type Capture, createSourceBuilder, toCommitOffset } from './postgres-capture.ts'
-import { quoteTableName } from './postgres-catalog.ts'
+import { quoteTableName, type TableName } from './postgres-catalog.ts'
 import { quoteIdentifier, type TextRow } from './postgres-client.ts'
 import { listTables, selectCaptured } from './postgres-publication.ts'
 
@@ -34,20 +35,22 @@ export async function* readSnapshot(
     timeMicros: Math.round(context.clock.nowMs()) * 1_000,
   }
   const toSource = createSourceBuilder(settings)
+  const keepsLocks = settings.text('snapshot.locking.mode') !== 'none'
+  // Going back to the savepoint releases the locks and closes the cursor.
+  const releaseLocks = async () => keepsLocks || session.query('ROLLBACK TO unlocked')
+  await session.query(
+    `SET LOCAL lock_timeout = ${Math.min(Math.max(1, settings.number('snapshot.lock.timeout.ms')), 2 ** 31 - 1)}`,
+  )
+  await session.query('SAVEPOINT unlocked')
   const tables = []
   for (const table of selectCaptured(await listTables(session, settings), settings)) {
     const qualifiedName = `${table.kind === 'partitioned' ? '' : 'ONLY '}${quoteTableName(table)}`
-    if (table.hidesRows)
-      events.problems.warn(
-        `Row-level security can hide rows of ${table.schema}.${table.name} from the snapshot. Give the user BYPASSRLS.`,
-      )
+    if (table.hidesRows) warnOfHiddenRows(capture, table)
     // This also locks the table against a rewrite, which would hide its rows from the snapshot.
     if ((await session.query(`SELECT FROM ${qualifiedName} LIMIT 1`)).length > 0)
       tables.push({ ...table, qualifiedName })
-    if ((await session.query(REWRITTEN, [table.oid])).length > 0)
-      throw new RetriableError(
-        `The table ${table.schema}.${table.name} was rewritten while the snapshot began.`,
-      )
+    await checkRewrite(capture, table)
+    await releaseLocks()
   }
   const offset = {
     last_snapshot_record: false,
@@ -63,9 +66,10 @@ export async function* readSnapshot(
     await session.query(
       `DECLARE loupe NO SCROLL CURSOR FOR SELECT ${columns.join(', ')} FROM ${qualifiedName}`,
     )
-    let rows = await session.query(`FETCH ${FIRST_PAGE_ROWS} FROM loupe`)
+    if (!keepsLocks) await checkRewrite(capture, table)
+    let rows = await session.query(`FETCH ${limitFetch(settings, FIRST_PAGE_ROWS)} FROM loupe`)
     for (let isFirstPage = true; rows.length > 0; isFirstPage = false) {
-      const nextRows = await session.query(`FETCH ${countNextRows(rows)} FROM loupe`)
+      const nextRows = await session.query(`FETCH ${limitFetch(settings, countNextRows(rows))} FROM loupe`)
       const middleSource = toSource(table, position, 'true')
       const lastIndex = nextRows.length === 0 ? rows.length - 1 : -1
       const records = rows.flatMap((row, index) => {
@@ -91,12 +95,27 @@ export async function* readSnapshot(
       rows = nextRows
     }
     await session.query('CLOSE loupe')
+    await releaseLocks()
   }
   await session.query('COMMIT')
   yield { records: events.toHeartbeat(), partition, offset: toCommitOffset(position) }
 }
 
-function countNextRows(rows: readonly TextRow[]): number {
+/** For a table with row-level security. */
+export function warnOfHiddenRows({ events }: Capture, { schema, name }: TableName): void {
+  events.problems.warn(
+    `Row-level security can hide rows of ${schema}.${name} from the snapshot. Give the user BYPASSRLS.`,
+  )
+}
+
+async function checkRewrite({ session }: Capture, { oid, schema, name }: TableName): Promise<void> {
+  if ((await session.query(REWRITTEN, [oid])).length > 0)
+    throw new RetriableError(`The table ${schema}.${name} was rewritten while the snapshot began.`)
+}
+
+/** Returns the size of the page after `rows`, which are none before the first page. */
+export function countNextRows(rows: readonly TextRow[]): number {
+  if (rows.length === 0) return FIRST_PAGE_ROWS
   const sizeBytes = rows.reduce(
     (sum, row) => row.reduce((rowSum, text) => rowSum + (text?.length ?? 0), sum),
     1,

@@ -62,9 +62,9 @@ export class ReplicationStream {
     })
   }
 
-  /** Returns the messages that have arrived, or none after a second. */
-  async next(signal: AbortSignal): Promise<Buffer[]> {
-    if (this.#messages.length === 0 && this.#failure === null)
+  /** Returns the messages that have arrived, or none after a second, or at once if the caller `isBusy`. */
+  async next(signal: AbortSignal, isBusy: boolean): Promise<Buffer[]> {
+    if (this.#messages.length === 0 && this.#failure === null && !isBusy)
       await this.#notifier.wait(this.#clock, MAX_WAIT_MS, signal)
     const messages = this.#messages
     if (messages.length === 0 && this.#failure !== null) throw this.#failure
@@ -86,6 +86,11 @@ export class ReplicationStream {
   confirm(lsn: Int64): void {
     this.#confirmedLsn = lsn
     this.#sendStatus(false)
+  }
+
+  /** Asks for a keepalive, which says how far the server has read its log. */
+  requestPosition(): void {
+    this.#sendStatus(true)
   }
 
   close(): void {

@@ -24,11 +24,11 @@ export interface BinlogPosition {
   readonly pos: number
 }
 
-/** Yields the bytes of events until the task stops. @throws ConnectError or RetriableError. */
+/** Yields the bytes of events until the task stops. While the caller `isBusy`, it does not wait. @throws ConnectError or RetriableError. */
 export async function* readBinlog(
   address: MysqlAddress,
   { file, pos, serverId }: BinlogPosition & { readonly serverId: number },
-  context: Pick<PluginContext, 'clock' | 'signal'>,
+  context: Pick<PluginContext, 'clock' | 'signal'> & { readonly isBusy?: () => boolean },
 ): AsyncGenerator<Buffer[]> {
   const { clock, signal } = context
   const session = await connectToMysql(address, context)
@@ -57,8 +57,9 @@ export async function* readBinlog(
       // Bytes count, not events, because one large event can take long to arrive.
       const receivedBytes = flow.receivedBytes()
       if (queue.length === 0 && failure !== null) throw failure
-      if (queue.length === 0) await notifier.wait(clock, IDLE_MS, signal)
-      silentMs = queue.length === 0 && flow.receivedBytes() === receivedBytes ? silentMs + IDLE_MS : 0
+      const waitMs = context.isBusy?.() ? 0 : IDLE_MS
+      if (queue.length === 0 && waitMs > 0) await notifier.wait(clock, waitMs, signal)
+      silentMs = queue.length === 0 && flow.receivedBytes() === receivedBytes ? silentMs + waitMs : 0
       if (silentMs > MAX_SILENCE_MS)
         throw new RetriableError(`MySQL at ${address.host}:${address.port} no longer answers.`)
       const packets = queue.splice(0)
