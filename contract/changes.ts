@@ -169,6 +169,12 @@ export const ClusterChange = z.discriminatedUnion('type', [
     dismissesWarnings: z.boolean().optional(),
   }),
   Change.extend({
+    type: z.literal('connectorSnapshot'),
+    ...OfConnector,
+    /** The captured tables to read again, in Loupe's worker. Null cancels all snapshots of single tables. */
+    tables: z.array(z.string().min(1).max(1_000)).min(1).max(10_000).nullable(),
+  }),
+  Change.extend({
     type: z.literal('deleteConnector'),
     ...OfConnector,
     /** True to also drop the replication slot, which cannot be undone. */

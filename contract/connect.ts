@@ -193,7 +193,12 @@ export const connect = {
   describe: query({
     doc: 'One connector, with the logs of its tasks and the topics that it reads or has written.',
     input: OneConnector,
-    output: Connector.extend({ worker: ConnectWorker, topics: z.array(z.string()) }),
+    output: Connector.extend({
+      worker: ConnectWorker,
+      topics: z.array(z.string()),
+      /** The tables whose snapshot is not done. Only for the built-in change capture. */
+      pendingSnapshots: z.array(z.string()).optional(),
+    }),
     errors: ERRORS,
   }),
   repairs: query({

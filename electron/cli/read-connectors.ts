@@ -38,6 +38,7 @@ export async function explainConnector(
       advice: failure?.advice ?? null,
       failedRecord: topic === undefined ? null : `${topic}-${partition}@${offset}`,
       topics: connector.topics,
+      ...(connector.pendingSnapshots && { pendingSnapshots: connector.pendingSnapshots }),
     },
     tasks: connector.tasks.map((task) => ({
       task: task.id,

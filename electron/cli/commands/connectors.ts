@@ -179,6 +179,21 @@ const restart = changeCommand({
   },
 })
 
+const snapshot = changeCommand({
+  usage: 'snapshot <connector> [tables...]',
+  summary: 'read captured tables again while the stream goes on; describe lists those that are not done',
+  examples: ['connectors snapshot shop-db public.refunds', 'connectors snapshot shop-db --cancel'],
+  flags: { ...URL_FLAGS, cancel: switchFlag('cancel the snapshots that are not done') },
+  run: (call) => {
+    const tables = call.args.slice(1)
+    if (call.flags.cancel !== (tables.length === 0))
+      throw new UsageError('Name the tables, or pass only --cancel.')
+    return applyChanges(call, [
+      { type: 'connectorSnapshot', ...connectorOf(call), tables: call.flags.cancel ? null : tables },
+    ])
+  },
+})
+
 const remove = changeCommand({
   usage: 'delete <connector>',
   summary: 'delete a connector; its topics and offsets stay',
@@ -240,6 +255,7 @@ export const connectors: CommandGroup = {
     stateCommand('resume', 'RUNNING', 'resume a paused or stopped connector'),
     stateCommand('stop', 'STOPPED', 'end the tasks of a connector, so that its offsets can be changed'),
     restart,
+    snapshot,
     remove,
     offsets,
     setOffset,

@@ -35,6 +35,7 @@ import { checkPermissions } from './check-permissions.ts'
 import { configChanges } from './config-changes.ts'
 import {
   connectorOffsets,
+  connectorSnapshot,
   connectorState,
   deleteConnector,
   restartConnector,
@@ -82,6 +83,7 @@ const HANDLERS: Handlers = {
   restartConnector,
   deleteConnector,
   connectorOffsets,
+  connectorSnapshot,
   role,
   streamingSql,
   reassign,

@@ -1,4 +1,4 @@
-/** Creates, changes, pauses, restarts and deletes connectors, and changes their offsets. */
+/** Creates, changes, pauses, restarts and deletes connectors, changes their offsets, and requests snapshots. */
 import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { parseJsonNode } from '#broker/serde/json-text/json-node'
@@ -133,6 +133,29 @@ export const restartConnector = toHandler<ChangeOf<'restartConnector'>>({
           ),
         },
   read: async () => ({}),
+})
+
+export const connectorSnapshot = toHandler<ChangeOf<'connectorSnapshot'>>({
+  outline: ({ tables }) => ({
+    action: tables === null ? 'Cancel snapshots' : 'Snapshot tables',
+    property: 'snapshot',
+    after: tables?.join(', ') ?? 'none',
+    consequence:
+      tables === null
+        ? 'The rows that were not read yet get no event.'
+        : 'Each row gets an event, while the stream goes on.',
+  }),
+  request: ({ connector, tables }) => {
+    const path = connectorPath(connector, '/snapshots')
+    return tables === null ? { method: 'DELETE', path } : { method: 'POST', path, body: { tables } }
+  },
+  read: async (_, { rest }) => {
+    if ((await rest.describeWorker()).isLoupe) return {}
+    throw new AppError(
+      'unsupported',
+      'A Java worker takes no such request. Send Debezium the signal execute-snapshot.',
+    )
+  },
 })
 
 export const deleteConnector = toHandler<ChangeOf<'deleteConnector'>>({

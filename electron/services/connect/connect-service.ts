@@ -16,6 +16,7 @@ import { readConnectors, readHistory } from './read-connectors.ts'
 import { listPlugins, validateDraft } from './read-plugins.ts'
 
 const ActiveTopics = z.record(z.string(), z.object({ topics: z.array(z.string()) }))
+const Snapshots = z.object({ tables: z.array(z.string()) })
 
 export function createConnectService(access: ClusterAndConnectAccess): AppServices['connect'] {
   const open = (
@@ -57,7 +58,19 @@ export function createConnectService(access: ClusterAndConnectAccess): AppServic
       if (connector === undefined) throw new AppError('not-found', `${input.connector} does not exist.`)
       const configuredTopics = connector.config['topics']?.match(/[^\s,]+/g) ?? []
       const names = new Set([...configuredTopics, ...(topics?.[input.connector]?.topics ?? [])])
-      return { ...connector, worker, topics: [...names].sort() }
+      // An earlier release of the worker lacks the route.
+      const snapshots =
+        worker.isLoupe && connector.type === 'source' && 'database.hostname' in connector.config
+          ? await call.rest
+              .request(Snapshots, { path: connectorPath(input.connector, '/snapshots') })
+              .catch(() => null)
+          : null
+      return {
+        ...connector,
+        worker,
+        topics: [...names].sort(),
+        ...(snapshots && { pendingSnapshots: snapshots.tables }),
+      }
     },
     offsets: async (input, context) => open(input, context).rest.readOffsets(input.connector),
     plugins: async (input, context) => listPlugins(open(input, context).rest),

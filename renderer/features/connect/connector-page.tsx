@@ -108,7 +108,11 @@ function ConnectorView({ name }: { readonly name: string }) {
       <TabPanel id="connector" value={tab}>
         {tab === 'overview' && (
           <>
-            <FailureBand connector={connector} dismiss={actions.action('dismiss', connector)} />
+            <FailureBand
+              connector={connector}
+              pendingSnapshots={connector.pendingSnapshots ?? []}
+              actions={actions}
+            />
             <OverviewTab connector={connector} topics={connector.topics} />
           </>
         )}

@@ -12,14 +12,18 @@ import { Notice } from '../../ui/notice.tsx'
 import { useConnectCluster } from './connect-cluster.ts'
 import { RepairChoice } from './repair-choice.tsx'
 import { SaveDialog } from './save-dialog.tsx'
+import { findOfferedTable } from './snapshot-dialog.tsx'
+import { type ConnectorActions } from './use-connector-actions.tsx'
 
 /** Explains the first failure of a connector, or what it leaves out while it runs, and offers the fixes that work. */
 export function FailureBand({
   connector,
-  dismiss,
+  pendingSnapshots,
+  actions,
 }: {
   readonly connector: Connector
-  readonly dismiss: MenuAction
+  readonly pendingSnapshots: readonly string[]
+  readonly actions: ConnectorActions
 }) {
   const { connectionId } = useConnectCluster()
   const [fix, setFix] = useState<ConfigFix | null>(null)
@@ -84,20 +88,43 @@ export function FailureBand({
           <RepairChoice connector={connector} onReview={setFix} />
         </section>
       )}
+      {pendingSnapshots.length > 0 && (
+        <Notice tone="neutral" role="status">
+          <span className="fill">
+            {connector.state === 'RUNNING' ? 'Taking' : 'When it runs again, the connector takes'} a snapshot
+            of {pendingSnapshots.join(', ')}. The log shows the progress.
+          </span>
+          <ActionLink action={actions.action('cancelSnapshots', connector)} />
+        </Notice>
+      )}
       {warnings.length > 0 && (
         <div className="connector-warnings" role="group" aria-label="Warnings" tabIndex={0}>
-          {warnings.map((text, index) => (
-            <Notice key={text}>
-              {text}{' '}
-              {index === 0 && !dismiss.disabledReason && (
-                <LinkButton onClick={dismiss.onSelect}>{dismiss.label}</LinkButton>
-              )}
-            </Notice>
-          ))}
+          {warnings.map((text, index) => {
+            const table = findOfferedTable(text)
+            return (
+              <Notice key={text}>
+                <span className="fill">{text}</span>
+                {table !== undefined && !pendingSnapshots.includes(table) && (
+                  <ActionLink
+                    action={{ ...actions.snapshotAction(connector, [table]), label: 'Take snapshot' }}
+                  />
+                )}
+                {index === 0 && <ActionLink action={actions.action('dismiss', connector)} />}
+              </Notice>
+            )
+          })}
         </div>
       )}
       {dialog}
     </>
+  )
+}
+
+function ActionLink({ action }: { readonly action: MenuAction }) {
+  return action.disabledReason ? null : (
+    <LinkButton className="nowrap" onClick={action.onSelect}>
+      {action.label}
+    </LinkButton>
   )
 }
 

@@ -7,6 +7,7 @@ import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import type { MenuAction } from '../../ui/menu.tsx'
 import { Checkbox } from '../../ui/text-field.tsx'
 import { useConnectCluster } from './connect-cluster.ts'
+import { SnapshotDialog } from './snapshot-dialog.tsx'
 
 const ACTIONS = {
   resume: ['Resume', 'continues at its offsets.', { type: 'connectorState', state: 'RUNNING' }],
@@ -31,8 +32,15 @@ const ACTIONS = {
     'restarts, and warns again if a cause remains. What it has left out stays missing.',
     { type: 'restartConnector', tasks: 'all', dismissesWarnings: true },
   ],
+  cancelSnapshots: [
+    'Cancel snapshots',
+    'stops reading single tables. Their remaining rows get no event.',
+    { type: 'connectorSnapshot', tables: null },
+  ],
   delete: ['Delete', 'is removed. Its topics and offsets stay.', { type: 'deleteConnector' }],
 } as const
+
+const CAPTURE_CLASS = /(Postgres|MySql|MariaDb)(Connector)?\s*$/
 
 type ActionName = keyof typeof ACTIONS
 
@@ -43,6 +51,15 @@ export function useConnectorActions(worker: ConnectWorker | undefined, onDeleted
   const { readOnlyReason } = useGuardedAction()
   const [pending, setPending] = useState<{ name: ActionName; connector: Connector } | null>(null)
   const [dropsSlot, setDropsSlot] = useState(false)
+  const [snapshot, setSnapshot] = useState<{ connector: string; initialTables: readonly string[] } | null>(
+    null,
+  )
+  const snapshotAction = ({ name }: Connector, initialTables: readonly string[] = []): MenuAction => ({
+    id: 'snapshot',
+    label: 'Snapshot tables',
+    disabledReason: readOnlyReason,
+    onSelect: () => setSnapshot({ connector: name, initialTables }),
+  })
   const action = (name: ActionName, connector: Connector): MenuAction => ({
     id: name,
     label: ACTIONS[name][0],
@@ -63,9 +80,20 @@ export function useConnectorActions(worker: ConnectWorker | undefined, onDeleted
       state !== 'STOPPED' && 'stop',
       'delete',
     ]
-    return names.flatMap((name) => (name === false ? [] : action(name, connector)))
+    const actions = names.flatMap((name) => (name === false ? [] : action(name, connector)))
+    const isBuiltInCapture =
+      worker?.isLoupe === true &&
+      connector.recordsPerSec !== null &&
+      CAPTURE_CLASS.test(connector.config['connector.class'] ?? '')
+    return isBuiltInCapture ? actions.toSpliced(-1, 0, snapshotAction(connector)) : actions
   }
-  if (pending === null) return { action, menu, dialog: null }
+  if (pending === null)
+    return {
+      action,
+      snapshotAction,
+      menu,
+      dialog: snapshot && <SnapshotDialog {...snapshot} onClose={() => setSnapshot(null)} />,
+    }
   const { name, config } = pending.connector
   const [label, consequence, fields] = ACTIONS[pending.name]
   const change: ClusterChange = {
@@ -79,7 +107,7 @@ export function useConnectorActions(worker: ConnectWorker | undefined, onDeleted
   const dialog = (
     <ChangeDialog
       title={label.includes(' ') ? label : `${label} connector`}
-      confirmLabel={label.split(' ')[0] ?? label}
+      confirmLabel={pending.name === 'cancelSnapshots' ? label : (label.split(' ')[0] ?? label)}
       changes={[change]}
       onClose={() => setPending(null)}
       onDone={(result) => result === 'applied' && pending.name === 'delete' && onDeleted?.()}
@@ -103,5 +131,5 @@ export function useConnectorActions(worker: ConnectWorker | undefined, onDeleted
       )}
     </ChangeDialog>
   )
-  return { action, menu, dialog }
+  return { action, snapshotAction, menu, dialog }
 }
