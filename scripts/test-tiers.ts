@@ -24,6 +24,7 @@ export const FILE_GROUPS = {
       'audit',
       'balancer',
       'canary',
+      'changing-copies',
       'client-mistakes',
       'clients',
       'cluster-host',
