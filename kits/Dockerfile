@@ -1,7 +1,12 @@
 # Build it in the folder of the archives: docker build -f kits/Dockerfile -t loupe out/archives
-FROM debian:bookworm-slim
-ARG PLATFORM=linux-x64
-ADD loupe-*-${PLATFORM}.tar.xz /opt/
+# With --platform linux/amd64,linux/arm64, each image takes the archive of its platform.
+FROM debian:bookworm-slim AS archive-amd64
+ADD loupe-*-linux-x64.tar.xz /opt/
+
+FROM debian:bookworm-slim AS archive-arm64
+ADD loupe-*-linux-arm64.tar.xz /opt/
+
+FROM archive-${TARGETARCH}
 ENV PATH=/opt/loupe/bin:$PATH
 RUN useradd --create-home loupe
 USER loupe

@@ -11,11 +11,12 @@ runs:
       env:
         GH_TOKEN: ${{ inputs.token }}
         GH_REPO: ${{ github.action_repository }}
-        TAG: ${{ github.action_ref }}
       run: |
         platform=$(echo "$RUNNER_OS-$RUNNER_ARCH" | tr '[:upper:]' '[:lower:]')
-        archive="loupe-${TAG#v}-$platform.tar"
+        # The action's ref can be a commit or a branch. Its files always name their version.
+        version=$(sed -n 's/^  "version": "\(.*\)",.*/\1/p' "$GITHUB_ACTION_PATH/../../package.json")
+        archive="loupe-$version-$platform.tar"
         cd "$RUNNER_TEMP"
-        gh release download "$TAG" --pattern "$archive.*" --clobber
+        gh release download "v$version" --pattern "$archive.*" --clobber
         tar -xf "$archive".*
         echo "$RUNNER_TEMP/loupe/bin" >>"$GITHUB_PATH"

@@ -8,6 +8,7 @@ import { zipSync } from 'fflate'
 
 import packageJson from '../../package.json' with { type: 'json' }
 import { root } from '../steps.ts'
+import { findBinaryProblems } from './check-binaries.ts'
 import { type CommandSources, writeCommandFolder } from './command-folder.ts'
 import { NODE_VERSIONS, OWN_PLATFORM, type Platform } from './platforms.ts'
 
@@ -21,6 +22,9 @@ export function writeArchives(platform: Platform, target: string): void {
   inScratchFolder((scratch) => {
     const folder = path.join(scratch, 'loupe')
     writeCommandFolder(folder, platform.name === OWN_PLATFORM ? undefined : download(platform, scratch))
+    const problems = findBinaryProblems(folder, platform)
+    if (problems.length > 0)
+      throw new TypeError(`The files for ${platform.name} are wrong. ${problems.join(' ')}`)
     // With gzip, the others exceed 70 MB. The tar of Windows 10 cannot read xz.
     const archive = `loupe-${version}-${platform.name}.tar.${platform.os === 'win32' ? 'gz' : 'xz'}`
     run('tar', ['-caf', archive, 'loupe'], scratch)
