@@ -65,6 +65,8 @@ export const LocalClusterSettings = z.object({
   containerBindHost: z.ipv4().nullable(),
   racks: Racks,
   remoteTier: RemoteTier,
+  /** A Compose file or its folder. At each start, it gives the brokers, the version, the ports and the security. */
+  composeFile: z.string().min(1).max(4_096).exactOptional(),
 })
 export type LocalClusterSettings = z.infer<typeof LocalClusterSettings>
 
@@ -261,6 +263,8 @@ export const LocalClusterStatus = z.object({
   rackDelayMs: z.number(),
   /** When the nodes last began to be short of processor time, or null. */
   shortageAtMs: z.number().nullable(),
+  /** What the last start has made of the Compose file, as sentences. */
+  report: z.record(z.enum(['taken', 'leftOut', 'docker']), z.array(z.string()).readonly()).optional(),
 })
 export type LocalClusterStatus = z.infer<typeof LocalClusterStatus>
 

@@ -78,6 +78,7 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --compose FILE    start the cluster of a Compose file: its brokers, ports, listeners, users, configs, topics and services; see
                     docs/guides/replace-docker-kafka.md. Repeat the flag for overrides. The cluster is ephemeral unless you
                     give --data-dir; --port 0 picks free ports instead of those of the file
+  --compose-service NAME    in a file with several clusters, a broker of the one to start (default: the first)
   --server-properties FILE  the same for a broker's own file; repeat the flag for more brokers
   --bind IP         the listeners of these files bind to this address instead of 127.0.0.1, and advertise the files' host
                     names as they are. Everyone who reaches this address reaches the cluster
@@ -176,6 +177,7 @@ export function parseClusterFlags(
     apply: { type: 'string', multiple: true },
     compose: { type: 'string', multiple: true },
     'server-properties': { type: 'string', multiple: true },
+    'compose-service': { type: 'string' },
     bind: { type: 'string' },
     from: { type: 'string' },
     brokers: { type: 'string' },
@@ -292,7 +294,7 @@ function parseSourceOptions(
   flags: Readonly<
     Partial<
       Record<'compose' | 'server-properties', string[]> &
-        Record<'bind' | 'port' | 'brokers' | 'security', string>
+        Record<'compose-service' | 'bind' | 'port' | 'brokers' | 'security', string>
     >
   > & { readonly listener?: unknown },
   containers: ContainerOptions | undefined,
@@ -300,6 +302,8 @@ function parseSourceOptions(
   const [kind, other] = (['compose', 'server-properties'] as const).filter(
     (name) => flags[name] !== undefined,
   )
+  if (kind !== 'compose' && flags['compose-service'] !== undefined)
+    throw new UsageError('--compose-service requires --compose.')
   if (kind === undefined) {
     if (flags.bind === undefined) return undefined
     throw new UsageError('--bind requires --compose or --server-properties.')
@@ -316,6 +320,7 @@ function parseSourceOptions(
     kind,
     paths: flags[kind] ?? [],
     hasFreePorts: flags.port !== undefined,
+    service: flags['compose-service'],
     bindHost: flags.bind,
     containers,
   }

@@ -17,7 +17,7 @@ export * from '#broker/library'
 
 export async function startCluster(allOptions: StartClusterOptions = {}): Promise<RunningCluster> {
   checkStartOptions(allOptions)
-  const { apply, compose, serverProperties, from, ...options } = allOptions
+  const { apply, compose, composeService, serverProperties, from, ...options } = allOptions
   const paths = compose ?? serverProperties
   const { project, deployment, defaults, copy } = await openStartFiles({
     from,
@@ -29,6 +29,7 @@ export async function startCluster(allOptions: StartClusterOptions = {}): Promis
         : {
             kind: compose === undefined ? 'server-properties' : 'compose',
             paths: [paths].flat(),
+            service: composeService,
             hasFreePorts: options.port === 0,
             containers: options.containers === true ? {} : options.containers || undefined,
           },

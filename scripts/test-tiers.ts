@@ -30,6 +30,7 @@ export const FILE_GROUPS = {
       'cluster-host',
       'cluster-watch',
       'commands',
+      'compose-cluster',
       'config-commands',
       'configuration',
       'copy-commands',

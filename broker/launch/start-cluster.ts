@@ -128,6 +128,8 @@ export interface StartClusterOptions {
    * `port: 0`, it uses free ports instead of those of the files.
    */
   readonly compose?: string | readonly string[]
+  /** In Compose files with several clusters, a broker of the one to start. Default: the first that publishes a port. */
+  readonly composeService?: string
   /** Like `compose`, for the `server.properties` of each broker. */
   readonly serverProperties?: string | readonly string[]
   /**

@@ -45,6 +45,7 @@ const OPTION_NAMES: ReadonlySet<string> = new Set([
   'containers',
   'apply',
   'compose',
+  'composeService',
   'serverProperties',
   'from',
 ])
@@ -239,6 +240,8 @@ function checkFileOptions(options: Readonly<Record<string, unknown>>): void {
   if (from !== undefined && typeof dataDir === 'string' && DataDirectory.existingFiles(dataDir).length > 0)
     throw invalidOptionError(`from starts a new cluster, but ${path.resolve(dataDir)} contains one`)
   const isSet = (name: string) => options[name] !== undefined
+  if (isSet('composeService') && !isSet('compose'))
+    throw invalidOptionError('composeService requires compose')
   const [source, ...others] = ['compose', 'serverProperties'].filter(isSet)
   if (source === undefined) return
   const [clash] = [

@@ -1,5 +1,8 @@
 /** A second local cluster and its snapshots. */
+import fs from 'node:fs'
+import path from 'node:path'
 import type { Page } from '@playwright/test'
+import { findFreePorts } from '#broker/ports/free-ports'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -67,4 +70,34 @@ test('creates a cluster, returns it to a snapshot, breaks it and deletes it', as
   await page.keyboard.press('Enter')
   await expect(page.getByRole('button', { name: 'Connection: Local cluster' })).toBeVisible(START)
   await expect(clusters.getByRole('radio')).toHaveCount(1)
+})
+
+test('starts the cluster of a Compose file, and says what it left out', async ({ loupe: { page } }) => {
+  const [port] = await findFreePorts('127.0.0.1', 1)
+  const file = test.info().outputPath('shop', 'compose.yaml')
+  fs.mkdirSync(path.dirname(file), { recursive: true })
+  await waitForLocalCluster(page)
+  await click(page, 'From a Compose file…')
+  await page.getByLabel('Compose file or its folder').fill(file)
+  await page.keyboard.press('Enter')
+  await expect(page.getByText('It does not exist.')).toBeVisible()
+  await saveScreenshot(page, 'local-clusters-compose-dialog')
+  fs.writeFileSync(
+    file,
+    `services:
+  zookeeper: { image: wurstmeister/zookeeper }
+  kafka:
+    image: wurstmeister/kafka
+    ports: ["${port}:9092"]
+    environment: { KAFKA_ADVERTISED_HOST_NAME: localhost, KAFKA_CREATE_TOPICS: "orders:2:1" }
+  billing: { image: billing, environment: { BROKERS: "kafka:9092" } }`,
+  )
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { name: 'Connection: shop' })).toBeVisible()
+  await expect(page.getByText('zookeeper: not needed.')).toBeVisible(START)
+  await saveScreenshotVariants(page, 'local-clusters-compose')
+  await expectAccessible(page)
+  await withKafkaClient(`localhost:${port}`, async (client) =>
+    expect((await client.metadata()).topics.get('orders')?.partitions).toHaveLength(2),
+  )
 })

@@ -137,7 +137,7 @@ export const routes = {
     linkTo(pageRoutes.brokers, { connectionId }, search),
   metrics: (connectionId: string, search: { readonly view?: string } = {}): Target =>
     linkTo(pageRoutes.metrics, { connectionId }, search),
-  localCluster: (search: { readonly dialog?: 'create' } = {}): Target =>
+  localCluster: (search: { readonly dialog?: 'create' | 'compose' } = {}): Target =>
     linkTo(pageRoutes.localCluster, {}, search),
   activity: (): Target => linkTo(pageRoutes.activity),
   settings: (search: { readonly setting?: string } = {}): Target => linkTo(pageRoutes.settings, {}, search),

@@ -1,4 +1,5 @@
 /** `loupe local-clusters` and `loupe snapshots`. The clusters run in the app. */
+import path from 'node:path'
 import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker/base/kafka-releases'
 import { AppError } from '#contract/errors'
 import type { LocalClusterStatus } from '#contract/local-cluster'
@@ -6,7 +7,7 @@ import { isLocalId } from '#contract/values'
 import type { BackendCall, ChangeCall } from '../call.ts'
 import { backendCommand, type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
-import { choiceFlag, FORMAT_FLAGS, integerFlag, switchFlag } from '../flags.ts'
+import { choiceFlag, FORMAT_FLAGS, integerFlag, switchFlag, textFlag } from '../flags.ts'
 import { printRows } from '../output.ts'
 
 type AppCall = BackendCall<typeof FORMAT_FLAGS>
@@ -41,6 +42,10 @@ export const localClusters: CommandGroup = {
         port: integerFlag('the port of broker 1', { min: 0, max: 65_535 }),
         'kafka-version': choiceFlag('the Kafka release', KAFKA_RELEASES, NEWEST_RELEASE),
         secure: switchFlag('require TLS and a password'),
+        compose: textFlag(
+          'file',
+          'a Compose file, which gives the brokers, the version, the ports and the security',
+        ),
       },
       run: async (call) => {
         const {
@@ -57,6 +62,7 @@ export const localClusters: CommandGroup = {
             port,
             kafkaVersion,
             isSecured,
+            ...(call.flags.compose !== undefined && { composeFile: path.resolve(call.flags.compose) }),
           }),
         ])
       },

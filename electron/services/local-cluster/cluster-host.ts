@@ -22,11 +22,14 @@ import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
 import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
+import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
 import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { AppError } from '#contract/errors'
 import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
+import type { Deployment } from '../shared/deployment/read-deployment.ts'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { createEmptyStatus, type HostStatus, toClusterStatus } from './cluster-status.ts'
+import { followComposeFile } from './compose-cluster.ts'
 import { HostedDemo, type HostedDemoOptions } from './hosted-demo.ts'
 import { HostedServices, type HostedServicesOptions } from './hosted-services.ts'
 import { NodeActions } from './node-actions.ts'
@@ -57,6 +60,9 @@ export class ClusterHost {
   readonly services: HostedServices
   readonly actions: NodeActions
   #cluster: LocalCluster | null = null
+  /** The plan of the Compose file of the open cluster, and what its last start has made of it. */
+  #deployment: Deployment | undefined
+  #report: DeploymentReport | undefined
   /** Changes when the data is deleted or replaced. */
   #dataId = randomUUID()
   /** True during `whileStopped`. */
@@ -172,7 +178,8 @@ export class ClusterHost {
     const client = this.#cluster?.options.client ?? null
     if (client === null) return null
     const { username, password, authority } = client
-    return { sasl: { mechanism: 'PLAIN', username, password }, tls: { trustedCertificates: authority } }
+    const tls = this.#deployment === undefined ? { trustedCertificates: authority } : null
+    return { sasl: { mechanism: 'PLAIN', username, password }, tls }
   }
 
   status(): HostStatus {
@@ -187,6 +194,10 @@ export class ClusterHost {
     }
     return {
       ...toClusterStatus(this.#cluster),
+      ...(this.#deployment && {
+        bootstrapServers: this.#cluster.readyMs === null ? '' : bootstrapOf(this.#cluster, this.#deployment),
+        report: this.#report,
+      }),
       readyMs: this.#startDurationMs,
       demo,
       ...this.services.addresses(this.#cluster),
@@ -211,7 +222,7 @@ export class ClusterHost {
       const { options } = this.#cluster
       const isSame =
         options.brokerCount === brokerCount && options.port === port && options.release === kafkaVersion
-      if (!isSame || containerBindHost !== null) await this.#closeCluster()
+      if (!isSame || containerBindHost !== null || this.#deployment !== undefined) await this.#closeCluster()
     }
     this.#cluster ??= await this.#openCluster(brokerCount)
     await this.#startAll(this.#cluster)
@@ -351,7 +362,7 @@ export class ClusterHost {
   }
 
   async #openCluster(brokerCount: number): Promise<LocalCluster> {
-    const { port, kafkaVersion, isSecured, containerBindHost, racks } = this.#options.settings.read()
+    const { port, isSecured, containerBindHost, racks } = this.#options.settings.read()
     this.#containerProblem = null
     // The address of a bridge is missing while Docker is not running. The cluster is still useful without it.
     const containers =
@@ -360,21 +371,25 @@ export class ClusterHost {
         this.#containerProblem = error.message
         return false
       }))
+    const deployment = await followComposeFile(this.#options.settings, containers ? containerBindHost : null)
+    this.#deployment = deployment
+    this.#report = undefined
     const cluster = openLocalCluster({
-      brokers: brokerCount,
+      brokers: deployment?.brokers ?? brokerCount,
       port,
       isPortStrict: this.#options.isPortStrict ?? false,
-      release: kafkaVersion,
+      release: this.#options.settings.read().kafkaVersion,
       onPortsChanged: this.#options.onPortsChanged,
       dataDir: this.#options.dataDirectory,
       ephemeral: this.#options.isEphemeral,
       profile: 'kafka',
       reportsKills: true,
       keepRequests: true,
-      racks,
-      configs: { ...SHORT_INTERVAL_CONFIGS, ...this.#options.readConfigs?.() },
-      security: isSecured ? 'sasl_ssl' : undefined,
-      containers,
+      racks: racks.length > 0 ? racks : deployment?.racks,
+      configs: { ...SHORT_INTERVAL_CONFIGS, ...deployment?.configs, ...this.#options.readConfigs?.() },
+      security: isSecured ? 'sasl_ssl' : deployment?.security,
+      containers: deployment === undefined && containers,
+      deployment,
       passwordStore: this.#options.passwordStore,
     })
     cluster.onChange(() => this.#notify())
@@ -391,7 +406,10 @@ export class ClusterHost {
       throw error
     }
     if (isFullStart) this.#startDurationMs = cluster.readyMs
-    await this.services.start(cluster)
+    await this.services.start(cluster, this.#deployment)
+    if (!isFullStart || this.#deployment === undefined) return
+    const { finishDeployment } = await import('../shared/deployment/finish-deployment.ts')
+    this.#report = await finishDeployment(cluster, this.services.running, this.#deployment)
   }
 
   async #stopDemoAndServices(): Promise<void> {

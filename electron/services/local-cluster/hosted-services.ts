@@ -9,6 +9,8 @@ import {
   startServices,
 } from '#broker'
 import { describeError, type Logger } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import type { Deployment } from '../shared/deployment/read-deployment.ts'
 
 export interface HostedServicesOptions {
   readonly logger: Logger
@@ -51,22 +53,31 @@ export class HostedServices {
     }
   }
 
-  /** Logs a failure instead of throwing, because the cluster is useful without its services. */
-  async start(cluster: LocalCluster): Promise<void> {
+  /**
+   * Logs a failure instead of throwing, because the cluster is useful without its services.
+   * @throws AppError with code `cluster-error` if a port of the deployment is in use: its application would reach another server.
+   */
+  async start(cluster: LocalCluster, deployment?: Deployment): Promise<void> {
     const { serviceNames: names = [], connect, ksql, logger, servicePortOffset: portOffset } = this.#options
     const onError = (error: string) => logger.error('a service of the local cluster failed', { error })
 
     try {
       this.#services ??= await startServices(cluster, {
         names,
-        connect,
-        ksql,
+        connect: { ...deployment?.connect, ...connect },
+        ksql: { ...deployment?.ksql, ...ksql },
+        deployment,
         port: null,
         portOffset,
         onError,
       })
     } catch (error) {
-      onError(describeError(error))
+      if (deployment === undefined) return onError(describeError(error))
+      throw new AppError(
+        'cluster-error',
+        `The services of the Compose file did not start: ${describeError(error)}. Stop their containers, and start the cluster again.`,
+        { cause: error },
+      )
     }
   }
 

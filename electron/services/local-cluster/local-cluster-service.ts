@@ -8,6 +8,7 @@ import { isDemoClient } from '#contract/logic/demo-shop'
 import type { ConnectionId } from '#contract/values'
 import { watchEvents, watchValue } from '../shared/runtime/watch.ts'
 import type { ClusterHost } from './cluster-host.ts'
+import { requireOwnSetting } from './compose-cluster.ts'
 import type { LocalClusters, ManagedCluster } from './local-clusters.ts'
 import { createSetRemoteTier, type RemoteTierDependencies } from './remote-tier.ts'
 import { createSnapshotMethods, type SnapshotDependencies } from './snapshot-methods.ts'
@@ -73,7 +74,10 @@ export function createLocalClusterService(
       requireConfirmation(confirmation, host.cluster?.clusterId, 'cluster id')
       return host.reset()
     }),
-    secure: onCluster(({ host }, { isSecured }) => host.setSecured(isSecured)),
+    secure: onCluster(({ host, settings }, { isSecured }) => {
+      requireOwnSetting(settings.read(), 'the security')
+      return host.setSecured(isSecured)
+    }),
     allowContainers: onCluster(({ host }, { bindHost }) => host.setContainerAccess(bindHost)),
     adminPassword: async ({ connectionId }) => {
       const password = clusters.get(connectionId).host.cluster?.options.client?.password

@@ -22,6 +22,7 @@ import type { LocalClusterStore, StoredCluster } from '../../store/local-cluster
 import type { LocalConnection } from '../shared/cluster/local-connection.ts'
 import type { ClusterHost, ClusterHostOptions } from './cluster-host.ts'
 import { type ClusterSettingsStore, checkSettings, sharePorts } from './cluster-settings.ts'
+import { readComposeSettings, requireOwnSetting } from './compose-cluster.ts'
 import { countOutOfSync, RollingRestartManager } from './rolling-restart.ts'
 import { SnapshotFolder } from './snapshot-folder.ts'
 
@@ -126,6 +127,7 @@ export class LocalClusters {
       containerBindHost: null,
       racks: [],
       remoteTier: DEFAULT_REMOTE_TIER,
+      ...(input.composeFile !== undefined && (await readComposeSettings(input.composeFile))),
     }
     const slot = this.#findSlot()
     this.#check(settings, null)
@@ -139,7 +141,14 @@ export class LocalClusters {
 
   /** All but the name apply at the next start. @throws AppError with code `invalid-input`. */
   configure(cluster: ManagedCluster, change: Partial<LocalClusterSettings>): void {
-    this.#check({ ...cluster.settings.read(), ...change }, cluster)
+    const settings = cluster.settings.read()
+    if (
+      (['brokerCount', 'kafkaVersion', 'port'] as const).some(
+        (key) => key in change && change[key] !== settings[key],
+      )
+    )
+      requireOwnSetting(settings, 'the brokers, the version and the ports')
+    this.#check({ ...settings, ...change }, cluster)
     cluster.settings.update(change)
     this.notify(cluster.id)
   }

@@ -18,7 +18,7 @@ export function ClientSnippets({
   connect,
   ksql,
   restProxy,
-  securityFolder,
+  securityFolder: ownSecurityFolder,
   containers,
   opensOnCompose,
   onClose,
@@ -39,6 +39,9 @@ export function ClientSnippets({
   const connectionId = useLocalClusterId()
   const [language, setLanguage] = useState<SnippetLanguage | 'compose'>(opensOnCompose ? 'compose' : 'kcat')
   const bindHost = useLocalCluster()?.settings.containerBindHost ?? LOOPBACK_HOST
+  // The listeners of a Compose file have the file's logins, and not those of the folder.
+  const hasComposeFile = useLocalCluster()?.settings.composeFile !== undefined
+  const securityFolder = hasComposeFile ? null : ownSecurityFolder
   const client = useClient()
   const loadPasswordCommand = async () =>
     forOwnShell(
@@ -86,6 +89,9 @@ export function ClientSnippets({
           <CopyButton isSmall text={loadPasswordCommand} what="command that sets the password" />
           <span className="muted">Run this first</span>
         </p>
+      )}
+      {hasComposeFile && ownSecurityFolder !== null && (
+        <p className="secondary">Add the protocol and a user of your Compose file to these examples.</p>
       )}
       <Segmented
         label="Client"

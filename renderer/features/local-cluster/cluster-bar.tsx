@@ -9,10 +9,11 @@ import { StateDot } from '../../ui/badge.tsx'
 import { Button, NewButton } from '../../ui/button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { ClusterDialog } from './cluster-dialog.tsx'
+import { ComposeDialog } from './compose-dialog.tsx'
 import { experimentsRoute } from './experiments/route.ts'
 import { clusterStatusBadge } from './node-status.ts'
 
-const SearchParams = z.object({ dialog: z.literal('create').optional().catch(undefined) })
+const SearchParams = z.object({ dialog: z.enum(['create', 'compose']).optional().catch(undefined) })
 
 /** Lists the local clusters. Selecting one makes it the current connection. */
 export function ClusterBar() {
@@ -21,7 +22,8 @@ export function ClusterBar() {
   const selectedId = useLocalClusterId()
   const [{ dialog }, setParams] = useSearchState(SearchParams)
   const openPage = useOpenPage()
-  const isFull = clusters.length >= MAX_LOCAL_CLUSTERS
+  const fullReason =
+    clusters.length >= MAX_LOCAL_CLUSTERS ? `Loupe runs at most ${MAX_LOCAL_CLUSTERS} local clusters.` : null
   return (
     <div className="page-toolbar cluster-bar">
       {clusters.length > 0 && (
@@ -45,9 +47,17 @@ export function ClusterBar() {
       <NewButton
         noun="cluster"
         isSmall
-        disabledReason={isFull ? `Loupe runs at most ${MAX_LOCAL_CLUSTERS} local clusters.` : null}
+        disabledReason={fullReason}
         onClick={() => setParams({ dialog: 'create' })}
       />
+      <Button
+        isSmall
+        variant="quiet"
+        disabledReason={fullReason}
+        onClick={() => setParams({ dialog: 'compose' })}
+      >
+        From a Compose file…
+      </Button>
       <span className="fill" />
       <Button
         isSmall
@@ -57,6 +67,7 @@ export function ClusterBar() {
       >
         Experiments
       </Button>
+      {dialog === 'compose' && <ComposeDialog onClose={() => setParams({ dialog: undefined })} />}
       {dialog === 'create' && (
         <ClusterDialog status={null} onClose={() => setParams({ dialog: undefined })} />
       )}

@@ -67,7 +67,10 @@ export function ClusterDialog({
     onSuccess: onClose,
   })
   const submit = () => {
-    const { data, error } = NewLocalCluster.safeParse({ ...draft, port: draft.port ?? undefined })
+    const { data, error } = NewLocalCluster.omit({ composeFile: true }).safeParse({
+      ...draft,
+      port: draft.port ?? undefined,
+    })
     setInvalidFields(error?.issues.map(({ path }) => path[0]) ?? [])
     if (data !== undefined && !save.isPending) save.mutate(data)
   }

@@ -74,6 +74,12 @@ function useCommands({ openPage }: CommandContext): readonly Command[] {
       run: () => openPage(routes.localCluster({ dialog: 'create' })),
     },
     {
+      id: 'cluster.compose',
+      title: 'New local cluster from a Compose file…',
+      keywords: 'docker',
+      run: () => openPage(routes.localCluster({ dialog: 'compose' })),
+    },
+    {
       id: 'cluster.experiments',
       title: 'Run an experiment…',
       keywords: 'failure lab acks idempotence',

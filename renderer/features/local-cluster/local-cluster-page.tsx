@@ -28,6 +28,7 @@ import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { ClusterBar } from './cluster-bar.tsx'
 import { ClusterDialog } from './cluster-dialog.tsx'
+import { ComposeReport } from './compose-report.tsx'
 import { ContainerSwitch } from './container-switch.tsx'
 import { DeleteClusterDialog } from './delete-cluster-dialog.tsx'
 import { FailureView } from './failure-view.tsx'
@@ -138,6 +139,7 @@ function ClusterPage() {
       {status !== undefined && <SnapshotJobStrip status={status} />}
       <ClusterBanners status={status} />
       {status?.state === 'running' && <IdleBrokersNotice connectionId={connectionId} />}
+      {status !== undefined && <ComposeReport status={status} />}
       {status !== undefined && <RackStrip status={status} onEdit={() => setDialog('racks')} />}
       {status !== undefined && nodes.length === 0 ? (
         <EmptyState title="The local cluster is stopped">
@@ -253,7 +255,7 @@ function ClusterButtons(props: ClusterButtonsProps) {
   return (
     <>
       <ContainerSwitch onOpened={() => onOpen('compose')} />
-      <SecuritySwitch onSecured={() => onOpen('connect')} />
+      {status.settings.composeFile === undefined && <SecuritySwitch onSecured={() => onOpen('connect')} />}
       <DemoSwitch status={status} actions={actions} />
       <Button
         icon={<Code size={14} />}
@@ -315,9 +317,9 @@ function listMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
     { id: 'remoteTier', label: 'Tiered storage…', onSelect: () => onOpen('remoteTier') },
     { id: 'snapshot', label: 'Save snapshot…', onSelect: () => onOpen('snapshot') },
     ...ifAdded({ id: 'settings', label: 'Name, version and ports…', onSelect: () => onOpen('settings') }),
-    'divider',
-    { caption: 'Number of brokers at the next start' },
-    ...brokerCountEntries,
+    ...(status.settings.composeFile === undefined
+      ? (['divider', { caption: 'Number of brokers at the next start' }, ...brokerCountEntries] as const)
+      : []),
     'divider',
     {
       id: 'stop',

@@ -101,15 +101,19 @@ export function readKafkaService(
     .flat()
     .map(findFile)
     .find((each) => each !== null)
+  // Some commands write the file with `echo` or `cat`.
+  const writtenJaas = [commands.flat().join(' '), service.command.join(' ')].find((text) =>
+    text.includes('LoginModule'),
+  )
   return {
     name: service.name,
     properties,
     ports: service.usesHostNetwork ? null : service.ports,
-    jaasText: jaasFile === undefined ? '' : readText(jaasFile),
+    jaasText: jaasFile === undefined ? (writtenJaas ?? '').replaceAll(/\\[nt]/g, ' ') : readText(jaasFile),
     users: isBitnami && jaasFile === undefined ? readBitnamiUsers(service) : {},
     findFile,
     problems:
-      jaasName !== undefined && jaasFile === undefined
+      jaasName !== undefined && (jaasFile ?? writtenJaas) === undefined
         ? [`Its JAAS file ${jaasName} is not mounted from a file of this machine, so its users are missing.`]
         : [],
   }

@@ -155,11 +155,12 @@ class LayerReader {
 
 function toService(name: string, layers: readonly Layer[]): ComposeService {
   const problems = new Set<string>()
+  const unsetNames = new Set<string>()
   const textOf = (value: unknown, { variables }: Layer) =>
     interpolate(
       typeof value === 'string' || typeof value === 'boolean' ? String(value) : '',
       variables,
-      (variable) => problems.add(`The variable ${variable} is not set, and counts as empty.`),
+      (variable) => unsetNames.add(variable),
     )
   const collect = <Item>(key: string, read: (value: unknown, layer: Layer) => readonly Item[]) =>
     layers
@@ -228,7 +229,12 @@ function toService(name: string, layers: readonly Layer[]): ComposeService {
     mounts,
     profiles: collect('profiles', (value) => listOf(value).map(String)),
     replicaCount: Number(/^\d+$/.exec(replicas || lastText('scale'))?.[0] ?? 1),
-    problems: [...problems],
+    problems: [
+      ...problems,
+      ...(unsetNames.size === 0
+        ? []
+        : [`No value is set for ${[...unsetNames].join(', ')}, which counts as empty.`]),
+    ],
   }
 }
 

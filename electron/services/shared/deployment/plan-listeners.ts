@@ -146,7 +146,15 @@ function readEndpoints({ name: brokerName, properties, ports }: BrokerDefinition
           (each) => each.host === advertisedPort && !bound.some((other) => other.port === each.container),
         )
       const hostPort = mapping === undefined ? null : (mapping.host ?? advertisedPort)
-      return [{ name, protocol, advertisedHost: address.host, advertisedPort, hostPort }]
+      return [
+        {
+          name,
+          protocol,
+          advertisedHost: address.host,
+          advertisedPort: address.port || (hostPort ?? port),
+          hostPort,
+        },
+      ]
     })
 }
 

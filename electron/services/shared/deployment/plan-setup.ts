@@ -68,7 +68,9 @@ export class Setup {
   addCommands(source: string, commands: readonly Command[]) {
     const skipped = new Set<string>()
     let isSetup = false
-    for (const words of commands) {
+    for (const command of commands) {
+      // The entry point of Redpanda's image is rpk.
+      const words = /^(topic|acl|security)$/.test(command[0] ?? '') ? ['rpk', ...command] : command
       const program = path.posix.basename(words[0] ?? '').replace(/\.sh$/, '')
       if (this.#addCommand(source, program, words)) isSetup = true
       else if (

@@ -28,6 +28,8 @@ const FIRST_CONTAINER_PORT = 9_092 + CONTAINER_PORT_OFFSET
 export interface DeploymentSource {
   readonly kind: 'compose' | 'server-properties'
   readonly paths: readonly string[]
+  /** A broker of the wanted cluster, for Compose files with several. Default: the first that publishes a port. */
+  readonly service?: string | undefined
   /** True to take free ports instead of those of the files, so that several clusters can run. */
   readonly hasFreePorts?: boolean | undefined
   /** The address of the files' listeners, which then advertise the files' names. Default: loopback. */
@@ -61,9 +63,7 @@ export async function readDeployment(
   const notes = new Notes()
   const variables = new Map(Object.entries(environment).map(([name, value = '']) => [name, value]))
   const { brokers, release, setup, plan, takenPorts, docker } =
-    source.kind === 'compose'
-      ? readCompose(source.paths, variables, notes)
-      : readProperties(source.paths, notes)
+    source.kind === 'compose' ? readCompose(source, variables, notes) : readProperties(source.paths, notes)
   const racks = describeBrokers(brokers, release, notes)
   const { listeners, inner } = planListeners(
     brokers,

@@ -21,11 +21,27 @@ import type { Variables } from './variables.ts'
 type Part = ReturnType<typeof readPart>
 
 /** @throws AppError with code `invalid-input`. */
-export function readCompose(paths: readonly string[], environment: Variables, notes: Notes) {
+export function readCompose(
+  {
+    paths,
+    service: chosenName,
+  }: { readonly paths: readonly string[]; readonly service?: string | undefined },
+  environment: Variables,
+  notes: Notes,
+) {
   const { files, services, profiles } = readComposeFiles(paths, environment)
-  const parts = selectProfiles(services.map(readPart), profiles, notes)
+  const parts = selectProfiles(
+    services.map(readPart),
+    [...profiles, ...(services.find(({ name }) => name === chosenName)?.profiles.slice(0, 1) ?? [])],
+    notes,
+  )
   const candidates = parts.filter(({ broker }) => broker !== null && isBroker(broker))
-  const first = candidates.find(({ broker }) => broker?.ports?.length !== 0) ?? candidates[0]
+  const chosen = candidates.find(({ service }) => service.name === chosenName)
+  if (chosenName !== undefined && chosen === undefined)
+    refuse(
+      `No broker has the name ${chosenName}. The brokers are: ${candidates.map(({ service }) => service.name).join(', ') || 'none'}.`,
+    )
+  const first = chosen ?? candidates.find(({ broker }) => broker?.ports?.length !== 0) ?? candidates[0]
   if (first === undefined)
     return refuse(
       `${files.join(', ')} has no Kafka broker that Loupe recognises. Its services are: ${services.map(({ name, image }) => `${name} (${image || 'no image'})`).join(', ') || 'none'}. A service that is built needs KAFKA_ADVERTISED_LISTENERS.`,
@@ -60,7 +76,10 @@ export function readCompose(paths: readonly string[], environment: Variables, no
     }
     const isService =
       kind === 'schemaRegistry' || kind === 'connect' || kind === 'ksql' || kind === 'restProxy'
-    if (strangers.includes(part)) notes.leaveOut(`${service.name}: it belongs to another cluster.`)
+    if (strangers.includes(part))
+      notes.leaveOut(
+        `${service.name}: it belongs to another cluster, which --compose-service ${service.name} selects.`,
+      )
     if (strangers.includes(part) || (isService && isStranger([...service.environment.values()].join(' '))))
       others.push(service)
     else if (isService) {

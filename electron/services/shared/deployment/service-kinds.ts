@@ -41,6 +41,10 @@ export function kindOf(service: ComposeService, commands: readonly (readonly str
     !words.some((word) => BROKER_COMMAND.test(word))
   )
     return 'zookeeper'
+  // The images of many applications end with "-kafka" too.
+  if (kind === 'kafka' && /(?<!cp|enterprise)-kafka$/.test(splitImage(service).name) && !hasListeners)
+    return 'other'
+  if (kind === 'kafka' && service.environment.get('KAFKA_ZOOKEEPER_CONNECT') === 'ignored') return 'tool'
   if (kind === 'kafka')
     return service.command.length === 0 ||
       words.some((word) => BROKER_COMMAND.test(word)) ||

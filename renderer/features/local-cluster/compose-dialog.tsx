@@ -1,0 +1,74 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { NEWEST_RELEASE } from '#broker/base/kafka-releases'
+import { MAX_LOCAL_NAME_CHARACTERS } from '#contract/local-cluster'
+import { unwrapText } from '#contract/logic/text-file'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnections } from '../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { TextField } from '../../ui/text-field.tsx'
+
+/** The file's values replace these. */
+const PLACEHOLDERS = { brokerCount: 1, kafkaVersion: NEWEST_RELEASE, isSecured: false }
+
+/** Creates and starts the cluster of a Compose file. */
+export function ComposeDialog({ onClose }: { readonly onClose: () => void }) {
+  const client = useClient()
+  const { select } = useConnections()
+  const [path, setPath] = useState('')
+  const [name, setName] = useState('')
+  const [isPathMissing, setIsPathMissing] = useState(false)
+  // Windows copies a path with quotes.
+  const composeFile = unwrapText(path).replace(/^"(.*)"$/, '$1')
+  const folderName = composeFile.split(/[/\\]/).findLast((part) => !/^$|\.ya?ml$/i.test(part)) ?? 'Compose'
+  const defaultName = folderName.slice(0, MAX_LOCAL_NAME_CHARACTERS)
+  const create = useMutation({
+    mutationFn: async () => {
+      const { connectionId } = await client.localCluster.create({
+        ...PLACEHOLDERS,
+        name: name.trim() || defaultName,
+        composeFile,
+      })
+      select(connectionId)
+      client.localCluster.start({ connectionId }).catch(() => {}) // the page shows the error from the status
+    },
+    onSuccess: onClose,
+  })
+  const submit = () => {
+    setIsPathMissing(composeFile === '')
+    if (composeFile !== '' && !create.isPending) create.mutate()
+  }
+  return (
+    <ConfirmDialog
+      title="New local cluster from a Compose file"
+      confirmLabel="Create and start"
+      width={560}
+      isBusy={create.isPending}
+      problem={create.isError ? errorMessage(create.error) : null}
+      onCancel={onClose}
+      onConfirm={submit}
+    >
+      <TextField
+        label="Compose file or its folder"
+        placeholder="~/shop/docker-compose.yml"
+        value={path}
+        error={isPathMissing && composeFile === '' ? 'Enter a path.' : null}
+        onChange={setPath}
+        isData
+        autoFocus
+      />
+      <TextField
+        label="Name"
+        placeholder={defaultName}
+        value={name}
+        maxLength={MAX_LOCAL_NAME_CHARACTERS}
+        onChange={setName}
+      />
+      <p className="secondary">
+        The cluster gets the brokers, ports, users, configs and topics of the file, which Loupe reads at each
+        start. It runs no command of the file. Stop the file’s Kafka containers first.
+      </p>
+    </ConfirmDialog>
+  )
+}
