@@ -48,13 +48,13 @@ export async function run(): Promise<readonly Metric[] | null> {
     await measure('BillingTest')
     const embeddedSeconds = await measure('Embedded')
     return [
-      { metric: 'a reset, as a share of a start', unit: '×', value: resetShare, budget: 0.2 },
+      { metric: 'a reset, as a share of a start', unit: '×', value: resetShare, budget: 0.1 },
       { metric: '20 Spring tests with EmbeddedKafka', unit: 'ms', value: embeddedSeconds * 1_000 },
       {
         metric: 'with a reset for each, relative time',
         unit: '×',
         value: (await measure('Reset')) / embeddedSeconds,
-        budget: 0.33,
+        budget: 0.25,
       },
       {
         metric: 'with a new context and cluster for each, relative time',

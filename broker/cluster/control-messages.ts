@@ -134,7 +134,10 @@ export interface CopyTask {
 /** What a test can ask of a broker, or with `keep-topic-ids` of a controller. */
 export type BrokerTask =
   | CopyTask
-  | { readonly name: 'list-readers' }
+  /** With a group, the result also has its `members`. */
+  | { readonly name: 'list-readers'; readonly groupId?: string }
+  /** Reports each partition with records above its high watermark as a problem. */
+  | { readonly name: 'find-unreplicated'; readonly topics: readonly string[] }
   /** Ends when the replicas match the metadata that the broker has. */
   | { readonly name: 'apply-metadata' }
   | {
@@ -156,7 +159,20 @@ export interface TaskResult {
     readonly partition: number
     readonly clientId: string
     readonly isOwn: boolean
+    readonly firstFetchAtMs: number
+    readonly lastFetchAtMs: number
+    /** When a client with this id last looked up an offset of the partition, or 0. */
+    readonly lookupAtMs: number
   }[]
+  readonly members?: readonly MemberTimes[] | undefined
+}
+
+/** When a member of a group got its first and its last assignment from a broker. */
+export interface MemberTimes {
+  readonly groupId: string
+  readonly memberId: string
+  readonly firstAtMs: number
+  readonly lastAtMs: number
 }
 
 /** The broker answers with `task-done` and the same id. */

@@ -171,12 +171,16 @@ function attemptFetch(
   }
 }
 
-function addReader({ results }: FetchAttempt, { session, clientId }: RequestContext<BrokerServices>): void {
+function addReader(
+  { results }: FetchAttempt,
+  { session, clientId, services }: RequestContext<BrokerServices>,
+): void {
+  const nowMs = services.runtime.clock.nowMs()
   const reader = { clientId: clientId ?? '', softwareName: session.software.name }
   for (const { partition } of results) {
     if (partition === null) continue
     partition.readers ??= new PartitionReaders()
-    partition.readers.add(session.closed, reader)
+    partition.readers.add(session.closed, reader, nowMs)
   }
 }
 

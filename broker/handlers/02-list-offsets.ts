@@ -52,7 +52,7 @@ const FIRST_VERSION_BY_SPECIAL_TIMESTAMP: ReadonlyMap<Int64, number> = new Map([
 export const listOffsetsHandler = brokerHandler({
   api: listOffsets,
   versions: { min: 1, max: 11 },
-  async handle(request, { services, session, version }) {
+  async handle(request, { services, session, clientId, version }) {
     const { replicaId, isolationLevel } = request
     const isolation = isolationOf(request)
     const isKnownLevel = isolationLevel === 0 || isolationLevel === READ_COMMITTED
@@ -73,7 +73,7 @@ export const listOffsetsHandler = brokerHandler({
           Array.from(partitions.values(), async ({ partition, isDuplicate }) =>
             isDuplicate || !isKnownLevel
               ? toFailure(partition.partitionIndex, 'INVALID_REQUEST')
-              : findOffset(services, { topic: name, partition, replicaId, isolation, version }),
+              : findOffset(services, { topic: name, partition, replicaId, isolation, version, clientId }),
           ),
         ),
       }),
@@ -114,6 +114,7 @@ async function findOffset(
     readonly replicaId: number
     readonly isolation: IsolationLevel
     readonly version: number
+    readonly clientId: string | null
   },
 ) {
   const { partitionIndex, timestamp, currentLeaderEpoch } = query.partition
@@ -128,6 +129,7 @@ async function findOffset(
     if (query.replicaId === DEBUGGING_REPLICA_ID) partition.checkEpoch(currentLeaderEpoch)
     else partition.checkLeadership(currentLeaderEpoch)
     const match = await partition.findOffset(timestamp, query.isolation)
+    partition.readers?.addLookup(query.clientId ?? '', services.runtime.clock.nowMs())
     return {
       partitionIndex,
       errorCode: 0,

@@ -10,16 +10,22 @@ import { brokerHandler } from './services.ts'
 export const consumerGroupHeartbeatHandler = brokerHandler({
   api: consumerGroupHeartbeat,
   versions: { min: 0, max: 1 },
-  handle(request, { services, session, clientId, version }) {
+  async handle(request, { services, session, clientId, version }) {
     requireFeature(services.image, 'group.version')
     session.require('READ', 'GROUP', request.groupId)
     for (const topic of request.subscribedTopicNames ?? []) session.require('DESCRIBE', 'TOPIC', topic)
     checkHeartbeat(request, { version, assignors: services.groups.consumerAssignors })
-    return services.groups.consumerHeartbeat(request, {
+    const response = await services.groups.consumerHeartbeat(request, {
       clientId,
       clientHost: session.clientHost,
       canDescribeTopic: (topic) => session.authorize('DESCRIBE', 'TOPIC', topic),
     })
+    if (response.assignment)
+      services.assignments.add(
+        { groupId: request.groupId, memberId: response.memberId ?? request.memberId },
+        services.runtime.clock.nowMs(),
+      )
+    return response
   },
   fail: (error) => ({
     errorCode: error.code,

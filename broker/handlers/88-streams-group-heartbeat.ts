@@ -36,6 +36,7 @@ export const streamsGroupHeartbeatHandler = brokerHandler({
       clientId,
       clientHost: session.clientHost,
     })
+    if (response.activeTasks) services.assignments.add(request, services.runtime.clock.nowMs())
     const failure =
       topicsToCreate.length === 0 ? null : await createInternalTopics(services, session, topicsToCreate)
     return {

@@ -14,6 +14,7 @@ import type { ShareService } from '../share/share-service.ts'
 import type { ClientTelemetry } from '../telemetry/client-telemetry.ts'
 import type { TransactionCoordinator } from '../transaction/coordinator.ts'
 import type { TransactionVerifier } from '../transaction/verifier.ts'
+import type { AssignmentTimes } from './assignment-times.ts'
 import type { ControllerChannel } from './controller-channel.ts'
 import type { FetchSessionCache } from './fetch/sessions.ts'
 import { defineHandler, type HandlerTable } from './handler.ts'
@@ -35,6 +36,7 @@ export interface BrokerServices {
   readonly replicas: ReplicaManager
   readonly logs: LogDirectories
   readonly groups: GroupCoordinator
+  readonly assignments: AssignmentTimes
   readonly transactions: TransactionCoordinator
   readonly verifier: TransactionVerifier
   readonly share: ShareService

@@ -45,10 +45,16 @@ export interface ResetResult {
 
 /** Replaces the sleeps and the clean-up code of a test. */
 export interface TestControl {
-  /** Waits until the group is stable with at least `members` (default: 1), and they fetch all their partitions. */
+  /**
+   * Waits until the group is stable with at least `members` (default: 1), and they fetch every partition of the topics
+   * that they subscribe to, and of `topics`.
+   */
   waitUntilAssigned(
     group: string,
-    options?: WaitOptions & { readonly members?: number | undefined },
+    options?: WaitOptions & {
+      readonly members?: number | undefined
+      readonly topics?: readonly string[] | undefined
+    },
   ): Promise<void>
   /** Waits until the group has committed every record of `topics`. Default: the topics that it reads or has read. */
   waitUntilCaughtUp(

@@ -14,6 +14,7 @@ import { BrokerLogLevels } from '../config/broker-log-levels.ts'
 import type { BrokerSettings } from '../config/broker-settings.ts'
 import { securitySettingsFrom } from '../config/security-settings.ts'
 import { GroupCoordinator } from '../group/coordinator.ts'
+import { AssignmentTimes } from '../handlers/assignment-times.ts'
 import { FetchSessionCache } from '../handlers/fetch/sessions.ts'
 import { isInternalTopic } from '../handlers/internal-topics.ts'
 import { RejectedFirstBatches } from '../handlers/produce/rejected-first-batches.ts'
@@ -99,6 +100,7 @@ class BrokerNode implements RunningNode {
   readonly #logs: LogDirectories
   readonly #objectStore: ConfiguredStore
   readonly #remoteLogs: RemoteLogManager
+  readonly #assignments = new AssignmentTimes()
   readonly #replicas: ReplicaManager
   readonly #groupCoordinator: GroupCoordinator
   readonly #transactionCoordinator: TransactionCoordinator
@@ -183,6 +185,7 @@ class BrokerNode implements RunningNode {
       logs: this.#logs,
       replicas: this.#replicas,
       image,
+      assignments: this.#assignments,
       responsePools: this.#listeners.responsePools,
     })
   }
@@ -495,6 +498,7 @@ class BrokerNode implements RunningNode {
       release: this.#options.release,
       runtime: this.#runtime,
       logger: this.#logger.child('requests'),
+      assignments: this.#assignments,
       logLevels: new BrokerLogLevels(this.#logger.levels),
       image: this.#metadataFollower.image,
       configs: this.#configs,

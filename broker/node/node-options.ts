@@ -7,6 +7,7 @@ import type { QuorumLeadership } from '../cluster/control-messages.ts'
 import type { ListenerSettings, NodeSecurity } from '../cluster/node-security.ts'
 import type { Controller } from '../controller/controller.ts'
 import type { TopicCreationSettings } from '../controller/topic-commands.ts'
+import type { AssignmentTimes } from '../handlers/assignment-times.ts'
 import { type LogDirectories } from '../log/log-directories.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'
@@ -27,6 +28,7 @@ export interface NodeParts {
   readonly replicas?: ReplicaManager
   readonly logs?: LogDirectories
   readonly image?: ClusterImage
+  readonly assignments?: AssignmentTimes
   readonly responsePools?: readonly BufferPool[]
 }
 

@@ -15,7 +15,7 @@ const CLEANER_CHECK_INTERVAL_MS = 5
 /** Runs the task on all replicas of the broker. Only leaders report a problem, because a follower can be behind. */
 export async function runBrokerTask(
   task: BrokerTask,
-  { replicas, logs, controller, formerTopics }: NodeParts,
+  { replicas, logs, controller, formerTopics, assignments }: NodeParts,
   clock: Clock,
 ): Promise<TaskResult> {
   if (task.name === 'keep-topic-ids') {
@@ -30,15 +30,26 @@ export async function runBrokerTask(
   }
   if ('logs' in task) return { problems: await runCopyTask(task, replicas), readers: [] }
   const partitions = [...replicas.partitions()]
+  if (task.name === 'find-unreplicated')
+    return {
+      problems: partitions
+        .filter(
+          ({ topic, isLeader, log }) =>
+            task.topics.includes(topic) && isLeader && log.highWatermark < log.logEndOffset,
+        )
+        .map(({ topic, partition }) => `${topic}-${partition} has records that are not replicated yet.`),
+      readers: [],
+    }
   if (task.name === 'list-readers')
     return {
       problems: [],
+      members: task.groupId === undefined ? undefined : assignments?.list(task.groupId),
       readers: partitions.flatMap(({ topic, partition, readers }) =>
-        (readers?.list() ?? []).map(({ clientId, softwareName }) => ({
+        (readers?.list() ?? []).map(({ softwareName, ...reader }) => ({
+          ...reader,
           topic,
           partition,
-          clientId,
-          isOwn: isOwnClient(clientId, softwareName),
+          isOwn: isOwnClient(reader.clientId, softwareName),
         })),
       ),
     }

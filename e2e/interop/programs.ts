@@ -18,6 +18,7 @@ import { clusterTools } from './kafka-tools/cluster.ts'
 import { recordTools } from './kafka-tools/records.ts'
 import { topicTools } from './kafka-tools/topics.ts'
 import { killedCopyProgram } from './killed-copy.ts'
+import { kitPrograms } from './kits/kit-programs.ts'
 import { metricsPrograms } from './metrics.ts'
 import { metricsAgentPrograms } from './metrics-agents.ts'
 import { mixedGroupPrograms } from './mixed-group.ts'
@@ -189,6 +190,7 @@ export const programs: readonly Program[] = [
   offsetResetProgram,
   ...securedKafkaPrograms,
   securityToolsProgram,
+  ...kitPrograms,
   ...goPrograms,
   ...otherPrograms,
 ]

@@ -71,8 +71,14 @@ export function createTestActions(parts: ControlledParts, readyAtMs: number) {
       if (problem !== undefined) throw new AppError('cluster-error', problem)
     })
   return {
-    waitUntilAssigned: action({ ...WAIT, group: z.string(), members: z.int().min(1).optional() }, (input) =>
-      waitUntilAssigned(test, input.group, input),
+    waitUntilAssigned: action(
+      {
+        ...WAIT,
+        group: z.string(),
+        members: z.int().min(1).optional(),
+        topics: z.array(TopicName).optional(),
+      },
+      (input) => waitUntilAssigned(test, input.group, input),
     ),
     waitUntilCaughtUp: action(
       { ...WAIT, group: z.string(), topics: z.array(TopicName).min(1).optional() },

@@ -61,6 +61,7 @@ export async function runOnBrokers({ brokers }: LocalCluster, task: BrokerTask):
   return {
     problems: results.flatMap(({ problems }) => problems),
     readers: results.flatMap(({ readers }) => readers),
+    members: results.flatMap(({ members = [] }) => members),
   }
 }
 

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { describeError } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import type { TopicPartition } from '#broker/client/index'
 import type { RecordQuery, TestRecord, WaitOptions } from '#broker/launch/test-control'
@@ -7,9 +8,13 @@ import { plural } from '#contract/logic/format-number'
 import { MAX_BATCH_RECORDS } from '#contract/producing'
 import { parseFilters } from '../cli/read-records.ts'
 import { produceTextRecords, RecordInput, readRecords, toTextRecord } from '../cli/text-records.ts'
+import { checkFilter } from './check-filter.ts'
+import { findPendingWrite } from './pending-writes.ts'
 import { type TestCluster, waitFor } from './test-cluster.ts'
 
 export const MAX_RECORDS = 10_000
+/** Followers and markers need milliseconds, unless a broker is down. */
+const PENDING_WRITE_MS = 5_000
 const SAMPLE_CHARACTERS = 200
 const WHOLE_TOPIC: Omit<Parameters<typeof readRecords>[1], 'topic'> = {
   from: { type: 'earliest' },
@@ -29,11 +34,26 @@ export interface FoundRecords {
   readonly warnings?: readonly string[]
 }
 
+/** Returns every record whose write or commit was acknowledged before the call, or warns of what can be missing. */
 export async function listRecords(
+  test: TestCluster,
+  topic: string,
+  query: RecordQuery,
+): Promise<FoundRecords> {
+  const warnings: string[] = []
+  await waitFor(`the last writes to ${topic}`, { timeoutMs: PENDING_WRITE_MS }, (signal) =>
+    findPendingWrite(test, [topic], signal),
+  ).catch((error: unknown) => warnings.push(`Records can be missing. ${describeError(error)}`))
+  const found = await findRecords(test, topic, query)
+  return warnings.length === 0 ? found : { ...found, warnings: [...warnings, ...(found.warnings ?? [])] }
+}
+
+async function findRecords(
   test: TestCluster,
   topic: string,
   { filter, signal }: RecordQuery & WaitOptions,
 ): Promise<FoundRecords> {
+  if (filter) checkFilter(filter)
   const filters = parseFilters(filter ? [filter] : [], true)
   const { records, isComplete, warnings, findUnknownFields } = await readRecords(
     await test.reachApp(signal),
@@ -66,7 +86,7 @@ export async function waitForRecords(
     `${plural(count, 'record')} in ${topic}${filter ? ` with "${filter}"` : ''}`,
     options,
     async (signal) => {
-      matches = await listRecords(test, topic, { filter, signal })
+      matches = await findRecords(test, topic, { filter, signal })
       if (matches.records.length >= count) return null
       const {
         records: [newest],

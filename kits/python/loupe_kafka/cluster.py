@@ -88,9 +88,9 @@ class Loupe:
                 process.kill()
             self._forwarder.join(STOP_SECONDS)
 
-    def wait_until_assigned(self, group: str, *, members: int = 1, timeout: float = WAIT_SECONDS) -> None:
-        """Waits until the group is stable, and its members fetch all their partitions."""
-        self._wait("assigned", timeout, group=group, members=members)
+    def wait_until_assigned(self, group: str, *topics: str, members: int = 1, timeout: float = WAIT_SECONDS) -> None:
+        """Waits until the group is stable, and its members fetch every partition of their topics, and of these."""
+        self._wait("assigned", timeout, group=group, members=members, topics=topics)
 
     def wait_until_caught_up(self, group: str, *topics: str, timeout: float = WAIT_SECONDS) -> None:
         """Waits until the group has committed every record of the topics, or of all that it reads."""

@@ -85,9 +85,14 @@ public final class Loupe implements AutoCloseable {
     waitUntilAssigned(group, 1, WAIT);
   }
 
-  /** Waits until the group is stable, and its members fetch all their partitions. */
+  /** Waits until the group is stable, and its members fetch every partition of their topics. */
   public void waitUntilAssigned(String group, int members, Duration timeout) {
-    await("assigned", Map.of("group", group, "members", members), timeout);
+    waitUntilAssigned(group, members, timeout, List.of());
+  }
+
+  /** Also waits for these topics, which the pattern of a consumer may not have found yet. */
+  public void waitUntilAssigned(String group, int members, Duration timeout, List<String> topics) {
+    await("assigned", Map.of("group", group, "members", members, "topics", topics), timeout);
   }
 
   public void waitUntilCaughtUp(String group, String... topics) {

@@ -1,0 +1,41 @@
+/** The proofs of the reset and of the waits, with kafkajs. `npm run interop -- Resets Waits` runs the other libraries. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { RunningCluster } from '#broker/package-types'
+import { scaleTimeout } from '#broker/testing/time-limits'
+import '../../electron/attach-services.ts' // Vitest needs longer to load it than a test may take
+import { startCluster } from '../../electron/library.ts'
+import { kafkajsDriver, LongLivedClient } from '../interop/kits/long-lived-client.ts'
+import { proveResets } from '../interop/kits/prove-resets.ts'
+import { proveWaits, QUICK_GROUP_CONFIGS } from '../interop/kits/prove-waits.ts'
+
+const FIRST_SEED = Number(process.env['LOUPE_FIRST_SEED'] ?? 1)
+const seeds = Array.from(
+  { length: Number(process.env['LOUPE_SEEDS'] ?? 2) },
+  (_, index) => FIRST_SEED + index,
+)
+const timeout = scaleTimeout(60_000) * seeds.length
+
+let cluster: RunningCluster
+let client: LongLivedClient
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1, schemaRegistry: true, configs: QUICK_GROUP_CONFIGS })
+  client = new LongLivedClient(kafkajsDriver([cluster.bootstrap, cluster.schemaRegistry ?? '']))
+})
+afterAll(async () => {
+  await client.close()
+  await cluster.stop()
+})
+
+it('shows each test a new cluster, while one producer, consumer and serializer live on', {
+  timeout,
+}, async () => {
+  await expect(proveResets(cluster, client, { seeds, hasSerializer: true })).resolves.toBeGreaterThan(0)
+})
+
+it('ends no wait before the consumers have their positions, or their records', { timeout }, async () => {
+  for (const seed of seeds)
+    await expect(
+      proveWaits(cluster, client, { seed, protocol: 'classic', followsTopics: false }),
+    ).resolves.toBeGreaterThan(0)
+})

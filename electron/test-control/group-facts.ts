@@ -1,0 +1,92 @@
+/** Reads what the waits need to know of a group. */
+import { throwFirstError } from '#broker/client/failures'
+import type { ClusterMetadata, GroupDescription, KafkaClient, TopicPartition } from '#broker/client/index'
+import { compileTopicRegex } from '#broker/group/consumer/topic-regex'
+import { decodeConsumerSubscription } from '#broker/wire/consumer-protocol'
+import { describeGroups } from '#broker/wire/generated/describe-groups'
+import { AppError } from '#contract/errors'
+import { plural } from '#contract/logic/format-number'
+
+export const MAX_NAMED_ITEMS = 10
+
+export type Place = TopicPartition & { readonly clientId: string; readonly memberId: string }
+
+/** @throws AppError with code `not-found`. */
+export async function describeGroup(
+  { admin }: KafkaClient,
+  groupId: string,
+  signal: AbortSignal,
+): Promise<GroupDescription> {
+  const ids = (await admin.listGroups({ signal })).groups.map((group) => group.groupId)
+  const [group] = ids.includes(groupId)
+    ? throwFirstError(await admin.describeGroups([groupId], { signal }))
+    : []
+  if (group !== undefined) return group
+  throw new AppError(
+    'not-found',
+    `It does not exist. The groups are: ${ids.slice(0, MAX_NAMED_ITEMS).join(', ') || 'none'}.`,
+  )
+}
+
+/**
+ * Returns the existing topics that the members have or subscribe to. A member of a classic group resolves its pattern
+ * itself, so a new topic appears only after that member has noticed it.
+ */
+export async function listTopicsOf(
+  kafka: KafkaClient,
+  group: GroupDescription,
+  { metadata, signal }: { readonly metadata: ClusterMetadata; readonly signal: AbortSignal },
+): Promise<string[]> {
+  const names = new Set([
+    ...listAssigned(group).map(({ topic }) => topic),
+    ...group.members.flatMap(({ modern }) => modern?.subscribedTopics ?? []),
+  ])
+  if (group.kind === 'classic' && group.protocolType === 'consumer' && group.members.length > 0) {
+    const { groups } = await kafka.send(
+      describeGroups,
+      { groups: [group.groupId] },
+      { broker: group.coordinatorId, signal },
+    )
+    for (const { memberMetadata } of groups.flatMap(({ members }) => members))
+      if (memberMetadata.length > 0)
+        for (const name of decodeConsumerSubscription(memberMetadata).topics) names.add(name)
+  }
+  const patterns = group.members.flatMap(({ modern }) => modern?.subscribedRegex ?? []).map(compileTopicRegex)
+  return [...metadata.topics.values()]
+    .filter(
+      ({ name, isInternal }) =>
+        names.has(name) || (!isInternal && patterns.some((each) => each.matches(name))),
+    )
+    .map(({ name }) => name)
+}
+
+/** Returns the committed offsets, or the start offsets of a share group. */
+export async function listCommits(
+  { admin }: KafkaClient,
+  { groupId, kind }: GroupDescription,
+  signal: AbortSignal,
+) {
+  if (kind !== 'share')
+    return throwFirstError(await admin.listGroupOffsets([groupId], { signal })).flatMap(
+      ({ partitions }) => partitions,
+    )
+  return throwFirstError(await admin.listShareGroupOffsets([groupId], { signal }))
+    .flatMap(({ partitions }) => partitions)
+    .map(({ topic, partition, startOffset }) => ({ topic, partition, offset: startOffset }))
+}
+
+export function listAssigned({ members }: GroupDescription): Place[] {
+  return members.flatMap(({ clientId, memberId, assignment }) =>
+    assignment.flatMap(({ topic, partitions }) =>
+      partitions.map((partition) => ({ topic, partition, clientId, memberId })),
+    ),
+  )
+}
+
+export function describeState({ state, members }: GroupDescription): string {
+  return `It is ${state}, with ${plural(members.length, 'member')}.`
+}
+
+export function joinSentences(sentences: readonly string[]): string | null {
+  return sentences.slice(0, MAX_NAMED_ITEMS).join(' ') || null
+}
