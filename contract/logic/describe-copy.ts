@@ -1,6 +1,6 @@
 /** The sentences about an exact copy that the app, the command and its job share. */
 import type { CopyPlace, CopySummary, MaskingReport } from '../exact-copy.ts'
-import { plural } from './format-number.ts'
+import { formatInteger, plural } from './format-number.ts'
 
 const MAX_LISTED_FIELDS = 30
 const MAX_LISTED_RECORDS = 5
@@ -37,7 +37,7 @@ export function describeMasking(report: MaskingReport): string[] {
   const { maskedCount, checkedCount, maskedFields, unmaskedFields, undecodable, undecodableCount } = report
   const restCount = undecodableCount - Math.min(MAX_LISTED_RECORDS, undecodable.length)
   return [
-    `Masking changes ${maskedCount === 0 ? 'none' : plural(maskedCount, 'record')} of ${plural(checkedCount, 'record')}${maskedFields.length === 0 ? '' : `: ${listFields(maskedFields)}`}.`,
+    `Masking changes ${maskedCount === 0 ? 'none' : formatInteger(maskedCount)} of ${plural(checkedCount, 'record')}${maskedFields.length === 0 ? '' : `: ${listFields(maskedFields)}`}.`,
     ...(unmaskedFields.length === 0 ? [] : [`No rule masks these fields: ${listFields(unmaskedFields)}.`]),
     ...undecodable
       .slice(0, MAX_LISTED_RECORDS)

@@ -6,13 +6,17 @@ import type { Random } from '#broker/base/random'
 import { throwFirstError } from '#broker/client/failures'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { COMPRESSION_NAMES } from '#broker/wire/compression/codec'
-import type { ExactCopyPlan } from '#contract/exact-copy'
 
 /** Ten years before this was written, so that every retention would delete the records. */
 export const FIRST_TIME_MS = 1_450_000_000_000
-export const PARTITION_COUNT = 2
+const PARTITION_COUNT = 2
 const KCAT = process.env['LOUPE_KCAT'] ?? 'kcat'
 const RECORD_END = '<end of record>'
+
+interface TopicRanges {
+  readonly name: string
+  readonly partitions: readonly { readonly startOffset: number; readonly endOffset: number }[]
+}
 
 interface Source {
   readonly kafka: KafkaClient
@@ -122,13 +126,13 @@ export async function fillSource({ kafka, random, prefix, schemaIds, compact }: 
   return { topics, recordCount: count }
 }
 
-/** Returns what librdkafka gets from both clusters in the ranges of the plan: at both isolation levels, and by time. */
+/** Returns what librdkafka gets from both clusters in the ranges: at both isolation levels, and by time. */
 export async function readBothSides(
   bootstraps: Readonly<Record<'source' | 'copy', string>>,
-  { plan, timesMs }: { readonly plan: ExactCopyPlan; readonly timesMs: readonly number[] },
+  { ranges, timesMs }: { readonly ranges: readonly TopicRanges[]; readonly timesMs: readonly number[] },
 ) {
-  const sides = { source: [] as string[], copy: [] as string[] } // the casts only widen the empty lists
-  for (const { name, partitions } of plan.topics) {
+  const sides: Record<'source' | 'copy', string[]> = { source: [], copy: [] }
+  for (const { name, partitions } of ranges) {
     const isInRange = (partition: number, offset: number) =>
       offset >= (partitions[partition]?.startOffset ?? 0) && offset < (partitions[partition]?.endOffset ?? 0)
     for (const isolation of ['read_committed', 'read_uncommitted']) {
@@ -141,7 +145,7 @@ export async function readBothSides(
       sides.copy.push(...copy.map(toLine))
     }
     for (const timeMs of timesMs) {
-      const query = partitions.flatMap(({ partition }) => ['-t', `${name}:${partition}:${timeMs}`])
+      const query = partitions.flatMap((_, partition) => ['-t', `${name}:${partition}:${timeMs}`])
       const seek = async (bootstrap: string) =>
         (await runKcat(['-Q', '-b', bootstrap, '-X', 'isolation.level=read_uncommitted', ...query]))
           .trim()

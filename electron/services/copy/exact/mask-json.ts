@@ -16,7 +16,7 @@ const FIELD_NAME = /^[A-Za-z_$@][\w$.-]*$/
 type Scalar = Extract<JsonNode, { kind: 'string' | 'number' | 'boolean' }>
 
 /** `json` replaces the text from `start` to `end`. `node` is null for a key. */
-export interface JsonEdit {
+interface JsonEdit {
   readonly start: number
   readonly end: number
   readonly json: string

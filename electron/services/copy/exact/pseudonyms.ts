@@ -3,7 +3,7 @@
  * script. Lengths and punctuation stay, because schemas and bugs depend on them. The replacement is a keyed
  * permutation, so equal values stay equal and different keys stay different. Only times can collide.
  */
-import { createCipheriv, createHmac, randomBytes } from 'node:crypto'
+import { hash, randomBytes } from 'node:crypto'
 import { BoundedCache } from '#broker/base/bounded-cache'
 
 const FEISTEL_ROUNDS = 4
@@ -15,8 +15,10 @@ const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/
 const NUMBER = /^(-?\d+(?:\.\d+)?)([eE][+-]?\d+)?$/
 const DATE = /^\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?)?(?=(?:Z|[+-]\d\d:?\d\d)?$)/
 const TIME = /^\d\d:\d\d(?::\d\d(?:\.\d+)?)?$/
-/** 2^31, 2^32, 2^53, 2^63 and 2^64. An integer stays on its side of each, so that it still fits its type. */
+/** 2^7, 2^15, 2^31, 2^32, 2^53, 2^63 and 2^64. An integer stays on its side of each, so that it still fits its type. */
 const INTEGER_LIMITS = [
+  '128',
+  '32768',
   '2147483648',
   '4294967296',
   '9007199254740992',
@@ -45,7 +47,7 @@ const HEX_LETTERS: Alphabet = [0x61, 6]
 
 export class Pseudonyms {
   /** It exists only here, so nobody can try out values later. */
-  readonly #secret = randomBytes(32)
+  readonly #secret = randomBytes(32).toString('base64')
   readonly #texts = new BoundedCache<string, string>(MAX_CACHED_TEXTS)
 
   /** A number stays a number, and gets the digits that the same text gets. Each `variant` is another permutation. */
@@ -56,12 +58,15 @@ export class Pseudonyms {
 
   /** Returns as many other bytes. */
   bytes(bytes: Buffer): Buffer {
-    return this.#stream(bytes, bytes.length)
+    return Buffer.from(
+      this.#stream(`bytes ${bytes.toString('base64')}`, bytes.length).slice(0, bytes.length),
+      'latin1',
+    )
   }
 
   /** Returns an integer below `limit` that depends only on `text`. */
   pick(text: string, limit: number): number {
-    return this.#stream(`pick ${text}`, 6).readUIntBE(0, 6) % limit
+    return Buffer.from(this.#stream(`pick ${text}`, 6), 'latin1').readUIntBE(0, 6) % limit
   }
 
   #replace(text: string, variant: number): string {
@@ -81,44 +86,57 @@ export class Pseudonyms {
     return result + exponent
   }
 
-  /** A Feistel network over the characters that have an alphabet. */
+  /** A Feistel network over the characters that have an alphabet. Even and odd positions are its halves. */
   #permute(text: string, variant: number): string {
     const isUuid = UUID.test(text)
-    const cells = Array.from(text, (character, index) => {
+    const codes: number[] = []
+    const cells: { readonly index: number; readonly first: number; readonly size: number }[] = []
+    let shape = ''
+    for (const character of text) {
       const code = character.codePointAt(0) ?? 0
-      // The version and the variant of a UUID stay.
-      const alphabet =
-        isUuid && (index === 14 || index === 19)
-          ? undefined
-          : isUuid && code >= HEX_LETTERS[0]
-            ? HEX_LETTERS
-            : ALPHABETS.find(([first, size]) => code >= first && code < first + size)
-      const [first, size] = alphabet ?? [code, 1]
-      return { first, size, digit: code - first }
-    })
-    const variable = cells.filter(({ size }) => size > 1)
-    if (variable.length === 0) return text.replace(/\S/g, '*')
-    const shape = `${variant} ${cells.map(({ first }) => first).join()}`
-    const halves = [0, 1].map((parity) => variable.filter((_, index) => index % 2 === parity))
-    for (let round = 0; round < FEISTEL_ROUNDS; round += 1) {
-      const [changed = [], other = []] = round % 2 === 0 ? halves : halves.toReversed()
-      const stream = this.#stream(
-        `${round} ${shape} ${other.map(({ digit }) => digit).join()}`,
-        3 * changed.length,
-      )
-      for (const [index, cell] of changed.entries())
-        cell.digit = (cell.digit + stream.readUIntBE(3 * index, 3)) % cell.size
+      const index = codes.push(code) - 1
+      const alphabet = isUuid ? findUuidAlphabet(code, index) : findAlphabet(code)
+      if (alphabet !== undefined) cells.push({ index, first: alphabet[0], size: alphabet[1] })
+      shape += String.fromCodePoint(alphabet?.[0] ?? code)
     }
-    return cells.map(({ first, digit }) => String.fromCodePoint(first + digit)).join('')
+    if (cells.length === 0) return text.replace(/\S/g, '*')
+    for (let round = 0; round < FEISTEL_ROUNDS; round += 1) {
+      const isChanged = (position: number) => position % 2 === round % 2
+      let input = `${variant} ${round} ${shape} `
+      for (const [position, { index }] of cells.entries())
+        if (!isChanged(position)) input += String.fromCodePoint(codes[index] ?? 0)
+      const stream = this.#stream(input, cells.length + 1)
+      for (const [position, { index, first, size }] of cells.entries()) {
+        if (!isChanged(position)) continue
+        const start = position - (position % 2)
+        const step = (stream.charCodeAt(start) << 8) | stream.charCodeAt(start + 1)
+        codes[index] = first + (((codes[index] ?? 0) - first + step) % size)
+      }
+    }
+    return codes.reduce((result, code) => result + String.fromCodePoint(code), '')
   }
 
-  #stream(input: Buffer | string, sizeBytes: number): Buffer {
-    const seed = createHmac('sha512', this.#secret).update(input).digest()
-    if (sizeBytes <= seed.length) return seed.subarray(0, sizeBytes)
-    return createCipheriv('aes-256-ctr', seed.subarray(0, 32), seed.subarray(32, 48)).update(
-      Buffer.alloc(sizeBytes),
-    )
+  /**
+   * Returns at least `sizeBytes`, one per character. SHA-384 with a secret prefix cannot be extended, and one call of
+   * `hash` costs a fraction of an HMAC object.
+   */
+  #stream(input: string, sizeBytes: number): string {
+    const seed = hash('sha384', this.#secret + input, 'binary')
+    let stream = seed
+    for (let block = 0; stream.length < sizeBytes; block += 1)
+      stream += hash('sha384', `${this.#secret}block ${block} ${seed}`, 'binary')
+    return stream
   }
+}
+
+function findAlphabet(code: number): Alphabet | undefined {
+  return ALPHABETS.find((alphabet) => code >= alphabet[0] && code < alphabet[0] + alphabet[1])
+}
+
+/** The version and the variant of a UUID stay. */
+function findUuidAlphabet(code: number, index: number): Alphabet | undefined {
+  if (index === 14 || index === 19) return undefined
+  return code >= HEX_LETTERS[0] ? HEX_LETTERS : findAlphabet(code)
 }
 
 /** Zero, a leading zero and the size of an integer are kept. */

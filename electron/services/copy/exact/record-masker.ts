@@ -177,7 +177,7 @@ export class RecordMasker {
       const encoded = masked.bytes && (this.#encode(copy, context) ?? this.#pseudonyms.bytes(bytes))
       return { ...masked, bytes: encoded, ...(problem && { problem }) }
     }
-    const root = (decoded?.format === 'connect' && getJsonProperty(tree, 'payload')) || tree
+    const root = findEnvelopePayload(tree) ?? tree
     const { edits, fields } = findEdits({ text, root, path, isHidden: false }, this.#json)
     if (edits.length === 0) return { fields, ...(problem && { problem }) }
     return { bytes: this.#encodeEdited({ bytes, text, edits }, context), fields, ...(problem && { problem }) }
@@ -280,6 +280,13 @@ export class RecordMasker {
     if (root === null) return this.#pseudonyms.text(text)
     return applyEdits(text, findEdits({ text, root, path: '', isHidden: true }, this.#json).edits)
   }
+}
+
+/** The schema in an envelope of Connect's JsonConverter has fields such as `name`, which are no data. */
+function findEnvelopePayload(root: JsonNode): JsonNode | undefined {
+  const schema = root.kind === 'object' && root.entries.length === 2 && getJsonProperty(root, 'schema')
+  const isConnectSchema = schema && (getJsonProperty(schema, 'fields') ?? getJsonProperty(schema, 'optional'))
+  return isConnectSchema ? getJsonProperty(root, 'payload') : undefined
 }
 
 function parseOrNull(text: string): JsonNode | null {
