@@ -62,6 +62,16 @@ export const recovery = {
     }),
     errors: readErrors,
   }),
+  findOrigin: query({
+    doc: 'What reproduces a dead letter: its original record if the headers name one that still exists, and otherwise the letter with its original topic.',
+    input: z.object({ ...TopicFields, ...PositionFields }),
+    output: z.object({
+      record: z.object({ topic: z.string(), ...PositionFields }),
+      groupId: z.string().nullable(),
+      topics: z.array(z.string()),
+    }),
+    errors: readErrors,
+  }),
   sendBack: mutation({
     doc: 'Produces dead letters to their target topics without the dead letter headers, and remembers them. A record returns to its original partition if a header names it.',
     effect: 'cluster-change',

@@ -118,6 +118,8 @@ export function restoreOriginal(headers: readonly Header<Buffer | null>[], names
     topic: read(convention?.topic)?.toString() ?? null,
     partition: readNumber(convention?.partition),
     offset: readNumber(convention?.offset),
+    /** Each framework names this header like that of the topic. */
+    namedOffset: readNumber(convention?.topic.replace(/topic$/, 'offset')),
     timestampMs: readNumber(convention?.timestamp),
   }
 }

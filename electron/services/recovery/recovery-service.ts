@@ -10,6 +10,7 @@ import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { describeDeadLetter } from './dead-letter-headers.ts'
 import { findDecodingProblem, findDifferences } from './find-differences.ts'
+import { findOrigin } from './find-origin.ts'
 import { collectRows, type InputOf, type RecoveryContext } from './recovery-context.ts'
 import { sendBack } from './send-back.ts'
 import { positionKey, readSent } from './sent-store.ts'
@@ -23,6 +24,7 @@ const LIST_CHARACTERS = 300
 export function createRecoveryService(context: RecoveryContext): AppServices['recovery'] {
   return {
     deadLetters: (input, { signal }) => listDeadLetters(context, input, signal),
+    findOrigin: (input, { signal }) => findOrigin(context, input, signal),
     sendBack: (input, { signal }) => withAppErrors('Sending back', () => sendBack(context, input, signal)),
     explainPosition: (input, { signal }) => explainPosition(context, input, signal),
     skipRecord: (input, { signal }) =>

@@ -32,6 +32,7 @@ const NOT_ASKED = {
     'localCluster clients.describe clients.requests clients.deriveAcls clients.rules clients.findWarning clients.runs',
   'it needs another service, which has its own rights':
     'schemas connect javaPlugins mirror ksql streamDebug copy',
+  'it plans a copy, which names its gaps in notes': 'exactCopy recovery.findOrigin',
   'it reads no cluster': 'producing.describeSchema producing.checkText producing.curl sql.planProduce',
   'its samples are from different moments': 'history metrics topics.rates health.services brokers.quorum',
 }

@@ -2,6 +2,7 @@
  * The layout of the main window: title bar, side bar, tabs, page, inspector and status bar. Handles the global keyboard
  * shortcuts and provides the current connection.
  */
+
 import { Outlet } from '@tanstack/react-router'
 import { type CSSProperties, useContext, useEffect, useState } from 'react'
 import { useBackendConnection } from '../../bridge/client-context.tsx'
@@ -19,6 +20,7 @@ import { useOutage } from '../../domain/connection/use-outage.ts'
 import { OffsetResetContext } from '../../domain/groups/offset-reset.ts'
 import { NodeActionDialogHost } from '../../domain/local-cluster/node-action-dialog.tsx'
 import { MessagesTabContext } from '../../domain/records/messages-tab.ts'
+import { ReproduceDialogHost } from '../../domain/reproduce/reproduce-host.tsx'
 import { ChangesPanel, useIsChangesPanelVisible } from '../../features/changes/index.tsx'
 import { ConnectionDialogHost } from '../../features/connections/index.ts'
 import { asBoolean, asText, readStored, writeStored } from '../../lib/local-store.ts'
@@ -198,6 +200,7 @@ function ShellLayout() {
       {overlay === 'diagnosis' && <DiagnosisDialog onClose={() => setOverlay(null)} />}
       <ConnectionDialogHost />
       <NodeActionDialogHost />
+      <ReproduceDialogHost />
       <DemoSignals />
     </div>
   )

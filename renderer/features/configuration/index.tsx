@@ -1,6 +1,6 @@
 import { FileCode } from 'lucide-react'
 import type { Feature } from '../../navigation/feature.ts'
-import { linkTo } from '../../navigation/routes.ts'
+import { linkTo, pageRoutes } from '../../navigation/routes.ts'
 import { ConfigurationPage } from './configuration-page.tsx'
 import { route } from './route.ts'
 
@@ -36,9 +36,16 @@ export const configurationFeature: Feature = {
     section: 'cluster',
     target: (connectionId) => linkTo(route, { connectionId }),
   },
-  useCommands: ({ connectionId, openPage }) =>
-    COMMANDS.map(({ search, ...command }) => ({
+  useCommands: ({ connectionId, openPage }) => [
+    ...COMMANDS.map(({ search, ...command }) => ({
       ...command,
       run: () => openPage(linkTo(route, { connectionId }, search)),
     })),
+    {
+      id: 'configuration.openCopy',
+      title: 'Open a .loupe file…',
+      keywords: 'exact copy reproduce',
+      run: () => openPage(linkTo(pageRoutes.localCluster, {}, { open: 'copy' })),
+    },
+  ],
 }

@@ -12,6 +12,7 @@ import { CopyDraft, createDraft, DRAFT_STATE_NAME, droppedFiles } from '../../do
 import { rememberFolder } from '../../domain/copy/export-fields.tsx'
 import { FileDrop } from '../../domain/copy/file-drop.tsx'
 import { useCopies } from '../../domain/copy/use-copies.ts'
+import { useFileUpload } from '../../domain/copy/use-file-upload.ts'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { nowMs } from '../../lib/now.ts'
@@ -23,7 +24,6 @@ import { CopyLayout } from './copy-layout.tsx'
 import { toSpec } from './draft-spec.ts'
 import { PlanPane } from './plan-pane.tsx'
 import { StartedCopy } from './started-copy.tsx'
-import { useFileUpload } from './use-file-upload.ts'
 
 const PLAN_DELAY_MS = 300
 

@@ -5,6 +5,7 @@ import type { ColumnMapping, CopyPlan, ImportFormat } from '#contract/copy'
 import { FORMAT_LABELS } from '#contract/logic/file-layout'
 import { plural } from '#contract/logic/format-number'
 import { RANGE_PRESETS } from '#contract/logic/records/range'
+import type { FileUpload } from '../../domain/copy/use-file-upload.ts'
 import { Button } from '../../ui/button.tsx'
 import { Section } from '../../ui/section.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -13,7 +14,6 @@ import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { type SectionProps, TopicFields } from './form-parts.tsx'
 import { TableFields, TypeFields } from './table-fields.tsx'
-import type { FileUpload } from './use-file-upload.ts'
 
 /** The label of each part, and what it is without a column. */
 const PARTS: readonly (readonly [keyof ColumnMapping, string, string])[] = [

@@ -1,9 +1,12 @@
+import { useMutation } from '@tanstack/react-query'
 import type { Payload } from '#contract/messages'
+import { useClient } from '../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { PayloadText } from '../../domain/records/payload-text.tsx'
 import { useMasking } from '../../domain/records/use-masking.ts'
 import { formatLocation, type RecordLocation, useRecord } from '../../domain/records/use-record.ts'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { openReproduce } from '../../domain/reproduce/reproduce-host.tsx'
+import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { Inspector } from '../../ui/slots.tsx'
@@ -21,6 +24,14 @@ export function LetterInspector({ location, onSend }: LetterInspectorProps) {
   const { data: record, error, refetch } = useRecord(location)
   const { readOnlyReason } = useGuardedAction()
   const { isMasking } = useMasking()
+  const client = useClient()
+  const reproduce = useMutation({
+    mutationFn: () => {
+      const { connectionId, topic, partition, offset } = location
+      return client.recovery.findOrigin({ connectionId, topic, partition, offset })
+    },
+    onSuccess: openReproduce,
+  })
   const edit = record === undefined ? null : toEditedValue(record.value)
   const editProblem = isMasking
     ? 'Turn masking off to edit a record.'
@@ -46,7 +57,11 @@ export function LetterInspector({ location, onSend }: LetterInspectorProps) {
             >
               Edit and send back…
             </Button>
+            <Button isSmall isBusy={reproduce.isPending} onClick={() => reproduce.mutate()}>
+              Reproduce locally…
+            </Button>
           </div>
+          {reproduce.isError && <p role="alert">{errorMessage(reproduce.error)}</p>}
           <dl>
             <Entry name="Value" payload={record.value} />
             <Entry name="Key" payload={record.key} />

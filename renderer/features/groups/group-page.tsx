@@ -17,6 +17,7 @@ import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 import { MissingGroupsBanner } from '../../domain/groups/missing-groups.tsx'
 import { useOffsetResetComponent } from '../../domain/groups/offset-reset.ts'
 import { UnsavedSamplesBanner } from '../../domain/groups/unsaved-samples.tsx'
+import { ReproduceDialog } from '../../domain/reproduce/reproduce-dialog.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries } from '../../domain/requests/queries.ts'
 import { Age } from '../../domain/values/age.tsx'
@@ -24,7 +25,7 @@ import { StarButton } from '../../domain/views/star-button.tsx'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
-import { IconButton } from '../../ui/button.tsx'
+import { Button, IconButton } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { Page } from '../../ui/page.tsx'
@@ -53,7 +54,10 @@ import { findStreamsProblem } from '#contract/logic/health/workload-problems'
 import { Notice } from '../../ui/notice.tsx'
 import { TopologyTab } from './topology-tab.tsx'
 
-const SearchParams = z.object({ tab: z.enum(['lag', 'stuck', 'topology', 'access']).catch('lag') })
+const SearchParams = z.object({
+  tab: z.enum(['lag', 'stuck', 'topology', 'access']).catch('lag'),
+  dialog: z.literal('reproduce').optional().catch(undefined),
+})
 const TABS = [
   { value: 'lag', label: 'Lag' },
   { value: 'stuck', label: 'Why stuck?' },
@@ -127,6 +131,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
         detail !== undefined &&
         !isUnavailable && (
           <>
+            <Button onClick={() => setSearch({ dialog: 'reproduce' })}>Reproduce locally…</Button>
             <PageLink
               className="button button--default"
               to={routes.group(connectionId, groupId, { view: 'reset' })}
@@ -227,6 +232,9 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
         )}
       </TabPanel>
       {actions.dialogs}
+      {search.dialog === 'reproduce' && (
+        <ReproduceDialog request={{ groupId }} onClose={() => setSearch({ dialog: undefined })} />
+      )}
       {pointInTimeMenu.element}
     </Page>
   )

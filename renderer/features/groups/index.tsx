@@ -54,6 +54,15 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
       },
     },
     {
+      id: 'group.reproduce',
+      title: 'Reproduce a group locally…',
+      keywords: 'exact copy debug offsets laptop regression test',
+      run: {
+        kind: 'Group',
+        onChoose: (groupId) => openPage(routes.group(connectionId, groupId, { dialog: 'reproduce' })),
+      },
+    },
+    {
       id: 'group.reset',
       title: 'Reset offsets of group…',
       keywords: 'rewind seek consumer',

@@ -1,5 +1,5 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { Copy, CopyPlus, FolderOpen, History, Trash2 } from 'lucide-react'
+import { Copy, CopyPlus, FolderOpen, History, Laptop, Trash2 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { GroupListing } from '#contract/groups'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -26,7 +26,7 @@ export interface GroupActionTarget {
 export interface GroupActions {
   readonly menuEntriesForList: (group: GroupActionTarget) => readonly MenuEntry[]
   /**
-   * Menu entries for the group page. They are the entries for the group list, without "Open" and "Reset offsets".
+   * Menu entries for the group page. They are the entries for the group list, without those that the page shows as buttons.
    */
   readonly menuEntriesForPage: (group: GroupActionTarget) => readonly MenuEntry[]
   readonly dialogs: ReactNode
@@ -91,6 +91,12 @@ export function useGroupActions(onDeleted?: () => void): GroupActions {
         label: 'Reset offsets',
         icon: <History size={14} />,
         onSelect: () => openPage(routes.group(connectionId, group.groupId, { view: 'reset' })),
+      },
+      {
+        id: 'reproduce',
+        label: 'Reproduce locally…',
+        icon: <Laptop size={14} />,
+        onSelect: () => openPage(routes.group(connectionId, group.groupId, { dialog: 'reproduce' })),
       },
       ...menuEntriesForPage(group),
     ],

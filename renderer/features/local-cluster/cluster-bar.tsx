@@ -12,6 +12,7 @@ import { ClusterDialog } from './cluster-dialog.tsx'
 import { ComposeDialog } from './compose-dialog.tsx'
 import { experimentsRoute } from './experiments/route.ts'
 import { clusterStatusBadge } from './node-status.ts'
+import { OpenCopyButton } from './open-copy-button.tsx'
 
 const SearchParams = z.object({ dialog: z.enum(['create', 'compose']).optional().catch(undefined) })
 
@@ -59,6 +60,7 @@ export function ClusterBar() {
         From a Compose file…
       </Button>
       <span className="fill" />
+      <OpenCopyButton />
       <Button
         isSmall
         variant="quiet"

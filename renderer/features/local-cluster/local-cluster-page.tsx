@@ -30,6 +30,7 @@ import { ClusterBar } from './cluster-bar.tsx'
 import { ClusterDialog } from './cluster-dialog.tsx'
 import { ComposeReport } from './compose-report.tsx'
 import { ContainerSwitch } from './container-switch.tsx'
+import { CopyStrip } from './copy-strip.tsx'
 import { DeleteClusterDialog } from './delete-cluster-dialog.tsx'
 import { FailureView } from './failure-view.tsx'
 import { LogTail } from './log-tail.tsx'
@@ -137,6 +138,7 @@ function ClusterPage() {
         </Notice>
       )}
       {status !== undefined && <SnapshotJobStrip status={status} />}
+      {status !== undefined && <CopyStrip status={status} />}
       <ClusterBanners status={status} />
       {status?.state === 'running' && <IdleBrokersNotice connectionId={connectionId} />}
       {status !== undefined && <ComposeReport status={status} />}

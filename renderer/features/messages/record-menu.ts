@@ -7,6 +7,7 @@ import { type Condition, conditionText, fieldCondition, pathText } from '#contra
 import { findJsonPathAtPosition, readJsonScalar } from '#contract/logic/json-outline'
 import { pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
 import type { RecordPreview } from '#contract/messages'
+import { openReproduce } from '../../domain/reproduce/reproduce-host.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { timestampAsText } from '../../lib/record-time.ts'
 import type { CellPoint } from '../../ui/data-table/columns.ts'
@@ -44,6 +45,11 @@ export function recordMenu(
     ...cellMenuEntries(row, clickedCell, actions),
     { id: 'open', label: 'Open in the inspector', shortcut: 'Enter', onSelect: actions.openInspector },
     ...actions.compareEntries(row),
+    {
+      id: 'reproduce',
+      label: 'Reproduce locally…',
+      onSelect: () => openReproduce({ record: { topic, partition: row.partition, offset: row.offset } }),
+    },
     'divider',
     createCopyEntry('copy-value', 'Copy value', row.value.text),
     createCopyEntry('copy-key', 'Copy key', row.key.text),

@@ -3,7 +3,7 @@ import { useMutation } from '@tanstack/react-query'
 import { ArrowRight } from 'lucide-react'
 import { type MouseEvent, useEffect, useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
-import { DEMO_RETENTION_MINUTES } from '#contract/logic/demo-shop'
+import { DEMO_GROUPS, DEMO_RETENTION_MINUTES } from '#contract/logic/demo-shop'
 import { formatRate } from '#contract/logic/format-bytes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { RemoveDemoDialog } from '../../domain/local-cluster/remove-demo-dialog.tsx'
@@ -110,7 +110,12 @@ export function DemoTour({ status }: { readonly status: LocalClusterStatus }) {
         <PageLink {...linkProps(routes.deadLetters(connectionId, 'orders.dead-letters'))}>
           dead letters
         </PageLink>
-        . Its topics keep records for {DEMO_RETENTION_MINUTES} minutes. Find this page again under Help.
+        . You can{' '}
+        <PageLink {...linkProps(routes.group(connectionId, DEMO_GROUPS.analytics, { dialog: 'reproduce' }))}>
+          reproduce its slow consumer
+        </PageLink>{' '}
+        in a cluster of its own, at the same offsets. Its topics keep records for {DEMO_RETENTION_MINUTES}{' '}
+        minutes. Find this page again under Help.
       </p>
       {isRemoving && <RemoveDemoDialog status={status} onClose={() => setRemoving(false)} />}
     </section>

@@ -9,10 +9,11 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { useJobs } from '../../../domain/app-state/jobs-context.tsx'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { connectionQueries, useConnections } from '../../../domain/connection/connection-context.tsx'
+import { openReproduce } from '../../../domain/reproduce/reproduce-host.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
-import { Button } from '../../../ui/button.tsx'
+import { Button, LinkButton } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { Dialog, DialogFooter } from '../../../ui/dialog.tsx'
 import { Progress } from '../../../ui/progress.tsx'
@@ -26,6 +27,7 @@ const NEW_CLUSTER = 'new'
 export function LocalCopyDialog({ onClose }: { readonly onClose: () => void }) {
   const client = useClient()
   const queryClient = useQueryClient()
+  const openPage = useOpenPage()
   const { profiles, currentId } = useConnections()
   const { fields, patterns } = useSettings().settings.maskingRules
   const [sourceId, setSourceId] = useState(
@@ -79,6 +81,19 @@ export function LocalCopyDialog({ onClose }: { readonly onClose: () => void }) {
       <p className="secondary">
         Creates the topics, schemas, ACLs, roles and quotas that the local cluster lacks. Connectors and
         passwords are not copied. The source is only read.
+      </p>
+      <p className="secondary">
+        For the same offsets, schema ids and group position,{' '}
+        <LinkButton
+          onClick={() => {
+            onClose()
+            openPage(routes.groups(sourceId))
+            openReproduce({})
+          }}
+        >
+          reproduce a part of it exactly
+        </LinkButton>
+        .
       </p>
       <SelectField label="Copy of" value={sourceId} options={toOptions(profiles)} onChange={setSourceId} />
       <SelectField

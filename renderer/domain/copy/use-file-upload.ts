@@ -3,7 +3,7 @@ import { fieldsOf } from '#broker/base/objects'
 import { UPLOAD_CHUNK_BYTES } from '#contract/copy'
 import { formatPercent } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { errorMessage } from '../requests/describe-error.tsx'
 
 export interface FileUpload {
   /** The progress or the error, or null. */
