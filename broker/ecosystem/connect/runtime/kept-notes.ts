@@ -1,6 +1,6 @@
 /**
- * The notes of connectors, as records in the status topic with a key that Java workers skip. Like offsets, they outlast
- * their connector, because a new one with its name continues its work.
+ * The notes of connectors, as records in the status topic with a key that Java workers skip. Like its offsets, those of a source
+ * outlast their connector, because a new one with its name continues its work.
  */
 import type { Note } from '../tasks/task-messages.ts'
 import type { WorkerParts } from './worker-parts.ts'

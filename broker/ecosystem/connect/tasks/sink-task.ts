@@ -141,7 +141,11 @@ class SinkLoop {
   /** Starts each replaced topic from its beginning, and returns those topics. */
   async #followTopics(task: SinkTask, isFresh: boolean): Promise<readonly string[]> {
     const names = [...this.#consumer.assignment(), ...this.#lastRecords.values()].map(({ topic }) => topic)
-    const { missing, replaced } = await this.#topicWatch.check(names, isFresh)
+    const { missing, replaced } = await this.#topicWatch.check(names, {
+      fresh: isFresh,
+      // A stop still commits the last records.
+      ...(this.#lastRecords.size === 0 && { signal: this.#context.plugin.signal }),
+    })
     const endedKeys = [...this.#lastRecords].flatMap(([key, { topic }]) =>
       missing.includes(topic) || replaced.includes(topic) ? key : [],
     )

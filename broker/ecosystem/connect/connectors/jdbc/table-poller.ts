@@ -189,7 +189,15 @@ export class TablePoller {
     const isNewId = `${id} > ${this.#position.id}`
     if (this.#timeNames.length === 0) {
       if (id === undefined) return ''
-      await this.#warnOfUnreadRows(from, [[`${id} IS NULL OR ${id} < 0`, `their ${id} is null or negative`]])
+      await this.#warnOfUnreadRows(from, [
+        [`${id} IS NULL OR ${id} < 0`, `their ${id} is null or negative`],
+        [
+          this.#table === null
+            ? '1 = 0'
+            : `${id} >= 0 AND NOT EXISTS (SELECT 1 FROM ${from} WHERE ${id} >= ${this.#position.id})`,
+          `their ${id} is below the stored offset. If the table was emptied or replaced, reset the offsets`,
+        ],
+      ])
       return ` WHERE ${isNewId} ORDER BY ${id}`
     }
     const nowNanos = readTime(await database.now())
