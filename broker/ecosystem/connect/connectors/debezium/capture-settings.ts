@@ -89,7 +89,7 @@ export function captureSettings(defaultPort: number, lockingModes: readonly stri
         name: 'snapshot.locking.mode',
         default: lockingModes[0] ?? '',
         choices: lockingModes,
-        doc: 'With none or minimal_percona, MySQL gets no global lock, and some changes repeat. With none, PostgreSQL locks only the table that is being read against DDL.',
+        doc: 'With none or minimal_percona, MySQL gets no global lock, and some changes repeat; extended is read as minimal. With none, PostgreSQL locks only the table that is being read against DDL.',
       },
       {
         name: 'snapshot.lock.timeout.ms',

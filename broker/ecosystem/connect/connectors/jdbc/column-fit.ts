@@ -7,6 +7,8 @@ import { type Target, toColumn, toSqlValue } from './sql-values.ts'
 
 const INTEGER_BITS: Partial<Record<ColumnKind, number>> = { int8: 8, int16: 16, int32: 32, int64: 64 }
 const NUMBER = /^\s*([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,4}))?\s*$/i
+/** A new decimal column of MySQL has no more digits after the point. */
+const MAX_WIDENED_SCALE = 30
 const MAX_POSTGRES_NAME_BYTES = 63
 
 /** A number as its digits without zeros at either end, and the count of places after the point, which can be negative. */
@@ -43,10 +45,17 @@ export function findLoss(
     : findTextLoss(text, column, target)
 }
 
-/** True if a number is outside the range of an integer column. The database would refuse it. */
-export function isOutOfRange(text: SqlValue, { kind }: Column): boolean {
+/** True if a number or a text is too large for its column. The database would refuse it. */
+export function isOutOfRange(text: SqlValue, { kind, size, maxCharacters }: Column): boolean {
+  if (typeof text !== 'string') return false
+  if (maxCharacters !== undefined)
+    return text.length > maxCharacters && Array.from(text).length > maxCharacters
+  if (kind === 'decimal' && size !== undefined) {
+    const { digits = '', scale = 0 } = readDigits(text) ?? {}
+    return digits !== '' && digits.length - scale > size.precision - size.scale
+  }
   const bits = INTEGER_BITS[kind]
-  if (bits === undefined || typeof text !== 'string' || !/^-?\d{3,}$/.test(text)) return false
+  if (bits === undefined || !/^-?\d{3,}$/.test(text)) return false
   if (bits < 64) return Number(text) >= 2 ** (bits - 1) || Number(text) < -(2 ** (bits - 1))
   const digits = text.replace('-', '')
   const limit = text === digits ? '9223372036854775807' : '9223372036854775808'
@@ -66,7 +75,7 @@ export function toWidening(database: Database, column: Column, cell: Cell): stri
     (kind === 'date' && wanted.kind === 'timestamp') ||
     (kind === 'decimal' &&
       wanted.kind === kind &&
-      (wanted.size?.scale ?? Number.POSITIVE_INFINITY) > (size?.scale ?? 0)) ||
+      (size?.scale ?? 0) <= Math.min(wanted.size?.scale ?? MAX_WIDENED_SCALE, MAX_WIDENED_SCALE)) ||
     (kind === wanted.kind && !column.isInstant && (column.fractionDigits ?? 6) < 6)
   if (!isWider || column.isCustomized || database.dialect === 'sqlite') return null
   const [name, type] = [database.quote(column.name), database.typeName(wanted, false)]
@@ -114,11 +123,16 @@ function readDigits(text: string): Digits | null {
   }
 }
 
-function findTimeLoss(text: string, { kind, type, fractionDigits = 6 }: Column): string | null {
+function findTimeLoss(text: string, { kind, type, isInstant, fractionDigits = 6 }: Column): string | null {
   const [, clock = '', fraction = ''] = /(\d+:\d\d(?::\d\d)?)(?:\.(\d+))?/.exec(text) ?? []
   if (kind === 'date') return /[1-9]/.test(clock + fraction) ? 'the time of day' : null
   if (kind !== 'timestamp' && /^\d{4,}-\d\d-/.test(text)) return 'the date'
-  if (type === 'time' && /:\d\d(\.\d+)?[+-](?!00(:?00)?$)\d\d/.test(text)) return 'the time zone'
+  if (
+    (type === 'time' || type === 'timestamp') &&
+    !isInstant &&
+    /:\d\d(\.\d+)?[+-](?!00(:?00)?$)\d\d/.test(text)
+  )
+    return 'the time zone'
   return /[1-9]/.test(fraction.slice(fractionDigits)) ? 'fractions of a second' : null
 }
 

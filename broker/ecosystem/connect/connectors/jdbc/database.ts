@@ -23,6 +23,8 @@ export interface Column {
   readonly declaredType?: string
   /** The digits after the point that a time or timestamp keeps, if they are limited. */
   readonly fractionDigits?: number | undefined
+  /** Only for PostgreSQL, whose errors do not name the column. */
+  readonly maxCharacters?: number | undefined
   /** True if the database can take different texts for equal, as with a collation that ignores case. */
   readonly isComparedLoosely?: boolean
   /** True if a change of the type would lose something else, such as a domain or a default. */

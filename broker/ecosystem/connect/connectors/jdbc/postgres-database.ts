@@ -145,6 +145,7 @@ function toColumn(name: string, { name: type, modifier, element }: PostgresType)
     type,
     isInstant: type === 'timestamptz',
     fractionDigits: type.startsWith('time') ? (modifier < 0 ? 6 : modifier) : undefined,
+    maxCharacters: /^(var|bp)char$/.test(type) && modifier >= 0 ? modifier - 4 : undefined,
     bitCount: type === 'bit' ? modifier : undefined,
     items: element === null ? undefined : toColumn(name, element),
   }
