@@ -63,7 +63,7 @@ export function compileMessage(type: protobuf.Type, readers: Map<protobuf.Type, 
 }
 
 function compileField(field: protobuf.Field, readers: Map<protobuf.Type, Reader | null>): Reader {
-  const { schema, read } = compileItem(field, readers)
+  const { schema, read } = withName(compileItem(field, readers), readParameter(field, 'connect.name'))
   if (field instanceof protobuf.MapField) {
     // protobufjs keeps a 64-bit key as its eight bytes.
     const toKey = (key: string) => {
@@ -83,6 +83,28 @@ function compileField(field: protobuf.Field, readers: Map<protobuf.Type, Reader 
     }
   const optional = field.resolvedType instanceof protobuf.Type || (field.hasPresence && !field.required)
   return { schema: { ...schema, optional: Boolean(optional) }, read }
+}
+
+function withName({ schema: plainSchema, read }: Reader, name: string | undefined): Reader {
+  if (name === undefined) return { schema: plainSchema, read }
+  const schema = { ...plainSchema, name }
+  if (schema.type !== 'struct') return { schema, read }
+  return {
+    schema,
+    read: (message) => {
+      const value = read(message)
+      return value instanceof Struct ? new Struct(schema, value.values) : value
+    },
+  }
+}
+
+/** Returns one of the `params` of `confluent.field_meta`. */
+function readParameter(field: protobuf.Field, key: string, valuePattern = '[\\w.]+'): string | undefined {
+  const pattern = new RegExp(
+    `"value":"(${valuePattern})","key":"${key}"|"key":"${key}","value":"(${valuePattern})"`,
+  )
+  const [, before, after] = pattern.exec(JSON.stringify(field.parsedOptions ?? null)) ?? []
+  return before ?? after
 }
 
 function compileItem(field: protobuf.Field, readers: Map<protobuf.Type, Reader | null>): Reader {
@@ -137,11 +159,7 @@ function compileKnownMessage(
     case 'confluent.type.Decimal': {
       const read = (message: unknown) =>
         Decimal.fromBytes(copyBytes(get(message, 'value')), Number(get(message, 'scale')))
-      const [scale, precision] = ['scale', 'precision'].map((key) => {
-        const pattern = new RegExp(`"value":"(-?\\d+)","key":"${key}"|"key":"${key}","value":"(-?\\d+)"`)
-        const [, before, after] = pattern.exec(JSON.stringify(field.parsedOptions ?? null)) ?? []
-        return before ?? after
-      })
+      const [scale, precision] = ['scale', 'precision'].map((key) => readParameter(field, key, '-?\\d+'))
       // Without a declared scale, only a string holds every value.
       if (scale === undefined)
         return { schema: { type: 'string' }, read: (message) => read(message).toString() }

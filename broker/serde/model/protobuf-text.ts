@@ -23,6 +23,9 @@ const LOGICAL_TYPES: Readonly<Record<string, readonly [string, string]>> = {
   [LOGICAL_NAMES.timestamp]: ['google.protobuf.Timestamp', 'google/protobuf/timestamp.proto'],
 }
 
+/** Without the name of such a type, a sink could not tell a date from a number. */
+const KEPT_NAME = /^io\.debezium\.(time\.\w+|data\.(Bits|VariableScaleDecimal))$/
+
 interface ProtoOptions {
   /** Streaming SQL numbers nested messages, and Connect names them after their field. A renamed message would be incompatible with registered versions. */
   readonly dialect: 'connect' | 'sql'
@@ -89,8 +92,10 @@ function toNullable(scalar: string, { nullable, imports }: File): string {
 }
 
 function toOption({ name, parameters = {} }: Schema, { dialect, imports }: File): string {
-  if (name !== LOGICAL_NAMES.decimal) return ''
+  const keepsName = dialect === 'connect' && KEPT_NAME.test(name ?? '')
+  if (name !== LOGICAL_NAMES.decimal && !keepsName) return ''
   imports.add('confluent/meta.proto')
+  if (keepsName) return ` [(confluent.field_meta) = { params: [{ key: "connect.name", value: "${name}" }] }]`
   const precision =
     dialect === 'sql' ? `{ key: "precision", value: "${parameters['connect.decimal.precision']}" }, ` : ''
   return ` [(confluent.field_meta) = { params: [${precision}{ key: "scale", value: "${Number(parameters['scale'])}" }] }]`
