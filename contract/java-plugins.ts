@@ -109,9 +109,9 @@ export const javaPlugins = {
     errors,
   }),
   add: mutation({
-    doc: 'Adds a zip, jar, folder or Maven coordinates as a plugin, or to the plugin `extending`.',
+    doc: 'Adds a zip, jar, folder or Maven coordinates as a plugin, or to the plugin `extending`. Maven also looks in `repository`.',
     effect: 'local-setting',
-    input: z.object({ source: Path.min(1), extending: z.string().optional() }),
+    input: z.object({ source: Path.min(1), extending: z.string().optional(), repository: Path.optional() }),
     output: Nothing,
     errors,
   }),

@@ -43,6 +43,7 @@ export const FILE_GROUPS = {
       'experiments',
       'flow',
       'generated-plans',
+      'java-plugins',
       'java-worker',
       'kubernetes',
       'large-json-schemas',

@@ -25,9 +25,10 @@ export function findPlugin<Type extends Plugin['type']>(
     exact.length > 0 ? exact : candidates.filter((plugin) => isNamed(plugin, wanted))
   if (match === undefined) {
     const names = [...new Set(candidates.map(shortName))].join(', ')
+    const use = /converter|transform|predicate/.test(setting) ? ', for a connector that runs in Java' : ''
     throw new ConfigError(
       setting,
-      `Loupe has no plugin "${wanted}". A Java plugin can add it: see "loupe connectors add-plugin". Built in: ${names}.`,
+      `Loupe has no plugin "${wanted}". A Java plugin can add it${use}: see "loupe connectors add-plugin". Built in: ${names}.`,
     )
   }
   if (otherMatch !== undefined)

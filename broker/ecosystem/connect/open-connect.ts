@@ -71,6 +71,7 @@ export async function openConnect(
       topics,
       options: appSecrets.options,
       readClientProperties,
+      kafka: { own: client, open: openClient },
     }),
     (message) => logger.error(message),
   )

@@ -9,6 +9,8 @@ export const APP_TOKEN_HEADER = 'x-loupe-app-token'
 export interface JavaOptions {
   /** Zips, jars, folders or Maven coordinates, which are added before the start. */
   readonly plugins?: readonly string[] | undefined
+  /** The URL of a Maven repository for `plugins`, besides Maven Central. */
+  readonly repository?: string | undefined
   /** Keeps the plugins and Kafka's jars. Default: `~/.cache/loupe/java`, of which the worker uses only `plugins`. */
   readonly folder?: string | undefined
   /** Java 17 or later. Default: JAVA_HOME, or the PATH. */

@@ -24,6 +24,7 @@ export const addPlugin = plainCommand({
   ],
   flags: {
     to: textFlag('PLUGIN', 'add the jars to this plugin, named by its source or a class'),
+    repository: textFlag('URL', 'a Maven repository that has the plugin, besides Maven Central'),
     'java-home': textFlag('DIR', 'from now on, use this Java (default: JAVA_HOME, or the PATH)'),
     'kafka-home': textFlag('DIR', 'from now on, use this folder of Apache Kafka 4 instead of a download'),
     'heap-mb': integerFlag('from now on, give the Java worker this much heap (default: 1024)', {
@@ -52,6 +53,7 @@ export const addPlugin = plainCommand({
     }
     const options = {
       extending: flags.to,
+      repository: flags.repository,
       signal: terminal.signal,
       onStep: (text: string) => terminal.note(text),
     }

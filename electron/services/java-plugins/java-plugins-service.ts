@@ -60,9 +60,9 @@ export function createJavaPluginsService(
       })
       return file
     },
-    add: ({ source, extending }, { signal }) =>
+    add: ({ source, extending, repository }, { signal }) =>
       explain(() =>
-        addJavaPlugin(folder, source, { extending, signal }).finally(() =>
+        addJavaPlugin(folder, source, { extending, repository, signal }).finally(() =>
           fs.rm(uploads, { recursive: true, force: true }),
         ),
       ),

@@ -4,10 +4,11 @@ import { describeError } from '../../../base/logger.ts'
 import { ConnectError } from '../../../serde/model/data-error.ts'
 import { BUILT_IN_PLUGINS } from '../catalog.ts'
 import { RUNTIME_SETTING } from '../common-settings.ts'
+import { REGISTRY_CONVERTERS } from '../converters/registry/registry-converters.ts'
 import { ConfigError } from '../errors.ts'
 import { isNamed } from '../find-plugin.ts'
 import { type CheckedSetting, resolveConfig } from '../runtime/validate-config.ts'
-import { type Config } from '../settings.ts'
+import { type Config, checkSetting } from '../settings.ts'
 import { listPluginUses } from '../tasks/pipeline.ts'
 import { type WorkerOptions } from '../worker-options.ts'
 import { type JavaWorker } from './java-worker.ts'
@@ -70,6 +71,21 @@ export function toJavaConfig(java: JavaWorker, rawConfig: Config, options: Worke
       (each) => each.type === use.type && isNamed(each, config[use.setting] ?? ''),
     )
     if (plugin === undefined) continue
+    if (
+      plugin.type === 'converter' &&
+      REGISTRY_CONVERTERS.includes(plugin) &&
+      java.catalog.findClass(plugin.name) === undefined
+    ) {
+      for (const definition of plugin.config) {
+        const text = checkSetting(definition, config[use.prefix + definition.name])
+        if (text !== null) throw new ConfigError(use.prefix + definition.name, `${use.setting}: ${text}`)
+      }
+      java.addSecrets(
+        plugin.config.flatMap((each) => (each.type === 'PASSWORD' && config[use.prefix + each.name]) || []),
+      )
+      result[use.setting] = plugin.name
+      continue
+    }
     if (!plugin.name.startsWith('org.apache.kafka.') && java.catalog.findClass(plugin.name) === undefined)
       throw new ConfigError(
         use.setting,
@@ -80,6 +96,28 @@ export function toJavaConfig(java: JavaWorker, rawConfig: Config, options: Worke
       result[`${use.prefix}schema.registry.url`] ??= options.schemaRegistry.url
   }
   return result
+}
+
+/** Replaces the errors about steps that are Java plugins, which a built-in connector cannot run. */
+export function explainJavaSteps(
+  { catalog }: JavaWorker,
+  config: Config,
+  results: readonly CheckedSetting[],
+): void {
+  const className = config['connector.class'] ?? ''
+  const original = BUILT_IN_PLUGINS.find((plugin) => isNamed(plugin, className))?.name ?? className
+  const hasOriginal = original.startsWith('io.')
+  const useJava = catalog.findClass(original)
+    ? 'Set loupe.runtime=java to run the original of this connector there'
+    : `Add the original of this connector (${original}) as a Java plugin too, and set loupe.runtime=java`
+  for (const { setting } of listPluginUses(config)) {
+    const step = catalog.findClass(config[setting])
+    const errors = results.find(({ definition }) => definition.name === setting)?.errors ?? []
+    if (step === undefined || !errors[0]?.includes('has no plugin')) continue
+    errors[0] = `${step.name} is a Java plugin, which only connectors on the Java worker can use. ${
+      hasOriginal || catalog.findClass(original) ? `${useJava}. Or write` : 'For this connector, write'
+    } the step as a JavaScript plugin: see the guide "Write a Connect plugin".`
+  }
 }
 
 /** Asks the plugin itself, which can log in to its server. @throws ConnectError. */

@@ -1,9 +1,15 @@
 /** A JVM from its start to its end, and the calls to its REST API. */
 import path from 'node:path'
 import { z } from 'zod'
+import { describeError } from '../../../base/logger.ts'
 import { ServiceClient, type ServiceRuntime } from '../../../http/service-client.ts'
+import { findServiceError } from '../../../http/service-error.ts'
 import { ConnectError } from '../../../serde/model/data-error.ts'
+import { REGISTRY_CONVERTERS } from '../converters/registry/registry-converters.ts'
+import { RetriableError } from '../errors.ts'
+import { type PluginContext } from '../plugin.ts'
 import { type Config } from '../settings.ts'
+import { openConverterServer, writeConverterJar } from '../system/java/converter-server.ts'
 import { findJava } from '../system/java/find-java.ts'
 import { type JavaFolder, type JavaPlugin, type PluginFindings } from '../system/java/java-folder.ts'
 import { type JavaProcess, startJavaProcess } from '../system/java/java-process.ts'
@@ -47,6 +53,7 @@ interface SessionOptions {
   readonly options: WorkerOptions
   readonly clientProperties: Config
   readonly offsetFile: string
+  readonly converterContext: PluginContext
   readonly signal: AbortSignal
   readonly onLog: (text: string) => void
 }
@@ -64,6 +71,8 @@ export async function startJavaSession(
   const env = options.hostEnvironment ?? {}
   const java = await findJava(folder.settings.javaHome, env)
   signal.throwIfAborted()
+  const properties = toProperties(session)
+  const converters = await openConverterServer(session.converterContext)
   const errors: string[] = []
   const startedAtMs = Math.round(runtime.clock.nowMs())
   const process = startJavaProcess({
@@ -71,14 +80,15 @@ export async function startJavaSession(
     kafkaJars: folder.findKafkaJars(),
     heapMb: folder.settings.heapMb,
     cwd: folder.path,
-    env,
+    env: { ...env, LOUPE_CONVERTERS: converters.access },
     nowMs: startedAtMs,
-    properties: toProperties(session),
+    properties,
     onLog: (text) => {
       if (/^(ERROR|WARN)/.test(text) && errors.length < MAX_START_ERRORS) errors.push(text)
       session.onLog(text)
     },
   })
+  void process.whenExited.then(() => converters.close())
   const kill = () => process.kill('SIGKILL')
   let isLate = false
   const cancelTimer = runtime.clock.after(START_TIMEOUT_MS, () => {
@@ -88,10 +98,12 @@ export async function startJavaSession(
   signal.addEventListener('abort', kill)
   try {
     const endpoint = await process.whenReady
-    if (endpoint === null)
-      throw new ConnectError(
-        isLate ? `The Java worker did not start in ${START_TIMEOUT_MS / 1_000} s.` : await process.whenExited,
+    cancelTimer()
+    if (isLate)
+      throw new RetriableError(
+        `The Java worker did not start in ${START_TIMEOUT_MS / 1_000} s. The machine is too busy.`,
       )
+    if (endpoint === null) throw new ConnectError(await process.whenExited)
     const rest = new ServiceClient(runtime, endpoint, {
       name: 'The Java worker',
       timeoutMs: REQUEST_TIMEOUT_MS,
@@ -125,7 +137,11 @@ export async function startJavaSession(
     }
   } catch (error) {
     kill()
-    throw error
+    throw findServiceError(error)
+      ? new RetriableError(`The Java worker has not finished its start. ${describeError(error)}`, {
+          cause: error,
+        })
+      : error
   } finally {
     cancelTimer()
     signal.removeEventListener('abort', kill)
@@ -133,6 +149,10 @@ export async function startJavaSession(
 }
 
 function toProperties({ folder, plugins, options, clientProperties, offsetFile }: SessionOptions): Config {
+  // A plugin of the user with one of these classes takes the place of Loupe's converter.
+  const converterNames = REGISTRY_CONVERTERS.map(({ name }) => name).filter(
+    (name) => !plugins.some(({ classes }) => classes.some((each) => each.name === name)),
+  )
   return {
     ...DEFAULT_PROPERTIES,
     ...Object.fromEntries([
@@ -145,7 +165,10 @@ function toProperties({ folder, plugins, options, clientProperties, offsetFile }
     ]),
     'offset.storage.file.filename': offsetFile,
     // Relative, because a comma in the name of a parent folder would split the list.
-    'plugin.path': plugins.map(({ id }) => path.relative(folder.path, folder.pathOf(id))).join(),
+    'plugin.path': [
+      ...plugins.map(({ id }) => path.relative(folder.path, folder.pathOf(id))),
+      writeConverterJar(folder.path, converterNames),
+    ].join(),
     'plugin.discovery': 'service_load',
   }
 }
@@ -163,6 +186,8 @@ async function examinePlugin(
         path: `connector-plugins/${encodeURIComponent(name)}/config`,
       })
     } catch (error) {
+      // Only Java's own answer says something about the plugin.
+      if (!findServiceError(error)?.status || /timed out/i.test(describeError(error))) throw error
       const text = [
         String(error),
         ...errors.filter((line) => line.includes(name)),

@@ -7,23 +7,17 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { skipUnless } from '../../../testing/requirements.ts'
-import { freePort } from '../../../testing/storage-servers.ts'
 import { scaleTimeout } from '../../../testing/time-limits.ts'
 import { addJavaPlugin } from '../system/java/add-plugin.ts'
 import { JavaFolder } from '../system/java/java-folder.ts'
 import { type ConnectFixture, openConnectFixture, STRING_CONVERTERS } from '../testing/connect-fixture.ts'
+import { MONGOD, startMongo } from '../testing/mongo-server.ts'
 import { POSTGRES_BIN, POSTGRES_PASSWORD, startPostgres } from '../testing/postgres-server.ts'
 
-const MONGOD = process.env['LOUPE_MONGOD']
 const MONGO_PLUGIN = 'org.mongodb.kafka:mongo-kafka-connect:2.0.1'
 const DEBEZIUM = 'io.debezium:debezium-connector-postgres:3.7.1.Final'
 const SOON = { timeout: scaleTimeout(90_000), interval: 250 }
 const TIMEOUT_MS = scaleTimeout(300_000)
-
-/** Change streams need a replica set. The plugin brings the driver that starts one. */
-const INITIATE = `class Initiate { public static void main(String[] args) {
-  try (var client = com.mongodb.client.MongoClients.create(args[0])) {
-    client.getDatabase("admin").runCommand(org.bson.Document.parse("{replSetInitiate: {}}")); } } }`
 
 describe('the Java worker', {
   ...skipUnless(
@@ -56,32 +50,11 @@ describe('the Java worker', {
   })
 
   it('copies records through MongoDB, reports a skipped one, and continues after a crash', async () => {
-    const port = await freePort()
-    const args = [
-      '--dbpath',
-      connect.folder,
-      '--port',
-      `${port}`,
-      '--bind_ip',
-      '127.0.0.1',
-      '--replSet',
-      'test',
-      '--nounixsocket',
-    ]
-    const mongod = spawn(MONGOD ?? '', args, { stdio: 'ignore' })
+    const { uri, stop } = await startMongo({ folder: connect.folder, driverFolder: mongoJars() })
     onTestFinished(async () => {
       for (const name of ['to-mongo', 'from-mongo']) await connect.call(`DELETE /connectors/${name}`)
-      if (mongod.kill('SIGKILL')) await once(mongod, 'exit')
+      await stop()
     }, TIMEOUT_MS)
-    const uri = `mongodb://127.0.0.1:${port}/?directConnection=true&serverSelectionTimeoutMS=80000`
-    const program = path.join(connect.folder, 'Initiate.java')
-    fs.writeFileSync(program, INITIATE)
-    expect(
-      await once(
-        spawn('java', ['-cp', path.join(mongoJars(), '*'), program, uri], { stdio: 'ignore' }),
-        'exit',
-      ),
-    ).toEqual([0, null])
     const shared = { ...STRING_CONVERTERS, 'connection.uri': uri, database: 'shop', collection: 'orders' }
     await connect.put('from-mongo', {
       ...shared,

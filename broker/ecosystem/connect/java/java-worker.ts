@@ -8,12 +8,14 @@ import { delay } from '../../../base/clock.ts'
 import { describeError } from '../../../base/logger.ts'
 import { type ServiceRuntime } from '../../../http/service-client.ts'
 import { ConnectError } from '../../../serde/model/data-error.ts'
+import { type KafkaClients } from '../plugin.ts'
 import { type WorkerTopics } from '../runtime/worker-topics.ts'
 import { type Config } from '../settings.ts'
 import { hideSecrets } from '../system/config-providers.ts'
 import { createScratchFolder } from '../system/java/java-process.ts'
 import { OffsetFile } from '../system/java/offset-file.ts'
 import { toOffsetKey } from '../tasks/offset-json.ts'
+import { createPluginContext } from '../tasks/run-job.ts'
 import { type WorkerOptions } from '../worker-options.ts'
 import { JavaCatalog } from './java-catalog.ts'
 import { type JavaSession, startJavaSession } from './java-session.ts'
@@ -31,6 +33,7 @@ const OFFSET_READ_PAUSE_MS = 20
 
 interface JavaWorkerParts extends ServiceRuntime {
   readonly topics: WorkerTopics
+  readonly kafka: KafkaClients
   readonly options: WorkerOptions
   /** @throws ConnectError. */
   readonly readClientProperties: () => Config
@@ -156,6 +159,10 @@ export class JavaWorker {
         options: this.#parts.options,
         clientProperties: this.#parts.readClientProperties(),
         offsetFile: this.#offsetFile.path,
+        converterContext: createPluginContext(
+          { config: {}, options: this.#parts.options },
+          { ...this.#parts, signal },
+        ),
         onLog: (text) => this.#addLogEntry(text),
       })
       this.#session = session

@@ -4,13 +4,15 @@
  */
 import { describeError } from '../../../base/logger.ts'
 import { HttpError } from '../../../http/http-error.ts'
-import { validateInJava } from '../java/java-config.ts'
+import { explainJavaSteps, validateInJava } from '../java/java-config.ts'
 import { JavaConnector } from '../java/java-connector.ts'
 import { type JavaWorker } from '../java/java-worker.ts'
 import type { Config } from '../settings.ts'
 import { markConnectorsRun } from '../system/marker-file.ts'
+import { TOPIC_NOTE_PREFIX } from '../tasks/topic-watch.ts'
 import { readWorkerNames, type WorkerOptions } from '../worker-options.ts'
 import { findConflict } from './find-conflict.ts'
+import { keepNote, readNotes } from './kept-notes.ts'
 import { dismissWarnings } from './kept-warnings.ts'
 import { type ManagedConnector } from './managed-connector.ts'
 import { RunningConnector } from './running-connector.ts'
@@ -79,6 +81,7 @@ export class ConnectWorker {
           options,
           plugins: (await this.parts.plugins.load()).plugins,
         })
+    explainJavaSteps(this.java, config, results)
     const others = [...this.running.values()].filter(
       (other) =>
         other.targetState === 'STARTED' &&
@@ -124,6 +127,8 @@ export class ConnectWorker {
     await this.#reconcile()
     if (update.config !== null) return
     history?.forget(name)
+    for (const [key] of readNotes(this.parts, name))
+      if (key.startsWith(TOPIC_NOTE_PREFIX)) await keepNote(this.parts, name, [key, null])
     await dismissWarnings(this.parts, name)
   }
 

@@ -17,6 +17,8 @@ export async function prepareWorker(
   const folder = new JavaFolder(java.folder ?? path.join(os.homedir(), '.cache', 'loupe', 'java'), java)
   const javaPluginIds: string[] = []
   for (const source of [java.plugins].flat())
-    javaPluginIds.push((await addJavaPlugin(folder, source, { onStep, keepsOthers: isCache })).id)
+    javaPluginIds.push(
+      (await addJavaPlugin(folder, source, { onStep, repository: java.repository, keepsOthers: isCache })).id,
+    )
   return { ...prepared, java: { ...java, folder: folder.path }, ...(isCache ? { javaPluginIds } : {}) }
 }

@@ -16,6 +16,8 @@ const MAX_PLUGINS = 200
 interface AddOptions {
   /** A plugin that gets the jars in addition to its own. */
   readonly extending?: string | undefined
+  /** The URL of a Maven repository, besides those of the user's Maven. */
+  readonly repository?: string | undefined
   /** By default, a plugin replaces those that have one of its connectors. */
   readonly keepsOthers?: boolean
   readonly signal?: AbortSignal
@@ -66,7 +68,13 @@ export async function addJavaPlugin(
 async function preparePlugin(
   folder: JavaFolder,
   source: string,
-  { workFolder, base, signal, onStep }: AddOptions & { workFolder: string; base: JavaPlugin | undefined },
+  {
+    workFolder,
+    base,
+    repository,
+    signal,
+    onStep,
+  }: AddOptions & { workFolder: string; base: JavaPlugin | undefined },
 ): Promise<JavaPlugin> {
   const { collectJars, findPluginClasses } = await import('./read-archives.ts') // few runs need the zip library
   const name = isCoordinates(source) ? source : path.basename(path.resolve(source))
@@ -77,7 +85,9 @@ async function preparePlugin(
   // A jar with a classifier, such as `all`, contains its dependencies.
   const hasDependencies = source.split(':').length === 3
   await collectJars(
-    isCoordinates(source) ? await downloadJars([source], { workFolder, hasDependencies, signal }) : source,
+    isCoordinates(source)
+      ? await downloadJars([source], { workFolder, hasDependencies, repository, signal })
+      : source,
     target,
   )
   const jars = (await fs.readdir(target.folder)).sort().map((jar) => path.join(target.folder, jar))

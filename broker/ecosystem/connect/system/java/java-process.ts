@@ -13,13 +13,15 @@ import { toTrustStore } from '../../../../security/trust-store.ts'
 import { type Config } from '../../settings.ts'
 
 const DEFAULT_HEAP_MB = 1_024
+/** Longer than any start. */
+const MAX_KEY_AGE_MS = 600_000
 /** The folder of the stores is private, and is deleted after the start. */
 const STORE_PASSWORD = 'loupe-worker'
 /**
- * Kills the process group when its input closes, so Java also ends if Loupe is killed. On Windows, Node puts its
- * children into a job that does the same.
+ * Removes the folder with the key (`$0`) and kills the process group when its input closes, so neither outlasts a killed
+ * Loupe. On Windows, Node puts its children into a job that ends them, and the next start removes the folder.
  */
-const WATCHDOG = 'exec 3<&0; (read _ <&3; kill -9 0) >/dev/null 2>&1 & exec "$@" </dev/null'
+const WATCHDOG = 'exec 3<&0; (read _ <&3; rm -rf "$0"; kill -9 0) >/dev/null 2>&1 & exec "$@" </dev/null'
 
 const LOGGERS = {
   'org.apache.kafka': 'WARN',
@@ -59,8 +61,8 @@ export function startJavaProcess({
   onLog,
   ...options
 }: ProcessOptions) {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-java-'))
-  const { tls, logFile, propertiesFile } = writeStartFiles(folder, options)
+  removeOldKeys(options.nowMs)
+  const { folder, tls, logFile, propertiesFile } = writeStartFiles(options)
   const args = [
     `-Xmx${heapMb}m`,
     '-Xms32m',
@@ -77,7 +79,7 @@ export function startJavaProcess({
   const child =
     process.platform === 'win32'
       ? spawn(javaFile, args, { cwd, env, windowsHide: true })
-      : spawn('/bin/sh', ['-c', WATCHDOG, 'sh', javaFile, ...args], { cwd, env, detached: true })
+      : spawn('/bin/sh', ['-c', WATCHDOG, folder, javaFile, ...args], { cwd, env, detached: true })
   let cause = ''
   const whenExited = new Promise<string>((resolve) => {
     child.on('error', (error) => resolve(`The Java worker cannot start: ${error.message}`))
@@ -121,16 +123,26 @@ export function createScratchFolder(): { readonly path: string; remove(): void }
   return { path: folder, remove: () => fs.rmSync(folder, { recursive: true, force: true }) }
 }
 
-function writeStartFiles(
-  folder: string,
-  { properties, nowMs }: Pick<ProcessOptions, 'properties' | 'nowMs'>,
-) {
+function removeOldKeys(nowMs: number): void {
+  for (const name of fs.readdirSync(os.tmpdir()).filter((each) => /^loupe-java-\w{6}$/.test(each))) {
+    const folder = path.join(os.tmpdir(), name)
+    try {
+      if (nowMs - fs.statSync(path.join(folder, 'key.p12')).mtimeMs > MAX_KEY_AGE_MS)
+        fs.rmSync(folder, { recursive: true })
+    } catch {
+      // It has no key, or belongs to another user.
+    }
+  }
+}
+
+function writeStartFiles({ properties, nowMs }: Pick<ProcessOptions, 'properties' | 'nowMs'>) {
+  const authority = createAuthority('Loupe Java worker', nowMs)
+  const identity = createCertificate(authority, { commonName: 'loupe', hosts: ['127.0.0.1'], nowMs })
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-java-'))
   const write = (name: string, content: string | Buffer) => {
     fs.writeFileSync(path.join(folder, name), content, { mode: 0o600 })
     return path.join(folder, name)
   }
-  const authority = createAuthority('Loupe Java worker', nowMs)
-  const identity = createCertificate(authority, { commonName: 'loupe', hosts: ['127.0.0.1'], nowMs })
   const ssl = {
     'client.auth': 'required',
     'keystore.type': 'PKCS12',
@@ -147,6 +159,7 @@ function writeStartFiles(
   const escape = (text: string) =>
     text.replace(/[^\w./-]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`)
   return {
+    folder,
     tls: { pem: identity.key + identity.certificate, trustedCertificates: authority.certificate },
     logFile: write('log4j2.xml', LOG_CONFIG),
     propertiesFile: write(

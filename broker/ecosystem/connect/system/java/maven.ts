@@ -9,8 +9,8 @@ const COPY_GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-d
 const DOWNLOAD_TIMEOUT_MS = 30 * MINUTE_MS
 const MAX_OUTPUT_BYTES = 16 * MIB
 const MAX_CAUSE_CHARACTERS = 500
-/** The worker has these itself. */
-const PROVIDED_GROUPS = ['org.apache.kafka', 'org.slf4j']
+/** The worker has these itself. A second Jackson would fail on the worker's modules, which it finds as services. */
+const PROVIDED_GROUPS = ['org.apache.kafka', 'org.slf4j', 'com.fasterxml.jackson.core']
 
 /** True for `GROUP:ARTIFACT:VERSION`, with an optional `:CLASSIFIER`. */
 export function isCoordinates(text: string): boolean {
@@ -23,9 +23,16 @@ export async function downloadJars(
   {
     workFolder,
     hasDependencies,
+    repository,
     signal,
-  }: { workFolder: string; hasDependencies: boolean; signal: AbortSignal | undefined },
+  }: {
+    workFolder: string
+    hasDependencies: boolean
+    repository?: string | undefined
+    signal: AbortSignal | undefined
+  },
 ): Promise<string> {
+  const repositories = repository === undefined ? '' : toRepositories(repository)
   const exclusions = (hasDependencies ? PROVIDED_GROUPS : ['*']).map(
     (group) => `<exclusion><groupId>${group}</groupId><artifactId>*</artifactId></exclusion>`,
   )
@@ -38,7 +45,7 @@ export async function downloadJars(
   await fs.writeFile(
     path.join(cwd, 'pom.xml'),
     `<project><modelVersion>4.0.0</modelVersion><groupId>loupe</groupId><artifactId>download</artifactId><version>1</version>
-      <dependencies>${dependencies.join('\n')}</dependencies></project>`,
+      ${repositories}<dependencies>${dependencies.join('\n')}</dependencies></project>`,
   )
   const command = [
     'mvn',
@@ -77,4 +84,22 @@ export async function downloadJars(
       reject(signal?.aborted ? signal.reason : new ConnectError(message, { cause }))
     }),
   )
+}
+
+/** Its id is its host, under which `settings.xml` can have a login. */
+function toRepositories(text: string): string {
+  const url = URL.parse(text)
+  const isLocal =
+    url?.protocol === 'file:' ||
+    (url?.protocol === 'http:' && /^(localhost|127\.0\.0\.1)$/.test(url.hostname))
+  if (url === null || !(isLocal || url.protocol === 'https:'))
+    throw new ConnectError(
+      'A Maven repository needs a URL that starts with https://, unless it is on this machine.',
+    )
+  if (url.username !== '' || url.password !== '')
+    throw new ConnectError(`Put the login into ~/.m2/settings.xml, as a server with the id ${url.hostname}.`)
+  // Maven would replace `${…}`.
+  const escape = (part: string) =>
+    part.replaceAll('{', '%7B').replace(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`)
+  return `<repositories><repository><id>${escape(url.hostname) || 'folder'}</id><url>${escape(url.href)}</url></repository></repositories>`
 }
