@@ -1,12 +1,11 @@
 import { useState } from 'react'
+import { suggestPlugin } from '#contract/logic/tested-plugins'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { Notice } from '../../../ui/notice.tsx'
 import { AddPlugin } from '../java/add-plugin.tsx'
 import { type Checks } from './use-checks.ts'
 import { type Draft } from './use-draft.ts'
-
-const DEBEZIUM_VERSION = '3.7.1.Final'
 
 /** What is wrong with the config as a whole, and the ways out. */
 export function DraftNotices({
@@ -48,16 +47,8 @@ export function DraftNotices({
         </Notice>
       ))}
       <Dialog isOpen={isAdding} title="Choose the plugin" onClose={close}>
-        <AddPlugin suggestion={suggestCoordinates(draft.config['connector.class'] ?? '')} onAdded={close} />
+        <AddPlugin suggestion={suggestPlugin(draft.config['connector.class'] ?? '')} onAdded={close} />
       </Dialog>
     </>
   )
-}
-
-function suggestCoordinates(className: string): string {
-  if (className.startsWith('com.mongodb.')) return 'org.mongodb.kafka:mongo-kafka-connect:2.0.1'
-  const database = /^io\.debezium\.connector\.(postgres|mysql|mariadb|sqlserver|oracle|mongodb)/.exec(
-    className,
-  )?.[1]
-  return database === undefined ? '' : `io.debezium:debezium-connector-${database}:${DEBEZIUM_VERSION}`
 }

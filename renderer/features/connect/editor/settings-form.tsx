@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
 import { type ConnectorConfig, type ConnectorSetting } from '#contract/connect'
 import { plural } from '#contract/logic/format-number'
 import { groupBy } from '#contract/logic/group-by'
@@ -17,7 +18,9 @@ import { type Draft } from './use-draft.ts'
 const PASSED_ON =
   /^((key|value|header)\.converter|transforms|predicates|(producer|consumer|admin)\.override|topic\.creation)\./
 const FIRST_NAMES = ['name', 'topics', 'topic', 'kafka.topic', 'topic.prefix', 'value.converter']
-const MAIN_NAMES = /^(key\.converter|connection\.(user|username|password))$/
+/** A plugin can give them a default, such as localhost, that few users keep. */
+const SERVER_NAMES =
+  /^(connection\.(ur[il]|user(name)?|password)|database(\.(hostname|port|user|password|dbname))?|collection|mongodb\.connection\.string)$/
 const WIDE_NAMES = /(url|uri|file|query|folder|\.string)$/
 const MAIN = 'Main'
 const ERRORS = 'Errors and retries'
@@ -34,7 +37,7 @@ interface SettingsFormProps {
 /** Shows the required and important settings first. Settings that the plugin does not define are kept and shown too. */
 export function SettingsForm({ draft, checks, filterText, isNew, focusedName, onFocus }: SettingsFormProps) {
   const { config } = draft
-  const { settings } = checks
+  const settings = useRequiredSettings(checks.settings, config)
   const topics = useQuery(topicQueries.list(useClient(), useConnectCluster().connectionId)).data ?? []
   const converters =
     usePlugins().data?.flatMap(({ type, className }) => (type === 'converter' ? className : [])) ?? []
@@ -46,7 +49,7 @@ export function SettingsForm({ draft, checks, filterText, isNew, focusedName, on
   const rankOf = ({ name, isRequired }: ConnectorSetting) =>
     FIRST_NAMES.includes(name)
       ? FIRST_NAMES.indexOf(name) - FIRST_NAMES.length
-      : Number(!isRequired) + Number(name === 'key.converter')
+      : (isRequired ? 0 : SERVER_NAMES.test(name) ? 1 : 2) + Number(name === 'key.converter')
   const visibleSettings = [...settings, ...unknownSettings]
     .filter(
       ({ name, isVisible, errors }) =>
@@ -126,10 +129,34 @@ export function SettingsForm({ draft, checks, filterText, isNew, focusedName, on
   )
 }
 
+/**
+ * Many Java plugins declare nothing as required, and report a missing value only as an error. Such a setting stays
+ * required, so that its field does not move while the user fills it.
+ */
+function useRequiredSettings(
+  settings: readonly ConnectorSetting[],
+  config: ConnectorConfig,
+): ConnectorSetting[] {
+  const [names, setNames] = useState<readonly string[]>([])
+  const missingNames = settings.flatMap(({ name, errors, isRequired, defaultValue }) =>
+    !isRequired &&
+    !defaultValue &&
+    errors.some((text) => /required|missing|must be (set|specified)/i.test(text)) &&
+    !config[name] &&
+    !names.includes(name)
+      ? name
+      : [],
+  )
+  if (missingNames.length > 0) setNames([...names, ...missingNames])
+  return settings.map((setting) =>
+    names.includes(setting.name) ? { ...setting, isRequired: true } : setting,
+  )
+}
+
 function groupOf({ name, group, isRequired, isImportant }: ConnectorSetting): string {
   const [, list, alias] = /^(transforms|predicates)\.([^.]+)\./.exec(name) ?? []
   if (alias !== undefined) return `${list === 'transforms' ? 'Transform' : 'Predicate'} ${alias}`
-  if (FIRST_NAMES.includes(name) || MAIN_NAMES.test(name)) return MAIN
+  if (FIRST_NAMES.includes(name) || SERVER_NAMES.test(name) || name === 'key.converter') return MAIN
   if (/^(key|value|header)\.converter/.test(name)) return 'Formats'
   if (name.startsWith('errors.')) return ERRORS
   if (['transforms', 'predicates', 'topics.regex', 'tasks.max'].includes(name) || group === 'Common')

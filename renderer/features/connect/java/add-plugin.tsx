@@ -63,6 +63,7 @@ export function AddPlugin({ extending, suggestion = '', onAdded }: AddPluginProp
         <AddDialog
           source={source}
           extending={extending}
+          hasRepository={typeof source === 'string' && /^[\w.-]+(:[\w.+-]+){2,3}$/.test(source)}
           onClose={(isAdded) => {
             setSource(null)
             if (!isAdded) return
@@ -75,13 +76,17 @@ export function AddPlugin({ extending, suggestion = '', onAdded }: AddPluginProp
   )
 }
 
-function AddDialog({
+/** Confirms and adds one plugin. */
+export function AddDialog({
   source,
   extending,
+  hasRepository = false,
   onClose,
 }: {
   readonly source: File | string
-  readonly extending: string | undefined
+  readonly extending?: string | undefined
+  /** True if the user can name another Maven repository. */
+  readonly hasRepository?: boolean
   readonly onClose: (isAdded: boolean) => void
 }) {
   const client = useClient()
@@ -89,6 +94,7 @@ function AddDialog({
   const queries = useQueryClient()
   const setup = useQuery({ ...contractQuery(client, 'javaPlugins.setup', {}), staleTime: 0 }).data
   const [cancel] = useState(() => new AbortController())
+  const [repository, setRepository] = useState('')
   const [step, setStep] = useState('')
   const add = useMutation({
     mutationFn: async () => {
@@ -102,7 +108,10 @@ function AddDialog({
         path = await client.javaPlugins.upload({ name: source.name, offset, base64 }, options)
       }
       setStep('Getting and checking the jars')
-      await client.javaPlugins.add({ source: path, extending }, options)
+      await client.javaPlugins.add(
+        { source: path, extending, repository: repository.trim() || undefined },
+        options,
+      )
       await client.javaPlugins.control({ ...cluster, action: 'start' })
     },
     onSuccess: () => {
@@ -125,6 +134,15 @@ function AddDialog({
       <p className="mono connector-trace">
         {typeof source === 'string' ? source : `${source.name} (${formatBytes(source.size)})`}
       </p>
+      {hasRepository && (
+        <TextField
+          label="Maven repository, if it is not on Maven Central"
+          placeholder="https://repo.example.com/maven"
+          isData
+          value={repository}
+          onChange={setRepository}
+        />
+      )}
       {setup !== undefined && setup.downloadBytes > 0 && (
         <p>
           The first plugin also downloads Kafka Connect ({formatBytes(setup.downloadBytes)}) with your Maven.

@@ -3,6 +3,7 @@ import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
 import { type JavaPlugin, type JavaStatus } from '#contract/java-plugins'
 import { plural } from '#contract/logic/format-number'
+import { TESTED_PLUGINS } from '#contract/logic/tested-plugins'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
@@ -14,7 +15,7 @@ import { PlainTable } from '../../../ui/plain-table.tsx'
 import { Section } from '../../../ui/section.tsx'
 import { describeClass, matchesSearch } from '../catalogue/connector-kinds.ts'
 import { shortClassName } from '../connector-state.tsx'
-import { AddPlugin } from './add-plugin.tsx'
+import { AddDialog, AddPlugin } from './add-plugin.tsx'
 import { JavaWorkerBar } from './java-worker-bar.tsx'
 
 type Choose = (className: string) => void
@@ -31,6 +32,16 @@ export function JavaPlugins({
   const plugins = status.plugins.filter(({ source, classes }) =>
     matchesSearch(search, [source, ...classes.map(({ name }) => name)]),
   )
+  const [addedSource, setAddedSource] = useState<string | null>(null)
+  const offers = TESTED_PLUGINS.filter(
+    ({ title, summary, source, classPrefix }) =>
+      matchesSearch(search, [title, summary, source, classPrefix]) &&
+      !status.plugins.some(({ classes }) =>
+        classes.some(
+          ({ name, type }) => (type === 'source' || type === 'sink') && name.startsWith(classPrefix),
+        ),
+      ),
+  )
   return (
     <Section
       title="Java plugins"
@@ -45,6 +56,33 @@ export function JavaPlugins({
           ))}
         </PlainTable>
       )}
+      {offers.length > 0 && (
+        <PlainTable
+          label="Tested plugins"
+          className="java-plugins"
+          headers={['Tested, from Maven Central', '', '']}
+        >
+          {offers.map(({ title, summary, source }) => (
+            <tr key={source}>
+              <td>
+                {title}
+                <div className="mono muted">{source}</div>
+              </td>
+              <td data-wraps className="secondary">
+                {summary}
+              </td>
+              <td>
+                <div className="row java-plugin-actions">
+                  <Button isSmall aria-label={`Get ${title}`} onClick={() => setAddedSource(source)}>
+                    Get
+                  </Button>
+                </div>
+              </td>
+            </tr>
+          ))}
+        </PlainTable>
+      )}
+      {addedSource !== null && <AddDialog source={addedSource} onClose={() => setAddedSource(null)} />}
     </Section>
   )
 }

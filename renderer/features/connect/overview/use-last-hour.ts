@@ -4,7 +4,9 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnectCluster } from '../connect-cluster.ts'
 
-const POINT_COUNT = 240
+/** The history has no points of less than 20 seconds. */
+const POINT_COUNT = 180
+const POINT_MS = HOUR_MS / POINT_COUNT
 const REFRESH_MS = 10_000
 
 export type LastHour = ReturnType<typeof useLastHour>
@@ -16,12 +18,13 @@ export function useLastHour(topics: readonly string[], groupId: string | null) {
   return useQuery({
     queryKey: [...connectionKey(connectionId), 'connectorHour', topics, groupId],
     queryFn: async ({ signal }) => {
-      const toMs = Date.now()
+      const nowMs = Date.now()
+      // The rates come without times. With whole points, the service neither widens nor moves them.
+      const toMs = Math.ceil(nowMs / POINT_MS) * POINT_MS
       const range = { connectionId, fromMs: toMs - HOUR_MS, toMs, pointCount: POINT_COUNT }
       return {
-        timesMs: Array.from(
-          { length: POINT_COUNT },
-          (_, index) => range.fromMs + ((index + 1) * HOUR_MS) / POINT_COUNT,
+        timesMs: Array.from({ length: POINT_COUNT }, (_, index) =>
+          Math.min(nowMs, range.fromMs + (index + 1) * POINT_MS),
         ),
         topicRates:
           topics.length === 0
