@@ -63,11 +63,12 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
   }),
   clusterTool({
     name: 'change_connector',
-    description: `Creates, updates, pauses, resumes, stops, restarts or deletes a connector. An update keeps the settings that you omit. ${STAGING_TEXT}`,
+    description: `Creates, updates, pauses, resumes, stops, restarts or deletes a connector, or has change capture read tables again (snapshot). An update keeps the settings that you omit. ${STAGING_TEXT}`,
     effect: 'destroy',
     input: {
       connector: ConnectorName,
-      action: z.enum(['create', 'update', 'pause', 'resume', 'stop', 'restart', 'delete']),
+      action: z.enum(['create', 'update', 'pause', 'resume', 'stop', 'restart', 'delete', 'snapshot']),
+      tables: z.array(z.string().min(1)).optional().describe('For snapshot, such as public.orders'),
       settings: settings.describe('For create and update; null removes a setting'),
       connectUrl,
       dryRun,
@@ -77,6 +78,10 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
       const base = { connector, connectUrl: input.connectUrl }
       const toChange = async (): Promise<ClusterChange> => {
         if (action === 'restart') return { type: 'restartConnector', ...base, tasks: 'all' }
+        if (action === 'snapshot') {
+          if (!input.tables?.length) throw new AppError('invalid-input', 'A snapshot needs tables.')
+          return { type: 'connectorSnapshot', ...base, tables: input.tables }
+        }
         if (action === 'delete') return { type: 'deleteConnector', ...base }
         if (action === 'update')
           return { type: 'saveConnector', ...base, config: await mergeSettings(target, input) }
