@@ -251,7 +251,7 @@ describe('Java plugins', {
       })
       await connect.put('from-mongo', {
         'connector.class': 'io.debezium.connector.mongodb.MongoDbConnector',
-        'mongodb.connection.string': uri,
+        'mongodb.connection.string': `${uri}&replicaSet=test`,
         'topic.prefix': 'mongo',
       })
       await expect
