@@ -180,18 +180,20 @@ const restart = changeCommand({
 })
 
 const snapshot = changeCommand({
-  usage: 'snapshot <connector> [tables...]',
+  usage: 'snapshot <connector> <tables...>',
   summary: 'read captured tables again while the stream goes on; describe lists those that are not done',
-  examples: ['connectors snapshot shop-db public.refunds', 'connectors snapshot shop-db --cancel'],
-  flags: { ...URL_FLAGS, cancel: switchFlag('cancel the snapshots that are not done') },
-  run: (call) => {
-    const tables = call.args.slice(1)
-    if (call.flags.cancel !== (tables.length === 0))
-      throw new UsageError('Name the tables, or pass only --cancel.')
-    return applyChanges(call, [
-      { type: 'connectorSnapshot', ...connectorOf(call), tables: call.flags.cancel ? null : tables },
-    ])
-  },
+  examples: ['connectors snapshot shop-db public.refunds'],
+  flags: URL_FLAGS,
+  run: (call) =>
+    applyChanges(call, [{ type: 'connectorSnapshot', ...connectorOf(call), tables: call.args.slice(1) }]),
+})
+
+const cancelSnapshots = changeCommand({
+  usage: 'cancel-snapshots <connector>',
+  summary: 'cancel the snapshots of single tables that are not done',
+  examples: ['connectors cancel-snapshots shop-db'],
+  flags: URL_FLAGS,
+  run: (call) => applyChanges(call, [{ type: 'connectorSnapshot', ...connectorOf(call), tables: null }]),
 })
 
 const remove = changeCommand({
@@ -256,6 +258,7 @@ export const connectors: CommandGroup = {
     stateCommand('stop', 'STOPPED', 'end the tasks of a connector, so that its offsets can be changed'),
     restart,
     snapshot,
+    cancelSnapshots,
     remove,
     offsets,
     setOffset,
