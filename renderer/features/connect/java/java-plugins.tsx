@@ -60,11 +60,11 @@ export function JavaPlugins({
         <PlainTable
           label="Tested plugins"
           className="java-plugins"
-          headers={['Tested, from Maven Central', '', '']}
+          headers={['Tested, from Maven Central', 'Use', '']}
         >
           {offers.map(({ title, summary, source }) => (
             <tr key={source}>
-              <td>
+              <td data-wraps>
                 {title}
                 <div className="mono muted">{source}</div>
               </td>
