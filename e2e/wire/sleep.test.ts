@@ -37,7 +37,8 @@ it('expires no broker, member or transaction for the time in which it did not ru
   const client = new KafkaClient({ bootstrapServers: brokers, clientId: 'test', runtime: systemRuntime })
   await client.admin.createTopics([{ name: 'orders', partitionCount: 3, replicationFactor: 3 }])
 
-  const kcat = spawn(KCAT, ['-b', brokers.join(), '-uq', '-G', 'c', '-o', 'beginning', 'orders'])
+  // Without -E, kcat exits when no broker has answered for a minute.
+  const kcat = spawn(KCAT, ['-b', brokers.join(), '-uqE', '-G', 'c', '-o', 'beginning', 'orders'])
   onTestFinished(() => void kcat.kill('SIGKILL'))
   let kcatOutput = ''
   kcat.stdout.on('data', (text) => (kcatOutput += text))
