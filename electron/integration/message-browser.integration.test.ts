@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import {
@@ -84,6 +84,8 @@ const recordValues = (events: readonly ScanEvent[]) =>
 async function scanValues(topic: string, overrides: Partial<ScanInput> = {}): Promise<string[]> {
   const events: ScanEvent[] = []
   for await (const event of messagesService.scan(scanInput(topic, overrides), context())) events.push(event)
+  const progress = events.findLast((event) => event.type === 'progress')
+  expect(progress?.partitions.flatMap(({ error }) => error ?? [])).toEqual([])
   return recordValues(events)
 }
 
@@ -307,15 +309,20 @@ describe('a scan of a topic that cannot be read completely', () => {
 
 describe('a value of 100 MB', () => {
   it('has a short preview, and is streamed in small chunks', async () => {
+    // On a busy machine, the append takes longer than the broker session of the profile `fast`.
+    const patient = await startCluster({ brokers: 1, configs: { 'broker.session.timeout.ms': 600_000 } })
+    onTestFinished(() => patient.stop())
+    const patientId = await saveConnection(connections, patient.bootstrap, 'ask')
+    const writer = connections.client(patientId)
     const configs = new Map([['max.message.bytes', '104000000']])
-    await client.admin.createTopics([{ name: 'huge', partitionCount: 1, replicationFactor: 1, configs }])
+    await writer.admin.createTopics([{ name: 'huge', partitionCount: 1, replicationFactor: 1, configs }])
     const value = 'line of text\n'.repeat(100_000_000 / 13)
-    const producer = client.producer({ lingerMs: 0, maxBufferedBytes: 2 * value.length })
+    const producer = writer.producer({ lingerMs: 0, maxBufferedBytes: 2 * value.length })
     await producer.send({ topic: 'huge', partition: 0, key: null, value: Buffer.from(value) })
     await producer.close()
-    const [preview = ''] = await scanValues('huge')
+    const [preview = ''] = await scanValues('huge', { connectionId: patientId })
     expect(preview).toBe(value.slice(0, PREVIEW_CHARACTERS))
-    const recordAddress = { connectionId, topic: 'huge', topicId: null, partition: 0, offset: 0 }
+    const recordAddress = { connectionId: patientId, topic: 'huge', topicId: null, partition: 0, offset: 0 }
     const { value: valuePrefix } = await messagesService.get(recordAddress, context())
     expect(valuePrefix).toMatchObject({ kind: 'text', isPartial: true, sizeBytes: value.length })
     expect(value.startsWith(valuePrefix.text ?? 'no text')).toBe(true)
