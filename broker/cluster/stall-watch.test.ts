@@ -12,6 +12,18 @@ it('reports a pause once all running nodes have seen it', () => {
   expect(stallAll(new StallWatch(), 0, 60_000)).toEqual({ kind: 'pause', atMs: 900, durationMs: 60_000 })
 })
 
+it('reports a pause among short stalls, and with a node that reports late', () => {
+  const watch = new StallWatch()
+  const reports = [
+    [2, 0, 600],
+    [1, 100, 60_000],
+    [1, 1_500, 700],
+    [2, 9_000, 60_000],
+  ] as const
+  for (const [nodeId, atMs, durationMs] of reports) watch.add({ nodeId, atMs, durationMs }, NODES)
+  expect(watch.latest).toEqual({ kind: 'pause', atMs: 9_000, durationMs: 60_000 })
+})
+
 it('ignores stalls of single nodes', () => {
   const watch = new StallWatch()
   for (let round = 0; round < 9; round += 1)

@@ -37,16 +37,19 @@ export class StallWatch {
     nodes: readonly { readonly nodeId: number; readonly state: string }[],
   ): ClusterStall | null {
     const { atMs } = report
-    this.#reports.set(nodeId, report)
-    const durationsMs = nodes
-      .filter(({ state }) => state === 'running')
-      .map((node) => {
-        const other = this.#reports.get(node.nodeId)
-        return other !== undefined && atMs - other.atMs <= SAME_STALL_MS ? other.durationMs : 0
-      })
+    // A starved node reports late, and the others stall again meanwhile. Neither may hide a pause.
+    const lengthOf = (id: number) => {
+      const other = this.#reports.get(id)
+      return other && atMs - other.atMs <= Math.max(SAME_STALL_MS, other.durationMs / 2)
+        ? other.durationMs
+        : 0
+    }
+    if (lengthOf(nodeId) < Math.max(MIN_PAUSE_MS, report.durationMs)) this.#reports.set(nodeId, report)
+    const durationsMs = nodes.filter(({ state }) => state === 'running').map((node) => lengthOf(node.nodeId))
     const durationMs = Math.round(Math.min(report.durationMs, ...durationsMs))
     if (durationMs === 0) return null
-    this.#reports.clear()
+    for (const [id, other] of this.#reports)
+      if (durationMs >= MIN_PAUSE_MS || other.durationMs < MIN_PAUSE_MS) this.#reports.delete(id)
     const stall: ClusterStall | null =
       durationMs >= MIN_PAUSE_MS ? { kind: 'pause', atMs, durationMs } : this.#addShortStall(atMs, durationMs)
     this.latest = stall ?? this.latest
