@@ -1,6 +1,11 @@
 /** The applications of a cluster, and the faults that a local cluster causes for them. */
 import { z } from 'zod'
-import type { ApplicationDetail, ClientList, RequestList } from '#broker/applications/model/application'
+import type {
+  ApplicationDetail,
+  Assignment,
+  ClientList,
+  RequestList,
+} from '#broker/applications/model/application'
 import {
   type FaultAction,
   type FaultMatch,
@@ -55,6 +60,13 @@ export const clients = {
     doc: 'The YAML file with the least permissions that the application has used.',
     input: OfClient.extend({ kind: AclFileKind }),
     output: z.string(),
+    errors: READ_ERRORS,
+  }),
+  assign: mutation({
+    doc: 'Joins or splits applications.',
+    effect: 'local-setting',
+    input: Cluster.extend({ assignment: z.custom<Assignment>(isObject) }),
+    output: z.object({}),
     errors: READ_ERRORS,
   }),
   forget: mutation({

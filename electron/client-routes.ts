@@ -1,6 +1,7 @@
 /** The routes of the control port that see and break applications. Bodies and answers are plain JSON. */
 import type { ApplicationLab } from '#broker/applications/model/application-lab'
 import { FaultError } from '#broker/applications/model/fault'
+import { parseAssignment } from '#broker/applications/model/parse-assignment'
 import {
   parseFaultAction,
   parseFaultRule,
@@ -43,9 +44,12 @@ export function createClientRoutes({ clients, faults }: ApplicationLab): HttpRou
       clients.survive(request.param('name'), parseSurvivalOptions(await request.json()), request.signal),
     ),
     route('GET', '/clients/{name}/runs', async (request) => ({
-      runs: clients.runs().filter(({ client }) => client === request.param('name')),
+      runs: clients.runs(request.param('name')),
     })),
     route('POST', '/clients/{name}/crashed', () => clients.confirmCrash().then(() => ({}))),
+    route('POST', '/assignments', async (request) =>
+      clients.assign(parseAssignment(await request.json())).then(() => clients.list()),
+    ),
     route('GET', '/faults', listRules),
     route('POST', '/faults', async (request) => {
       const body = await request.json()

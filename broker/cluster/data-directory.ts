@@ -24,11 +24,21 @@ const PORTS_FILE = 'ports.json'
 /** The file that stores the broker ids. It is written only when a broker is added or removed. */
 const BROKERS_FILE = 'brokers.json'
 
+/** The file that stores which clients the user has assigned to which application. */
+const APPLICATIONS_FILE = 'applications.json'
+const APPLICATIONS_VERSION = 1
+
 /** The subdirectory with the passwords and certificates of a secured cluster. */
 export const SECURITY_FOLDER = 'security'
 
 /** Files and subdirectories that belong to the cluster, except the lock file and the node directories. */
-const CLUSTER_FILES: readonly string[] = [DESCRIPTION_FILE, PORTS_FILE, BROKERS_FILE, SECURITY_FOLDER]
+const CLUSTER_FILES: readonly string[] = [
+  DESCRIPTION_FILE,
+  PORTS_FILE,
+  BROKERS_FILE,
+  APPLICATIONS_FILE,
+  SECURITY_FOLDER,
+]
 
 /** What the services beside the brokers and the demo store (`start-services.ts`). It has no meaning without the topics. */
 export const SERVICE_FILES: readonly string[] = [
@@ -126,6 +136,21 @@ export class DataDirectory {
   /** Stores the broker ids after a broker was added or removed. */
   storeBrokerIds(brokerCount: number, brokerIds: readonly number[]): void {
     replaceFileAtomically(path.join(this.path, BROKERS_FILE), JSON.stringify({ brokerCount, brokerIds }))
+  }
+
+  /** Returns the application for each assigned client. A file of another version counts as empty. */
+  storedAssignments(): [string, string][] {
+    const { version, assignments } = this.#readJsonFile(APPLICATIONS_FILE)
+    if (version !== APPLICATIONS_VERSION || !Array.isArray(assignments)) return []
+    return assignments.filter(
+      (pair) => Array.isArray(pair) && pair.length === 2 && pair.every((name) => typeof name === 'string'),
+    )
+  }
+
+  /** Replaces the stored assignments. */
+  storeAssignments(assignments: ReadonlyMap<string, string>): void {
+    const text = JSON.stringify({ version: APPLICATIONS_VERSION, assignments: [...assignments] })
+    replaceFileAtomically(path.join(this.path, APPLICATIONS_FILE), text)
   }
 
   /** @deprecated Use `storedPort`. */

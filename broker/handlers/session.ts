@@ -87,6 +87,11 @@ export class Session {
   }
 
   /** False if the broker has no authorizer. */
+  get isSuperUser(): boolean {
+    return this.#access?.isSuperUser(this.#requester) ?? false
+  }
+
+  /** False if the broker has no authorizer. */
   get hasAuthorizer(): boolean {
     return this.#access !== null
   }

@@ -21,9 +21,12 @@ const registries = new WeakMap<object, HttpEndpoint>()
 export function attachLab(cluster: LocalCluster, observers: Observers): void {
   // Killing every node is a fault like any other, and ends nothing.
   const isStopped = () => cluster.state === 'stopped' && !cluster.nodes.some(({ isKilled }) => isKilled)
+  for (const [name, application] of cluster.directory.storedAssignments())
+    observers.assignments.set(name, application)
   const lab: ApplicationLab = createLab(observers, {
     files: counterFiles,
     isStopped,
+    storeAssignments: (assignments) => cluster.directory.storeAssignments(assignments),
     openAuditor: async () => auditors.get(lab)?.() ?? null,
     openRegistry: async () => {
       const { RegistryClient } = await import('../registry-client/registry-client.ts') // few clusters need it

@@ -27,6 +27,10 @@ export class AccessControl {
     this.#authorizer = new Authorizer(settings, [])
   }
 
+  isSuperUser({ principal }: Requester): boolean {
+    return this.#settings.superUsers.has(principal)
+  }
+
   replaceAcls(acls: Iterable<Acl>): void {
     this.#authorizer = new Authorizer(this.#settings, acls)
   }

@@ -1,6 +1,7 @@
 /** The pages of Clients, with a careless kafkajs application. */
 
 import { spawn } from 'node:child_process'
+import fs from 'node:fs'
 import path from 'node:path'
 import { Kafka, logLevel, Partitioners } from 'kafkajs'
 import { scaleTimeout } from '#broker/testing/time-limits'
@@ -99,6 +100,52 @@ test('sees an application, breaks it, and shows the damage with its fix', async 
   } finally {
     await stopApplication()
   }
+})
+
+test('joins two clients, splits them again, and saves an accepted finding', async ({ loupe: { page } }) => {
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).first().click()
+  const assignTo = async (name: string) => {
+    await page.getByRole('textbox', { name: 'Application' }).fill(name)
+    await saveScreenshotVariants(page, 'client-assign')
+    await click('Assign')
+  }
+  await waitForLocalCluster(page)
+  const address = await readBrokerAddress(page)
+  await withKafkaClient(address, (client) => createTopic(client, { name: 'samples', values: [] }))
+  for (const clientId of ['meter', 'kafkajs']) {
+    const kafka = new Kafka({
+      clientId,
+      brokers: [address],
+      logLevel: logLevel.NOTHING,
+      connectionTimeout: SLOW.timeout,
+    })
+    const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner })
+    await producer.connect()
+    await producer.send({ topic: 'samples', acks: 1, messages: [{ value: clientId }] })
+    await producer.disconnect()
+  }
+  await goTo(page, 'Clients')
+  await page.getByRole('link', { name: 'kafkajs', exact: true }).last().click()
+  await expect(page.getByText('kafkajs is a default client id')).toBeVisible()
+  await page.getByRole('tab', { name: 'Details' }).click()
+  await click('Join or rename…')
+  await assignTo('meter')
+  await expect(page.getByRole('heading', { name: 'meter' })).toBeVisible()
+  await click('Mute')
+  await click('Accept the muted for CI…')
+  await page.getByRole('textbox', { name: /acks=1/ }).fill('A lost sample does no harm')
+  await saveScreenshotVariants(page, 'client-accept')
+  const [download] = await Promise.all([page.waitForEvent('download'), click('Save file')])
+  expect(JSON.parse(fs.readFileSync(await download.path(), 'utf8')).accepted).toEqual([
+    { kind: 'acks-1', client: 'meter', subject: 'samples', reason: 'A lost sample does no harm' },
+  ])
+  await page.keyboard.press('Escape')
+  await page.getByRole('tab', { name: 'Details' }).click()
+  await expect(page.getByRole('row', { name: /samples Writes 2/ })).toBeVisible()
+  await expectAccessible(page)
+  await saveScreenshotVariants(page, 'client-parts')
+  await click('Let Loupe decide again')
+  await expect(page.getByRole('row', { name: /samples Writes 1/ })).toBeVisible()
 })
 
 test('says that it does not know a client', async ({ loupe: { page } }) => {

@@ -15,7 +15,7 @@ import type { Backend } from './call.ts'
 const MAX_RUN_MS = 6 * HOUR_MS
 
 export interface ReachedLab {
-  readonly clients: Pick<Clients, 'describe' | 'requests' | 'survive'> & {
+  readonly clients: Pick<Clients, 'describe' | 'requests' | 'survive' | 'assign'> & {
     list(): Promise<ClientList & { readonly isObserved?: boolean }>
     runs(client: string): readonly SurvivalRun[] | Promise<readonly SurvivalRun[]>
     confirmCrash(client: string): Promise<unknown>
@@ -46,6 +46,7 @@ export function reachLab(
       list: () => clients.list({ connectionId }, options),
       describe: (client) => clients.describe({ connectionId, client }, options),
       requests: (query) => clients.requests({ connectionId, ...query }, options),
+      assign: async (assignment) => void (await clients.assign({ connectionId, assignment }, options)),
       survive: (client, run) => clients.survive({ ...change, client, ...run }, options),
       runs: (client) => clients.runs({ connectionId, client }, options),
       confirmCrash: () => clients.confirmCrash({ connectionId }, options),
@@ -85,6 +86,7 @@ function reachControlPort(controlPort: ControlPort, options: LabAddress['options
       list: () => call('clients'),
       describe: (client) => call(pathOf(client)),
       requests: ({ client }) => call(`${pathOf(client)}/requests`),
+      assign: async (body) => void (await call('assignments', { body })),
       survive: (client, body = {}) => call(`${pathOf(client)}/survive`, { body, timeoutMs: MAX_RUN_MS }),
       runs: async (client) => (await call<{ runs: SurvivalRun[] }>(`${pathOf(client)}/runs`)).runs,
       confirmCrash: (client) => call(`${pathOf(client)}/crashed`, { body: {} }),

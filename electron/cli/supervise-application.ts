@@ -22,8 +22,13 @@ export async function superviseApplication<Result>(
   run: () => Promise<Result>,
 ): Promise<Result> {
   const { command, client, clients, signal } = options
+  // Until all its clients have connected, the application can have another name, and only `describe` finds it.
   const isConnected = async () =>
-    (await clients.list()).clients.some(({ name, connectionCount }) => name === client && connectionCount > 0)
+    (await clients.list()).clients.some(({ isOwn, connectionCount }) => !isOwn && connectionCount > 0) &&
+    clients.describe(client).then(
+      ({ connectionCount }) => connectionCount > 0,
+      () => false, // it has not connected yet, and `list` has reported any other failure
+    )
   if (await isConnected())
     throw new AppError(
       'invalid-input',

@@ -1,19 +1,24 @@
+import { assert } from '../../base/assert.ts'
+import { describeError } from '../../base/logger.ts'
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../base/units.ts'
 import type { KafkaClient } from '../../client/index.ts'
 import { ServiceError } from '../../http/service-error.ts'
 import type { RegistryClient } from '../../registry-client/registry-client.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { compareFindings } from '../findings/list-findings.ts'
+import { ApplicationRecord } from '../ledger/application-record.ts'
 import {
   describeApplication,
   listApplicationGaps,
   summarizeApplication,
 } from '../ledger/describe-application.ts'
-import { MAX_LISTED_REQUESTS } from '../model/application.ts'
+import { type Assignment, MAX_LISTED_REQUESTS } from '../model/application.ts'
 import type { ApplicationLab, Clients } from '../model/application-lab.ts'
-import { STREAMS_PART, toApplicationName } from '../model/client-name.ts'
+import { toApplicationName } from '../model/client-name.ts'
 import { type FaultAction, FaultError } from '../model/fault.ts'
+import { parseAssignment } from '../model/parse-assignment.ts'
 import { parseFaultAction, parseSurvivalOptions } from '../model/parse-fault.ts'
+import { applyAssignment } from './assignments.ts'
 import type { Observers } from './observers.ts'
 import { type CounterFiles, findMatchWarning, RuleBook } from './rule-book.ts'
 import { runAction } from './run-action.ts'
@@ -26,6 +31,7 @@ const MAX_RUNS = 20
 export interface LabCluster {
   readonly files: CounterFiles
   isStopped(): boolean
+  storeAssignments(assignments: ReadonlyMap<string, string>): void
   openClient(): KafkaClient
   /** Resolves with null if the services of the app are missing, which have the SQL engine. */
   openAuditor(): Promise<OpenAuditor | null>
@@ -40,11 +46,18 @@ export function createLab(observers: Observers, cluster: LabCluster): Applicatio
   const requireRunning = () => {
     if (cluster.isStopped()) throw new FaultError('cluster-error', 'The cluster is stopped. Start it first.')
   }
-  const act = async (action: FaultAction, application?: string) => {
+  const requireNoRun = () => {
+    if (runners[0]?.report.verdict === 'running')
+      throw new FaultError(
+        'cluster-error',
+        `A run against ${runners[0].report.client} is in progress. Wait for it, or stop it.`,
+      )
+  }
+  const act = async (action: FaultAction, ids?: ReadonlySet<string>) => {
     requireRunning()
     const client = cluster.openClient()
     try {
-      return await runAction(client, action, { clock: observers.clock, application })
+      return await runAction(client, action, { clock: observers.clock, ids })
     } catch (cause) {
       if (!(cause instanceof KafkaError)) throw cause
       throw new FaultError(
@@ -60,14 +73,9 @@ export function createLab(observers: Observers, cluster: LabCluster): Applicatio
     const options = parseSurvivalOptions(input ?? {})
     requireRunning()
     await observers.sync()
-    const application = requireApplication(observers, client)
-    if (application.isOwn)
-      throw new FaultError('invalid-input', `${client} is a part of Loupe, which faults never touch.`)
-    if (runners[0]?.report.verdict === 'running')
-      throw new FaultError(
-        'cluster-error',
-        `A run against ${runners[0].report.client} is in progress. Wait for it, or stop it.`,
-      )
+    requireNoRun()
+    const { applications } = observers.ledger
+    const application = pinApplication(observers, client)
     const runner = new SurvivalRunner({
       ...options,
       application,
@@ -80,19 +88,37 @@ export function createLab(observers: Observers, cluster: LabCluster): Applicatio
         given: options.rule ?? {},
       }),
       writeNewSchema: (topic) => tryNewSchema(cluster, { topic, nowMs: observers.clock.nowMs() }),
-      act: (action) => act(action, application.name),
+      act: (action) => act(action, application.aliases),
     })
     if (runners.unshift(runner) > MAX_RUNS) runners.pop()
     const stop = () => runner.stop()
     if (signal?.aborted) stop()
     signal?.addEventListener('abort', stop)
-    return runner.run().finally(() => signal?.removeEventListener('abort', stop))
+    return runner.run().finally(() => {
+      applications.unpin()
+      signal?.removeEventListener('abort', stop)
+    })
   }
   return {
     clients: {
       ...createReaders(observers),
       survive,
-      runs: () => runners.map(({ report }) => report),
+      runs: (client) =>
+        runners
+          .filter(
+            ({ application }) =>
+              (client ?? application.name) === application.name ||
+              (application.aliases.has(toApplicationName(client ?? '')) &&
+                !observers.ledger.applications.get(client ?? '')),
+          )
+          .map(({ report }) => report),
+      assign: async (input) => {
+        const assignment = parseAssignment(input)
+        await observers.sync()
+        requireNoRun()
+        assign(observers, assignment, cluster)
+        await observers.sync()
+      },
       stopRun: () => runners[0]?.stop(),
       confirmCrash: async () => runners[0]?.confirmCrash(),
       forget: async () => {
@@ -114,6 +140,22 @@ export function createLab(observers: Observers, cluster: LabCluster): Applicatio
       findWarning: (match) => findMatchWarning(match, observers.ledger),
     },
   }
+}
+
+function assign(observers: Observers, assignment: Assignment, cluster: LabCluster): void {
+  const { assignments, ledger } = observers
+  const next = applyAssignment(assignments, assignment, ledger.applications)
+  try {
+    cluster.storeAssignments(next)
+  } catch (cause) {
+    throw new FaultError('cluster-error', `The assignment cannot be saved: ${describeError(cause)}`, {
+      cause,
+    })
+  }
+  assignments.clear()
+  for (const [name, application] of next) assignments.set(name, application)
+  ledger.applications.regroup()
+  observers.onReport()
 }
 
 async function tryNewSchema(
@@ -140,7 +182,7 @@ function createReaders(observers: Observers): Pick<Clients, 'list' | 'describe' 
       const { gaps } = await observers.sync()
       const { ledger } = observers
       const nowMs = observers.clock.nowMs()
-      const applications = [...ledger.applications.values()].filter(
+      const applications = ledger.applications.all.filter(
         (each) => each.isConnected || each.lastAtMs >= nowMs - periodMs,
       )
       const clients = applications
@@ -155,9 +197,14 @@ function createReaders(observers: Observers): Pick<Clients, 'list' | 'describe' 
     describe: async (client, { periodMs = 5 * MINUTE_MS } = {}) => {
       checkPeriod(periodMs)
       const { gaps } = await observers.sync()
-      const application = requireApplication(observers, client)
+      const found = requireApplications(observers, client)
+      const application = found.length === 1 && found[0] ? found[0] : addTogether(client, found)
       const view = { application, ledger: observers.ledger, nowMs: observers.clock.nowMs(), periodMs: DAY_MS }
-      return { ...describeApplication(view, periodMs), gaps: [...gaps, ...listApplicationGaps(application)] }
+      return {
+        ...describeApplication(view, periodMs),
+        ...(found.length > 1 && { caveat: `${describeSharing(client, found)} This is their sum.` }),
+        gaps: [...gaps, ...listApplicationGaps(application)],
+      }
     },
     requests: async (query) => {
       if (!observers.keepsRequests)
@@ -165,21 +212,48 @@ function createReaders(observers: Observers): Pick<Clients, 'list' | 'describe' 
           'cluster-error',
           'This cluster keeps no requests. Start it with --keep-requests, or with the option keepRequests.',
         )
-      const { requests, gaps } = await observers.sync({ ...query, client: toApplicationName(query.client) })
-      requireApplication(observers, query.client)
+      await observers.sync()
+      const parts = requireApplications(observers, query.client).flatMap((each) => [...each.parts.keys()])
+      const { requests, gaps } = await observers.sync({ ...query, parts })
       return { requests: requests.sort((a, b) => b.atMs - a.atMs).slice(0, MAX_LISTED_REQUESTS), gaps }
     },
   }
 }
 
-function requireApplication({ ledger }: Observers, client: string) {
-  // `count-admin` has been the name of a part of the Kafka Streams application `count`.
-  const application = [client, toApplicationName(client), client.replace(STREAMS_PART, '')]
-    .map((name) => ledger.applications.get(name))
-    .find((each) => each !== undefined)
-  if (application === undefined)
+/** A client id can stand for several applications. */
+function requireApplications({ ledger }: Observers, client: string): ApplicationRecord[] {
+  const applications = ledger.applications.find(client)
+  if (applications.length === 0)
     throw new FaultError('not-found', `The brokers have not seen a client named ${client}.`)
+  return applications
+}
+
+/** Returns the one application of a run. The caller must call `unpin`. */
+function pinApplication(observers: Observers, client: string): ApplicationRecord {
+  const found = requireApplications(observers, client)
+  const connected = found.filter(({ isConnected }) => isConnected)
+  const applications = connected.length > 0 ? connected : found
+  if (applications.some(({ isOwn }) => isOwn))
+    throw new FaultError('invalid-input', `${client} is a part of Loupe, which faults never touch.`)
+  if (new Set(applications.flatMap(({ logins }) => logins)).size > 1)
+    throw new FaultError('invalid-input', `${describeSharing(client, applications)} Name one of them.`)
+  const application = observers.ledger.applications.pin(applications)
+  assert(application !== null, 'the parts of an application stay in one')
   return application
+}
+
+function describeSharing(client: string, applications: readonly ApplicationRecord[]): string {
+  return `${applications.length} applications use the client id ${client}: ${applications.map(({ name }) => name).join(', ')}.`
+}
+
+function addTogether(name: string, applications: readonly ApplicationRecord[]): ApplicationRecord {
+  const sum = new ApplicationRecord(name)
+  for (const application of applications) sum.absorb(application)
+  sum.setParts(
+    name,
+    applications.flatMap(({ parts }) => [...parts.values()]),
+  )
+  return sum
 }
 
 function checkPeriod(periodMs: number): void {

@@ -1,5 +1,5 @@
 /** The verdicts of a run. "Survived" needs evidence: an audit, or for a refused write the records that came again. */
-import { listFixes } from '../findings/fixes.ts'
+import { type FixTarget, listFixes } from '../findings/fixes.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import type { ProgressEvent } from '../ledger/progress.ts'
 import { countOf } from '../model/describe-fault.ts'
@@ -8,7 +8,7 @@ import type { LossExplanation, SurvivalRow, SurvivalRun } from '../model/fault.t
 /** What the brokers and the audit saw around one fault. */
 export interface FaultFacts
   extends Pick<SurvivalRow, 'fault' | 'audit' | 'duplicateCount' | 'readAgainCount' | 'recoveryMs'> {
-  readonly application: Pick<ApplicationRecord, 'name' | 'software' | 'isConnected' | 'tallies'>
+  readonly application: FixTarget & Pick<ApplicationRecord, 'isConnected'>
   readonly uncheckedReason: string | null
   readonly unansweredCount: number
   readonly refusedCount: number

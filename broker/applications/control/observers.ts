@@ -1,12 +1,12 @@
 import type { Clock } from '../../base/clock.ts'
 import { SECOND_MS } from '../../base/units.ts'
 import { Ledger } from '../ledger/ledger.ts'
-import type { RequestQuery } from '../model/application.ts'
 import type {
   ArmedRule,
   ConnectObserver,
   ObserverCommand,
   ObserverReport,
+  PartQuery,
   SyncAnswer,
 } from '../model/messages.ts'
 
@@ -18,10 +18,13 @@ type Observer = Parameters<ConnectObserver>[0] & {
 
 /** The supervisor's channels to the brokers and the registry. Their reports go into the ledger. */
 export class Observers {
-  ledger = new Ledger()
+  /** The application for a part or a client id, as the user has chosen it. */
+  readonly assignments = new Map<string, string>()
+  ledger = new Ledger(this.assignments)
   readonly clock: Clock
   readonly keepsRequests: boolean
   onHit: (ruleId: number, atMs: number) => void = () => {}
+  onReport: () => void = () => {}
   readonly #observers = new Set<Observer>()
   #rules: readonly ArmedRule[] = []
   #syncCount = 0
@@ -40,7 +43,7 @@ export class Observers {
       close: () => {
         this.#observers.delete(observer)
         for (const resolve of observer.waiting.values()) resolve(null)
-        for (const application of this.ledger.applications.values()) application.dropConnections(observer)
+        this.ledger.dropConnections(observer)
       },
     }
   }
@@ -51,12 +54,12 @@ export class Observers {
   }
 
   forget(): void {
-    this.ledger = new Ledger()
+    this.ledger = new Ledger(this.assignments)
     this.#broadcast({ type: 'forget' })
   }
 
   /** Resolves when every observer has applied the earlier commands, and has reported all that it has seen. */
-  async sync(query?: RequestQuery) {
+  async sync(query?: PartQuery) {
     const observers = [...this.#observers]
     const answers = await Promise.all(
       observers.map(async (observer) => (observer.isReady() ? this.#ask(observer, query) : null)),
@@ -70,7 +73,7 @@ export class Observers {
     }
   }
 
-  #ask(observer: Observer, query: RequestQuery | undefined): Promise<SyncAnswer | null> {
+  #ask(observer: Observer, query: PartQuery | undefined): Promise<SyncAnswer | null> {
     this.#syncCount += 1
     const id = this.#syncCount
     return new Promise((resolve) => {
@@ -94,6 +97,7 @@ export class Observers {
       if (observation.type === 'duplicate' && !this.ledger.unansweredCounts.get(observation.batchId))
         this.#broadcast({ type: 'settled', batchId: observation.batchId })
     }
+    this.onReport()
     if (report.answer !== undefined) observer.waiting.get(report.answer.id)?.(report.answer)
   }
 

@@ -1,3 +1,4 @@
+import type { ApplicationRecord } from '../ledger/application-record.ts'
 import type { Ledger } from '../ledger/ledger.ts'
 import { toApplicationName } from '../model/client-name.ts'
 import { FaultError, type FaultMatch, type FaultRule, type NewFaultRule } from '../model/fault.ts'
@@ -16,7 +17,6 @@ export interface CounterFiles {
 
 interface Entry {
   readonly rule: ArmedRule
-  readonly isOfRun: boolean
   isOn: boolean
   hitCount: number
   lastHitAtMs: number | null
@@ -28,11 +28,14 @@ export class RuleBook {
   readonly #files: CounterFiles
   readonly #entries = new Map<number, Entry>()
   #lastId = 0
-  #pausedClient: string | null = null
+  /** The application of the current run. */
+  #tested: ApplicationRecord | null = null
+  #published = ''
 
   constructor(observers: Observers, files: CounterFiles) {
     this.#observers = observers
     this.#files = files
+    observers.onReport = () => this.#entries.size > 0 && this.#update()
     observers.onHit = (id, atMs) => {
       const entry = this.#entries.get(id)
       if (entry === undefined) return
@@ -68,8 +71,9 @@ export class RuleBook {
       id: this.#lastId,
       untilMs: forMs === undefined ? null : this.#observers.clock.nowMs() + forMs,
       counterFile: this.#files.create(),
+      isOfRun,
     }
-    const entry = { rule: armed, isOfRun, isOn: true, hitCount: 0, lastHitAtMs: null }
+    const entry = { rule: armed, isOn: true, hitCount: 0, lastHitAtMs: null }
     this.#entries.set(armed.id, entry)
     await this.#publish()
     return this.#describe(entry)
@@ -90,16 +94,28 @@ export class RuleBook {
   }
 
   /** Pauses the rules that can reach an application. Null ends the pause. */
-  async pauseFor(client: string | null): Promise<void> {
-    this.#pausedClient = client
+  async pauseFor(application: ApplicationRecord | null): Promise<void> {
+    this.#tested = application
     await this.#publish()
   }
 
   async #publish(): Promise<void> {
-    this.#observers.setRules(
-      [...this.#entries.values()].filter((entry) => this.#stateOf(entry) === 'on').map(({ rule }) => rule),
-    )
+    this.#update()
     await this.#observers.sync()
+  }
+
+  /** The brokers do not know applications, so each rule gets the current parts of its own. */
+  #update(): void {
+    const { applications } = this.#observers.ledger
+    const rules = [...this.#entries.values()]
+      .filter((entry) => this.#stateOf(entry) === 'on')
+      .map(({ rule }) => {
+        const application = rule.isOfRun ? this.#tested : applications.get(rule.match.client ?? '')
+        return { ...rule, parts: [...(application?.parts.keys() ?? [])].sort() }
+      })
+    const text = JSON.stringify(rules)
+    if (text !== this.#published) this.#observers.setRules(rules)
+    this.#published = text
   }
 
   #require(id: number): Entry {
@@ -108,12 +124,13 @@ export class RuleBook {
     return entry
   }
 
-  #stateOf({ rule: { match, trigger, untilMs }, isOn, isOfRun, hitCount }: Entry): FaultRule['state'] {
+  #stateOf({ rule: { match, trigger, untilMs, isOfRun }, isOn, hitCount }: Entry): FaultRule['state'] {
     if (hitCount === trigger?.times || (untilMs !== null && this.#observers.clock.nowMs() >= untilMs))
       return 'ended'
     if (!isOn) return 'off'
-    const paused = this.#pausedClient
-    return paused !== null && !isOfRun && toApplicationName(match.client ?? paused) === paused
+    if (this.#tested === null || isOfRun) return 'on'
+    const { name, aliases } = this.#tested
+    return (match.client ?? name) === name || aliases.has(toApplicationName(match.client ?? ''))
       ? 'paused'
       : 'on'
   }
@@ -141,9 +158,11 @@ export class RuleBook {
 export function findMatchWarning({ client, api, topic, group }: FaultMatch, ledger: Ledger): string | null {
   if (api === REGISTRY_API)
     return ledger.registryCalls.length > 0 ? null : 'No application has called the registry yet.'
-  const applications = [...ledger.applications.values()].filter(
+  const applications = ledger.applications.all.filter(
     ({ name, isOwn, instances }) =>
-      !isOwn && ((client ?? name) === name || instances.some(({ clientId }) => clientId === client)),
+      !isOwn &&
+      ((client ?? name) === name ||
+        instances.some(({ clientId }) => [clientId, toApplicationName(clientId)].includes(client ?? ''))),
   )
   const nobody = client === undefined ? 'No application has' : `${client} has not`
   if (applications.length === 0) return `${nobody} connected yet.`

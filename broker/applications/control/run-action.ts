@@ -13,11 +13,11 @@ const MAX_REWIND_ATTEMPTS = 5
 const MAX_LEADER_CHECKS = 100
 const LEADER_CHECK_INTERVAL_MS = 50
 
-/** Returns a sentence about what was done. A rebalance removes a member of `application`, if one is given. */
+/** Returns a sentence about what was done. A rebalance removes a member with one of the client `ids`, if they are given. */
 export async function runAction(
   client: KafkaClient,
   action: FaultAction,
-  { clock, application }: { readonly clock: Clock; readonly application?: string | undefined },
+  { clock, ids }: { readonly clock: Clock; readonly ids?: ReadonlySet<string> | undefined },
 ): Promise<string> {
   const { admin } = client
   switch (action.action) {
@@ -25,7 +25,7 @@ export async function runAction(
       const members = await listMembers(client, action.group)
       const member = members
         .toSorted((a, b) => b.assignment.length - a.assignment.length)
-        .find(({ clientId }) => application === undefined || toApplicationName(clientId) === application)
+        .find(({ clientId }) => ids?.has(toApplicationName(clientId)) ?? true)
       if (member === undefined)
         throw new FaultError('not-found', `The group ${action.group} has no member to remove.`)
       await admin.removeGroupMember(action.group, member)

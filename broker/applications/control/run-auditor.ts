@@ -104,7 +104,8 @@ export class RunAuditor {
     const topics = findRule()
     if (topics.from.length === 0)
       return 'It reads no topic of others, so only it knows what it meant to write.'
-    if (topics.to.length === 0) return 'It writes no output to Kafka. Perhaps it writes to a database.'
+    if (topics.to.length === 0)
+      return 'It writes no output to Kafka. Perhaps it writes to a database, or with a client that is not assigned to it.'
     const auditor = await cluster.openAuditor()
     this.#auditor = auditor
     if (auditor === null) return 'This cluster runs without the SQL engine.'

@@ -69,6 +69,10 @@ export class SurvivalRunner {
     }))
   }
 
+  get application(): ApplicationRecord {
+    return this.#options.application
+  }
+
   get report(): SurvivalRun {
     const rows = this.#rows
     const { audit, uncheckedReason, isLearning } = this.#options.auditor
@@ -105,7 +109,7 @@ export class SurvivalRunner {
   async run(): Promise<SurvivalRun> {
     const { rules, application, auditor } = this.#options
     try {
-      await rules.pauseFor(application.name)
+      await rules.pauseFor(application)
       await this.#runFaults()
     } catch (error) {
       if (!this.#stop.signal.aborted) throw error
@@ -290,7 +294,7 @@ export class SurvivalRunner {
         ({ subject, lastAtMs }) =>
           lastAtMs >= fromMs &&
           [...(observers.ledger.groups.get(subject)?.members.values() ?? [])].some(
-            ({ identity, sinceMs }) => identity.name === application.name && sinceMs >= fromMs,
+            ({ identity, sinceMs }) => application.parts.has(identity.part) && sinceMs >= fromMs,
           ),
       )
   }

@@ -49,7 +49,7 @@ export function* findConsumerProblems(view: View): Iterable<Draft> {
 function* checkMembers({ application, ledger }: View, subject: string): Iterable<Draft> {
   const group = ledger.groups.get(subject)
   if (group === undefined) return
-  const returns = group.returns.filter(({ identity }) => identity.name === application.name)
+  const returns = group.returns.filter(({ identity }) => application.parts.has(identity.part))
   const lastAtMs = returns.at(-1)?.atMs ?? 0
   const count = returns.filter(({ atMs }) => atMs > lastAtMs - LOOP_PERIOD_MS).length
   if (count >= MIN_RETURNS)
@@ -62,7 +62,7 @@ function* checkMembers({ application, ledger }: View, subject: string): Iterable
       evidence: `It came back ${count} times within 5 minutes.`,
     }
   const members = [...group.members.values()].filter(({ topics }) => topics.length > 0)
-  const own = members.findLast(({ identity }) => identity.name === application.name)
+  const own = members.findLast(({ identity }) => application.parts.has(identity.part))
   if (own === undefined) return
   const source = {
     subject,
@@ -93,8 +93,7 @@ function* checkMembers({ application, ledger }: View, subject: string): Iterable
 function* checkCommits({ application, ledger, nowMs }: View, subject: string): Iterable<Draft> {
   const { tallies } = application
   // A transactional producer commits for its consumer, under another client id.
-  if ([...ledger.applications.values()].some((each) => each.tallies.list('commit', subject).length > 0))
-    return
+  if (ledger.applications.all.some((each) => each.tallies.list('commit', subject).length > 0)) return
   const deliveries = tallies
     .list('subscribed', subject)
     .flatMap(({ detail }) => tallies.list('delivered', detail))

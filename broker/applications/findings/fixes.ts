@@ -1,33 +1,49 @@
 /** The fix for each finding, in the terms of each library. */
-import type { FindingKind, Fix } from '../model/application.ts'
+import type { ApplicationRecord } from '../ledger/application-record.ts'
+import type { Fix } from '../model/application.ts'
+import { DEAD_LETTERS, FEWER_MEMBERS, MIN_VERSIONS, OTHER_FIXES, type Problem } from './other-fixes.ts'
 
-type Library = 'Java' | 'Spring' | 'librdkafka' | 'Sarama' | 'franz-go' | 'kafkajs'
-/** The last two are found by a run of faults. */
-type Problem = FindingKind | 'commits-early' | 'reprocessed'
-type Settings = Readonly<Record<Library, string>>
+type MainLibrary = 'Java' | 'Spring' | 'librdkafka' | 'Sarama' | 'franz-go' | 'kafkajs'
+type Library = MainLibrary | keyof typeof OTHER_FIXES
+type Settings = Readonly<Record<MainLibrary, string>>
 
-/** kafkajs reports no software, so only its default client id tells. */
+/** What `listFixes` needs to know about an application. */
+export type FixTarget = Pick<ApplicationRecord, 'software' | 'framework' | 'aliases' | 'tallies'>
+
+/** The last three report no software, so only their default client id or their assignor tells. */
 const LIBRARIES: readonly (readonly [RegExp, readonly Library[]])[] = [
   [/^apache-kafka-java/, ['Java', 'Spring']],
   [/rdkafka|^confluent-kafka/, ['librdkafka']],
   [/^sarama/, ['Sarama']],
   [/^kgo/, ['franz-go']],
-  [/^kafkajs/, ['kafkajs']],
+  [/^kafkajs|^RoundRobinAssigner$/, ['kafkajs']],
+  [/^aiokafka/, ['aiokafka']],
+  [/segmentio\/kafka-go/, ['kafka-go']],
 ]
+const SILENT_LIBRARIES: readonly Library[] = ['Java', 'kafkajs', 'aiokafka', 'kafka-go']
 
-/** Unknown software gets the setting of Java, marked as such. */
+/** If the library is not known, it returns the settings of the likely ones, marked as such. */
 export function listFixes(
-  kind: Problem,
-  { name, software: [software] }: { readonly name: string; readonly software: readonly string[] },
+  problem: Problem,
+  { software: [software], framework, aliases, tallies }: FixTarget,
 ): Fix[] {
-  const settings = FIXES[kind]
-  if (settings === undefined) return []
-  const libraries = LIBRARIES.find(([pattern]) => pattern.test(software ?? name))?.[1]
-  if (libraries !== undefined) return libraries.map((library) => ({ library, setting: settings[library] }))
-  const javaFix = { library: 'Java setting', setting: settings.Java }
-  return software === undefined
-    ? [javaFix, { library: 'kafkajs setting', setting: settings.kafkajs }]
-    : [javaFix]
+  const clues =
+    software === undefined
+      ? [...aliases, ...tallies.list('setting', 'assignor').map(({ detail }) => detail)]
+      : [software]
+  const known =
+    framework === null
+      ? LIBRARIES.find(([pattern]) => clues.some((clue) => pattern.test(clue)))?.[1]
+      : [framework]
+  return (known ?? (software === undefined ? SILENT_LIBRARIES : (['Java'] as const))).flatMap((library) => {
+    const settings: Partial<Record<Library, string>> = FIXES[problem] ?? {}
+    const others: Partial<Record<Library, Partial<Record<Problem, string>>>> = OTHER_FIXES
+    const setting = settings[library] ?? others[library]?.[problem]
+    const minVersion = MIN_VERSIONS[library]?.[problem]
+    return setting === undefined
+      ? []
+      : { library: known ? library : `${library} setting`, setting, ...(minVersion && { minVersion }) }
+  })
 }
 
 const IDEMPOTENCE: Settings = {
@@ -65,9 +81,6 @@ const ONE_PRODUCER: Settings = {
   'franz-go': 'Share one kgo.Client',
   kafkajs: 'Call producer.connect() once',
 }
-
-const DEAD_LETTERS = 'Limit the retries, and then write the record to a dead letter topic'
-const FEWER_MEMBERS = 'Run fewer consumers, or add partitions'
 
 const FIXES: Readonly<Partial<Record<Problem, Settings>>> = {
   duplicates: IDEMPOTENCE,
@@ -143,7 +156,7 @@ const FIXES: Readonly<Partial<Record<Problem, Settings>>> = {
     kafkajs: 'await producer.send() inside eachMessage',
   },
   reprocessed: {
-    Java: 'transactional.id with sendOffsetsToTransaction(); in Streams, processing.guarantee=exactly_once_v2',
+    Java: 'transactional.id with sendOffsetsToTransaction()',
     Spring: 'spring.kafka.producer.transaction-id-prefix=NAME-INSTANCE-',
     librdkafka: 'transactional.id with send_offsets_to_transaction()',
     Sarama: 'Producer.Transaction.ID with AddMessageToTxn',

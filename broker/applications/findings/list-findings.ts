@@ -11,7 +11,7 @@ const MAX_FINDINGS = 50
 
 /** Returns the findings of an application whose evidence is in the period. Evidence of harm never expires. */
 export function listFindings(view: View): Finding[] {
-  const { name, isOwn, software } = view.application
+  const { name, isOwn } = view.application
   if (isOwn) return []
   return [
     ...findProducerProblems(view),
@@ -28,7 +28,7 @@ export function listFindings(view: View): Finding[] {
       count,
       lastAtMs,
       records,
-      fixes: fixes ?? listFixes(draft.kind, { name, software }),
+      fixes: fixes ?? listFixes(draft.kind, view.application),
     }))
     .sort(compareFindings)
     .slice(0, MAX_FINDINGS)
@@ -39,7 +39,7 @@ export function compareFindings(a: Finding, b: Finding): number {
   return SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) || a.client.localeCompare(b.client)
 }
 
-function* findRequestProblems({ application: { tallies } }: View): Iterable<Draft> {
+function* findRequestProblems({ application: { tallies, logins } }: View): Iterable<Draft> {
   for (const source of tallies.list('typo'))
     yield {
       kind: 'topic-typo',
@@ -72,23 +72,27 @@ function* findRequestProblems({ application: { tallies } }: View): Iterable<Draf
       ],
     }
   for (const source of tallies.list('denied')) {
-    if (
-      tallies
-        .list('allowed', source.subject)
-        .some(({ detail, lastAtMs }) => detail === source.detail && lastAtMs > source.lastAtMs)
-    )
-      continue
+    const isAllowedNow = tallies
+      .list('allowed', source.subject)
+      .some(({ detail, lastAtMs }) => detail === source.detail && lastAtMs > source.lastAtMs)
     const [type = '', operation = ''] = source.detail.split(' ')
     const resource = `${type.toLowerCase().replace('_', ' ')} ${source.subject}`
-    const principal = `User:${tallies.subjects('principal').join(' or ')}`
+    const principal = `User:${logins.join(' or ')}`
     yield {
       kind: 'denied',
       severity: 'serious',
       label: 'Is denied',
       source,
       predicate: `was denied ${operation} on the ${resource}.`,
-      evidence: `The ACLs refused ${principal} ${countOf(source.count, 'time')}.`,
-      fixes: [{ library: 'ACL', setting: `Allow ${principal} ${operation} on the ${resource}` }],
+      evidence: `The ACLs refused ${principal} ${countOf(source.count, 'time')}.${isAllowedNow ? ' A later request was allowed.' : ''}`,
+      fixes: isAllowedNow
+        ? []
+        : [
+            {
+              library: 'ACL',
+              setting: `Allow ${principal} ${operation} on the ${resource}, or remove a DENY`,
+            },
+          ],
     }
   }
 }

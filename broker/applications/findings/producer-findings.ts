@@ -12,8 +12,6 @@ const MAX_RETRY_WAIT_MS = 30 * SECOND_MS
 /** A hand-over fences once. Instances that take the id from each other do it often, and quickly. */
 const MIN_TAKEOVERS = 3
 const MAX_TAKEOVER_INTERVAL_MS = 20 * SECOND_MS
-/** Fewer keys can fit a hash function by chance. */
-const MIN_HASHED_KEYS = 5
 const MIN_KEYS_TO_CURE = 20
 const LONG_TRANSACTION_MS = 30 * SECOND_MS
 /** A producer can notice this late that a timeout or Loupe has fenced it. */
@@ -165,20 +163,24 @@ function* checkKeys({ application, ledger }: View): Iterable<Draft> {
         evidence: `Seen ${countOf(source.count, 'time')} in a sample of the keys.`,
       }
   for (const source of application.tallies.list('splitKey')) {
-    const { subject: topic, detail: otherName } = source
+    const topic = source.subject
+    const otherPart = ledger.applications.parts.get(source.detail)
+    const otherName =
+      otherPart?.application === application ? source.detail : (otherPart?.application?.name ?? source.detail)
     const own = application.hashing.get(topic)
-    const other = ledger.applications.get(otherName)?.hashing.get(topic)
-    const keyCount = Math.min(own?.keyCount ?? 0, other?.keyCount ?? 0)
-    const hashesAlike = own?.hashes.some((hash) => other?.hashes.includes(hash))
-    if (hashesAlike && keyCount >= MIN_KEYS_TO_CURE) continue
-    const isProven = !hashesAlike && keyCount >= MIN_HASHED_KEYS
+    const other = otherPart?.record.hashing.get(topic)
+    const isCuredNow =
+      Math.min(own?.keyCount ?? 0, other?.keyCount ?? 0) >= MIN_KEYS_TO_CURE &&
+      own?.hashes.some((hash) => other?.hashes.includes(hash))
+    const proof = application.tallies.list('splitHashes', topic).at(-1)?.detail
+    if (isCuredNow && proof === undefined) continue
     yield {
       kind: 'split-keys',
-      severity: isProven ? 'serious' : 'warning',
+      severity: proof === undefined ? 'warning' : 'serious',
       label: 'Splits keys',
       source,
       predicate: `sends a key to another partition of ${topic} than ${otherName} does, so its records can be read out of order.`,
-      evidence: `Seen ${countOf(source.count, 'time')} in a sample of the keys.${isProven ? ` It hashes with ${own?.hashes[0]}, and ${otherName} with ${other?.hashes[0]}.` : ''}`,
+      evidence: `Seen ${countOf(source.count, 'time')} in a sample of the keys.${proof === undefined ? '' : ` ${proof}`}`,
     }
   }
 }
@@ -209,7 +211,7 @@ function* checkTransactions({ application, ledger, nowMs }: View): Iterable<Draf
     if (
       isLeftOpen &&
       tallies.list('transaction', subject).length > 0 &&
-      ledger.ownerOf(subject) === application
+      ledger.ownerOf(subject)?.application === application
     )
       yield {
         kind,
@@ -219,13 +221,13 @@ function* checkTransactions({ application, ledger, nowMs }: View): Iterable<Draf
         predicate: `has left a transaction of ${subject} open, which holds back all read_committed consumers.`,
         evidence: `It is ${Math.round((nowMs - startedAtMs) / SECOND_MS)} s old${application.isConnected ? '' : ', and its producer has gone'}.`,
         // Kafka Streams ends its transactions itself.
-        ...(application.instances.some(({ clientId }) => clientId.includes('-StreamThread')) && {
+        ...(application.framework === 'Kafka Streams' && {
           fixes: [],
         }),
       }
   }
   for (const source of tallies.list('fenced')) {
-    const all = [...ledger.applications.values()]
+    const all = ledger.applications.all
     const startCount = all.reduce(
       (sum, each) => sum + (each.isOwn ? 0 : each.tallies.total('transaction', source.subject).amount),
       0,

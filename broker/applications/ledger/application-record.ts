@@ -1,5 +1,5 @@
 import { BoundedCache } from '../../base/bounded-cache.ts'
-import type { ApplicationEvent, Instance } from '../model/application.ts'
+import type { ApplicationEvent, Framework, IdMeaning, Instance } from '../model/application.ts'
 import type { ClientIdentity, ClientReport, ReadRange, Tally } from '../model/messages.ts'
 import { Tallies } from '../tallies.ts'
 import { Progress } from './progress.ts'
@@ -18,9 +18,19 @@ interface InstanceRecord {
   lastAtMs: number
 }
 
-/** All that the brokers have reported about one application. */
+interface PartRecord {
+  readonly identity: ClientIdentity
+  readonly meaning: IdMeaning
+  readonly reason: string
+  readonly isAssigned: boolean
+}
+
+/** All that the brokers have reported about one application, or about one part. */
 export class ApplicationRecord {
-  readonly name: string
+  /** It can change when parts join. */
+  name: string
+  /** Empty in the record of a part. */
+  parts: ReadonlyMap<string, PartRecord> = new Map()
   isOwn = true
   lastAtMs = 0
   /** True once it has written or read. */
@@ -44,15 +54,23 @@ export class ApplicationRecord {
   }
 
   get instances(): Instance[] {
-    return [...this.#instances.values()].map(
-      ({ identity: { clientId, host, software }, connectionCounts, lastAtMs }) => ({
+    const instances = new Map<string, Instance>()
+    for (const { identity, connectionCounts, lastAtMs } of this.#instances.values()) {
+      const { clientId, host, software } = identity
+      const key = `${host}\n${software}\n${clientId}`
+      const other = instances.get(key)
+      instances.set(key, {
         clientId,
         host,
         software,
-        lastAtMs,
-        connectionCount: [...connectionCounts.values()].reduce((sum, count) => sum + count, 0),
-      }),
-    )
+        lastAtMs: Math.max(lastAtMs, other?.lastAtMs ?? 0),
+        connectionCount: [...connectionCounts.values()].reduce(
+          (sum, count) => sum + count,
+          other?.connectionCount ?? 0,
+        ),
+      })
+    }
+    return [...instances.values()]
   }
 
   /** The most recently active first. */
@@ -67,6 +85,62 @@ export class ApplicationRecord {
   get isConnected(): boolean {
     for (const { connectionCounts } of this.#instances.values()) if (connectionCounts.size > 0) return true
     return false
+  }
+
+  /** The client ids of its parts, and the names in them. */
+  get aliases(): Set<string> {
+    return new Set(
+      [...this.parts.values()].flatMap(({ identity, meaning }) => [
+        identity.name,
+        meaning.stem ?? identity.name,
+      ]),
+    )
+  }
+
+  get logins(): string[] {
+    return [...new Set([...this.parts.values()].flatMap(({ identity }) => identity.login ?? []))].sort()
+  }
+
+  /** Null if its client ids show none, or several. */
+  get framework(): Framework | null {
+    const frameworks = new Set([...this.parts.values()].flatMap(({ meaning }) => meaning.framework ?? []))
+    return frameworks.size === 1 ? ([...frameworks][0] ?? null) : null
+  }
+
+  setParts(name: string, parts: readonly PartRecord[]): void {
+    this.name = name
+    this.parts = new Map(parts.map((part) => [part.identity.part, part]))
+    for (const [key, { identity }] of this.#instances)
+      if (!this.parts.has(identity.part)) this.#instances.delete(key)
+  }
+
+  /** Adds a copy of the history of other parts. */
+  absorb(other: ApplicationRecord): void {
+    this.isOwn &&= other.isOwn
+    this.hasTraffic ||= other.hasTraffic
+    this.lastAtMs = Math.max(this.lastAtMs, other.lastAtMs)
+    this.tallies.isIncomplete ||= other.tallies.isIncomplete
+    for (const tally of other.tallies.all) this.tallies.merge(tally)
+    this.timeline.absorb(other.timeline)
+    this.progress.absorb(other.progress)
+    this.events.push(...other.events)
+    this.events.sort((a, b) => a.atMs - b.atMs).splice(0, Math.max(0, this.events.length - MAX_EVENTS))
+    for (const [topic, hashing] of other.hashing) this.hashing.set(topic, hashing)
+    for (const [key, ranges] of other.#deliveredRanges)
+      this.#deliveredRanges.set(
+        key,
+        [...ranges, ...(this.#deliveredRanges.get(key) ?? [])].slice(0, MAX_RANGES_PER_PARTITION),
+      )
+    for (const [key, instance] of other.#instances)
+      if (this.#instances.size < MAX_INSTANCES)
+        this.#instances.set(key, { ...instance, connectionCounts: new Map(instance.connectionCounts) })
+  }
+
+  /** Call it before a fact of this time is added. */
+  touch({ isOwn }: ClientIdentity, nowMs: number): void {
+    this.isOwn &&= isOwn
+    this.lastAtMs = Math.max(this.lastAtMs, nowMs)
+    this.tallies.nowMs = nowMs
   }
 
   add(observer: object, report: ClientReport): void {

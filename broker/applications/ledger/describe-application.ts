@@ -3,6 +3,7 @@ import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
 import type { View } from '../findings/draft.ts'
 import { listFindings } from '../findings/list-findings.ts'
 import type { Application, ApplicationDetail, Permission, TopicUse } from '../model/application.ts'
+import { ANONYMOUS_LOGIN, isDefaultName } from '../model/client-name.ts'
 import type { Tally } from '../model/messages.ts'
 import { MAX_TALLIES, type Tallies } from '../tallies.ts'
 
@@ -23,8 +24,9 @@ export function summarizeApplication(view: View): Application {
   const groups = [...new Set([...tallies.subjects('member'), ...tallies.subjects('commit')])]
   const memberCounts = groups.map(
     (group) =>
-      [...(ledger.groups.get(group)?.members.values() ?? [])].filter(({ identity }) => identity.name === name)
-        .length,
+      [...(ledger.groups.get(group)?.members.values() ?? [])].filter(({ identity }) =>
+        application.parts.has(identity.part),
+      ).length,
   )
   const connectedIds = new Set(
     instances
@@ -41,7 +43,8 @@ export function summarizeApplication(view: View): Application {
   return {
     name,
     software: application.software,
-    principals: tallies.subjects('principal').map((user) => `User:${user}`),
+    framework: application.framework,
+    principals: application.logins.map((user) => `User:${user}`),
     isOwn: application.isOwn,
     connectionCount: instances.reduce((sum, { connectionCount }) => sum + connectionCount, 0),
     instanceCount: isConnected ? Math.max(connectedIds.size, ...memberCounts) : 0,
@@ -85,6 +88,11 @@ export function describeApplication(view: View, timelineMs: number): Omit<Applic
   const userOf = ({ detail }: Tally) => detail.split(' ').slice(2).join(' ')
   return {
     ...summarizeApplication(view),
+    parts: [...application.parts]
+      .filter(([, { identity }], _, all) => identity.login !== null || all.length === 1)
+      .map(([name, { reason, isAssigned }]) => ({ name, reason, isAssigned }))
+      .sort((a, b) => a.name.localeCompare(b.name)),
+    caveat: findCaveat(application),
     instances: application.instances,
     batchCount: tallies.total('write').count,
     writtenBytes: tallies.total('writtenBytes').amount,
@@ -114,6 +122,16 @@ export function listApplicationGaps({ name, tallies, isOwn }: View['application'
         `${name} needs more than ${MAX_TALLIES} counters, so some of its topics, findings and permissions are missing.`,
       ]
     : []
+}
+
+function findCaveat({ parts }: View['application']): string | null {
+  const guessed = [...parts.values()].find(
+    ({ identity: { name, login, isSuperUser }, isAssigned }) =>
+      isDefaultName(name) && !isAssigned && (login === ANONYMOUS_LOGIN || isSuperUser),
+  )
+  return guessed === undefined
+    ? null
+    : `${guessed.identity.name} is a default client id, so the brokers cannot tell for sure which program uses a connection. Set client.id, or assign the parts.`
 }
 
 function listTopics(tallies: Tallies, kind: 'write' | 'read'): TopicUse[] {

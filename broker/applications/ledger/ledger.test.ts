@@ -2,15 +2,16 @@ import { expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
 import { DAY_MS } from '../../base/units.ts'
 import { listSeeds } from '../../testing/case-counts.ts'
+import { createIdentity } from '../../testing/client-identity.ts'
 import { listFindings } from '../findings/list-findings.ts'
 import { toApplicationName } from '../model/client-name.ts'
 import type { ClientReport, GroupChange, Tally } from '../model/messages.ts'
 import { MAX_TALLIES } from '../tallies.ts'
+import { MAX_PARTS } from './applications.ts'
 import { listApplicationGaps } from './describe-application.ts'
-import { Ledger, MAX_APPLICATIONS } from './ledger.ts'
+import { Ledger } from './ledger.ts'
 
 const BROKER = {}
-const identityOf = (name: string) => ({ name, clientId: name, host: '', software: '', isOwn: false })
 const write = (detail: string, atMs: number, subject = 'orders'): Tally => ({
   kind: 'write',
   subject,
@@ -29,7 +30,7 @@ function createLedger() {
       {
         clients: [
           {
-            identity: identityOf('shop'),
+            identity: createIdentity('shop'),
             connectionCount: 0,
             tallies: [],
             isIncomplete: false,
@@ -46,7 +47,7 @@ function createLedger() {
   const change = (event: GroupChange) =>
     ledger.add(BROKER, { clients: [], observations: [{ ...event, atMs: 1 }] }, 1)
   const listKinds = () =>
-    [...ledger.applications.values()]
+    ledger.applications.all
       .flatMap((application) => listFindings({ application, ledger, nowMs: 0, periodMs: DAY_MS }))
       .map(({ kind }) => kind)
   return { ledger, report, change, listKinds }
@@ -78,13 +79,13 @@ it.each(listSeeds(20))(
   },
 )
 
-it('keeps a writer through 100,000 other client ids, and says what it has dropped', () => {
+it('keeps a writer through 20,000 other client ids, and says what it has dropped', () => {
   const { ledger, report } = createLedger()
   report({ tallies: Array.from({ length: MAX_TALLIES + 1 }, (_, index) => write('all', 0, `topic${index}`)) })
-  for (let index = 0; index < 100_000; index += 1) report({ identity: identityOf(`random${index}`) })
-  expect(ledger.applications.size).toBe(MAX_APPLICATIONS)
+  for (let index = 0; index < 20_000; index += 1) report({ identity: createIdentity(`random${index}`) })
+  expect(ledger.applications.all).toHaveLength(MAX_PARTS)
   expect(ledger.gaps).toEqual([expect.stringContaining('forgotten')])
-  expect([...ledger.applications.values()].flatMap(listApplicationGaps)).toEqual([
+  expect(ledger.applications.all.flatMap(listApplicationGaps)).toEqual([
     expect.stringContaining('shop needs more'),
   ])
 })
@@ -109,7 +110,7 @@ it.each([
       type: 'join',
       group: 'g',
       memberId,
-      identity: identityOf('shop'),
+      identity: createIdentity('shop'),
       connection: memberId,
       instanceId: null,
       generation: null,

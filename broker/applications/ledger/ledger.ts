@@ -10,11 +10,12 @@ import type {
   OpenTransaction,
 } from '../model/messages.ts'
 import { clip } from '../tallies.ts'
-import { ApplicationRecord } from './application-record.ts'
+import { Applications, MAX_PARTS } from './applications.ts'
 import { GroupRecord } from './group-record.ts'
+import type { Part } from './part.ts'
 
-/** Beyond this number, the least useful application is forgotten. */
-export const MAX_APPLICATIONS = 200
+/** Fewer keys can fit a hash function by chance. */
+const MIN_HASHED_KEYS = 5
 const MAX_GROUPS = 500
 const MAX_KEYS = 20_000
 const MAX_UNANSWERED_BATCHES = 1_000
@@ -23,8 +24,7 @@ const MAX_GAPS = 20
 
 /** What is known about the applications of one cluster. */
 export class Ledger {
-  /** The least recently active first. */
-  readonly applications = new Map<string, ApplicationRecord>()
+  readonly applications: Applications
   readonly groups = new BoundedCache<string, GroupRecord>(MAX_GROUPS)
   readonly registryCalls: RegistryCall[] = []
   openTransactions: readonly OpenTransaction[] = []
@@ -33,27 +33,43 @@ export class Ledger {
   readonly #gaps = new BoundedCache<string, null>(MAX_GAPS)
   readonly #keys = new BoundedCache<
     string,
-    { readonly name: string; readonly sample: KeySample; readonly moveCount: number }
+    { readonly part: string; readonly sample: KeySample; readonly moveCount: number }
   >(MAX_KEYS)
 
+  constructor(assignments: ReadonlyMap<string, string> = new Map()) {
+    this.applications = new Applications(assignments)
+  }
+
   get gaps(): string[] {
-    return [...this.#gaps.keys()]
+    const forgotten = `More than ${MAX_PARTS} clients have connected, so the least active ones were forgotten.`
+    return [...this.#gaps.keys(), ...(this.applications.hasForgottenParts ? [forgotten] : [])]
   }
 
   add(observer: object, { clients, observations }: ObserverReport, nowMs: number): void {
+    for (const { identity, tallies } of clients) {
+      const part = this.#touch(identity, nowMs)
+      for (const tally of tallies) part.learn(tally)
+    }
+    // Some findings need the reads of one part and the commits of another in one record.
+    if (clients.some(({ tallies }) => tallies.length > 0)) this.applications.regroup()
     for (const report of clients) {
-      const application = this.#touch(report.identity, nowMs)
-      application.add(observer, report)
-      for (const sample of report.keys) this.#addKey(application, sample)
+      const part = this.#touch(report.identity, nowMs)
+      for (const record of part.records) record.add(observer, report)
+      for (const sample of report.keys) this.#addKey(part, sample)
     }
     for (const observation of observations) this.#observe(observation)
   }
 
-  /** Returns the application that has used a transactional id last. */
-  ownerOf(transactionalId: string): ApplicationRecord | undefined {
-    const usedAtMs = ({ tallies }: ApplicationRecord) =>
-      tallies.total('transaction', transactionalId).lastAtMs
-    return [...this.applications.values()]
+  /** Call it when an observer has ended. */
+  dropConnections(observer: object): void {
+    for (const { records } of this.applications.parts.values())
+      for (const record of records) record.dropConnections(observer)
+  }
+
+  /** Returns the part that has used a transactional id last. */
+  ownerOf(transactionalId: string): Part | undefined {
+    const usedAtMs = ({ record }: Part) => record.tallies.total('transaction', transactionalId).lastAtMs
+    return [...this.applications.parts.values()]
       .filter((each) => usedAtMs(each) > 0)
       .sort((a, b) => usedAtMs(b) - usedAtMs(a))[0]
   }
@@ -78,22 +94,25 @@ export class Ledger {
         const count = Math.min(remainingCount, observation.count)
         if (count === 0) return
         this.unansweredCounts.set(observation.batchId, remainingCount - count)
-        const application = this.#touch(observation.identity, atMs)
-        const tally = application.tallies.count('duplicate', observation.topic)
-        tally.amount += count
-        tally.records = observation.records
-        application.addEvent({ atMs, kind: 'duplicate', text: `${countOf(count, 'record')} written twice` })
+        for (const record of this.#touch(observation.identity, atMs).records) {
+          const tally = record.tallies.count('duplicate', observation.topic)
+          tally.amount += count
+          tally.records = observation.records
+          record.addEvent({ atMs, kind: 'duplicate', text: `${countOf(count, 'record')} written twice` })
+        }
         return
       }
       case 'transactionTimeout': {
         const id = clip(observation.transactionalId)
         const owner = this.ownerOf(id)
         if (owner === undefined) return
-        owner.tallies.nowMs = atMs
-        const isGone =
-          owner.tallies.total('abandoned', id).lastAtMs >= owner.tallies.total('transaction', id).lastAtMs
-        owner.tallies.count('timedOut', id, isGone || !owner.isConnected ? 'gone' : 'alive')
-        owner.addEvent({ atMs, kind: 'error', text: `The transaction of ${id} timed out` })
+        const { tallies, isConnected } = owner.application ?? owner.record
+        const isGone = tallies.total('abandoned', id).lastAtMs >= tallies.total('transaction', id).lastAtMs
+        for (const record of owner.records) {
+          record.tallies.nowMs = atMs
+          record.tallies.count('timedOut', id, isGone || !isConnected ? 'gone' : 'alive')
+          record.addEvent({ atMs, kind: 'error', text: `The transaction of ${id} timed out` })
+        }
         return
       }
       default:
@@ -107,76 +126,63 @@ export class Ledger {
     const outcome = group.apply(change)
     if (outcome === null) return
     this.groups.set(groupId, group)
-    const { tallies } = this.#touch(outcome.member.identity, change.atMs)
-    if (outcome.slowPoll !== undefined) tallies.count('slowPoll', groupId, outcome.slowPoll)
-    for (const name of new Set(
-      [outcome.member, ...group.members.values()].map(({ identity }) => identity.name),
-    ))
-      this.applications
-        .get(name)
-        ?.addEvent({ atMs: change.atMs, kind: 'rebalance', text: `${outcome.reason} (${groupId})` })
+    for (const { tallies } of this.#touch(outcome.member.identity, change.atMs).records)
+      if (outcome.slowPoll !== undefined) tallies.count('slowPoll', groupId, outcome.slowPoll)
+    const records = [outcome.member, ...group.members.values()].flatMap(
+      ({ identity }) => this.applications.parts.get(identity.part)?.records ?? [],
+    )
+    for (const record of new Set(records))
+      record.addEvent({ atMs: change.atMs, kind: 'rebalance', text: `${outcome.reason} (${groupId})` })
   }
 
-  #addKey(application: ApplicationRecord, sample: KeySample): void {
-    const { name, hashing } = application
-    const before = hashing.get(sample.topic)
-    const hashes = sample.hashes.filter((hash) => before?.hashes.includes(hash))
-    hashing.set(
-      sample.topic,
-      before && hashes.length > 0
-        ? { hashes, keyCount: before.keyCount + 1 }
-        : { hashes: sample.hashes, keyCount: 1 },
-    )
+  #addKey(part: Part, sample: KeySample): void {
+    for (const { hashing } of part.records) {
+      const before = hashing.get(sample.topic)
+      const hashes = sample.hashes.filter((hash) => before?.hashes.includes(hash))
+      hashing.set(
+        sample.topic,
+        before && hashes.length > 0
+          ? { hashes, keyCount: before.keyCount + 1 }
+          : { hashes: sample.hashes, keyCount: 1 },
+      )
+    }
     const key = `${sample.digest} ${sample.partitionCount} ${sample.topic}`
     const other = this.#keys.get(key)
+    const otherPart = this.applications.parts.get(other?.part ?? '')
     const hasMoved = other !== undefined && other.sample.partition !== sample.partition
-    const moveCount = other?.name === name ? other.moveCount + Number(hasMoved) : 0
-    this.#keys.set(key, { name, sample, moveCount })
-    if (!hasMoved) return
-    if (other.name === name) {
+    const isSameWriter = otherPart?.identity.origin === part.identity.origin
+    const moveCount = other && isSameWriter ? other.moveCount + Number(hasMoved) : 0
+    this.#keys.set(key, { part: part.identity.part, sample, moveCount })
+    if (!hasMoved || otherPart === undefined) return
+    const records = [other.sample, sample].map(toPlace)
+    if (isSameWriter) {
       // A new partitioner moves a key once.
       if (moveCount > 1)
-        application.tallies.count('spreadKey', sample.topic).records = [other.sample, sample].map(toPlace)
+        for (const { tallies } of part.records) tallies.count('spreadKey', sample.topic).records = records
       return
     }
     // Java's hash is the common ground, so the other writer must change.
-    const isOwnFault = !sample.hashes.includes('murmur2')
-    const culprit = isOwnFault ? application : this.applications.get(other.name)
-    if (culprit === undefined) return
-    culprit.tallies.nowMs = application.lastAtMs
-    culprit.tallies.count('splitKey', sample.topic, isOwnFault ? other.name : name).records = [
-      toPlace(other.sample),
-      toPlace(sample),
-    ]
-  }
-
-  #touch({ name, isOwn }: ClientIdentity, nowMs: number): ApplicationRecord {
-    const application = this.applications.get(name) ?? new ApplicationRecord(name)
-    this.applications.delete(name)
-    if (this.applications.size === MAX_APPLICATIONS) this.#forgetOne()
-    this.applications.set(name, application)
-    application.isOwn &&= isOwn
-    application.lastAtMs = Math.max(application.lastAtMs, nowMs)
-    application.tallies.nowMs = nowMs
-    return application
-  }
-
-  /** A flood of short connections must not push out the applications that have done something. */
-  #forgetOne(): void {
-    const find = (isDispensable: (application: ApplicationRecord) => boolean) => {
-      for (const application of this.applications.values()) if (isDispensable(application)) return application
-      return undefined
+    const [culprit, victim] = sample.hashes.includes('murmur2') ? [otherPart, part] : [part, otherPart]
+    const [own, others] = [culprit, victim].map(({ record }) => record.hashing.get(sample.topic))
+    const isProven =
+      Math.min(own?.keyCount ?? 0, others?.keyCount ?? 0) >= MIN_HASHED_KEYS &&
+      !own?.hashes.some((hash) => others?.hashes.includes(hash))
+    for (const { tallies } of culprit.records) {
+      tallies.nowMs = part.record.lastAtMs
+      tallies.count('splitKey', sample.topic, victim.identity.part).records = records
+      if (isProven)
+        tallies.count(
+          'splitHashes',
+          sample.topic,
+          `It hashes with ${own?.hashes[0]}, and ${victim.identity.name} with ${others?.hashes[0]}.`,
+        )
     }
-    const application =
-      find((each) => !each.hasTraffic && !each.isConnected) ??
-      find((each) => !each.hasTraffic) ??
-      find((each) => !each.isConnected) ??
-      find(() => true)
-    this.applications.delete(application?.name ?? '')
-    this.#gaps.set(
-      `More than ${MAX_APPLICATIONS} applications have connected, so the least active ones were forgotten.`,
-      null,
-    )
+  }
+
+  #touch(identity: ClientIdentity, nowMs: number): Part {
+    const part = this.applications.touch(identity, nowMs)
+    for (const record of part.records) record.touch(identity, nowMs)
+    return part
   }
 }
 

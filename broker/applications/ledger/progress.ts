@@ -53,6 +53,18 @@ export class Progress {
     state.commit = commit
   }
 
+  /** Where one has only read and the other only committed, nothing says that a commit was short. */
+  absorb(other: Progress): void {
+    this.events.push(...other.events)
+    this.events.sort((a, b) => a.atMs - b.atMs).splice(0, Math.max(0, this.events.length - MAX_EVENTS))
+    for (const [key, state] of other.partitions) {
+      const own = this.partitions.get(key) ?? state
+      const [older, newer] = (own.read?.atMs ?? 0) > (state.read?.atMs ?? 0) ? [state, own] : [own, state]
+      const commit = (older.commit?.atMs ?? 0) > (newer.commit?.atMs ?? 0) ? older.commit : newer.commit
+      this.partitions.set(key, { ...newer, commit, hasCaughtUp: own.hasCaughtUp || state.hasCaughtUp })
+    }
+  }
+
   #add({ kind, topic, partition, offset, endOffset, atMs }: ProgressEvent): PartitionProgress {
     if (this.events.push({ kind, topic, partition, offset, endOffset, atMs }) > MAX_EVENTS)
       this.events.splice(0, MAX_EVENTS / 2)

@@ -23,6 +23,23 @@ export class Timeline {
     }
   }
 
+  absorb(other: Timeline): void {
+    for (const [own, { steps }] of [
+      [this.#seconds, other.#seconds],
+      [this.#minutes, other.#minutes],
+    ] as const) {
+      const byTime = new Map(own.steps.map((step) => [step.atMs, step]))
+      for (const { atMs, writtenCount, readCount, commitCount } of steps) {
+        const step = byTime.get(atMs) ?? createStep(atMs)
+        step.writtenCount += writtenCount
+        step.readCount += readCount
+        step.commitCount += commitCount
+        byTime.set(atMs, step)
+      }
+      own.steps = [...byTime.values()].sort((a, b) => a.atMs - b.atMs).slice(-own.maxCount)
+    }
+  }
+
   /** Returns at most `maxCount` equal steps. The last one contains `toMs`. */
   read({
     toMs,

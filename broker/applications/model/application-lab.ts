@@ -1,4 +1,4 @@
-import type { ApplicationDetail, ClientList, RequestList, RequestQuery } from './application.ts'
+import type { ApplicationDetail, Assignment, ClientList, RequestList, RequestQuery } from './application.ts'
 import type {
   FaultAction,
   FaultMatch,
@@ -16,12 +16,14 @@ export interface Clients {
   describe(client: string, options?: { readonly periodMs?: number | undefined }): Promise<ApplicationDetail>
   /** Needs the option `keepRequests`. */
   requests(query: RequestQuery): Promise<RequestList>
+  /** Joins or splits applications. */
+  assign(assignment: Assignment): Promise<void>
   /** Forgets all that was observed, for example between two tests. */
   forget(): Promise<void>
   /** Runs faults one by one against a running application. One run is possible at a time. */
   survive(client: string, options?: SurvivalOptions, signal?: AbortSignal): Promise<SurvivalRun>
-  /** The newest runs first. */
-  runs(): readonly SurvivalRun[]
+  /** The runs of all applications, or of one, the newest first. */
+  runs(client?: string): readonly SurvivalRun[]
   /** Ends the current run. Its finished rows stay. */
   stopRun(): void
   /** Tells a run whose `isCrashDue` that the application is dead. Start it again afterwards. */

@@ -48,6 +48,37 @@ export interface RecordPlace {
 export interface Fix {
   readonly library: string
   readonly setting: string
+  /** The first version of the library in which it works. */
+  readonly minVersion?: string
+}
+
+/** What a client id can show beyond its library. */
+export type Framework = 'Kafka Streams' | 'Kafka Connect' | 'Spring'
+
+/** What a client id says about its application. */
+export interface IdMeaning {
+  /** The name of the application. Null if the id does not contain it. */
+  readonly stem: string | null
+  /** True if the stem is the name of a group, which is the last choice for the name of an application. */
+  readonly isGroup?: boolean
+  readonly framework?: Framework
+}
+
+/** The connections with one client id and login. A default id is split further, by group or topic. */
+export interface ApplicationPart {
+  readonly name: string
+  /** Why it belongs to the other parts. */
+  readonly reason: string
+  readonly isAssigned: boolean
+}
+
+/** Corrects which clients are one application. It outlasts `forget` and a restart. */
+export interface Assignment {
+  /** An existing or a new name. Null lets Loupe decide again. */
+  readonly application: string | null
+  /** Whole applications, or client ids, which need not have connected yet. */
+  readonly clients?: readonly string[] | undefined
+  readonly parts?: readonly string[] | undefined
 }
 
 /** Something that is wrong with an application. */
@@ -66,7 +97,7 @@ export interface Finding {
   readonly lastAtMs: number
   /** The newest records that prove it. */
   readonly records: readonly RecordPlace[]
-  /** A Java client also gets the fix for Spring, because both look the same on the wire. */
+  /** Several, if the wire does not show which library or framework it is. */
   readonly fixes: readonly Fix[]
 }
 
@@ -96,11 +127,12 @@ export interface TrafficStep {
   commitCount: number
 }
 
-/** The clients whose ids differ only in an instance number. */
+/** The clients of one program. `docs/guides/clients.md` has the rules that join and split them. */
 export interface Application {
   readonly name: string
   /** For example `librdkafka 2.16.2`. Empty if the client does not report it. */
   readonly software: readonly string[]
+  readonly framework: Framework | null
   readonly principals: readonly string[]
   /** True for a part of Loupe. Only its connections and writes are observed. */
   readonly isOwn: boolean
@@ -170,6 +202,9 @@ export interface Instance {
 
 /** One application, with its timeline. */
 export interface ApplicationDetail extends Application {
+  readonly parts: readonly ApplicationPart[]
+  /** Says where other programs can be mixed in, or clients can be missing. */
+  readonly caveat: string | null
   readonly instances: readonly Instance[]
   readonly batchCount: number
   readonly writtenBytes: number

@@ -13,7 +13,18 @@ const STREAMS_SUFFIX = /-((Global)?StreamThread|StateUpdater)\b.*$/s
 const STREAMS_PROCESS_PART = new RegExp(UUID.source + STREAMS_PART.source)
 const INSTANCE_NUMBERS = /([._#-]\d+)+$/
 
-/** Returns the name of the application to which a client id belongs: `billing-2` belongs to `billing`. */
+/** The login of a listener without one. */
+export const ANONYMOUS_LOGIN = 'ANONYMOUS'
+
+const DEFAULT_NAME =
+  /^(\(no client id\)|rdkafka|kafkajs|sarama|kgo|producer|consumer(-null)?|adminclient|ruby-kafka|(aiokafka|kafka-python)(-producer)?|console-consumer)$/
+
+/** True if a result of `toApplicationName` is what a library uses when the application sets no client id. */
+export function isDefaultName(name: string): boolean {
+  return DEFAULT_NAME.test(name)
+}
+
+/** Returns a client id without what differs between instances: `billing` for `billing-2`. */
 export function toApplicationName(clientId: string): string {
   const id = clientId.slice(0, MAX_NAME_LENGTH)
   return (

@@ -1,3 +1,4 @@
+import type { Fix } from './application.ts'
 import type { FaultEffect, FaultMatch, FaultTrigger, NewFaultRule } from './fault.ts'
 
 /** Returns the three parts of a rule in words. */
@@ -36,4 +37,9 @@ function describeTrigger({ times, every, probability, seed = 1, forMs }: FaultTr
   if (times !== undefined) return `${times === 1 ? 'Once' : `${times} times`}${period}`
   if (every !== undefined) return `1 of every ${every}${period}`
   return `${probability === undefined ? 'Always' : `Probability ${probability}, seed ${seed}`}${period}`
+}
+
+/** Returns for example `Sarama 1.50+`. */
+export function describeLibrary({ library, minVersion }: Fix): string {
+  return minVersion === undefined ? library : `${library} ${minVersion}+`
 }

@@ -9,7 +9,6 @@ export type TallyKind =
   | 'injected' // API, effect
   | 'malformed' // API, reason
   | 'onlyInLoupe' // config name, what Kafka lacks
-  | 'principal' // principal
   | 'setting' // name, value
   | 'allowed' // resource name, resource type and operation
   | 'allowedTo' // the same, followed by the user; only after a login
@@ -32,11 +31,14 @@ export type TallyKind =
   | 'readAgain' // topic; records
   | 'aborted' // topic; records
   | 'typo' // topic, the similar topic
-  | 'splitKey' // topic, the other application
+  | 'splitKey' // topic, the other part
+  | 'splitHashes' // topic, the sentence that names both hash functions
   | 'member' // group
+  | 'worker' // group of Connect workers
   | 'subscribed' // group, topic
   | 'assigned' // group
   | 'commit' // group, `ok` or `failed`; quick commits that advance by one record
+  | 'transactionCommit' // group
   | 'slowPoll' // group, evidence
   | 'transaction' // transactional id; starts of a new producer
   | 'fenced' // transactional id
@@ -57,7 +59,17 @@ export interface Tally {
 
 /** Who has sent a request. */
 export interface ClientIdentity {
+  /** The client id without what differs between instances. */
   readonly name: string
+  /** The name of its part, which adds the login, and for a default id all else that is known. */
+  readonly part: string
+  /** The same without the anchor. */
+  readonly origin: string
+  /** For a default id, what the connection is used for, such as `group billing` or `reads orders`. */
+  readonly anchor: string
+  /** Null before the login. */
+  readonly login: string | null
+  readonly isSuperUser: boolean
   readonly clientId: string
   readonly host: string
   /** Empty if the client has not reported it. */
@@ -177,12 +189,19 @@ export interface ArmedRule extends NewFaultRule {
   readonly untilMs: number | null
   /** The file in which all brokers count the matches. */
   readonly counterFile: string
+  /** The parts of the application that `match.client` names. */
+  readonly parts?: readonly string[]
+  /** If true, a client id alone does not match. */
+  readonly isOfRun: boolean
 }
+
+/** Selects the kept requests of some parts. */
+export type PartQuery = Omit<RequestQuery, 'client'> & { readonly parts: readonly string[] }
 
 /** From the supervisor to an observer. `sync` asks for a report at once. */
 export type ObserverCommand =
   | { readonly type: 'configure'; readonly rules: readonly ArmedRule[]; readonly keepsRequests: boolean }
-  | { readonly type: 'sync'; readonly id: number; readonly query?: RequestQuery | undefined }
+  | { readonly type: 'sync'; readonly id: number; readonly query?: PartQuery | undefined }
   | { readonly type: 'unanswered'; readonly batch: UnansweredBatch }
   | { readonly type: 'settled'; readonly batchId: string }
   | { readonly type: 'forget' }

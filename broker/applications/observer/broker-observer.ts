@@ -5,7 +5,6 @@
 
 import { BoundedCache } from '../../base/bounded-cache.ts'
 import type { Clock } from '../../base/clock.ts'
-import { toPlainIpv4 } from '../../base/ip-address.ts'
 import { fieldsOf } from '../../base/objects.ts'
 import type { RequestContext } from '../../handlers/handler.ts'
 import type { BrokerServices } from '../../handlers/services.ts'
@@ -14,11 +13,12 @@ import { apiVersions } from '../../wire/generated/api-versions.ts'
 import { apiByKey } from '../../wire/generated/table.ts'
 import type { RequestHeader } from '../../wire/header.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { isOwnClient, toApplicationName } from '../model/client-name.ts'
-import type { ObserverCommand, ObserverReport, OpenTransaction } from '../model/messages.ts'
+import { isDefaultName } from '../model/client-name.ts'
+import type { ClientIdentity, ObserverCommand, ObserverReport, OpenTransaction } from '../model/messages.ts'
 import { clip } from '../tallies.ts'
 import { ArmedRules, type MatchCounter } from './armed-rules.ts'
 import { DuplicateDetector } from './duplicate-detector.ts'
+import { findAnchor, identifyClient } from './identify-client.ts'
 import { KeptRequests } from './kept-requests.ts'
 import { type IncomingRequest, ObservedCall } from './observed-call.ts'
 import { countAllowed, ObservedClient, type ObservedConnection } from './observed-client.ts'
@@ -31,6 +31,8 @@ const NODE_CLIENT_ID = /^broker-\d+-(fetcher-\d+|share|verify|markers)$/
 const OWN_APIS: ReadonlySet<string> = new Set(['Produce', 'LeaveGroup', 'InitProducerId'])
 const MAX_OPEN_TRANSACTIONS = 1_000
 const MAX_KEY_BUDGETS = 200
+/** Further connections with a default id are not told apart, so that one tool cannot push out the applications. */
+const MAX_ANCHORS = 100
 
 /** The observer of one broker. */
 export class BrokerObserver {
@@ -46,6 +48,7 @@ export class BrokerObserver {
   readonly #clients = new Map<string, ObservedClient>()
   /** Of clients that have left. Otherwise, a program that runs in a loop would have all its keys read. */
   readonly #keyBudgets = new BoundedCache<string, number>(MAX_KEY_BUDGETS)
+  readonly #anchors = new Set<string>()
   /** Null stands for another node. */
   readonly #connections = new WeakMap<Session, ObservedConnection | null>()
 
@@ -68,6 +71,7 @@ export class BrokerObserver {
     else if (command.type === 'forget') {
       this.kept &&= new KeptRequests()
       this.duplicates.clear()
+      this.#anchors.clear()
       this.refusals = new RefusedRecords()
       for (const client of this.#clients.values()) this.reporter.include(client)
     } else {
@@ -82,6 +86,8 @@ export class BrokerObserver {
     const connection = this.#connectionOf(context, handler.api.key === apiVersions.key ? request : null)
     if (connection === null || (connection.client.identity.isOwn && !OWN_APIS.has(handler.api.name)))
       return null
+    if (connection.hasDefaultId || connection.client.identity.login === null)
+      this.#identifyAgain(connection, incoming)
     return new ObservedCall(this, connection, incoming)
   }
 
@@ -137,12 +143,13 @@ export class BrokerObserver {
       session.closed.addEventListener('abort', () => this.#release(session), { once: true })
     else this.#release(session)
     const software = readSoftware(greeting) ?? known?.software ?? session.software
-    const client = this.#acquire(clip(clientId), software, session)
+    const client = this.#acquire(identifyClient(session, { clientId, software, anchor: '' }))
     const connection = {
       id: `${services.brokerId} ${session.clientPort}`,
       clientId,
       software,
       client,
+      hasDefaultId: isDefaultName(client.identity.name),
       writtenCount: 0,
       writtenTopic: '',
       writeRequestCount: 0,
@@ -151,21 +158,30 @@ export class BrokerObserver {
     session.onAccess = client.identity.isOwn
       ? null
       : (access, name, isAllowed) => {
-          const tallies = this.talliesOf(client)
+          const tallies = this.talliesOf(connection.client)
           if (isAllowed) countAllowed({ tallies, context: { session } }, name, access)
           else tallies.count('denied', name, access)
         }
     return connection
   }
 
-  #acquire(clientId: string, { name, version }: ClientSoftware, session: Session): ObservedClient {
-    const identity = {
-      name: toApplicationName(clientId),
-      clientId,
-      host: toPlainIpv4(session.clientAddress),
-      software: name === 'unknown' ? '' : clip(`${name} ${version}`),
-      isOwn: isOwnClient(clientId, name),
-    }
+  /** A connection moves to another part when it has logged in, or has shown what it is for. */
+  #identifyAgain(
+    connection: ObservedConnection,
+    { handler, request, context: { session, services } }: IncomingRequest<BrokerServices>,
+  ): void {
+    if (session.authentication?.identity === null || session.closed.aborted) return
+    const { client, clientId, software, hasDefaultId } = connection
+    const before = client.identity
+    let anchor = hasDefaultId ? findAnchor(before.anchor, { api: handler.api.name, request, services }) : ''
+    if (anchor !== before.anchor && this.#anchors.size < MAX_ANCHORS) this.#anchors.add(anchor)
+    else if (anchor !== before.anchor && !this.#anchors.has(anchor)) anchor = ''
+    if (anchor === before.anchor && before.login !== null) return
+    connection.client = this.#acquire(identifyClient(session, { clientId, software, anchor }))
+    this.#leave(client)
+  }
+
+  #acquire(identity: ClientIdentity): ObservedClient {
     const key = JSON.stringify(identity)
     const client =
       this.#clients.get(key) ??
@@ -188,6 +204,11 @@ export class BrokerObserver {
       tallies.count('singleRequest', connection.writtenTopic)
     if (connection.firstTopic !== undefined) tallies.count('writer', connection.firstTopic, 'closed')
     if (connection.transactionalId !== undefined) tallies.count('abandoned', connection.transactionalId)
+    this.#leave(client)
+  }
+
+  #leave(client: ObservedClient): void {
+    this.reporter.include(client)
     client.connectionCount -= 1
     if (client.connectionCount > 0) return
     const key = JSON.stringify(client.identity)

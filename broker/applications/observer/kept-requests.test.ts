@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import type { BrokerServices } from '../../handlers/services.ts'
+import { createIdentity } from '../../testing/client-identity.ts'
 import { KeptRequests } from './kept-requests.ts'
 
 it('keeps the request of a quiet application beside a busy one, but not beside any number of others', () => {
@@ -7,7 +8,7 @@ it('keeps the request of a quiet application beside a busy one, but not beside a
   const add = (name: string, atMs: number) =>
     kept.addMalformed(
       {
-        identity: { name, clientId: name, host: '', software: '', isOwn: false },
+        identity: createIdentity(name),
         api: undefined,
         version: 0,
         atMs,
@@ -16,7 +17,8 @@ it('keeps the request of a quiet application beside a busy one, but not beside a
       Buffer.of(),
     )
   const services = { brokerId: 1 } as BrokerServices // a malformed request names no topic
-  const listTimes = (client: string) => kept.list({ client, toMs: 1_002 }, services).map(({ atMs }) => atMs)
+  const listTimes = (client: string) =>
+    kept.list({ parts: [client], toMs: 1_002 }, services).map(({ atMs }) => atMs)
   add('quiet', 0)
   for (let atMs = 1; atMs <= 6_000; atMs += 1) add('busy', atMs)
   expect([listTimes('quiet'), listTimes('busy')]).toEqual([[0], [1_002]])

@@ -8,13 +8,13 @@ import { type ProduceRequest } from '../../wire/generated/produce.ts'
 import { Reader } from '../../wire/reader.ts'
 import { BATCH_HEADER_BYTES } from '../../wire/record-batch.ts'
 import { Writer } from '../../wire/writer.ts'
-import { type KeptRequest, MAX_LISTED_REQUESTS, type RequestQuery } from '../model/application.ts'
-import type { ClientIdentity } from '../model/messages.ts'
+import { type KeptRequest, MAX_LISTED_REQUESTS } from '../model/application.ts'
+import type { ClientIdentity, PartQuery } from '../model/messages.ts'
 import { listFields } from './list-fields.ts'
 import { listGroups, listPartitions } from './match-request.ts'
 
 const MAX_KEPT_REQUESTS = 5_000
-const MAX_APPLICATIONS = 200
+const MAX_PARTS = 200
 const MAX_KEPT_BYTES = 4 * MIB
 const MAX_MESSAGE_BYTES = 32 * KIB
 const MAX_MALFORMED_BYTES = 256
@@ -41,9 +41,9 @@ interface Entry {
   readonly response: string | null
 }
 
-/** When it is full, the busiest application loses its oldest request, so a quiet one keeps all. */
+/** When it is full, the busiest part loses its oldest request, so a quiet one keeps all. */
 export class KeptRequests {
-  /** By application, the least recently active first. */
+  /** By part, the least recently active first. */
   readonly #queues = new Map<string, BoundedQueue<Entry>>()
   readonly #writer = new Writer()
   #newestQueue: BoundedQueue<Entry> | null = null
@@ -101,10 +101,12 @@ export class KeptRequests {
   }
 
   list(
-    { client, id, hasProblem, fromMs = 0, toMs = Number.POSITIVE_INFINITY }: RequestQuery,
+    { parts, id, hasProblem, fromMs = 0, toMs = Number.POSITIVE_INFINITY }: PartQuery,
     services: BrokerServices,
   ): KeptRequest[] {
-    return (this.#queues.get(client)?.toArray() ?? [])
+    return parts
+      .flatMap((part) => this.#queues.get(part)?.toArray() ?? [])
+      .sort((a, b) => a.sequence - b.sequence)
       .filter(
         ({ summary: { atMs, durationMs, problem } }) =>
           atMs + durationMs >= fromMs && atMs <= toMs && (!hasProblem || problem !== null),
@@ -116,7 +118,7 @@ export class KeptRequests {
   }
 
   #push(entry: Entry): void {
-    const { name } = entry.summary.identity
+    const name = entry.summary.identity.part
     const queue = this.#queues.get(name) ?? new BoundedQueue<Entry>(MAX_KEPT_REQUESTS + 1)
     if (queue !== this.#newestQueue) this.#activate(name, queue)
     queue.push(entry)
@@ -136,7 +138,7 @@ export class KeptRequests {
     this.#queues.delete(name)
     this.#queues.set(name, queue)
     for (const [idleName, idleQueue] of this.#queues) {
-      if (this.#queues.size <= MAX_APPLICATIONS) break
+      if (this.#queues.size <= MAX_PARTS) break
       while (idleQueue.size > 0) this.#dropOldest(idleQueue)
       this.#queues.delete(idleName)
     }

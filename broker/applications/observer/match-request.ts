@@ -1,11 +1,12 @@
 /** Finds the topics, partitions and groups that a request names, and compares them with a rule. */
 import { fieldsOf } from '../../base/objects.ts'
 import type { BrokerServices } from '../../handlers/services.ts'
-import type { FaultMatch, NewFaultRule } from '../model/fault.ts'
+import type { FaultMatch } from '../model/fault.ts'
 import { FAULT_APIS } from '../model/fault-apis.ts'
-import type { ClientIdentity } from '../model/messages.ts'
+import type { ArmedRule, ClientIdentity } from '../model/messages.ts'
 
-interface DecodedRequest {
+/** A request, and what is needed to name its topics. */
+export interface DecodedRequest {
   readonly api: string
   readonly request: unknown
   readonly services: Pick<BrokerServices, 'image' | 'fetchSessions'>
@@ -18,13 +19,14 @@ interface NamedPartition {
 
 /** True if the request has every part of the rule's match. */
 export function matchesRequest(
-  { match, effect }: NewFaultRule,
-  { name, clientId }: ClientIdentity,
+  { match, effect, parts, isOfRun }: ArmedRule,
+  { name, part, clientId }: ClientIdentity,
   decoded: DecodedRequest,
 ): boolean {
   const { api, request } = decoded
   if (!FAULT_APIS.has(api) || (match.api ?? api) !== api) return false
-  if (match.client !== undefined && match.client !== name && match.client !== clientId) return false
+  const hasId = !isOfRun && (match.client === name || match.client === clientId)
+  if (match.client !== undefined && !hasId && !parts?.includes(part)) return false
   if (effect === 'lose-answer' && fieldsOf(request)['acks'] === 0) return false
   if (match.group !== undefined && !listGroups(request).includes(match.group)) return false
   return (

@@ -65,6 +65,7 @@ const OBSERVERS = new Map([
   on(joinGroup, (exchange, { request, response, isOk }) => {
     if (!isOk) return
     const { tallies } = exchange
+    if (request.protocolType === 'connect') tallies.count('worker', request.groupId)
     tallies.count('setting', 'groupProtocol', 'classic')
     tallies.count('setting', 'assignor', response.protocolName ?? '')
     tallies.count('setting', 'sessionTimeoutMs', String(request.sessionTimeoutMs))
@@ -138,6 +139,7 @@ const OBSERVERS = new Map([
     if (isOk) noteCommit(exchange, request)
   }),
   on(txnOffsetCommit, (exchange, { request, isOk }) => {
+    exchange.tallies.count('transactionCommit', request.groupId)
     exchange.tallies.count('commit', request.groupId, isOk ? 'ok' : 'failed')
     if (isOk) noteCommit(exchange, request)
   }),

@@ -169,8 +169,6 @@ export class ObservedCall {
       problem: null,
     }
     tallies.count('request', api.name)
-    if (context.session.authentication?.identity !== null)
-      tallies.count('principal', context.session.principal.name)
     if (
       error !== null &&
       error !== 'COORDINATOR_LOAD_IN_PROGRESS' &&

@@ -69,7 +69,9 @@ export interface ObservedConnection {
   readonly id: string
   readonly clientId: string
   readonly software: ClientSoftware
-  readonly client: ObservedClient
+  /** It changes with the login and the anchor. */
+  client: ObservedClient
+  readonly hasDefaultId: boolean
   writtenCount: number
   writtenTopic: string
   writeRequestCount: number

@@ -40,5 +40,5 @@ export class RefusedRecords {
 }
 
 function keyOf({ connection }: Exchange, { topic }: WrittenBatch): string {
-  return `${topic} ${connection.client.identity.name}`
+  return `${topic} ${connection.client.identity.origin}`
 }

@@ -1,9 +1,11 @@
 /** `loupe clients` */
 import type { Application, Finding } from '#broker/applications/model/application'
+import { describeLibrary } from '#broker/applications/model/describe-fault'
 import { AclFileKind } from '#contract/clients'
+import { UsageError } from '../../options.ts'
 import { CHECK_FLAGS, readCheck } from '../check-findings.ts'
 import { type CommandGroup, clusterCommand, readCommand } from '../command.ts'
-import { choiceFlag, switchFlag } from '../flags.ts'
+import { choiceFlag, listFlag, switchFlag, textFlag } from '../flags.ts'
 import { LAB_FLAGS, labOfCall } from '../lab-flags.ts'
 import { printObject, printRows, reportWarnings } from '../output.ts'
 import { EXIT_CODES } from '../terminal.ts'
@@ -50,7 +52,7 @@ export const clients: CommandGroup = {
       flags: LAB_FLAGS,
       run: async (call) => {
         const application = await labOfCall(call).clients.describe(call.args[0] ?? '')
-        const { principals, settings, findings, errors, events, gaps } = application
+        const { principals, settings, findings, errors, events, parts, caveat, gaps } = application
         await printObject(
           call,
           { ...toRow(application, true), principals, ...settings },
@@ -62,8 +64,10 @@ export const clients: CommandGroup = {
               kind,
               text,
             })),
+            parts: parts.map((part) => ({ ...part })),
           },
         )
+        if (caveat !== null) call.terminal.note(caveat)
         return reportWarnings(call, gaps)
       },
     }),
@@ -91,7 +95,34 @@ export const clients: CommandGroup = {
         const { formatPermissions } = await import('../../services/config-files/format-permissions.ts') // it loads YAML
         const application = await labOfCall(call).clients.describe(call.args[0] ?? '')
         await call.terminal.print(formatPermissions(application, call.flags.as))
+        if (application.caveat !== null) call.terminal.note(application.caveat)
         return reportWarnings(call, application.gaps)
+      },
+    }),
+    clusterCommand({
+      usage: 'assign [clients...]',
+      summary: 'join or split applications: move clients, or single parts, to the application of a name',
+      examples: [
+        'clients assign producer --to billing',
+        'clients assign --part billing-feeder --to feeder',
+        'clients assign billing --undo',
+      ],
+      flags: {
+        ...LAB_FLAGS,
+        part: listFlag('NAME', 'a part that loupe clients describe lists'),
+        to: textFlag('NAME', 'an existing or a new application'),
+        undo: switchFlag('let Loupe decide again'),
+      },
+      run: async (call) => {
+        const { to, undo, part: parts } = call.flags
+        if (undo === (to !== undefined)) throw new UsageError('Pass either --to or --undo.')
+        if (call.args.length + parts.length === 0)
+          throw new UsageError('Name an application, a client id or a --part.')
+        const lab = labOfCall(call)
+        await lab.clients.assign({ application: to ?? null, clients: call.args, parts })
+        const names = (await lab.clients.list()).clients.flatMap(({ name, isOwn }) => (isOwn ? [] : name))
+        call.terminal.note(`Saved. The applications so far: ${names.join(', ') || 'none'}.`)
+        return 0
       },
     }),
     survive,
@@ -120,6 +151,6 @@ function toFindingRow({ severity, kind, client, message, evidence, fixes }: Find
     client,
     message,
     evidence,
-    fix: fixes.map(({ library, setting }) => `${library}: ${setting}`).join(' | '),
+    fix: fixes.map((fix) => `${describeLibrary(fix)}: ${fix.setting}`).join(' | '),
   }
 }

@@ -1,5 +1,6 @@
 /** `loupe clients survive` */
 import { describeAuditRule } from '#broker/applications/model/describe-audit'
+import { describeLibrary } from '#broker/applications/model/describe-fault'
 import {
   DEFAULT_SURVIVAL_FAULTS,
   SURVIVAL_FAULTS,
@@ -105,7 +106,7 @@ async function printRun(call: OutputCall, { rows, audit, summary, unknowns }: Su
     for (const note of audit.notes) terminal.note(note)
   }
   for (const { fault, explanation, fixes } of reports) {
-    const settings = fixes.map(({ library, setting }) => `${library}: ${setting}`).join(' | ')
+    const settings = fixes.map((fix) => `${describeLibrary(fix)}: ${fix.setting}`).join(' | ')
     if (explanation !== null || settings !== '')
       terminal.note(`${fault}: ${explanation ?? ''} ${settings}`.replace('  ', ' '))
   }

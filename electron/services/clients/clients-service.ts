@@ -79,6 +79,7 @@ export function createClientsService({
     },
     deriveAcls: ({ connectionId, client, kind }) =>
       withLab(connectionId, async ({ clients }) => formatPermissions(await clients.describe(client), kind)),
+    assign: ({ connectionId, assignment }) => run(connectionId, ({ clients }) => clients.assign(assignment)),
     forget: ({ connectionId }) => run(connectionId, ({ clients }) => clients.forget()),
     rules: async ({ connectionId }) => findLab(connectionId)?.faults.list() ?? [],
     findWarning: ({ connectionId, match }) =>
@@ -111,8 +112,7 @@ export function createClientsService({
     runs: ({ connectionId, client }) =>
       withLab(connectionId, ({ clients }) =>
         clients
-          .runs()
-          .filter((each) => each.client === client)
+          .runs(client)
           .map((each) =>
             access.address(connectionId).masking === undefined ? each : hideRecordContent(each),
           ),

@@ -1,5 +1,5 @@
 import type { ClientList } from '#broker/applications/model/application'
-import { toApplicationName } from '#broker/applications/model/client-name'
+import { isDefaultName, toApplicationName } from '#broker/applications/model/client-name'
 import { groupBy } from '#contract/logic/group-by'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 
@@ -23,29 +23,34 @@ export async function listGroupClients(
   const allMembers = descriptions.flatMap(({ groupId, members }) =>
     members.map((member) => ({ ...member, groupId })),
   )
-  const clients = [...groupBy(allMembers, ({ clientId }) => toApplicationName(clientId))].map(
-    ([name, members]) => ({
-      name,
-      software: [],
-      principals: [],
-      isOwn: false,
-      connectionCount: members.length,
-      instanceCount: members.length,
-      lastAtMs: 0,
-      writes: [],
-      reads: [...new Set(members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)))].map(
-        (topic) => ({ topic, recordCount: 0, lastAtMs: 0 }),
-      ),
-      groups: [...new Set(members.map(({ groupId }) => groupId))],
-      transactionalIds: [],
-      settings: {},
-      writtenPerSec: 0,
-      readPerSec: 0,
-      trend: [],
-      errors: [],
-      findings: [],
-    }),
-  )
+  const membersById = groupBy(allMembers, ({ clientId }) => toApplicationName(clientId))
+  const nameOf = ({ clientId, groupId }: (typeof allMembers)[number]) => {
+    const name = toApplicationName(clientId)
+    const isShared = isDefaultName(name) && membersById.get(name)?.some((other) => other.groupId !== groupId)
+    return isShared ? `${name} (${groupId})` : name
+  }
+  const clients = [...groupBy(allMembers, nameOf)].map(([name, members]) => ({
+    name,
+    software: [],
+    framework: null,
+    principals: [],
+    isOwn: false,
+    connectionCount: members.length,
+    instanceCount: members.length,
+    lastAtMs: 0,
+    writes: [],
+    reads: [...new Set(members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)))].map(
+      (topic) => ({ topic, recordCount: 0, lastAtMs: 0 }),
+    ),
+    groups: [...new Set(members.map(({ groupId }) => groupId))],
+    transactionalIds: [],
+    settings: {},
+    writtenPerSec: 0,
+    readPerSec: 0,
+    trend: [],
+    errors: [],
+    findings: [],
+  }))
   return {
     clients: clients.sort((a, b) => a.name.localeCompare(b.name)),
     findings: [],

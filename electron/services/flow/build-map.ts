@@ -30,7 +30,8 @@ export interface FlowFacts {
 
 type StreamsGroup = Pick<GroupDetail, 'groupId' | 'state' | 'topology'>
 
-type FlowApplication = Pick<Application, 'name' | 'isOwn' | 'software' | 'writes' | 'transactionalIds'>
+type FlowApplication = Pick<Application, 'name' | 'isOwn' | 'software' | 'writes' | 'transactionalIds'> &
+  Partial<Pick<Application, 'framework'>>
 
 interface FlowTopic {
   readonly isInternal?: boolean
@@ -292,7 +293,7 @@ function addProducer(
 
 function addApplication(
   graph: Graph,
-  { name, isOwn, software, writes }: FlowApplication,
+  { name, isOwn, software, framework, writes }: FlowApplication,
   servedTopicIds: ReadonlySet<string>,
 ): void {
   if (isOwn && SERVICE_WITH_NODES.test(name)) return
@@ -301,7 +302,11 @@ function addApplication(
     const topicNode = graph.nodes.get(toNodeId('topic', topic))
     if (topicNode === undefined) continue
     // A mirror or a Java connector already has its node.
-    if ((isOwn || SERVICE_WITH_NODES.test(name)) && servedTopicIds.has(topicNode.id)) continue
+    if (
+      (isOwn || framework === 'Kafka Connect' || SERVICE_WITH_NODES.test(name)) &&
+      servedTopicIds.has(topicNode.id)
+    )
+      continue
     const node =
       owner ??
       graph.add({

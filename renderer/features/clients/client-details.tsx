@@ -8,6 +8,7 @@ import { Timestamp } from '../../domain/values/values.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { Section } from '../../ui/section.tsx'
+import { ApplicationParts } from './application-parts.tsx'
 
 export function ClientDetails({ application }: { readonly application: ApplicationDetail }) {
   const { instances, writes, reads, groups, events, errors, registryCalls } = application
@@ -16,6 +17,7 @@ export function ClientDetails({ application }: { readonly application: Applicati
   const time = (ms: number) => <Timestamp ms={ms} />
   return (
     <PageScroll>
+      <ApplicationParts application={application} />
       <Listing
         title="Instances"
         remark="Processes with one client id on one host share a row"

@@ -86,6 +86,7 @@ function ApplicationPage({ client }: { readonly client: string }) {
               tone={application.connectionCount > 0 ? 'good' : 'unknown'}
               label={application.connectionCount > 0 ? 'Connected' : 'Not connected'}
             />
+            {application.framework && <Badge>{application.framework}</Badge>}
             {application.software[0] && <Badge>{application.software[0]}</Badge>}
             <span className="muted truncate">{application.principals.join(', ')}</span>
           </>
@@ -116,6 +117,7 @@ function ApplicationPage({ client }: { readonly client: string }) {
         {application?.gaps.map((gap) => (
           <Notice key={gap}>{toVisibleText(gap)}</Notice>
         ))}
+        {application?.caveat && <Notice tone="neutral">{toVisibleText(application.caveat)}</Notice>}
         {application?.isOwn && (
           <Notice tone="neutral">This client is a part of Loupe. Only its writes are observed.</Notice>
         )}

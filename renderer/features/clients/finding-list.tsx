@@ -1,6 +1,7 @@
 import { Bell, BellOff } from 'lucide-react'
 import { Fragment, useState } from 'react'
 import type { Finding, RecordPlace, Severity } from '#broker/applications/model/application'
+import { describeLibrary } from '#broker/applications/model/describe-fault'
 import { formatInteger, plural } from '#contract/logic/format-number'
 import { ClientLink, toVisibleText } from '../../domain/clients/client-links.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -84,10 +85,10 @@ export function FindingList({
               </small>
             </div>
             <div className="client-fixes">
-              {finding.fixes.map(({ library, setting }) => (
-                <Fragment key={library}>
-                  <small>{library}</small>
-                  <SettingBox setting={setting} />
+              {finding.fixes.map((fix) => (
+                <Fragment key={fix.library}>
+                  <small>{describeLibrary(fix)}</small>
+                  <SettingBox setting={fix.setting} />
                 </Fragment>
               ))}
             </div>

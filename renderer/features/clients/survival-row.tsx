@@ -1,5 +1,6 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { useState } from 'react'
+import { describeLibrary } from '#broker/applications/model/describe-fault'
 import type { SurvivalFault, SurvivalRow, SurvivalRun } from '#broker/applications/model/fault'
 import { SECOND_MS } from '#broker/base/units'
 import { formatInteger } from '#contract/logic/format-number'
@@ -125,10 +126,10 @@ export function ResultRow({ row, onOpen, onSelect }: ResultRowProps) {
                     <b>Fix.</b> {loss.advice}
                   </span>
                 )}
-                {row.fixes.map(({ library, setting }) => (
-                  <span key={setting}>
-                    <small>{library}</small>
-                    <SettingBox setting={setting} />
+                {row.fixes.map((fix) => (
+                  <span key={`${fix.library} ${fix.setting}`}>
+                    <small>{describeLibrary(fix)}</small>
+                    <SettingBox setting={fix.setting} />
                   </span>
                 ))}
                 <small>The brokers delivered {formatInteger(row.readAgainCount)} of its records again.</small>

@@ -1,0 +1,117 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { ApplicationDetail, Assignment } from '#broker/applications/model/application'
+import { toVisibleText, useObservedClients } from '../../domain/clients/client-links.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { useOpenPage } from '../../navigation/navigation.tsx'
+import { routes } from '../../navigation/routes.ts'
+import { LinkButton } from '../../ui/button.tsx'
+import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
+import { PlainTable } from '../../ui/plain-table.tsx'
+import { Section } from '../../ui/section.tsx'
+import { TextField } from '../../ui/text-field.tsx'
+import { useClientChange } from './use-client-change.tsx'
+
+const MAX_SUGGESTIONS = 8
+
+/** Shows why the clients are one application, and lets the user correct that. */
+export function ApplicationParts({ application }: { readonly application: ApplicationDetail }) {
+  const { name, parts, isOwn } = application
+  const { service, connectionId, run, notice } = useClientChange()
+  const openPage = useOpenPage()
+  const [movedParts, setMovedParts] = useState<readonly string[] | null>(null)
+  const assign = async (assignment: Assignment) => {
+    await service.assign({ connectionId, assignment })
+    const { clients } = await service.list({ connectionId })
+    if (clients.some((each) => each.name === name)) return
+    const target = clients.find((each) => each.name === assignment.application)
+    openPage(target ? routes.client(connectionId, target.name) : routes.clients(connectionId), {
+      closesTab: true,
+    })
+  }
+  const allParts = parts.map((part) => part.name)
+  return (
+    <Section
+      title="Parts"
+      remark="The clients that count as this application"
+      aside={
+        !isOwn && (
+          <>
+            {parts.some(({ isAssigned }) => isAssigned) && (
+              <LinkButton onClick={() => run(() => assign({ application: null, clients: [name] }))}>
+                Let Loupe decide again
+              </LinkButton>
+            )}
+            <LinkButton onClick={() => setMovedParts(allParts)}>Join or rename…</LinkButton>
+          </>
+        )
+      }
+    >
+      {notice}
+      <PlainTable label="Parts" headers={['Part', 'Why it is here', 'Correction']}>
+        {parts.map((part) => (
+          <tr key={part.name}>
+            <td data-wraps>{toVisibleText(part.name)}</td>
+            <td data-wraps>{toVisibleText(part.reason) || 'It is the only part'}</td>
+            <td>
+              {parts.length > 1 && <LinkButton onClick={() => setMovedParts([part.name])}>Move…</LinkButton>}
+            </td>
+          </tr>
+        ))}
+      </PlainTable>
+      {movedParts !== null && (
+        <AssignDialog
+          subject={movedParts.length === 1 ? (movedParts[0] ?? '') : name}
+          current={name}
+          onAssign={(target) => assign({ application: target, parts: movedParts })}
+          onClose={() => setMovedParts(null)}
+        />
+      )}
+    </Section>
+  )
+}
+
+function AssignDialog({
+  subject,
+  current,
+  onAssign,
+  onClose,
+}: {
+  readonly subject: string
+  readonly current: string
+  readonly onAssign: (application: string) => Promise<void>
+  readonly onClose: () => void
+}) {
+  const [target, setTarget] = useState('')
+  const others = useObservedClients().filter(({ name }) => name !== current && name.includes(target))
+  const { mutate, error } = useMutation({ mutationFn: () => onAssign(target), onSuccess: onClose })
+  return (
+    <Dialog
+      isOpen
+      title="Assign to an application"
+      onClose={onClose}
+      footer={
+        <DialogFooter
+          confirmLabel="Assign"
+          disabledReason={target.trim() === '' ? 'Enter a name.' : null}
+          onCancel={onClose}
+          onConfirm={() => mutate()}
+        />
+      }
+    >
+      <p>
+        {toVisibleText(subject)} moves with all that was observed of it. The name of another application joins
+        them, and a new name makes an application of its own.
+      </p>
+      <TextField label="Application" value={target} onChange={setTarget} />
+      <div className="client-suggestions">
+        {others.slice(0, MAX_SUGGESTIONS).map(({ name }) => (
+          <LinkButton key={name} onClick={() => setTarget(name)}>
+            {toVisibleText(name)}
+          </LinkButton>
+        ))}
+      </div>
+      {error && <DialogProblem>{errorMessage(error)}</DialogProblem>}
+    </Dialog>
+  )
+}
