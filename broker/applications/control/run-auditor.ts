@@ -13,6 +13,8 @@ import { findGroup, REDELIVERED_RECORDS } from './survival-faults.ts'
 /** How long an output may take after its input was committed. */
 const GRACE_MS = 15 * SECOND_MS
 const MAX_LEARNING_MS = 45 * SECOND_MS
+/** On a busy machine, one attempt can take most of that time. */
+const MIN_LEARNING_ATTEMPTS = 5
 const LEARNING_PAUSE_MS = 2 * SECOND_MS
 const MAX_COMPARED_RECORDS = 10_000
 const MAX_LISTED_RECORDS = 100
@@ -90,7 +92,7 @@ export class RunAuditor {
   /** Returns why loss cannot be checked, or null. */
   async #prepare({ signal, timeoutMs }: Limits): Promise<string | null> {
     const { application, cluster, clock, given } = this.#options
-    const deadlineMs = clock.nowMs() + Math.min(timeoutMs, MAX_LEARNING_MS)
+    const startedAtMs = clock.nowMs()
     const findRule = () => {
       const { from, to, deadLetters = [], ...rest } = { ...findTopics(application), ...given }
       const isOther = (topic: string) => !from.includes(topic) && !to.includes(topic)
@@ -113,8 +115,9 @@ export class RunAuditor {
     let learned =
       given.match === undefined ? await auditor.learn({ ...topics, graceMs: GRACE_MS }, signal) : null
     // The older records can have the damage of an earlier run.
-    while (learned?.rule === null) {
-      if (clock.nowMs() >= deadlineMs) return learned.reason
+    for (let attempt = 1; learned?.rule === null; attempt += 1) {
+      const limitMs = attempt < MIN_LEARNING_ATTEMPTS ? timeoutMs : Math.min(timeoutMs, MAX_LEARNING_MS)
+      if (clock.nowMs() - startedAtMs >= limitMs) return learned.reason
       await delay(clock, LEARNING_PAUSE_MS, signal)
       learned = await auditor.learn({ ...topics, graceMs: GRACE_MS, startOffsets: starts }, signal)
     }

@@ -226,9 +226,10 @@ export class SurvivalRunner {
   async #recover(recovery: readonly TallyKind[]): Promise<boolean> {
     await this.#options.observers.sync()
     for (const kind of recovery) {
-      const countBefore = this.#countSuccesses(kind)
-      const isDone = () =>
-        kind === 'assigned' ? this.#hasRejoined(this.#faultAtMs) : this.#countSuccesses(kind) > countBefore
+      // A slow consumer can work on one fetch for minutes, and then only its commits show that it reads.
+      const count = () => this.#countSuccesses(kind) + (kind === 'read' ? this.#countSuccesses('commit') : 0)
+      const countBefore = count()
+      const isDone = () => (kind === 'assigned' ? this.#hasRejoined(this.#faultAtMs) : count() > countBefore)
       if (!(await this.#waitUntil(isDone))) return false
     }
     return true

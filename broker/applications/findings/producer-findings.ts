@@ -202,7 +202,7 @@ function* checkTransactions({ application, ledger, nowMs }: View): Iterable<Draf
           }
         : {
             severity: 'hint',
-            predicate: `went away in a transaction of ${source.subject}, as in a crash. That held back read_committed consumers until it timed out.`,
+            predicate: `${source.detail === 'gone' ? 'went away' : 'was hit by a fault rule'} in a transaction of ${source.subject}${source.detail === 'gone' ? ', as in a crash' : ''}. That held back read_committed consumers until it timed out.`,
             fixes: [],
           }),
     }

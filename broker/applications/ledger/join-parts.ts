@@ -71,7 +71,8 @@ export function joinParts(parts: readonly Part[], { assignments, pinnedParts }: 
     const owner = owners.length === 1 ? owners[0]?.[0] : undefined
     for (const entry of namesakes)
       if (owner !== undefined && entry.part.identity.login === null) merge(owner, entry, 'The same client id')
-    if (owners.length < 2) continue
+    // The group member of a Connect worker logs in without its client id.
+    if (owners.length < 2 && (owners.length === 1 || namesakes[0]?.part.identity.clientId !== '')) continue
     for (const application of listApplications(namesakes))
       if (application.every(isStray)) strays.add(application)
   }

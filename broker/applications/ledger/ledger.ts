@@ -16,6 +16,8 @@ import type { Part } from './part.ts'
 
 /** Fewer keys can fit a hash function by chance. */
 const MIN_HASHED_KEYS = 5
+/** A fault rule can explain the timeout of a transaction this much later. Kafka's default timeout is a minute. */
+const FAULT_EFFECT_MS = 90_000
 const MAX_GROUPS = 500
 const MAX_KEYS = 20_000
 const MAX_UNANSWERED_BATCHES = 1_000
@@ -108,9 +110,14 @@ export class Ledger {
         if (owner === undefined) return
         const { tallies, isConnected } = owner.application ?? owner.record
         const isGone = tallies.total('abandoned', id).lastAtMs >= tallies.total('transaction', id).lastAtMs
+        const isFaulted = tallies.total('injected').lastAtMs > atMs - FAULT_EFFECT_MS
         for (const record of owner.records) {
           record.tallies.nowMs = atMs
-          record.tallies.count('timedOut', id, isGone || !isConnected ? 'gone' : 'alive')
+          record.tallies.count(
+            'timedOut',
+            id,
+            isGone || !isConnected ? 'gone' : isFaulted ? 'faulted' : 'alive',
+          )
           record.addEvent({ atMs, kind: 'error', text: `The transaction of ${id} timed out` })
         }
         return

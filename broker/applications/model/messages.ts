@@ -42,7 +42,7 @@ export type TallyKind =
   | 'slowPoll' // group, evidence
   | 'transaction' // transactional id; starts of a new producer
   | 'fenced' // transactional id
-  | 'timedOut' // transactional id, `alive` or `gone`
+  | 'timedOut' // transactional id, `alive`, `gone` or `faulted`
   | 'abandoned' // transactional id; counts connections that closed after a write with it
 
 /** A counter. Its first three fields are its key. */
