@@ -1,6 +1,8 @@
 /** All programs that `npm run interop` runs, in the order of the result table. */
 
 import { apacheKafkaProgram } from './apache-kafka.ts'
+import { aclPrograms } from './applications/prove-acls.ts'
+import { survivalPrograms } from './applications/prove-survival.ts'
 import { balanceKafkaProgram } from './balance-kafka.ts'
 import type { Command } from './commands.ts'
 import { comparisonProgram } from './comparison/comparison-program.ts'
@@ -169,6 +171,8 @@ export const programs: readonly Program[] = [
   comparisonProgram,
   oauthProgram,
   ...findingPrograms,
+  ...survivalPrograms,
+  ...aclPrograms,
   manageJavaWorkerProgram,
   takeoverProgram,
   ...debeziumPrograms,

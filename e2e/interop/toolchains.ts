@@ -14,6 +14,7 @@ export type ToolchainName =
   | 'new-kafka'
   | 'debezium'
   | 'flink'
+  | 'spring'
   | 'go'
   | 'python'
   | 'rust'
@@ -82,6 +83,13 @@ export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
   },
   debezium: { ...mavenPackages('debezium'), build: () => Promise.resolve() },
   flink: { ...mavenPackages('flink'), build: () => Promise.resolve() },
+  spring: {
+    ...mavenPackages('spring'),
+    build: async (commands) => {
+      const args = ['-cp', classPathOf('spring'), '-d', cachePath('spring', 'classes'), 'copy/Copy.java']
+      await commands.run({ file: 'javac', args, folder: sourcePath('spring') })
+    },
+  },
   go: {
     requiredCommands: [['go', 'version']],
     manifest: sourcePath('go', 'go.mod'),
@@ -237,6 +245,11 @@ export function flinkCommand(mainClass: string, args: readonly string[]): Pick<C
   const opens = ['util', 'lang'].map((name) => `--add-opens=java.base/java.${name}=ALL-UNNAMED`)
   const options = [...JVM_OPTIONS, ...opens, '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn']
   return { file: 'java', args: [...options, '-cp', cachePath('flink', 'jars', '*'), mainClass, ...args] }
+}
+
+/** Returns the command that runs the Spring Boot application. */
+export function springCommand(args: readonly string[]): Pick<Command, 'file' | 'args'> {
+  return { file: 'java', args: [...JVM_OPTIONS, '-cp', classPathOf('spring'), 'copy.Copy', ...args] }
 }
 
 /** Returns the path of a downloaded jar of the Java toolchain. */

@@ -4,7 +4,8 @@
  * without closing its clients.
  *
  *     producer ID SETTING…   send ID TOPIC COUNT [BYTES]   init ID   begin ID   commit ID   abort ID
- *     consumer ID TOPIC SETTING…   join ID…   read ID COUNT [commit]   store ID   sleep MS   close ID
+ *     consumer ID TOPIC SETTING…   join ID…   read ID COUNT [commit|short]   store ID   sleep MS   close ID
+ *     rewind ID   poll ID MS
  */
 import type { FindingKind } from '../../../broker/applications/model/application.ts'
 
@@ -16,6 +17,8 @@ export interface FindingCase {
   readonly corrected: string
   /** The API whose first answer is lost. */
   readonly losesAnswerOf?: string
+  /** If true, the first write is refused. */
+  readonly refusesWrite?: boolean
   /** The committed records that each program must leave. */
   readonly recordCounts?: { readonly faulty: number; readonly corrected: number }
 }
@@ -123,5 +126,37 @@ export function listCases(library: Library): FindingCase[] {
       faulty: 'consumer c @; consumer d @; join c d',
       corrected: 'consumer c filled.@; consumer d filled.@; join c d',
     },
+    ...(library === 'kafkajs' ? [] : listProgressCases(library)),
+  ]
+}
+
+/** `client-mistakes.integration.test.ts` has these for kafkajs. */
+function listProgressCases(library: Library): FindingCase[] {
+  const manual = 'producer p; consumer c @ enable.auto.commit=false;'
+  const commitEach = (how: string) =>
+    `${manual} ${`send p @ 1; read c 1 ${how}; sleep 1500;`.repeat(3)} close c; close p`
+  const retry = (count: number) => `${manual} send p @ 1; ${'read c 1; rewind c;'.repeat(count)} read c 1`
+  const resetTo = (place: string) =>
+    `consumer c filled.@ auto.offset.reset=${place}; join c; poll c 5000; close c`
+  const writeKeys = (setting: string) =>
+    `producer p ${setting}; ${'send p filled.@ 11; sleep 200;'.repeat(8)} close p`
+  const writeTwice = (retries: number) =>
+    `producer p enable.idempotence=false retries=${retries}; send p @ 1 1; send p @ 1 2; close p`
+  const random = 'partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner'
+  return [
+    { kind: 'commit-off-by-one', faulty: commitEach('short'), corrected: commitEach('commit') },
+    { kind: 'stuck-record', faulty: retry(17), corrected: `${retry(3)}; store c; close c` },
+    { kind: 'reset-skipped', faulty: resetTo('latest'), corrected: resetTo('earliest') },
+    {
+      kind: 'spread-keys',
+      faulty: writeKeys(library === 'java' ? random : 'partitioner=random sticky.partitioning.linger.ms=0'),
+      corrected: writeKeys(library === 'java' ? '' : 'partitioner=murmur2_random'),
+    },
+    {
+      kind: 'producer-per-request',
+      faulty: 'producer p linger.ms=1000; send p @ 3; close p;'.repeat(25),
+      corrected: `producer p; ${'send p @ 3;'.repeat(25)} close p`,
+    },
+    { kind: 'refused-not-resent', faulty: writeTwice(0), corrected: writeTwice(5), refusesWrite: true },
   ]
 }

@@ -22,7 +22,7 @@ const DRIVERS: Readonly<Record<Library, (args: readonly string[]) => Command>> =
 const SHARED = {
   checksDescription:
     'a faulty and a corrected program for each finding of Clients; lost answers of Produce and EndTxn',
-  timeoutMs: 180_000,
+  timeoutMs: 300_000,
   isSingleBroker: true,
   skipReason: () => (spawnSync('kcat', ['-V']).status === 0 ? null : 'kcat was not found'),
 }
@@ -77,6 +77,12 @@ async function runCases(cluster: RunningCluster, { commands }: RunContext, libra
   for (const { name: client, losesAnswerOf: api } of programs)
     if (api !== undefined)
       await cluster.faults.add({ match: { client, api }, trigger: { times: 1 }, effect: 'lose-answer' })
+  for (const { name: client } of programs.filter(({ refusesWrite }) => refusesWrite))
+    await cluster.faults.add({
+      match: { client, api: 'Produce' },
+      trigger: { times: 1 },
+      effect: { error: 'NOT_ENOUGH_REPLICAS' },
+    })
   await commands.run(
     DRIVERS[library]([
       cluster.bootstrap,
@@ -147,6 +153,10 @@ async function prepareTopics(bootstrap: string, names: readonly string[]): Promi
         ),
       )
       await producer.close()
+      if (!name.startsWith('reset-skipped')) continue
+      const topic = `filled.${name}`
+      await client.admin.alterGroupOffsets(name, [{ topic, partition: 0, offset: 1 }])
+      await client.admin.deleteRecords(topic, [{ partition: 0, offset: 3 }])
     }
   } finally {
     await Promise.all([client.close(), application.close()])

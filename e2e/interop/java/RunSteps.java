@@ -56,7 +56,11 @@ public class RunSteps {
         assigned.clear();
         while (!assigned.containsAll(ids)) for (var each : ids) consumers.get(each).poll(POLL_TIME);
       }
-      case "read" -> read(consumer, Integer.parseInt(words[2]), words.length > 3);
+      case "read" -> read(consumer, Integer.parseInt(words[2]), words.length > 3 ? words[3] : "");
+      case "rewind" -> consumer.seek(new TopicPartition(name, 0), 0);
+      case "poll" -> {
+        for (long endMs = System.currentTimeMillis() + Long.parseLong(words[2]); System.currentTimeMillis() < endMs; ) consumer.poll(POLL_TIME);
+      }
       case "store" -> consumer.commitSync();
       case "sleep" -> Thread.sleep(Long.parseLong(id));
       case "close" -> (producer == null ? consumer : producer).close();
@@ -75,12 +79,13 @@ public class RunSteps {
     });
   }
 
-  private static void read(Consumer<String, String> consumer, int count, boolean commitsEach) {
+  private static void read(Consumer<String, String> consumer, int count, String commit) {
     while (count > 0) {
       for (var record : consumer.poll(POLL_TIME)) {
         count--;
         var partition = new TopicPartition(record.topic(), record.partition());
-        if (commitsEach) consumer.commitSync(Map.of(partition, new OffsetAndMetadata(record.offset() + 1)));
+        var offset = new OffsetAndMetadata(record.offset() + (commit.equals("short") ? 0 : 1));
+        if (!commit.isEmpty()) consumer.commitSync(Map.of(partition, offset));
       }
     }
   }

@@ -5,7 +5,7 @@ import sys
 import threading
 import time
 
-from confluent_kafka import Consumer, Producer
+from confluent_kafka import Consumer, Producer, TopicPartition
 
 # A client that is collected would leave its group.
 all_clients = []
@@ -42,7 +42,12 @@ def run_steps(name, steps):
                 while (message := client.poll(0.2)) is None or message.error():
                     pass
                 if args[1:]:
-                    client.commit(message, asynchronous=False)
+                    offset = message.offset() + (args[1] == "commit")
+                    client.commit(offsets=[TopicPartition(message.topic(), message.partition(), offset)], asynchronous=False)
+        elif verb == "rewind":
+            client.seek(TopicPartition(name, 0, 0))
+        elif verb == "poll":
+            client.consume(1000, int(args[0]) / 1000)
         elif verb == "store":
             client.commit(asynchronous=False)
         elif verb == "sleep":

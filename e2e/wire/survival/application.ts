@@ -25,11 +25,13 @@ const kafka = new Kafka({
   connectionTimeout: 30_000,
   retry: { retries: 50, maxRetryTime: 1_000 },
 })
-const producer = kafka.producer({
-  createPartitioner: Partitioners.DefaultPartitioner,
-  ...(choices.retries ? { idempotent: true } : { retry: { retries: 0 } }),
-  ...(isTransactional && { transactionalId: name }),
-})
+const createProducer = () =>
+  kafka.producer({
+    createPartitioner: Partitioners.DefaultPartitioner,
+    ...(choices.retries ? { idempotent: true } : { retry: { retries: 0 } }),
+    ...(isTransactional && { transactionalId: name }),
+  })
+let producer = createProducer()
 const deadLetters = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner })
 const consumer = kafka.consumer({
   groupId: name,
@@ -66,15 +68,28 @@ async function copy({ topic, partition, message }: EachMessagePayload): Promise<
     }, 1_500)
     return
   }
-  const transaction = await producer.transaction()
-  if (messages.length > 0) await transaction.send(output)
-  const partitions = [{ partition, offset: String(Number(message.offset) + 1) }]
-  await transaction.sendOffsets({ consumerGroupId: name, topics: [{ topic, partitions }] })
-  await transaction.commit()
+  try {
+    const transaction = await producer.transaction()
+    if (messages.length > 0) await transaction.send(output)
+    const partitions = [{ partition, offset: String(Number(message.offset) + 1) }]
+    await transaction.sendOffsets({ consumerGroupId: name, topics: [{ topic, partitions }] })
+    await transaction.commit()
+  } catch (error) {
+    // A producer of kafkajs cannot leave a failed transaction. The next one aborts it, and the consumer tries again.
+    process.stderr.write(`${String(error)}\n`)
+    await producer.disconnect()
+    producer = createProducer()
+    await producer.connect()
+    throw new AggregateError([error], 'Try again')
+  }
 }
 
 consumer.on(consumer.events.GROUP_JOIN, () => (generation += 1))
-consumer.on(consumer.events.CRASH, ({ payload }) => payload.restart || process.exit(1))
+consumer.on(consumer.events.CRASH, ({ payload }) => {
+  if (payload.restart) return
+  process.stderr.write(`${String(payload.error)}\n`)
+  process.exit(1)
+})
 await producer.connect()
 if (choices.hasDeadLetters) await deadLetters.connect()
 // The first transaction aborts what a dead process has left open.
