@@ -50,6 +50,10 @@ export const EXACT_FLAGS = {
   'keep-undecodable': switchFlag('keep, unmasked, the bytes that cannot be decoded'),
   'no-masking': switchFlag('copy all bytes as they are; refused while masking is on'),
   'schema-registry': textFlag('URL', 'with --exact: the registry of a source that is given as HOST:PORT'),
+  port: integerFlag(
+    'run the cluster in this command at this port, also if the app runs; 0 picks a free one',
+    { min: 0, max: 65_535 },
+  ),
   'start-again': switchFlag('return <source>, a local cluster of the app, to its exact copy'),
 }
 
@@ -63,8 +67,10 @@ export function listExactFlags({ flags }: ExactCall): string[] {
 }
 
 export async function copyExactly(call: ExactCall, source: ConnectionProfile): Promise<number> {
-  const { client, flags, terminal, options, backend } = call
+  const { client, flags, terminal, options } = call
   const toFile = flags['to-file'] === undefined ? undefined : path.resolve(flags['to-file'])
+  if (toFile !== undefined && flags.port !== undefined)
+    throw new UsageError('--to-file starts no cluster, so it takes no --port.')
   if (toFile !== undefined && fs.existsSync(toFile) && !flags.overwrite && !flags['dry-run'])
     throw new AppError('already-exists', `${toFile} exists. Pass --overwrite to replace it.`)
   const plan = await client.exactCopy.plan({ sourceId: source.id, ...readSpec(call) }, options)
@@ -87,9 +93,8 @@ export async function copyExactly(call: ExactCall, source: ConnectionProfile): P
   }
   if (asks && !isYes(await terminal.ask('Make the copy? [y/N] ')))
     throw new AppError('confirmation-required', 'Nothing was copied. You did not confirm.')
-  // Without the app, no process would keep the cluster running.
   const folder =
-    toFile === undefined && !backend.isApp ? fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-copy-')) : undefined
+    toFile === undefined && runsHere(call) ? fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-copy-')) : undefined
   if (folder !== undefined) process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true }))
   const target = toFile ?? (folder && path.join(folder, 'copy.loupe'))
   const { jobId } = await client.exactCopy.start({
@@ -116,7 +121,7 @@ export async function openCopy(call: ExactCall, name: string): Promise<number> {
   const { client, terminal, options } = call
   const file = { path: path.resolve(name) }
   const summary = await client.exactCopy.describe(file, options)
-  if (!call.backend.isApp && !call.flags['dry-run']) return runCluster(call, file.path)
+  if (runsHere(call) && !call.flags['dry-run']) return runCluster(call, file.path)
   for (const line of describeCopy(summary)) terminal.note(line)
   return call.flags['dry-run']
     ? printSummary(call, summary)
@@ -243,12 +248,17 @@ async function printCluster(
   return 0
 }
 
+/** Without the app, no other process would keep the cluster running. */
+function runsHere({ backend, flags }: ExactCall): boolean {
+  return !backend.isApp || flags.port !== undefined
+}
+
 /** Runs `loupe cluster --from` until it is stopped. The source can be at the usual port. */
-async function runCluster({ terminal }: ExactCall, file: string): Promise<number> {
+async function runCluster({ terminal, flags: given }: ExactCall, file: string): Promise<number> {
   const command = fs.realpathSync(process.argv[1] ?? '')
   const script = path.join(path.dirname(command), `cluster${path.extname(command)}`)
-  const port = await findPortRange('127.0.0.1', { firstPort: FIRST_PORT, count: 1 })
-  terminal.note('The app is not running, so the cluster runs here until Ctrl-C, and is then deleted.')
+  const port = given.port ?? (await findPortRange('127.0.0.1', { firstPort: FIRST_PORT, count: 1 }))
+  terminal.note('The cluster runs here until Ctrl-C, and is then deleted.')
   const flags = ['--from', file, `--port=${port}`, '--control-port=0']
   return new Promise((resolve, reject) =>
     runProgram(process.execPath, [...LONG_RUNNING_NODE_FLAGS, script, ...flags], {

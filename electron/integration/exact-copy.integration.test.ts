@@ -4,14 +4,16 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { z } from 'zod'
-import { KafkaClient, systemRuntime } from '#broker'
+import { createClientRuntime, internalAccessOf, KafkaClient, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import { openCopyFile } from '#broker/node/copy-file'
 import type { RunningCluster } from '#broker/package-types'
+import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { listSeeds } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
-import { ConnectionInput } from '#contract/connections'
+import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { ExactCopySpec } from '#contract/exact-copy'
 import { ConnectionId } from '#contract/values'
 import { toLocalSettings } from '../cli/select-connection.ts'
@@ -187,7 +189,7 @@ for (const seed of listSeeds(3))
     const bootstrap = cluster?.bootstrapServers ?? ''
     const sides = await readBothSides(
       { source: source.bootstrap, copy: bootstrap },
-      { plan, timesMs: [fromMs + 100_000, randomTime()] },
+      { ranges: plan.topics, timesMs: [fromMs + 100_000, randomTime()] },
     )
     expect(sides.copy).toEqual(sides.source)
     expect(sides.copy.length).toBeGreaterThan(0)
@@ -348,6 +350,95 @@ it('starts three brokers from a file, keeps old records, and resets to the file'
     }
   } finally {
     await cluster.stop()
+  }
+}, 120_000)
+
+it('offers the state of a Streams application, and says that it is newer than the position', async () => {
+  await source.createTopic('words')
+  await source.createTopic('counter-counts-changelog', { configs: { 'cleanup.policy': 'compact' } })
+  const records = [1, 2, 3].map((step) => ({
+    key: Buffer.from('a'),
+    value: Buffer.alloc(8, step),
+    timestampMs: Date.now() - 9_000 + 1_000 * step,
+  }))
+  for (const topic of ['words', 'counter-counts-changelog']) await kafka.producer().sendBatch(topic, records)
+  const planAt = async (offset: number, hasInternalTopics: boolean) => {
+    await kafka.admin.alterGroupOffsets('counter', [{ topic: 'words', partition: 0, offset }])
+    return app.services.exactCopy.plan(
+      { ...ExactCopySpec.parse({ groupId: 'counter', hasInternalTopics }), sourceId },
+      context,
+    )
+  }
+  expect(await planAt(3, false)).toMatchObject({
+    internalTopics: ['counter-counts-changelog'],
+    topics: [{ name: 'words' }],
+  })
+  expect(await planAt(3, true)).toMatchObject({ notes: [], topics: [{ isWhole: false }, { isWhole: true }] })
+  expect((await planAt(2, true)).notes).toEqual([expect.stringContaining('is newer than its position')])
+}, 60_000)
+
+it('needs only the rights of a consumer, and says what they do not show', async () => {
+  const secured = await startCluster({
+    brokers: 1,
+    security: 'sasl_plaintext',
+    configs: { 'offsets.topic.num.partitions': 1 },
+  })
+  const { bootstrapServers, credentials } = internalAccessOf(secured.supervisor)
+  const admin = new KafkaClient({
+    bootstrapServers,
+    clientId: 'test',
+    runtime: createClientRuntime(credentials),
+  })
+  const productionId = sourceId
+  try {
+    await secured.createTopic('orders')
+    await secured.produce('orders', [{ value: 'a' }, { value: 'b' }])
+    await admin.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 1 }])
+    await admin.admin.setScramPassword({
+      user: 'reader',
+      mechanism: 'SCRAM-SHA-256',
+      password: 'reader-password',
+    })
+    const rule = {
+      patternType: PATTERN.LITERAL,
+      principal: 'User:reader',
+      host: '*',
+      operation: OPERATION.READ,
+      permissionType: PERMISSION.ALLOW,
+    } as const
+    await admin.admin.createAcls([
+      { ...rule, resourceType: RESOURCE.TOPIC, resourceName: 'orders' },
+      { ...rule, resourceType: RESOURCE.GROUP, resourceName: 'billing' },
+    ])
+    const input = ConnectionInput.parse({
+      bootstrapServers: secured.bootstrap,
+      schemaRegistry: null,
+      security: {
+        ...NO_CONNECTION_SECURITY,
+        protocol: 'SASL_PLAINTEXT',
+        mechanism: 'SCRAM-SHA-256',
+        username: 'reader',
+      },
+      secrets: { password: 'reader-password' },
+      name: 'Secured',
+      color: 1,
+      environment: 'production',
+      guard: 'readOnly',
+    })
+    sourceId = ConnectionId.parse((await app.services.connections.save(input, context)).id)
+    const { summary } = await copy({ groupId: 'billing' }, { file: 'secured.loupe' })
+    expect(summary).toMatchObject({
+      recordCount: 2,
+      notes: [expect.stringContaining('may not read the configs of orders')],
+    })
+    expect(JSON.stringify((await openCopyFile(summary.path)).manifest)).not.toMatch(/reader|127\.0\.0\.1/)
+    await expect(copy({ groupId: 'billing', topics: ['salaries'] })).rejects.toThrow(
+      'this login may not see it',
+    )
+  } finally {
+    sourceId = productionId
+    await admin.close()
+    await secured.stop()
   }
 }, 120_000)
 

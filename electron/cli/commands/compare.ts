@@ -118,7 +118,7 @@ export const localCopy = backendCommand({
     const exactFlags = listExactFlags(call)
     const isFile = /\.loupe$/i.test(name) && !flags.exact
     if (isFile || exactFlags.length > 0) {
-      const [extra] = exactFlags.filter((flag) => flag !== '--start-again' || isFile)
+      const [extra] = exactFlags.filter((flag) => flag !== (isFile ? '--port' : '--start-again'))
       if (extra !== undefined && (!flags.exact || flags['start-again']))
         throw new UsageError(`${extra} needs --exact and a source cluster.`)
       if (target !== undefined || flags.only.length > 0 || flags.records !== undefined)
