@@ -40,7 +40,7 @@ import { type OpenTestControl, openTestControl } from './test-control/open-test-
 import { createTestRoutes } from './test-control/test-routes.ts'
 
 const FILE_PORT_ADVICE =
-  'If the containers of the file still run, stop them. Or pass --port 0, which picks free ports.'
+  'Stop the containers of the file, or a local cluster of the app. Or pass --port 0, which picks free ports.'
 
 async function main(): Promise<void> {
   const flags = parseClusterFlags(process.argv.slice(2), process.env)

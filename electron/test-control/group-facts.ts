@@ -2,7 +2,7 @@
 import { throwFirstError } from '#broker/client/failures'
 import type { ClusterMetadata, GroupDescription, KafkaClient, TopicPartition } from '#broker/client/index'
 import { compileTopicRegex } from '#broker/group/consumer/topic-regex'
-import { decodeConsumerSubscription } from '#broker/wire/consumer-protocol'
+import { decodeSubscribedTopics } from '#broker/wire/consumer-protocol'
 import { describeGroups } from '#broker/wire/generated/describe-groups'
 import { AppError } from '#contract/errors'
 import { plural } from '#contract/logic/format-number'
@@ -49,7 +49,7 @@ export async function listTopicsOf(
     )
     for (const { memberMetadata } of groups.flatMap(({ members }) => members))
       if (memberMetadata.length > 0)
-        for (const name of decodeConsumerSubscription(memberMetadata).topics) names.add(name)
+        for (const name of decodeSubscribedTopics(memberMetadata)) names.add(name)
   }
   const patterns = group.members.flatMap(({ modern }) => modern?.subscribedRegex ?? []).map(compileTopicRegex)
   return [...metadata.topics.values()]

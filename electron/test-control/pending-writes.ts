@@ -9,10 +9,7 @@ export async function findPendingWrite(
   topics: readonly string[],
   signal: AbortSignal,
 ): Promise<string | null> {
-  const { transactions } = await kafka.admin.listTransactions({ signal }).catch((error: unknown) => {
-    if (cluster.options.release === '2.8') return { transactions: [] } // it has no ListTransactions
-    throw error
-  })
+  const { transactions } = await kafka.admin.listTransactions({ signal })
   const committing = transactions.find(({ state }) => state === 'PrepareCommit')
   if (committing !== undefined) return `The transaction of ${committing.transactionalId} is being committed.`
   const [problem = null] = (await runOnBrokers(cluster, { name: 'find-unreplicated', topics })).problems

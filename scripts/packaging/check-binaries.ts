@@ -13,7 +13,7 @@ const MACH_O_TYPES: Readonly<Record<number, string>> = { 16777223: 'x64', 167772
 export function findBinaryProblems(folder: string, { os, cpu }: Pick<Platform, 'os' | 'cpu'>): string[] {
   const binaries = fs
     .readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => /^node(\.exe)?$|\.(node|dll|dylib|so)$/.test(name))
+    .filter((name) => name !== 'LICENSE.node' && /^node(\.exe)?$|\.(node|dll|dylib|so)$/.test(name))
   const problems = binaries.flatMap((name) => {
     const targets = readTargets(path.join(folder, name))
     return targets.includes(`${os} ${cpu}`)

@@ -29,7 +29,7 @@ import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
 import type { Deployment } from '../shared/deployment/read-deployment.ts'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { createEmptyStatus, type HostStatus, toClusterStatus } from './cluster-status.ts'
-import { followComposeFile } from './compose-cluster.ts'
+import { followComposeFile, withPortAdvice } from './compose-cluster.ts'
 import { HostedDemo, type HostedDemoOptions } from './hosted-demo.ts'
 import { HostedServices, type HostedServicesOptions } from './hosted-services.ts'
 import { NodeActions } from './node-actions.ts'
@@ -403,11 +403,11 @@ export class ClusterHost {
     } catch (error) {
       // Nodes that stayed up would keep a new port from applying.
       if (isFullStart && this.#options.isPortStrict === true) await this.#closeCluster()
-      throw error
+      throw this.#deployment === undefined ? error : withPortAdvice(error)
     }
     if (isFullStart) this.#startDurationMs = cluster.readyMs
     await this.services.start(cluster, this.#deployment)
-    if (!isFullStart || this.#deployment === undefined) return
+    if (this.#deployment === undefined || (!isFullStart && this.#report !== undefined)) return
     const { finishDeployment } = await import('../shared/deployment/finish-deployment.ts')
     this.#report = await finishDeployment(cluster, this.services.running, this.#deployment)
   }

@@ -1,6 +1,8 @@
 /** A local cluster of the app that follows a Compose file. The readers load only for such a cluster. */
 import path from 'node:path'
-import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker'
+import { KAFKA_RELEASES, NEWEST_RELEASE, NodeStartError } from '#broker'
+import { describeError } from '#broker/base/logger'
+import { isPortInUse } from '#broker/ports/claim-port'
 import { AppError } from '#contract/errors'
 import type { LocalClusterSettings } from '#contract/local-cluster'
 import { resolvePath } from '../shared/deployment/local-files.ts'
@@ -40,6 +42,17 @@ export function requireOwnSetting({ composeFile }: LocalClusterSettings, what: s
       'invalid-input',
       `${composeFile} gives ${what}. Change the file, and start the cluster again.`,
     )
+}
+
+/** Adds the likely causes to the error of a port that is in use. The cluster `local` has Kafka's usual ports. */
+export function withPortAdvice(cause: unknown): unknown {
+  if (!isPortInUse(cause) && !(cause instanceof NodeStartError && cause.code === 'ADDRESS_IN_USE'))
+    return cause
+  return new AppError(
+    'cluster-error',
+    `${describeError(cause)}. The Compose file needs this port. Stop its containers, or the local cluster that has the port, and start again.`,
+    { cause },
+  )
 }
 
 async function read(settings: { readonly composeFile: string; readonly containerBindHost: string | null }) {

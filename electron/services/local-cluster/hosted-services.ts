@@ -9,8 +9,8 @@ import {
   startServices,
 } from '#broker'
 import { describeError, type Logger } from '#broker/base/logger'
-import { AppError } from '#contract/errors'
 import type { Deployment } from '../shared/deployment/read-deployment.ts'
+import { withPortAdvice } from './compose-cluster.ts'
 
 export interface HostedServicesOptions {
   readonly logger: Logger
@@ -73,11 +73,7 @@ export class HostedServices {
       })
     } catch (error) {
       if (deployment === undefined) return onError(describeError(error))
-      throw new AppError(
-        'cluster-error',
-        `The services of the Compose file did not start: ${describeError(error)}. Stop their containers, and start the cluster again.`,
-        { cause: error },
-      )
+      throw withPortAdvice(error)
     }
   }
 

@@ -4,6 +4,7 @@ import { parseProperties } from '#broker/base/java-properties'
 import { type ComposeService, findMountedFile, type PublishedPort } from './compose-file.ts'
 import { isFile, readText } from './local-files.ts'
 import { flagValues } from './shell-commands.ts'
+import type { Variables } from './variables.ts'
 
 /** The variables of the images that are no configs of Kafka. */
 const IMAGE_VARIABLE =
@@ -17,6 +18,7 @@ const OTHER_VARIABLES = {
   ZOOKEEPER_CONNECT: 'zookeeper.connect',
   BROKER_ID: 'broker.id',
 }
+const JAAS_OPTION = /-Djava\.security\.auth\.login\.config=["']?([^\s"']+)/
 const PROPERTIES_FILES = [
   '/bitnami/kafka/config/server.properties',
   '/opt/bitnami/kafka/config/server.properties',
@@ -38,14 +40,15 @@ export interface BrokerDefinition {
   readonly problems: readonly string[]
 }
 
-/** @throws AppError with code `invalid-input`. */
-export function readPropertiesFile(file: string): BrokerDefinition {
+/** As for Kafka, `KAFKA_OPTS` can name a JAAS file. @throws AppError with code `invalid-input`. */
+export function readPropertiesFile(file: string, environment: Variables): BrokerDefinition {
+  const jaasFile = JAAS_OPTION.exec(environment.get('KAFKA_OPTS') ?? '')?.[1]
   const folder = path.dirname(path.resolve(file))
   return {
     name: path.basename(file),
     properties: new Map(readProperties(file)),
     ports: null,
-    jaasText: '',
+    jaasText: jaasFile === undefined ? '' : readText(jaasFile),
     users: {},
     // Kafka usually runs in the folder above `config`.
     findFile: (name) =>
@@ -94,9 +97,7 @@ export function readKafkaService(
       ),
     ...flagValues(start, '--override').flatMap((pair) => Object.entries(parseProperties(pair))),
   ])
-  const jaasName = /-Djava\.security\.auth\.login\.config=["']?([^\s"']+)/.exec(
-    [...environment.values()].join(' '),
-  )?.[1]
+  const jaasName = JAAS_OPTION.exec([...environment.values()].join(' '))?.[1]
   const jaasFile = [jaasName ?? [], BITNAMI_FOLDERS.map((folder) => `${folder}/kafka_jaas.conf`)]
     .flat()
     .map(findFile)

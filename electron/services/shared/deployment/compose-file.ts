@@ -31,6 +31,8 @@ export interface ComposeService {
   readonly usesHostNetwork: boolean
   /** The entry point and the command. Empty for those of the image. */
   readonly command: readonly string[]
+  /** Empty for that of the image. */
+  readonly workingFolder: string
   /** Pairs of a path in the container and a path on this machine. */
   readonly mounts: readonly (readonly [target: string, source: string])[]
   readonly profiles: readonly string[]
@@ -226,6 +228,7 @@ function toService(name: string, layers: readonly Layer[]): ComposeService {
     ports,
     usesHostNetwork: lastText('network_mode') === 'host',
     command: [...lastWords('entrypoint'), ...lastWords('command')],
+    workingFolder: lastText('working_dir'),
     mounts,
     profiles: collect('profiles', (value) => listOf(value).map(String)),
     replicaCount: Number(/^\d+$/.exec(replicas || lastText('scale'))?.[0] ?? 1),

@@ -172,9 +172,16 @@ it('finds topics in variables, commands and mounted scripts, and names what it s
   const deployment = await compose(
     {
       kafka: broker({ KAFKA_CREATE_TOPICS: 'a:2:3:compact' }, { image: 'wurstmeister/kafka' }),
-      init: { image: 'confluentinc/cp-kafka', volumes: ['./init.sh:/init.sh'], command: 'bash /init.sh' },
+      init: {
+        image: 'confluentinc/cp-kafka',
+        volumes: ['.:/setup'],
+        working_dir: '/setup',
+        command: 'bash ./init.sh',
+      },
+      app: { image: 'alpine', volumes: ['.:/app'], command: '/app/server' },
     },
     {
+      server: '\0'.repeat(3_000_000),
       'init.sh': `#!/bin/bash
 TOPICS=("b:4" "c:5")
 create() { kafka-topics.sh --create --topic "$1" --partitions=$2 --config retention.ms=9; }

@@ -63,7 +63,9 @@ export async function readDeployment(
   const notes = new Notes()
   const variables = new Map(Object.entries(environment).map(([name, value = '']) => [name, value]))
   const { brokers, release, setup, plan, takenPorts, docker } =
-    source.kind === 'compose' ? readCompose(source, variables, notes) : readProperties(source.paths, notes)
+    source.kind === 'compose'
+      ? readCompose(source, variables, notes)
+      : readProperties(source.paths, variables, notes)
   const racks = describeBrokers(brokers, release, notes)
   const { listeners, inner } = planListeners(
     brokers,

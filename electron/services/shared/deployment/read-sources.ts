@@ -132,8 +132,12 @@ export function readCompose(
 }
 
 /** Each file describes one node. @throws AppError with code `invalid-input`. */
-export function readProperties(files: readonly string[], notes: Notes): ReturnType<typeof readCompose> {
-  const nodes = files.map(readPropertiesFile)
+export function readProperties(
+  files: readonly string[],
+  environment: Variables,
+  notes: Notes,
+): ReturnType<typeof readCompose> {
+  const nodes = files.map((file) => readPropertiesFile(file, environment))
   for (const { name, properties } of nodes)
     if (
       ![...properties.keys()].some((key) =>

@@ -11,6 +11,7 @@ const SERVICE = {
   environment: new Map([['NAMES', 'a:1  b:2']]),
   ports: [],
   usesHostNetwork: false,
+  workingFolder: '',
   mounts: [],
   profiles: [],
   replicaCount: 1,

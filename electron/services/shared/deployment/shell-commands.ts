@@ -31,7 +31,7 @@ export function listCommands(service: ComposeService): Command[] {
     const [program = '', ...args] = words
     const body = functions.get(program)
     const scriptIndex = args.findIndex((word) => !word.startsWith('-') && word !== 'pipefail')
-    const file = findMountedFile(service, program)
+    const script = readScript(service, program)
     if (depth >= MAX_DEPTH) found.push(words)
     else if (body !== undefined) {
       for (let index = 1; index <= 9; index += 1) scope.set(String(index), args.slice(index - 1, index))
@@ -42,7 +42,7 @@ export function listCommands(service: ComposeService): Command[] {
       if (args.slice(0, scriptIndex).some((flag) => /^-\w*c/.test(flag)))
         run(parse(rest.join(' ')), depth + 1)
       else call(rest, depth + 1)
-    } else if (file !== null) run(parse(readText(file)), depth + 1)
+    } else if (script !== null) run(parse(script), depth + 1)
     else if (program !== '') found.push(words)
   }
 
@@ -74,6 +74,17 @@ export function flagValues(words: Command, ...names: readonly string[]): string[
     const [name = '', value = words[index + 1]] = word.split(/=(.*)/s)
     return names.includes(name) && value !== undefined ? [value] : []
   })
+}
+
+/** Returns null for a program that is not a mounted script. */
+function readScript(service: ComposeService, program: string): string | null {
+  const file = findMountedFile(service, path.posix.resolve('/', service.workingFolder, program))
+  try {
+    const text = file === null ? null : readText(file)
+    return file?.endsWith('.sh') || /^#!.*\b(ba|a|da|z)?sh\b/.test(text ?? '') ? text : null
+  } catch {
+    return null // a binary, which counts as a command that Loupe does not know
+  }
 }
 
 function parse(script: string): Command[] {
