@@ -276,10 +276,12 @@ async function readRows(
   const existing = (await database.run(space, [listing])).map(String)
   if (existing.length === 0) return []
   const isMysql = database.jdbcUrl(space).startsWith('jdbc:m')
-  const columns = table.columns.map(
-    ({ name }) =>
-      `CAST(${existing.includes(name) ? name : 'NULL'} AS ${isMysql ? 'char' : 'text'}) AS ${name}`,
-  )
+  const columns = table.columns.map(({ name }) => {
+    const value = existing.includes(name) ? name : 'NULL'
+    const text = `CAST(${value} AS ${isMysql ? 'char' : 'text'})`
+    // SQLite's text of a real can have 17 digits, which is not the shortest one.
+    return `${isSqlite ? `iif(typeof(${value}) = 'real', ${value}, ${text})` : text} AS ${name}`
+  })
   const rows = await database.run(space, [`SELECT ${columns.join(', ')} FROM ${table.name}`])
   return rows.map((row) =>
     JSON.stringify(table.columns.map(({ kind }, index) => normalize(row[index], kind))),
@@ -287,9 +289,8 @@ async function readRows(
 }
 
 function normalize(value: unknown, kind: ValueKind): unknown {
-  if (typeof value !== 'string' || kind === 'text') return value
-  // SQLite writes a small number with an exponent.
-  const text = /e-/.test(value) ? Number(value).toFixed(6) : value
+  const text = typeof value === 'number' ? String(value) : value
+  if (typeof text !== 'string' || kind === 'text') return text
   return text
     .replace(/(\.\d*?)0+$/, '$1')
     .replace(/\.$/, '')
