@@ -29,6 +29,7 @@ import { offsetResetProgram } from './offset-resets.ts'
 import { oldKafkaProgram } from './old-kafka.ts'
 import { plansOnKafkaProgram } from './plans-on-kafka.ts'
 import type { Program, RunContext } from './program.ts'
+import { reproduceKafkaProgram } from './reproduce-kafka.ts'
 import { sameValuesProgram } from './same-values.ts'
 import { oauthProgram } from './security/compare-oauth.ts'
 import { securedKafkaPrograms } from './security/secured-kafka.ts'
@@ -187,6 +188,7 @@ export const programs: readonly Program[] = [
   killedCopyProgram,
   balanceKafkaProgram,
   configureKafkaProgram,
+  reproduceKafkaProgram,
   plansOnKafkaProgram,
   oldKafkaProgram,
   ...metricsPrograms,
