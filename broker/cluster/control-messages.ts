@@ -134,7 +134,7 @@ export interface CopyTask {
 /** What a test can ask of a broker, or with `keep-topic-ids` of a controller. */
 export type BrokerTask =
   | CopyTask
-  /** With a group, the result also has its `members`. */
+  /** With a group, the result also has its `members`, and the `sharePartitions` in which it has started. */
   | { readonly name: 'list-readers'; readonly groupId?: string }
   /** Reports each partition with records above its high watermark as a problem. */
   | { readonly name: 'find-unreplicated'; readonly topics: readonly string[] }
@@ -165,6 +165,9 @@ export interface TaskResult {
     readonly lookupAtMs: number
   }[]
   readonly members?: readonly MemberTimes[] | undefined
+  readonly sharePartitions?:
+    | readonly { readonly topic: string; readonly partition: number; readonly offset: number }[]
+    | undefined
 }
 
 /** When a member of a group got its first and its last assignment from a broker. */

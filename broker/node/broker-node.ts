@@ -186,6 +186,7 @@ class BrokerNode implements RunningNode {
       replicas: this.#replicas,
       image,
       assignments: this.#assignments,
+      share: this.#shareGroups.service,
       responsePools: this.#listeners.responsePools,
     })
   }

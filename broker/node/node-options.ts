@@ -11,6 +11,7 @@ import type { AssignmentTimes } from '../handlers/assignment-times.ts'
 import { type LogDirectories } from '../log/log-directories.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'
+import type { ShareService } from '../share/share-service.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
 import type { NodeMBeans } from './node-mbeans.ts'
 
@@ -29,6 +30,7 @@ export interface NodeParts {
   readonly logs?: LogDirectories
   readonly image?: ClusterImage
   readonly assignments?: AssignmentTimes
+  readonly share?: ShareService
   readonly responsePools?: readonly BufferPool[]
 }
 

@@ -15,7 +15,7 @@ const CLEANER_CHECK_INTERVAL_MS = 5
 /** Runs the task on all replicas of the broker. Only leaders report a problem, because a follower can be behind. */
 export async function runBrokerTask(
   task: BrokerTask,
-  { replicas, logs, controller, formerTopics, assignments }: NodeParts,
+  { replicas, logs, controller, formerTopics, assignments, share }: NodeParts,
   clock: Clock,
 ): Promise<TaskResult> {
   if (task.name === 'keep-topic-ids') {
@@ -44,6 +44,7 @@ export async function runBrokerTask(
     return {
       problems: [],
       members: task.groupId === undefined ? undefined : assignments?.list(task.groupId),
+      sharePartitions: task.groupId === undefined ? undefined : share?.partitions.listStarted(task.groupId),
       readers: partitions.flatMap(({ topic, partition, readers }) =>
         (readers?.list() ?? []).map(({ softwareName, ...reader }) => ({
           ...reader,

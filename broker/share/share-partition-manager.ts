@@ -96,6 +96,17 @@ export class SharePartitionManager implements LeadershipListener {
     return sharePartition
   }
 
+  /** Returns the start offsets of a group. The stored ones can be behind, and are missing before the first delivery. */
+  listStarted(
+    groupId: string,
+  ): { readonly topic: string; readonly partition: number; readonly offset: number }[] {
+    return [...this.#partitions.values()]
+      .flatMap((partitionsByGroup) => partitionsByGroup.get(groupId) ?? [])
+      .flatMap(({ partition: { topic, partition }, inFlight }) =>
+        inFlight === null ? [] : [{ topic, partition, offset: inFlight.startOffset }],
+      )
+  }
+
   /** Returns the share partition if it is open, otherwise undefined. @throws the same errors as `open`. */
   find(key: SharePartitionKey): SharePartition | undefined {
     const partition = this.#requireLeaderPartition(key)

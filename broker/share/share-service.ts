@@ -51,6 +51,10 @@ export class ShareService {
     this.#options = options
   }
 
+  get partitions(): Pick<SharePartitionManager, 'listStarted'> {
+    return this.#partitionManager
+  }
+
   get sessions(): SharePartitionManager['sessions'] {
     return this.#partitionManager.sessions
   }

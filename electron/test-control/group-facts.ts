@@ -6,6 +6,7 @@ import { decodeSubscribedTopics } from '#broker/wire/consumer-protocol'
 import { describeGroups } from '#broker/wire/generated/describe-groups'
 import { AppError } from '#contract/errors'
 import { plural } from '#contract/logic/format-number'
+import { runOnBrokers, type TestCluster } from './test-cluster.ts'
 
 export const MAX_NAMED_ITEMS = 10
 
@@ -60,9 +61,9 @@ export async function listTopicsOf(
     .map(({ name }) => name)
 }
 
-/** Returns the committed offsets, or the start offsets of a share group. */
+/** Returns the committed offsets, or the start offsets of a share group. The first entry of a partition counts. */
 export async function listCommits(
-  { admin }: KafkaClient,
+  { cluster, kafka: { admin } }: TestCluster,
   { groupId, kind }: GroupDescription,
   signal: AbortSignal,
 ) {
@@ -70,9 +71,11 @@ export async function listCommits(
     return throwFirstError(await admin.listGroupOffsets([groupId], { signal })).flatMap(
       ({ partitions }) => partitions,
     )
-  return throwFirstError(await admin.listShareGroupOffsets([groupId], { signal }))
+  const { sharePartitions = [] } = await runOnBrokers(cluster, { name: 'list-readers', groupId })
+  const stored = throwFirstError(await admin.listShareGroupOffsets([groupId], { signal }))
     .flatMap(({ partitions }) => partitions)
     .map(({ topic, partition, startOffset }) => ({ topic, partition, offset: startOffset }))
+  return [...sharePartitions, ...stored]
 }
 
 export function listAssigned({ members }: GroupDescription): Place[] {

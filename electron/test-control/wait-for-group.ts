@@ -69,7 +69,7 @@ export function waitUntilCaughtUp(
     if (topics === undefined && group.state !== 'Stable' && group.state !== 'Empty')
       return describeState(group)
     // The commits come first, so that the ends include what the group wrote to its own topics before it committed.
-    const commits = await listCommits(kafka, group, signal)
+    const commits = await listCommits(test, group, signal)
     const metadata = await kafka.metadata({ fresh: true, signal })
     const names = topics ?? [
       ...commits.map(({ topic }) => topic),
@@ -106,19 +106,17 @@ export function waitUntilCaughtUp(
 }
 
 /** A fetch names no group, and many clients have one default id. So all consumers with that id must fetch. */
-async function findUnreadPartitions(
-  { cluster, kafka }: TestCluster,
-  group: GroupDescription,
-  signal: AbortSignal,
-) {
+async function findUnreadPartitions(test: TestCluster, group: GroupDescription, signal: AbortSignal) {
+  const { cluster, kafka } = test
   const { groupId } = group
-  const committed = new Set(
-    (await listCommits(kafka, group, signal)).filter(({ offset }) => offset !== null).map(partitionKey),
+  const positioned = new Set(
+    (await listCommits(test, group, signal)).filter(({ offset }) => offset !== null).map(partitionKey),
   )
+  const { readers, members = [] } = await runOnBrokers(cluster, { name: 'list-readers', groupId })
   if (group.kind === 'share')
     return joinSentences(
       listAssigned(group)
-        .filter((place) => !committed.has(partitionKey(place)))
+        .filter((place) => !positioned.has(partitionKey(place)))
         .map(describeUnread),
     )
   const otherIds = (await kafka.admin.listGroups({ signal })).groups
@@ -127,7 +125,6 @@ async function findUnreadPartitions(
   const others = (await kafka.admin.describeGroups(otherIds, { signal })).filter(
     ({ kind }) => kind !== 'share',
   )
-  const { readers, members = [] } = await runOnBrokers(cluster, { name: 'list-readers', groupId })
   return joinSentences(
     listAssigned(group).flatMap((place) => {
       const { topic, partition, clientId, memberId } = place
@@ -143,7 +140,7 @@ async function findUnreadPartitions(
         return `${topic}-${partition} is fetched by ${current.length} of the ${consumerCount} consumers with the client id ${clientId}; give each its own id.`
       // A connection that fetched before the member joined can belong to a consumer without a group.
       const hasPosition =
-        committed.has(partitionKey(place)) ||
+        positioned.has(partitionKey(place)) ||
         current.some(({ firstFetchAtMs, lookupAtMs }) => Math.max(firstFetchAtMs, lookupAtMs) >= joinedAtMs)
       return hasPosition
         ? []
