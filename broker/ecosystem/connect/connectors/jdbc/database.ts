@@ -29,6 +29,8 @@ export interface Column {
   readonly isComparedLoosely?: boolean
   /** True if a change of the type would lose something else, such as a domain or a default. */
   readonly isCustomized?: boolean
+  /** True if MySQL leaves the column out of `SELECT *`. */
+  readonly isInvisible?: boolean
   /** Only for a bit string of a fixed length. */
   readonly bitCount?: number | undefined
   /** Only for an array. */

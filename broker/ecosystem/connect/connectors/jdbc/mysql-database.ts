@@ -136,6 +136,7 @@ function toTableColumn(field: FieldPacket, row: readonly MysqlValue[]): Column {
     isRequired: hasFlag(field, FLAGS.notNull),
     type: declaredType.replace(/\W.*/s, ''),
     declaredType,
+    isInvisible: extra.includes('INVISIBLE'),
     fractionDigits: column.kind.startsWith('time') ? field.decimals : undefined,
     isComparedLoosely: /char|text/.test(declaredType) && !/(nopad|0900)_bin$/.test(collation),
     isCustomized: row[5] !== null || extra !== '' || comment !== '' || /unsigned|year/.test(declaredType),

@@ -93,8 +93,11 @@ export class TablePoller {
         : quoteTable(database, this.#table)
     const zone = (this.#timeZone ??= await this.#findTimeZone(from))
     const filter = await this.#buildFilter(from, zone)
-    // A star would leave out MySQL's invisible columns.
-    const sql = `SELECT ${tableColumns.map(({ name }) => database.quote(name)).join(', ') || '*'} FROM ${from}${filter}`
+    // A list would lack a column that is added at this moment, but a star leaves out MySQL's invisible columns.
+    const selection = tableColumns.some(({ isInvisible }) => isInvisible)
+      ? tableColumns.map(({ name }) => database.quote(name)).join(', ')
+      : '*'
+    const sql = `SELECT ${selection} FROM ${from}${filter}`
     const needsWholeTimes = this.#idNames.length === 0
     let latest = this.#position
     for await (const { columns, rows } of database.read(sql, [], settings.number('batch.max.rows'))) {
