@@ -100,7 +100,7 @@ export class ServiceClient {
       const isThrottled = response.status === TOO_MANY_REQUESTS
       if (!isThrottled) pacer?.recordAccepted()
       if (response.isOk || request.expectedStatuses?.includes(response.status)) return response
-      const error = this.describeRefusal(response)
+      const error = this.describeRefusal(response, request.path)
       // After an error of a server or its gateway, a write may have been applied.
       const maxFailedAttempts = isRepeatable && error.isTemporary ? MAX_FAILED_ATTEMPTS : 1
       const maxAttempts =
@@ -129,7 +129,7 @@ export class ServiceClient {
     }
   }
 
-  describeRefusal({ status, text }: Pick<HttpResponse, 'status' | 'text'>): ServiceError {
+  describeRefusal({ status, text }: Pick<HttpResponse, 'status' | 'text'>, _path = ''): ServiceError {
     const reply = parseJson(text)
     const { message } = fieldsOf(reply)
     const quote = (typeof message === 'string' ? message : text)

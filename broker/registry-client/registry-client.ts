@@ -1,7 +1,7 @@
 /** The only client of the Confluent Schema Registry REST API. Other registries implement the same API. */
 import { z } from 'zod'
 import { BoundedCache } from '../base/bounded-cache.ts'
-import type { HttpEndpoint } from '../http/http-client.ts'
+import type { HttpEndpoint, HttpResponse } from '../http/http-client.ts'
 import { RequestPacer } from '../http/request-pacer.ts'
 import { ServiceClient, type ServiceOptions, type ServiceRuntime } from '../http/service-client.ts'
 import { nullIfNotFound, nullIfStatus, ServiceError } from '../http/service-error.ts'
@@ -14,6 +14,11 @@ const MAX_CACHED_SCHEMAS = 5_000
 /** Counts the direct and the indirect references of one schema. */
 const MAX_REFERENCES = 1_000
 const MEDIA_TYPE = 'application/vnd.schemaregistry.v1+json'
+/** Every registry has these routes, so it answers for a missing schema with a code from 40401 on. */
+const SCHEMA_LOOKUP = /^(schemas\/ids\/\d+|subjects\/[^/]+\/versions\/[^/?]+)(\?|$)/
+/** An older registry lacks some of these, and then answers with the code 404. */
+const SCHEMA_ROUTE = /^(schemas|subjects)\//
+const BAD_GATEWAY = 502
 
 /** The clients of a thread share one pacer per registry URL, because the rate limit applies to all of them. */
 const pacersByUrl = new BoundedCache<string, RequestPacer>(MAX_PACERS)
@@ -88,6 +93,19 @@ export class RegistryClient extends ServiceClient {
         ? undefined
         : pacersByUrl.getOrCreate(endpoint.url, () => new RequestPacer(runtime.clock)),
     })
+  }
+
+  /** A proxy answers 404 while its registry is being deployed. That is an outage, and says nothing about a schema. */
+  override describeRefusal(response: Pick<HttpResponse, 'status' | 'text'>, path = ''): ServiceError {
+    const error = super.describeRefusal(response)
+    const code = Number(error.reply['error_code'])
+    const isOwnAnswer = code > (SCHEMA_LOOKUP.test(path) ? 404 : 0)
+    if (error.status !== 404 || isOwnAnswer || !SCHEMA_ROUTE.test(path)) return error
+    return new ServiceError(
+      'refused',
+      `${this.label} answered 404 without the error code of a registry. A proxy may have answered in its place, or the URL is wrong.`,
+      { status: BAD_GATEWAY, cause: error },
+    )
   }
 
   /** The result is cached, because an id always refers to the same schema. */

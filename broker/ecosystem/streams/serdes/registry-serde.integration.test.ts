@@ -1,4 +1,7 @@
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { once } from 'node:events'
+import http from 'node:http'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { fieldsOf } from '../../../base/objects.ts'
 import { type RunningCluster, startCluster } from '../../../index.ts'
 import {
   type RegistrySchemaOptions,
@@ -48,6 +51,18 @@ it('fails only the records whose schema is unknown', async () => {
   expect(() => reader.deserialize(unknown)).toThrow('The registry has no schema 256')
   expect(() => reader.deserialize(plain)).toThrow('written without a registry')
   await expect(reader.open?.(writing('new'))).rejects.toThrow('no subject new-value')
+})
+
+it.each([
+  '<html>404</html>',
+  '{"status":404,"error":"Not Found"}',
+  '{"error_code":404,"message":"HTTP 404"}',
+])('takes the answer %s for an outage, not for an unknown schema', async (page) => {
+  const proxy = http.createServer((_, response) => response.writeHead(404).end(page)).listen(0, '127.0.0.1')
+  onTestFinished(() => void proxy.close())
+  await once(proxy, 'listening')
+  const reader = registrySerde({ url: `http://127.0.0.1:${String(fieldsOf(proxy.address())['port'])}` })
+  await expect(reader.prepare?.([Buffer.of(0, 0, 0, 1, 0, 2)])).rejects.toMatchObject({ cause: { isTemporary: true } })
 })
 
 it('works in the test driver', async () => {
