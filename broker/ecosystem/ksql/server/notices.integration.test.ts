@@ -159,3 +159,17 @@ it('sends final counts from the cache, each row in its own frame', async () => {
   await expect.poll(() => chunks.slice(1)).toEqual(['[1,3]\n', '[2,2]\n'])
   session.close()
 })
+
+it('lets a pull query wait for a query that writes its topic under another name', async () => {
+  const writerId = await create(
+    `${declare('moves')} CREATE STREAM keyed WITH (KAFKA_TOPIC = 'keyed') AS SELECT * FROM moves;`,
+  )
+  await ksql(
+    `CREATE SOURCE TABLE balances (k STRING PRIMARY KEY, n BIGINT) WITH (KAFKA_TOPIC = 'keyed', VALUE_FORMAT = 'JSON');`,
+  )
+  expect(writerId).toContain('KEYED')
+  for (const n of [1, 2, 3]) {
+    await send('moves', 0, n)
+    expect(await select('SELECT n FROM balances;')).toBe(`[${n}]`)
+  }
+})

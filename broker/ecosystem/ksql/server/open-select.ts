@@ -70,14 +70,20 @@ export async function openSelect(server: KsqlServer, selection: Selection): Prom
   return { ...source, warnings: () => [...source.warnings(), ...cacheWarnings, ...upstreamWarnings()] }
 }
 
-/** Returns the queries that fill these sources, also indirectly. Each comes after those that feed it. */
+/** Returns the queries that fill these sources or write their topics, also indirectly. Each comes after those that feed it. */
 function findUpstreamQueries(catalog: CatalogReader, names: readonly string[]): string[] {
-  const seenNames = new Set<string>()
+  const topicOf = (name: string) => catalog.sources.get(name)?.topic
+  // A SOURCE TABLE is kept by a query that reads its topic, so that one comes last.
+  const queries = [...catalog.queries.values()].sort(
+    (a, b) => Number(a.kind === 'SOURCE_TABLE') - Number(b.kind === 'SOURCE_TABLE'),
+  )
+  const seenIds = new Set<string>()
   const visit = (name: string): string[] =>
-    seenNames.has(name)
-      ? []
-      : seenNames.add(name) &&
-        catalog.writersOf(name).flatMap(({ id, sources }) => [...sources.flatMap(visit), id])
+    queries
+      .filter(({ kind, sink }) => (kind === 'SOURCE_TABLE' ? sink === name : topicOf(sink) === topicOf(name)))
+      .flatMap(({ id, sources }) =>
+        seenIds.has(id) ? [] : seenIds.add(id) && [...sources.flatMap(visit), id],
+      )
   return names.flatMap(visit)
 }
 
