@@ -18,7 +18,7 @@ import {
 import type { TimeType } from './logical-time.ts'
 
 /** The logical types for dates and times, with their underlying types. */
-const TIME_TYPES: Readonly<Record<string, TimeType & { readonly base: 'int' | 'long' }>> = {
+export const TIME_TYPES: Readonly<Record<string, TimeType & { readonly base: 'int' | 'long' }>> = {
   date: { base: 'int', kind: 'date', fractionDigits: 0 },
   'time-millis': { base: 'int', kind: 'time', fractionDigits: 3 },
   'time-micros': { base: 'long', kind: 'time', fractionDigits: 6 },

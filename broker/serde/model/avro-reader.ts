@@ -1,4 +1,5 @@
 /** Reads Avro as Connect's data. */
+
 import { parseAvroSchema } from '../avro/avro-codec.ts'
 import { AvroCursor } from '../avro/avro-cursor.ts'
 import {
@@ -8,6 +9,7 @@ import {
   type RecordType,
   type UnionType,
 } from '../avro/avro-type.ts'
+import { TIME_TYPES } from '../avro/logical-type.ts'
 import { isJsonObject, type JsonObject, stringifyExactly } from '../json-text/exact-json.ts'
 import type { SchemaText } from '../schema-codec.ts'
 import { Decimal } from '../values/decimal.ts'
@@ -205,7 +207,14 @@ function withLogicalType(reader: Reader, json: JsonObject | undefined): Reader {
     const smallType = (['int8', 'int16'] as const).find((type) => type === json['connect.type'])
     return {
       ...reader,
-      schema: { ...(smallType === undefined ? schema : { type: smallType }), ...properties, name },
+      schema: {
+        ...(smallType === undefined ? schema : { type: smallType }),
+        ...properties,
+        name,
+        ...(name === undefined &&
+          typeof logicalType === 'string' &&
+          Object.hasOwn(TIME_TYPES, logicalType) && { avroTimeType: logicalType }),
+      },
     }
   }
   const scale = Number(json['scale'] ?? properties.parameters?.['scale'] ?? 0)

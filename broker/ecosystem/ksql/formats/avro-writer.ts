@@ -8,6 +8,8 @@ import { writeBlock } from '../../../serde/model/avro-format.ts'
 import { Decimal } from '../../../serde/values/decimal.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, type SqlField, type SqlType, type SqlValue } from '../types/sql-type.ts'
+import { isTimeKind } from '../types/time-text.ts'
+import { createTimeWriter } from '../types/time-units.ts'
 import { type Entries, type List, untyped } from '../types/value-parts.ts'
 import { findName } from './connect-data.ts'
 
@@ -32,6 +34,10 @@ export function compileAvroWriter(type: SqlType, avro: AvroType): Write {
 }
 
 function compile(type: SqlType, avro: AvroType): Write<never> | undefined {
+  if (isTimeKind(type.kind) && 'logical' in avro && avro.logical?.name === 'time') {
+    const convert = createTimeWriter(type.kind, avro.logical)
+    return convert === null ? undefined : (writer, value: Int64) => writer.writeLong(convert(value))
+  }
   switch (`${type.kind} ${avro.kind}`) {
     case 'BOOLEAN boolean':
       return (writer, value: boolean) => writer.writeBoolean(value)

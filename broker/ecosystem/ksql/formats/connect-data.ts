@@ -2,6 +2,8 @@
 
 import { type Int64 } from '../../../base/int64.ts'
 import { quoteValue } from '../../../base/quoted-text.ts'
+import { TIME_TYPES } from '../../../serde/avro/logical-type.ts'
+import { CONNECT_TIME_TYPES } from '../../../serde/model/connect-types.ts'
 import { formatJavaText } from '../../../serde/model/java-text.ts'
 import {
   isArray,
@@ -28,6 +30,7 @@ import {
   structOf,
 } from '../types/sql-type.ts'
 import { isTimeKind } from '../types/time-text.ts'
+import { createTimeReader } from '../types/time-units.ts'
 import { type Entries, type List, unlessNull, untyped } from '../types/value-parts.ts'
 
 const DEFAULT_PRECISION = 64
@@ -173,6 +176,9 @@ function compile(schema: Schema, type: SqlType): (value: never) => SqlValue {
   if (type.kind === 'STRING' && from.kind !== 'STRING') return (value: Value) => formatJavaText(schema, value)
   if (type.kind === 'DECIMAL' && from.kind === 'DECIMAL')
     return (value: Decimal) => fitDecimal(value, type, 'exact')
+  const timeType = CONNECT_TIME_TYPES.get(schema.name) ?? TIME_TYPES[schema.avroTimeType ?? '']
+  const readTime = timeType && createTimeReader(timeType, type.kind)
+  if (readTime) return readTime
   const isWhole = (kind: string) => isTimeKind(kind) || kind === 'BIGINT' || kind === 'INTEGER'
   if (
     from.kind === type.kind ||

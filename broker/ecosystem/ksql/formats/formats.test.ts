@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { toInt64 } from '../../../base/int64.ts'
 import {
   arrayOf,
   BIGINT,
@@ -90,6 +91,36 @@ describe('formats', () => {
     expect(() => roundTrip(specOf('AVRO', [STRING]), [null], schema)).toThrow(
       'c0: The Avro schema has no place for null',
     )
+  })
+
+  it.each([
+    ['date', DATE, -3, -3n],
+    ['time-millis', TIME, 1_001, 1_001n],
+    ['time-micros', TIME, 1_001, 1_001_000n],
+    ...['', 'local-'].flatMap((prefix) =>
+      [1_700_000_000_123, -1].flatMap((ms) =>
+        ['millis', 'micros', 'nanos'].map(
+          (unit, index) =>
+            [`${prefix}timestamp-${unit}`, TIMESTAMP, ms, BigInt(ms) * 1_000n ** BigInt(index)] as const,
+        ),
+      ),
+    ),
+  ] as const)('reads and writes the Avro type %s in its own unit (%#)', (logicalType, type, value, units) => {
+    const base = logicalType === 'date' || logicalType === 'time-millis' ? 'int' : 'long'
+    const fields = [{ name: 'c0', type: ['null', { type: base, logicalType }] }]
+    const schema = {
+      type: 'AVRO',
+      text: JSON.stringify({ type: 'record', name: 'R', fields }),
+      references: [],
+    } as const
+    const write = (sqlType: SqlType, row: Row) =>
+      createRowWriter(specOf('AVRO', [sqlType]), { id: 7, schema })(row) ?? expect.fail()
+    const read = createRowReader(specOf('AVRO', [type]), { findSchema: () => schema })
+    const numberType = base === 'int' ? INTEGER : BIGINT
+    expect(write(type, [value])).toEqual(write(numberType, [toInt64(units)]))
+    expect(read(write(numberType, [toInt64(units + (logicalType.endsWith('os') ? 456n : 0n))]))).toEqual([
+      value,
+    ])
   })
 
   it('prefers the JSON field with the exact name, and skips unused columns', () => {
