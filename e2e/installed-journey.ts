@@ -31,6 +31,10 @@ export const WORKER_STEPS: Record<keyof typeof CLUSTER_WORKERS | keyof typeof AP
   },
   messageReader: async ({ loupe }) =>
     assert.equal(await loupe('consume', 'Aux', '--format=raw'), '{"total":2,"name":"Zoë"}'),
+  exactCopier: async ({ loupe }) => {
+    const words = 'local-copy local --record aux-0@1 --exact --to-file moment.loupe --format=json'.split(' ')
+    assert.equal(JSON.parse(await loupe(...words)).recordCount, 2)
+  },
   sqlEngine: async ({ loupe }) =>
     assert.match(await loupe('sql', 'SELECT sum(total) FROM "aux"', '--format=csv'), /^5$/m),
   schemaRegistry: ({ dataDirectory, loupe }) => {

@@ -2,6 +2,7 @@
  * The control messages between the cluster supervisor and its nodes. All other communication uses the Kafka protocol
  * over TCP. The receiver validates each message. An invalid message is a bug.
  */
+import type { MemberTimes } from '../applications/model/member-times.ts'
 import type { ObserverCommand, ObserverReport } from '../applications/model/messages.ts'
 import { assert } from '../base/assert.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
@@ -168,14 +169,6 @@ export interface TaskResult {
   readonly sharePartitions?:
     | readonly { readonly topic: string; readonly partition: number; readonly offset: number }[]
     | undefined
-}
-
-/** When a member of a group got its first and its last assignment from a broker. */
-export interface MemberTimes {
-  readonly groupId: string
-  readonly memberId: string
-  readonly firstAtMs: number
-  readonly lastAtMs: number
 }
 
 /** The broker answers with `task-done` and the same id. */

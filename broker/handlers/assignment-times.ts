@@ -1,5 +1,5 @@
+import type { MemberTimes } from '../applications/model/member-times.ts'
 import { BoundedCache } from '../base/bounded-cache.ts'
-import type { MemberTimes } from '../cluster/control-messages.ts'
 
 const MAX_MEMBERS = 10_000
 

@@ -103,6 +103,7 @@ async function startFetchOnlyBroker(partitions: readonly Partition[], pool: Buff
     },
     configs: { broker: { fetchMaxBytes: 55 * MIB } },
     quotas: { isActive: false },
+    runtime: { clock: systemClock },
     fetchSessions: new FetchSessionCache({ clock: systemClock, random: new SeededRandom(1) }, 10),
   } as unknown as BrokerServices // a successful fetch uses only these services
   const listener = new Listener({ clock: systemClock, network: tcpNetwork }, silentLogger, {

@@ -14,6 +14,7 @@ import type { GroupSettings } from '../config/group-settings.ts'
 import { GroupCoordinator } from '../group/coordinator.ts'
 import { OFFSETS_TOPIC } from '../group/offsets-topic.ts'
 import { type CoordinatorRecord, decodeRecord } from '../group/records.ts'
+import { AssignmentTimes } from '../handlers/assignment-times.ts'
 import type { AnyHandler } from '../handlers/handler.ts'
 import type { BrokerServices } from '../handlers/services.ts'
 import { Session } from '../handlers/session.ts'
@@ -423,7 +424,13 @@ export class GroupFixture {
       version,
       clientId: 'app',
       session: new Session('PLAINTEXT', CONNECTION),
-      services: { groups: this.coordinator, image: this.image, replicas: this.replicas },
+      services: {
+        groups: this.coordinator,
+        image: this.image,
+        replicas: this.replicas,
+        assignments: new AssignmentTimes(),
+        runtime: { clock: this.clock },
+      },
     } as unknown as Parameters<typeof handler.handle>[1] // a partial context with only the services that group handlers use
     let response: unknown
     try {

@@ -106,6 +106,8 @@ async function prove(
       choices,
       faults,
       controlPort: control.port,
+      // Spring and kafkajs have a transaction for each record, and must be able to catch up.
+      inputIntervalMs: commit === 'transaction' ? 1_500 : 300,
     })
     commands.log(`${JSON.stringify(choices)}\n${stdout}\n${stderr}\n`)
     const { rows, client: reportedName } = cluster.clients.runs()[0] ?? {}

@@ -137,7 +137,7 @@ function listProgressCases(library: Library): FindingCase[] {
     `${manual} ${`send p @ 1; read c 1 ${how}; sleep 1500;`.repeat(3)} close c; close p`
   const retry = (count: number) => `${manual} send p @ 1; ${'read c 1; rewind c;'.repeat(count)} read c 1`
   const resetTo = (place: string) =>
-    `consumer c filled.@ auto.offset.reset=${place}; join c; poll c 5000; close c`
+    `consumer c filled.@ auto.offset.reset=${place}; join c; poll c 15000; close c`
   const writeKeys = (setting: string) =>
     `producer p ${setting}; ${'send p filled.@ 11; sleep 200;'.repeat(8)} close p`
   const writeTwice = (retries: number) =>

@@ -10,7 +10,6 @@ import type { Choices } from './application.ts'
 type Cluster = Awaited<ReturnType<typeof startCluster>>
 
 const FIRST_INPUT_COUNT = 30
-const INPUT_INTERVAL_MS = 300
 
 interface GeneratedRun {
   /** The group, and the prefix of the topics. */
@@ -21,11 +20,12 @@ interface GeneratedRun {
   readonly choices: Pick<Choices, 'filters' | 'fanOut'>
   readonly faults: readonly SurvivalFault[]
   readonly controlPort: number
+  readonly inputIntervalMs?: number
 }
 
 /** Returns the result of the command, and the input offsets that were really lost or repeated. */
 export async function runGenerated(cluster: Cluster, run: GeneratedRun) {
-  const { name, client = name, choices, faults, controlPort } = run
+  const { name, client = name, choices, faults, controlPort, inputIntervalMs = 300 } = run
   for (const topic of ['in', 'out', 'DLT']) await cluster.createTopic(`${name}.${topic}`, { partitions: 1 })
   const kafka = new kafkajs.Kafka({
     clientId: 'feeder',
@@ -44,7 +44,7 @@ export async function runGenerated(cluster: Cluster, run: GeneratedRun) {
     for (let offset = 0; !stop.signal.aborted; offset += 1) {
       const value = JSON.stringify({ id: `o${offset}`, kind: offset % 3 === 0 ? 'test' : 'real' })
       await feeder.send({ topic: `${name}.in`, messages: [{ value }] })
-      await sleep(offset < FIRST_INPUT_COUNT ? 0 : INPUT_INTERVAL_MS)
+      await sleep(offset < FIRST_INPUT_COUNT ? 0 : inputIntervalMs)
     }
     await feeder.disconnect()
   })()

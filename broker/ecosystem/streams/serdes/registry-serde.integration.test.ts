@@ -62,7 +62,9 @@ it.each([
   onTestFinished(() => void proxy.close())
   await once(proxy, 'listening')
   const reader = registrySerde({ url: `http://127.0.0.1:${String(fieldsOf(proxy.address())['port'])}` })
-  await expect(reader.prepare?.([Buffer.of(0, 0, 0, 1, 0, 2)])).rejects.toMatchObject({ cause: { isTemporary: true } })
+  await expect(reader.prepare?.([Buffer.of(0, 0, 0, 1, 0, 2)])).rejects.toMatchObject({
+    cause: { isTemporary: true },
+  })
 })
 
 it('works in the test driver', async () => {

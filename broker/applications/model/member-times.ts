@@ -1,0 +1,7 @@
+/** When a member of a group got its first and its last assignment from a broker. */
+export interface MemberTimes {
+  readonly groupId: string
+  readonly memberId: string
+  readonly firstAtMs: number
+  readonly lastAtMs: number
+}
