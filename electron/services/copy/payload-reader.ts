@@ -102,7 +102,10 @@ export class PayloadReader {
       format: decoded.format,
       schema: typeof format === 'object' ? { codec: openOwnCodec(format), id: null } : undefined,
     })
-    if (Buffer.isBuffer(result)) return result
+    // UTF-16 is written big-endian. The byte order mark of the original can say otherwise.
+    const isLittleEndian =
+      decoded.format === 'utf-16' && this.#record?.[part]()?.indexOf('fffe', 0, 'hex') === 0
+    if (Buffer.isBuffer(result)) return isLittleEndian ? result.swap16() : result
     throw new BadRecordError(`The changed ${part} does not match its format. ${result.message}`)
   }
 }

@@ -157,6 +157,12 @@ it.each([false, true])(
   },
 )
 
+it.each(['utf-16le', 'utf-16be'])('keeps the byte order of %s', (name) => {
+  const bytes = Buffer.from('\ufeff{"email":"ann@secret.example"}', 'utf16le')
+  const change = open().mask({ value: name === 'utf-16be' ? bytes.swap16() : bytes })
+  expect(new TextDecoder(name).decode(change?.value)).toMatch(/^\{"email":"\w{3}@(?!secret)\w{6}\.\w{7}"\}$/)
+})
+
 it('keeps a violation of a JSON Schema', () => {
   const change = open({ type: 'JSON' }).mask({
     value: withSchemaFrame(ID, Buffer.from('{"phone":"unknown"}')),
