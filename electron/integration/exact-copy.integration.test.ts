@@ -377,10 +377,35 @@ it('offers the state of a Streams application, and says that it is newer than th
   expect((await planAt(2, true)).notes).toEqual([expect.stringContaining('is newer than its position')])
 }, 60_000)
 
+it('finds a period in records that are older than their transaction markers', async () => {
+  const topic = 'replayed'
+  await source.createTopic(topic, { configs: { 'retention.ms': -1 } })
+  const producer = kafka.transactionalProducer({ transactionalId: topic, lingerMs: 0 })
+  await producer.init()
+  const timeOf = (index: number) => FIRST_TIME_MS + 1_000 * index
+  for (let first = 0; first < 18; first += 3) {
+    await producer.begin()
+    await producer.sendBatch(
+      topic,
+      [0, 1, 2].map((step) => ({ key: null, value: null, timestampMs: timeOf(first + step) })),
+    )
+    await producer.commit()
+  }
+  const { plan, summary } = await copy(
+    { topics: [topic], period: { fromMs: timeOf(7), toMs: timeOf(14) } },
+    { file: 'replayed.loupe' },
+  )
+  // A marker follows every three records.
+  expect(plan.topics[0]?.partitions).toMatchObject([{ startOffset: 9, endOffset: 18 }])
+  expect(summary.recordCount).toBe(7)
+  expect(summary.notes).toContainEqual(expect.stringContaining('out of order'))
+}, 60_000)
+
 it('needs only the rights of a consumer, and says what they do not show', async () => {
   const secured = await startCluster({
     brokers: 1,
     security: 'sasl_plaintext',
+    schemaRegistry: true,
     configs: { 'offsets.topic.num.partitions': 1 },
   })
   const { bootstrapServers, credentials } = internalAccessOf(secured.supervisor)
@@ -412,24 +437,28 @@ it('needs only the rights of a consumer, and says what they do not show', async 
     ])
     const input = ConnectionInput.parse({
       bootstrapServers: secured.bootstrap,
-      schemaRegistry: null,
+      schemaRegistry: secured.schemaRegistry,
       security: {
         ...NO_CONNECTION_SECURITY,
         protocol: 'SASL_PLAINTEXT',
         mechanism: 'SCRAM-SHA-256',
         username: 'reader',
+        registryUsername: 'reader',
       },
-      secrets: { password: 'reader-password' },
+      secrets: { password: 'reader-password', registryPassword: 'reader-password' },
       name: 'Secured',
       color: 1,
       environment: 'production',
       guard: 'readOnly',
     })
     sourceId = ConnectionId.parse((await app.services.connections.save(input, context)).id)
-    const { summary } = await copy({ groupId: 'billing' }, { file: 'secured.loupe' })
+    const { summary } = await copy({ groupId: 'billing' }, { isMasked: true, file: 'secured.loupe' })
     expect(summary).toMatchObject({
       recordCount: 2,
-      notes: [expect.stringContaining('may not read the configs of orders')],
+      notes: [
+        expect.stringContaining('may not read the configs of orders'),
+        ...[1, 2].map(() => expect.stringContaining('read the subject orders-')),
+      ],
     })
     expect(JSON.stringify((await openCopyFile(summary.path)).manifest)).not.toMatch(/reader|127\.0\.0\.1/)
     await expect(copy({ groupId: 'billing', topics: ['salaries'] })).rejects.toThrow(

@@ -1,6 +1,7 @@
 /** The schemas of a source: those of its registry, or those that a file carries. */
 import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { nullIfStatus } from '#broker/http/service-error'
 import { compileConditions } from '#broker/registry-client/cel-conditions'
 import { listConditions } from '#broker/registry-client/write-rules'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
@@ -33,12 +34,14 @@ export interface SourceSchemas extends Schemas {
   expectsSchema(id: SchemaIdOrGuid, part: PayloadPart): boolean
 }
 
+/** With `skipsDeniedSubjects`, a subject that the login may not read counts as missing. */
 export function openRegistrySchemas(
   registries: Registries | null | undefined,
   topic: string,
+  { skipsDeniedSubjects = false } = {},
 ): RegistrySchemas | null {
   return registries?.schemaRegistry || registries?.glue
-    ? new RegistrySchemas(SchemaDecoders.open(registries, systemRuntime.clock), topic)
+    ? new RegistrySchemas(SchemaDecoders.open(registries, systemRuntime.clock), topic, skipsDeniedSubjects)
     : null
 }
 
@@ -48,8 +51,10 @@ class RegistrySchemas implements SourceSchemas {
   readonly #portableSchemas = new Map<SchemaIdOrGuid, PortableSchema>()
   readonly #missingSchemas = new Map<SchemaIdOrGuid, SchemaDecoder>()
   readonly #hasSubject = new Map<PayloadPart, boolean>()
+  readonly #skippedStatuses: readonly number[]
 
-  constructor(decoders: SchemaDecoders, topic: string) {
+  constructor(decoders: SchemaDecoders, topic: string, skipsDeniedSubjects: boolean) {
+    this.#skippedStatuses = skipsDeniedSubjects ? [403] : []
     this.#decoders = decoders
     this.topic = topic
   }
@@ -89,9 +94,13 @@ class RegistrySchemas implements SourceSchemas {
   expectsSchema(_id: SchemaIdOrGuid, part: PayloadPart): boolean {
     const hasSubject = this.#hasSubject.get(part)
     if (hasSubject !== undefined) return hasSubject
-    throw new LoadNeeded(async () =>
-      this.#hasSubject.set(part, (await this.#decoders.findLatestId(`${this.topic}-${part}`)) !== null),
-    )
+    throw new LoadNeeded(async () => {
+      const id = await nullIfStatus(
+        this.#skippedStatuses,
+        this.#decoders.findLatestId(`${this.topic}-${part}`),
+      )
+      this.#hasSubject.set(part, id !== null)
+    })
   }
 }
 

@@ -267,20 +267,47 @@ function describeLog(partition: SourcePartition | undefined): string {
 
 /** Returns the first offset from `timeMs` on in each partition, or its end. */
 async function findOffsets(
-  { client, signal }: Reading,
+  reading: Reading,
   partitions: readonly SourcePartition[],
   timeMs: number | null,
 ): Promise<number[]> {
+  if (timeMs === null) return partitions.map(({ highWatermark }) => highWatermark)
+  const { client, signal } = reading
   const queries = partitions.map(({ log }) => ({
     topic: log.topic.name,
     partition: log.partition,
-    timestampMs: timeMs ?? 0,
+    timestampMs: timeMs,
   }))
-  const results = timeMs === null ? [] : throwFirstError(await client.admin.listOffsets(queries, { signal }))
-  return partitions.map(({ logStartOffset, highWatermark }, index) => {
-    const offset = results[index]?.offset ?? -1
-    return offset < 0 ? highWatermark : Math.min(Math.max(offset, logStartOffset), highWatermark)
+  const results = throwFirstError(await client.admin.listOffsets(queries, { signal }))
+  return inParallel([...partitions.entries()], MAX_PARALLEL_PARTITIONS, async ([index, each]) => {
+    const found = results[index]?.offset ?? -1
+    if (found < 0) return each.highWatermark
+    const offset = Math.min(Math.max(found, each.logStartOffset), each.highWatermark)
+    return searchPastMarker(reading, each, { offset, timeMs })
   })
+}
+
+/**
+ * A broker's search by time also stops at a transaction marker, which has the time of the commit. Where records carry
+ * earlier times, as in the output of Kafka Streams, that is too early, and the rest of the log is bisected.
+ */
+async function searchPastMarker(
+  reading: Reading,
+  partition: SourcePartition,
+  { offset, timeMs }: { offset: number; timeMs: number },
+): Promise<number> {
+  const isEarlier = async (at: number) => ((await readTime(reading, partition, at)) ?? timeMs) < timeMs
+  if (!(await isEarlier(offset))) return offset
+  reading.notes.add(
+    `Records of ${partition.log.topic.name} are older than their transactions, so Loupe has searched the time itself. Records that are out of order can be missing.`,
+  )
+  let [low, high] = [offset + 1, partition.highWatermark]
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2)
+    if (await isEarlier(middle)) low = middle + 1
+    else high = middle
+  }
+  return low
 }
 
 /** Returns the timestamp of the first record from `offset` on, or null. */

@@ -96,7 +96,10 @@ function createMask(masker: RecordMasker, { address, formats }: Pick<PreviewCall
   const readers = new Map(
     formats.map(([topic, each]) => [
       topic,
-      new PayloadReader(openRegistrySchemas(address, topic), { topic, formats: each }),
+      new PayloadReader(openRegistrySchemas(address, topic, { skipsDeniedSubjects: true }), {
+        topic,
+        formats: each,
+      }),
     ]),
   )
   return async ({ topic: { name: topic }, partition }: SourceLog, record: RecordView) => {
