@@ -109,6 +109,27 @@ it('does not take the fetch of another group with the same client id for a posit
   await cluster.waitUntilAssigned('audit')
 })
 
+it('does not take a fetch from before a rebalance for a position', async () => {
+  const join = async () => {
+    const consumer = kafka.consumer({ groupId: 'audit', maxWaitTimeInMs: 100, heartbeatInterval: 100 })
+    onTestFinished(() => consumer.disconnect())
+    consumer.on(consumer.events.GROUP_JOIN, () => consumer.pause([{ topic: 'prices' }]))
+    await consumer.subscribe({ topic: 'prices' })
+    await consumer.run({ eachMessage: async () => {} })
+    return consumer
+  }
+  const first = await join()
+  first.resume([{ topic: 'prices' }])
+  await cluster.waitUntilAssigned('audit')
+  const rejoined = new Promise((resolve) => first.on(first.events.GROUP_JOIN, resolve))
+  const [second] = await Promise.all([join(), rejoined])
+  await expect(cluster.waitUntilAssigned('audit', { timeoutMs: 0 })).rejects.toThrow(
+    'kafkajs does not fetch prices-0',
+  )
+  for (const consumer of [first, second]) consumer.resume([{ topic: 'prices' }])
+  await cluster.waitUntilAssigned('audit', { members: 2 })
+})
+
 it('keeps the id that a serializer has cached, also while no client is connected', async () => {
   const { id } = fieldsOf(await callRegistry('POST', 'subjects/a-value/versions', { schema: '"int"' }))
   await cluster.reset()
