@@ -93,6 +93,17 @@ export class Setup {
         replicas: last('--replication-factor'),
         pairs: flagValues(words, '--config'),
       })
+    else if (program === 'kafka-topics' && words.includes('--alter'))
+      return this.#addPartitions(last('--topic') ?? '', words)
+    else if (
+      program === 'kafka-topics' &&
+      words.includes('--delete') &&
+      this.topics.has(last('--topic') ?? '')
+    )
+      // The command can be in a branch that a shell would not take.
+      this.#notes.leaveOut(
+        `${source}: the deletion of ${last('--topic')}. The topic stays as it was first created.`,
+      )
     else if (program === 'rpk' && / topic create /.test(line))
       for (const name of listOperands(words, 'create'))
         this.#addTopic(source, {
@@ -154,6 +165,16 @@ export class Setup {
       replicationFactor,
       configs: toConfigs(pairs),
     })
+  }
+
+  /** Returns false if a part of the command has no effect. */
+  #addPartitions(name: string, words: Command): boolean {
+    const topic = this.topics.get(name)
+    const count = flagValues(words, '--partitions').at(-1) ?? ''
+    if (topic === undefined || !/^[1-9]\d{0,8}$/.test(count) || Number(count) < topic.partitionCount)
+      return false
+    this.topics.set(name, { ...topic, partitionCount: Number(count) })
+    return flagValues(words, '--config', '--delete-config').length === 0
   }
 
   #addTopicConfigs(name: string, text: string): boolean {

@@ -205,6 +205,26 @@ echo x | kafka-console-producer --topic b`,
   expect(deployment.describe().leftOut.join()).toMatch(/Only a running shell.*skips kafka-console-producer/)
 })
 
+it('follows ranges and added partitions, and invents no value for what a script reads', async () => {
+  const script = `for t in {1..2} $(seq 4 5); do kafka-topics --create --topic n$t --partitions 2; done
+kafka-topics --alter --topic n1 --partitions 6
+kafka-topics --alter --topic n2 --partitions 1
+kafka-topics --delete --topic n4
+while read -r t p; do kafka-topics --create --topic r$t; done < /topics.txt
+kafka-topics --create --topic sized --partitions \${p:-1}`
+  const deployment = await compose({
+    kafka: broker(),
+    init: { image: 'confluentinc/cp-kafka', command: ['bash', '-c', script.replaceAll('$', () => '$$')] },
+  })
+  expect(deployment.topics.map(({ name, partitionCount }) => `${name}:${partitionCount}`)).toEqual([
+    'n1:6',
+    'n2:2',
+    'n4:2',
+    'n5:2',
+  ])
+  expect(deployment.describe().leftOut.join()).toMatch(/deletion of n4.*"r\$t".*"sized".*skips kafka-topics/)
+})
+
 it('reads Redpanda with its built-in services, and tells containers their addresses', async () => {
   const deployment = await compose({
     redpanda: {

@@ -14,6 +14,8 @@ const TOKEN =
   /#[^\n]*|\w+=\([^)]*\)|[\w-]+[ \t]*\(\)|\d*[<>]+&[\d-]|(?:'[^']*'|"(?:\\.|[^"\\])*"|\$\([^)]*\)+|\$\{[^}]*\}|`[^`]*`|\\.|[^\s;&|()'"`\\])+|[\n;&|()]/gs
 const WORD_PART = /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)|((?:\$\{[^}]*\}|[^'"\\])+)/gs
 const VARIABLE = /\\([$"\\`])|\$(?:([A-Za-z_]\w*|[\d@])|\{(\w+)(?:\[[@*]\])?(?:(:?[-=]|%%?|##?)([^}]*))?\})/g
+const BRACE_RANGE = /^\{(0|[1-9]\d{0,2})\.\.([1-9]\d{0,2})\}$/
+const SEQ_RANGE = /^\$\(seq (?:(\d{1,3}) )?(\d{1,3})\)$/
 const KEYWORD = /^(do|done|if|then|elif|else|fi|while|until|function|exec|time|[!{}])$/
 const SHELL = /^(ba|a|da|z)?sh$/
 
@@ -32,6 +34,8 @@ export function listCommands(service: ComposeService): Command[] {
     const body = functions.get(program)
     const scriptIndex = args.findIndex((word) => !word.startsWith('-') && word !== 'pipefail')
     const script = readScript(service, program)
+    // Otherwise the variable would keep an earlier value, or take its default.
+    if (program === 'read') for (const name of args) scope.set(name, [`$${name}`])
     if (depth >= MAX_DEPTH) found.push(words)
     else if (body !== undefined) {
       for (let index = 1; index <= 9; index += 1) scope.set(String(index), args.slice(index - 1, index))
@@ -56,7 +60,7 @@ export function listCommands(service: ComposeService): Command[] {
         index += body.length
         if (first !== 'for') functions.set(first.replace(/\s*\(\)/, ''), body)
         else
-          for (const value of rest.slice(2).flatMap((word) => expand(word, scope))) {
+          for (const value of rest.slice(2).flatMap((word) => expandRange(word) ?? expand(word, scope))) {
             scope.set(rest[0] ?? '', [value])
             run(body, depth + 1)
           }
@@ -120,6 +124,13 @@ function assign(command: Command, scope: Scope): Command {
     scope.set(name, items?.flatMap((item) => expand(item, scope)) ?? [expand(value, scope).join(' ')])
   }
   return words.flatMap((word) => expand(word, scope))
+}
+
+/** Reads `{1..3}` and `$(seq 1 3)`. Returns null for another word. */
+function expandRange(word: string): string[] | null {
+  const match = BRACE_RANGE.exec(word) ?? SEQ_RANGE.exec(word)
+  const [first, last] = [Number(match?.[1] ?? 1), Number(match?.[2])]
+  return first <= last ? Array.from({ length: last - first + 1 }, (_, index) => String(first + index)) : null
 }
 
 function expand(word: string, scope: Scope): readonly string[] {
