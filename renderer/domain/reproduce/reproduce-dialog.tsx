@@ -139,8 +139,7 @@ export function ReproduceDialog({
           {shown && (
             <p className="secondary">
               <strong>Schemas and configs</strong> The copy includes{' '}
-              {plural(shown.schemaCount, 'schema version')} and the configs of{' '}
-              {plural(shown.topics.length, 'topic')}.
+              {plural(shown.schemaCount, 'schema version')}, and the topic configs that your login may read.
             </p>
           )}
           {shown?.notes.map((note) => (

@@ -27,6 +27,7 @@ import { MAX_PARALLEL_PARTITIONS, type Reading } from './source-log.ts'
 const MAX_LOOKUP_OFFSETS = 100_000
 const SAMPLE_BYTES = 16 * KIB
 const SAMPLED_PARTITIONS = 3
+const MAX_EMPTY_SAMPLES = 4
 /** Markers and emptied batches can come before the next record. */
 const MAX_FETCHES_FOR_RECORD = 5
 
@@ -429,7 +430,14 @@ async function estimate(reading: Reading, ranges: readonly PlannedRange[], schem
         endOffset: span.endOffset,
       }
     }
-    const first = await sample(position !== null && position < endOffset ? position : startOffset)
+    let first = await sample(position !== null && position < endOffset ? position : startOffset)
+    // A sample can consist of a transaction's marker alone.
+    for (
+      let count = 1;
+      first.records === 0 && first.endOffset < endOffset && count < MAX_EMPTY_SAMPLES;
+      count += 1
+    )
+      first = await sample(first.endOffset)
     if (position !== null || first.endOffset === endOffset) return [first]
     return [first, await sample(Math.floor((first.endOffset + endOffset) / 2))]
   })
