@@ -64,6 +64,8 @@ export interface OpenService {
 export interface HostOptions {
   /** 0 selects any free port. Null selects the service's default port, or the next free one. */
   readonly port: number | null
+  /** Ports that other services will open, which the port for containers leaves free. */
+  readonly reservedPorts?: readonly number[] | undefined
   /**
    * If true, the thread starts at once and owns the port. The service then also responds while this thread is blocked,
    * for example by a test that runs `curl` with `execSync`.
@@ -111,7 +113,7 @@ export async function hostService<Settings extends ServiceSettings>(
     const listenOn = (relayPort: number) => openPortRelay(relayPort, async () => port, bindHost)
     return options.port === 0
       ? listenOn(0)
-      : listenOnFirstFreePort(definition.defaultPort + CONTAINER_PORT_OFFSET, listenOn)
+      : listenOnFirstFreePort(definition.defaultPort + CONTAINER_PORT_OFFSET, listenOn, options.reservedPorts)
   }
   const containerRelay =
     containers &&

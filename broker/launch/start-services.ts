@@ -79,6 +79,7 @@ export async function startServices(
   },
 ): Promise<ClusterServices> {
   const services = new Map<ServiceName, HostedService>()
+  const reservedPorts = Object.values(deployment?.servicePorts ?? {})
   const stop = async () => {
     for (const service of [...services.values()].toReversed()) await service.stop()
   }
@@ -107,7 +108,7 @@ export async function startServices(
       const port = deployment === undefined ? options.port : (deployment.servicePorts[name] ?? 0)
       services.set(
         name,
-        await hostService<ServiceAccess>(definition, settings, { ...options, port, onThread }),
+        await hostService<ServiceAccess>(definition, settings, { ...options, port, reservedPorts, onThread }),
       )
     }
   } catch (error) {

@@ -82,8 +82,10 @@ export async function findPortRange(
 export async function listenOnFirstFreePort<Server>(
   firstPort: number,
   listenOn: (port: number) => Promise<Server>,
+  reservedPorts: readonly number[] = [],
 ): Promise<Server> {
   for (const port of portsToTry(firstPort, { port: firstPort, brokerCount: 1 })) {
+    if (reservedPorts.includes(port)) continue
     try {
       return await listenOn(port)
     } catch (error) {
