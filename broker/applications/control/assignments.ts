@@ -6,7 +6,7 @@ import { FaultError } from '../model/fault.ts'
 
 const MAX_ASSIGNMENTS = 1_000
 
-/** Returns the assignments after a change. @throws FaultError if it would mix logins, or names an unknown part. */
+/** Returns the assignments after a change. @throws FaultError if it would mix logins, or names an unknown part, or undoes an unknown name. */
 export function applyAssignment(
   before: ReadonlyMap<string, string>,
   { application, clients = [], parts = [] }: Assignment,
@@ -16,6 +16,12 @@ export function applyAssignment(
   for (const name of parts)
     if (!applications.parts.has(name) && !before.has(name))
       throw new FaultError('not-found', `No application has a part named ${name}.`)
+  if (application === null) {
+    const known = new Set([...before].flat())
+    for (const name of clients)
+      if (applications.find(name).length === 0 && !known.has(name) && !known.has(toApplicationName(name)))
+        throw new FaultError('not-found', `No application or assignment is named ${name}.`)
+  }
   // A name that is no application is a client id, perhaps of a program that has not started yet.
   const names = [
     ...parts,

@@ -187,6 +187,23 @@ it('moves the history with a correction, and never joins two logins', () => {
   expect(listWrites()).toEqual({ 'consumer-billing': 0, producer: 1, shop: 2 })
 })
 
+it('keeps an assigned name for its application, also if the rules give it to an older one', () => {
+  const { report, assign, listWrites } = createLedger()
+  report(['sarama', { login: 'shop', anchor: 'writes orders' }, 'write orders'])
+  report(['billing', {}, 'write invoices', 'write receipts'])
+  assign({ application: 'sarama (shop)', clients: ['billing'] })
+  report(['sarama', { login: 'bank', anchor: 'writes payments' }, 'write payments'])
+  expect(listWrites()).toEqual({ 'sarama (shop)': 2, 'sarama (shop) (2)': 1, 'sarama (bank)': 1 })
+})
+
+it('refuses to undo a name that it does not know', () => {
+  const { assign } = createLedger()
+  assign({ application: 'billing', clients: ['producer-1'] })
+  expect(() => assign({ application: null, clients: ['biling'] })).toThrow('named biling')
+  assign({ application: null, clients: ['producer-1'] })
+  expect(() => assign({ application: null, clients: ['billing'] })).toThrow('named billing')
+})
+
 it('keeps the record of a run while another program takes the same default id', () => {
   const { applications, report } = createLedger()
   report(['kafkajs', { anchor: 'group billing' }, ...member('billing', 'orders')])

@@ -22,6 +22,9 @@ export function nameApplications(applications: readonly JoinedPart[][]): Map<str
     const main = loggedIn.length > 0 ? loggedIn : parts
     return { parts, main, base: chooseName(main) }
   })
+  // The user's names come first, so that no other application takes one, such as `rdkafka (billing)`.
+  const isAssigned = ({ main }: (typeof drafts)[number]) => main.some(({ assignedTo }) => assignedTo)
+  drafts.sort((a, b) => Number(isAssigned(b)) - Number(isAssigned(a)))
   for (const namesakes of groupBy(drafts, ({ base }) => base))
     for (const draft of namesakes) {
       const words: string[] = []

@@ -77,9 +77,18 @@ export const DEFAULT_SURVIVAL_FAULTS: readonly SurvivalFault[] = SURVIVAL_FAULTS
   (fault) => fault !== 'crash',
 )
 
-/** What a run changes. Show it before the run starts. */
-export const SURVIVAL_NOTICE =
-  'The redelivery moves committed offsets back, so the application processes records again. That changes its state, such as counts and database rows, for good. Duplicates stay in the topics. The registry outage repeats one record with a new schema id. Leader changes and registry outages also reach other applications.'
+/** Says what a run of these faults changes. Show it before the run starts. */
+export function describeSurvivalEffects(faults: readonly SurvivalFault[]): string {
+  const sentences = [
+    faults.includes('redelivery') &&
+      'The redelivery moves committed offsets back, so the application processes records again. That changes its state, such as counts and database rows, for good.',
+    'Duplicates stay in the topics.',
+    faults.includes('leader-change') && 'The leader change also reaches other applications.',
+    faults.includes('registry-outage') &&
+      'The registry outage reaches all applications, and repeats one record with a new schema id.',
+  ]
+  return sentences.filter(Boolean).join(' ')
+}
 
 /** What no run can tell. */
 export const SURVIVAL_UNKNOWNS: readonly string[] = [

@@ -3,8 +3,8 @@ import { describeAuditRule } from '#broker/applications/model/describe-audit'
 import { describeLibrary } from '#broker/applications/model/describe-fault'
 import {
   DEFAULT_SURVIVAL_FAULTS,
+  describeSurvivalEffects,
   SURVIVAL_FAULTS,
-  SURVIVAL_NOTICE,
   type SurvivalRun,
 } from '#broker/applications/model/fault'
 import { SECOND_MS } from '#broker/base/units'
@@ -52,7 +52,7 @@ export const survive = changeCommand({
     const faults = chosen.length === 0 ? possible : chosen
     const confirmation = await confirmPlan(call, {
       rows: faults.map((fault) => ({ client, fault })),
-      notes: [SURVIVAL_NOTICE],
+      notes: [describeSurvivalEffects(faults)],
       objectName: connection.name,
     })
     if (confirmation === null) return 0

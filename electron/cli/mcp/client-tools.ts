@@ -1,7 +1,7 @@
 /** The tools that see and break the applications of a local or throw-away cluster. */
 import { z } from 'zod'
 import { hideRecordContent } from '#broker/applications/model/describe-audit'
-import { SURVIVAL_FAULTS, SURVIVAL_NOTICE } from '#broker/applications/model/fault'
+import { describeSurvivalEffects, SURVIVAL_FAULTS } from '#broker/applications/model/fault'
 import { parseFaultAction, parseFaultRule } from '#broker/applications/model/parse-fault'
 import { AppError } from '#contract/errors'
 import { withFaultErrors } from '../../services/shared/cluster/with-fault-errors.ts'
@@ -52,7 +52,7 @@ export const CLIENT_TOOLS: readonly Tool[] = [
   }),
   clusterTool({
     name: 'test_survival',
-    description: `Runs faults one by one against an application that is writing or reading, and audits its output against its input after each: lost records, duplicates and the time to recover. The verdict cannot-tell means that loss was not checked. A crash needs the user to run loupe clients survive --command. Each fault takes several seconds. ${SURVIVAL_NOTICE}`,
+    description: `Runs faults one by one against an application that is writing or reading, and audits its output against its input after each: lost records, duplicates and the time to recover. The verdict cannot-tell means that loss was not checked. A crash needs the user to run loupe clients survive --command. Each fault takes several seconds. ${describeSurvivalEffects(SURVIVAL_FAULTS)}`,
     effect: 'destroy',
     input: {
       client: z.string().describe('A name from list_clients'),

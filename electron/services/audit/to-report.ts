@@ -126,7 +126,10 @@ function findDoubts(
     matched === 0 && outputs > 0 && 'could not be paired, and neither could any other. Check the match.'
   const olderInput = 'may belong to input that is removed, or older than the audit.'
   const reasons: [RawOutcome, string | false][] = [
-    ['no-id', 'had no id: the field is missing or masked, or the value cannot be decoded.'],
+    [
+      'no-id',
+      'had no id: the key, header or field of the match is missing or masked, or the value cannot be decoded.',
+    ],
     ['output-removed', 'had no output, but retention may have removed it.'],
     [
       'lost',

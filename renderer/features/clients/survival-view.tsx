@@ -5,8 +5,8 @@ import type { Application } from '#broker/applications/model/application'
 import { describeAuditRule } from '#broker/applications/model/describe-audit'
 import {
   DEFAULT_SURVIVAL_FAULTS,
+  describeSurvivalEffects,
   type FaultMatch,
-  SURVIVAL_NOTICE,
   type SurvivalFault,
   type SurvivalRow,
   type SurvivalRun,
@@ -55,7 +55,7 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
   const rule = toAuditRule(draft)
   const report = isChoosing ? undefined : runs[runIndex]
   const start = () =>
-    runGuarded('Start the run', SURVIVAL_NOTICE, (target) => {
+    runGuarded('Start the run', describeSurvivalEffects(faults), (target) => {
       setIsChoosing(false)
       setRunIndex(0)
       return service.survive({ ...target, client, faults, rule })
@@ -67,7 +67,7 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
         {report === undefined ? (
           <Section
             title="Faults to run, one at a time"
-            help={SURVIVAL_NOTICE}
+            help={describeSurvivalEffects(faults)}
             aside={
               <Button
                 variant="primary"
