@@ -23,6 +23,7 @@ import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
 import { TOOLS } from '../cli/mcp/server.ts'
 import type { App } from '../compose.ts'
 import { inParallel } from '../services/shared/runtime/in-parallel.ts'
+import { AUDIT, PLUGIN, RENAME, SCHEMA, SELECT, SINK, YAML } from '../testing/canary-inputs.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { JAVA_STATUS, listFailingConnectors, TALKATIVE_PLUGIN } from '../testing/failing-connectors.ts'
 import { ALL_COMMANDS, METHODS } from '../testing/list-outputs.ts'
@@ -35,25 +36,6 @@ const CANARY = /canary_[a-z]+_\w+|Y2FuYXJ5|NhbmFyeV|jYW5hcnl/gi
 const STORED_CANARY = /canary_stored_\w+/g
 
 const MAX_PARALLEL_COMMANDS = 3
-
-const PLUGIN = `export default { type: 'sink', name: 'Vault', version: '1', config: [{ name: 'sesame', type: 'PASSWORD', doc: '' }],
-  open(settings) { throw new TypeError('Refused: ' + Object.values(settings.config).join(' ')) } }`
-const RENAME = {
-  topics: 'cards',
-  'key.converter': 'StringConverter',
-  'value.converter': 'JsonConverter',
-  'value.converter.schemas.enable': 'false',
-  transforms: 'r',
-  'transforms.r.type': 'ReplaceField$Value',
-  'transforms.r.renames': 'iban:moved',
-}
-const SINK = { name: 'preview', 'connector.class': 'FileStreamSink', file: 'out.txt', ...RENAME }
-const SELECT = `SELECT *, UCASE(c.iban) AS loud, CAST(c.payer AS STRING), CAST(c.iban AS INT) AS broken
-  FROM cards c JOIN moved m WITHIN 1 HOUR ON c.k = m.k EMIT CHANGES`
-const SCHEMA = { type: 'AVRO', text: '"string"', references: [] }
-const AUDIT = { from: ['cards'], to: ['cards.dlq'], match: 'iban' }
-const YAML =
-  'apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata: {name: fresh}\nspec: {partitions: 1}\n'
 
 const fixture = createCommandFixture()
 const inFolder = (...names: string[]) => path.join(fixture.dataDirectory, ...names)
@@ -335,6 +317,11 @@ it('shows no canary in any query or stream', async () => {
   await prepare('copy.watch', {}, /"state":"(done|failed)"/)
   await prepare('sql.export', { format: 'csv', file: inFolder('exports', 'result.csv') })
   await prepare('connections.export', { folder: inFolder('exports'), passphrase: 'a long passphrase' })
+  const range = { record: { topic: 'cards', partition: 0, offset: 0 } }
+  const planCopy = async () => ({ planId: readField(await prepare('exactCopy.plan', range), 'id') })
+  const file = { path: inFolder('exports', 'cards.loupe'), overwrites: false }
+  const jobId = readField(await prepare('exactCopy.start', { ...(await planCopy()), file }), 'jobId')
+  await vi.waitFor(() => prepare('exactCopy.result', { jobId }), WAIT_TIMEOUT_MS)
   const store = /"stores":\[\{"name":"([^"]+)/.exec(await call('streamDebug.query'))?.[1]
   const select = script(`${SELECT} LIMIT 1;`)
   const source = await startCluster({ brokers: 1, profile: 'fast' })
@@ -369,6 +356,10 @@ it('shows no canary in any query or stream', async () => {
     'schemas.subjectOf': { part: 'value' },
     'schemas.compare': { from: 1, to: 1 },
     'copy.schema': { id: 1 },
+    'exactCopy.plan': range,
+    'exactCopy.preview': await planCopy(),
+    'exactCopy.result': { jobId },
+    'exactCopy.describe': file,
     'flow.trace': { value: 'k' },
     'audit.run': AUDIT,
     'audit.learn': { ...AUDIT, graceMs: 0 },
@@ -493,6 +484,7 @@ it('shows no canary in any reading command', async () => {
       plan: ['a.yaml'],
       import: ['bad.csv', 'cards', '--dry-run'],
       'faults remove': ['all'],
+      'clients assign': ['one', '--to', 'other'],
       compare: ['Frozen', 'local'],
     },
     'local',
