@@ -87,7 +87,7 @@ test('sees an application, breaks it, and shows the damage with its fix', async 
     await click('Turn all off')
     await expect(page.getByRole('link', { name: '1 fault rule on' })).toBeHidden()
     await page.getByRole('tab', { name: 'Applications' }).click()
-    await expect(page.getByText('enable.idempotence=true')).toBeVisible()
+    await expect(page.getByText('producer({ idempotent: true')).toBeVisible()
     await expectAccessible(page)
     await saveScreenshotVariants(page, 'clients')
     await page
