@@ -25,7 +25,7 @@ const mock = http.createServer((request, response) => {
     const answer = (status: number, value: unknown) => response.writeHead(status).end(JSON.stringify(value))
     if (request.url === '/apis/registry/v3/ids/globalIds/1') return response.end(AVRO?.schema)
     if (!/Credential=FAKE\/\d+\/eu-west-1\/glue\//.test(request.headers.authorization ?? ''))
-      return answer(404, {})
+      return answer(404, { error_code: request.url?.includes('/subjects/') ? 40401 : 40403 })
     if (body.endsWith('1"}')) return answer(200, { DataFormat: 'AVRO', SchemaDefinition: AVRO?.schema })
     return answer(
       400,

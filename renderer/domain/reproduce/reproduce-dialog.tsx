@@ -139,7 +139,8 @@ export function ReproduceDialog({
           {shown && (
             <p className="secondary">
               <strong>Schemas and configs</strong> The copy includes{' '}
-              {plural(shown.schemaCount, 'schema version')}, and the topic configs that your login may read.
+              {plural(shown.schemaCount, 'schema version')} and the configs of{' '}
+              {plural(shown.topics.length, 'topic')}, as far as your login may read them.
             </p>
           )}
           {shown?.notes.map((note) => (

@@ -1,12 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
-import { ChevronDown, CopyPlus, GitCompareArrows, Laptop } from 'lucide-react'
+import { ChevronDown, CopyPlus, GitCompareArrows } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatBytes } from '#contract/logic/format-bytes'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { openReproduce } from '../../../domain/reproduce/reproduce-host.tsx'
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { copyText } from '../../../lib/clipboard.ts'
@@ -148,12 +147,6 @@ function LoadedRecord({
                     icon={<GitCompareArrows size={14} />}
                   />
                 </MenuButton>
-                <IconButton
-                  isSmall
-                  label="Reproduce locally…"
-                  icon={<Laptop size={14} />}
-                  onClick={() => openReproduce({ record: { topic, partition, offset } })}
-                />
                 <Button
                   isSmall
                   icon={<CopyPlus size={13} />}
