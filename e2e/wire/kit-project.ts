@@ -50,7 +50,8 @@ export class KitProject {
     return new Promise((resolve, reject) => {
       execFile(
         'bash',
-        ['-ec', script],
+        // Bash reads ~/.bashrc if its input is a socket, and that can put another Python before the project's.
+        ['--norc', '-ec', script],
         { cwd: this.folder, env: this.env, maxBuffer: MAX_OUTPUT_BYTES },
         (error, stdout, stderr) =>
           error === null

@@ -11,14 +11,14 @@ const UNITS_PER_MS: Readonly<Record<number, bigint>> = { 6: 1_000n, 9: 1_000_000
 const kindOf = ({ kind }: TimeType) => (kind === 'date' ? 'DATE' : kind === 'time' ? 'TIME' : 'TIMESTAMP')
 
 /** Returns null unless `kind` is a date or time. Digits below a millisecond are cut off, as is the time for a DATE. */
-export function createTimeReader(from: TimeType, kind: string): ((value: Int64) => number) | null {
+export function createTimeReader(from: TimeType, kind: string): ((value: Int64) => Int64) | null {
   if (!isTimeKind(kind)) return null
   const fromKind = kindOf(from)
   if (fromKind !== kind && (fromKind === 'TIME' || kind === 'TIME')) return () => refuse(fromKind, kind)
   const factor = fromKind === 'DATE' && kind !== 'DATE' ? DAY_MS : 1n
   const divisor =
     (UNITS_PER_MS[from.fractionDigits] ?? 1n) * (fromKind !== 'DATE' && kind === 'DATE' ? DAY_MS : 1n)
-  if (factor === 1n && divisor === 1n) return Number
+  if (factor === 1n && divisor === 1n) return (value) => value
   return (value) => {
     const units = BigInt(value) * factor
     return Number(units / divisor - (units % divisor < 0n ? 1n : 0n))
