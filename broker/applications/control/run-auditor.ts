@@ -120,6 +120,10 @@ export class RunAuditor {
       if (clock.nowMs() - startedAtMs >= limitMs) return learned.reason
       await delay(clock, LEARNING_PAUSE_MS, signal)
       learned = await auditor.learn({ ...topics, graceMs: GRACE_MS, startOffsets: starts }, signal)
+      if (learned.rule !== null) break
+      // An input that was in progress at the start has its output before the start offsets, and then looks lost.
+      const whole = await auditor.learn({ ...topics, graceMs: GRACE_MS }, signal)
+      if (whole.rule !== null) learned = whole
     }
     const rule = learned?.rule ?? topics
     const startOffsets = starts.map((start) =>
