@@ -100,7 +100,7 @@ export const OTHER_FIXES = {
   },
 } as const satisfies Record<string, ByProblem>
 
-/** The first release in which a fix works, from the changelog of each library. */
+/** The first release in which a fix works. */
 export const MIN_VERSIONS: Readonly<Record<string, ByProblem>> = {
   Java: {
     ...each([...IDEMPOTENCE, 'aborted-reads'], '0.11'),
