@@ -93,7 +93,9 @@ export function findElectronRuntime():
     }
   }
   if (process.platform !== 'linux' || process.env['DISPLAY']) return { path: folder, xvfbPath: '' }
-  if (findExecutable('Xvfb') === null || findExecutable('zip') === null)
+  // A machine can have Xvfb without the libraries of Electron.
+  const { stdout: libraries } = spawnSync('ldd', [path.join(folder, 'electron')], { encoding: 'utf8' })
+  if (libraries?.includes('not found') || ['Xvfb', 'zip'].some((name) => findExecutable(name) === null))
     installDebianPackages(ELECTRON_PACKAGES)
   if (findExecutable('Xvfb') === null) {
     return { path: null, reason: 'there is no display, and Xvfb could not be installed' }
