@@ -69,6 +69,7 @@ describe('the connectors for files and HTTP', () => {
       ...partitions,
       'kafka.topic': 'orders',
       quickstart: 'orders',
+      'quickstart.fields': 'former',
       iterations: '250',
       'max.interval': '0',
     })

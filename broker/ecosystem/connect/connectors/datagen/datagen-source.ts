@@ -4,15 +4,24 @@ import { delay } from '../../../../base/clock.ts'
 import { describeError } from '../../../../base/logger.ts'
 import { SeededRandom } from '../../../../base/random.ts'
 import { formatJavaText } from '../../../../serde/model/java-text.ts'
-import { findField, STRING_SCHEMA, Struct } from '../../../../serde/model/schema.ts'
+import { type Data, findField, STRING_SCHEMA, Struct, type Value } from '../../../../serde/model/schema.ts'
 import { ConfigError } from '../../errors.ts'
-import type { PluginContext, SourcePlugin } from '../../plugin.ts'
+import type { OffsetFields, PluginContext, SourcePlugin } from '../../plugin.ts'
 import { type Settings } from '../../settings.ts'
-import { DATA_SETS, type DataSet } from './data-sets.ts'
-import { compileDataSet } from './schema-data-set.ts'
+import { findQuickstart, QUICKSTART_NAMES } from './data-sets.ts'
+import { FORMER_DATA_SETS } from './former-data-sets.ts'
+import { compileDataSet, type DataSet } from './schema-data-set.ts'
 
 /** The records in a batch if `max.interval` is 0. */
 const FULL_BATCH_RECORDS = 500
+const POSITION = 'current.iteration'
+const FORMER_FIELDS_WARNING =
+  "This connector writes Loupe's former fields, not those of the tutorials, because its offsets or its key field are from an older Loupe. Set quickstart.fields to former to keep them, or to original with a new topic."
+
+interface Generator extends DataSet {
+  readonly toKey: (values: readonly Value[]) => Data
+  readonly isFormer: boolean
+}
 
 /** The plugin. */
 export const datagenSource: SourcePlugin = {
@@ -24,8 +33,13 @@ export const datagenSource: SourcePlugin = {
     {
       name: 'quickstart',
       importance: 'HIGH',
-      choices: Object.keys(DATA_SETS),
-      doc: "The kind of records. Their fields are Loupe's own.",
+      choices: QUICKSTART_NAMES,
+      doc: "The kind of records, with the fields of Confluent's connector.",
+    },
+    {
+      name: 'quickstart.fields',
+      choices: ['original', 'former'],
+      doc: 'Default: `original`, unless the connector has written the former fields of an older Loupe.',
     },
     {
       name: 'max.interval',
@@ -42,19 +56,29 @@ export const datagenSource: SourcePlugin = {
       importance: 'MEDIUM',
       doc: 'The number of records of each task. Below 1, there is no limit.',
     },
-    { name: 'schema.keyfield', doc: 'The field that is the key. Default: the first.' },
+    {
+      name: 'schema.keyfield',
+      doc: 'The field that is the key. Default: that of the quickstart, or else the first.',
+    },
     { name: 'random.seed', type: 'INT', default: '0', doc: 'Another seed gives other records.' },
     { name: 'schema.string', doc: 'An Avro schema with arg.properties, instead of quickstart.' },
     { name: 'schema.filename', doc: 'A file with such a schema, in an allowed folder.' },
   ],
-  validate: (settings, context) => void findDataSet(settings, context),
+  validate: (settings, context) => void createGenerator(settings, context, null),
   taskConfigs: (_, maxTasks) => Array.from({ length: maxTasks }, () => ({})),
   async *read(settings, context) {
-    const { schema, create, keyIndex } = findDataSet(settings, context)
     const partition = { 'task.id': context.taskId }
+    const stored = context.storedOffset(partition)
+    // A task that is added later writes the fields of the first.
+    const { schema, create, toKey, isFormer } = createGenerator(
+      settings,
+      context,
+      stored ?? context.storedOffset({ 'task.id': 0 }),
+    )
+    if (isFormer && settings.text('quickstart.fields') === '') context.warn(FORMER_FIELDS_WARNING)
     const maxDelayMs = context.isPreview ? 0 : settings.number('max.interval')
     const total = settings.number('iterations') > 0 ? settings.number('iterations') : Number.POSITIVE_INFINITY
-    let count = Number(context.storedOffset(partition)?.['current.iteration'] ?? 0)
+    let count = Number(stored?.[POSITION] ?? 0)
     const randomOf = (number: number) =>
       createRandom(number * 1_009 + context.taskId + settings.number('random.seed') * 7_919)
     while (count < total && !context.signal.aborted) {
@@ -65,53 +89,92 @@ export const datagenSource: SourcePlugin = {
           nowMs: Math.round(context.clock.nowMs()),
           below: randomOf(count + index),
         })
-        const key = formatJavaText(schema.fields[keyIndex]?.schema ?? null, values[keyIndex] ?? null)
         const value = { schema, value: new Struct(schema, values) }
         return {
           topic: settings.text('kafka.topic'),
           partition: null,
           timestampMs: null,
-          key: { schema: STRING_SCHEMA, value: key },
+          key: toKey(values),
           value,
           headers: [],
         }
       })
       count += length
-      yield { records, partition, offset: { 'current.iteration': count } }
+      yield { records, partition, offset: { [POSITION]: count, ...(!isFormer && { 'fields.version': 2 }) } }
       await delay(context.clock, randomOf(-count)(maxDelayMs + 1), context.signal)
     }
   },
 }
 
-function readDataSet(settings: Settings, context: PluginContext): DataSet {
+/** @throws ConfigError. */
+function createGenerator(settings: Settings, context: PluginContext, offset: OffsetFields | null): Generator {
   const [name, other] = ['quickstart', 'schema.string', 'schema.filename'].filter(
     (each) => settings.text(each) !== '',
   )
   if (name === undefined || other !== undefined)
     throw new ConfigError('quickstart', 'Set one of quickstart, schema.string and schema.filename.')
+  const keyName = settings.text('schema.keyfield')
+  const original = findQuickstart(settings.text('quickstart'))
+  if (original === undefined)
+    return { ...withTextKey(readSchema(name, settings, context), keyName), isFormer: false }
+  const former = chooseFormer(original, settings, offset)
+  if (former !== undefined) return { ...withTextKey(former, keyName), isFormer: true }
+  const { index, schema } = getKeyField(original, keyName || original.key)
+  // The key keeps its type, because tutorials write it with IntegerConverter.
+  return { ...original, toKey: (values) => ({ schema, value: values[index] ?? null }), isFormer: false }
+}
+
+/**
+ * Returns the former data set if the connector depends on it. The registry would refuse the original fields as the next version
+ * of its subject, and readers of its topic would get nulls. An offset of that time has only the position.
+ */
+function chooseFormer(
+  original: DataSet,
+  settings: Settings,
+  offset: OffsetFields | null,
+): DataSet | undefined {
+  const former = FORMER_DATA_SETS[settings.text('quickstart')]
+  const choice = settings.text('quickstart.fields')
+  if (choice === 'former' && former === undefined)
+    throw new ConfigError('quickstart.fields', 'This quickstart has no former fields.')
+  if (choice === 'original' || former === undefined) return undefined
+  if (choice === 'former') return former
+  if (offset !== null) return Object.keys(offset).join() === POSITION ? former : undefined
+  const keyName = settings.text('schema.keyfield')
+  return findKey(original, keyName) < 0 && findKey(former, keyName) >= 0 ? former : undefined
+}
+
+function readSchema(name: string, settings: Settings, context: PluginContext): DataSet {
   try {
     const text = settings.text(name)
-    return (
-      DATA_SETS[settings.text('quickstart')] ??
-      compileDataSet(name === 'schema.string' ? text : fs.readFileSync(context.allowPath(name, text), 'utf8'))
+    return compileDataSet(
+      name === 'schema.string' ? text : fs.readFileSync(context.allowPath(name, text), 'utf8'),
     )
   } catch (cause) {
     throw new ConfigError(name, `The schema cannot be used. ${describeError(cause)}`, { cause })
   }
 }
 
-function findDataSet(settings: Settings, context: PluginContext): DataSet & { readonly keyIndex: number } {
-  const dataSet = readDataSet(settings, context)
-  const keyName = settings.text('schema.keyfield')
-  const keyIndex = keyName === '' ? 0 : findKey(dataSet, keyName)
-  if (keyIndex >= 0) return { ...dataSet, keyIndex }
+function withTextKey(dataSet: DataSet, keyName: string): Omit<Generator, 'isFormer'> {
+  const { index, schema } = getKeyField(dataSet, keyName)
+  return {
+    ...dataSet,
+    toKey: (values) => ({ schema: STRING_SCHEMA, value: formatJavaText(schema, values[index] ?? null) }),
+  }
+}
+
+/** Without a name, the key is the first field. @throws ConfigError. */
+function getKeyField(dataSet: DataSet, name: string) {
+  const { fields } = dataSet.schema
+  const index = name === '' ? 0 : findKey(dataSet, name)
+  if (index >= 0) return { index, schema: fields[index]?.schema ?? null }
   throw new ConfigError(
     'schema.keyfield',
-    `The key must be one of: ${dataSet.schema.fields.map(({ name }) => name).join(', ')}.`,
+    `The key must be one of: ${fields.map((field) => field.name).join(', ')}.`,
   )
 }
 
-/** Tutorials write `userid` for the field that Loupe's data sets call `user_id`. */
+/** `userid` also finds the field `user_id`. */
 function findKey({ schema }: DataSet, name: string): number {
   const index = findField(schema, name)
   return index >= 0 ? index : schema.fields.findIndex((field) => field.name.replaceAll('_', '') === name)

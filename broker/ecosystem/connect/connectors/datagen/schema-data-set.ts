@@ -12,10 +12,10 @@ import {
   type Schema,
   STRING_SCHEMA,
   Struct,
+  type StructSchema,
   type Value,
 } from '../../../../serde/model/schema.ts'
 import { Decimal } from '../../../../serde/values/decimal.ts'
-import { type DataSet, type Draw } from './data-sets.ts'
 import { compileTextPattern } from './text-from-pattern.ts'
 
 const MAX_LENGTH = 100_000
@@ -46,6 +46,21 @@ const Rules = z.strictObject({
 })
 type Rules = z.infer<typeof Rules>
 type Generate = (draw: Draw) => Value
+
+/** What one record is made from. */
+export interface Draw {
+  /** Counts from 1. */
+  readonly number: number
+  readonly nowMs: number
+  /** Returns a random integer from 0 to `limit` - 1. */
+  readonly below: (limit: number) => number
+}
+
+/** A schema, and the function that returns the values of one record. */
+export interface DataSet {
+  readonly schema: StructSchema
+  readonly create: (draw: Draw) => Value[]
+}
 
 /** @throws DataError or InvalidSchemaError. */
 export function compileDataSet(text: string): DataSet {
