@@ -3,14 +3,18 @@ import { z } from 'zod'
 import { fieldsOf } from '../base/objects.ts'
 import type { HttpEndpoint } from '../http/http-client.ts'
 import { ServiceClient, type ServiceRuntime } from '../http/service-client.ts'
-import { nullIfNotFound, ServiceError } from '../http/service-error.ts'
+import { ServiceError } from '../http/service-error.ts'
 import type { SchemaType } from '../serde/schema-source.ts'
 import { isJson } from '../serde/text-decoder.ts'
 import type { VendorFrame } from '../serde/vendor-frame.ts'
+import { toProxyOutage } from './proxy-outage.ts'
 import type { ResolvedSchema } from './registry-client.ts'
 
 const MAX_REFERENCES = 1_000
 const API_PATH = /\/apis\/(registry|ccompat)\/v\d+\/*$/
+/** A plain NotFoundException is for a route that this version of Apicurio lacks. */
+const MISSING_CONTENT =
+  /\b(Artifact|Content|Group|Version)NotFoundException\b|^No (artifact|content|version) /
 const References = z.array(
   z.object({ name: z.string(), groupId: z.string().nullish(), artifactId: z.string(), version: z.string() }),
 )
@@ -25,7 +29,7 @@ export function toConfluentUrl(url: string): string {
   return url.replace(API_PATH, (path, api) => (api === 'registry' ? '/apis/ccompat/v7' : path))
 }
 
-/** Asks the API of Apicurio 2, and then that of Apicurio 3. @throws ServiceError. */
+/** Asks the API of Apicurio 2, and then that of Apicurio 3. @throws ServiceError, with the status 404 only if Apicurio says so. */
 export async function fetchApicurioSchema(
   runtime: ServiceRuntime,
   endpoint: HttpEndpoint,
@@ -37,16 +41,26 @@ export async function fetchApicurioSchema(
     { name: 'Apicurio Registry', headers: { accept: '*/*' } },
   )
   const idPath = `ids/${kind}s/${id}`
-  const formerReply = await nullIfNotFound(client.send({ path: `v2/${idPath}` }))
-  const api = formerReply === null ? 'v3' : 'v2'
-  const { text } = formerReply ?? (await client.send({ path: `v3/${idPath}` }))
+  /** Returns the text, or the refusal for a 404. */
+  const get = async (path: string): Promise<string | ServiceError> => {
+    const response = await client.send({ path, expectedStatuses: [404] })
+    return response.isOk ? response.text : client.describeRefusal(response)
+  }
+  const formerReply = await get(`v2/${idPath}`)
+  const api = typeof formerReply === 'string' ? 'v2' : 'v3'
+  const text = api === 'v2' ? formerReply : await get(`v3/${idPath}`)
+  if (typeof text !== 'string')
+    throw [formerReply, text].find(isMissingContent) ?? toProxyOutage(client.label, text)
   const type = inferType(text)
   const references: ResolvedSchema['references'] = []
   const seenNames = new Set<string>()
   const unusable = (message: string) => new ServiceError('refused', message, { status: 422 })
   const resolve = async (ownPath: string): Promise<string[]> => {
-    const list =
-      (await nullIfNotFound(client.request(References, { path: `${api}/${ownPath}/references` }))) ?? []
+    const listReply = await get(`${api}/${ownPath}/references`)
+    if (typeof listReply !== 'string' && !isOwnRefusal(listReply))
+      throw toProxyOutage(client.label, listReply)
+    // An Apicurio without references lacks this route.
+    const list = typeof listReply === 'string' ? client.parse(References, listReply) : []
     for (const { name, groupId, artifactId, version } of list) {
       if (seenNames.has(name)) continue
       if (seenNames.add(name).size > MAX_REFERENCES)
@@ -54,16 +68,27 @@ export async function fetchApicurioSchema(
       const path = ['groups', groupId ?? 'default', 'artifacts', artifactId, 'versions', version]
         .map(encodeURIComponent)
         .join('/')
-      const reply = await nullIfNotFound(
-        client.send({ path: `${api}/${path}${api === 'v3' ? '/content' : ''}` }),
-      )
-      if (reply === null)
-        throw unusable(`The registry has no version ${version} of the referenced artifact ${artifactId}.`)
-      references.push({ type, name, subject: artifactId, text: reply.text, imports: await resolve(path) })
+      const reply = await get(`${api}/${path}${api === 'v3' ? '/content' : ''}`)
+      if (typeof reply !== 'string')
+        throw isMissingContent(reply)
+          ? unusable(`The registry has no version ${version} of the referenced artifact ${artifactId}.`)
+          : toProxyOutage(client.label, reply)
+      references.push({ type, name, subject: artifactId, text: reply, imports: await resolve(path) })
     }
     return list.map(({ name }) => name)
   }
   return { type, text, imports: await resolve(idPath), references }
+}
+
+/** The API of Apicurio 2 sends an `error_code`, and that of Apicurio 3 the `name` of an exception. */
+function isOwnRefusal({ reply }: ServiceError): boolean {
+  return typeof reply['error_code'] === 'number' || String(reply['name']).endsWith('NotFoundException')
+}
+
+function isMissingContent(answer: string | ServiceError): answer is ServiceError {
+  if (typeof answer === 'string') return false
+  const { name, detail, message, error_code: code } = answer.reply
+  return Number(code) > 404 || [name, detail, message].some((part) => MISSING_CONTENT.test(String(part)))
 }
 
 /** The answer for an id does not name the type. */

@@ -7,6 +7,7 @@ import { ServiceClient, type ServiceOptions, type ServiceRuntime } from '../http
 import { nullIfNotFound, nullIfStatus, ServiceError } from '../http/service-error.ts'
 import type { SchemaText } from '../serde/schema-codec.ts'
 import type { SchemaIdOrGuid } from '../serde/schema-frame.ts'
+import { toProxyOutage } from './proxy-outage.ts'
 import { qualifyReferences } from './subject-name.ts'
 
 const MAX_PACERS = 64
@@ -18,7 +19,6 @@ const MEDIA_TYPE = 'application/vnd.schemaregistry.v1+json'
 const SCHEMA_LOOKUP = /^(schemas\/ids\/\d+|subjects\/[^/]+\/versions\/[^/?]+)(\?|$)/
 /** An older registry lacks some of these, and then answers with the code 404. */
 const SCHEMA_ROUTE = /^(schemas|subjects)\//
-const BAD_GATEWAY = 502
 
 /** The clients of a thread share one pacer per registry URL, because the rate limit applies to all of them. */
 const pacersByUrl = new BoundedCache<string, RequestPacer>(MAX_PACERS)
@@ -95,17 +95,12 @@ export class RegistryClient extends ServiceClient {
     })
   }
 
-  /** A proxy answers 404 while its registry is being deployed. That is an outage, and says nothing about a schema. */
   override describeRefusal(response: Pick<HttpResponse, 'status' | 'text'>, path = ''): ServiceError {
     const error = super.describeRefusal(response)
     const code = Number(error.reply['error_code'])
     const isOwnAnswer = code > (SCHEMA_LOOKUP.test(path) ? 404 : 0)
     if (error.status !== 404 || isOwnAnswer || !SCHEMA_ROUTE.test(path)) return error
-    return new ServiceError(
-      'refused',
-      `${this.label} answered 404 without the error code of a registry. A proxy may have answered in its place, or the URL is wrong.`,
-      { status: BAD_GATEWAY, cause: error },
-    )
+    return toProxyOutage(this.label, error)
   }
 
   /** The result is cached, because an id always refers to the same schema. */

@@ -5,6 +5,7 @@ import { ServiceClient, type ServiceRuntime } from '#broker/http/service-client'
 import { ServiceError } from '#broker/http/service-error'
 import { type AwsCredentialSource, resolveAwsCredentials } from '#broker/net/aws-credentials'
 import type { AwsCredentials } from '#broker/net/aws-token'
+import { toProxyOutage } from '#broker/registry-client/proxy-outage'
 import type { ResolvedSchema } from '#broker/registry-client/registry-client'
 
 const SchemaVersion = z.object({
@@ -50,13 +51,14 @@ export async function fetchGlueSchema(
     headers: { 'content-type': 'application/x-amz-json-1.1', 'x-amz-target': 'AWSGlue.GetSchemaVersion' },
   }).sign()
   const client = new ServiceClient(runtime, endpoint, { name: 'AWS Glue', followsRedirects: false })
-  const { isOk, text } = await client.send({
+  const { isOk, status, text } = await client.send({
     path: '',
     body,
     headers: Object.fromEntries(headers),
     isRepeatable: true,
-    expectedStatuses: [400, 403],
+    expectedStatuses: [400, 403, 404],
   })
+  if (status === 404) throw toProxyOutage(client.label)
   if (isOk) {
     const version = client.parse(SchemaVersion, text)
     return { type: version.DataFormat, text: version.SchemaDefinition, imports: [], references: [] }
