@@ -20,7 +20,7 @@ import { KsqlError, toKsqlError } from '../types/ksql-error.ts'
 import { ClusterTopics } from './cluster-topics.ts'
 import { CommandLog } from './command-log.ts'
 import { PersistentQueries } from './persistent-queries.ts'
-import { declareLogStream, ProcessingLog } from './processing-log.ts'
+import { declareLogStream, findLogTopic, ProcessingLog } from './processing-log.ts'
 import { RegistryAccess } from './registry-access.ts'
 import { createSandbox } from './sandbox.ts'
 import type { ServerOptions } from './server-options.ts'
@@ -52,7 +52,6 @@ export class KsqlServer {
   readonly parts: ServerParts
   readonly serviceId: string
   readonly commandTopic: string
-  readonly logTopic: string
   readonly maxStateBytes: number
   readonly topics: ClusterTopics
   readonly registry: RegistryAccess
@@ -70,6 +69,8 @@ export class KsqlServer {
   #appliedCount: number | null = null
   #lastTurn: Promise<unknown> = Promise.resolve()
   #isStopped = false
+  #logTopic = ''
+  readonly #watchedRunners = new WeakSet<object>()
 
   constructor(parts: ServerParts) {
     const { client, runtime, logger, options } = parts
@@ -90,10 +91,18 @@ export class KsqlServer {
       ? new ServiceClient(runtime, options.connect, { name: 'Kafka Connect', toError: toKsqlError })
       : null
     this.#log = new CommandLog(client, { topic: this.commandTopic, topics })
-    this.logTopic = `${serviceId}_ksql_processing_log`
     this.processingLog = isReadOnly
       ? null
-      : new ProcessingLog({ topic: this.logTopic, topics, clock: runtime.clock, logger })
+      : new ProcessingLog({
+          topic: () => this.logTopic,
+          findSinkTopic: (id) => {
+            const { queries, sources } = this.#engine.catalog
+            return sources.get(queries.get(id)?.sink ?? '')?.topic
+          },
+          topics,
+          clock: runtime.clock,
+          logger,
+        })
     this.queries = new PersistentQueries({
       client,
       runtime,
@@ -118,6 +127,11 @@ export class KsqlServer {
   /** Current after `refresh`. Change the catalog only through `execute`. */
   get engine(): KsqlEngine {
     return this.#engine
+  }
+
+  /** The topic of the processing log. Known after `refresh`. */
+  get logTopic(): string {
+    return this.#logTopic
   }
 
   /** The commands that built the catalog, in their order. */
@@ -168,6 +182,7 @@ export class KsqlServer {
     if (storedCount === this.#appliedCount) return
     this.#appliedCount = null
     await this.queries.stopAll()
+    this.#logTopic ||= await findLogTopic(this.serviceId, this.topics, this.commands())
     this.#environment = { ...this.#environment, builtInSource: await declareLogStream(this.logTopic) }
     this.#engine = new KsqlEngine(this.#environment)
     await this.#engine.replay(this.commands())
@@ -191,6 +206,15 @@ export class KsqlServer {
     this.#appliedCount = (this.#appliedCount ?? 0) + 1
   }
 
+  #logWhenFailed(id: string): void {
+    const runner = this.queries.runOf(id)?.runner
+    if (!runner || this.#watchedRunners.has(runner)) return
+    this.#watchedRunners.add(runner)
+    void runner.done.then(() => {
+      if (runner.state === 'failed' && !this.#isStopped) this.processingLog?.writeFailure(id, runner.error)
+    })
+  }
+
   #createEnvironment(): EngineEnvironment {
     const { topics, queries, registry } = this
     const { runtime, functions, logger } = this.parts
@@ -208,12 +232,17 @@ export class KsqlServer {
       produce: (record) => topics.produce(record),
       registry,
       storeCommand: (command) => this.#storeCommand(command),
-      startQuery: async (query) => (this.#isStopped ? undefined : queries.start(query)),
+      startQuery: async (query) => {
+        if (this.#isStopped) return
+        await queries.start(query)
+        this.#logWhenFailed(query.id)
+      },
       stopQuery: (id, reason) => queries.stop(id, reason),
       pauseQuery: (id) => queries.pause(id),
       resumeQuery: (id) =>
         void queries
           .resume(id)
+          .then(() => this.#logWhenFailed(id))
           .catch((error: unknown) => logger.error('a query cannot restart', { id, error: String(error) })),
       nowMs: () => runtime.clock.nowMs(),
       functions,

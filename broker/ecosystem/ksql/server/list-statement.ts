@@ -63,6 +63,7 @@ export async function list(
     case 'PROPERTIES': {
       const rows = Object.entries({
         'ksql.service.id': server.serviceId,
+        'ksql.logging.processing.topic.name': server.logTopic,
         ...DEFAULT_SETTINGS,
         ...session.properties,
       }).map(([name, value]) => [name, String(value)])

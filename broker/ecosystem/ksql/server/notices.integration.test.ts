@@ -52,6 +52,18 @@ it('has a processing log from the start, and tells of late and refused records',
   expect(await select('PRINT MINUTES FROM BEGINNING LIMIT 1;')).toContain(`[a@${startMs}/-]`)
 })
 
+it('logs the topic that a result did not fit', async () => {
+  await ksql(
+    `${declare('gaps')} CREATE STREAM lists WITH (VALUE_FORMAT = 'PROTOBUF_NOSR') AS SELECT k, ARRAY[NULLIF(n, n)] AS a FROM gaps;`,
+  )
+  await send('gaps', 0, 1)
+  expect(
+    await select(
+      'SELECT message->serializationError->`topic` FROM ksql_processing_log WHERE message->type = 3 EMIT CHANGES LIMIT 1;',
+    ),
+  ).toBe('["LISTS"]')
+})
+
 it('computes a corrected query and those that follow it again', async () => {
   const id = await create(
     `${declare('sales')} CREATE STREAM large WITH (PARTITIONS = 3, RETENTION_MS = 123456789) AS SELECT * FROM sales WHERE n < 10;`,

@@ -6,8 +6,9 @@ import { describeError, type Logger } from '../../../base/logger.ts'
 import { fieldsOf } from '../../../base/objects.ts'
 import { KIB } from '../../../base/units.ts'
 import type { DropHook, DropReason, RecordError } from '../../streams/index.ts'
-import { type DataSource, KsqlEngine, MemoryCluster } from '../engine/index.ts'
+import { type Command, type DataSource, KsqlEngine, MemoryCluster } from '../engine/index.ts'
 import { parseStatement } from '../language/parse-statement.ts'
+import { KsqlError } from '../types/ksql-error.ts'
 import type { ClusterTopics } from './cluster-topics.ts'
 
 /** A topic in the wrong format must not be copied into the log. Queries still count every error. */
@@ -15,6 +16,7 @@ const MAX_ENTRIES_PER_SECOND = 100
 const MAX_PENDING_ENTRIES = 1_000
 const MAX_RECORD_BYTES = 16 * KIB
 const MAX_MESSAGE_LENGTH = 1_000
+const MAX_CAUSES = 8
 const DROP_TEXTS: Partial<Record<DropReason['type'], string>> = {
   late: 'The record was dropped as late.',
   'null-key': 'The record was skipped, because its key is null.',
@@ -33,7 +35,8 @@ export class ErrorTally {
 }
 
 interface LogParts {
-  readonly topic: string
+  readonly topic: () => string
+  readonly findSinkTopic: (queryId: string) => string | undefined
   readonly topics: ClusterTopics
   readonly clock: Clock
   readonly logger: Logger
@@ -51,18 +54,27 @@ export class ProcessingLog {
   }
 
   createTopic(): Promise<void> {
-    const { topic: name, topics } = this.#parts
-    return topics.create({ name, partitionCount: 1, replicationFactor: null, configs: {} })
+    const { topic, topics } = this.#parts
+    return topics.create({ name: topic(), partitionCount: 1, replicationFactor: null, configs: {} })
   }
 
   write(queryId: string, error: RecordError): void {
-    this.#add(error, () => toEntry(queryId, error))
+    this.#add(error.origin, () => toEntry(queryId, error, this.#parts.findSinkTopic(queryId)))
+  }
+
+  /** Logs the error that has stopped a query. Its id stands for the thread, since all queries share one. */
+  writeFailure(queryId: string, error: unknown): void {
+    this.#add(null, () => ({
+      logger: `processing.${queryId}`,
+      level: 'ERROR',
+      message: { type: 4, kafkaStreamsThreadError: { ...describeCauses(error), threadName: queryId } },
+    }))
   }
 
   /** Logs the drops that are no errors, and that the query does not ask for. */
   writeDrop(queryId: string, drop: Parameters<DropHook>[0]): void {
     if (DROP_TEXTS[drop.reason.type] === undefined) return
-    this.#add(drop, () => ({
+    this.#add(drop.origin, () => ({
       ...toEntry(queryId, {
         ...drop,
         stage: 'process',
@@ -75,12 +87,13 @@ export class ProcessingLog {
     }))
   }
 
-  #add({ origin }: Pick<RecordError, 'origin'>, createEntry: () => object): void {
-    const { topic, topics, clock, logger } = this.#parts
+  #add(origin: RecordError['origin'] | null, createEntry: () => object): void {
+    const { topics, clock, logger } = this.#parts
+    const topic = this.#parts.topic()
     const nowMs = clock.nowMs()
     if (Math.abs(nowMs - this.#second.startMs) >= 1_000) this.#second = { startMs: nowMs, count: 0 }
     // A query on the log would answer each error with another.
-    if (origin.topic === topic) return
+    if (origin?.topic === topic) return
     if (this.#second.count >= MAX_ENTRIES_PER_SECOND || this.#pendingCount >= MAX_PENDING_ENTRIES) return
     this.#second.count += 1
     this.#pendingCount += 1
@@ -95,6 +108,24 @@ export class ProcessingLog {
       })
       .finally(() => (this.#pendingCount -= 1))
   }
+}
+
+/**
+ * Returns ksqlDB's name for the topic: the service id, which is `default_` there, and `ksql_processing_log`. An older Loupe put `_`
+ * between them. A server keeps that name while the topic exists or a stored statement names it, so that its readers miss no entry.
+ */
+export async function findLogTopic(
+  serviceId: string,
+  topics: Pick<ClusterTopics, 'describe'>,
+  commands: readonly Command[],
+): Promise<string> {
+  const formerName = `${serviceId}_ksql_processing_log`
+  if (serviceId === 'default' || JSON.stringify(commands).includes(`"${formerName}"`)) return formerName
+  const former = await topics.describe(formerName).catch((error: unknown) => {
+    if (error instanceof KsqlError) return null // without the right to see the topic, the server has not written it
+    throw error
+  })
+  return former === null ? `${serviceId}ksql_processing_log` : formerName
 }
 
 /** Returns the stream, without creating anything. */
@@ -124,14 +155,25 @@ function describeDrop({ reason, timestampMs }: Parameters<DropHook>[0]): string 
   return `${DROP_TEXTS[reason.type]}${times}`
 }
 
+/** An error without a cause is its own. */
+function describeCauses(error: unknown): { readonly errorMessage: string; readonly cause: string[] } {
+  const toText = (each: unknown) => describeError(each).slice(0, MAX_MESSAGE_LENGTH)
+  const cause: string[] = []
+  for (let each = fieldsOf(error)['cause'] ?? error; cause.length < MAX_CAUSES; ) {
+    cause.push(toText(each))
+    each = fieldsOf(each)['cause']
+    if (each === undefined || each === null) break
+  }
+  return { errorMessage: toText(error), cause }
+}
+
 /** `message` has the fields and type numbers of ksqlDB's log. `record` is Loupe's addition. */
 function toEntry(
   queryId: string,
   { stage, step, error, part: target, origin, keyBytes, valueBytes }: RecordError,
+  sinkTopic?: string,
 ) {
-  const toText = (each: unknown) => describeError(each).slice(0, MAX_MESSAGE_LENGTH)
-  const errorMessage = toText(error)
-  const cause = [toText(fieldsOf(error)['cause'] ?? error)]
+  const { errorMessage, cause } = describeCauses(error)
   const [key, value] = [keyBytes, valueBytes].map((bytes) => bytes?.toString('base64', 0, MAX_RECORD_BYTES))
   const { topic, partition, offset } = origin
   const processing = { type: 1, recordProcessingError: { errorMessage, cause } }
@@ -143,7 +185,7 @@ function toEntry(
     process: processing,
     reported: processing,
     write: { type: 2, productionError: { errorMessage } },
-    serialize: { type: 3, serializationError: { target, errorMessage, cause } },
+    serialize: { type: 3, serializationError: { target, errorMessage, cause, topic: sinkTopic } },
   }[stage]
   return {
     logger: `processing.${queryId}.${step}`,

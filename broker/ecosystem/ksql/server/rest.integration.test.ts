@@ -124,6 +124,11 @@ it('stops only the query whose state is too large, and the one whose topic is de
   await client.admin.deleteTopics(['doomed'])
   const readStates = async () => (await listQueries()).map(({ sinks, state }) => `${sinks.join()} ${state}`)
   await expect.poll(readStates, POLL).toEqual(['SHARES RUNNING', 'COUNTS ERROR', 'HEIRS ERROR'])
+  const failures =
+    'SELECT message->kafkaStreamsThreadError->threadName FROM ksql_processing_log WHERE message->type = 4;'
+  await expect
+    .poll(async () => (await select(failures)).toSorted(), POLL)
+    .toEqual([expect.stringContaining('HEIRS'), expect.stringContaining('COUNTS')])
   expect(await (await post('/query', { ksql: 'SELECT * FROM counts;' })).text()).toMatch(
     /does not run: .*state/,
   )
