@@ -84,7 +84,7 @@ function compile(type: AvroType, readers: Readers): Reader {
   if (known !== undefined) return known
   if (type.kind === 'union') return compileUnion(type, readers)
   readers.set(type, null)
-  const reader = withLogicalType(compileKind(type, readers), type.properties)
+  const reader = withLogicalType(compileKind(type, readers), type)
   readers.set(type, reader)
   return reader
 }
@@ -194,26 +194,23 @@ function compileUnion(union: UnionType, readers: Readers): Reader {
   return { schema, read }
 }
 
-function withLogicalType(reader: Reader, json: JsonObject | undefined): Reader {
+function withLogicalType(reader: Reader, type: Exclude<AvroType, UnionType>): Reader {
   const { schema, read } = reader
+  const { properties: json } = type
   if (schema.type === 'struct' || json === undefined) return reader
   const properties = readProperties(json)
-  const { logicalType } = json
-  const name =
-    properties.name ??
-    (typeof logicalType === 'string' ? LOGICAL_TYPES[logicalType] : undefined) ??
-    schema.name
+  const logicalType = findLogicalType(type, json)
+  const name = properties.name ?? LOGICAL_TYPES[logicalType] ?? schema.name
   if (name !== LOGICAL_NAMES.decimal || schema.type !== 'bytes') {
-    const smallType = (['int8', 'int16'] as const).find((type) => type === json['connect.type'])
+    const isToldByName = logicalType === '' || (name !== undefined && name === LOGICAL_TYPES[logicalType])
+    const smallType = (['int8', 'int16'] as const).find((small) => small === json['connect.type'])
     return {
       ...reader,
       schema: {
         ...(smallType === undefined ? schema : { type: smallType }),
         ...properties,
         name,
-        ...(name === undefined &&
-          typeof logicalType === 'string' &&
-          Object.hasOwn(TIME_TYPES, logicalType) && { avroTimeType: logicalType }),
+        ...(!isToldByName && { avroLogicalType: logicalType }),
       },
     }
   }
@@ -230,6 +227,14 @@ function withLogicalType(reader: Reader, json: JsonObject | undefined): Reader {
       return Buffer.isBuffer(bytes) ? Decimal.fromBytes(bytes, scale) : bytes
     },
   }
+}
+
+/** Returns an empty text for a logical type that does not fit its type, such as a date in a string. Avro says to ignore these. */
+function findLogicalType(type: Exclude<AvroType, UnionType>, { logicalType: name }: JsonObject): string {
+  if (typeof name !== 'string') return ''
+  if (Object.hasOwn(TIME_TYPES, name)) return TIME_TYPES[name]?.base === type.kind ? name : ''
+  if (name === 'decimal') return type.kind === 'bytes' || type.kind === 'fixed' ? name : ''
+  return type.kind === 'fixed' && type.logical?.name === name ? name : ''
 }
 
 function readProperties(json: JsonObject = {}): Pick<Schema, 'name' | 'doc' | 'version' | 'parameters'> {

@@ -138,7 +138,7 @@ function compileKnownMessage(
   const get = (message: unknown, name: string): unknown => fieldsOf(message)[name]
   const timeReader = (
     kind: 'date' | 'time' | 'timestamp',
-    read: (part: (name: string) => number) => number,
+    read: (part: (name: string) => number) => number | null,
   ): Reader => ({
     schema: { type: kind === 'timestamp' ? 'int64' : 'int32', name: LOGICAL_NAMES[kind], version: 1 },
     read: (message) => read((name) => Number(String(get(message, name)))),
@@ -152,10 +152,7 @@ function compileKnownMessage(
         toMs((part('hours') * 60 + part('minutes')) * 60 + part('seconds'), part('nanos')),
       )
     case 'google.type.Date':
-      return timeReader(
-        'date',
-        (part) => new Date(0).setUTCFullYear(part('year'), part('month') - 1, part('day')) / DAY_MS,
-      )
+      return timeReader('date', (part) => toEpochDay(field, [part('year'), part('month'), part('day')]))
     case 'confluent.type.Decimal': {
       const read = (message: unknown) =>
         Decimal.fromBytes(copyBytes(get(message, 'value')), Number(get(message, 'scale')))
@@ -183,6 +180,17 @@ function compileKnownMessage(
       return { schema, read: (message) => read(get(message, 'value')) }
     }
   }
+}
+
+/** The message may leave out its day or month, as for the expiry of a card. With no part, it is not set. */
+function toEpochDay(
+  { name }: protobuf.Field,
+  [year, month, day]: readonly [number, number, number],
+): number | null {
+  if (year === 0 && month === 0 && day === 0) return null
+  const date = new Date(new Date(0).setUTCFullYear(year, month - 1, day))
+  if (date.getUTCMonth() === month - 1 && date.getUTCDate() === day) return date.getTime() / DAY_MS
+  throw new DataError(`The field ${name} is not a whole date: its month or day is 0, or does not exist.`)
 }
 
 /** protobufjs gives an empty array for missing bytes. */

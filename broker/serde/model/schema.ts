@@ -20,8 +20,8 @@ export type PrimitiveType =
 export interface SchemaProperties {
   readonly optional?: boolean | undefined
   readonly name?: string | undefined
-  /** A logical type of Avro for times that has no name in Connect. No converter writes it. */
-  readonly avroTimeType?: string
+  /** A logical type of Avro that the name does not tell. No converter writes it. */
+  readonly avroLogicalType?: string
   readonly version?: number | undefined
   readonly doc?: string | undefined
   readonly parameters?: Readonly<Record<string, string>> | undefined

@@ -38,6 +38,8 @@ function compile(type: SqlType, avro: AvroType): Write<never> | undefined {
     const convert = createTimeWriter(type.kind, avro.logical)
     return convert === null ? undefined : (writer, value: Int64) => writer.writeLong(convert(value))
   }
+  const writeText: Write<string> = (writer, value) =>
+    writer.writeFixed(encodeAvro(avro, parseJsonNode(JSON.stringify(value))))
   switch (`${type.kind} ${avro.kind}`) {
     case 'BOOLEAN boolean':
       return (writer, value: boolean) => writer.writeBoolean(value)
@@ -57,8 +59,9 @@ function compile(type: SqlType, avro: AvroType): Write<never> | undefined {
     case 'BYTES bytes':
       return (writer, value: Buffer) => writer.writeBytes(value)
     case 'STRING enum':
-      return (writer, value: string) =>
-        writer.writeFixed(encodeAvro(avro, parseJsonNode(JSON.stringify(value))))
+      return writeText
+    case 'STRING fixed':
+      return avro.kind === 'fixed' && avro.logical?.name === 'uuid' ? writeText : undefined
     default:
       return compileComposite(type, avro)
   }

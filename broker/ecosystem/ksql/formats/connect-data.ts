@@ -2,6 +2,7 @@
 
 import { type Int64 } from '../../../base/int64.ts'
 import { quoteValue } from '../../../base/quoted-text.ts'
+import { formatTime, type TimeType } from '../../../serde/avro/logical-time.ts'
 import { TIME_TYPES } from '../../../serde/avro/logical-type.ts'
 import { CONNECT_TIME_TYPES } from '../../../serde/model/connect-types.ts'
 import { formatJavaText } from '../../../serde/model/java-text.ts'
@@ -30,7 +31,7 @@ import {
   structOf,
 } from '../types/sql-type.ts'
 import { isTimeKind } from '../types/time-text.ts'
-import { createTimeReader } from '../types/time-units.ts'
+import { createTimeReader, createTimeWriter } from '../types/time-units.ts'
 import { type Entries, type List, unlessNull, untyped } from '../types/value-parts.ts'
 
 const DEFAULT_PRECISION = 64
@@ -136,6 +137,14 @@ export function createValueWriter(type: SqlType, schema: Schema): (value: SqlVal
     const write = createValueWriter(type.value, schema.values)
     return unlessNull((map: Entries) => new Map([...map].map(([key, value]) => [key, write(value)])))
   }
+  const timeType = findTimeType(schema)
+  if (timeType !== undefined && isTimeKind(type.kind))
+    return unlessNull(
+      createTimeWriter(type.kind, timeType) ??
+        (() => {
+          throw new KsqlError(`The schema has another kind of time where the column has ${type.kind}.`)
+        }),
+    )
   if (type.kind !== 'STRUCT' || schema.type !== 'struct')
     return unlessNull((value: bigint) => (type.kind === 'DECIMAL' ? new Decimal(value, type.scale) : value))
   const fields = schema.fields.map((field) => {
@@ -149,6 +158,37 @@ export function createValueWriter(type: SqlType, schema: Schema): (value: SqlVal
         fields.map(({ index, write }) => write(values[index])),
       ),
   )
+}
+
+/** True if the schema counts a date or time in another unit than the SQL type that reads it. */
+export function hasOtherTimeUnit(schema: Schema, type: SqlType): boolean {
+  if (type.kind === 'ARRAY' && schema.type === 'array') return hasOtherTimeUnit(schema.items, type.item)
+  if (type.kind === 'MAP' && schema.type === 'map') return hasOtherTimeUnit(schema.values, type.value)
+  if (type.kind === 'STRUCT' && schema.type === 'struct')
+    return type.fields.some((field) =>
+      hasOtherTimeUnit(
+        schema.fields[findName(schema.fields, field.name)]?.schema ?? SCHEMAS.NULL,
+        field.type,
+      ),
+    )
+  const timeType = findTimeType(schema)
+  if (timeType === undefined || !isTimeKind(type.kind)) return false
+  return timeType.fractionDigits > 3 || createTimeWriter(type.kind, timeType) === null
+}
+
+function findTimeType({ type, name, avroLogicalType = '' }: Schema): TimeType | undefined {
+  return type.startsWith('int') ? (TIME_TYPES[avroLogicalType] ?? CONNECT_TIME_TYPES.get(name)) : undefined
+}
+
+/** Connect's own text has only the time for 1970-01-01, and only the date for midnight. */
+function compileText(schema: Schema): (value: never) => string {
+  if (schema.avroLogicalType === 'uuid')
+    return (bytes: Buffer) => bytes.toString('hex').replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
+  const timeType = findTimeType(schema)
+  return timeType !== undefined &&
+    (schema.name === LOGICAL_NAMES.date || schema.name === LOGICAL_NAMES.timestamp)
+    ? (value: Int64) => formatTime(value, timeType) ?? formatJavaText(schema, value)
+    : (value: Value) => formatJavaText(schema, value)
 }
 
 function compile(schema: Schema, type: SqlType): (value: never) => SqlValue {
@@ -173,10 +213,10 @@ function compile(schema: Schema, type: SqlType): (value: never) => SqlValue {
   }
   if (isUint64(schema)) return compileUnsigned(type)
   const from = toSqlType(schema, true)
-  if (type.kind === 'STRING' && from.kind !== 'STRING') return (value: Value) => formatJavaText(schema, value)
+  if (type.kind === 'STRING' && from.kind !== 'STRING') return compileText(schema)
   if (type.kind === 'DECIMAL' && from.kind === 'DECIMAL')
     return (value: Decimal) => fitDecimal(value, type, 'exact')
-  const timeType = CONNECT_TIME_TYPES.get(schema.name) ?? TIME_TYPES[schema.avroTimeType ?? '']
+  const timeType = findTimeType(schema)
   const readTime = timeType && createTimeReader(timeType, type.kind)
   if (readTime) return readTime
   const isWhole = (kind: string) => isTimeKind(kind) || kind === 'BIGINT' || kind === 'INTEGER'

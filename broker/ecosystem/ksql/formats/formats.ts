@@ -7,6 +7,7 @@ import { jsonSchemaFormat, parseJsonSchema } from '../../../serde/model/json-sch
 import { createProtobufReader } from '../../../serde/model/protobuf-reader.ts'
 import { createProtoText } from '../../../serde/model/protobuf-text.ts'
 import { cacheBySchema, type Data, type Schema } from '../../../serde/model/schema.ts'
+import { writeReadableJson } from '../../../serde/model/write-json.ts'
 import { encodeMessageIndexes } from '../../../serde/protobuf/message-indexes.ts'
 import type { SchemaText } from '../../../serde/schema-codec.ts'
 import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../serde/schema-frame.ts'
@@ -22,10 +23,17 @@ import {
   type SqlValue,
   structOf,
 } from '../types/sql-type.ts'
+import { isTimeKind } from '../types/time-text.ts'
 import { type List, unlessNull } from '../types/value-parts.ts'
 import { withKsqlErrors } from '../types/with-ksql-errors.ts'
 import { compileAvroWriter } from './avro-writer.ts'
-import { createValueReader, toConnectSchema, toSqlType } from './connect-data.ts'
+import {
+  createValueReader,
+  createValueWriter,
+  hasOtherTimeUnit,
+  toConnectSchema,
+  toSqlType,
+} from './connect-data.ts'
 import { createDelimitedReader, createDelimitedWriter, findDelimiter } from './delimited.ts'
 import type {
   FormatName,
@@ -186,8 +194,11 @@ function createEncoder(
   text: SchemaText | undefined,
 ): (value: SqlValue) => Buffer {
   if (spec.format === 'JSON' || spec.format === 'JSON_SR') {
+    const schema = spec.format === 'JSON_SR' && text?.type === 'JSON' ? parseJsonSchema(text.text) : null
     const write = createJsonWriter(type)
-    return (value) => Buffer.from(write(value))
+    if (schema === null || !hasOtherTimeUnit(schema, type)) return (value) => Buffer.from(write(value))
+    const convert = createValueWriter(type, schema)
+    return (value) => Buffer.from(writeReadableJson(schema, convert(value)))
   }
   if (spec.format === 'AVRO') {
     const avro = parseAvroSchema(text ?? createSchema(spec))
@@ -208,23 +219,36 @@ function createEncoder(
 function createFramedReader(spec: FormatSpec, { findSchema, neededColumns }: ReaderOptions): RowReader {
   const readJson = spec.format === 'JSON_SR' ? createJsonReader(spec, neededColumns) : undefined
   const toRow = createDataReader(spec)
-  const readers = new Map<SchemaIdOrGuid, (payload: Buffer) => Data>()
+  const { type } = topOf(spec)
+  const hasTimes = containsType(type, ({ kind }) => isTimeKind(kind))
+  const readers = new Map<SchemaIdOrGuid, RowReader>()
+  const compileReader = (key: SchemaIdOrGuid): RowReader => {
+    const text = findSchema?.(key)
+    // JSON needs its schema only for the unit of a time.
+    if (readJson !== undefined) {
+      const schema = text?.type === 'JSON' ? parseJsonSchema(text.text) : null
+      if (text === undefined || schema === null || !hasOtherTimeUnit(schema, type)) return readJson
+      const readData = jsonSchemaFormat.createReader(text)
+      return (payload) => toRow(readData(payload))
+    }
+    if (text?.type !== spec.format)
+      throw new KsqlError(`The registry has no ${spec.format} schema with the id ${key}.`)
+    const readData = text.type === 'AVRO' ? createAvroReader(text) : createProtobufReader(text)
+    return (payload) => toRow(readData(payload))
+  }
   return (bytes) => {
     const frame = readSchemaFrame(bytes)
     if (frame === null)
       throw new KsqlError(`The record does not start with a schema id, so its format is not ${spec.format}.`)
     const payload = bytes.subarray(frame.sizeBytes)
-    if (readJson !== undefined) return readJson(payload)
+    if (readJson !== undefined && !hasTimes) return readJson(payload)
     let read = readers.get(frame.key)
     if (read === undefined) {
-      const text = findSchema?.(frame.key)
-      if (text?.type !== spec.format)
-        throw new KsqlError(`The registry has no ${spec.format} schema with the id ${frame.key}.`)
-      read = text.type === 'AVRO' ? createAvroReader(text) : createProtobufReader(text)
+      read = compileReader(frame.key)
       if (readers.size >= MAX_CACHED_READERS) readers.clear()
       readers.set(frame.key, read)
     }
-    return toRow(read(payload))
+    return read(payload)
   }
 }
 
