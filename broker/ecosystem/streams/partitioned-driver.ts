@@ -1,4 +1,6 @@
 import { assert, unreachable } from '../../base/assert.ts'
+import { OrderPlan } from './order/order-plan.ts'
+import { CLOCK_TOLERANCE_MS } from './order/task-clock.ts'
 import type { TraceHook } from './records.ts'
 import type { StepMetrics } from './runner/run-options.ts'
 import { countPartitions } from './runner/topic-plan.ts'
@@ -13,6 +15,8 @@ import type { Topology } from './topology.ts'
 export interface PartitionedDriverOptions {
   /** By source topic. */
   readonly partitionCounts: ReadonlyMap<string, number>
+  /** The machine's clock, which tells what records are from the future. */
+  readonly nowMs: number
   /** `partition` is that of the task. */
   readonly trace: (event: Parameters<TraceHook>[0], partition: number) => void
 }
@@ -24,6 +28,7 @@ export interface PartitionedDriverOptions {
  */
 export class PartitionedDriver {
   readonly storePartitions: StorePartition[] = []
+  readonly #order: OrderPlan
   readonly #tasks: Task[] = []
   readonly #tasksByTopic = new Map<string, Task[]>()
   readonly #counts = new Map<string, StepCounts>()
@@ -31,16 +36,17 @@ export class PartitionedDriver {
   readonly #pending: { readonly topic: TopicRef; readonly record: InputRecord }[] = []
 
   /** @throws StreamsError `not-co-partitioned`. */
-  constructor({ layout }: Topology, { partitionCounts, trace }: PartitionedDriverOptions) {
+  constructor({ layout }: Topology, { partitionCounts, nowMs, trace }: PartitionedDriverOptions) {
     assert(layout.global.nodes.length === 0, 'the topology has no global table')
+    this.#order = new OrderPlan(layout)
     const counts = countPartitions(layout, new Map(partitionCounts))
     const countOf = (topic: TopicRef) => counts.get(topicKey(topic)) ?? 1
     const output: TaskHost['output'] = (topic) => ({
       partitionCount: countOf(topic),
-      write: (record) =>
+      write: (record, { ownMs }) =>
         void this.#pending.push({
           topic,
-          record: { ...record, topic: topic.name, partition: record.partition ?? 0, offset: -1 },
+          record: { ...record, topic: topic.name, partition: record.partition ?? 0, offset: -1, ownMs },
         }),
     })
     const calls = new AsyncCalls({ after: () => unreachable('the topology has no asynchronous step') })
@@ -66,6 +72,12 @@ export class PartitionedDriver {
           })
         },
       )
+      for (const task of tasks) {
+        task.setSpareRows(this.#order.keepsSpareRows(subtopology))
+        task.context.clock.aheadFromMs = nowMs + CLOCK_TOLERANCE_MS
+        for (const input of task.inputs)
+          input.isReadAhead = this.#order.tablesToReadAhead(input.topic).length > 0
+      }
       this.#tasks.push(...tasks)
       for (const topic of subtopology.sourceTopics) this.#tasksByTopic.set(topicKey(topic), tasks)
     }
@@ -75,6 +87,10 @@ export class PartitionedDriver {
   pipe(record: InputRecord): void {
     this.#pending.push({ topic: { name: record.topic, isInternal: false }, record })
     this.#run()
+    for (const task of this.#tasks.filter(({ context, hasWindows }) => context.clock.isHeld && hasWindows)) {
+      task.trust(Math.min(task.context.clock.aheadMs, this.#reachedMs(task)))
+      this.#run()
+    }
   }
 
   /** Moves the stream time of all tasks. */
@@ -87,6 +103,18 @@ export class PartitionedDriver {
 
   stepMetrics(): StepMetrics[] {
     return [...this.#counts].map(([name, counts]) => ({ ...toStepMetrics(name, counts), nsPerRecord: null }))
+  }
+
+  /** Returns the time that all source partitions behind some inputs of a task have reached. */
+  #reachedMs({ inputs }: Task, topics = inputs.map(({ topic }) => topic)): number {
+    const times = this.#order.timeSourcesOf(topics).flatMap((topic) => {
+      if (!topic.isInternal)
+        return inputs.find((input) => topicKey(input.topic) === topicKey(topic))?.highestMs ?? -1
+      const before = this.#order.inputsBefore(topic)
+      const writers = before.slice(0, 1).flatMap((first) => this.#tasksByTopic.get(topicKey(first)) ?? [])
+      return writers.map((writer) => this.#reachedMs(writer, before))
+    })
+    return Math.min(...times)
   }
 
   #run(): void {

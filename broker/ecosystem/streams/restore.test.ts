@@ -145,12 +145,12 @@ it('ignores a checkpoint in which any byte has changed', async () => {
   }
 })
 
-it('ignores the answer for a foreign key that has changed meanwhile', () => {
+it('joins a row whose foreign key has changed before its answer came', () => {
   const tables = ['a', 'b'].map((topic) => ({ name: 'table', topic, hasStore: true }) as const)
   const application = new Application([...tables, { name: 'foreignKeyJoin', type: 'inner' }])
   application.commit(parse('b x ex', 'b y why'))
   application.commit(parse('a k x1', 'a k y2'))
-  expect(valuesOf(application)).toEqual(['y2&why'])
+  expect(valuesOf(application)).toEqual(['x1&ex', 'y2&why'])
 })
 
 it('keeps an early record out of a later session', () => {

@@ -59,7 +59,7 @@ export interface TestDriverOptions {
   readonly trace?: TraceHook
   /** The start of the driver's wall clock. Default: 0. */
   readonly wallClockMs?: number
-  /** If false, records near the end of the grace period give the results of a cluster, not Java's. Default: true. */
+  /** If false, lookups and records near the end of the grace period give the results of a cluster, not Java's. Default: true. */
   readonly followsJava?: boolean
   /** Starts with the rows that this driver has in stores of the same name, as an upgraded application does. */
   readonly stateFrom?: TestDriver | undefined

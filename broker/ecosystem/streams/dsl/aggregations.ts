@@ -59,6 +59,8 @@ export function planAggregation(grouping: Grouping, aggregator: AnyAggregator, o
   const node = graph.add(label, {
     inputs: [grouping.node],
     stores: [store],
+    isCommutative: shape === null && options.isCommutative === true,
+    emitsAtClose: shape !== null && options.emit === 'final',
     create(step) {
       // Kafka Streams sends the initial aggregate as the old value of a new row, which decides whether a filter emits a
       // deletion. Loupe does so only for filters, because another aggregation would subtract a row that never existed.

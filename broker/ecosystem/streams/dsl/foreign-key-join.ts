@@ -1,10 +1,12 @@
 /**
  * Joins two tables on a key in the left value (KIP-213). Each left row subscribes to its foreign key through one
  * repartition topic. The right table's task answers through a second topic, and again whenever its row changes. An answer
- * carries a hash of the left value, so that the left task can ignore answers to an outdated value.
+ * carries a hash of the left value, which tells the left task what row it belongs to.
  */
 import { createHash } from 'node:crypto'
+import { unreachable } from '../../../base/assert.ts'
 import { storeRecord } from '../operators/table-writer.ts'
+import { UnansweredRows } from '../operators/unanswered-rows.ts'
 import type { Serde } from '../serdes/serde.ts'
 import { serdes } from '../serdes/serdes.ts'
 import { tupleSerde } from '../serdes/tuple-serde.ts'
@@ -43,13 +45,26 @@ export function planForeignKeyJoin(join: ForeignKeyJoin): TablePlan {
   const createRightLookup = right.prepareLookup()
   const leftValue = internalSerde(null, left.value)
 
-  const subscribers = new WeakMap<TaskContext, Step>()
+  const unansweredStore = graph.store({
+    name: `${label.name}-unanswered`,
+    kind: 'buffer',
+    key: left.key,
+    value: tupleSerde([null, leftValue]),
+  })
+  const subscribers = new WeakMap<TaskContext, { readonly step: Step; readonly rows: UnansweredRows }>()
   const subscribeLabel = graph.sublabel(label, 'subscribe')
   const subscriber = graph.add(subscribeLabel, {
     inputs: [left.node],
     create(step) {
-      subscribers.set(step.context, step)
-      return subscribe(step, join, leftValue)
+      const rows = new UnansweredRows(step.store(unansweredStore))
+      subscribers.set(step.context, { step, rows })
+      const send = subscribe(step, join, leftValue)
+      return (key, value, timestampMs, oldValue) => {
+        const { outCount } = step.counts
+        send(key, value, timestampMs, oldValue)
+        if (step.counts.outCount === outCount || step.context.host.followsJava) return
+        rows.add(toId(left.key, key) ?? '', [hashOf(leftValue, oldValue), oldValue], timestampMs)
+      }
     },
   })
   const subscriptions = graph.addRepartition(subscribeLabel, [subscriber], {
@@ -79,17 +94,22 @@ export function planForeignKeyJoin(join: ForeignKeyJoin): TablePlan {
   const input = graph.add(label, {
     inputs: [answers],
     reads: [left.node],
+    stores: [unansweredStore],
     isJoin: true,
     create(step) {
       step.readsEmittedRows = true
       const lookUp = createLeftLookup(step)
+      const { step: sender, rows } = subscribers.get(step.context) ?? unreachable('the task subscribes')
       return (key, value, timestampMs) => {
         // Only `answer` writes to the topic.
         const [rightValue, hash] = value as Answer
         const current = lookUp(key)?.value ?? null
         const currentHash = hashOf(leftValue, current)
         step.at(timestampMs)
-        if (hash !== currentHash) {
+        const id = toId(left.key, key) ?? ''
+        const older = hash === currentHash && hash !== null ? undefined : rows.take(id, hash, timestampMs)
+        if (older === undefined && hash !== currentHash) {
+          if (rows.hasOverflowed) step.counts.lostVersionCount += 1
           // An inner join may get no answer for the newer value, so it must not lose a deletion: it asks again.
           if (rightValue === null && !join.isLeftJoin) {
             const foreignKey = current === null ? null : options.foreignKey(current, key)
@@ -100,12 +120,14 @@ export function planForeignKeyJoin(join: ForeignKeyJoin): TablePlan {
               currentHash,
               step.context.host.partition,
             ]
-            subscribers.get(step.context)?.forward(foreignKey, request, timestampMs, null)
+            sender.forward(foreignKey, request, timestampMs, null)
           }
           return step.drop({ type: 'no-match' }, { key, value: rightValue, timestampMs })
         }
-        const hasResult = current !== null && (rightValue !== null || join.isLeftJoin)
-        step.forward(key, hasResult ? join.joiner(current, rightValue, key) : null, timestampMs, null)
+        if (older === undefined) rows.clear(id)
+        const row = older === undefined ? current : older[1]
+        const hasResult = row !== null && (rightValue !== null || join.isLeftJoin)
+        step.forward(key, hasResult ? join.joiner(row, rightValue, key) : null, timestampMs, null)
       }
     },
   })

@@ -300,6 +300,7 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
     const label = this.#label('table-lookup', options)
     const stream = partitionByKey({ ...this.#plan, key: this.#plan.key ?? table.key }, label, options)
     const createLookup = table.prepareLookup()
+    table.keepHistory?.()
     const node = stream.graph.add(label, {
       inputs: [stream.node],
       reads: [table.node],
@@ -462,7 +463,7 @@ class Grouped implements MethodsOf<Dsl.GroupedStream<unknown, unknown>> {
       subtract: (count) => Number(count) - 1,
       merge: (left, right) => Number(left) + Number(right),
     }
-    return this.aggregate(counter, { value: serdes.long, ...options })
+    return this.aggregate(counter, { value: serdes.long, isCommutative: true, ...options })
   }
 
   reduce(reducer: Joiner | Pick<AnyAggregator, 'add' | 'subtract'>, options: TableOptions = {}): Table {

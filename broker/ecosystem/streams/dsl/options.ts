@@ -34,6 +34,8 @@ export interface StateOptions<K, V> extends StepOptions {
 export interface TableOptions<K, V> extends StateOptions<K, V> {
   /** Keeps the table in a store with this name, for queries. Aggregations always have a store, named after the step. */
   readonly store?: string
+  /** Says that an aggregation gives the same result in any order, so that its records need not wait for each other. */
+  readonly isCommutative?: boolean
 }
 
 /** Returns the time of a record. A negative time drops the record; so does an error, if the error handler agrees. */

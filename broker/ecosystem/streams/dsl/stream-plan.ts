@@ -95,12 +95,13 @@ export function planStreamJoin(
       spec.unmatchedStore === null ? [spec.store] : [spec.store, spec.unmatchedStore],
     ),
     isJoin: true,
+    emitsAtClose: sides.some(({ spec }) => spec.unmatchedStore !== null),
     create: (step) => joinStreams(step, { left: sides[0].spec, right: sides[1].spec, graceMs, joiner }),
   })
   return { graph, node, key, value: null, isKeyChanged: false }
 }
 
-/** Joins each record with the current row of a table. A left join also passes records with a null key. */
+/** Joins each record with the row that a table had at its time. A left join also passes records with a null key. */
 export function joinWithTable(
   step: Step,
   lookUp: Lookup,
@@ -114,10 +115,13 @@ export function joinWithTable(
   return (key, value, timestampMs) => {
     if (value === null) return step.drop({ type: 'null-value' }, { key, value, timestampMs })
     const tableKey = lookupKey(key, value) ?? null
+    const { counts } = step
+    const { newerRowCount } = counts
+    step.lookupMs = timestampMs
     const row = tableKey === null ? null : lookUp(tableKey)
+    if (row !== null && row.timestampMs > timestampMs) counts.newerRowCount = newerRowCount + 1
     if (row === null && !isLeftJoin)
       return step.drop({ type: tableKey === null ? 'null-key' : 'no-match' }, { key, value, timestampMs })
-    if (row !== null && row.timestampMs > timestampMs) step.counts.newerRowCount += 1
     step.at(timestampMs)
     step.forward(key, joiner(value, row?.value ?? null, key), timestampMs, null)
   }

@@ -34,12 +34,14 @@ export function planSuppress(parent: TablePlan, options: SuppressOptions): Table
   const node = graph.add(label, {
     inputs: [parent.node],
     stores: [store],
+    emitsAtClose: true,
     create: (step) => suppress(step, store, limits),
   })
   return {
     ...parent,
     node,
     sendOldValues: () => true,
+    keepHistory: undefined,
     prepareLookup() {
       const createLookup = parent.prepareLookup()
       return (step) => {
@@ -79,7 +81,11 @@ function suppress(step: Step, spec: StoreSpec, { waitMs, maxRecords, isFinal }: 
   let streamTimeMs = store.maxTimestampMs
   const emitDue = () => {
     for (let next = queue.peek(); next !== undefined; next = queue.peek()) {
-      if (next.timeMs > streamTimeMs - waitMs && queue.size <= maxRecords) break
+      if (
+        next.timeMs > Math.min(streamTimeMs, step.context.clock.limitMs) - waitMs &&
+        queue.size <= maxRecords
+      )
+        break
       queue.pop()
       const due = store.locate(next.id)
       const [, dueValue, dueOldValue] = asHeld(store.readCopy(due))

@@ -6,12 +6,13 @@ import { TableWriter } from '../operators/table-writer.ts'
 import type { Serde } from '../serdes/serde.ts'
 import { serdes } from '../serdes/serdes.ts'
 import { type StoreSpec, toId } from '../state/state-store.ts'
+import { TableHistory } from '../state/table-history.ts'
 import type { Receiver, Step, StepLabel } from '../task/step.ts'
 import type { StepNode } from '../task/step-node.ts'
 import { type Graph, internalSerde } from './graph.ts'
 import type { TableOptions } from './options.ts'
 
-/** Returns the current row of a key, or null. */
+/** Returns the row of a key, or null. It is the current one unless the step has set `lookupMs`. */
 export type Lookup = (key: unknown) => { readonly value: unknown; readonly timestampMs: number } | null
 
 /** A table in a graph. */
@@ -27,12 +28,15 @@ export interface TablePlan {
   sendOldValues(isRequired: boolean): boolean
   /** Adds the stores that lookups need. Returns the function that creates the lookup in a task. */
   prepareLookup(): (step: Step) => Lookup
+  /** Lets lookups see older rows. An aggregation, and a derived table with a store, keep none. */
+  readonly keepHistory?: (() => void) | undefined
 }
 
 /** Returns the lookup in a key-value store. */
 export function lookUpInStore(spec: StoreSpec): (step: Step) => Lookup {
   return (step) => {
     const store = step.store(spec)
+    const history = step.context.histories.get(spec)
     return (key) => {
       const id = toId(spec.key, key)
       const pending = id !== null && step.readsEmittedRows ? store.locate(id) : null
@@ -41,7 +45,13 @@ export function lookUpInStore(spec: StoreSpec): (step: Step) => Lookup {
           ? null
           : { value: store.decode(pending.bytes), timestampMs: pending.timestampMs }
       const entry = id === null ? null : store.find(id)
-      return entry === null ? null : { value: store.read(entry), timestampMs: entry.timestampMs }
+      const isCurrent = entry !== null && entry.timestampMs <= step.lookupMs
+      const older = isCurrent || id === null ? undefined : history?.find(id, step.lookupMs)
+      if (older === undefined)
+        return entry === null ? null : { value: store.read(entry), timestampMs: entry.timestampMs }
+      if (step.lookupMs < (history?.completeFromMs ?? -1)) step.counts.newerRowCount += 1
+      else if (older === null) step.counts.earlyCount += 1
+      return older
     }
   }
 }
@@ -49,10 +59,13 @@ export function lookUpInStore(spec: StoreSpec): (step: Step) => Lookup {
 /** Returns the receiver that writes a table's updates to its key-value store and emits them. */
 export function writeToStore(step: Step, writer: TableWriter): Receiver {
   const { store } = writer
+  const history = step.context.histories.get(store.spec)
   return (key, value, timestampMs) => {
     const id = toId(store.spec.key, key)
-    if (id === null) step.drop({ type: 'null-key' }, { key, value, timestampMs })
-    else writer.put(store.locate(id), { key, value, timestampMs })
+    if (id === null) return step.drop({ type: 'null-key' }, { key, value, timestampMs })
+    const entry = store.locate(id)
+    history?.add(entry, timestampMs)
+    writer.put(entry, { key, value, timestampMs })
   }
 }
 
@@ -73,7 +86,9 @@ export function planSourceTable(
   const node = graph.add(label, {
     inputs: [options.input],
     create(step) {
-      const [store] = node.stores
+      const [store, history] = node.stores
+      if (store !== undefined && history !== undefined && !step.context.host.followsJava)
+        step.context.histories.set(store, new TableHistory(step.store(store), step.store(history)))
       if (store !== undefined) return writeToStore(step, new TableWriter(step, { store, sendsOldValues }))
       return (rowKey, value, timestampMs) => {
         if (rowKey === null) step.drop({ type: 'null-key' }, { key: rowKey, value, timestampMs })
@@ -103,6 +118,10 @@ export function planSourceTable(
       return true
     },
     prepareLookup: () => lookUpInStore(requireStore()),
+    keepHistory() {
+      const name = `${requireStore().name}-history`
+      node.stores[1] ??= graph.store({ name, kind: 'buffer', key, value: serdes.bytes })
+    },
   }
 }
 
@@ -170,5 +189,8 @@ export function planDerivedTable(
       return sendsOldValues
     },
     prepareLookup: store === null ? derivation.prepareLookup : () => lookUpInStore(store),
+    keepHistory() {
+      if (store === null) for (const table of parents) table.keepHistory?.()
+    },
   }
 }

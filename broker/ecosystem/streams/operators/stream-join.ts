@@ -1,6 +1,7 @@
 /** Joins two streams within a window of time, with the results and the order of Kafka Streams. */
 import type { Joiner } from '../dsl/dsl-types.ts'
-import type { Entry } from '../state/entry.ts'
+import { type Entry, isEarlier } from '../state/entry.ts'
+import { MinHeap } from '../state/min-heap.ts'
 import { fromLatin1, type StateStore, type StoreSpec, toId } from '../state/state-store.ts'
 import { NO_INPUT } from '../task/input-record.ts'
 import type { Receiver, Step, StepRecord } from '../task/step.ts'
@@ -30,6 +31,8 @@ interface Side extends Omit<JoinSideSpec, 'store' | 'unmatchedStore'> {
   readonly isLeft: boolean
   readonly store: StateStore
   readonly unmatchedStore: StateStore | null
+  /** The records of an inner side that had no partner when they came. */
+  readonly waiting: MinHeap<Entry>
 }
 
 interface Unmatched {
@@ -45,6 +48,7 @@ export function joinStreams(step: Step, spec: StreamJoinSpec): readonly Receiver
     isLeft: side === spec.left,
     store: step.store(side.store),
     unmatchedStore: side.unmatchedStore === null ? null : step.store(side.unmatchedStore),
+    waiting: new MinHeap(isEarlier),
   })
   const left = openSide(spec.left)
   const right = openSide(spec.right)
@@ -59,7 +63,7 @@ class StreamJoin {
   readonly #step: Step
   readonly #spec: StreamJoinSpec
   readonly #followsJava: boolean
-  #streamTimeMs: number
+  #highestMs: number
   /** Sorted by `compareUnmatched`, from `#firstIndex`. An entry that has found a partner stays until a scan passes it. */
   #unmatched: Unmatched[] = []
   #firstIndex = 0
@@ -73,19 +77,22 @@ class StreamJoin {
     this.#step = step
     this.#spec = spec
     this.#followsJava = step.context.host.followsJava ?? false
-    this.#streamTimeMs = Math.max(...sides.map(({ store }) => store.maxTimestampMs))
+    this.#highestMs = Math.max(...sides.map(({ store }) => store.maxTimestampMs))
     for (const side of sides) {
       const store = side.unmatchedStore
       if (store !== null) for (const entry of store.entries()) this.#unmatched.push({ side, store, entry })
     }
     this.#unmatched.sort(compareUnmatched)
-    for (const { store } of sides)
-      store.onExpire = (entry) => entry.isWaiting && this.#dropUnmatched(store, entry)
+    for (const side of sides) side.store.onCommit = () => this.#dropExpired(side)
     step.advance = (timeMs) => {
-      this.#streamTimeMs = Math.max(this.#streamTimeMs, timeMs)
+      this.#highestMs = Math.max(this.#highestMs, timeMs)
       this.#scanAfterMs = null
       if (sides[0] !== undefined) this.#emitClosed(sides[0])
     }
+  }
+
+  get #streamTimeMs(): number {
+    return Math.min(this.#highestMs, this.#step.context.clock.limitMs)
   }
 
   receive(side: Side, other: Side, record: StepRecord): void {
@@ -93,8 +100,8 @@ class StreamJoin {
     const { key, value, timestampMs } = record
     const id = toId(side.store.spec.key, key)
     // Only a record that is stored moves the time, so that a restart finds the same time.
-    if (timestampMs > this.#streamTimeMs && (this.#followsJava || (id !== null && value !== null)))
-      this.#streamTimeMs = timestampMs
+    if (timestampMs > this.#highestMs && (this.#followsJava || (id !== null && value !== null)))
+      this.#highestMs = timestampMs
     if (value === null) return step.drop({ type: 'null-value' }, record)
     if (id === null)
       return side.isOuter ? this.#emit(side, record, null) : step.drop({ type: 'null-key' }, record)
@@ -113,6 +120,7 @@ class StreamJoin {
     if (partners.length === 0 && side.isOuter) {
       // Kafka Streams ignores the grace period here. Loupe does not, because a partner can still come.
       const closeMs = this.#followsJava ? toMs : toMs + this.#spec.graceMs
+      if (side.unmatchedStore !== null && closeMs < this.#streamTimeMs) step.counts.lateUnmatchedCount += 1
       if (side.unmatchedStore === null || closeMs < this.#streamTimeMs) this.#emit(side, record, null)
       else
         this.#hold(
@@ -128,6 +136,15 @@ class StreamJoin {
     const entry = side.store.locateDuplicate(id, timestampMs)
     entry.isWaiting = partners.length === 0 && !side.isOuter
     storeRecord(step, { store: side.store, entry }, record)
+    if (entry.isWaiting) side.waiting.push(entry)
+  }
+
+  #dropExpired({ store, waiting }: Side): void {
+    const beforeMs = store.minCommittedTimeMs - 1
+    for (let entry = waiting.peek(); entry !== undefined && entry.timeMs < beforeMs; entry = waiting.peek()) {
+      waiting.pop()
+      if (entry.isWaiting && entry.bytes !== null) this.#dropUnmatched(store, entry)
+    }
   }
 
   #dropUnmatched(store: StateStore, entry: Entry): void {

@@ -23,7 +23,9 @@ export interface WindowStateOptions extends TableWriterOptions {
  */
 export class WindowState {
   readonly store: StateStore
+  /** The highest timestamp, as far as the task's clock lets it close windows. */
   streamTimeMs: number
+  #highestMs: number
   readonly #step: Step
   readonly #options: WindowStateOptions
   readonly #writer: TableWriter
@@ -36,7 +38,8 @@ export class WindowState {
     this.#options = options
     this.#writer = new TableWriter(step, options)
     this.store = this.#writer.store
-    this.streamTimeMs = this.store.maxTimestampMs
+    this.#highestMs = this.store.maxTimestampMs
+    this.streamTimeMs = Math.min(this.#highestMs, step.context.clock.limitMs)
     this.#openWindows = options.isSilent ? new MinHeap(isEarlier) : null
     step.advance = (timeMs) => {
       this.advance(timeMs)
@@ -47,12 +50,18 @@ export class WindowState {
   }
 
   advance(timestampMs: number): void {
-    if (timestampMs > this.streamTimeMs) this.streamTimeMs = timestampMs
+    if (timestampMs > this.#highestMs) this.#highestMs = timestampMs
+    this.streamTimeMs = Math.max(
+      this.streamTimeMs,
+      Math.min(this.#highestMs, this.#step.context.clock.limitMs),
+    )
     this.#step.at(timestampMs)
   }
 
   isClosed(timeMs: number): boolean {
-    return timeMs + this.#options.lifetimeMs <= this.streamTimeMs
+    const closeMs = timeMs + this.#options.lifetimeMs
+    const { ownMs, expiryMs } = this.#step.context.clock
+    return closeMs <= this.streamTimeMs && closeMs <= Math.max(ownMs, expiryMs)
   }
 
   dropLate(windowEndMs: number, record: StepRecord): void {

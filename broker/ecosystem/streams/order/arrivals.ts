@@ -12,6 +12,7 @@ export class Arrivals {
   readonly #ends: { readonly offset: number; readonly atMs: number }[] = []
   #sample = { orderMs: NEVER, atMs: 0 }
   #jumpedAtMs = NEVER
+  #isGivenUp = false
 
   constructor(maxIdleMs: number) {
     this.#maxIdleMs = maxIdleMs
@@ -33,6 +34,18 @@ export class Arrivals {
     const hasJumped = orderMs - this.#sample.orderMs > REPLAY_SPEED * elapsedMs + REPLAY_MARGIN_MS
     if (hasJumped) this.#jumpedAtMs = atMs
     if (hasJumped || elapsedMs > MAX_SAMPLE_AGE_MS) this.#sample = { orderMs, atMs }
+    const isFilling = this.#isFilling(atMs)
+    this.#isGivenUp &&= isFilling
+    return isFilling && !this.#isGivenUp
+  }
+
+  /** Treats the partition like any other until its producer rests. Returns false if it is not being filled. */
+  giveUp(atMs: number): boolean {
+    this.#isGivenUp = this.#isFilling(atMs)
+    return this.#isGivenUp
+  }
+
+  #isFilling(atMs: number): boolean {
     return atMs < Math.min(this.#jumpedAtMs, this.#ends.at(-1)?.atMs ?? NEVER) + this.#maxIdleMs
   }
 }

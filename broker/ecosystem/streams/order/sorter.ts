@@ -31,7 +31,7 @@ export interface ResumePoint {
 const NO_MARKS: readonly Mark[] = []
 
 /** Holds records until they are known to be next. */
-export class Sorter<Item extends Place & OrderStamp> {
+export class Sorter<Item extends Place & Pick<OrderStamp, 'watermarkMs'>> {
   /** The newest claim of a writer. */
   watermarkMs = -1
   /** True if records had to leave early, because a limit was reached. */

@@ -6,6 +6,7 @@ import { type Bound, findLimit, NEVER, tighten } from '../order/bounds.ts'
 import { decodeMetadata, encodeMetadata } from '../order/offset-metadata.ts'
 import { type OrderStamp, takeOrderHeader } from '../order/order-header.ts'
 import { MAX_HELD_RECORDS, type Mark, type ResumePoint, Sorter } from '../order/sorter.ts'
+import type { TableHistory } from '../state/table-history.ts'
 import type { InputRecord } from '../task/input-record.ts'
 import type { Task } from '../task/task.ts'
 import type { WrittenRecord } from '../task/task-context.ts'
@@ -42,6 +43,8 @@ export class ActiveInput implements TopicPartition {
   readonly leadMs: number
   /** For a local input, the inputs of the tasks that write it. */
   writerInputs: readonly ActiveInput[] = []
+  /** True if no other partition has a say in the time of the task. */
+  isOnlyTimeSource = false
   /** Records from this offset on are not read. */
   endOffset = Number.POSITIVE_INFINITY
   committed: Commit | null = null
@@ -49,6 +52,8 @@ export class ActiveInput implements TopicPartition {
   pausedEndOffset = -1
   readonly #parts: InputParts
   readonly #arrivals: Arrivals
+  /** Empty unless the input is read ahead. */
+  readonly #histories: readonly TableHistory[]
   readonly #checkPartitioner: (records: readonly InputRecord[]) => void
   #sorter: Sorter<InputRecord & OrderStamp> | null
   /** Its last items belong to the records in the queue. */
@@ -68,6 +73,10 @@ export class ActiveInput implements TopicPartition {
     this.isLocal = queue.topic.isInternal && run.options.transient !== undefined
     this.isCyclic = run.order.isCyclic(queue.topic)
     this.leadMs = run.order.isLookedUp(queue.topic) ? TABLE_LEAD_MS : 0
+    this.#histories = run.order
+      .tablesToReadAhead(queue.topic)
+      .flatMap((table) => task.context.histories.get(table) ?? [])
+    queue.isReadAhead = this.#histories.length > 0
     this.#arrivals = survey.arrivalsOf(this)
     this.#checkPartitioner = createPartitionerCheck(run, queue, plan.get(queue.topic))
     this.#sorter = this.#createSorter([])
@@ -101,18 +110,39 @@ export class ActiveInput implements TopicPartition {
     return head === undefined ? queue.timeMs : queue.headOrderMs()
   }
 
+  /** The place of the first record in its lane. A table is read ahead as far as its history has room. */
+  get turnMs(): number {
+    return this.queue.isReadAhead ? Math.min(this.nextOrderMs, this.#roomFromMs) : this.nextOrderMs
+  }
+
+  /** The time that all source partitions behind this input have reached, also if it is in the future. */
+  get reachedMs(): number {
+    const { run, survey } = this.#parts
+    if (this.isLocal)
+      return this.queue.size > 0
+        ? -1
+        : lowestReachedMs(this.writerInputs.filter(({ leadMs }) => leadMs === 0))
+    if (this.queue.topic.isInternal || (run.options.writersOf?.(this.topic).length ?? 0) > 0)
+      return survey.reachedAt(this, {
+        offset: this.#resumePoint?.offset ?? -1,
+        highestMs: this.queue.highestMs,
+      })
+    return this.queue.highestMs
+  }
+
   /** When the first record in the queue has waited long enough for the partitions that are caught up. */
   get dueAtMs(): number {
     return this.#arrivals.dueAtMs(this.queue.head?.offset ?? Number.POSITIVE_INFINITY)
   }
 
   restore(committed: Commit | null): void {
-    const { timeMs, lastOrderMs, marks } = decodeMetadata(committed?.metadata ?? '')
+    const { highestMs, timeMs, lastOrderMs, marks } = decodeMetadata(committed?.metadata ?? '')
     const { context } = this.task
     this.committed = committed
     this.queue.timeMs = timeMs
+    this.queue.highestMs = highestMs
     this.#sorter = this.#createSorter(marks)
-    context.streamTimeMs = Math.max(context.streamTimeMs, timeMs)
+    if (!this.queue.isReadAhead) context.streamTimeMs = Math.max(context.streamTimeMs, highestMs)
     context.orderMs = Math.max(context.orderMs, lastOrderMs)
   }
 
@@ -124,7 +154,9 @@ export class ActiveInput implements TopicPartition {
     return {
       offset: point.offset,
       metadata: encodeMetadata({
+        highestMs: queue.highestMs,
         timeMs: queue.timeMs,
+        clock: task.context.clock,
         nextOrderMs,
         lastOrderMs: task.context.orderMs,
         marks: point.marks,
@@ -150,8 +182,20 @@ export class ActiveInput implements TopicPartition {
     return [...heldBounds, ...boundsAt(this.#position, orderMs)]
   }
 
+  /** Returns `bounds` in the order of the lane. Any row of a table can hide older ones that are known to follow it. */
+  laneBounds(): Bound[] {
+    const { queue, leadMs } = this
+    let capMs = Number.POSITIVE_INFINITY
+    if (queue.isReadAhead) {
+      const isAllRead =
+        queue.size === 0 && !this.hasUnfetchedRecords && !this.#parts.survey.mayHaveWriter(this)
+      capMs = isAllRead ? queue.lastMs : this.#roomFromMs
+    }
+    return this.bounds().map((bound) => ({ ...bound, orderMs: Math.min(bound.orderMs, capMs) - leadMs }))
+  }
+
   /** Takes a record from another task of a transient run. */
-  pushLocal({ key, value, timestampMs, headers }: WrittenRecord, orderMs: number): void {
+  pushLocal({ key, value, timestampMs, headers }: WrittenRecord, { orderMs, ownMs }: OrderStamp): void {
     const { topic, partition } = this
     this.queue.push({
       topic,
@@ -162,6 +206,7 @@ export class ActiveInput implements TopicPartition {
       timestampMs,
       headers,
       orderMs,
+      ownMs,
     })
   }
 
@@ -214,7 +259,7 @@ export class ActiveInput implements TopicPartition {
       offset: this.#resumePoint?.offset ?? 0,
       committedOffset: this.committed?.offset ?? null,
       lagRecords: lag === null ? null : lag + preparingCount + this.waitingCount,
-      streamTimeMs: this.queue.timeMs,
+      streamTimeMs: this.queue.highestMs,
     }
   }
 
@@ -228,6 +273,12 @@ export class ActiveInput implements TopicPartition {
     if (head !== undefined) return this.#resumePoints.at(-size) ?? { offset: head.offset, marks: [] }
     const position = this.#position
     return position === null ? null : (this.#sorter?.resumePoint(position) ?? { offset: position, marks: [] })
+  }
+
+  get #roomFromMs(): number {
+    let timeMs = -1
+    for (const { roomFromMs } of this.#histories) timeMs = Math.max(timeMs, roomFromMs)
+    return timeMs
   }
 
   #writerBounds(): Bound[] {
@@ -269,4 +320,9 @@ export class ActiveInput implements TopicPartition {
     await whenOver.promise
     cancelTimer()
   }
+}
+
+/** Returns the time that all of these inputs have reached. */
+export function lowestReachedMs(inputs: readonly ActiveInput[]): number {
+  return inputs.reduce((lowestMs, { reachedMs }) => Math.min(lowestMs, reachedMs), Number.MAX_SAFE_INTEGER)
 }

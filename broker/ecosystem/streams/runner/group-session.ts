@@ -12,6 +12,8 @@ import {
   type TransactionalGroup,
 } from '../../../client/index.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
+import { decodeMetadata } from '../order/offset-metadata.ts'
+import { TaskClock } from '../order/task-clock.ts'
 import type { Subtopology } from '../topology.ts'
 import { purgeTopics } from './purge-topics.ts'
 import { RecordWriter } from './record-writer.ts'
@@ -170,14 +172,19 @@ export class GroupSession implements Session {
     await this.#commit()
     const additions = run.layout.subtopologies.flatMap((subtopology) => {
       const topics = this.#topicsOf(subtopology)
-      const numbers = new Set(
-        partitions.filter(({ topic }) => topics.includes(topic)).map(({ partition }) => partition),
-      )
-      return [...numbers].map((partition) => ({
-        subtopology,
-        partition,
-        stores: subtopology.stores.map((spec) => keeper.open(plan, spec, partition)),
-      }))
+      const assigned = partitions.filter(({ topic }) => topics.includes(topic))
+      return [...new Set(assigned.map(({ partition }) => partition))].map((partition) => {
+        const inputs = assigned.filter((input) => input.partition === partition)
+        // Every input has the clock of its task. It decides which rows expire during the restore.
+        const clock = new TaskClock()
+        clock.restore(
+          decodeMetadata(inputs.find(({ committed }) => committed?.metadata)?.committed?.metadata ?? '')
+            .clock,
+        )
+        const stores = subtopology.stores.map((spec) => keeper.open(plan, spec, partition))
+        for (const { store } of stores) store.clock = clock
+        return { subtopology, partition, stores, clock }
+      })
     })
     const addedStores = additions.flatMap(({ stores }) => stores)
     keeper.retain([...this.taskSet.stores, ...addedStores])

@@ -1,6 +1,7 @@
 /** Takes the records of several inputs by their order time (`docs/internals/streams.md`). */
 import type { TopicPartition } from '../../../client/index.ts'
 import { type Bound, findLimit, tighten } from '../order/bounds.ts'
+import type { Waiting } from '../order/order-plan.ts'
 import { MinHeap } from '../state/min-heap.ts'
 import type { AsyncCalls } from '../task/async-calls.ts'
 import type { Subtopology } from '../topology.ts'
@@ -8,7 +9,7 @@ import type { ActiveInput, InputParts } from './active-input.ts'
 import { MAX_RECORDS_PER_READ } from './read-batch.ts'
 
 const RECORDS_PER_CLOCK_CHECK = 16
-/** Unless the lane is strict, a record of at most this age waits only for records that are known to exist. */
+/** A record of at most this age is new. */
 const LIVE_AGE_MS = 5_000
 /** The records by which a lane may be ahead of its readers or of another process. They wait in the readers' memory. */
 export const MAX_RECORDS_AHEAD = 50_000
@@ -38,9 +39,13 @@ export class Lane {
   awaited: TopicPartition | null = null
   /** When the lane last processed a record, or had none. */
   movedAtMs: number
+  /** True while a reader of the application's output uses time. */
+  isOutputTimed = false
   readonly #parts: InputParts
   readonly #calls: AsyncCalls
-  readonly #isStrict: boolean
+  readonly #waiting: { readonly timed: Waiting; readonly untimed: Waiting }
+  /** The first records of the queues, and since when they have been first. */
+  readonly #heads = new Map<ActiveInput, { readonly offset: number | undefined; readonly sinceMs: number }>()
   /** The inputs of other processes that write the same repartition topics. */
   readonly #remotePartitions: readonly TopicPartition[]
   /** The order times of some records that were ahead of the other processes. */
@@ -59,10 +64,14 @@ export class Lane {
     this.movedAtMs = options.runtime.clock.monotonicMs()
     this.#parts = parts
     this.#calls = parts.calls
-    this.#isStrict = order.isStrict(subtopology)
+    const waitingOf = (isOutputTimed: boolean) =>
+      order.waitingOf(subtopology, { isOutputTimed, isCacheEnabled: options.isCacheEnabled ?? true })
+    this.#waiting = { timed: waitingOf(true), untimed: waitingOf(false) }
+    const isLeading = inputs.some(({ queue }) => order.isLeading(queue.topic))
+    const writesInOrder = order.writesSortedTopic(subtopology) && this.#waiting.timed !== 'none'
     const ownPartitions = new Set(inputs.map(({ partition }) => partition))
-    this.#remotePartitions = (order.writesSortedTopic(subtopology) ? subtopology.sourceTopics : [])
-      .filter((topic) => !order.isCyclic(topic))
+    this.#remotePartitions = (writesInOrder ? subtopology.sourceTopics : [])
+      .filter((topic) => !order.isCyclic(topic) && order.isLeading(topic) === isLeading)
       .flatMap((topic) => parts.plan.partitionsOf(topic))
       .filter(({ partition }) => !ownPartitions.has(partition))
   }
@@ -76,23 +85,41 @@ export class Lane {
     const hasProcessed = ready.length > 0 && this.#processReady(ready, deadlineMs)
     if (this.awaited !== null || (hasProcessed && this.#remotePartitions.length > 0)) survey.request()
     if (hasProcessed || this.awaited === null) this.movedAtMs = run.options.runtime.clock.monotonicMs()
+    if (this.awaited !== null) this.#limitWait(ready, this.awaited)
     return hasProcessed
+  }
+
+  /** A producer can fill a partition with history for any time. */
+  #limitWait(ready: readonly ActiveInput[], awaited: TopicPartition): void {
+    const { survey, run } = this.#parts
+    const nowMs = run.options.runtime.clock.monotonicMs()
+    for (const input of ready) {
+      const offset = input.queue.head?.offset
+      const head = this.#heads.get(input)
+      if (head === undefined || offset === undefined || head.offset !== offset)
+        this.#heads.set(input, { offset, sinceMs: nowMs })
+      else if (nowMs - head.sinceMs >= run.maxOrderWaitMs && survey.arrivalsOf(awaited).giveUp(nowMs))
+        run.warn(
+          'order wait',
+          `Newer records stopped waiting after ${run.maxOrderWaitMs} ms for partition ${awaited.partition} of ${awaited.topic}, which was being filled with older ones. Those were processed out of order.`,
+        )
+    }
   }
 
   #processReady(ready: readonly ActiveInput[], deadlineMs: number): boolean {
     const { survey, run } = this.#parts
+    const waiting = this.isOutputTimed ? this.#waiting.timed : this.#waiting.untimed
     const boundsOf = (inputs: readonly ActiveInput[]) =>
-      tighten(
-        inputs.flatMap((input) =>
-          input.bounds().map((bound) => ({ ...bound, orderMs: bound.orderMs - input.leadMs })),
-        ),
-      )
-    const empty = this.inputs.filter(({ queue, isCyclic }) => queue.size === 0 && !isCyclic)
+      tighten(inputs.flatMap((input) => input.laneBounds()))
+    const empty = this.inputs.filter(
+      ({ queue, isCyclic }) => queue.size === 0 && !isCyclic && waiting !== 'none',
+    )
+    const newFromMs = waiting === 'history' ? run.options.runtime.clock.nowMs() - LIVE_AGE_MS : -UNLIMITED
     const limits: Limits = {
       bounds: boundsOf(empty),
       unfetchedBounds: boundsOf(empty.filter(({ hasUnfetchedRecords }) => hasUnfetchedRecords)),
       remoteBounds: survey.committedBounds(this.#remotePartitions),
-      liveFromMs: this.#isStrict ? UNLIMITED : run.options.runtime.clock.nowMs() - LIVE_AGE_MS,
+      liveFromMs: waiting === 'all' ? UNLIMITED : newFromMs,
       deadlineMs,
     }
     if (this.#merge(ready, limits)) return true
@@ -103,7 +130,7 @@ export class Lane {
     const hasProcessed =
       awaited !== null &&
       ready.some((input, index) => {
-        if (this.#findBlocker(input, input.nextOrderMs, limits) !== undefined) return false
+        if (this.#findBlocker(input, input.turnMs, limits) !== undefined) return false
         const bounds = tighten([...limits.bounds, ...readyBounds.toSpliced(index, 1).flat()])
         return this.#merge([input], { ...limits, bounds, liveFromMs: UNLIMITED })
       })
@@ -114,14 +141,14 @@ export class Lane {
   #merge(inputs: readonly ActiveInput[], limits: Limits): boolean {
     const { clock } = this.#parts.run.options.runtime
     const candidates = new MinHeap<Candidate>(isBefore)
-    for (const input of inputs) candidates.push({ input, orderMs: input.nextOrderMs })
+    for (const input of inputs) candidates.push({ input, orderMs: input.turnMs })
     let count = 0
     for (let next = candidates.pop(); next !== undefined; next = candidates.exchange(next)) {
       if (!this.#tryToProcess(next, limits)) break
       count += 1
       if (next.input.queue.size === 0 || count === MAX_RECORDS_PER_READ) break
       if (count % RECORDS_PER_CLOCK_CHECK === 0 && clock.monotonicMs() >= limits.deadlineMs) break
-      next.orderMs = next.input.nextOrderMs
+      next.orderMs = next.input.turnMs
     }
     return count > 0
   }
@@ -144,10 +171,11 @@ export class Lane {
     if (isAhead && ++this.#aheadCount % RECORDS_PER_SAMPLE === 0) this.#aheadSamples.push(orderMs)
     const { context } = input.task
     // The order time of a task never decreases, so that a sorter cannot swap two updates of one row.
-    if (orderMs > context.orderMs) context.orderMs = orderMs
+    if (orderMs > context.orderMs && !input.queue.isReadAhead) context.orderMs = orderMs
     context.watermarkMs = Math.min(context.orderMs, remote?.orderMs ?? UNLIMITED)
     this.#lastTopic = input.topic
     input.task.process(input.queue)
+    if (context.clock.isHeld && input.isOnlyTimeSource) input.task.trust(input.queue.highestMs)
     return true
   }
 

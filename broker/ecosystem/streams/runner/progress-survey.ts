@@ -7,7 +7,7 @@ import { addToHistory } from '../order/history.ts'
 import { decodeMetadata } from '../order/offset-metadata.ts'
 import { messageOf } from '../streams-error.ts'
 import type { TopicRef } from '../task/task-context.ts'
-import type { RunContext } from './runner-types.ts'
+import type { RunContext, WriterProgress } from './runner-types.ts'
 import { listOffsets, type TopicPlan } from './topic-plan.ts'
 
 const MIN_INTERVAL_MS = 50
@@ -31,6 +31,8 @@ interface Finding {
   readonly atMs: number
   readonly endOffset: number
   readonly bounds: readonly Bound[]
+  /** The time that all partitions before the writers had reached. Infinite if no writer is known. */
+  readonly reachedMs: number
 }
 
 /** The surveys of one session. They run only on request, one at a time. */
@@ -42,6 +44,7 @@ export class ProgressSurvey {
   readonly #topics = new Set<TopicRef>()
   readonly #partitions = new Map<string, { readonly arrivals: Arrivals; readonly findings: Finding[] }>()
   readonly #committedBounds = new Map<string, readonly Bound[]>()
+  readonly #committedReachedMs = new Map<string, number>()
   #nextAtMs = NEVER
 
   /** `findOwnCommit` returns undefined for a partition of another process. */
@@ -61,9 +64,12 @@ export class ProgressSurvey {
     for (const topic of run.layout.subtopologies.flatMap(({ sourceTopics }) => sourceTopics)) visit(topic)
   }
 
-  /** The results of all source records that existed at this monotonic time are committed. */
-  get completeAtMs(): number {
-    return this.committedBounds(this.#partitionsOf([...this.#topics])).at(-1)?.completeAtMs ?? NEVER
+  get progress(): WriterProgress {
+    const topics = [...this.#topics]
+    return {
+      completeAtMs: this.committedBounds(this.#partitionsOf(topics)).at(-1)?.completeAtMs ?? NEVER,
+      reachedMs: this.#reachedByAll(topics),
+    }
   }
 
   request(): void {
@@ -91,7 +97,7 @@ export class ProgressSurvey {
     const atMs = this.#run.options.runtime.clock.monotonicMs()
     arrivals.noteEnd(endOffset, atMs)
     if (atMs - (findings.at(-1)?.atMs ?? NEVER) >= MIN_INTERVAL_MS)
-      addToHistory(findings, { atMs, endOffset, bounds: findBounds() }, this.#run.maxIdleMs)
+      addToHistory(findings, { atMs, endOffset, bounds: findBounds(), reachedMs: -1 }, this.#run.maxIdleMs)
   }
 
   /** Returns the bounds of the records from a position on. */
@@ -101,6 +107,21 @@ export class ProgressSurvey {
       !isInternal && arrivals.isReplaying(orderMs, this.#run.options.runtime.clock.monotonicMs())
     const finding = isReplaying ? undefined : findings.findLast(({ endOffset }) => endOffset <= offset)
     return finding === undefined ? [{ origin, orderMs, completeAtMs: NEVER }] : raise(finding.bounds, orderMs)
+  }
+
+  /** Returns the time that all partitions before the writers have reached for a reader. Without writers, that is its own. */
+  reachedAt(
+    partition: TopicPartition,
+    { offset, highestMs }: { readonly offset: number; readonly highestMs: number },
+  ): number {
+    if (!this.mayHaveWriter(partition)) return highestMs
+    const finding = this.#stateOf(partition).findings.findLast(({ endOffset }) => endOffset <= offset)
+    return finding === undefined ? -1 : Number.isFinite(finding.reachedMs) ? finding.reachedMs : highestMs
+  }
+
+  /** False only if a survey has found that no runner of this thread writes the partition. */
+  mayHaveWriter(partition: TopicPartition): boolean {
+    return this.#stateOf(partition).findings.at(-1)?.reachedMs !== Number.POSITIVE_INFINITY
   }
 
   /** Returns the bounds of what these inputs had not committed at the last survey. */
@@ -119,8 +140,11 @@ export class ProgressSurvey {
     const topics = [...this.#topics]
     const sources = topics.filter(({ isInternal }) => !isInternal)
     const atMs = clock.monotonicMs()
-    const writtenAtMs = new Map(
-      sources.map((topic) => [topic, options.writersCompleteAtMs?.(topic.name) ?? null]),
+    const writers = new Map(
+      sources.map((topic) => [
+        topic,
+        options.writersOf?.(topic.name).flatMap((writer) => writer.writerProgress() ?? []) ?? [],
+      ]),
     )
     const ends = new Map<string, number>()
     const readEnds = async (selected: readonly TopicRef[], position: 'stable-end' | 'end') => {
@@ -131,11 +155,11 @@ export class ProgressSurvey {
     }
     // The order of these reads matters. A commit returns before its records are stable, so known writers count with the end.
     await readEnds(
-      sources.filter((topic) => writtenAtMs.get(topic) === null),
+      sources.filter((topic) => writers.get(topic)?.length === 0),
       'stable-end',
     )
     await readEnds(
-      sources.filter((topic) => writtenAtMs.get(topic) !== null),
+      sources.filter((topic) => writers.get(topic)?.length !== 0),
       'end',
     )
     const commits = await this.#readCommits(this.#partitionsOf(topics))
@@ -147,7 +171,11 @@ export class ProgressSurvey {
       const writerBounds = topic.isInternal
         ? this.committedBounds(this.#partitionsOf(order.inputsBefore(topic)))
         : null
-      const completeAtMs = Math.min(atMs, writtenAtMs.get(topic) ?? atMs)
+      const known = writers.get(topic) ?? []
+      const completeAtMs = Math.min(atMs, ...known.map((writer) => writer.completeAtMs))
+      const reachedMs = topic.isInternal
+        ? this.#reachedByAll(order.inputsBefore(topic))
+        : Math.min(...known.map((writer) => writer.reachedMs))
       for (const origin of this.#plan.partitionsOf(topic)) {
         const key = partitionKey(origin)
         const endOffset = ends.get(key) ?? 0
@@ -155,17 +183,24 @@ export class ProgressSurvey {
         arrivals.noteEnd(endOffset, clock.monotonicMs())
         addToHistory(
           findings,
-          { atMs, endOffset, bounds: writerBounds ?? [{ origin, orderMs: -1, completeAtMs }] },
+          { atMs, endOffset, reachedMs, bounds: writerBounds ?? [{ origin, orderMs: -1, completeAtMs }] },
           maxIdleMs,
         )
         if (options.transient !== undefined) continue
         const { offset = 0, metadata = '' } = commits.get(key) ?? {}
-        this.#committedBounds.set(
-          key,
-          this.boundsAt(topic, { origin, offset, orderMs: decodeMetadata(metadata).nextOrderMs }),
-        )
+        const { nextOrderMs, highestMs } = decodeMetadata(metadata)
+        this.#committedBounds.set(key, this.boundsAt(topic, { origin, offset, orderMs: nextOrderMs }))
+        this.#committedReachedMs.set(key, this.reachedAt(origin, { offset, highestMs }))
       }
     }
+  }
+
+  #reachedByAll(topics: readonly TopicRef[]): number {
+    return this.#partitionsOf(this.#run.order.timeSourcesOf(topics)).reduce(
+      (lowestMs, partition) =>
+        Math.min(lowestMs, this.#committedReachedMs.get(partitionKey(partition)) ?? -1),
+      Number.MAX_SAFE_INTEGER,
+    )
   }
 
   async #readCommits(

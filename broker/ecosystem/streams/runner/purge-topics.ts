@@ -14,8 +14,8 @@ export async function purgeTopics(
   )
   // The timestamp of such a record is never before the time by which its row expires.
   const queries = stores
-    .filter(({ store }) => store.spec.expiresByTimestamp && store.minCommittedTimeMs > 1)
-    .map(({ topic, partition, store }) => ({ topic, partition, timestampMs: store.minCommittedTimeMs - 1 }))
+    .filter(({ store }) => store.spec.expiresByTimestamp && store.minKeptTimeMs > 1)
+    .map(({ topic, partition, store }) => ({ topic, partition, timestampMs: store.minKeptTimeMs - 1 }))
   if (queries.length > 0)
     limits.push(
       ...(await admin.listOffsets(queries, { isolation: 'readCommitted', signal })).filter(

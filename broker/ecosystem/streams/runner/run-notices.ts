@@ -1,6 +1,8 @@
 /** What a runner tells its user besides its state: dropped records, warnings, and what it waits for. All of it is logged. */
 import type { Logger } from '../../../base/logger.ts'
+import { MAX_UNANSWERED_ROWS } from '../operators/unanswered-rows.ts'
 import type { DropReason } from '../records.ts'
+import { HISTORY_ROWS } from '../state/table-history.ts'
 import type { StepCounts } from '../task/task-context.ts'
 import type { TopologyLayout } from '../topology.ts'
 
@@ -53,12 +55,32 @@ export class RunNotices {
   summarize() {
     const { layout, counts } = this.#parts
     for (const { name, kind } of layout.nodes) {
-      const { newerRowCount } = counts(name)
-      if (kind === 'table-lookup' && newerRowCount > 0)
-        this.warn(
-          `step ${name}`,
-          `In ${name}, ${newerRowCount} of the records met a table row from after their time, because they came later than it. A table keeps no older rows.`,
+      const { inCount, newerRowCount, earlyCount, lateUnmatchedCount, lostVersionCount } = counts(name)
+      const tell = (subject: string, count: number, text: string) =>
+        this.warn(`${subject} ${name}`, count > 0 ? `In ${name}, ${count} ${text}` : null)
+      if (kind === 'table-lookup') {
+        tell(
+          'newer',
+          newerRowCount,
+          `of the records met a table row from after their time, or may have. A task keeps the last ${2 * HISTORY_ROWS} updates of a table, and none of an aggregation.`,
         )
+        // A few such records are normal. If most are, the two sides have different kinds of time.
+        tell(
+          'early',
+          2 * earlyCount > inCount ? earlyCount : 0,
+          'of the records found no table row, because the row is dated after them. Give the rows the time from which they are valid.',
+        )
+      }
+      tell(
+        'late',
+        lateUnmatchedCount,
+        'of the records came after their window had closed, and got no partner.',
+      )
+      tell(
+        'versions',
+        lostVersionCount,
+        `older rows are missing from the result's history, because more than ${MAX_UNANSWERED_ROWS} waited for the other table. The last rows are right.`,
+      )
     }
     const countDrops = (types: readonly DropReason['type'][]) =>
       layout.nodes

@@ -22,6 +22,8 @@ export interface RunOptions {
   readonly commitIntervalMs?: number
   /** How long a record waits for older ones from a partition that is caught up. Default: 500 ms. */
   readonly maxIdleMs?: number
+  /** How long a record waits for a partition that is being filled with older ones. Default: 30,000 ms. */
+  readonly maxOrderWaitMs?: number
   /** If true (default), a table emits only the last update of a key per commit. If false, it emits every update. */
   readonly isCacheEnabled?: boolean
   /** A folder for checkpoints, which shorten the next start. Without it, state is restored from the changelogs. */

@@ -13,8 +13,18 @@ export interface RunnerOptions extends RunOptions {
   readonly client: KafkaClient
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>
   readonly logger?: Logger
-  /** Returns the lowest `completeAtMs` of the runners in this thread that write a source topic, or null if there are none. */
-  readonly writersCompleteAtMs?: (topic: string) => number | null
+  /** Returns the runners in this thread that write a source topic. */
+  readonly writersOf?: (topic: string) => readonly { writerProgress(): WriterProgress | null }[]
+  /** Returns true if a reader of the output depends on its order in time. */
+  readonly isOutputTimed?: () => boolean
+}
+
+/** How far the committed output of a runner has come. */
+export interface WriterProgress {
+  /** It has the results of all source records that existed at this monotonic time. */
+  readonly completeAtMs: number
+  /** Every source partition has had a record with at least this timestamp. */
+  readonly reachedMs: number
 }
 
 /** What the parts of one runner share. It outlives their sessions with the cluster. */
@@ -23,6 +33,7 @@ export interface RunContext {
   readonly layout: TopologyLayout
   readonly order: OrderPlan
   readonly maxIdleMs: number
+  readonly maxOrderWaitMs: number
   readonly logger: Logger
   /** Sets or clears the warning about a subject. */
   readonly warn: (subject: string, text: string | null) => void

@@ -29,8 +29,8 @@ export function checkOptions(options: RunOptions): void {
   require(['earliest', 'latest'].includes(startAt), 'startAt must be "earliest" or "latest"')
   for (const name of ['commitIntervalMs', 'maxStateBytes', 'replicationFactor', 'sessionTimeoutMs'] as const)
     require((options[name] ?? 1) >= 1, `${name} must be at least 1`)
-  require(Number.isFinite(options.maxIdleMs ?? 0) &&
-    (options.maxIdleMs ?? 0) >= 0, 'maxIdleMs must be at least 0')
+  for (const name of ['maxIdleMs', 'maxOrderWaitMs'] as const)
+    require(Number.isFinite(options[name] ?? 0) && (options[name] ?? 0) >= 0, `${name} must be at least 0`)
   require(guarantee === 'at-least-once' ||
     options.transient !== undefined ||
     commitIntervalMs <=

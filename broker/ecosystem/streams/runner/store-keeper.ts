@@ -124,7 +124,7 @@ export class StoreKeeper {
     kept: KeptStore,
     range: { readonly start: number; readonly end: number },
   ): Promise<void> {
-    const { spec } = kept.store
+    const { spec, clock } = kept.store
     const path = this.#pathOf(spec, kept.partition)
     const nowMs = this.#run.options.runtime.clock.nowMs()
     // Without topic ids (before Kafka 2.8), a changelog that was created again cannot be recognized.
@@ -136,10 +136,10 @@ export class StoreKeeper {
       // One offset can be the marker of the last transaction.
       (range.end - offset <= 1 || nowMs - writtenAtMs < MAX_CHECKPOINT_AGE_MS)
     kept.offset = 0
-    kept.store = new StateStore(spec)
+    kept.store = new StateStore(spec, clock)
     const header =
       path === null ? null : await readCheckpoint(this.#run, path, { store: kept.store, isUsable })
-    if (header === null) kept.store = new StateStore(spec)
+    if (header === null) kept.store = new StateStore(spec, clock)
     kept.offset = header?.offset ?? 0
     kept.checkpointOffset = kept.offset
   }

@@ -381,3 +381,59 @@ it('ends a restore whose state does not fit', async () => {
   await second.done
   expect(second.error?.code).toBe('state-too-large')
 })
+
+const sendTo = async (topic: string, partition: number, timestampMs: number) => {
+  const producer = client.producer()
+  await producer.send({ topic, partition, key: Buffer.from('a'), value: Buffer.from('x'), timestampMs })
+  await producer.close()
+}
+const countMinutes = (topic: string, emit: 'changes' | 'final') => (builder: StreamsBuilder) =>
+  builder
+    .stream(topic, TEXT)
+    .groupBy((_, value) => value)
+    .windowedBy({ type: 'time', sizeMs: 60_000 })
+    .count({ name: 'n', emit })
+    .toStream()
+    .map((key, count) => [String(key.startMs), String(count)])
+    .to(`${topic}-out`, TEXT)
+
+it('closes a final window by a time in the future only when every partition has reached it', async () => {
+  await createTopics({ fast: 2, 'fast-out': 1 })
+  const startMs = Math.floor(Date.now() / 60_000) * 60_000 - 60_000
+  const options = { applicationId: 'fast', maxIdleMs: 20 }
+  await sendTo('fast', 1, startMs)
+  await sendTo('fast', 0, startMs + 1_800_000)
+  const first = await start(countMinutes('fast', 'final'), options)
+  await expect.poll(() => first.metrics().warnings.join(), WAIT).toContain('in the future')
+  await first.stop()
+  const second = await start(countMinutes('fast', 'final'), options)
+  await sendTo('fast', 1, startMs + 1)
+  await sendTo('fast', 1, startMs + 1_800_000)
+  await expect.poll(() => readTopic('fast-out'), WAIT).toEqual([`${startMs}=2`])
+  expect(second.metrics().lateCount).toBe(0)
+})
+
+it('counts the old records of a partition that starts after the others, and drops those that are late in it', async () => {
+  await createTopics({ behind: 2, 'behind-out': 1 })
+  const options = { applicationId: 'behind', maxIdleMs: 20, isCacheEnabled: false }
+  const startMs = Math.floor(Date.now() / 60_000) * 60_000 - 3_600_000
+  for (const timeMs of [startMs, startMs + 600_000]) await sendTo('behind', 0, timeMs)
+  const first = await start(countMinutes('behind', 'changes'), options)
+  await expect.poll(() => readTopic('behind-out'), WAIT).toHaveLength(2)
+  await first.stop()
+  const second = await start(countMinutes('behind', 'changes'), options)
+  for (const partition of [0, 1]) await sendTo('behind', partition, startMs)
+  await expect.poll(() => readTopic('behind-out'), WAIT).toContain(`${startMs}=2`)
+  await expect.poll(() => second.metrics().lateCount, WAIT).toBe(1)
+})
+
+it('waits for a partition that is being filled only where order matters, and only for a while', async () => {
+  await createTopics({ upload: 2, 'upload-out': 1 })
+  await sendTo('upload', 0, Date.now() - 60_000)
+  await sendTo('upload', 1, Date.now() - 3_600_000)
+  const options = { maxIdleMs: 3_600_000, maxOrderWaitMs: 50 }
+  const counter = await start(countValues('upload'), { ...options, applicationId: 'upload-count' })
+  const windows = await start(countMinutes('upload', 'changes'), { ...options, applicationId: 'upload' })
+  await expect.poll(() => counter.state === 'running' && rowsOf(counter), WAIT).toEqual(['x=2'])
+  await expect.poll(() => windows.metrics().warnings.join(), WAIT).toContain('stopped waiting after 50 ms')
+})

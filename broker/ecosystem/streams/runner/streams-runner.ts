@@ -21,7 +21,7 @@ import { followGlobalTables } from './global-tables.ts'
 import { GroupSession } from './group-session.ts'
 import { RunNotices } from './run-notices.ts'
 import type { RunMetrics, RunState } from './run-options.ts'
-import type { RunContext, RunnerOptions } from './runner-types.ts'
+import type { RunContext, RunnerOptions, WriterProgress } from './runner-types.ts'
 import type { Session, SessionStart } from './session.ts'
 import { checkOptions, findSourceOffsets, openSerdes } from './start-checks.ts'
 import { StateBudget } from './state-budget.ts'
@@ -35,6 +35,7 @@ const MAX_FAILING_MS = 15 * 60 * 1_000
 /** `stop` does not wait longer for a cluster that does not answer. The open transaction then times out. */
 const STOP_TIMEOUT_MS = 15_000
 const DEFAULT_MAX_IDLE_MS = 500
+const DEFAULT_MAX_ORDER_WAIT_MS = 30_000
 const DROP_LOG_INTERVAL_MS = 5_000
 const MAX_CAUSE_DEPTH = 5
 /** Errors that another attempt would repeat. */
@@ -71,6 +72,7 @@ export class StreamsRunner {
       layout,
       order: new OrderPlan(layout),
       maxIdleMs: options.maxIdleMs ?? DEFAULT_MAX_IDLE_MS,
+      maxOrderWaitMs: options.maxOrderWaitMs ?? DEFAULT_MAX_ORDER_WAIT_MS,
       warn: (subject, text) => this.#notices.warn(subject, text),
       logger: options.logger ?? silentLogger,
       signal: this.#stopController.signal,
@@ -112,15 +114,12 @@ export class StreamsRunner {
     return this.#notices.waitingFor
   }
 
-  /**
-   * The results of all source records that existed at this monotonic time are committed. Null unless the runner works on
-   * them. For streaming SQL; it is not part of the released API.
-   */
-  completeAtMs(): number | null {
+  /** Null unless the runner works on its sources. For streaming SQL; it is not part of the released API. */
+  writerProgress(): WriterProgress | null {
     if (this.#isPaused || this.#run.signal.aborted) return null
     const survey = this.#session?.taskSet.survey
     survey?.request()
-    return survey?.completeAtMs ?? NEVER
+    return survey?.progress ?? { completeAtMs: NEVER, reachedMs: -1 }
   }
 
   /** Resolves when the state is `stopped` or `failed`. Never rejects. */

@@ -3,11 +3,13 @@ import { unreachable } from '../../../base/assert.ts'
 import { delay } from '../../../base/clock.ts'
 import { partitionKey } from '../../../base/partition-key.ts'
 import type { ConsumerBatch, TopicPartition } from '../../../client/index.ts'
+import type { TaskClock } from '../order/task-clock.ts'
 import { AsyncCalls } from '../task/async-calls.ts'
 import { Task } from '../task/task.ts'
 import type { TaskHost } from '../task/task-context.ts'
 import type { Subtopology } from '../topology.ts'
 import { ActiveInput, type InputParts } from './active-input.ts'
+import { ClockWatch } from './clock-watch.ts'
 import { Lane, MAX_RECORDS_AHEAD } from './lane.ts'
 import { ProgressSurvey } from './progress-survey.ts'
 import type { PartitionProgress } from './run-options.ts'
@@ -59,6 +61,7 @@ export class TaskSet {
   readonly calls: AsyncCalls
   readonly #parts: InputParts
   readonly #host: TaskHost
+  readonly #clocks: ClockWatch
   #inputsByTopic = new Map<string, ActiveInput[]>()
   #lanes: readonly Lane[] | null = null
   #isProgressing = false
@@ -77,6 +80,7 @@ export class TaskSet {
     this.#parts = { run, plan, consumer, survey: this.survey }
     this.#host = { ...createHost(run), output }
     this.calls = this.#host.calls
+    this.#clocks = new ClockWatch(this.#parts)
   }
 
   get stores(): KeptStore[] {
@@ -105,17 +109,20 @@ export class TaskSet {
     subtopology,
     partition,
     stores,
-  }: Pick<ActiveTask, 'subtopology' | 'partition' | 'stores'>): ActiveTask {
-    const { plan } = this.#parts
+    clock,
+  }: Pick<ActiveTask, 'subtopology' | 'partition' | 'stores'> & { readonly clock?: TaskClock }): ActiveTask {
+    const { plan, run } = this.#parts
     for (const { store } of stores)
       store.maxRowBytes =
         (plan.limitsOf(changelogOf(store.spec))?.maxBytes ?? Number.POSITIVE_INFINITY) - BATCH_OVERHEAD_BYTES
     const task = new Task(subtopology.nodes, {
       ...this.#host,
       partition,
+      ...(clock && { clock }),
       checkStateTime: this.#createStateTimeCheck(subtopology),
       store: (spec) => stores.find(({ store }) => store.spec === spec)?.store ?? this.#host.store(spec),
     })
+    task.setSpareRows(run.order.keepsSpareRows(subtopology))
     const inputs = task.inputs
       .filter((queue) => partition < plan.get(queue.topic).partitionCount)
       .map((queue) => new ActiveInput(this.#parts, task, queue))
@@ -165,10 +172,14 @@ export class TaskSet {
 
   /** Processes records for one slice of time. No asynchronous call is open afterwards. */
   async process(batches: readonly ConsumerBatch[]): Promise<void> {
-    const { clock } = this.#parts.run.options.runtime
+    const { runtime, isOutputTimed } = this.#parts.run.options
+    const { clock } = runtime
     const deadlineMs = clock.monotonicMs() + SLICE_MS
     const batchByInput = new Map(batches.map((batch) => [this.findInput(batch), batch]))
     const lanes = (this.#lanes ??= this.#createLanes())
+    const isTimed = isOutputTimed?.() ?? false
+    for (const lane of lanes) lane.isOutputTimed = isTimed
+    this.#clocks.setTime(this.tasks)
     this.#isProgressing = false
     for (let idleCount = 0; idleCount < lanes.length && clock.monotonicMs() < deadlineMs; ) {
       this.#turn += 1
@@ -177,6 +188,7 @@ export class TaskSet {
       idleCount = hasProcessed ? 0 : idleCount + 1
       this.#isProgressing ||= hasProcessed
     }
+    this.#clocks.release(this.tasks, { hasWork: this.#isProgressing || this.hasWork })
     for (const { task } of this.tasks) task.runWallClockTimers()
     await this.calls.settle()
   }
@@ -220,8 +232,10 @@ export class TaskSet {
   #isCongested(lane: Lane): boolean {
     const { order, options } = this.#parts.run
     if (options.transient === undefined) return false
-    const isFull = ({ queue }: ActiveInput) =>
-      queue.size > MAX_RECORDS_AHEAD && order.writerOf(queue.topic) === lane.subtopology
+    const isFull = ({ queue, isCyclic, writerInputs }: ActiveInput) =>
+      queue.size > MAX_RECORDS_AHEAD &&
+      order.writerOf(queue.topic) === lane.subtopology &&
+      (isCyclic || writerInputs.some((input) => lane.inputs.includes(input)))
     const feeds = (inputs: readonly ActiveInput[], awaited: TopicPartition): boolean =>
       inputs.some((input) => input === this.findInput(awaited) || feeds(input.writerInputs, awaited))
     if (lane.inputs.some(({ isCyclic, queue }) => isCyclic && queue.size > 0)) return false
@@ -254,9 +268,14 @@ export class TaskSet {
         .flatMap((topic) => this.#inputsByTopic.get(plan.get(topic).name) ?? [])
     return run.layout.subtopologies.flatMap((subtopology) => {
       const groups = this.tasks.filter((task) => task.subtopology === subtopology).map(({ inputs }) => inputs)
-      return (run.order.sharesLane(subtopology) ? [groups.flat()] : groups).map(
-        (inputs) => new Lane({ ...this.#parts, calls: this.calls }, subtopology, inputs),
-      )
+      return (run.order.sharesLane(subtopology) ? [groups.flat()] : groups)
+        .flatMap((inputs) =>
+          [true, false].map((isLeading) =>
+            inputs.filter(({ queue }) => run.order.isLeading(queue.topic) === isLeading),
+          ),
+        )
+        .filter((inputs) => inputs.length > 0)
+        .map((inputs) => new Lane({ ...this.#parts, calls: this.calls }, subtopology, inputs))
     })
   }
 

@@ -124,8 +124,8 @@ export class TransientSession implements Session {
     const { name: topic, partitionCount } = planned
     return {
       partitionCount,
-      write: (record, { orderMs }) => {
-        this.taskSet.findInput({ topic, partition: record.partition ?? 0 })?.pushLocal(record, orderMs)
+      write: (record, stamp) => {
+        this.taskSet.findInput({ topic, partition: record.partition ?? 0 })?.pushLocal(record, stamp)
         return undefined
       },
     }

@@ -7,6 +7,7 @@
 
 import { assert } from '../../../base/assert.ts'
 import { readClampedInt64, writeInt64 } from '../../../base/int64.ts'
+import { TaskClock } from '../order/task-clock.ts'
 import type { Header } from '../records.ts'
 import type { Serde, Serializer } from '../serdes/serde.ts'
 import { serdes } from '../serdes/serdes.ts'
@@ -23,7 +24,7 @@ const MAX_DECODED_VALUES = 10_000
 const TIME_HEADER = { key: 'loupe.time', version: 1, sizeBytes: 9 }
 const NON_ASCII = /[\u0080-\uffff]/
 
-/** Declares a store. A `buffer` holds a join's records until they are deleted. */
+/** Declares a store. A `buffer` holds what a join needs for a while, until its operator deletes it. */
 export interface StoreSpec extends StoreDescription {
   readonly key: Serde<unknown>
   readonly value: Serde<unknown>
@@ -69,8 +70,10 @@ export class StateStore {
   sizeBytes = 0
   /** The highest timestamp that was ever written. Operators restore their stream time from it. */
   maxTimestampMs = -1
-  /** Called by `commit` before it removes an expired entry. */
-  onExpire: ((entry: Entry) => unknown) | null = null
+  /** That of the store's task. */
+  clock: TaskClock
+  /** Called by `commit` before it removes the expired entries. */
+  onCommit: (() => void) | null = null
   /** The largest key and value that fit into a record of the changelog. */
   maxRowBytes = Number.POSITIVE_INFINITY
   /** A record at the very end of the grace period needs the rows that expired this long ago. Kafka Streams misses them. */
@@ -83,7 +86,8 @@ export class StateStore {
   readonly #retentionMs: number
   readonly #suffixBytes: number
 
-  constructor(spec: StoreSpec) {
+  constructor(spec: StoreSpec, clock = new TaskClock()) {
+    this.clock = clock
     this.spec = spec
     this.index =
       spec.kind === 'key-value' ? new KeyIndex() : new TimeIndex({ expires: spec.retentionMs !== null })
@@ -96,14 +100,19 @@ export class StateStore {
     return this.#changes
   }
 
-  /** Entries before this time have expired. */
+  /** For the current record, entries before this time have expired. */
   get minLiveTimeMs(): number {
-    return this.#maxTimeMs - this.#retentionMs + 1
+    return Math.min(this.#maxTimeMs, this.clock.recordLimitMs) - this.#retentionMs + 1
   }
 
-  /** `minLiveTimeMs` at the last commit. */
+  /** For queries, entries before this time had expired at the last commit. */
   get minCommittedTimeMs(): number {
-    return this.#committed.maxTimeMs - this.#retentionMs + 1
+    return Math.min(this.#committed.maxTimeMs, this.clock.limitMs) - this.#retentionMs + 1
+  }
+
+  /** No record can need the entries before this time. */
+  get minKeptTimeMs(): number {
+    return Math.min(this.minCommittedTimeMs, this.clock.expiryMs - this.#retentionMs + 1)
   }
 
   /** Returns the entry unless it is deleted or expired. */
@@ -269,11 +278,10 @@ export class StateStore {
     for (const change of this.#changes) if (change.entry.change === change) this.#settle(change.entry)
     this.#changes = []
     this.#committed = { maxTimeMs: this.#maxTimeMs, maxTimestampMs: this.maxTimestampMs }
+    this.onCommit?.()
+    if (this.spec.retentionMs === null) return
     // A session that has just become invisible is not closed yet, so it stays for one more millisecond.
-    this.index.expire(this.minLiveTimeMs - 1, (entry) => {
-      this.onExpire?.(entry)
-      this.#setBytes(entry, null)
-    })
+    this.index.expire(this.minKeptTimeMs - 1, (entry) => this.#setBytes(entry, null))
   }
 
   rollBack(): void {

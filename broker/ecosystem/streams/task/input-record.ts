@@ -6,8 +6,9 @@ export interface InputRecord extends RecordOrigin {
   readonly value: Buffer | null
   readonly timestampMs: number
   readonly headers: readonly Header[]
-  /** For a repartitioned record, its order time. */
+  /** For a repartitioned record, its `OrderStamp`. */
   readonly orderMs?: number
+  readonly ownMs?: number
 }
 
 /** Shared by all records without headers. */

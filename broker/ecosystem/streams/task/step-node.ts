@@ -38,6 +38,10 @@ export interface StepNode extends StepLabel {
   /** True if the step needs equal keys of all its inputs and `reads` in the same partition. */
   readonly isJoin: boolean
   readonly isAsync?: boolean
+  /** True for an aggregation whose result does not depend on the order of its records. */
+  readonly isCommutative?: boolean
+  /** True if the step emits something when a window closes, which no later record may contradict. */
+  readonly emitsAtClose?: boolean
   /** Creates the step for one task, after the stores are restored. Returns one receiver for all inputs, or one for each. */
   readonly create: (step: Step) => Receiver | readonly Receiver[]
 }

@@ -43,6 +43,8 @@ export class Step {
   readonly isTraced: boolean
   /** Set by an operator whose lookups must not see cached rows, because it may never hear that they were deleted. */
   readsEmittedRows = false
+  /** Set by an operator that looks up the rows of this time, if their table has a history. */
+  lookupMs = Number.POSITIVE_INFINITY
   /** Set by an operator with a cache. Emits what the cache holds. */
   flush: (() => void) | null = null
   /** Set by an operator with its own stream time. Moves it without a record, and emits what closes. */

@@ -1,4 +1,5 @@
 import type { OrderStamp } from '../order/order-header.ts'
+import { TaskClock } from '../order/task-clock.ts'
 import type {
   DropHook,
   DropReason,
@@ -8,6 +9,7 @@ import type {
   TraceHook,
 } from '../records.ts'
 import type { StateStore, StoreSpec } from '../state/state-store.ts'
+import type { TableHistory } from '../state/table-history.ts'
 import type { AsyncCalls } from './async-calls.ts'
 import { type InputRecord, NO_HEADERS, NO_INPUT } from './input-record.ts'
 
@@ -24,8 +26,14 @@ export class StepCounts {
   inCount = 0
   outCount = 0
   errorCount = 0
-  /** The records that have looked up a row from after their time. */
+  /** The records that may have met a row from after their time, because the table's history had ended. */
   newerRowCount = 0
+  /** The records that have met no row, because their key got one only after their time. */
+  earlyCount = 0
+  /** The records that an outer join has emitted without a partner, because they came after their window had closed. */
+  lateUnmatchedCount = 0
+  /** The older rows that a join on a foreign key has left out of its result. */
+  lostVersionCount = 0
   /** The recent time for one record, without that of later steps. */
   meanMs = 0
   readonly dropCounts: Partial<Record<DropReason['type'], number>> = {}
@@ -61,8 +69,10 @@ export interface TaskHost {
   readonly onDrop: DropHook | undefined
   readonly onRecordError: RecordErrorHandler | undefined
   readonly calls: AsyncCalls
-  /** If true, joins and windows lose the results that Kafka Streams loses near the end of the grace period. */
+  /** If true, tables have no history, and joins and windows lose what Kafka Streams loses near the end of the grace period. */
   readonly followsJava?: boolean
+  /** The restored clock. Default: a new one. */
+  readonly clock?: TaskClock
   /** Returns why a record with this time must not enter a store, or null. */
   readonly checkStateTime?: ((timestampMs: number) => string | null) | undefined
   nowMs(): number
@@ -83,7 +93,10 @@ export interface Timer {
 /** The state that the steps of one task share. Users' functions see it as `RecordContext`. */
 export class TaskContext implements RecordContext {
   readonly host: TaskHost
+  readonly clock: TaskClock
   readonly timers = new Set<Timer>()
+  /** By the store of their table. */
+  readonly histories = new Map<StoreSpec, TableHistory>()
   input: InputRecord = NO_INPUT
   headers: readonly Header[] = NO_HEADERS
   timestampMs = -1
@@ -98,6 +111,11 @@ export class TaskContext implements RecordContext {
 
   constructor(host: TaskHost) {
     this.host = host
+    this.clock = host.clock ?? new TaskClock()
+  }
+
+  get ownMs(): number {
+    return this.clock.ownMs
   }
 
   get topic(): string {

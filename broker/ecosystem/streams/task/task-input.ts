@@ -18,8 +18,16 @@ interface Source {
 /** The queue of one input partition. It decodes its first record early, because the task orders its inputs by time. */
 export class TaskInput {
   readonly topic: TopicRef
-  /** The highest timestamp that was processed, or -1. */
+  /** The order time of the last record, or -1. */
   timeMs = -1
+  /** The highest timestamp that was processed, also if it is ahead of the machine's clock. */
+  highestMs = -1
+  /** True for a table that is read before its time, which must therefore not move the task's. */
+  isReadAhead = false
+  /** The timestamp of the last record that was not ahead of the machine's clock. */
+  lastMs = -1
+  /** A timestamp that becomes the order time when the machine's clock reaches it. */
+  #awaitedMs = Number.POSITIVE_INFINITY
   readonly #context: TaskContext
   readonly #sources: Source[] = []
   #records: InputRecord[] = []
@@ -76,10 +84,13 @@ export class TaskInput {
     return timestampMs
   }
 
-  /** Returns the order time of the first record, which is the highest time of the partition so far. */
+  /** Returns the order time of the first record, which is the highest time of the partition so far, unless that is in the future. */
   headOrderMs(): number {
     const timestampMs = this.headTimestampMs()
-    return timestampMs > this.timeMs && !this.#isTooFarAhead(timestampMs) ? timestampMs : this.timeMs
+    const isPast = timestampMs <= this.#context.clock.aheadFromMs
+    return timestampMs > this.timeMs && isPast && !this.#isTooFarAhead(timestampMs)
+      ? timestampMs
+      : this.timeMs
   }
 
   /** A time that cannot be written does not move the partition, because all later records would have to wait for it. */
@@ -92,16 +103,35 @@ export class TaskInput {
     const record = this.head
     assert(record !== undefined, 'the queue has a record')
     const context = this.#context
-    if (timestampMs > this.timeMs && !this.#isTooFarAhead(timestampMs)) {
-      this.timeMs = timestampMs
-      if (timestampMs > context.streamTimeMs) context.streamTimeMs = timestampMs
-    }
+    this.#moveTime(record, timestampMs)
     this.#headTimestampMs = null
     this.#headIndex += 1
     if (this.size === 0) this.add([])
     context.enter(record)
     for (const source of this.#sources)
       if (source.timestampMs >= 0) source.step.forward(source.key, source.value, source.timestampMs, null)
+  }
+
+  #moveTime(record: InputRecord, timestampMs: number): void {
+    const context = this.#context
+    const { clock } = context
+    const isAhead = timestampMs > clock.aheadFromMs
+    if (!isAhead) this.lastMs = timestampMs
+    if (this.#awaitedMs < clock.aheadFromMs) {
+      this.timeMs = Math.max(this.timeMs, this.#awaitedMs)
+      this.#awaitedMs = Number.POSITIVE_INFINITY
+    }
+    if (timestampMs > this.timeMs && !this.#isTooFarAhead(timestampMs)) {
+      if (timestampMs > this.highestMs) this.highestMs = timestampMs
+      if (isAhead) this.#awaitedMs = Math.min(this.#awaitedMs, timestampMs)
+      else this.timeMs = timestampMs
+      if (this.isReadAhead) return
+      if (timestampMs > context.streamTimeMs) context.streamTimeMs = timestampMs
+      if (isAhead && timestampMs > clock.aheadMs) clock.aheadMs = timestampMs
+    }
+    if (this.isReadAhead) return
+    clock.ownMs = this.topic.isInternal ? (record.ownMs ?? Number.POSITIVE_INFINITY) : this.timeMs
+    clock.trust(record.orderMs ?? this.timeMs)
   }
 }
 

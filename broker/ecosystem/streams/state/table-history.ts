@@ -1,0 +1,90 @@
+/**
+ * The older rows of a table that is looked up. An entry says: before this time, the key had that row. Its value is a
+ * version byte, the row's timestamp as a double (-1 if the key had no row), and the row.
+ */
+import type { Entry } from './entry.ts'
+import { isEarlier } from './entry.ts'
+import { lowerBound } from './entry-index.ts'
+import { MinHeap } from './min-heap.ts'
+import type { StateStore } from './state-store.ts'
+
+/** A task reads this many updates ahead of the records that look them up, and keeps as many behind them. */
+export const HISTORY_ROWS = 10_000
+const VERSION = 1
+const HEADER_BYTES = 9
+
+/** The history of one task. */
+export class TableHistory {
+  /** Before this time, updates may be missing. */
+  completeFromMs = -1
+  readonly #table: StateStore
+  readonly #store: StateStore
+  readonly #ahead = new MinHeap<Entry>(isEarlier)
+  readonly #behind = new MinHeap<Entry>(isEarlier)
+
+  constructor(table: StateStore, store: StateStore) {
+    this.#table = table
+    this.#store = store
+    for (const entry of store.entries()) this.#enqueue(entry)
+    this.completeFromMs = this.#behind.peek()?.timeMs ?? -1
+  }
+
+  /** A further update may be read once the lookups have reached this time. */
+  get roomFromMs(): number {
+    return this.#ahead.size < HISTORY_ROWS ? -1 : (this.#ahead.peek()?.timeMs ?? -1)
+  }
+
+  /** Keeps a row that is about to be replaced. An update hides all earlier ones of its key that have a later time. */
+  add(row: Entry, untilMs: number): void {
+    const store = this.#store
+    const hidden = store.range(row.id, untilMs, Number.POSITIVE_INFINITY)
+    const [first] = hidden
+    const bytes = first === undefined ? this.#encode(row) : Buffer.from(first.bytes ?? '', 'latin1')
+    for (const entry of hidden) if (entry.timeMs > untilMs) store.set(entry, null, entry.timestampMs)
+    if (first?.timeMs === untilMs) return
+    const entry = store.locate(row.id, untilMs)
+    store.set(entry, bytes, untilMs)
+    this.#enqueue(entry)
+  }
+
+  /** Returns the row that a later update has replaced, null if the key had none, or undefined if no later update is known. */
+  find(
+    id: string,
+    atMs: number,
+  ): { readonly value: unknown; readonly timestampMs: number } | null | undefined {
+    const entries = this.#store.index.series(id)
+    for (let index = lowerBound(entries, atMs + 1); index < entries.length; index += 1) {
+      const bytes = entries[index]?.bytes ?? null
+      if (bytes === null) continue
+      const timestampMs = Buffer.from(bytes.slice(1, HEADER_BYTES), 'latin1').readDoubleBE()
+      return timestampMs < 0 ? null : { value: this.#table.decode(bytes.slice(HEADER_BYTES)), timestampMs }
+    }
+    return undefined
+  }
+
+  #encode(row: Entry): Buffer {
+    const bytes = row.change?.isCached ? this.#encodeCached(row) : row.bytes
+    const buffer = Buffer.allocUnsafe(HEADER_BYTES + (bytes?.length ?? 0))
+    buffer.writeDoubleBE(bytes === null ? -1 : row.timestampMs, buffer.writeUInt8(VERSION))
+    buffer.write(bytes ?? '', HEADER_BYTES, 'latin1')
+    return buffer
+  }
+
+  #encodeCached(row: Entry): string | null {
+    try {
+      return this.#table.encodeRow(row, row.value)?.toString('latin1') ?? null
+    } catch {
+      return row.bytes // the table would have refused that row too
+    }
+  }
+
+  #enqueue(entry: Entry): void {
+    if (this.#ahead.size < HISTORY_ROWS) return this.#ahead.push(entry)
+    const passed = this.#ahead.exchange(entry)
+    if (this.#behind.size < HISTORY_ROWS) return this.#behind.push(passed)
+    const oldest = this.#behind.exchange(passed)
+    if (oldest.bytes === null) return
+    this.completeFromMs = Math.max(this.completeFromMs, oldest.timeMs)
+    this.#store.set(oldest, null, oldest.timestampMs)
+  }
+}
