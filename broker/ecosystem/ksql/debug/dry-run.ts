@@ -8,10 +8,10 @@ import type { InputRecord } from '../../streams/index.ts'
 import type { KsqlServer } from '../server/ksql-server.ts'
 import { compareResults, idOfRow } from './compare-results.ts'
 import { ItemTrace } from './item-trace.ts'
-import { type Item, type OrderedInput, orderInput, timeRecords } from './order-input.ts'
+import { type Item, orderInput, timeRecords } from './order-input.ts'
 import { type DryRunPlan, planDryRun } from './plan-dry-run.ts'
 import { type InputRequest, planInput, readInput } from './read-input.ts'
-import type { Listener, Replay, ResultRow } from './replay.ts'
+import type { Listener, Replay, ReplayInput, ResultRow } from './replay.ts'
 import { runSliced } from './run-sliced.ts'
 import { RunSummary } from './run-summary.ts'
 import { findOpenWindows, type QueryState } from './state-rows.ts'
@@ -29,17 +29,15 @@ export interface DryRunRequest extends InputRequest {
   readonly advances: readonly { readonly index: number; readonly timeMs: number }[]
 }
 
-type Input = OrderedInput & { readonly partitionCounts: ReadonlyMap<string, number> }
-
 /** A run after its first pass. */
 export class DryRun {
   readonly plan: DryRunPlan
-  readonly input: Input
+  readonly input: ReplayInput
   readonly summary: RunSummary
   readonly #server: KsqlServer
   #lastTurn: Promise<unknown> = Promise.resolve()
 
-  private constructor(server: KsqlServer, plan: DryRunPlan, input: Input) {
+  private constructor(server: KsqlServer, plan: DryRunPlan, input: ReplayInput) {
     this.#server = server
     this.plan = plan
     this.input = input
@@ -222,7 +220,9 @@ async function* loadInput(
       topics.indexOf(left.topic) - topics.indexOf(right.topic) || left.partition - right.partition,
   )
   const timed = await collectInSlices(runtime.clock, timeRecords(replay.plan.topology, records))
-  const ordered = orderInput(timed, { ...request, ranges, wholeTopics })
+  const nowMs = runtime.clock.nowMs()
+  const lookedUpTopics = streamTopics.length === 0 ? [] : wholeTopics
+  const ordered = orderInput(timed, { ...request, ranges, wholeTopics, lookedUpTopics, nowMs })
   const items: Item[] = [...ordered.items]
   for (const { index, timeMs } of request.advances.toSorted((left, right) => left.index - right.index))
     items.splice(index, 0, { record: null, timeMs })
@@ -232,5 +232,5 @@ async function* loadInput(
   const notes = wholeTopics
     .filter((topic) => ranges.some((range) => range.topic === topic && range.isCut))
     .map((topic) => `Only the oldest records of ${topic} were read, so its table is incomplete.`)
-  return { ranges, notes, input: { ...ordered, items, partitionCounts } }
+  return { ranges, notes, input: { ...ordered, items, partitionCounts, nowMs } }
 }

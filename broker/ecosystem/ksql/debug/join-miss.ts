@@ -86,7 +86,8 @@ export function explainMiss(
     (other) =>
       window === null || (distanceOf(other) >= -window.beforeMs && distanceOf(other) <= window.afterMs),
   )
-  const current = fitting.findLast(({ isLater }) => !isLater)
+  // A table's row can arrive before its time.
+  const current = fitting.findLast((other) => !other.isLater && (window !== null || distanceOf(other) <= 0))
   if (current !== undefined) return current.isDeletion ? miss('deleted', current) : null
   const later = fitting.find(({ isDeletion }) => !isDeletion)
   if (later !== undefined) return miss('later', later)

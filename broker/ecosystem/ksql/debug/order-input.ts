@@ -1,5 +1,5 @@
 /** Puts the records of a dry run into the order in which tasks take them: by time, but never against the order of a partition. */
-import type { InputRecord, Topology } from '../../streams/index.ts'
+import { CLOCK_TOLERANCE_MS, type InputRecord, type Topology } from '../../streams/index.ts'
 import type { InputRange, InputRequest } from './read-input.ts'
 
 /** A record with the time that its source gives it, or a move of stream time. */
@@ -32,10 +32,18 @@ export function* timeRecords({ layout }: Topology, records: readonly InputRecord
   }
 }
 
-/** Selects the records that the request asks for. `wholeTopics` belong to joined tables, whose records do not count. */
+interface OrderRequest extends InputRequest {
+  /** The topics of joined tables, whose records do not count. */
+  readonly wholeTopics: readonly string[]
+  /** Those in which a stream looks up rows. */
+  readonly lookedUpTopics: readonly string[]
+  readonly nowMs: number
+}
+
+/** Selects the records that the request asks for. */
 export function orderInput(
   timed: readonly { readonly record: InputRecord; readonly timeMs: number }[],
-  { start, recordCount, ranges, wholeTopics }: InputRequest & { readonly wholeTopics: readonly string[] },
+  { start, recordCount, ranges, wholeTopics, lookedUpTopics, nowMs }: OrderRequest,
 ): OrderedInput {
   const idOf = ({ topic, partition }: Pick<InputRange, 'topic' | 'partition'>) => `${partition} ${topic}`
   const isTable = ({ record }: Item) => wholeTopics.includes(record?.topic ?? '')
@@ -44,14 +52,24 @@ export function orderInput(
   const firstTimes = new Map<string, number>()
   for (const { record, timeMs } of timed)
     if (timeMs >= 0 && !firstTimes.has(idOf(record))) firstTimes.set(idOf(record), timeMs)
-  const sorted = timed
-    .map((item) => {
-      const id = idOf(item.record)
-      const orderMs = Math.max(item.timeMs, highestTimes.get(id) ?? firstTimes.get(id) ?? -1)
-      highestTimes.set(id, orderMs)
-      return { ...item, orderMs }
-    })
-    .sort((left, right) => left.orderMs - right.orderMs || Number(isTable(right)) - Number(isTable(left)))
+  const placed = timed.map((item) => {
+    const id = idOf(item.record)
+    const orderMs = Math.max(item.timeMs, highestTimes.get(id) ?? firstTimes.get(id) ?? -1)
+    highestTimes.set(id, orderMs)
+    return { ...item, orderMs }
+  })
+  // A record from the future, and any row that is looked up, must not hold back the older ones behind it.
+  const lowestTimes = new Map<string, number>()
+  for (const item of placed.toReversed()) {
+    const id = idOf(item.record)
+    if (!lookedUpTopics.includes(item.record.topic) && item.orderMs <= nowMs + CLOCK_TOLERANCE_MS) continue
+    const lowestMs = lowestTimes.get(id) ?? item.orderMs
+    item.orderMs = item.timeMs < 0 ? lowestMs : Math.min(item.timeMs, lowestMs)
+    lowestTimes.set(id, item.orderMs)
+  }
+  const sorted = placed.sort(
+    (left, right) => left.orderMs - right.orderMs || Number(isTable(right)) - Number(isTable(left)),
+  )
   // Beyond the end of a range that was cut, the input would lack records of that partition.
   const isNewest = start.type === 'newest' || start.type === 'record'
   const cutTimes = ranges

@@ -144,8 +144,11 @@ export class QueryMap {
   }
 
   #storesOf(stage: Stage, node: StepNode): StoreView[] {
-    if (node.kind === 'answer') return [] // the subscriptions of a join on a foreign key are no rows
-    return node.stores.map(({ name, kind }) => {
+    // The subscriptions of a join on a foreign key, and the older rows that joins need, are no rows of the user's.
+    const stores = node.stores.filter(
+      ({ kind }) => node.kind === 'stream-join' || (node.kind !== 'answer' && kind !== 'buffer'),
+    )
+    return stores.map(({ name, kind }) => {
       if (node.kind !== 'stream-join')
         return { name, label: stage.title, stageId: stage.id, viewer: this.viewerOf(node) }
       const viewer = this.viewerOf(node.inputs[sideOf(node, name)] ?? node)

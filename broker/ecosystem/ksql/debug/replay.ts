@@ -32,6 +32,12 @@ export interface Subject {
   readonly context: PlanContext
 }
 
+/** The records of a dry run, with the partitions of their topics and the time at which they were read. */
+export interface ReplayInput extends OrderedInput {
+  readonly partitionCounts: ReadonlyMap<string, number>
+  readonly nowMs: number
+}
+
 /** One plan and its state. */
 export class Replay {
   readonly plan: TopologyPlan
@@ -87,17 +93,14 @@ export class Replay {
    */
   *runTo(
     lastIndex: number,
-    {
-      tableRecords,
-      items,
-      partitionCounts,
-    }: OrderedInput & { readonly partitionCounts: ReadonlyMap<string, number> },
+    { tableRecords, items, partitionCounts, nowMs }: ReplayInput,
     listener: Listener,
   ): Generator<number> {
     this.#listener = listener
     if (this.#driver === null || this.#index >= lastIndex) {
       this.#driver = new PartitionedDriver(this.plan.topology, {
         partitionCounts,
+        nowMs,
         trace: (event, partition) => this.#listener.onEvent?.(event, partition, Math.max(-1, this.#index)),
       })
       this.#index = -1 - tableRecords.length

@@ -87,6 +87,10 @@ export function* exportStore(state: QueryState, store: string) {
   return entries
 }
 
+function streamTimeOf({ maxTimestampMs, clock }: StorePartition['store'], advancedToMs: number): number {
+  return Math.max(Math.min(maxTimestampMs, clock.limitMs), advancedToMs)
+}
+
 function findStore({ map }: QueryState, name: string): StoreView {
   const store = map.stores.find((other) => other.name === name)
   if (store === undefined) throw new KsqlError(`The query has no store ${name}.`)
@@ -100,7 +104,7 @@ function* scanStore(state: QueryState, { name, viewer }: StoreView, keyText: str
   const onlyKind = secondColumn === undefined ? column?.type.kind : undefined
   for (const { store, partition } of state.storePartitions) {
     if (store.spec.name !== name) continue
-    const streamTimeMs = Math.max(store.maxTimestampMs, state.advancedToMs)
+    const streamTimeMs = streamTimeOf(store, state.advancedToMs)
     let ids: Iterable<string | null> = store.index.ids()
     // Only the key of an aggregation is sure to have no window of its own.
     if (keyText !== null && name === 'aggregate') {
@@ -136,7 +140,7 @@ export function findOpenWindows({ map, storePartitions, advancedToMs }: QuerySta
   >()
   let remainingCount = MAX_SCANNED_ENTRIES / 10 // this scan is repeated while the page is open, and is not sliced
   for (const { store, partition } of storePartitions.filter(({ store }) => store.spec.name === view?.name)) {
-    const streamTimeMs = Math.max(store.maxTimestampMs, advancedToMs)
+    const streamTimeMs = streamTimeOf(store, advancedToMs)
     for (const entry of store.entries()) {
       if (remainingCount-- <= 0) break
       const bounds = windowOf(store, entry)

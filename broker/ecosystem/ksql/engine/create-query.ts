@@ -53,9 +53,13 @@ export function planStoredQuery({ sql }: QueryDefinition, context: PlanContext):
     'a stored query has a SELECT',
   )
   const sink = context.getSource(statement.kind === 'insertSelect' ? statement.target : statement.name)
-  return planSink(planBody(statement.query, withGraceOf(sink, context)), sink, {
-    usesTimestampColumn: statement.kind === 'createAsSelect',
-  })
+  const usesTimestampColumn = statement.kind === 'createAsSelect'
+  const body = planBody(
+    statement.query,
+    withGraceOf(sink, context),
+    usesTimestampColumn ? sink.timestamp : null,
+  )
+  return planSink(body, sink, { usesTimestampColumn })
 }
 
 /** @throws KsqlError */
@@ -72,7 +76,7 @@ export async function createAsSelect(
   const skipped = skipExisting(statement, existing)
   if (skipped !== null) return skipped
   const clause = new WithClause(statement.properties, SINK_PROPERTIES)
-  const body = planBody(statement.query, withGraceOf(existing, context))
+  const body = planBody(statement.query, withGraceOf(existing, context), clause.timestamp())
   const resultKind = body.flow.records.kind
   if (resultKind !== kind)
     throw new KsqlError(
@@ -169,7 +173,7 @@ export function insertSelect(statement: InsertSelect, context: StatementContext)
     )
   }
   if (catalog.queries.has(id)) throw clause.error('QUERY_ID', `${id} is in use.`)
-  const body = planBody(statement.query, context)
+  const body = planBody(statement.query, context, null)
   if (body.flow.records.kind === 'TABLE') throw refuse('is a stream, but this query returns a table.')
   const plan = planSink(body, sink, { usesTimestampColumn: false })
   checkNoCycle(body, sink)
@@ -188,13 +192,13 @@ export function insertSelect(statement: InsertSelect, context: StatementContext)
   }
 }
 
-function planBody(query: Query, context: PlanContext): QueryBody {
+function planBody(query: Query, context: PlanContext, timestamp: DataSource['timestamp']): QueryBody {
   if (query.limit !== null)
     throw new KsqlError(
       'A persistent query runs until it is terminated, so it cannot have a LIMIT.',
       query.span,
     )
-  return planQueryBody(query, context, { isPersistent: true })
+  return planQueryBody(query, context, { isPersistent: true, timestamp })
 }
 
 function withGraceOf(sink: DataSource | undefined, context: PlanContext): PlanContext {

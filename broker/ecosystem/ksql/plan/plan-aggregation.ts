@@ -26,6 +26,8 @@ import type { Planning } from './plan-source.ts'
 import { createStateKeySerde, createStateRowSerde, type Key, rowOfKey, windowOfKey } from './row-serdes.ts'
 
 const STORE = 'aggregate'
+/** The functions whose result does not depend on the order of the records, apart from the rounding of doubles. */
+const COMMUTATIVE = ['COUNT', 'COUNT_DISTINCT', 'SUM', 'SUM_LIST', 'MIN', 'MAX', 'AVG', 'ATTR']
 
 /** The most hopping windows that one record can belong to. */
 const MAX_WINDOWS_PER_RECORD = 100_000
@@ -55,7 +57,14 @@ export function planAggregation(
 
   const key = createStateKeySerde(keys.map(({ type }) => ({ name: 'KEY', type })))
   const grouping = { name: 'group-by', span, key, value: createStateRowSerde(inputs.length) }
-  const state = { name: STORE, span, store: STORE, key, value: createStateRowSerde(aggregates.length) }
+  const state = {
+    name: STORE,
+    span,
+    store: STORE,
+    key,
+    value: createStateRowSerde(aggregates.length),
+    isCommutative: calls.every(({ name }) => COMMUTATIVE.includes(name)),
+  }
   const aggregator = createAggregator(aggregates)
   const regroup = (_key: Key, row: Row, record: RecordContext): [Row | null, Row] => {
     const values = evaluateAll(keys, row, record)

@@ -47,6 +47,8 @@ export interface PersistentPlan {
   readonly outline: Outline
   /** For a table: its store. A row has the table's columns outside of the key, in their order. */
   readonly view: TableView | null
+  /** True if the results get another time than the one by which the records were put in order. */
+  readonly isReordered?: boolean
   /** Two versions of a query can share their state if their signatures are equal. */
   readonly stateSignature: readonly string[]
   /** Fetches and registers the schemas that a record needs. A runner does this itself; a TestDriver does not. */
@@ -152,6 +154,7 @@ export function planSink(
     topology: planning.builder.build(),
     outline: outlineOf(body),
     view,
+    isReordered: timestamp !== undefined && planning.resultTime === undefined,
     stateSignature: flow.stateSignature,
     async prepare(record) {
       await key.open?.({ topic: sink.topic, isKey: true, isWritten: true })

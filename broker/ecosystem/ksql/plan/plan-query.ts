@@ -10,6 +10,7 @@ import { KsqlError } from '../types/ksql-error.ts'
 import { containsType } from '../types/sql-type.ts'
 import { includesExpression, isColumn } from './analyze-joins.ts'
 import { type AnalyzedQuery, analyzeQuery } from './analyze-query.ts'
+import type { TimestampColumn } from './data-source.ts'
 import type { Flow } from './flow.ts'
 import { ORIGIN_COLUMNS, type Outline, shapeOf } from './outline.ts'
 import { planAggregation } from './plan-aggregation.ts'
@@ -37,14 +38,16 @@ export interface QueryBody {
 export function planQueryBody(
   query: Query,
   context: PlanContext,
-  options: { readonly isPersistent: boolean },
+  options: { readonly isPersistent: boolean; readonly timestamp?: TimestampColumn | null },
 ): QueryBody {
   const analyzed = analyzeQuery(query, context, options)
   const { where, partitionBy, tableFunctions, groupBy, having, select } = analyzed
+  const usesColumn = findUsedColumns(analyzed)
   const planning: Planning = {
     builder: new StreamsBuilder(),
     context,
-    usesColumn: findUsedColumns(analyzed),
+    usesColumn,
+    resultTime: findResultTime(analyzed, usesColumn, options.timestamp ?? null),
     needsWholeTables: analyzed.joins.length > 0 || context.properties['auto.offset.reset'] !== 'latest',
     shapes: new Map(),
     readers: [],
@@ -97,6 +100,22 @@ export function compileSelectList(
     }
     return { ...column, ...evaluator }
   })
+}
+
+/** Returns the source's column behind the TIMESTAMP of the result, if the query has no use for the source's own time. */
+function findResultTime(
+  { select, joins, groupBy, names }: AnalyzedQuery,
+  usesColumn: Planning['usesColumn'],
+  timestamp: TimestampColumn | null,
+): TimestampColumn | undefined {
+  const [{ alias, source }] = names.sources
+  if (timestamp === null || joins.length > 0 || groupBy !== null || usesColumn(alias, 'ROWTIME'))
+    return undefined
+  const expression = select.find(({ name }) => name === timestamp.column)?.expression
+  const column = source.columns.find(
+    ({ name, role }) => role !== 'headers' && expression?.kind === 'column' && expression.name === name,
+  )
+  return column && { ...timestamp, column: column.name }
 }
 
 function findUsedColumns({

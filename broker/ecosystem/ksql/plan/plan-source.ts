@@ -3,7 +3,7 @@ import type { KStream, KTable, RecordContext, Serde, StreamsBuilder } from '../.
 import { FORMATS } from '../formats/formats.ts'
 import { formatType, type Row, type SqlValue } from '../types/sql-type.ts'
 import { keyReferencesOf } from './analyze-joins.ts'
-import { columnsOf, type DataSource, readableColumnsOf } from './data-source.ts'
+import { columnsOf, type DataSource, readableColumnsOf, type TimestampColumn } from './data-source.ts'
 import type { Flow } from './flow.ts'
 import { type Shape, shapeOf } from './outline.ts'
 import { columnReference, type PlanContext } from './plan-context.ts'
@@ -17,7 +17,7 @@ import {
   windowOfKey,
   withWindow,
 } from './row-serdes.ts'
-import { compileTimestampColumn } from './timestamp-column.ts'
+import { compileSourceTime } from './timestamp-column.ts'
 
 /** Above 0, a query does not trust where the keys of its sources are, and spreads them over this many partitions itself. */
 export const REPARTITION_SETTING = 'loupe.repartition.sources'
@@ -30,6 +30,8 @@ export interface Planning {
   readonly usesColumn: (alias: string, name: string) => boolean
   /** If true, tables are read from their beginning, also if the query starts with new records. */
   readonly needsWholeTables: boolean
+  /** The column of the only source whose time the result gets. The records are put in the order of that time. */
+  readonly resultTime?: TimestampColumn | undefined
   /** Collects the shapes of the `Outline`. */
   readonly shapes: Map<string, Shape>
   /** Collects the serdes that read topics. */
@@ -57,7 +59,7 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
     value: createSourceSerde(source, 'value', { registry: context.registry, neededColumns }),
   }
   planning.readers.push({ topic: source.topic, ...serdes })
-  const timestamp = compileTimestampColumn(source, context)
+  const timestamp = compileSourceTime(source, context, planning.resultTime)
   const readers = columns.map(({ name }) => createColumnReader(source, name))
   let stream: KStream<Key, Row | null> = builder
     .stream(source.topic, {

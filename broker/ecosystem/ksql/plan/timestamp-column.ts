@@ -5,7 +5,7 @@ import type { Expression } from '../language/ast.ts'
 import { quoteName, suggestName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType, type Row, type SqlValue } from '../types/sql-type.ts'
-import { columnsOf, type DataSource, type SourceColumn } from './data-source.ts'
+import { columnsOf, type DataSource, type SourceColumn, type TimestampColumn } from './data-source.ts'
 import { columnReference, type PlanContext, scopeOf } from './plan-context.ts'
 import { type Key, rowOfKey } from './row-serdes.ts'
 
@@ -38,6 +38,26 @@ export function compileTimestampColumn(source: DataSource, context: PlanContext)
     throw new KsqlError(
       `The timestamp column ${quoteName(name)} is ${timeMs === null ? 'null' : 'too large'}.`,
     )
+  }
+}
+
+/** Like `compileTimestampColumn`, but prefers `resultTime`. A record without that is left to the sink, because a filter may drop it. */
+export function compileSourceTime(
+  source: DataSource,
+  context: PlanContext,
+  resultTime: TimestampColumn | undefined,
+): TimeReader | undefined {
+  const readOwn = compileTimestampColumn(source, context)
+  const readResult = resultTime && compileTimestampColumn({ ...source, timestamp: resultTime }, context)
+  if (readResult === undefined) return readOwn
+  return (key, values, record) => {
+    const ownMs = readOwn?.(key, values, record) ?? record.timestampMs
+    try {
+      const timeMs = readResult(key, values, record)
+      return ownMs >= 0 && timeMs >= 0 ? timeMs : ownMs
+    } catch {
+      return ownMs
+    }
   }
 }
 

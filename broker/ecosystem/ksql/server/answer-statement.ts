@@ -16,6 +16,7 @@ import {
 } from './describe-catalog.ts'
 import type { KsqlServer } from './ksql-server.ts'
 import { list, listSources } from './list-statement.ts'
+import { describeOrderLimits } from './order-limits.ts'
 import { isChange, type ScriptStep } from './script.ts'
 
 const DEFAULT_ASSERT_TIMEOUT_MS = 1_000
@@ -119,10 +120,20 @@ async function changeCatalog(server: KsqlServer, step: ScriptStep): Promise<Answ
     ...execution,
     message,
   })
-  if (!previousIds.has(execution.queryId)) return answer
+  const { catalog } = server.engine
+  const plan = catalog.queries.get(execution.queryId ?? '')?.plan
+  const warnings = plan ? describeOrderLimits(catalog, plan, 'persistent') : []
+  const notes = [
+    ...warnings.map((warning) => `Warning: ${warning}`),
+    ...(previousIds.has(execution.queryId)
+      ? [
+          `The change applies to new records. To process the old ones again, run REPROCESS ${execution.queryId} DELETE TOPIC;`,
+        ]
+      : []),
+  ]
   return {
-    ...answer,
-    message: `${message}. The change applies to new records. To process the old ones again, run REPROCESS ${execution.queryId} DELETE TOPIC;`,
+    entity: { ...answer.entity, warnings: warnings.map((warning) => ({ message: warning })) },
+    message: notes.length === 0 ? message : `${message}. ${notes.join(' ')}`,
   }
 }
 

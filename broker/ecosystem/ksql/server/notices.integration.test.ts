@@ -155,6 +155,18 @@ it('warns of a joined table that lacks versions of its rows, and writes them all
   expect(await ksql(`EXPLAIN ${id};`)).not.toContain(repair)
 })
 
+it('warns at once if a window reads a stream that several queries write', async () => {
+  await ksql(
+    `${declare('north')} ${declare('south')} CREATE STREAM both_ AS SELECT * FROM north; INSERT INTO both_ SELECT * FROM south;`,
+  )
+  const [answer] = JSON.parse(
+    await ksql(
+      'CREATE TABLE hours AS SELECT k, COUNT(*) AS c FROM both_ WINDOW TUMBLING (SIZE 1 HOUR) GROUP BY k;',
+    ),
+  )
+  expect(answer.warnings).toEqual([{ message: expect.stringContaining('Several queries write BOTH_') }])
+})
+
 it('sends final counts from the cache, each row in its own frame', async () => {
   await ksql(declare('votes'))
   for (const n of [1, 1, 1, 2, 2]) await send('votes', 0, n)

@@ -1,10 +1,10 @@
 /** Starts a push query or a pull query. */
 import type { CatalogReader, TablePullPlan } from '../engine/index.ts'
-import { findCachedWriters } from '../engine/table-history.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { KsqlServer } from './ksql-server.ts'
+import { describeOrderLimits } from './order-limits.ts'
 import { ErrorTally } from './processing-log.ts'
-import { describeCachedWriter, describeLosses } from './query-notices.ts'
+import { describeLosses } from './query-notices.ts'
 import { readNumber, toRunOptions } from './query-settings.ts'
 import { MAX_BATCH_ROWS, type ResultRow, type RowSource } from './row-source.ts'
 import { runTopology, type Selection, WaitingRows } from './transient-query.ts'
@@ -62,12 +62,9 @@ export async function openSelect(server: KsqlServer, selection: Selection): Prom
     waiting,
     id: `${onlyFollows ? 'SCALABLE_PUSH_QUERY' : 'transient'}_${number}`,
   })
-  const cachedWriters =
-    toRunOptions(properties).startAt === 'earliest'
-      ? findCachedWriters(catalog, plan.sourceNames, plan.topology)
-      : []
-  const cacheWarnings = cachedWriters.map((writer) => describeCachedWriter(writer, 'push'))
-  return { ...source, warnings: () => [...source.warnings(), ...cacheWarnings, ...upstreamWarnings()] }
+  const limits =
+    toRunOptions(properties).startAt === 'earliest' ? describeOrderLimits(catalog, plan, 'push') : []
+  return { ...source, warnings: () => [...source.warnings(), ...limits, ...upstreamWarnings()] }
 }
 
 /** Returns the queries that fill these sources or write their topics, also indirectly. Each comes after those that feed it. */

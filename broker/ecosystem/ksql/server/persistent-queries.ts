@@ -3,17 +3,17 @@ import { createHash } from 'node:crypto'
 import { delay } from '../../../base/clock.ts'
 import { describeError } from '../../../base/logger.ts'
 import { LATEST_TIMESTAMP } from '../../../client/admin/offsets-admin.ts'
-import type { TopologyDescription } from '../../streams/index.ts'
-import { type RunnerOptions, StreamsRunner } from '../../streams/index.ts'
+import { type RunnerOptions, StreamsRunner, type Topology } from '../../streams/index.ts'
 import { QueryMap } from '../debug/query-map.ts'
 import { QueryWatch, SAMPLE_INTERVAL_MS } from '../debug/query-watch.ts'
 import type { StopReason } from '../engine/engine-environment.ts'
 import type { CatalogReader, PersistentQuery } from '../engine/index.ts'
-import { findCachedWriters } from '../engine/table-history.ts'
 import { KsqlError } from '../types/ksql-error.ts'
+import { describeOrderLimits } from './order-limits.ts'
 import type { ProcessingLog } from './processing-log.ts'
 import { ErrorTally } from './processing-log.ts'
-import { describeCachedWriter, describeFailure, hasMisplacedKeys, toNotices } from './query-notices.ts'
+import { QueryLinks } from './query-links.ts'
+import { describeFailure, hasMisplacedKeys, toNotices } from './query-notices.ts'
 import { toRunOptions } from './query-settings.ts'
 
 const POLL_INTERVAL_MS = 20
@@ -41,7 +41,6 @@ interface Run {
   readonly runner: StreamsRunner | null
   /** Null if the query has no plan. */
   readonly watch: QueryWatch | null
-  readonly topics: Pick<TopologyDescription, 'sourceTopics' | 'sinkTopics'>
   readonly errors: ErrorTally
   rate: { readonly atMs: number; readonly count: number; readonly perSec: number | null }
 }
@@ -64,6 +63,8 @@ const STATES = {
 
 /** The queries of one server. */
 export class PersistentQueries {
+  /** Push queries join them too. */
+  readonly links = new QueryLinks()
   readonly #parts: QueryParts
   readonly #runs = new Map<string, Run>()
 
@@ -85,33 +86,37 @@ export class PersistentQueries {
     const watch =
       query.plan &&
       new QueryWatch(new QueryMap(query.plan, { text: query.sql, sinkName: query.sink }), clock.nowMs())
+    const { plan } = query
+    const replicas = plan === null || isReadOnly ? 1 : await replicationFactor()
+    const createRunner = (topology: Topology, links: Partial<RunnerOptions>) =>
+      new StreamsRunner(topology, {
+        ...shared,
+        ...links,
+        ...toRunOptions(query.properties),
+        applicationId: this.applicationIdOf(query.id),
+        // After a crash, the next server takes the partitions at once. A server that still runs is fenced.
+        instanceId: 'server',
+        replicationFactor: replicas,
+        // A query that is being reset is never started, so no reader may wait for it.
+        isPaused: query.isPaused || query.isBeingReset === true,
+        onDrop: (drop) => {
+          watch?.onDrop(drop)
+          log?.writeDrop(query.id, drop)
+        },
+        onRecordError: (error) => {
+          errors.add(error)
+          log?.write(query.id, error)
+          return 'continue'
+        },
+      })
     const runner =
-      query.plan === null || watch === null || isReadOnly
+      plan === null || isReadOnly
         ? null
-        : new StreamsRunner(query.plan.topology, {
-            ...shared,
-            ...toRunOptions(query.properties),
-            applicationId: this.applicationIdOf(query.id),
-            // After a crash, the next server takes the partitions at once. A server that still runs is fenced.
-            instanceId: 'server',
-            replicationFactor: await replicationFactor(),
-            isPaused: query.isPaused,
-            writersCompleteAtMs: (topic) => this.writersCompleteAtMs(topic, query.id),
-            onDrop: (drop) => {
-              watch.onDrop(drop)
-              log?.writeDrop(query.id, drop)
-            },
-            onRecordError: (error) => {
-              errors.add(error)
-              log?.write(query.id, error)
-              return 'continue'
-            },
-          })
+        : this.links.join(plan.topology, (links) => createRunner(plan.topology, links))
     this.#runs.set(query.id, {
       query,
       runner,
       watch,
-      topics: query.plan?.topology.describe() ?? { sourceTopics: [], sinkTopics: [] },
       errors,
       rate: { atMs: clock.monotonicMs(), count: 0, perSec: null },
     })
@@ -160,25 +165,11 @@ export class PersistentQueries {
     else run?.runner?.resume()
   }
 
-  /** Tells a reader of a topic how far the queries that write it have come. Queries in a cycle do not wait for each other. */
-  writersCompleteAtMs(topic: string, readerId: string): number | null {
-    const runs = [...this.#runs.values()]
-    const fedTopics = new Set(this.#runs.get(readerId)?.topics.sinkTopics)
-    for (const fed of fedTopics)
-      for (const { topics } of runs)
-        if (topics.sourceTopics.includes(fed)) for (const sink of topics.sinkTopics) fedTopics.add(sink)
-    if (fedTopics.has(topic)) return null
-    const times = runs
-      .filter(({ topics, query }) => !query.isBeingReset && topics.sinkTopics.includes(topic))
-      .flatMap(({ runner }) => runner?.completeAtMs() ?? [])
-    return times.length === 0 ? null : Math.min(...times)
-  }
-
   runOf(id: string): Pick<Run, 'runner' | 'watch'> | undefined {
     return this.#runs.get(id)
   }
 
-  statusOf({ id, plan, planError, isBeingReset, sources, properties }: PersistentQuery) {
+  statusOf({ id, plan, planError, isBeingReset, properties }: PersistentQuery) {
     const obstacle = isBeingReset ? `Its state is only partly deleted. Run REPROCESS ${id} again.` : planError
     const run = this.#runs.get(id)
     const runner = run?.runner ?? null
@@ -190,10 +181,7 @@ export class PersistentQueries {
     }
     const { isReadOnly, catalog } = this.#parts
     const notices = toNotices(metrics)
-    const cachedWriters =
-      toRunOptions(properties).startAt === 'earliest'
-        ? findCachedWriters(catalog(), sources, plan?.topology)
-        : []
+    const readsBacklog = plan !== null && toRunOptions(properties).startAt === 'earliest'
     const isActive = runner?.state === 'running' || runner?.state === 'paused'
     return {
       state: obstacle !== null ? 'failed' : STATES[runner?.state ?? (isReadOnly ? 'stopped' : 'created')],
@@ -210,7 +198,7 @@ export class PersistentQueries {
         metrics?.producedCount === 0 && metrics.skippedCount >= Math.max(1, metrics.consumedCount),
       warnings: [
         ...notices.warnings,
-        ...cachedWriters.map((writer) => describeCachedWriter(writer, 'persistent')),
+        ...(readsBacklog ? describeOrderLimits(catalog(), plan, 'persistent') : []),
       ],
       needsReprocessing:
         isBeingReset || runner?.error?.code === 'not-co-partitioned' || hasMisplacedKeys(metrics),

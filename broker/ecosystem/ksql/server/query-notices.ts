@@ -1,7 +1,7 @@
 /** Says why the result of a query can be incomplete, in the words of streaming SQL. */
 import type { RunMetrics, StreamsError } from '../../streams/index.ts'
-import type { PersistentQuery } from '../engine/index.ts'
 import { REPARTITION_SETTING } from '../plan/plan-source.ts'
+import { ORDER_WAIT_SETTING } from './query-settings.ts'
 
 /** Counts start when the query does. */
 export type QueryNotices = Pick<RunMetrics, 'lateCount' | 'skippedCount' | 'warnings' | 'awaitedPartitions'>
@@ -12,11 +12,18 @@ const isAboutPartitioner = (warning: string) => warning.startsWith('The keys of 
 export function toNotices(metrics: RunMetrics | null): QueryNotices {
   const { lateCount = 0, skippedCount = 0, warnings = [], awaitedPartitions = [] } = metrics ?? {}
   const advice = ` REPROCESS does that for a persistent query, and SET '${REPARTITION_SETTING}' = '4' for a new one.`
+  const waitAdvice = ` To wait longer, set ${ORDER_WAIT_SETTING}.`
   return {
     lateCount,
     skippedCount,
     awaitedPartitions,
-    warnings: warnings.map((text) => (isAboutPartitioner(text) ? text + advice : text)),
+    warnings: warnings.map((text) =>
+      isAboutPartitioner(text)
+        ? text + advice
+        : text.startsWith('Newer records stopped')
+          ? text + waitAdvice
+          : text,
+    ),
   }
 }
 
@@ -44,13 +51,4 @@ export function describeLosses(
       : []),
     ...warnings,
   ]
-}
-
-/** The warning for a join on a backlog, about one result of `findCachedWriters`. */
-export function describeCachedWriter({ id, sink }: PersistentQuery, reader: 'persistent' | 'push'): string {
-  const advice =
-    reader === 'persistent'
-      ? `run REPROCESS ${id} DELETE TOPIC`
-      : `create ${sink} after SET 'cache.max.bytes.buffering' = '0'`
-  return `${sink} gets only the last update of a row in each commit, so old records can miss the row that was valid at their time. To get every update, ${advice}.`
 }

@@ -11,11 +11,15 @@ const CHOICES = {
   'processing.guarantee': ['exactly_once_v2', 'exactly_once', 'at_least_once'],
 } as const
 
+/** How long a record waits for a partition that is being filled with history. */
+export const ORDER_WAIT_SETTING = 'loupe.max.order.wait.ms'
+
 const NUMBERS = {
   'commit.interval.ms': { fallback: 100, min: 1, max: 30_000 },
   'cache.max.bytes.buffering': { fallback: 10_000_000, min: 0, max: Number.MAX_SAFE_INTEGER },
   'statestore.cache.max.bytes': { fallback: 10_000_000, min: 0, max: Number.MAX_SAFE_INTEGER },
   'max.task.idle.ms': { fallback: 500, min: -1, max: Number.MAX_SAFE_INTEGER },
+  [ORDER_WAIT_SETTING]: { fallback: 30_000, min: 0, max: Number.MAX_SAFE_INTEGER },
   [REPARTITION_SETTING]: { fallback: 0, min: 0, max: 10_000 },
   /** How long a pull query waits until its table has the records that were written before it. */
   'loupe.pull.catch.up.ms': { fallback: 0, min: 0, max: 60_000 },
@@ -63,6 +67,7 @@ export function toRunOptions(properties: Properties) {
     guarantee: properties['processing.guarantee'] === 'at_least_once' ? 'at-least-once' : 'exactly-once',
     commitIntervalMs: readNumber(properties, 'commit.interval.ms'),
     maxIdleMs: Math.max(0, readNumber(properties, 'max.task.idle.ms')),
+    maxOrderWaitMs: readNumber(properties, ORDER_WAIT_SETTING),
     isCacheEnabled:
       readNumber(properties, 'cache.max.bytes.buffering') *
         readNumber(properties, 'statestore.cache.max.bytes') >

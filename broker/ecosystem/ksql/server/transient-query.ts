@@ -48,21 +48,25 @@ export async function runTopology(
   const { client, runtime, logger } = server.parts
   const errors = new ErrorTally()
   const stopsAtEnd = plan.kind === 'pull-stream'
-  const runner = new StreamsRunner(plan.topology, {
-    client,
-    runtime,
-    logger,
-    applicationId: id,
-    ...toRunOptions(properties),
-    ...((stopsAtEnd || awaitsLog) && { startAt: 'earliest' }),
-    writersCompleteAtMs: (topic) => server.queries.writersCompleteAtMs(topic, id),
-    maxStateBytes: server.maxStateBytes,
-    transient: { stopsAtEnd, waitForReader: () => waiting.whenRoom() },
-    onRecordError: (error) => {
-      errors.add(error)
-      return 'continue'
-    },
-  })
+  const runner = server.queries.links.join(
+    plan.topology,
+    (links) =>
+      new StreamsRunner(plan.topology, {
+        ...links,
+        client,
+        runtime,
+        logger,
+        applicationId: id,
+        ...toRunOptions(properties),
+        ...((stopsAtEnd || awaitsLog) && { startAt: 'earliest' }),
+        maxStateBytes: server.maxStateBytes,
+        transient: { stopsAtEnd, waitForReader: () => waiting.whenRoom() },
+        onRecordError: (error) => {
+          errors.add(error)
+          return 'continue'
+        },
+      }),
+  )
   const stop = () => {
     void runner.stop()
     waiting.close()
