@@ -2,8 +2,9 @@ import { DuckDBInstance } from '@duckdb/node-api'
 import { afterAll, expect, it } from 'vitest'
 import { listSeeds } from '../../../testing/case-counts.ts'
 import { World } from '../../../testing/simulation/world/world.ts'
+import { dryRunCase } from '../testing/dry-run-case.ts'
 import { generateCase, type QueryCase, TOPICS } from '../testing/query-cases.ts'
-import { simulateQueries } from '../testing/simulate-queries.ts'
+import { compile, listWarnings, simulateQueries } from '../testing/simulate-queries.ts'
 
 const instance = await DuckDBInstance.create(':memory:', { threads: '1' })
 const database = await instance.connect()
@@ -22,11 +23,18 @@ async function runBatch({ loads, batch }: QueryCase): Promise<string[]> {
     .sort()
 }
 
-it.each(listSeeds(6))('gives the result of DuckDB (seed %i)', async (seed) => {
+it.for(listSeeds(6))('gives the result of DuckDB (seed %i)', async (seed, { skip }) => {
   const world = new World(seed)
   const queryCase = generateCase(world.dice.fork())
+  const engine = await compile(queryCase)
+  const [warning] = listWarnings(engine)
+  if (warning !== undefined) skip(`the statement has warned: ${warning}`)
   const expectedRows = await runBatch(queryCase)
-  expect(await simulateQueries(world, queryCase, expectedRows), queryCase.statements.join(';\n')).toEqual(
-    expectedRows,
-  )
+  const text = queryCase.statements.join(';\n')
+  if (queryCase.statements.length === 1)
+    expect(dryRunCase(engine, queryCase, world.director.nowMs()), `dry run of ${text}`).toEqual(expectedRows)
+  const onBacklog = await simulateQueries(world, queryCase, { expectedRows, isLive: false })
+  expect(onBacklog, `backlog of ${text}`).toEqual(expectedRows)
+  const live = await simulateQueries(new World(seed), queryCase, { expectedRows, isLive: true })
+  expect(live, `live ${text}`).toEqual(expectedRows)
 })

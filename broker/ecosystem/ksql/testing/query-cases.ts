@@ -6,6 +6,8 @@ export const TOPICS = ['a', 'b', 't', 'u'] as const
 
 /** Some hours before the clock of the simulation. */
 const START_MS = 1_799_980_000_000
+/** Half an hour after it. A broker accepts up to an hour. */
+const FUTURE_MS = 1_800_001_800_000
 /** Times and durations are multiples of this, so that many records tie, or lie exactly on the edge of a window. */
 const TICK_MS = 1_000
 
@@ -24,9 +26,18 @@ interface Queries {
   readonly batch: string
 }
 
-/** One case. The second load is written while the queries run. */
+/** One case. No load has a record that is older than the grace period allows after the loads before it. */
 export interface QueryCase extends Queries {
-  readonly loads: readonly [readonly CaseRow[], readonly CaseRow[]]
+  readonly loads: readonly (readonly CaseRow[])[]
+  readonly partitionCount: number
+  /** Where the time of the stream `a` is. If it is a column, the records have the time of their writing. */
+  readonly timeIn: 'record' | 'source column' | 'result column'
+}
+
+/** One record that is far ahead of those around it: in the future, or still in the past. */
+interface Outlier {
+  readonly topic: CaseRow['topic']
+  readonly isFuture: boolean
 }
 
 /** Returns the case of a seed. */
@@ -35,60 +46,72 @@ export function generateCase(dice: Dice): QueryCase {
     'window',
     'window',
     'join',
-    'join',
+    'lookup',
     'lookup',
     'tables',
     'two steps',
-    'chain',
-    'chain',
+    'join first',
   ])
-  const usesTable = shape === 'lookup' || (['two steps', 'chain'].includes(shape) && dice.chance(0.5))
-  const graceMs = usesTable ? 0 : dice.pick([0, 2, 9]) * TICK_MS
-  const loads = generateLoads(dice, graceMs)
-  if (shape === 'window')
-    return {
-      loads,
-      ...windowOver(dice, {
-        graceMs,
-        from: 'a',
-        batchFrom: 'a',
-        key: dice.pick(['a.id', 'a.g']),
-        mayBeFinal: true,
-      }),
-    }
-  if (shape === 'tables') return { loads, ...joinTables(dice) }
+  const graceMs = dice.pick([0, 2, 9]) * TICK_MS
+  const partitionCount = dice.pick([1, 2, 4, 4, 6])
+  const timeIn =
+    shape === 'tables'
+      ? 'record'
+      : dice.pick(['record', 'record', 'record', 'source column', 'result column'] as const)
+  const base = { partitionCount, timeIn }
+  if (shape === 'tables') return { ...base, loads: generateLoads(dice, graceMs, []), ...joinTables(dice) }
+  const chain = rekey(dice, timeIn)
+  const from = `${chain.name} a`
+  const outliers: Outlier[] = []
+  // In a single partition, a record from the future makes the following ones late, as in Kafka Streams.
+  const maySkip = partitionCount > 1 && dice.chance(0.4)
+  const finish = (statements: readonly string[], { statements: last, batch }: Queries): QueryCase => ({
+    ...base,
+    loads: generateLoads(dice, graceMs, outliers),
+    statements: [...chain.statements, ...statements, ...last],
+    batch,
+  })
+  if (shape === 'window') {
+    const key = chain.statements.length > 0 ? 'a.g' : dice.pick(['a.id', 'a.g'])
+    if (maySkip && key === 'a.g') outliers.push({ topic: 'a', isFuture: true })
+    return finish([], windowOver(dice, { graceMs, from, batchFrom: 'a', key, mayBeFinal: true }))
+  }
+  const usesTable = shape === 'lookup' || (shape !== 'join' && dice.chance(0.6))
   const type = shape === 'join' ? dice.pick(['INNER', 'LEFT', 'FULL OUTER']) : dice.pick(['INNER', 'LEFT'])
-  const join = usesTable ? lookUp(dice, type) : joinStreams(dice, type, graceMs)
-  const pairs = {
-    statements: [`CREATE STREAM result AS SELECT ${join.key}, a.v AS v, o.v AS w FROM ${join.from}`],
-    batch: `SELECT a.v, o.v FROM ${join.batchFrom}`,
-  }
-  if (shape === 'lookup' && dice.chance(0.5)) {
-    const statements = [
-      'CREATE TABLE middle AS SELECT * FROM t',
-      ...pairs.statements.map((sql) => sql.replace('JOIN t', 'JOIN middle')),
-    ]
-    return { loads, statements, batch: pairs.batch }
-  }
-  if (shape === 'join' || shape === 'lookup') return { loads, ...pairs }
+  const join = usesTable ? lookUp(dice, { type, from }) : joinStreams(dice, { type, from, graceMs })
+  if (maySkip && type !== 'FULL OUTER' && !usesTable) outliers.push({ topic: 'b', isFuture: true })
+  if (join.takesEarlyRows && dice.chance(0.5)) outliers.push({ topic: 't', isFuture: dice.chance(0.5) })
+  if (shape === 'join' || shape === 'lookup')
+    return finish(join.statements, {
+      statements: [`CREATE STREAM result AS SELECT ${join.key}, a.v AS v, o.v AS w FROM ${join.from}`],
+      batch: `SELECT a.v, o.v FROM ${join.batchFrom}`,
+    })
   // A record without a partner has no o.g.
   const key = type === 'INNER' ? 'o.g' : 'a.g'
   const batchFrom = `(SELECT ${key}, a.v, greatest(a.ts, o.ts) AS ts FROM ${join.batchFrom})`
   if (shape === 'two steps')
-    return { loads, ...windowOver(dice, { graceMs, from: join.from, batchFrom, key }) }
-  const isJoinFirst = dice.chance(0.4)
-  const first = isJoinFirst
-    ? `SELECT ${join.key}, ${key} + '' AS g, a.v AS v FROM ${join.from}`
-    : `SELECT id, g, v FROM a PARTITION BY ${dice.pick(['g', 'v'])}`
-  const second =
-    isJoinFirst || dice.chance(0.5)
-      ? windowOver(dice, { graceMs, from: 'a', batchFrom: isJoinFirst ? batchFrom : 'a', key: 'a.g' })
-      : pairs
-  const statements = [
-    `CREATE STREAM middle AS ${first}`,
-    ...second.statements.map((sql) => sql.replace('FROM a', 'FROM middle a')),
-  ]
-  return { loads, statements, batch: second.batch }
+    return finish(join.statements, windowOver(dice, { graceMs, from: join.from, batchFrom, key }))
+  return finish(
+    [
+      ...join.statements,
+      `CREATE STREAM joined AS SELECT ${join.key} AS k0, ${key} + '' AS g, a.v AS v FROM ${join.from}`,
+    ],
+    windowOver(dice, { graceMs, from: 'joined a', batchFrom, key: 'a.g' }),
+  )
+}
+
+/** Sends the stream `a` through up to two queries that change its key or its time. */
+function rekey(dice: Dice, timeIn: QueryCase['timeIn']) {
+  const count = dice.pick([timeIn === 'result column' ? 1 : 0, timeIn === 'result column' ? 1 : 0, 1, 2])
+  const names = ['a', 'first', 'second'].slice(0, count + 1)
+  const statements = names.slice(1).map((name, index) => {
+    const setsTime = index === 0 && timeIn === 'result column'
+    // A time that is computed cannot order the records, so its readers must warn.
+    const time = setsTime && dice.chance(0.1) ? 'ts + 0 AS ts' : 'ts'
+    return `CREATE STREAM ${name} ${setsTime ? "WITH (TIMESTAMP='ts')" : ''} AS SELECT id, g, v, ${time} FROM ${names[index]}
+      PARTITION BY ${dice.pick(['g', 'v', 'id'])}`
+  })
+  return { statements, name: names.at(-1) ?? 'a' }
 }
 
 interface WindowInput {
@@ -124,24 +147,47 @@ function windowOver(dice: Dice, { graceMs, from, batchFrom, key, mayBeFinal = fa
   }
 }
 
-function joinStreams(dice: Dice, type: string, graceMs: number) {
+interface JoinInput {
+  readonly type: string
+  /** The stream, with the alias `a`. */
+  readonly from: string
+}
+
+function joinStreams(dice: Dice, { type, from, graceMs }: JoinInput & { readonly graceMs: number }) {
   const key = dice.pick(['a.id', 'a.g'])
   const on = `ON ${key} = ${dice.pick(['o.id', 'o.g'])}`
   const withinMs = dice.pick([1, 4, 12]) * TICK_MS
   return {
+    statements: [],
+    takesEarlyRows: false,
     key: type === 'FULL OUTER' ? 'ROWKEY' : key,
-    from: `a ${type} JOIN b o WITHIN ${withinMs} MILLISECONDS GRACE PERIOD ${graceMs} MILLISECONDS ${on}`,
+    from: `${from} ${type} JOIN b o WITHIN ${withinMs} MILLISECONDS GRACE PERIOD ${graceMs} MILLISECONDS ${on}`,
     batchFrom: `a ${type} JOIN b o ${on} AND abs(a.ts - o.ts) <= ${withinMs}`,
   }
 }
 
-function lookUp(dice: Dice, type: string) {
+/** Looks up the table `t`, a copy of it, or its join with `u`. */
+function lookUp(dice: Dice, { type, from }: JoinInput) {
   const key = dice.pick(['a.id', 'a.g'])
-  const versions = '(SELECT *, lead(ts, 1, 9e15::BIGINT) OVER (PARTITION BY id ORDER BY v) AS until FROM t)'
+  const later = 'OVER (PARTITION BY id ORDER BY v ROWS BETWEEN 1 FOLLOWING AND UNBOUNDED FOLLOWING)'
+  const rowAt = (table: string, id: string) =>
+    `JOIN (SELECT *, coalesce(min(ts) ${later}, 9e15::BIGINT) AS until FROM ${table}) ${table}
+     ON ${id} = ${table}.id AND a.ts >= ${table}.ts AND a.ts < ${table}.until AND ${table}.g IS NOT NULL`
+  const kind = dice.pick(['t', 't', 'copy', 't.id', 't.g', 't.g'])
+  const isJoined = kind.startsWith('t.')
+  const innerType = dice.pick(['INNER', 'LEFT'])
+  const value = isJoined ? 't.v * 10000 + COALESCE(u.v, 0)' : 't.v'
+  const select = isJoined
+    ? `t.id AS id, t.g AS g, ${value} AS v FROM t ${innerType} JOIN u ON ${kind} = u.id`
+    : '* FROM t'
+  const rows = `SELECT a.v AS of_v, t.g, ${value} AS v, 0 AS ts FROM a ${rowAt('t', key)} ${isJoined ? `${innerType} ${rowAt('u', kind)}` : ''}`
   return {
+    statements: kind === 't' ? [] : [`CREATE TABLE derived AS SELECT ${select}`],
+    // A joined row has the later time of its two sides, so one that is early hides the updates of the other side.
+    takesEarlyRows: !isJoined,
     key,
-    from: `a ${type} JOIN t o ON ${key} = o.id`,
-    batchFrom: `a ${type} JOIN ${versions} o ON ${key} = o.id AND a.ts >= o.ts AND a.ts < o.until AND o.g IS NOT NULL`,
+    from: `${from} ${type} JOIN ${kind === 't' ? 't' : 'derived'} o ON ${key} = o.id`,
+    batchFrom: `a ${type} JOIN (${rows}) o ON a.v = o.of_v`,
   }
 }
 
@@ -164,7 +210,7 @@ function joinTables(dice: Dice): Queries {
 }
 
 /** Streams are out of order by up to the grace period. Few keys leave partitions empty, and low keys are more frequent. */
-function generateLoads(dice: Dice, graceMs: number): QueryCase['loads'] {
+function generateLoads(dice: Dice, graceMs: number, outliers: readonly Outlier[]): QueryCase['loads'] {
   const keys = Array.from({ length: dice.pick([2, 5, 12]) }, (_, index) => `k${index}`)
   const pickKey = () => `k${dice.below(1 + dice.below(keys.length))}`
   let nowMs = START_MS
@@ -179,10 +225,22 @@ function generateLoads(dice: Dice, graceMs: number): QueryCase['loads'] {
       return { topic, id: pickKey(), g: isTable && dice.chance(0.1) ? null : pickKey(), v: v++, ts }
     })
   }
-  const count = dice.pick([60, 300, 600])
-  const first = generate(dice.pick([0, count]))
-  const second = generate(count)
-  for (const topic of ['a', 'b'] as const)
-    for (const id of keys) second.push({ topic, id, g: id, v: -v++, ts: nowMs + 500 * TICK_MS })
-  return dice.chance(0.5) ? [first, second] : [[...first, ...second], []]
+  const loadCount = dice.pick([1, 2, 5])
+  const count = dice.pick([60, 300, 600]) / loadCount
+  const loads = Array.from({ length: loadCount }, () => generate(count))
+  for (const { topic, isFuture } of outliers) {
+    const load = dice.pick(loads)
+    const index = load.findIndex((row, place) => row.topic === topic && place >= dice.below(count))
+    const row = load[index]
+    if (row !== undefined)
+      load[index] = {
+        ...row,
+        v: topic === 't' ? row.v : -v++,
+        ts: isFuture ? FUTURE_MS : row.ts + 200 * TICK_MS,
+      }
+  }
+  const closers = (['a', 'b'] as const).flatMap((topic) =>
+    keys.map((id) => ({ topic, id, g: id, v: -v++, ts: nowMs + 500 * TICK_MS })),
+  )
+  return [...loads, closers]
 }

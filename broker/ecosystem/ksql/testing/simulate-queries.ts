@@ -1,5 +1,5 @@
 /** Runs a generated case on the real runner and real brokers, under virtual time, with slow links, kills and a second process. */
-import type { KafkaClient } from '../../../client/index.ts'
+import type { KafkaClient, Producer } from '../../../client/index.ts'
 import { findUnhealthyPart } from '../../../testing/simulation/checks/final-checks.ts'
 import { chooseScenario } from '../../../testing/simulation/scenario.ts'
 import { SimulatedCluster } from '../../../testing/simulation/simulated-cluster.ts'
@@ -11,21 +11,25 @@ import type { Properties } from '../engine/index.ts'
 import { isCatalogStatement, KsqlEngine, MemoryCluster } from '../engine/index.ts'
 import { parseStatement } from '../language/parse-statement.ts'
 import { REPARTITION_SETTING } from '../plan/plan-source.ts'
+import { describeOrderLimits } from '../server/order-limits.ts'
+import { QueryLinks } from '../server/query-links.ts'
 import { type CaseRow, type QueryCase, TOPICS } from './query-cases.ts'
 
-const MAX_RUN_MS = 300_000
+const MAX_RUN_MS = 120_000
+/** The timestamp of records whose time is a column. */
+const UPLOAD_MS = 1_799_999_000_000
 /** After the expected result has appeared, this much time is left for a wrong row to follow. */
 const AFTERMATH_MS = 700
 
-/** Returns the sorted rows of the result, once they are the expected ones or the time is over. */
+/** Returns the sorted rows of the result, once they are the expected ones or the time is over. Live, the queries start before their input. */
 export async function simulateQueries(
   world: World,
   queryCase: QueryCase,
-  expectedRows: readonly string[],
+  { expectedRows, isLive }: { readonly expectedRows: readonly string[]; readonly isLive: boolean },
 ): Promise<string[]> {
   const scenario = {
     ...chooseScenario(world.dice.fork()),
-    brokerCount: 3,
+    brokerCount: world.dice.pick([1, 1, 2]),
     controllerCount: 1,
     isCombined: true,
     storage: 'keep',
@@ -33,9 +37,9 @@ export async function simulateQueries(
     replicaFetchBytes: 1_000_000,
   } as const
   const cluster = new SimulatedCluster(world, scenario)
-  const partitionCount = world.dice.pick([1, 2, 4, 4, 6])
+  const { partitionCount } = queryCase
   const isScattered = world.dice.chance(0.15)
-  const topologies = await compile(queryCase, partitionCount, isScattered ? { [REPARTITION_SETTING]: 3 } : {})
+  const topologies = listQueries(await compile(queryCase, isScattered ? { [REPARTITION_SETTING]: 3 } : {}))
   let rows: string[] | null = null
   world.director.spawn(async () => {
     for (const node of cluster.nodes) node.start()
@@ -52,17 +56,17 @@ export async function simulateQueries(
     await client.admin.createTopics(
       [...names].map((name) => ({ name, partitionCount, replicationFactor: 1 })),
     )
-    const [first = [], second = []] = queryCase.loads.map((load) =>
-      load.filter(({ topic }) => names.has(topic)),
-    )
-    await write(client, first, isScattered ? partitionCount : null)
+    const loads = queryCase.loads.map((load) => load.filter(({ topic }) => names.has(topic)))
+    const writing = { ...queryCase, isScattered, isTransactional: world.dice.chance(0.25) }
+    if (!isLive) await write(client, loads.flat(), writing)
+    const writeLive = async () => {
+      for (const load of isLive ? loads : []) {
+        await world.director.sleep(world.dice.below(1_500))
+        await write(client, load, writing)
+      }
+    }
     const machines = createMachines(cluster, topologies)
-    await Promise.all([
-      world.director
-        .sleep(world.dice.below(2_500))
-        .then(() => write(client, second, isScattered ? partitionCount : null)),
-      ...machines.map(({ disturb }) => disturb()),
-    ])
+    await Promise.all([writeLive(), ...machines.map(({ disturb }) => disturb())])
     const result = await readResult(world, client, {
       expectedRows,
       isTable: queryCase.statements.at(-1)?.startsWith('CREATE TABLE') === true,
@@ -85,45 +89,84 @@ interface CompiledQuery {
   readonly mayCache: boolean
 }
 
-async function compile(
-  { statements }: QueryCase,
-  partitionCount: number,
-  properties: Properties,
-): Promise<CompiledQuery[]> {
+/** Returns an engine that has the sources and the queries of a case. */
+export async function compile(
+  { statements, partitionCount, timeIn }: QueryCase,
+  properties: Properties = {},
+): Promise<KsqlEngine> {
   const engine = new KsqlEngine(new MemoryCluster())
   const sources = TOPICS.map(
     (
       name,
-    ) => `CREATE ${name < 't' ? `STREAM ${name} (id STRING` : `TABLE ${name} (id STRING PRIMARY`} KEY, g STRING, v INT)
-      WITH (KAFKA_TOPIC='${name}', VALUE_FORMAT='JSON', PARTITIONS=${partitionCount})`,
+    ) => `CREATE ${name < 't' ? `STREAM ${name} (id STRING` : `TABLE ${name} (id STRING PRIMARY`} KEY, g STRING, v INT, ts BIGINT)
+      WITH (KAFKA_TOPIC='${name}', VALUE_FORMAT='JSON', PARTITIONS=${partitionCount}
+      ${name === 'a' && timeIn === 'source column' ? ", TIMESTAMP='ts'" : ''})`,
   )
   for (const { statement, text } of [...sources, ...statements].map((sql) => parseStatement(sql)))
     if (isCatalogStatement(statement)) await engine.execute({ statement, text }, properties)
-  return [...engine.catalog.queries.values()].flatMap((query) =>
+  return engine
+}
+
+/** Returns what the statements have said about the limits of their order. */
+export function listWarnings({ catalog }: KsqlEngine): string[] {
+  return [...catalog.queries.values()].flatMap(({ plan }) =>
+    plan === null ? [] : describeOrderLimits(catalog, plan, 'persistent'),
+  )
+}
+
+/** Returns the record of a row. */
+export function toRecord({ topic, id, g, v, ts }: CaseRow, timeIn: QueryCase['timeIn']) {
+  return {
+    topic,
+    key: Buffer.from(id),
+    value: g === null ? null : Buffer.from(JSON.stringify({ g, v, ts })),
+    timestampMs: topic === 'a' && timeIn !== 'record' ? UPLOAD_MS : ts,
+  }
+}
+
+function listQueries({ catalog }: KsqlEngine): CompiledQuery[] {
+  return [...catalog.queries.values()].flatMap((query) =>
     query.plan === null
       ? []
       : { topology: query.plan.topology, mayCache: query.properties['cache.max.bytes.buffering'] !== 0 },
   )
 }
 
-/** Small batches let the size of a fetch matter. With `scatterCount`, the partitions of the streams have nothing to do with their keys. */
-async function write(
-  client: KafkaClient,
-  rows: readonly CaseRow[],
-  scatterCount: number | null,
-): Promise<void> {
-  const producer = client.producer({ batchBytes: 600 })
-  await Promise.all(
-    rows.map(({ topic, id, g, v, ts }) =>
-      producer.send({
-        topic,
-        key: Buffer.from(id),
-        value: g === null ? null : Buffer.from(JSON.stringify({ g, v })),
-        timestampMs: ts,
-        ...(scatterCount !== null && topic < 't' && { partition: Math.abs(v) % scatterCount }),
-      }),
-    ),
+interface Writing extends Pick<QueryCase, 'partitionCount' | 'timeIn'> {
+  /** If true, the partitions of the streams have nothing to do with their keys. */
+  readonly isScattered: boolean
+  /** If true, an aborted transaction with other times comes first. */
+  readonly isTransactional: boolean
+}
+
+/** Small batches let the size of a fetch matter. */
+async function write(client: KafkaClient, rows: readonly CaseRow[], writing: Writing): Promise<void> {
+  const sendAll = (producer: Pick<Producer, 'send'>, all: readonly CaseRow[]) =>
+    Promise.all(
+      all.map((row) =>
+        producer.send({
+          ...toRecord(row, writing.timeIn),
+          ...(writing.isScattered &&
+            row.topic < 't' && { partition: Math.abs(row.v) % writing.partitionCount }),
+        }),
+      ),
+    )
+  if (!writing.isTransactional) {
+    const producer = client.producer({ batchBytes: 600 })
+    await sendAll(producer, rows)
+    return producer.close()
+  }
+  const producer = client.transactionalProducer({ batchBytes: 600, transactionalId: 'input' })
+  await producer.init()
+  await producer.begin()
+  await sendAll(
+    producer,
+    rows.slice(0, 20).map((row) => ({ ...row, ts: row.ts + 900_000 })),
   )
+  await producer.abort()
+  await producer.begin()
+  await sendAll(producer, rows)
+  await producer.commit()
   await producer.close()
 }
 
@@ -155,21 +198,24 @@ function createMachines(cluster: SimulatedCluster, topologies: readonly Compiled
       const openConsumer = client.consumer.bind(client)
       const partitionFetchMaxBytes = dice.pick([700, 700, 3_000, 1_000_000])
       client.consumer = (consumerOptions) => openConsumer({ ...consumerOptions, partitionFetchMaxBytes })
-      runners = topologies.map(
-        ({ topology, mayCache }, index) =>
-          new StreamsRunner(topology, {
-            ...options,
-            // Nothing reads the last query, so a user may turn its cache on.
-            isCacheEnabled: options.isCacheEnabled && (mayCache || index === topologies.length - 1),
-            client,
-            applicationId: `query-${index}`,
-            instanceId: host,
-            runtime: { clock: owner, random: owner.dice, disk: disk.viewOf(owner) },
-            logger: world.loggerOf(owner),
-            writersCompleteAtMs: (topic) =>
-              topic === 'MIDDLE' ? (runners[0]?.completeAtMs() ?? null) : null,
-            onStateChange: (_, error) => error && owner.onUncaught(error),
-          }),
+      const links = new QueryLinks()
+      runners = topologies.map(({ topology, mayCache }, index) =>
+        links.join(
+          topology,
+          (linkOptions) =>
+            new StreamsRunner(topology, {
+              ...options,
+              ...linkOptions,
+              // Nothing reads the last query, so a user may turn its cache on.
+              isCacheEnabled: options.isCacheEnabled && (mayCache || index === topologies.length - 1),
+              client,
+              applicationId: `query-${index}`,
+              instanceId: host,
+              runtime: { clock: owner, random: owner.dice, disk: disk.viewOf(owner) },
+              logger: world.loggerOf(owner),
+              onStateChange: (_, error) => error && owner.onUncaught(error),
+            }),
+        ),
       )
       await Promise.all(runners.map((runner) => runner.start()))
       await new Promise(() => {})
