@@ -11,7 +11,7 @@ import { CACHE_FOLDER, fetchAndBuild, findUnavailableReason, javaCommand } from 
 import { externalPackages } from '../scripts/entries.ts'
 import { type Metric, median } from './metric.ts'
 import { writeEvents } from './streams/events.ts'
-import { QUERIES, type QueryName } from './streams/queries.ts'
+import { LIVE_QUERIES, QUERIES, type QueryName } from './streams/queries.ts'
 import { QueryProcess, type Round, summarizeResult } from './streams/query-process.ts'
 
 const EVENT_COUNT = Number(process.env['LOUPE_STREAMS_EVENTS'] ?? 2_000_000)
@@ -73,6 +73,7 @@ export async function run(): Promise<readonly Metric[] | null> {
       value: geometricMean,
       budget: 1.5,
     })
+    metrics.push(...(await compareLatency(client, commands)))
     return names.includes('q5') ? [...metrics, ...(await measureGrowth(client, commands.loupe))] : metrics
   } finally {
     await client.close()
@@ -120,6 +121,27 @@ async function measure(client: KafkaClient, command: Command, name: QueryName) {
     const { topics } = await client.metadata({ fresh: true })
     await client.admin.deleteTopics([...topics.keys()].filter((topic) => topic.startsWith(id)))
   }
+}
+
+async function compareLatency(
+  client: KafkaClient,
+  commands: Record<'java' | 'loupe', Command>,
+): Promise<Metric[]> {
+  const metrics: Metric[] = []
+  for (const name of ['rekey', 'count'] as const) {
+    const measureMs = async (peer: keyof typeof commands) => {
+      const worker = new QueryProcess(client, commands[peer])
+      return median(await worker.measureLatency(name, `${peer}-${name}`).finally(() => worker.close()))
+    }
+    const javaMs = await measureMs('java')
+    const loupeMs = await measureMs('loupe')
+    metrics.push(
+      { metric: `${LIVE_QUERIES[name].title}: median latency, Loupe`, unit: 'ms', value: loupeMs },
+      { metric: '  Java', unit: 'ms', value: javaMs },
+      { metric: '  ratio', unit: '×', value: loupeMs / javaMs, budget: 1 },
+    )
+  }
+  return metrics
 }
 
 async function measureGrowth(client: KafkaClient, command: Command): Promise<Metric[]> {

@@ -63,16 +63,32 @@ export const QUERIES = {
   },
 } as const
 
+/** These run without the cache, on the topics with the prefix `LIVE_PREFIX`. */
+export const LIVE_QUERIES = {
+  rekey: {
+    title: 're-key',
+    kind: 'STREAM',
+    sql: 'SELECT bidder, price FROM bids PARTITION BY bidder',
+  },
+  count: {
+    title: 'count',
+    kind: 'TABLE',
+    sql: 'SELECT bidder, COUNT(*) AS total FROM bids GROUP BY bidder',
+  },
+} as const
+export const LIVE_PREFIX = 'live-'
+
 export type QueryName = keyof typeof QUERIES
+export type LiveQueryName = keyof typeof LIVE_QUERIES
 
 /** Returns the statements for a query. The names of the source topics start with `prefix`. */
 export function statementsFor(
-  name: QueryName,
+  name: QueryName | LiveQueryName,
   { prefix, sink }: { readonly prefix: string; readonly sink: string },
 ): string[] {
   const topic = (topicName: string) => `WITH (KAFKA_TOPIC='${prefix}${topicName}', VALUE_FORMAT='JSON')`
   const auction = 'item STRING, seller BIGINT, reserve BIGINT, description STRING'
-  const { kind, sql } = QUERIES[name]
+  const { kind, sql } = { ...QUERIES, ...LIVE_QUERIES }[name]
   return [
     `CREATE STREAM persons (id BIGINT KEY, name STRING, email STRING, city STRING) ${topic('persons')};`,
     `CREATE STREAM auctions (id BIGINT KEY, ${auction}) ${topic('auctions')};`,

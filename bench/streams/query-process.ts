@@ -8,10 +8,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
 import type { KafkaClient } from '#broker'
 import { PARTITION_COUNT } from './events.ts'
-import { QUERIES, type QueryName } from './queries.ts'
+import { LIVE_PREFIX, type LiveQueryName, QUERIES, type QueryName } from './queries.ts'
 
 const CHECK_INTERVAL_MS = 25
 const ROUND_TIMEOUT_MS = 600_000
+const LIVE_INTERVAL_MS = 100
+/** As many records come before these, to warm up. */
+const LIVE_RECORD_COUNT = 100
 /** The unit of the CPU times in `/proc`. */
 const TICK_MS = 10
 
@@ -75,6 +78,55 @@ export class QueryProcess {
     const stateBytes = Number((await this.#readLine('stopped')).split(' ')[1])
     const inputCount = (await this.#endOffsets(sources)).reduce((sum, { offset }) => sum + offset, 0)
     return { inputCount, startMs: runningAtMs - requestedAtMs, durationMs, cpuMs, firstResultMs, stateBytes }
+  }
+
+  /** Returns the times from sending a bid to reading its committed result. The first partition gets no bids. */
+  async measureLatency(name: LiveQueryName, id: string): Promise<number[]> {
+    const client = this.#client
+    const prefix = `${LIVE_PREFIX}${id}-`
+    await client.admin.createTopics(
+      [id, `${prefix}bids`].map((topic) => ({
+        name: topic,
+        partitionCount: PARTITION_COUNT,
+        replicationFactor: 1,
+      })),
+    )
+    this.#child.stdin.write(`${name} ${id} ${prefix}\n`)
+    await this.#readLine('running')
+    const producer = client.producer({ lingerMs: 0 })
+    const consumer = client.consumer({ isolation: 'readCommitted' })
+    consumer.assign(
+      Array.from({ length: PARTITION_COUNT }, (_, partition) => ({
+        topic: id,
+        partition,
+        offset: 'earliest',
+      })),
+    )
+    const send = async () => {
+      for (let count = 0; count < 2 * LIVE_RECORD_COUNT; count += 1) {
+        const value = Buffer.from(JSON.stringify({ bidder: count, price: 1, url: '', extra: '' }))
+        const partition = 1 + (count % (PARTITION_COUNT - 1))
+        const record = {
+          topic: `${prefix}bids`,
+          partition,
+          key: Buffer.alloc(8),
+          value,
+          timestampMs: Date.now(),
+        }
+        await Promise.all([producer.send(record), sleep(LIVE_INTERVAL_MS)])
+      }
+    }
+    const sending = send()
+    const latenciesMs: number[] = []
+    // Each bidder bids once, so a result has the timestamp of its bid.
+    for (const signal = AbortSignal.timeout(ROUND_TIMEOUT_MS); latenciesMs.length < 2 * LIVE_RECORD_COUNT; )
+      for (const { timestampMs } of await consumer.poll({ signal }))
+        latenciesMs.push(Date.now() - Number(timestampMs))
+    await sending
+    await Promise.all([producer.close(), consumer.close()])
+    this.#child.stdin.write('stop\n')
+    await this.#readLine('stopped')
+    return latenciesMs.slice(LIVE_RECORD_COUNT)
   }
 
   async close(): Promise<void> {

@@ -6,7 +6,7 @@ import readline from 'node:readline'
 import { isCatalogStatement, KsqlEngine, MemoryCluster } from '../../broker/ecosystem/ksql/engine/index.ts'
 import { parseStatement } from '../../broker/ecosystem/ksql/language/parse-statement.ts'
 import { KafkaStreams, type Topology } from '../../broker/streams-library.ts'
-import { type QueryName, statementsFor } from './queries.ts'
+import { LIVE_PREFIX, type QueryName, statementsFor } from './queries.ts'
 
 let streams: KafkaStreams | null = null
 for await (const line of readline.createInterface({ input: process.stdin })) {
@@ -24,6 +24,7 @@ for await (const line of readline.createInterface({ input: process.stdin })) {
     {
       applicationId,
       instanceId: 'bench',
+      isCacheEnabled: !prefix.startsWith(LIVE_PREFIX),
       bootstrapServers: process.argv[2] ?? '',
       onStateChange: (state, error) => {
         if (error !== null) throw error

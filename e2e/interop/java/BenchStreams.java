@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.*;
 
@@ -40,6 +41,7 @@ public class BenchStreams {
       var words = line.split(" ");
       var config = Check.config(args[0], "application.id", words[1], "group.instance.id", "bench", "state.dir", args[1],
           "processing.guarantee", "exactly_once_v2", "commit.interval.ms", "100",
+          "statestore.cache.max.bytes", words[2].startsWith("live-") ? "0" : "10485760",
           "dsl.store.suppliers.class", "org.apache.kafka.streams.state.BuiltInDslStoreSuppliers$InMemoryDslStoreSuppliers");
       var builder = new StreamsBuilder();
       define(builder, words[0], words[2], words[1]);
@@ -73,6 +75,8 @@ public class BenchStreams {
     var windowed = new WindowedSerdes.TimeWindowedSerde<>(LONG, WINDOW.toMillis());
     switch (query) {
       case "q1" -> bids.mapValues(bid -> new Converted(bid.bidder, bid.price * 908 / 1000, bid.extra)).to(sink, Produced.with(LONG, json(Converted.class)));
+      case "rekey" -> bids.map((id, bid) -> KeyValue.pair(bid.bidder, new Price(bid.price))).to(sink, Produced.with(LONG, json(Price.class)));
+      case "count" -> writeTotals(bids.mapValues(Bid::bidder).groupBy((id, bidder) -> bidder, Grouped.with(LONG, LONG)).count(), LONG, sink);
       case "q2" -> bids.filter((id, bid) -> bid.price % 123 == 0).mapValues(bid -> new Price(bid.price)).to(sink, Produced.with(LONG, json(Price.class)));
       case "q5" -> writeTotals(bids.groupByKey().windowedBy(TimeWindows.ofSizeWithNoGrace(WINDOW).advanceBy(Duration.ofSeconds(2))).count(), windowed, sink);
       case "q7" -> writeTotals(bids.mapValues(Bid::price).groupByKey(Grouped.with(LONG, LONG)).windowedBy(TimeWindows.ofSizeWithNoGrace(WINDOW)).reduce(Math::max), windowed, sink);
