@@ -46,9 +46,11 @@ export function writeCommandFolder(
   }
   const isWindows = nodeProgram.endsWith('.exe')
   fs.copyFileSync(nodeProgram, path.join(folder, isWindows ? 'node.exe' : 'node'))
-  const [licence] = fs.globSync('{.,..}/LICENSE', { cwd: path.dirname(nodeProgram) })
-  if (licence !== undefined)
-    fs.copyFileSync(path.join(path.dirname(nodeProgram), licence), path.join(folder, 'LICENSE.node'))
+  // npm's packages of Node for Windows lack the licence, which is the same on every system.
+  const licence = [nodeProgram, process.execPath]
+    .flatMap((program) => ['..', '../..'].map((parent) => path.join(program, parent, 'LICENSE')))
+    .find((file) => fs.existsSync(file))
+  if (licence !== undefined) fs.copyFileSync(licence, path.join(folder, 'LICENSE.node'))
   fs.mkdirSync(path.join(folder, 'bin'), { recursive: true })
   fs.writeFileSync(
     path.join(folder, 'bin', isWindows ? 'loupe.cmd' : 'loupe'),
