@@ -103,24 +103,31 @@ export function planForeignKeyJoin(join: ForeignKeyJoin): TablePlan {
       return (key, value, timestampMs) => {
         // Only `answer` writes to the topic.
         const [rightValue, hash] = value as Answer
-        const current = lookUp(key)?.value ?? null
+        const { value: current = null, timestampMs: currentMs = -1 } = lookUp(key) ?? {}
         const currentHash = hashOf(leftValue, current)
         step.at(timestampMs)
         const id = toId(left.key, key) ?? ''
-        const older = hash === currentHash && hash !== null ? undefined : rows.take(id, hash, timestampMs)
+        const older =
+          hash === currentHash && hash !== null
+            ? undefined
+            : rows.take(id, { hash, timestampMs, isDeleted: current === null })
         if (older === undefined && hash !== currentHash) {
           if (rows.hasOverflowed) step.counts.lostVersionCount += 1
           // An inner join may get no answer for the newer value, so it must not lose a deletion: it asks again.
           if (rightValue === null && !join.isLeftJoin) {
             const foreignKey = current === null ? null : options.foreignKey(current, key)
-            if (toId(right.key, foreignKey) === null) return step.forward(key, null, timestampMs, null)
+            // With older rows, the answer that deletes the result is still to come, or has come.
+            if (toId(right.key, foreignKey) === null)
+              return rows.has(id) ? undefined : step.forward(key, null, timestampMs, null)
             const request: Subscription = [
               REQUEST.subscribeAndAnswer,
               key,
               currentHash,
               step.context.host.partition,
             ]
-            sender.forward(foreignKey, request, timestampMs, null)
+            // The watermark of this lane says nothing about the subscriptions.
+            step.context.watermarkMs = -1
+            sender.forward(foreignKey, request, Math.max(timestampMs, currentMs), null)
           }
           return step.drop({ type: 'no-match' }, { key, value: rightValue, timestampMs })
         }
@@ -208,6 +215,7 @@ function answer(
     const row = foreignId === null ? null : lookUp(foreignKey)
     if (row === null && request === REQUEST.subscribe)
       return step.drop({ type: 'no-match' }, { key: foreignKey, value: leftKey, timestampMs })
+    if (row !== null && row.timestampMs > timestampMs) step.counts.newerRowCount += 1
     const reply: Answer = [isSubscribed ? (row?.value ?? null) : null, hash, partition]
     step.forward(leftKey, reply, Math.max(timestampMs, row?.timestampMs ?? -1), null)
   }

@@ -103,6 +103,7 @@ export function planTableJoin(
       const resultOf = (own: unknown) =>
         isLeft ? combine(own, otherValue, key) : combine(otherValue, own, key)
       const resultTimestampMs = Math.max(timestampMs, other?.timestampMs ?? -1)
+      if (resultTimestampMs > timestampMs) step.counts.newerRowCount += 1
       step.at(resultTimestampMs)
       emit(key, resultOf(value), resultTimestampMs, needsOldValue ? resultOf(oldValue) : null)
     }

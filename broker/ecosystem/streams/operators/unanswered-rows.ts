@@ -8,6 +8,13 @@ export const MAX_UNANSWERED_ROWS = 100_000
 /** A left value with its hash. Both are null for a deleted row. */
 type Version = readonly [hash: string | null, value: unknown]
 
+interface AnswerPlace {
+  readonly hash: string | null
+  readonly timestampMs: number
+  /** True if the key has no row now. */
+  readonly isDeleted: boolean
+}
+
 /** An entry's timestamp is that of the update which replaced its row. */
 export class UnansweredRows {
   hasOverflowed = false
@@ -33,19 +40,22 @@ export class UnansweredRows {
   }
 
   /** Returns the row that an answer belongs to, and forgets those before it, so that no older answer can follow. */
-  take(id: string, hash: string | null, timestampMs: number): Version | undefined {
+  take(id: string, { hash, timestampMs, isDeleted }: AnswerPlace): Version | undefined {
     const entries = this.#store.index.series(id)
-    const lastMs = entries.at(-1)?.timestampMs ?? -1
+    if (hash === null && isDeleted && timestampMs >= (entries.at(-1)?.timestampMs ?? -1)) return undefined
     for (const [index, entry] of entries.entries()) {
       // Only `add` writes the store.
       const version = this.#store.read(entry) as Version | null
       // All deletions have the same hash, so their times tell them apart.
-      if (version?.[0] !== hash || (hash === null && timestampMs >= Math.min(entry.timestampMs, lastMs)))
-        continue
+      if (version?.[0] !== hash || (hash === null && timestampMs > entry.timestampMs)) continue
       this.#remove(entries.slice(0, index))
       return version
     }
     return undefined
+  }
+
+  has(id: string): boolean {
+    return this.#store.index.series(id).some(({ bytes }) => bytes !== null)
   }
 
   /** Call it when the current row is answered. */

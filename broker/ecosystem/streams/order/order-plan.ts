@@ -134,6 +134,17 @@ export class OrderPlan {
     return tables.flatMap(findSourceTopics).some((other) => topicKey(other) === topicKey(topic))
   }
 
+  /** True for a user's topic that fills a table which is joined with another one. */
+  isJoinedTable(topic: TopicRef): boolean {
+    const joins = this.#layout.nodes.filter(({ kind }) =>
+      ['table-join', 'subscribe', 'answer'].includes(kind),
+    )
+    return (
+      !topic.isInternal &&
+      joins.flatMap(findSourceTopics).some((other) => topicKey(other) === topicKey(topic))
+    )
+  }
+
   /** Returns the tables that a topic fills, if each has a history and the topic feeds nothing else. It can be read ahead then. */
   tablesToReadAhead(topic: TopicRef): StoreSpec[] {
     const reached = this.#follow(({ source }) =>

@@ -77,6 +77,7 @@ export class ActiveInput implements TopicPartition {
       .tablesToReadAhead(queue.topic)
       .flatMap((table) => task.context.histories.get(table) ?? [])
     queue.isReadAhead = this.#histories.length > 0
+    queue.looksAhead = run.order.isJoinedTable(queue.topic)
     this.#arrivals = survey.arrivalsOf(this)
     this.#checkPartitioner = createPartitionerCheck(run, queue, plan.get(queue.topic))
     this.#sorter = this.#createSorter([])

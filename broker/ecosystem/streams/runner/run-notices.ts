@@ -20,6 +20,8 @@ interface NoticeParts {
   readonly logger: Logger
   readonly layout: TopologyLayout
   readonly counts: (stepName: string) => StepCounts
+  /** True while something depends on the times of the result's rows. */
+  readonly isLookedUp: () => boolean
 }
 
 /** The notices of one runner. */
@@ -71,6 +73,12 @@ export class RunNotices {
           'of the records found no table row, because the row is dated after them. Give the rows the time from which they are valid.',
         )
       }
+      if (kind === 'table-join' || kind === 'answer')
+        tell(
+          'newer',
+          this.#parts.isLookedUp() ? newerRowCount : 0,
+          'of the updates met a row of the other table from after their time. Records that look up the result can get an older row.',
+        )
       tell(
         'late',
         lateUnmatchedCount,

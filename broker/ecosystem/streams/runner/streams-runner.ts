@@ -96,7 +96,11 @@ export class StreamsRunner {
         }),
       checkStateSize: () => this.#budget.check(this.#stores),
     }
-    this.#notices = new RunNotices({ ...this.#run, applicationId: options.applicationId })
+    this.#notices = new RunNotices({
+      ...this.#run,
+      applicationId: options.applicationId,
+      isLookedUp: () => this.#run.order.usesTime || (options.isOutputTimed?.() ?? false),
+    })
     this.#keeper = new StoreKeeper(this.#run)
   }
 

@@ -24,6 +24,8 @@ export class TaskInput {
   highestMs = -1
   /** True for a table that is read before its time, which must therefore not move the task's. */
   isReadAhead = false
+  /** True for a table of a join. A row of it takes the place of the oldest fetched one behind it, so that it hides none. */
+  looksAhead = false
   /** The timestamp of the last record that was not ahead of the machine's clock. */
   lastMs = -1
   /** A timestamp that becomes the order time when the machine's clock reaches it. */
@@ -31,6 +33,8 @@ export class TaskInput {
   readonly #context: TaskContext
   readonly #sources: Source[] = []
   #records: InputRecord[] = []
+  /** With `looksAhead`, the lowest time from each record on. */
+  #lowestTimes: number[] = []
   #headIndex = 0
   #headTimestampMs: number | null = null
 
@@ -59,6 +63,12 @@ export class TaskInput {
   add(records: InputRecord[]): void {
     this.#records = this.size === 0 ? records : this.#records.slice(this.#headIndex).concat(records)
     this.#headIndex = 0
+    if (!this.looksAhead) return
+    let lowestMs = Number.POSITIVE_INFINITY
+    this.#lowestTimes = this.#records
+      .toReversed()
+      .map((record) => (lowestMs = Math.min(lowestMs, this.#peekTime(record))))
+      .reverse()
   }
 
   push(record: InputRecord): void {
@@ -86,11 +96,33 @@ export class TaskInput {
 
   /** Returns the order time of the first record, which is the highest time of the partition so far, unless that is in the future. */
   headOrderMs(): number {
-    const timestampMs = this.headTimestampMs()
+    const timestampMs = this.#placeOf(this.headTimestampMs())
     const isPast = timestampMs <= this.#context.clock.aheadFromMs
     return timestampMs > this.timeMs && isPast && !this.#isTooFarAhead(timestampMs)
       ? timestampMs
       : this.timeMs
+  }
+
+  #placeOf(timestampMs: number): number {
+    return this.looksAhead
+      ? Math.min(timestampMs, this.#lowestTimes[this.#headIndex] ?? timestampMs)
+      : timestampMs
+  }
+
+  /** Reports no error, because the record is decoded again in its turn. */
+  #peekTime(record: InputRecord): number {
+    const spec = this.#sources[0]?.spec
+    try {
+      const timeMs =
+        spec?.timestamp?.(deserialize(spec.key, record.key), deserialize(spec.value, record.value), {
+          ...record,
+          streamTimeMs: this.#context.streamTimeMs,
+          report: () => {},
+        }) ?? record.timestampMs
+      return timeMs >= 0 ? timeMs : Number.POSITIVE_INFINITY
+    } catch {
+      return Number.POSITIVE_INFINITY
+    }
   }
 
   /** A time that cannot be written does not move the partition, because all later records would have to wait for it. */
@@ -124,7 +156,7 @@ export class TaskInput {
     if (timestampMs > this.timeMs && !this.#isTooFarAhead(timestampMs)) {
       if (timestampMs > this.highestMs) this.highestMs = timestampMs
       if (isAhead) this.#awaitedMs = Math.min(this.#awaitedMs, timestampMs)
-      else this.timeMs = timestampMs
+      else this.timeMs = Math.max(this.timeMs, this.#placeOf(timestampMs))
       if (this.isReadAhead) return
       if (timestampMs > context.streamTimeMs) context.streamTimeMs = timestampMs
       if (isAhead && timestampMs > clock.aheadMs) clock.aheadMs = timestampMs
