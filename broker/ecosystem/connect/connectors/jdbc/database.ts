@@ -42,6 +42,14 @@ export interface Column {
 /** The parts of the name of a table, such as its schema and its own name. */
 export type TableName = readonly string[]
 
+/** What a poll cannot tell from the rows of a table. */
+export interface TableState {
+  /** Changes when another table takes the name. It also does with MySQL's ALTER TABLE, and it can with SQLite's VACUUM. */
+  readonly identity: string
+  /** True if row-level security applies to the user. */
+  readonly hidesRows: boolean
+}
+
 /** Some rows of a result. */
 export interface RowBatch {
   readonly columns: readonly Column[]
@@ -68,6 +76,8 @@ export interface Database {
   listTables(withViews: boolean): Promise<TableName[]>
   /** Returns no columns if the table does not exist. */
   describeTable(table: TableName): Promise<Column[]>
+  /** Returns null if the table does not exist. */
+  readTableState(table: TableName): Promise<TableState | null>
   close(): Promise<void>
 }
 

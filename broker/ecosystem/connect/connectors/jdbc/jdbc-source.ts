@@ -1,11 +1,12 @@
 /** JdbcSourceConnector: polls tables or a query for new and changed rows. */
 import { delay } from '../../../../base/clock.ts'
 import { ConfigError } from '../../errors.ts'
-import type { SourcePlugin } from '../../plugin.ts'
+import type { SourceContext, SourcePlugin } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { warnOnce } from '../warn-once.ts'
 import type { Database, TableName } from './database.ts'
 import { checkDatabase, connectionSettings, openDatabase } from './open-database.ts'
+import { noteMissingTables } from './polled-tables.ts'
 import { TablePoller } from './table-poller.ts'
 
 const ROWS = { group: 'Rows', importance: 'HIGH' } as const
@@ -113,26 +114,36 @@ function checkSettings(settings: Settings): void {
     throw new ConfigError('topic.prefix', 'A query needs its topic in topic.prefix.')
 }
 
-/** @throws ConfigError if a listed table does not exist, which is more often a typo than a table to come. */
-async function listTables(database: Database, settings: Settings): Promise<TableName[]> {
-  const tables = await database.listTables(settings.list('table.types').some((type) => /view/i.test(type)))
-  const isNamed = (table: TableName, name: string) =>
-    table.some((_, index) => table.slice(index).join('.') === name)
-  const isListed = (table: TableName, list: string, patterns: string) =>
+function isNamed(table: TableName, name: string): boolean {
+  return table.some((_, index) => table.slice(index).join('.') === name)
+}
+
+function isIncluded(table: TableName, settings: Settings): boolean {
+  const isListed = (list: string, patterns: string) =>
     settings.list(list).some((name) => isNamed(table, name)) ||
     settings.list(patterns).some((source) => settings.pattern(patterns, source).test(table.join('.')))
+  const includesAll = settings.text('table.whitelist') + settings.text('table.include.list') === ''
+  return (
+    (includesAll || isListed('table.whitelist', 'table.include.list')) &&
+    !isListed('table.blacklist', 'table.exclude.list') &&
+    (table.length === 1 || ['', '%', table[0]].includes(settings.text('catalog.pattern'))) &&
+    ['', table.at(-2)].includes(settings.text('schema.pattern'))
+  )
+}
+
+/** @throws ConfigError if a listed table does not exist, which is more often a typo than a table to come. */
+async function listTables(
+  database: Database,
+  settings: Settings,
+  context: SourceContext,
+): Promise<TableName[]> {
+  const tables = await database.listTables(settings.list('table.types').some((type) => /view/i.test(type)))
   const missing = settings
     .list('table.whitelist')
     .find((name) => !tables.some((table) => isNamed(table, name)))
   if (missing !== undefined) throw new ConfigError('table.whitelist', `The database has no table ${missing}.`)
-  const includesAll = settings.text('table.whitelist') + settings.text('table.include.list') === ''
-  return tables.filter(
-    (table) =>
-      (includesAll || isListed(table, 'table.whitelist', 'table.include.list')) &&
-      !isListed(table, 'table.blacklist', 'table.exclude.list') &&
-      (table.length === 1 || ['', '%', table[0]].includes(settings.text('catalog.pattern'))) &&
-      ['', table.at(-2)].includes(settings.text('schema.pattern')),
-  )
+  noteMissingTables(context, tables, (table) => isIncluded(table, settings))
+  return tables.filter((table) => isIncluded(table, settings))
 }
 
 /** The plugins. */
@@ -150,7 +161,8 @@ export const JDBC_SOURCES: readonly SourcePlugin[] = ['confluent', 'aiven'].map(
     const pollers = new Map<string, TablePoller>()
     try {
       while (!context.signal.aborted) {
-        for (const table of settings.text('query') === '' ? await listTables(database, settings) : [null]) {
+        const tables = settings.text('query') === '' ? await listTables(database, settings, context) : [null]
+        for (const table of tables) {
           const poller = pollers.get(String(table)) ?? new TablePoller(source, table)
           pollers.set(String(table), poller)
           yield* poller.poll()

@@ -100,6 +100,14 @@ export async function openMysqlDatabase(address: MysqlAddress, context: SessionC
       }
       return columns
     },
+    // InnoDB's id of a table would need the right PROCESS.
+    readTableState: async (table) => {
+      const [row] = await session.query(
+        'SELECT create_time FROM information_schema.tables WHERE table_schema = ? AND table_name = ?',
+        table,
+      )
+      return row === undefined ? null : { identity: String(row[0]), hidesRows: false }
+    },
     close: () => session.close(),
   }
 }

@@ -130,6 +130,14 @@ export async function openPostgresDatabase(
         })
       return columns
     },
+    readTableState: async (table) => {
+      const { rows } = await query(
+        'SELECT oid, row_security_active(oid) FROM pg_class WHERE oid = to_regclass($1)',
+        [table.map(quoteIdentifier).join('.')],
+      )
+      const [row] = rows
+      return row === undefined ? null : { identity: String(row[0]), hidesRows: row[1] === 't' }
+    },
     close: () => session.close(),
   }
 }

@@ -109,6 +109,13 @@ export function openSqliteDatabase(file: string, access: 'read' | 'write'): Data
           isRequired: notnull === 1 || (pk === 1 && /^INTEGER$/i.test(String(type))),
         }),
       ),
+    readTableState: async (table) => {
+      const [row] = selectAll(
+        `SELECT rootpage FROM sqlite_schema WHERE type IN ('table', 'view') AND name = ?`,
+        table.join('.'),
+      )
+      return row === undefined ? null : { identity: String(row['rootpage']), hidesRows: false }
+    },
     close: async () => connection.close(),
   }
 }

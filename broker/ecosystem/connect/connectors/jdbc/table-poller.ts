@@ -13,6 +13,7 @@ import { warnOnce } from '../warn-once.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
 import { type FieldReader, toFieldReader } from './field-readers.ts'
 import { readParameters, readTimeZone } from './jdbc-url.ts'
+import { noteTable } from './polled-tables.ts'
 import {
   findJumpNanos,
   formatNanos,
@@ -52,6 +53,7 @@ export class TablePoller {
   /** The zone in which the timestamp column shows its times. Null until the first poll. */
   #timeZone: TimeZone | null = null
   #checkAtMs = 0
+  #hasOffset: boolean
   #position: Position
   #shape: { readonly key: string; readonly schema: StructSchema; readonly readers: FieldReader[] } | null =
     null
@@ -65,11 +67,9 @@ export class TablePoller {
     this.#partition = table === null ? { query: 'query' } : { protocol: '1', table: table.join('.') }
     this.#idNames = namesOf('incrementing')
     this.#timeNames = namesOf('timestamp')
-    const {
-      incrementing = -1,
-      timestamp = null,
-      timestamp_nanos: nanos = 0,
-    } = context.storedOffset(this.#partition) ?? {}
+    const offset = context.storedOffset(this.#partition)
+    const { incrementing = -1, timestamp = null, timestamp_nanos: nanos = 0 } = offset ?? {}
+    this.#hasOffset = offset !== null
     // As in Java, `timestamp_nanos` is the whole fraction of the second.
     const seconds = BigInt(Math.floor(Number(timestamp) / 1_000))
     this.#position = {
@@ -86,6 +86,7 @@ export class TablePoller {
     const { database, settings } = this.#source
     const tableColumns = this.#table === null ? [] : await database.describeTable(this.#table)
     this.#checkColumns(tableColumns)
+    await this.#checkTable()
     const topic = settings.text('topic.prefix') + (this.#table?.at(-1) ?? '')
     const from =
       this.#table === null
@@ -122,6 +123,7 @@ export class TablePoller {
         const value = { schema, value: new Struct(schema, values) }
         return { topic, partition: null, timestampMs: null, key: NULL_DATA, value, headers: [] }
       })
+      this.#hasOffset ||= rows.length > 0
       if (rows.length > 0) yield { records, ...this.#toOffset() }
     }
     if (latest === this.#position) return
@@ -164,6 +166,14 @@ export class TablePoller {
     for (const [condition, text] of checks)
       for await (const { rows } of database.read(`SELECT 1 FROM ${from} WHERE ${condition} LIMIT 1`, [], 2))
         if (rows.length > 0) context.warn(`Rows of ${this.#label} are not read, because ${text}.`)
+  }
+
+  async #checkTable(): Promise<void> {
+    const { database, settings, context } = this.#source
+    if (this.#table === null || context.notes === undefined) return
+    const state = await database.readTableState(this.#table)
+    const hasOffset = this.#hasOffset && settings.text('mode') !== 'bulk'
+    if (state !== null) noteTable(context, this.#table, { ...state, hasOffset })
   }
 
   #checkColumns(columns: readonly Column[]): void {
