@@ -21,6 +21,13 @@ const captureConfig = () => ({
   ...PLAIN_JSON,
   'topic.prefix': space,
 })
+const pollConfig = () => ({
+  'connector.class': 'io.confluent.connect.jdbc.JdbcSourceConnector',
+  'connection.url': server.jdbcUrl(space),
+  mode: 'incrementing',
+  'incrementing.column.name': 'id',
+  'topic.prefix': space,
+})
 const readValues = async (topic = `${space}.${space}.c`) =>
   (await connect.read(topic)).map(({ value }) => JSON.parse(value ?? 'null'))
 const expectFailure = (text: string) =>
@@ -71,6 +78,7 @@ for (const { name, skipReason, start } of WORKLOAD_SERVERS)
     testAnyServer(name)
     testSnapshots()
     testNarrowColumns(name)
+    testPolledTables(name)
     if (name === 'PostgreSQL') testPostgres()
     else testBinaryLog()
     if (name === 'MySQL') testMysql()
@@ -134,6 +142,34 @@ function testNarrowColumns(product: string): void {
       'loses digits after the point',
       ...(product === 'PostgreSQL' ? [] : ['values of its key id']),
     )
+  })
+}
+
+function testPolledTables(product: string): void {
+  it('names a polled table that is swapped during a pause, or that is gone', async () => {
+    const create = (name: string, ids: string) => [
+      `CREATE TABLE ${name} (id int PRIMARY KEY)`,
+      `INSERT INTO ${name} VALUES ${ids}`,
+    ]
+    await prepare(['p_gone', 'p_kept', 'p_swapped'].flatMap((name) => create(name, '(2)')))
+    const createdAtMs = Date.now()
+    await connect.put(space, { ...pollConfig(), 'table.include.list': `(.*[.])?${space}[.]p_.*` })
+    await expect
+      .poll(async () => (await connect.call(`GET /connectors/${space}/offsets`)).text, SOON)
+      .toContain('p_swapped')
+    await connect.call(`PUT /connectors/${space}/pause`)
+    // MySQL tells tables apart by the second of their creation, and the clock of files lags a little.
+    if (product !== 'PostgreSQL') await expect.poll(Date.now, SOON).toBeGreaterThan(createdAtMs + 1_100)
+    await expect.poll(() => connect.task(space), SOON).toMatchObject({ state: 'PAUSED' })
+    await run(
+      ...create('staging', '(1), (2), (3)'),
+      'INSERT INTO p_kept VALUES (3)',
+      'DROP TABLE p_gone, p_swapped',
+      'ALTER TABLE staging RENAME TO p_swapped',
+    )
+    await connect.call(`PUT /connectors/${space}/resume`)
+    await expectWarnings('@.p_swapped was replaced', '@.p_gone is no longer read')
+    expect((await connect.call('GET /loupe/tasks')).body[0].warnings.join()).not.toContain('p_kept')
   })
 }
 
@@ -243,6 +279,17 @@ function testPostgres(): void {
       .toMatchObject([{ after: { id: 1, twice: 2 } }, { after: { id: 3 } }])
   })
 
+  it('names a polled table with row-level security', async () => {
+    await prepare([
+      ...TABLE,
+      `ALTER TABLE c ENABLE ROW LEVEL SECURITY; CREATE ROLE reader LOGIN PASSWORD 'reader-secret'`,
+    ])
+    await run(`GRANT USAGE ON SCHEMA ${space} TO reader; GRANT SELECT ON c TO reader`)
+    const url = server.jdbcUrl(space).replace(/\?.*/, '?user=reader&password=reader-secret')
+    await connect.put(space, { ...pollConfig(), 'connection.url': url, 'table.whitelist': 'c' })
+    await expectWarnings('can hide rows of postgres.@.c')
+  })
+
   it('fails at a delete without its key, after the changes before it', async () => {
     await capture(TABLE, { 'message.key.columns': '.*:a' })
     await run('INSERT INTO c VALUES (2, 2, 2); DELETE FROM c')
@@ -335,6 +382,30 @@ function testBinaryLog(): void {
     await expect
       .poll(() => readValues(), SOON)
       .toMatchObject([{ op: 'r' }, { op: 'c' }, { op: 'd', before: { id: 1 } }, null])
+  })
+
+  it('names the tables and columns that the user may not read', async () => {
+    const names = ['c_listed', 'c_matched', 'c_part', 'c_empty']
+    await prepare([...TABLE, ...names.map((name) => `CREATE TABLE ${name} LIKE c`)])
+    const user = `reader@'127.0.0.1'`
+    await run(
+      'INSERT INTO c_part VALUES (1, 1, 1)',
+      `CREATE USER ${user} IDENTIFIED BY 'reader-secret'`,
+      `GRANT REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO ${user}`,
+      `GRANT SELECT ON c TO ${user}`,
+      ...['c_part', 'c_empty'].map((name) => `GRANT SELECT (id, a) ON ${name} TO ${user}`),
+    )
+    await connect.put(space, {
+      ...captureConfig(),
+      'database.user': 'reader',
+      'database.password': 'reader-secret',
+      'snapshot.locking.mode': 'none',
+      'table.include.list': `${space}.c_listed,${space}[.]c.*`,
+    })
+    await expectWarnings('needs SELECT on @.c_listed', 'only some columns of @.c_part')
+    await run(...['c', 'c_matched', 'c_empty'].map((name) => `INSERT INTO ${name} VALUES (2, 2, 2)`))
+    await expectWarnings('needs SELECT on @.c_matched', 'only some columns of @.c_empty')
+    expect((await connect.call('GET /loupe/tasks')).body[0].warnings.join()).not.toMatch(/\.c\b/)
   })
 
   it('writes schema changes, and reads an event that is larger than a packet', async () => {

@@ -47,7 +47,7 @@ export async function startMysql(product: 'MariaDb' | 'MySql') {
     path.join(folder, 'init.sql'),
     `SET sql_log_bin = 0;
     CREATE USER IF NOT EXISTS loupe@'127.0.0.1' IDENTIFIED BY '${PASSWORD}';
-    GRANT ALL ON *.* TO loupe@'127.0.0.1';
+    GRANT ALL ON *.* TO loupe@'127.0.0.1' WITH GRANT OPTION;
     CREATE DATABASE IF NOT EXISTS shop CHARACTER SET utf8mb4;\n`,
   )
   const relay = await openPortRelay(0, async () => null)

@@ -5,6 +5,7 @@ import type { RowsEvent } from './binlog/binlog-events.ts'
 import { ByteReader } from './binlog/byte-reader.ts'
 import { CharacterSets } from './binlog/character-sets.ts'
 import { type RowImage, readTablePath, TableMap } from './binlog/table-map.ts'
+import { warnOfHiddenChanges } from './missing-rights.ts'
 import type { MysqlCapture, MysqlTable } from './mysql-capture.ts'
 import { describeMysqlTable, type TablePath } from './mysql-catalog.ts'
 
@@ -100,6 +101,10 @@ export class LoggedTables {
       return /^(binary|blob)/.test(column.type) && /^(uuid|inet|vector)/.test(type)
         ? { ...column, type }
         : column
+    })
+    await warnOfHiddenChanges(this.#capture, path, {
+      logged: names.filter(isVisible),
+      current: [...currentTypes.keys()],
     })
     const usesCurrentKey =
       logged.keyNames.length === 0 && current.keyNames.every((name) => names.includes(name))

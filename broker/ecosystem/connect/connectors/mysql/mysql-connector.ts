@@ -7,6 +7,7 @@ import { captureSettings, checkCaptureSettings, createNameFilter } from '../debe
 import { Signals } from '../debezium/signals.ts'
 import { TableSnapshots } from '../debezium/table-snapshots.ts'
 import { type BinlogPosition, readBinlog } from './binlog/binlog-stream.ts'
+import { warnOfHiddenTables } from './missing-rights.ts'
 import { createMysqlTableFilter, MysqlCapture } from './mysql-capture.ts'
 import { listMysqlTables } from './mysql-catalog.ts'
 import { MysqlChanges } from './mysql-changes.ts'
@@ -145,6 +146,7 @@ export const MYSQL_CONNECTORS: readonly SourcePlugin[] = ['MySql', 'MariaDb'].ma
           { ...position, serverId },
           { ...context, isBusy: () => snapshots.isBusy },
         )
+      await warnOfHiddenTables(capture)
       const start = yield* findStart(capture, openLog)
       if (settings.text('snapshot.mode') === 'initial_only') return undefined
       await warnOfUnloggedChanges(capture)

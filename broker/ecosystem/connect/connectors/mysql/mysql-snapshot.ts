@@ -2,12 +2,14 @@
 
 import { ChangeNotifier } from '../../../../base/change-notifier.ts'
 import { delay } from '../../../../base/clock.ts'
+import { fieldsOf } from '../../../../base/objects.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { SourceBatch } from '../../plugin.ts'
 import { limitFetch } from '../debezium/capture-settings.ts'
 import { snapshotMarker } from '../debezium/change-events.ts'
 import { COMMIT_MARGIN_MS } from '../debezium/table-snapshots.ts'
 import type { BinlogPosition } from './binlog/binlog-stream.ts'
+import { warnOfHiddenColumns } from './missing-rights.ts'
 import type { MysqlCapture } from './mysql-capture.ts'
 import { describeMysqlTable, quotePath, type TablePath } from './mysql-catalog.ts'
 import { type MysqlSession, type MysqlValue, quoteMysqlName } from './mysql-client.ts'
@@ -17,6 +19,7 @@ import { toSchemaChange } from './schema-changes.ts'
 export const BATCH_ROWS = 500
 /** Only an exactly-once task commits later, and it stores its rows together with their offset. */
 const MAX_COMMIT_WAIT_MS = 10_000
+const MISSING_RIGHT_ERROR = 1227
 
 /** Returns the last file, its size, and the lists of logged and ignored databases. */
 export async function readLogStatus(session: MysqlSession): Promise<MysqlValue[]> {
@@ -76,6 +79,7 @@ export async function* readSnapshot(
     await commits.wait(context.clock, MAX_COMMIT_WAIT_MS, context.signal)
   }
   for (const [tableIndex, path] of paths.entries()) {
+    if (!context.isPreview) await warnOfHiddenColumns(capture, path)
     const description = await describeMysqlTable(session, path)
     const table = capture.defineTable(path, description)
     const names = description.columns.map(({ name }) => quoteMysqlName(name))
@@ -134,7 +138,14 @@ async function beginTransaction({ session, context, settings }: MysqlCapture): P
     await session.query('START TRANSACTION WITH CONSISTENT SNAPSHOT')
     return position
   }
-  if (needsLock) await session.query('FLUSH TABLES WITH READ LOCK')
+  if (needsLock)
+    await session.query('FLUSH TABLES WITH READ LOCK').catch((cause: Error) => {
+      if (fieldsOf(cause.cause)['errno'] !== MISSING_RIGHT_ERROR) throw cause
+      throw new ConnectError(
+        `${cause.message} With snapshot.locking.mode=none, the snapshot needs neither.`,
+        { cause },
+      )
+    })
   await session.query('START TRANSACTION WITH CONSISTENT SNAPSHOT')
   if (needsLock) {
     const position = await readLogEnd(session)

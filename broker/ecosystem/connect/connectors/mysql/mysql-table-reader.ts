@@ -4,6 +4,7 @@ import type { ConnectRecord } from '../../plugin.ts'
 import { createNameFilter, limitFetch } from '../debezium/capture-settings.ts'
 import type { ColumnFacts, TableFacts } from '../debezium/known-tables.ts'
 import type { Cursor, TableReader } from '../debezium/table-snapshots.ts'
+import { warnOfHiddenColumns } from './missing-rights.ts'
 import type { MysqlCapture } from './mysql-capture.ts'
 import { describeMysqlTable, type MysqlColumn, quotePath, type TablePath } from './mysql-catalog.ts'
 import { type MysqlValue, quoteMysqlName } from './mysql-client.ts'
@@ -67,6 +68,7 @@ async function* readChunk(
   const { session, settings, events, context } = capture
   // Like any query, this keeps DDL away until the transaction ends.
   await session.query(`SELECT 1 FROM ${quotePath(path)} LIMIT 1`)
+  if (cursor === null) await warnOfHiddenColumns(capture, path)
   const description = await describeMysqlTable(session, path)
   const { columns, keyNames, rowEndName } = description
   const table = capture.defineTable(path, description)
