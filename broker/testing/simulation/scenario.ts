@@ -106,7 +106,7 @@ export function nodeConfigs(scenario: Scenario): Map<string, string> {
     'metadata.log.max.record.bytes.between.snapshots': scenario.snapshotBytes,
     'min.insync.replicas': scenario.minInSyncReplicas,
     'offsets.topic.num.partitions': 1,
-    'offsets.topic.replication.factor': 3,
+    'offsets.topic.replication.factor': Math.min(3, scenario.brokerCount),
     'remote.log.manager.task.interval.ms': 500,
     'replica.fetch.max.bytes': scenario.replicaFetchBytes,
     'replica.high.watermark.checkpoint.interval.ms': 2_000,
@@ -116,9 +116,9 @@ export function nodeConfigs(scenario: Scenario): Map<string, string> {
     'share.coordinator.state.topic.num.partitions': 1,
     'share.coordinator.state.topic.replication.factor': 3,
     'transaction.abort.timed.out.transaction.cleanup.interval.ms': 1_000,
-    'transaction.state.log.min.isr': 2,
+    'transaction.state.log.min.isr': Math.min(2, scenario.brokerCount),
     'transaction.state.log.num.partitions': 1,
-    'transaction.state.log.replication.factor': 3,
+    'transaction.state.log.replication.factor': Math.min(3, scenario.brokerCount),
   }
   return new Map(Object.entries(configs).map(([name, value]) => [name, String(value)]))
 }

@@ -29,7 +29,7 @@ export async function simulateQueries(
 ): Promise<string[]> {
   const scenario = {
     ...chooseScenario(world.dice.fork()),
-    brokerCount: 3,
+    brokerCount: world.dice.pick([1, 1, 1, 3]),
     controllerCount: 1,
     isCombined: true,
     storage: 'keep',
