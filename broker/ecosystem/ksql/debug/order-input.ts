@@ -50,22 +50,30 @@ export function orderInput(
   // Sorting by the highest time so far of each partition equals taking the oldest first record again and again.
   const highestTimes = new Map<string, number>()
   const firstTimes = new Map<string, number>()
-  for (const { record, timeMs } of timed)
+  // A record from the future must not hold back the older ones behind it.
+  const isFuture = (timeMs: number) => timeMs > nowMs + CLOCK_TOLERANCE_MS
+  const lastPastIndexes = new Map<string, number>()
+  for (const [index, { record, timeMs }] of timed.entries())
+    if (timeMs >= 0 && !isFuture(timeMs)) lastPastIndexes.set(idOf(record), index)
+  const ownTimes = timed.map(({ record, timeMs }, index) =>
+    isFuture(timeMs) && index < (lastPastIndexes.get(idOf(record)) ?? -1) ? -1 : timeMs,
+  )
+  for (const [index, { record }] of timed.entries()) {
+    const timeMs = ownTimes[index] ?? -1
     if (timeMs >= 0 && !firstTimes.has(idOf(record))) firstTimes.set(idOf(record), timeMs)
-  const placed = timed.map((item) => {
+  }
+  const placed = timed.map((item, index) => {
     const id = idOf(item.record)
-    const orderMs = Math.max(item.timeMs, highestTimes.get(id) ?? firstTimes.get(id) ?? -1)
+    const orderMs = Math.max(ownTimes[index] ?? -1, highestTimes.get(id) ?? firstTimes.get(id) ?? -1)
     highestTimes.set(id, orderMs)
     return { ...item, orderMs }
   })
-  // A record from the future, and any row that is looked up, must not hold back the older ones behind it.
+  // Neither must any row that is looked up.
   const lowestTimes = new Map<string, number>()
-  for (const item of placed.toReversed()) {
-    const id = idOf(item.record)
-    if (!lookedUpTopics.includes(item.record.topic) && item.orderMs <= nowMs + CLOCK_TOLERANCE_MS) continue
-    const lowestMs = lowestTimes.get(id) ?? item.orderMs
+  for (const item of placed.filter(({ record }) => lookedUpTopics.includes(record.topic)).reverse()) {
+    const lowestMs = lowestTimes.get(idOf(item.record)) ?? item.orderMs
     item.orderMs = item.timeMs < 0 ? lowestMs : Math.min(item.timeMs, lowestMs)
-    lowestTimes.set(id, item.orderMs)
+    lowestTimes.set(idOf(item.record), item.orderMs)
   }
   const sorted = placed.sort(
     (left, right) => left.orderMs - right.orderMs || Number(isTable(right)) - Number(isTable(left)),
