@@ -95,6 +95,8 @@ export function planTableJoin(
     isLeft: boolean,
   ): Receiver => {
     const isOuter = type === 'outer' || (type === 'left' && isLeft)
+    // If both rows are deleted in one commit, neither side would otherwise find a result to delete.
+    step.readsEmittedRows = true
     return (key, value, timestampMs, oldValue) => {
       const other = lookUpOther(key)
       if (other === null && (!isOuter || (value === null && oldValue === null)))
