@@ -107,18 +107,17 @@ export function planForeignKeyJoin(join: ForeignKeyJoin): TablePlan {
         const currentHash = hashOf(leftValue, current)
         step.at(timestampMs)
         const id = toId(left.key, key) ?? ''
-        const older =
-          hash === currentHash && hash !== null
-            ? undefined
-            : rows.take(id, { hash, timestampMs, isDeleted: current === null })
-        if (older === undefined && hash !== currentHash) {
+        // All deletions have the same hash, so their times tell them apart.
+        const isCurrent = hash === currentHash && (hash !== null || timestampMs >= rows.replacedAtMs(id))
+        const older = isCurrent ? undefined : rows.take(id, hash, timestampMs)
+        if (older === undefined && !isCurrent) {
           if (rows.hasOverflowed) step.counts.lostVersionCount += 1
           // An inner join may get no answer for the newer value, so it must not lose a deletion: it asks again.
           if (rightValue === null && !join.isLeftJoin) {
             const foreignKey = current === null ? null : options.foreignKey(current, key)
             // With older rows, the answer that deletes the result is still to come, or has come.
             if (toId(right.key, foreignKey) === null)
-              return rows.has(id) ? undefined : step.forward(key, null, timestampMs, null)
+              return rows.replacedAtMs(id) >= 0 ? undefined : step.forward(key, null, timestampMs, null)
             const request: Subscription = [
               REQUEST.subscribeAndAnswer,
               key,
@@ -127,7 +126,8 @@ export function planForeignKeyJoin(join: ForeignKeyJoin): TablePlan {
             ]
             // The watermark of this lane says nothing about the subscriptions.
             step.context.watermarkMs = -1
-            sender.forward(foreignKey, request, Math.max(timestampMs, currentMs), null)
+            // An answer with an older time would hide the versions of the result since then.
+            sender.forward(foreignKey, request, Math.max(timestampMs, currentMs, step.context.orderMs), null)
           }
           return step.drop({ type: 'no-match' }, { key, value: rightValue, timestampMs })
         }

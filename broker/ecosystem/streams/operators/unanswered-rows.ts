@@ -5,15 +5,8 @@ import type { StateStore } from '../state/state-store.ts'
 /** The rows of one task. Beyond it, the oldest are forgotten. */
 export const MAX_UNANSWERED_ROWS = 100_000
 
-/** A left value with its hash. Both are null for a deleted row. */
-type Version = readonly [hash: string | null, value: unknown]
-
-interface AnswerPlace {
-  readonly hash: string | null
-  readonly timestampMs: number
-  /** True if the key has no row now. */
-  readonly isDeleted: boolean
-}
+/** A left value with its hash. A deleted row has no value, and the time of its deletion for a hash. */
+type Version = readonly [hash: string, value: unknown]
 
 /** An entry's timestamp is that of the update which replaced its row. */
 export class UnansweredRows {
@@ -27,12 +20,14 @@ export class UnansweredRows {
     this.#entries = new Set([...store.entries()].sort((left, right) => left.suffix - right.suffix))
   }
 
-  add(id: string, version: Version, untilMs: number): void {
+  /** `hash` and `value` are null if the key had no row. */
+  add(id: string, [hash, value]: readonly [string | null, unknown], untilMs: number): void {
     const store = this.#store
+    const replacedAtMs = this.replacedAtMs(id)
     // A deletion can be unanswered only if the row before it is.
-    if (version[0] === null && store.index.series(id).length === 0) return
+    if (hash === null && replacedAtMs < 0) return
     const entry = store.locateDuplicate(id, 0)
-    store.set(entry, store.encodeRow(entry, version), untilMs)
+    store.set(entry, store.encodeRow(entry, [hash ?? `@${replacedAtMs}`, value] satisfies Version), untilMs)
     this.#entries.add(entry)
     if (this.#entries.size <= MAX_UNANSWERED_ROWS) return
     this.hasOverflowed = true
@@ -40,22 +35,22 @@ export class UnansweredRows {
   }
 
   /** Returns the row that an answer belongs to, and forgets those before it, so that no older answer can follow. */
-  take(id: string, { hash, timestampMs, isDeleted }: AnswerPlace): Version | undefined {
+  take(id: string, hash: string | null, timestampMs: number): Version | undefined {
     const entries = this.#store.index.series(id)
-    if (hash === null && isDeleted && timestampMs >= (entries.at(-1)?.timestampMs ?? -1)) return undefined
+    const wanted = hash ?? `@${timestampMs}`
     for (const [index, entry] of entries.entries()) {
       // Only `add` writes the store.
       const version = this.#store.read(entry) as Version | null
-      // All deletions have the same hash, so their times tell them apart.
-      if (version?.[0] !== hash || (hash === null && timestampMs > entry.timestampMs)) continue
+      if (version?.[0] !== wanted) continue
       this.#remove(entries.slice(0, index))
       return version
     }
     return undefined
   }
 
-  has(id: string): boolean {
-    return this.#store.index.series(id).some(({ bytes }) => bytes !== null)
+  /** Returns the time of the key's last update, or -1 if that is answered. */
+  replacedAtMs(id: string): number {
+    return this.#store.index.series(id).findLast(({ bytes }) => bytes !== null)?.timestampMs ?? -1
   }
 
   /** Call it when the current row is answered. */
