@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { FILE_GROUPS, listTestFiles, TIERS, testName } from './test-tiers.ts'
+import { FILE_GROUPS, LONG_BATCHES, listTestFiles, TIERS, testName } from './test-tiers.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
 const listFiles = (pattern: string) =>
@@ -23,6 +23,12 @@ describe.each(Object.entries(FILE_GROUPS))('the %s tests', (_name, group) => {
         .toSorted(),
     ).toEqual(exceptions.toSorted())
   })
+})
+
+it('has exactly one file with a cluster for each name of the long tier', () => {
+  const files = Object.values(FILE_GROUPS).flatMap((group) => listTestFiles(group, 'long'))
+  expect(files.map(testName).toSorted()).toEqual(LONG_BATCHES.flat().toSorted())
+  expect(listTestFiles(FILE_GROUPS.browser, 'long')).toEqual([])
 })
 
 it('finds no test file in e2e that no command runs', () => {

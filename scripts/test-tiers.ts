@@ -1,17 +1,29 @@
 /**
- * Assigns each test file to one tier. `npm test` runs the fast tier, and `npm run test:slow` the slow tier. The static
+ * Assigns each test file to one tier. `npm test` runs the fast tier, and `npm run test:slow` the slow and the long one. The static
  * checks, the unit tests and the component tests are always fast. The tests in Electron are always slow.
  */
 import fs from 'node:fs'
 import path from 'node:path'
 
-export const TIERS = ['fast', 'slow'] as const
+export const TIERS = ['fast', 'slow', 'long'] as const
 export type Tier = (typeof TIERS)[number]
+
+/**
+ * The long tier: installing and packaging, other runtimes and servers, and kills under load. The files of a batch run at the
+ * same time, for at most about ten minutes on two cores.
+ */
+export const LONG_BATCHES: readonly (readonly string[])[] = [
+  ['windows', 'mirror-kills', 'connect-kills'],
+  ['install', 'launcher', 'tutorial'],
+  ['java-worker', 'kubernetes', 'storage-servers'],
+  ['test-kits', 'streams-kills'],
+  ['survival', 'rest-proxy-fuzzing', 'database-copies'],
+]
 
 interface FileGroup {
   readonly pattern: string
   readonly defaultTier: Tier
-  /** The files that belong to the other tier, by name without folder and extensions. */
+  /** The files that belong to the other one of `fast` and `slow`, by name without folder and extensions. */
   readonly exceptions: readonly string[]
 }
 
@@ -34,7 +46,6 @@ export const FILE_GROUPS = {
       'config-commands',
       'configuration',
       'copy-commands',
-      'database-copies',
       'database-problems',
       'databases',
       'demo-services',
@@ -44,8 +55,6 @@ export const FILE_GROUPS = {
       'flow',
       'generated-plans',
       'java-plugins',
-      'java-worker',
-      'kubernetes',
       'large-json-schemas',
       'line-commands',
       'local-cluster-service',
@@ -66,7 +75,6 @@ export const FILE_GROUPS = {
       'remote-traffic',
       'rest-proxy',
       'same-answers',
-      'storage-servers',
       'test-control',
       'token-logins',
       'unattended-work',
@@ -103,10 +111,13 @@ export function listTestFiles(group: FileGroup, tier = process.env['LOUPE_TEST_T
   return fs
     .globSync(group.pattern, { cwd: root })
     .map((file) => file.replaceAll(path.sep, '/'))
-    .filter(
-      (file) =>
-        tier === undefined || (tier === group.defaultTier) !== group.exceptions.includes(testName(file)),
-    )
+    .filter((file) => tier === undefined || tier === tierOf(group, testName(file)))
+}
+
+function tierOf({ defaultTier, exceptions }: FileGroup, name: string): Tier {
+  if (LONG_BATCHES.some((batch) => batch.includes(name))) return 'long'
+  if (!exceptions.includes(name)) return defaultTier
+  return defaultTier === 'fast' ? 'slow' : 'fast'
 }
 
 export function testName(file: string): string {

@@ -9,10 +9,14 @@ import path from 'node:path'
 import { runStaticChecks } from './check.ts'
 import { runStep, type StepResult } from './steps.ts'
 import { formatSummary, readPlaywrightReport, readVitestReport, type TestReport } from './test-reports.ts'
-import { TIERS, type Tier } from './test-tiers.ts'
+import { FILE_GROUPS, LONG_BATCHES, listTestFiles, TIERS, type Tier, testName } from './test-tiers.ts'
 import { findChromium, findElectronRuntime, findKcat } from './test-tools.ts'
 
 type Environment = Readonly<Record<string, string>>
+
+const DAY_MS = 86_400_000
+/** No batch of the long tier starts after this many minutes. For a CI with a time limit. */
+const LAST_START_MINUTES = Number(process.env['LOUPE_LAST_START_MINUTES'] ?? Number.POSITIVE_INFINITY)
 
 const args = process.argv.slice(2)
 const tiers = TIERS.filter((tier) => args.includes(tier))
@@ -36,6 +40,7 @@ process.exitCode = reports.some(({ failures }) => failures.length > 0) ? 1 : 0
 
 async function runTier(tier: Tier): Promise<void> {
   const env = { LOUPE_TEST_TIER: tier, LOUPE_KCAT: kcat.path ?? '' }
+  if (tier === 'long') return runLongTier({ ...env, LOUPE_BUNDLED_WORKERS: '1' })
   if (tier === 'fast') {
     for (const result of await runStaticChecks()) countStep(result)
     await runVitest('unit tests', 'vitest.config.ts')
@@ -43,13 +48,25 @@ async function runTier(tier: Tier): Promise<void> {
     else await runVitest('component tests', 'vitest.components.config.ts')
   }
   await runVitest(`${tier} tests with a cluster`, 'vitest.wire.config.ts', {
-    ...env,
-    LOUPE_BUNDLED_WORKERS: '1',
+    env: { ...env, LOUPE_BUNDLED_WORKERS: '1' },
   })
   const browserStep = `${tier} tests in Chromium`
   if (chromium.path === null) countSkipped(browserStep, chromium.reason)
   else await runPlaywright(browserStep, 'chromium', { ...env, LOUPE_CHROMIUM: chromium.path })
   if (tier === 'slow') await runElectronTests()
+}
+
+/** Each day, another batch is first, so that every batch gets its turn if the time is short. */
+async function runLongTier(env: Environment): Promise<void> {
+  const first = Math.floor(Date.now() / DAY_MS) % LONG_BATCHES.length
+  const files = Object.values(FILE_GROUPS).flatMap((group) => listTestFiles(group, 'long'))
+  for (const batch of [...LONG_BATCHES.slice(first), ...LONG_BATCHES.slice(0, first)]) {
+    const name = `long tests ${batch.join(' ')}`
+    const batchFiles = files.filter((file) => batch.includes(testName(file)))
+    if (performance.now() > LAST_START_MINUTES * 60_000)
+      countSkipped(name, `the ${LAST_START_MINUTES} minutes of LOUPE_LAST_START_MINUTES were over`)
+    else await runVitest(name, 'vitest.wire.config.ts', { env, files: batchFiles })
+  }
 }
 
 async function runElectronTests(): Promise<void> {
@@ -64,11 +81,15 @@ async function runElectronTests(): Promise<void> {
   if (packageResult.isOk) await runPlaywright('the packaged app', 'packaged', env)
 }
 
-async function runVitest(name: string, config: string, env: Environment = {}): Promise<void> {
+async function runVitest(
+  name: string,
+  config: string,
+  { env = {}, files = [] }: { readonly env?: Environment; readonly files?: readonly string[] } = {},
+): Promise<void> {
   const file = path.join(reportFolder, `${name}.json`.replaceAll(' ', '-'))
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile=${file}`]
   countRun(
-    await runStep(name, ['vitest', 'run', `--config=${config}`, ...reporters], env),
+    await runStep(name, ['vitest', 'run', `--config=${config}`, ...reporters, ...files], env),
     readVitestReport(file),
   )
 }
