@@ -43,9 +43,9 @@ export class QueryLinks {
     const fedTopics = new Set(member.sinkTopics)
     let isOutputTimed = false
     for (const topic of fedTopics)
-      for (const reader of this.#members
-        .values()
-        .filter(({ sourceTopics }) => sourceTopics.includes(topic))) {
+      for (const reader of [...this.#members.values()].filter(({ sourceTopics }) =>
+        sourceTopics.includes(topic),
+      )) {
         isOutputTimed ||= reader.usesTime
         for (const sink of reader.sinkTopics) fedTopics.add(sink)
       }

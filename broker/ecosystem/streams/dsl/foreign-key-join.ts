@@ -115,9 +115,12 @@ export function planForeignKeyJoin(join: ForeignKeyJoin): TablePlan {
           // An inner join may get no answer for the newer value, so it must not lose a deletion: it asks again.
           if (rightValue === null && !join.isLeftJoin) {
             const foreignKey = current === null ? null : options.foreignKey(current, key)
-            // With older rows, the answer that deletes the result is still to come, or has come.
-            if (toId(right.key, foreignKey) === null)
-              return rows.replacedAtMs(id) >= 0 ? undefined : step.forward(key, null, timestampMs, null)
+            if (toId(right.key, foreignKey) === null) {
+              // The answer to the last update deletes the result, at the right time.
+              if (timestampMs < rows.replacedAtMs(id)) return
+              rows.clear(id)
+              return step.forward(key, null, timestampMs, null)
+            }
             const request: Subscription = [
               REQUEST.subscribeAndAnswer,
               key,

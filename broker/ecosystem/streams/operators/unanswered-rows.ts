@@ -31,7 +31,7 @@ export class UnansweredRows {
     this.#entries.add(entry)
     if (this.#entries.size <= MAX_UNANSWERED_ROWS) return
     this.hasOverflowed = true
-    this.#remove([...this.#entries.values().take(MAX_UNANSWERED_ROWS / 10)])
+    this.#remove([...this.#entries].slice(0, MAX_UNANSWERED_ROWS / 10))
   }
 
   /** Returns the row that an answer belongs to, and forgets those before it, so that no older answer can follow. */
