@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { type Schema, STRING_SCHEMA } from '../../../../serde/model/schema.ts'
 import { UTC } from '../../../../serde/values/time-zone.ts'
-import { findLoss, isOutOfRange } from './column-fit.ts'
+import { findLoss, isOutOfRange, roundForColumn } from './column-fit.ts'
 import type { Column, Database } from './database.ts'
 
 const MONEY = { kind: 'decimal', size: { precision: 8, scale: 2 } } as const
@@ -43,4 +43,14 @@ it.each<[Database['dialect'], Omit<Column, 'name'>, string, string | null, Schem
   const column = { name: 'c', ...facts }
   const loss = findLoss({ name: 'c', schema, value: text, text }, column, { dialect, zone: UTC })
   expect(loss ?? (isOutOfRange(text, column) ? 'too large' : null)).toBe(expected)
+})
+
+it.each([
+  ['postgres', 'int64', '835276.00', '835276'],
+  ['postgres', 'int64', '9007199254740993.0', '9007199254740993'],
+  ['mysql', 'int16', '-2.5', '-3'],
+  ['postgres', 'decimal', '12.00', '12.00'],
+  ['sqlite', 'int64', '2.5', '2.5'],
+] as const)('in %s, a column of %s takes %s as %s', (dialect, kind, text, expected) => {
+  expect(roundForColumn(text, { name: 'c', kind }, { dialect, zone: UTC })).toBe(expected)
 })

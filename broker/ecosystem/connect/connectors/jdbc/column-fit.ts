@@ -1,12 +1,14 @@
 /** Finds the values that a database would round, cut or reinterpret without an error, and the columns that hold them. */
 import { isArray } from '../../../../serde/model/schema.ts'
 import { shortestFloat } from '../../../../serde/shortest-float.ts'
+import { Decimal, shiftDecimal } from '../../../../serde/values/decimal.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'
 import type { Cell } from './sink-rows.ts'
 import { type Target, toColumn, toSqlValue } from './sql-values.ts'
 
 const INTEGER_BITS: Partial<Record<ColumnKind, number>> = { int8: 8, int16: 16, int32: 32, int64: 64 }
 const NUMBER = /^\s*([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,4}))?\s*$/i
+const SHORT_DECIMAL = /^-?\d{1,100}\.\d{1,100}$/
 /** A new decimal column of MySQL has no more digits after the point. */
 const MAX_WIDENED_SCALE = 30
 const MAX_POSTGRES_NAME_BYTES = 63
@@ -43,6 +45,14 @@ export function findLoss(
   return /^(date|time)/.test(kind) || column.type === 'timetz'
     ? findTimeLoss(text, column)
     : findTextLoss(text, column, target)
+}
+
+/** Rounds a decimal for an integer column, as a cast does. PostgreSQL refuses even `12.00` as a parameter. SQLite keeps it. */
+export function roundForColumn(text: SqlValue, { kind }: Column, { dialect }: Target): SqlValue {
+  if (INTEGER_BITS[kind] === undefined || dialect === 'sqlite') return text
+  if (typeof text !== 'string' || !SHORT_DECIMAL.test(text)) return text
+  const { unscaled, scale } = Decimal.parse(text)
+  return String(shiftDecimal(unscaled, -scale, 'half-up'))
 }
 
 /** True if a number or a text is too large for its column. The database would refuse it. */

@@ -4,7 +4,7 @@ import { BoundedCache } from '../../../../base/bounded-cache.ts'
 import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
 import { describeCause, RetriableError } from '../../errors.ts'
 import type { SinkContext, SinkRecord } from '../../plugin.ts'
-import { findLoss, isOutOfRange, toWidening } from './column-fit.ts'
+import { findLoss, isOutOfRange, roundForColumn, toWidening } from './column-fit.ts'
 import { type Column, type Database, quoteTable, type SqlValue, type TableName } from './database.ts'
 import { findMergedKeys, type KeyedRow } from './merged-keys.ts'
 import { type Cell, type RowChange, type SinkOptions, toRowChange } from './sink-rows.ts'
@@ -168,8 +168,9 @@ export class TableWriter {
       columns.push(column)
       const text = toSqlValue(cell, column, target)
       const loss = findLoss({ ...cell, text }, column, target)
-      if (loss !== null || isOutOfRange(text, column)) misfits.push({ cell, column, loss })
-      values.push(text)
+      const value = roundForColumn(text, column, target)
+      if (loss !== null || isOutOfRange(value, column)) misfits.push({ cell, column, loss })
+      values.push(value)
     }
     const unavailableColumns = unavailableCells.map(
       (cell) => this.#findColumn(table, cell) ?? toColumn(cell.name, cell.schema),
