@@ -9,6 +9,7 @@ import { PlainTable } from '../../ui/plain-table.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { Checkbox } from '../../ui/text-field.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'
+import { topicQueries } from '../requests/queries.ts'
 import type { DraftProps } from './reproduce-draft.ts'
 
 const MAX_OFFERS = 3
@@ -115,7 +116,7 @@ export function TopicsSection({
 function useOtherTopics() {
   const client = useClient()
   const connectionId = useConnectionId()
-  const { data: topics = [] } = useQuery(contractQuery(client, 'topics.list', { connectionId }))
+  const { data: topics = [] } = useQuery(topicQueries.list(client, connectionId))
   const names = topics.filter((topic) => !isPlumbing(topic)).map(({ name }) => name)
   const { data: stats = [] } = useQuery({
     ...contractQuery(client, 'topics.stats', { connectionId, names }),
