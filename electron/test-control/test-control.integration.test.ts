@@ -102,9 +102,11 @@ it('does not take the fetch of another group with the same client id for a posit
   consumer.on(consumer.events.GROUP_JOIN, () => consumer.pause([{ topic: 'prices' }]))
   await consumer.subscribe({ topic: 'prices' })
   await consumer.run({ eachMessage: async () => {} })
-  await expect(cluster.waitUntilAssigned('audit', { timeoutMs: 0 })).rejects.toThrow(
-    'prices-0 is fetched by 1 of the 2 consumers with the client id kafkajs',
-  )
+  // Until the other consumer has fetched again, the wait gives another reason.
+  const readReason = () => cluster.waitUntilAssigned('audit', { timeoutMs: 0 }).then(() => 'ended', String)
+  let reason = await readReason()
+  while (reason.includes('does not fetch')) reason = await readReason()
+  expect(reason).toContain('prices-0 is fetched by 1 of the 2 consumers with the client id kafkajs')
   consumer.resume([{ topic: 'prices' }])
   await cluster.waitUntilAssigned('audit')
 })
