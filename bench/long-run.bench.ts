@@ -1,9 +1,15 @@
-/** Leaves the app running with the demo at full speed, its connectors, its query and a mirror, and reports what grows. */
+/**
+ * Leaves the app running with the demo at full speed, its connectors, its query, a mirror and clients that come and go,
+ * and reports what grows. `LOUPE_BENCH_MINUTES` sets the length. `LOUPE_BENCH_SNAPSHOTS` names a folder for heap snapshots.
+ */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
+import path from 'node:path'
 import { finished, Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
+import { findFreePorts } from '#broker/ports/free-ports'
 import { contract } from '#contract'
 import { createClient } from '#contract/client'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
@@ -11,15 +17,20 @@ import type { Backend } from '../electron/cli/call.ts'
 import { connectToHost } from '../electron/host/web-socket-transport.ts'
 import { type LoupeProcess, measureBuilds, withLoupe } from './loupe-process.ts'
 import { type Metric, median, readResidentMemoryMb } from './metric.ts'
+import { ThreadHeaps } from './thread-heaps.ts'
 
-const PERIOD_COUNT = 6
 const PERIOD_MINUTES = 10
+const PERIOD_COUNT = Number(process.env['LOUPE_BENCH_MINUTES'] ?? 180) / PERIOD_MINUTES
+const SNAPSHOT_FOLDER = process.env['LOUPE_BENCH_SNAPSHOTS']
+const PERIODS_PER_SNAPSHOT = 3
 const SAMPLES_PER_MINUTE = 3
 const LOCAL = { connectionId: LOCAL_CONNECTION_ID }
 
-export function run(): Promise<readonly Metric[] | null> {
+export async function run(): Promise<readonly Metric[] | null> {
+  const [inspectorPort = 0] = await findFreePorts('127.0.0.1', 1)
+  const nodeFlags = [`--inspect=127.0.0.1:${inspectorPort}`]
   return measureBuilds((build) =>
-    withLoupe(build, 'headless --headless --port=0 --cluster-port=0', async (app) => {
+    withLoupe({ ...build, nodeFlags }, 'headless --headless --port=0 --cluster-port=0', async (app) => {
       const [, port, token = ''] = /:(\d+)\/#token=(\S+)/.exec(app.firstLine) ?? []
       const transport = await connectToHost({ port: Number(port), token })
       assert(transport !== null, 'the app listens')
@@ -29,9 +40,15 @@ export function run(): Promise<readonly Metric[] | null> {
         (await client.mirror.status(mirror)).topics
           .flatMap(({ partitions }) => partitions)
           .reduce((sum, { remoteEndOffset }) => sum + (remoteEndOffset ?? 0), 0)
+      const { bootstrapServers } = await client.localCluster.status(LOCAL)
       const metrics: Metric[] = []
       for (let period = 1; period <= PERIOD_COUNT; period += 1) {
-        const results = await samplePeriod(app, build.folder)
+        const results = await samplePeriod(app, { folder: build.folder, bootstrapServers })
+        const heaps = await ThreadHeaps.open(inspectorPort)
+        const snapshots = period % PERIODS_PER_SNAPSHOT === 0 ? SNAPSHOT_FOLDER : undefined
+        const sizes = await heaps.read(snapshots && path.join(snapshots, String(period * PERIOD_MINUTES)))
+        heaps.close()
+        for (const [name, value] of sizes) results.push({ metric: `heap of ${name}`, unit: 'MB', value })
         results.push({ metric: 'mirrored records', unit: 'items', value: await readMirroredCount() })
         metrics.push(
           ...results.map((each) => ({
@@ -40,7 +57,7 @@ export function run(): Promise<readonly Metric[] | null> {
           })),
         )
         process.stderr.write(
-          `  ${results.map(({ metric, value }) => `${metric} ${Math.round(value)}`).join(', ')}\n`,
+          `  ${results.map(({ metric, value }) => `${metric} ${value.toFixed(1)}`).join(', ')}\n`,
         )
       }
       return metrics
@@ -80,12 +97,12 @@ async function startWork(client: Backend['client']) {
 }
 
 /** Returns medians, because garbage collection and retention make each figure rise and fall. */
-async function samplePeriod({ pid }: LoupeProcess, folder: string): Promise<Metric[]> {
+async function samplePeriod({ pid }: LoupeProcess, { folder, bootstrapServers }: Readonly<Record<'folder' | 'bootstrapServers', string>>): Promise<Metric[]> {
   const memory: number[] = []
   const files: number[] = []
   const disk: number[] = []
   while (memory.length < PERIOD_MINUTES * SAMPLES_PER_MINUTE) {
-    await sleep(60_000 / SAMPLES_PER_MINUTE)
+    await Promise.all([sleep(60_000 / SAMPLES_PER_MINUTE), visit(bootstrapServers)])
     memory.push(readResidentMemoryMb(pid) ?? Number.NaN)
     files.push(fs.readdirSync(`/proc/${pid}/fd`).length)
     disk.push(Number.parseFloat(String(spawnSync('du', ['-sB1', folder]).stdout)) / 1e6)
@@ -95,4 +112,25 @@ async function samplePeriod({ pid }: LoupeProcess, folder: string): Promise<Metr
     { metric: 'open files and sockets', unit: 'items', value: median(files) },
     { metric: 'data directory', unit: 'MB', value: median(disk) },
   ]
+}
+
+/** A client with a new id, like a restarted pod, reads the next records in its group and leaves. */
+async function visit(bootstrapServers: string): Promise<void> {
+  const client = new KafkaClient({
+    bootstrapServers: bootstrapServers.split(','),
+    clientId: `visitor-${Date.now()}`,
+    runtime: systemRuntime,
+  })
+  try {
+    const consumer = client.consumer({ groupId: 'visitors', autoOffsetReset: 'earliest' })
+    await consumer.subscribe(['orders'])
+    await consumer.poll({ maxWaitMs: 10_000 })
+    await consumer.commit()
+    await consumer.close()
+    await client.producer().send({ topic: 'clicks', key: null, value: Buffer.from('{}') })
+  } catch (error) {
+    process.stderr.write(`  A visitor failed: ${String(error)}\n`)
+  } finally {
+    await client.close()
+  }
 }

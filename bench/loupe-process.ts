@@ -19,6 +19,7 @@ export interface Build {
   readonly checkout: string
   /** A temporary folder, which is also the data directory. */
   readonly folder: string
+  readonly nodeFlags?: readonly string[]
 }
 
 export interface LoupeProcess {
@@ -54,12 +55,12 @@ export async function nodeArguments(checkout: string, bundle: string): Promise<r
 
 /** Runs a command such as `cluster --port 0` from its first line of output until `use` ends. Then stops it cleanly. */
 export async function withLoupe<Result>(
-  { checkout, folder }: Build,
+  { checkout, folder, nodeFlags = [] }: Build,
   command: string,
   use: (loupe: LoupeProcess) => Promise<Result>,
 ): Promise<Result> {
   const [bundle = '', ...flags] = command.split(' ')
-  const args = [...(await nodeArguments(checkout, bundle)), ...flags, '--data-dir', folder]
+  const args = [...nodeFlags, ...(await nodeArguments(checkout, bundle)), ...flags, '--data-dir', folder]
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] })
   const whenExited = once(child, 'exit')
   const clients: KafkaClient[] = []
