@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type Clock, ManualClock } from './clock.ts'
 import { SeededRandom } from './random.ts'
-import { RunningClock } from './running-clock.ts'
+import { REST_FACTOR, RunningClock } from './running-clock.ts'
 
 /** A machine that can stall. Its timers that became due meanwhile fire late, as real ones do. */
 function createMachine() {
@@ -9,16 +9,28 @@ function createMachine() {
   let [realMs, wallOffsetMs] = [0, 1_700_000_000_000]
   const now = () => Math.max(realMs, timers.nowMs())
   const after: Clock['after'] = (delayMs, task) => timers.after(now() + delayMs - timers.nowMs(), task)
+  let factor = 1
+  let restartTicks = () => {}
   const every: Clock['every'] = (intervalMs, task) => {
     const tick = () => {
-      cancel = after(intervalMs, tick)
+      cancel = after(intervalMs * factor, tick)
       task()
     }
     let cancel = after(intervalMs, tick)
+    restartTicks = () => {
+      cancel()
+      cancel = after(intervalMs * factor, tick)
+    }
     return () => cancel()
   }
+  const clock = new RunningClock({ nowMs: () => now() + wallOffsetMs, monotonicMs: now, after, every })
   return {
-    clock: new RunningClock({ nowMs: () => now() + wallOffsetMs, monotonicMs: now, after, every }),
+    clock,
+    rest: (isResting: boolean) => {
+      clock.setResting(isResting)
+      factor = isResting ? REST_FACTOR : 1
+      restartTicks()
+    },
     run: (durationMs: number) => timers.advance(now() + durationMs - timers.nowMs()),
     stall: (durationMs: number) => void (realMs = now() + durationMs),
     moveWallClock: (durationMs: number) => void (wallOffsetMs += durationMs),
@@ -26,6 +38,38 @@ function createMachine() {
 }
 
 describe('RunningClock', () => {
+  it.each([1, 2, 3, 4, 5])('counts a tenth of each rest, and takes none for a stall (seed %i)', (seed) => {
+    const random = new SeededRandom(seed)
+    const { clock, run, rest } = createMachine()
+    const errorsMs: number[] = []
+    let expectedMs = 0
+    for (let step = 0; step < 200; step += 1) {
+      const isResting = random.below(2) === 0
+      rest(isResting)
+      const delayMs = 1 + random.below(20_000)
+      const dueMs = expectedMs + delayMs
+      clock.after(delayMs, () => errorsMs.push(Math.abs(clock.monotonicMs() - dueMs)))
+      const durationMs = random.below(30_000)
+      run(durationMs)
+      expectedMs += isResting ? durationMs / REST_FACTOR : durationMs
+      expect(clock.monotonicMs()).toBeCloseTo(expectedMs)
+    }
+    rest(false)
+    run(20_000)
+    expect(errorsMs).toHaveLength(200)
+    expect(Math.max(...errorsMs)).toBeLessThan(0.01)
+    expect(clock.totalStalledMs).toBe(0)
+  })
+
+  it('notices a pause during a rest', () => {
+    const { clock, run, rest, stall } = createMachine()
+    rest(true)
+    run(25_000)
+    stall(600_000)
+    expect(clock.totalStalledMs).toBe(594_750)
+    expect(clock.monotonicMs()).toBeCloseTo(3_025)
+  })
+
   it.each(Array.from({ length: 20 }, (_, seed) => seed + 1))(
     'ends a timeout after its running time, whatever the stalls (seed %i)',
     (seed) => {

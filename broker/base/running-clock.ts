@@ -18,7 +18,13 @@ const COUNTED_STALL_MS = 250
 /** Older stalls are forgotten. Only an open transaction asks for them, which lasts 15 minutes at most by default. */
 const MAX_KEPT_STALLS = 1_000
 
-/** `monotonicMs` and `after` leave out stalls. `nowMs` and `every` follow the real time. */
+/** Less is a rounding error of the rest. */
+const MIN_TIMER_MS = 0.001
+
+/** How much slower the time of a resting node passes. */
+export const REST_FACTOR = 10
+
+/** `monotonicMs` and `after` leave out stalls, and most of a rest. `nowMs` and `every` follow the real time. */
 export class RunningClock implements Clock {
   readonly #clock: Clock
   #stalls: { readonly endMs: number; readonly durationMs: number }[] = []
@@ -30,6 +36,10 @@ export class RunningClock implements Clock {
   /** Wall-clock time minus real monotonic time. It grows while Linux sleeps, whose monotonic time then stands still. */
   #wallOffsetMs: number
   #totalStalledMs = 0
+  /** The real time of one millisecond. */
+  #factor = 1
+  /** Sets each timer again that was set during the rest. */
+  readonly #slowTimers = new Set<() => void>()
 
   /** Starts a timer that runs until the thread ends. */
   constructor(clock: Clock) {
@@ -39,8 +49,20 @@ export class RunningClock implements Clock {
     this.#wallOffsetMs = clock.nowMs() - this.#seenMs
     clock.every(TICK_MS, () => {
       this.#findSleep()
-      this.#tickDueMs = this.#seenMs + TICK_MS
+      this.#tickDueMs = this.#seenMs + TICK_MS * this.#factor
     })
+  }
+
+  get isResting(): boolean {
+    return this.#factor > 1
+  }
+
+  /** Slows the time down by `REST_FACTOR`, or ends that. The caller makes the ticks of the underlying clock as slow. */
+  setResting(isResting: boolean): void {
+    this.monotonicMs()
+    this.#factor = isResting ? REST_FACTOR : 1
+    this.#tickDueMs = this.#seenMs + TICK_MS * this.#factor
+    for (const setAgain of Array.from(this.#slowTimers)) setAgain()
   }
 
   /** The duration of all stalls so far. */
@@ -56,10 +78,14 @@ export class RunningClock implements Clock {
   monotonicMs(): number {
     const realMs = this.#clock.monotonicMs()
     if (realMs - Math.max(this.#seenMs, this.#tickDueMs) >= MIN_STALL_MS) {
-      const durationMs = realMs - this.#seenMs - COUNTED_STALL_MS
+      // The long silence between the ticks of a rest is no stall.
+      const startMs = this.isResting ? Math.max(this.#seenMs, this.#tickDueMs) : this.#seenMs
+      const durationMs = realMs - startMs - COUNTED_STALL_MS
       this.#skippedMs += durationMs
+      this.#seenMs += durationMs
       this.#addStall(durationMs)
     }
+    if (this.isResting) this.#skippedMs += (realMs - this.#seenMs) * (1 - 1 / this.#factor)
     this.#seenMs = realMs
     return realMs - this.#skippedMs
   }
@@ -68,13 +94,29 @@ export class RunningClock implements Clock {
     if (delayMs <= 0) return this.#clock.after(delayMs, task)
     const dueMs = this.monotonicMs() + delayMs
     let skippedMs = this.#skippedMs
+    const set = (remainingMs: number): CancelTimer => {
+      if (!this.isResting) return this.#clock.after(remainingMs, onTime)
+      const setAgain = () => {
+        cancel()
+        cancel = set(dueMs - this.monotonicMs())
+      }
+      this.#slowTimers.add(setAgain)
+      const cancelSlow = this.#clock.after(remainingMs * this.#factor, () => {
+        this.#slowTimers.delete(setAgain)
+        onTime()
+      })
+      return () => {
+        this.#slowTimers.delete(setAgain)
+        cancelSlow()
+      }
+    }
     const onTime = (): void => {
       const remainingMs = dueMs - this.monotonicMs()
-      if (remainingMs <= 0 || skippedMs === this.#skippedMs) return task()
+      if (remainingMs < MIN_TIMER_MS || skippedMs === this.#skippedMs) return task()
       skippedMs = this.#skippedMs
-      cancel = this.#clock.after(remainingMs, onTime)
+      cancel = set(remainingMs)
     }
-    let cancel = this.#clock.after(delayMs, onTime)
+    let cancel = set(delayMs)
     return () => cancel()
   }
 

@@ -178,6 +178,12 @@ export interface TaskMessage {
   readonly task: BrokerTask
 }
 
+/** Starts a rest that any client but these ends; the node then sends `woken`. Null ends the rest. */
+export interface RestMessage {
+  readonly type: 'rest'
+  readonly quietClientIds: readonly string[] | null
+}
+
 /** Messages from the supervisor to a node. */
 export type SupervisorMessage =
   | StartMessage
@@ -186,6 +192,7 @@ export type SupervisorMessage =
   | FaultsMessage
   | ObserverMessage
   | TaskMessage
+  | RestMessage
 
 /** The quorum state, as reported by its leader. */
 export interface QuorumLeadership {
@@ -230,7 +237,8 @@ export type WorkerMessage =
       readonly durationMs: number
     }
   | { readonly type: 'failed'; readonly code: string; readonly message: string }
-  | { readonly type: 'metrics'; readonly metrics: NodeMetrics }
+  | { readonly type: 'metrics'; readonly metrics: NodeMetrics; readonly clientIds: readonly string[] }
+  | { readonly type: 'woken' }
   | { readonly type: 'log'; readonly record: LogRecord }
   | { readonly type: 'observed'; readonly report: ObserverReport }
   | { readonly type: 'task-done'; readonly id: number; readonly result: TaskResult }
@@ -246,6 +254,7 @@ export function asSupervisorMessage(value: unknown): SupervisorMessage {
   }
   if (message['type'] === 'observer') return value as ObserverMessage // the sender runs the same Loupe version
   if (message['type'] === 'task') return value as TaskMessage // as above
+  if (message['type'] === 'rest') return value as RestMessage // as above
   if (message['type'] === 'freeze') return { type: 'freeze' }
   if (message['type'] === 'faults') {
     const { unreachablePorts, distantPorts, rackDelayMs, diskLatencyMs, killedNodeIds } = message
@@ -285,6 +294,7 @@ const WORKER_MESSAGE_TYPES: ReadonlySet<unknown> = new Set([
   'log',
   'observed',
   'frozen',
+  'woken',
   'task-done',
   'stopped',
 ])

@@ -95,6 +95,8 @@ export class NodeHandle {
   isKilled = false
   startDurationMs: number | null = null
   metrics: NodeMetrics | null = null
+  /** Up to 20 ids of the clients that were connected at the last report. */
+  clientIds: readonly string[] = []
   readonly #options: NodeHandleOptions
   #host: NodeHost | null = null
   /** The thread or process that is shutting down, or null. */
@@ -247,6 +249,14 @@ export class NodeHandle {
     return result.promise
   }
 
+  /**
+   * Slows the node's time down until a client other than these connects, which counts as a change of the cluster. Null ends
+   * the rest. All nodes must rest and wake together, or they miss each other's heartbeats.
+   */
+  rest(quietClientIds: readonly string[] | null): void {
+    this.#host?.send({ type: 'rest', quietClientIds })
+  }
+
   /** Applies the current simulated faults. A stopped node receives them when it starts. */
   applyFaults(): void {
     this.#host?.applyFaults({ type: 'faults', ...this.#options.getFaults() })
@@ -335,8 +345,11 @@ export class NodeHandle {
         return this.#fail(new NodeStartError(message.code, message.message))
       case 'metrics':
         this.metrics = message.metrics
+        this.clientIds = message.clientIds
         if (message.metrics.stalledMs > 0) this.#options.onStall?.(message.metrics.stalledMs)
         return
+      case 'woken':
+        return this.#options.onChange()
       case 'task-done':
         this.#tasks.get(message.id)?.resolve(message.result)
         this.#tasks.delete(message.id)

@@ -9,6 +9,7 @@ import {
   FROZEN,
   NOT_FROZEN,
   type ObserverMessage,
+  type RestMessage,
   SHARED_INDEX,
   SHARED_MEMORY_BYTES,
   type StartMessage,
@@ -39,7 +40,7 @@ export interface NodeHost {
   readonly pid: number
   start(message: Omit<StartMessage, 'sharedMemory'>): void
   stop(message: StopMessage): void
-  send(message: ObserverMessage | TaskMessage): void
+  send(message: ObserverMessage | TaskMessage | RestMessage): void
   /** Sends the current simulated faults to the node. */
   applyFaults(message: FaultsMessage): void
   /** Freezes the node. Connections stay open, but the node does not respond. */
@@ -74,7 +75,7 @@ class ThreadHost implements NodeHost {
     this.#worker.postMessage(message)
   }
 
-  send(message: ObserverMessage | TaskMessage): void {
+  send(message: ObserverMessage | TaskMessage | RestMessage): void {
     this.#worker.postMessage(message)
   }
 
@@ -131,7 +132,7 @@ class ProcessHost implements NodeHost {
     this.#child.send(message)
   }
 
-  send(message: ObserverMessage | TaskMessage): void {
+  send(message: ObserverMessage | TaskMessage | RestMessage): void {
     this.#child.send(message, () => {}) // `onExit` reports a process that has gone
   }
 

@@ -34,7 +34,7 @@ type Users = Readonly<Record<string, string>>
  */
 export function openMetricsEndpoint(
   { registry, clock, logger }: EndpointDependencies,
-  { port, users }: { readonly port: number; readonly users: Users | undefined },
+  { port, users, onRequest }: { readonly port: number; readonly users: Users | undefined; readonly onRequest?: () => void },
 ): Promise<HttpServer> {
   const respond = (request: unknown, signal: AbortSignal) =>
     respondToJolokia(request, { registry, signal, nowMs: clock.nowMs() })
@@ -76,8 +76,15 @@ export function openMetricsEndpoint(
       },
     },
   ]
+  const withNotice = (route: HttpRoute): HttpRoute => ({
+    ...route,
+    handle: (request) => {
+      onRequest?.()
+      return route.handle(request)
+    },
+  })
   const options = {
-    routes: users === undefined ? routes : routes.map((route) => withBasicAuth(route, users)),
+    routes: routes.map(withNotice).map((route) => (users === undefined ? route : withBasicAuth(route, users))),
     originPolicy: 'deny-all',
     logger,
     maxConnections: MAX_CONNECTIONS,

@@ -92,9 +92,13 @@ export class NodeMBeans {
    * threads and its request handler threads.
    */
   #measureEventLoop(clock: Clock): void {
-    const idleAtStartMs = performance.eventLoopUtilization().idle
+    let seen = { atMs: clock.monotonicMs(), utilization: performance.eventLoopUtilization() }
+    // A share of the node's own time, which is slower than the real time during a rest.
     const updateIdleMeter = () => {
-      this.#idleMeter.count = Math.round((performance.eventLoopUtilization().idle - idleAtStartMs) * 1e6)
+      const next = { atMs: clock.monotonicMs(), utilization: performance.eventLoopUtilization() }
+      const busyRatio = performance.eventLoopUtilization(next.utilization, seen.utilization).utilization || 0
+      this.#idleMeter.count += Math.round((1 - busyRatio) * (next.atMs - seen.atMs) * 1e6)
+      seen = next
       this.#idleMeter.mark(0)
     }
     const delays = new Histogram()

@@ -34,6 +34,7 @@ import { createNodeDisk } from './node-disk.ts'
 import { NodeMBeans } from './node-mbeans.ts'
 import { tcpNetwork } from './node-network.ts'
 import type { NodeParts, RunningNode } from './node-options.ts'
+import { NodeRest } from './node-rest.ts'
 import { releaseStartupMemory } from './release-startup-memory.ts'
 import { runBrokerTask } from './run-broker-task.ts'
 import { createSharedTickClock } from './shared-tick-clock.ts'
@@ -50,7 +51,8 @@ const LAUNCHERS = {
 
 const channel = parentPort === null ? processChannel() : threadChannel(parentPort)
 
-const clock = new RunningClock(createSharedTickClock(systemClock))
+const tickClock = createSharedTickClock(systemClock)
+const clock = new RunningClock(tickClock)
 const delayedNetwork = new DelayedNetwork(tcpNetwork, clock)
 const network = new BlockableNetwork(delayedNetwork, clock)
 /** If the node runs as a thread, this memory is shared with the supervisor. */
@@ -66,11 +68,13 @@ const disk = createSlowDisk({
 const runtime: Runtime = { clock, random: systemRandom, network, disk }
 const send = (message: WorkerMessage) => channel.send(message)
 
+const rest = new NodeRest({ clock, setTickMs: tickClock.setTickMs, onWoken: () => send({ type: 'woken' }) })
 let nodeId = 0
 const observer = new BrokerObserver({
   clock,
   send: (report) => send({ type: 'observed', report }),
   openCounter: (file) => openMatchCounter(file, nodeId),
+  onClient: rest.noteClient,
 })
 let node: RunningNode | null = null
 let parts: NodeParts = {}
@@ -78,7 +82,11 @@ let stopMetricsReporter: () => void = () => {}
 
 channel.receive((value) => {
   const message = asSupervisorMessage(value)
-  if (message.type === 'start') void start(message)
+  if (message.type === 'rest') {
+    rest.order(message.quietClientIds)
+    // A client can have connected since the last report.
+    for (const clientId of observer.listClientIds()) rest.noteClient(clientId)
+  } else if (message.type === 'start') void start(message)
   else if (message.type === 'freeze') clock.countAsRunning(freeze)
   else if (message.type === 'faults') applyFaults(message)
   else if (message.type === 'observer') observer.receive(message.command)
@@ -162,6 +170,7 @@ async function start(message: StartMessage): Promise<void> {
   const { port: metricsPort } = await openMetricsEndpoint(metricsDependencies, {
     port: message.metricsPort,
     users: message.security?.users,
+    onRequest: () => rest.noteClient(null),
   })
   if (message.otlp !== undefined)
     startOtlpPush(metricsDependencies, message.otlp, {
@@ -172,7 +181,7 @@ async function start(message: StartMessage): Promise<void> {
   logger.info('serving', { port: node.port, durationMs })
   send({ type: 'ready', port: node.port, listenerPorts: node.listenerPorts, metricsPort, durationMs })
   releaseStartupMemory(clock)
-  stopMetricsReporter = reportMetrics(clock, node, (metrics) => send({ type: 'metrics', metrics }))
+  stopMetricsReporter = reportMetrics(clock, node, (metrics) => send({ type: 'metrics', metrics, clientIds: observer.listClientIds() }))
 }
 
 async function stop({ isControllerUp }: StopMessage): Promise<void> {

@@ -74,6 +74,8 @@ export function startDemo(
       readonly isMasking?: () => boolean
       /** While this returns false, the demo slows down. Default: true. */
       readonly isWatched?: () => boolean
+      /** While this returns true, the demo writes nothing. Default: false. */
+      readonly isResting?: () => boolean
       readonly onError: (message: string) => void
     },
 ): Demo {
@@ -152,7 +154,7 @@ async function runUntilError(
   status: DemoStatus,
   signal: AbortSignal,
 ): Promise<void> {
-  const { schemaRegistry, services = null, folder, isWatched = () => true } = options
+  const { schemaRegistry, services = null, folder, isWatched = () => true, isResting = () => false } = options
   const client = openClient(options, ADMIN_CLIENT_ID)
   const applications = openApplications(options)
   const tasks: Promise<void>[] = []
@@ -176,7 +178,7 @@ async function runUntilError(
       status.serviceError = error
     }
     tasks.push(
-      produceShopRecords(openShopProducer(applications), { status, encode, ...claim, isWatched, ...attempt }),
+      produceShopRecords(openShopProducer(applications), { status, encode, ...claim, isWatched, isResting, ...attempt }),
       runConsumers(applications, claim.ownTopics, attempt.signal),
     )
     if (folder !== undefined)
@@ -203,6 +205,7 @@ async function produceShopRecords(
     readonly isNewShop: boolean
     readonly ownTopics: ReadonlySet<string>
     readonly isWatched: () => boolean
+    readonly isResting: () => boolean
     readonly signal: AbortSignal
   },
 ): Promise<void> {
@@ -239,7 +242,7 @@ async function produceShopRecords(
     const dueEventCounts = { clicks: 0, purchases: 0, customers: 0 }
     while (!signal.aborted) {
       const tickMs = options.isWatched() ? TICK_MS : UNWATCHED_TICK_MS
-      const tickSeconds = (tickMs / 1_000) * (options.isWatched() ? 1 : UNWATCHED_PACE)
+      const tickSeconds = options.isResting() ? 0 : (tickMs / 1_000) * (options.isWatched() ? 1 : UNWATCHED_PACE)
       const nowMs = clock.nowMs()
       for (
         dueEventCounts.clicks += EVENTS_PER_SECOND.clicks * tickSeconds;

@@ -31,6 +31,8 @@ const NODE_CLIENT_ID = /^broker-\d+-(fetcher-\d+|share|verify|markers)$/
 const OWN_APIS: ReadonlySet<string> = new Set(['Produce', 'LeaveGroup', 'InitProducerId'])
 const MAX_OPEN_TRANSACTIONS = 1_000
 const MAX_KEY_BUDGETS = 200
+/** More than the app has clients of its own, so that a full list always shows another client. */
+const MAX_LISTED_CLIENT_IDS = 20
 /** Further connections with a default id are not told apart, so that one tool cannot push out the applications. */
 const MAX_ANCHORS = 100
 
@@ -48,6 +50,7 @@ export class BrokerObserver {
   readonly #clients = new Map<string, ObservedClient>()
   /** Of clients that have left. Otherwise, a program that runs in a loop would have all its keys read. */
   readonly #keyBudgets = new BoundedCache<string, number>(MAX_KEY_BUDGETS)
+  readonly #onClient: ((clientId: string) => void) | undefined
   readonly #anchors = new Set<string>()
   /** Null stands for another node. */
   readonly #connections = new WeakMap<Session, ObservedConnection | null>()
@@ -56,7 +59,10 @@ export class BrokerObserver {
     readonly clock: Clock
     readonly send: (report: ObserverReport) => void
     readonly openCounter: (file: string) => MatchCounter
+    /** Called at the first request of each connection. */
+    readonly onClient?: (clientId: string) => void
   }) {
+    this.#onClient = options.onClient
     this.clock = options.clock
     this.reporter = new Reporter(options.clock, options.send)
     this.rules = new ArmedRules(options.openCounter, (observation) => this.reporter.observe(observation))
@@ -78,6 +84,14 @@ export class BrokerObserver {
       const requests = command.query && this.#services ? this.kept?.list(command.query, this.#services) : []
       this.reporter.flush({ id: command.id, requests, openTransactions: this.#listOpenTransactions() })
     }
+  }
+
+  /** The distinct ids of the connected clients, at most `MAX_LISTED_CLIENT_IDS`. Other nodes are no clients. */
+  listClientIds(): string[] {
+    const ids = new Set<string>()
+    for (const { identity } of this.#clients.values())
+      if (ids.add(identity.clientId).size === MAX_LISTED_CLIENT_IDS) break
+    return [...ids]
   }
 
   /** Returns null for a request that is not observed. */
@@ -139,6 +153,7 @@ export class BrokerObserver {
       return null
     }
     if (session.closed.aborted) return null
+    this.#onClient?.(clientId)
     if (known === undefined)
       session.closed.addEventListener('abort', () => this.#release(session), { once: true })
     else this.#release(session)

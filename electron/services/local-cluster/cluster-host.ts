@@ -18,7 +18,6 @@ import {
   type PortChange,
   SHORT_INTERVAL_CONFIGS,
 } from '#broker'
-import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
 import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
@@ -27,6 +26,7 @@ import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { AppError } from '#contract/errors'
 import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
 import type { Deployment } from '../shared/deployment/read-deployment.ts'
+import { ClusterRest, type RestOptions } from './cluster-rest.ts'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { createEmptyStatus, type HostStatus, toClusterStatus } from './cluster-status.ts'
 import { followComposeFile, withPortAdvice } from './compose-cluster.ts'
@@ -36,8 +36,7 @@ import { NodeActions } from './node-actions.ts'
 import { TrafficLog } from './traffic.ts'
 import { withClusterErrors } from './with-cluster-errors.ts'
 
-export interface ClusterHostOptions extends HostedDemoOptions, HostedServicesOptions {
-  readonly clock: Clock
+export interface ClusterHostOptions extends HostedDemoOptions, HostedServicesOptions, RestOptions {
   readonly dataDirectory: string
   readonly isEphemeral: boolean
   /** Read at each start. */
@@ -59,6 +58,7 @@ export class ClusterHost {
   readonly demo: HostedDemo
   readonly services: HostedServices
   readonly actions: NodeActions
+  readonly rest: ClusterRest
   #cluster: LocalCluster | null = null
   /** The plan of the Compose file of the open cluster, and what its last start has made of it. */
   #deployment: Deployment | undefined
@@ -83,6 +83,7 @@ export class ClusterHost {
       () => this.#cluster,
       () => void this.setDemo(false),
     )
+    this.rest = new ClusterRest(options)
     this.services = new HostedServices(options)
     this.actions = new NodeActions({
       logger: options.logger,
@@ -392,7 +393,10 @@ export class ClusterHost {
       deployment,
       passwordStore: this.#options.passwordStore,
     })
-    cluster.onChange(() => this.#notify())
+    cluster.onChange(() => {
+      this.rest.wake()
+      this.#notify()
+    })
     return cluster
   }
 
@@ -425,6 +429,7 @@ export class ClusterHost {
   }
 
   #enqueue(task: () => Promise<void>): Promise<void> {
+    this.rest.wake()
     const operation = this.#lastOperation
       .catch(() => {}) // the caller of the earlier operation handles the error
       .then(() => {
@@ -454,6 +459,8 @@ export class ClusterHost {
       this.#stopTimer = null
     } else
       this.#stopTimer ??= this.#options.clock.every(SECOND_MS, () => {
+        if (this.#cluster !== null) void this.rest.check(this.#cluster)
+        if (this.rest.isResting) return
         this.#recordTraffic()
         this.#notify()
       })
