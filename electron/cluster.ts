@@ -4,4 +4,4 @@ import { useCompileCache } from './platform/compile-cache.ts'
 
 useCompileCache()
 preloadNodeThread()
-await import('./run-cluster.ts')
+await import('./standalone/run-cluster.ts')

@@ -8,10 +8,10 @@ import { launchCluster } from '#broker/launch/start-cluster'
 import { checkStartOptions } from '#broker/launch/start-options'
 import { KafkaError, type StartClusterOptions } from '#broker/library'
 import type { RunningCluster } from '#broker/package-types'
-import { attachAuditor } from './attach-auditor.ts'
+import { attachAuditor } from './compose/attach-auditor.ts'
 import type { Deployment } from './services/shared/deployment/read-deployment.ts'
-import { openStartFiles } from './start-files.ts'
-import { openTestControl } from './test-control/open-test-control.ts'
+import { openStartFiles } from './standalone/start-files.ts'
+import { openTestControl } from './control/open-test-control.ts'
 
 export * from '#broker/library'
 

@@ -30,7 +30,7 @@ if (name === '--version') {
     },
   })
 } else if (name === 'run') {
-  const { runWithCluster } = await import('./test-control/run-with-cluster.ts')
+  const { runWithCluster } = await import('./control/run-with-cluster.ts')
   process.exitCode = await runWithCluster(clusterScript, flags)
 } else {
   const { runCommandLine } = await import('./cli/program.ts')

@@ -6,7 +6,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { createServer } from 'vite'
-import { onStopRequest } from '../electron/lifetime.ts'
+import { onStopRequest } from '../electron/platform/lifetime.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
 const READY_URL_PATTERN = /http:\/\/127\.0\.0\.1:(\d+)\/#token=(\S+)/

@@ -1,4 +1,4 @@
-/** What a test can do with a running cluster. It needs the services of the app, so `electron/test-control/` implements it. */
+/** What a test can do with a running cluster. It needs the services of the app, so `electron/control/` implements it. */
 
 import type { AuditOptions, AuditReport } from '../applications/model/audit.ts'
 

@@ -10,7 +10,7 @@ import { KafkaClient, systemRuntime } from '#broker'
 import type { HttpServer } from '#broker/http/http-server'
 import { openLocalCluster } from '#broker/launch/start-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { openControlPort } from '../../electron/control-port.ts'
+import { openControlPort } from '../../electron/control/control-port.ts'
 import { REQUIRES_KCAT, runKcat } from './kcat.ts'
 
 const POLL_OPTIONS = { timeout: scaleTimeout(30_000), interval: 50 }

@@ -10,8 +10,8 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { createClientRoutes } from '../../electron/client-routes.ts'
-import { createTestRoutes } from '../../electron/test-control/test-routes.ts'
+import { createClientRoutes } from '../../electron/control/client-routes.ts'
+import { createTestRoutes } from '../../electron/control/test-routes.ts'
 import { commandScript } from '../../electron/testing/command-script.ts'
 
 const repositoryRoot = path.resolve(import.meta.dirname, '../..')

@@ -11,7 +11,7 @@ import { openLocalCluster } from '#broker/launch/start-cluster'
 import { ClientConnection } from '#broker/net/client-connection'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { metadata } from '#broker/wire/generated/metadata'
-import { openControlPort } from '../../electron/control-port.ts'
+import { openControlPort } from '../../electron/control/control-port.ts'
 
 const POLL_OPTIONS = { timeout: scaleTimeout(15_000), interval: 20 }
 const RESPONSE_TIMEOUT_MS = scaleTimeout(10_000)

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { RunningCluster } from '#broker/package-types'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import '../../electron/attach-services.ts' // Vitest needs longer to load it than a test may take
+import '../../electron/compose/attach-services.ts' // Vitest needs longer to load it than a test may take
 import { startCluster } from '../../electron/library.ts'
 import { kafkajsDriver, LongLivedClient } from '../interop/kits/long-lived-client.ts'
 import { proveResets } from '../interop/kits/prove-resets.ts'

@@ -11,7 +11,7 @@ import { type ConsumerRecord, KafkaClient, type RunningCluster, startCluster, sy
 import { silentLogger } from '#broker/base/logger'
 import { skipUnless } from '#broker/testing/requirements'
 import { ConnectionId, GroupId, LOCAL_CONNECTION_ID } from '#contract/values'
-import { type App, createApp } from '../../electron/compose.ts'
+import { type App, createApp } from '../../electron/compose/compose.ts'
 import { resolveClusterDirectory } from '../../electron/platform/data-directory.ts'
 import { createHeadlessPlatform } from '../../electron/platform/headless/headless-platform.ts'
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { App } from '../compose.ts'
+import type { App } from '../compose/compose.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 
 const loupe = createCommandFixture()

@@ -1,7 +1,7 @@
 /** Applies the write protection of saved connections to the commands that run a service. The user confirms its start. */
 import { silentLogger } from '#broker/base/logger'
 import { findStrictestProfile } from '#contract/logic/strictest-profile'
-import { parseDataDirectoryOption } from '../options.ts'
+import { parseDataDirectoryOption } from '../flags/options.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
 import type { Call } from './call.ts'
 import { confirmPlan } from './confirm-plan.ts'

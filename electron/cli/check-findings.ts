@@ -4,7 +4,7 @@ import { FINDING_KINDS } from '#broker/applications/model/application'
 import { describeError } from '#broker/base/logger'
 import { type AcceptedFinding, parseAcceptedFindings } from '#contract/logic/accepted-findings'
 import { decodeTextFile } from '#contract/logic/text-file'
-import { UsageError } from '../options.ts'
+import { UsageError } from '../flags/options.ts'
 import { type FlagValues, listFlag, parseChoice } from './flags.ts'
 
 const SEVERITIES = ['serious', 'warning', 'hint'] as const

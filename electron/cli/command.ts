@@ -1,5 +1,5 @@
 /** Defines a command, and gives it what it needs to run: its flags, the terminal and a client of the contract. */
-import { parseDataDirectoryOption } from '../options.ts'
+import { parseDataDirectoryOption } from '../flags/options.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
 import { openBackend } from './backend.ts'
 import type { BackendCall, BackendUse, Call, ChangeCall, ClusterCall } from './call.ts'

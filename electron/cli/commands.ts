@@ -1,6 +1,6 @@
 /** All commands, in the order of the help. */
 
-import { UsageError } from '../options.ts'
+import { UsageError } from '../flags/options.ts'
 import { type Command, type CommandGroup, plainCommand } from './command.ts'
 
 /** `electron/loupe.ts` starts these commands, which read their own flags. They get here only after a misplaced flag. */

@@ -1,6 +1,6 @@
 /** Typed flags. A command lists its flags once; the help, the parser and the completion are derived from the list. */
 import { AppError } from '#contract/errors'
-import { parseIntegerOption, UsageError } from '../options.ts'
+import { parseIntegerOption, UsageError } from '../flags/options.ts'
 
 export interface Flag<Value> {
   /** The name of the value in the help, or null for a switch. */

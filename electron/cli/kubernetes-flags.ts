@@ -4,7 +4,7 @@ import type { ConnectionSecurity } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { KubernetesScope, KubernetesSettings } from '#contract/kubernetes'
 import { toListenerSettings } from '#contract/logic/listener-settings'
-import { UsageError } from '../options.ts'
+import { UsageError } from '../flags/options.ts'
 import { discoverClusters, listContexts } from '../services/connections/kubernetes/discover-clusters.ts'
 import type { FlagValues, KUBERNETES_FLAGS, LOGIN_FLAGS } from './flags.ts'
 

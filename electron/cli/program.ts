@@ -2,7 +2,7 @@
 import { CommanderError, Option, Command as Parser } from 'commander'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { formatUsageError, UsageError } from '../options.ts'
+import { formatUsageError, UsageError } from '../flags/options.ts'
 import { readVersion } from '../platform/version.ts'
 import type { Command, CommandGroup } from './command.ts'
 import { loadCommands } from './commands.ts'

@@ -1,6 +1,6 @@
 /** The streams and signals of a command. Data goes to stdout; plans, progress, notes and errors go to stderr. */
 import readline from 'node:readline/promises'
-import { onStopRequest } from '../lifetime.ts'
+import { onStopRequest } from '../platform/lifetime.ts'
 
 /** One Ctrl-C arrives twice within this time, from the terminal and from npm. */
 const REPEATED_SIGNAL_MS = 1_000

@@ -6,7 +6,7 @@ import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { BalanceRequest, type Pace } from '#contract/balancer'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { ConnectionId } from '#contract/values'
-import type { App } from '../compose.ts'
+import type { App } from '../compose/compose.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 
 const POLL = { timeout: WAIT_TIMEOUT_MS, interval: 200 }

@@ -10,7 +10,7 @@ import { OWN_WORKER } from '#contract/connect'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
-import type { App } from '../compose.ts'
+import type { App } from '../compose/compose.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { commandScript } from '../testing/command-script.ts'
 

@@ -9,7 +9,7 @@ import { createTopic } from '#broker/ecosystem/connect/testing/mirror-fixture'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { LOCAL_CONNECTION_ID as connectionId } from '#contract/values'
 import { readDemoFile } from '../../resources/demo/demo-store.ts'
-import { type App, createApp } from '../compose.ts'
+import { type App, createApp } from '../compose/compose.ts'
 import { createHeadlessPlatform } from '../platform/headless/headless-platform.ts'
 import { readPartitions } from '../testing/copy-fixture.ts'
 

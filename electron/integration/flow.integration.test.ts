@@ -8,7 +8,7 @@ import { ClusterChange } from '#contract/changes'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import type { TraceEvent } from '#contract/flow'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
-import type { App } from '../compose.ts'
+import type { App } from '../compose/compose.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 
 const POLL = { timeout: WAIT_TIMEOUT_MS, interval: 500 }

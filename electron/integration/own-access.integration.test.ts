@@ -13,7 +13,7 @@ import type { ObjectScope } from '#contract/config-files'
 import { ConnectionInput, type ConnectionSecurity } from '#contract/connections'
 import { ConnectionId } from '#contract/values'
 import { toLocalSettings } from '../cli/select-connection.ts'
-import type { App } from '../compose.ts'
+import type { App } from '../compose/compose.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 
 const SCOPES: ObjectScope[] = [

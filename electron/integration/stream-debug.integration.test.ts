@@ -8,7 +8,7 @@ import type { DropType } from '#contract/query-stages'
 import { SqlRun } from '#contract/sql'
 import type { DryRunItem, DryRunRequest, Field, InputStart } from '#contract/stream-debug'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
-import type { App } from '../compose.ts'
+import type { App } from '../compose/compose.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 
 const POLL = { timeout: WAIT_TIMEOUT_MS }

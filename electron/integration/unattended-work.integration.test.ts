@@ -8,7 +8,7 @@ import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { contract } from '#contract'
 import { ConnectionInput } from '#contract/connections'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
-import type { App } from '../compose.ts'
+import type { App } from '../compose/compose.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 
 const POLL = { timeout: WAIT_TIMEOUT_MS, interval: 200 }

@@ -5,7 +5,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { formatShellCommand } from '#contract/logic/shell-command'
-import { START_FAILED_EXIT_CODE, USAGE_EXIT_CODE } from '../options.ts'
+import { START_FAILED_EXIT_CODE, USAGE_EXIT_CODE } from '../flags/options.ts'
 import { APP_ROOT } from '../platform/app-root.ts'
 import { findElectron } from './electron-runtime.ts'
 import { LONG_RUNNING_NODE_FLAGS, runProgram } from './run-program.mjs'

@@ -7,7 +7,7 @@ import type { GuardMode } from '#contract/connections'
 import { type Copy, CopySpec, type CopySpecInput, type TopicSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { ConnectionId } from '#contract/values'
-import { createApp } from '../compose.ts'
+import { createApp } from '../compose/compose.ts'
 import { createHeadlessPlatform } from '../platform/headless/headless-platform.ts'
 import { PLAINTEXT_SETTINGS } from './connections-fixture.ts'
 

@@ -6,7 +6,7 @@ import {
   formatPattern,
   REQUEST_FORMATS,
 } from '#contract/logic/access-text'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { readCommand } from '../command.ts'
 import { choiceFlag, listFlag } from '../flags.ts'
 import { printObject, reportGaps, toGapList } from '../output.ts'

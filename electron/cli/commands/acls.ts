@@ -1,7 +1,7 @@
 /** `loupe acls` */
 import { isIP } from 'node:net'
 import { Acl, AclOperation, aclText, CLUSTER_RESOURCE_NAME } from '#contract/acls'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
 import { type FlagValues, listFlag, parseChoice, switchFlag, textFlag } from '../flags.ts'

@@ -1,7 +1,7 @@
 /** `loupe activity` and `loupe undo` */
 import { listEntriesInEffect, MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { AppError } from '#contract/errors'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
 import { integerFlag, switchFlag, textFlag } from '../flags.ts'

@@ -2,7 +2,7 @@
 import { AUDIT_OUTCOMES } from '#broker/applications/model/audit'
 import { SECOND_MS } from '#broker/base/units'
 import { MAX_LISTED_AUDIT_RECORDS } from '#contract/audit'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { AUDIT_RULE_FLAGS, readAuditRule } from '../audit-flags.ts'
 import { readCommand } from '../command.ts'
 import { integerFlag, listFlag, parseAsUsage, parseChoice, textFlag } from '../flags.ts'

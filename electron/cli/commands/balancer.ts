@@ -17,7 +17,7 @@ import {
   titleOf,
   writeReassignmentFile,
 } from '#contract/logic/reassignment'
-import { parseIntegerOption, UsageError } from '../../options.ts'
+import { parseIntegerOption, UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'

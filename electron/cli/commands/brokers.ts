@@ -1,6 +1,6 @@
 /** `loupe brokers` */
 import { ELECTION_CONFIRMATION_TEXT } from '#contract/brokers'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { applyChanges, confirmPlan } from '../confirm-plan.ts'
 import { listFlag, pairsFlag, switchFlag } from '../flags.ts'

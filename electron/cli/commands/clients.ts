@@ -2,7 +2,7 @@
 import type { Application, Finding } from '#broker/applications/model/application'
 import { describeLibrary } from '#broker/applications/model/describe-fault'
 import { AclFileKind } from '#contract/clients'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { CHECK_FLAGS, readCheck } from '../check-findings.ts'
 import { type CommandGroup, clusterCommand, readCommand } from '../command.ts'
 import { choiceFlag, listFlag, switchFlag, textFlag } from '../flags.ts'

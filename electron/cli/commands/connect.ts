@@ -2,8 +2,8 @@
 
 import { once } from 'node:events'
 import { parseProperties } from '#broker/base/java-properties'
-import { toConnectOptions } from '../../connect-flags.ts'
-import { UsageError } from '../../options.ts'
+import { toConnectOptions } from '../../flags/connect-flags.ts'
+import { UsageError } from '../../flags/options.ts'
 import { approveService, SERVICE_FLAGS } from '../approve-service.ts'
 import { plainCommand } from '../command.ts'
 import { ADDRESS_FLAGS, integerFlag, listFlag, textFlag } from '../flags.ts'

@@ -2,7 +2,7 @@
 import { Environment } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { backendCommand, type CommandGroup } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import {

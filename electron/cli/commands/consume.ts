@@ -7,7 +7,7 @@ import { toValueLines } from '#contract/logic/value-lines'
 import { FormatName, MAX_SCAN_RECORDS, type ScanInput, type WholeRecord } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import type { SavedView } from '#contract/views'
-import { parseIntegerOption, UsageError } from '../../options.ts'
+import { parseIntegerOption, UsageError } from '../../flags/options.ts'
 import type { ClusterCall } from '../call.ts'
 import { clusterCommand } from '../command.ts'
 import {

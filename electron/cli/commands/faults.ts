@@ -2,7 +2,7 @@
 import { describeRule } from '#broker/applications/model/describe-fault'
 import { FaultError, type FaultRule } from '#broker/applications/model/fault'
 import { parseFaultAction, parseFaultRule } from '#broker/applications/model/parse-fault'
-import { parseIntegerOption, UsageError } from '../../options.ts'
+import { parseIntegerOption, UsageError } from '../../flags/options.ts'
 import { type Command, type CommandGroup, changeCommand, clusterCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { integerFlag, switchFlag, textFlag } from '../flags.ts'

@@ -1,6 +1,6 @@
 /** `loupe health` */
 
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { readCommand } from '../command.ts'
 import { textFlag } from '../flags.ts'
 import { printRows } from '../output.ts'

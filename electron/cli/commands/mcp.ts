@@ -1,5 +1,5 @@
 /** `loupe mcp` */
-import { parseDataDirectoryOption } from '../../options.ts'
+import { parseDataDirectoryOption } from '../../flags/options.ts'
 import { defaultDataDirectory } from '../../platform/data-directory.ts'
 import { plainCommand } from '../command.ts'
 import { DATA_DIRECTORY_FLAGS } from '../flags.ts'

@@ -1,6 +1,6 @@
 /** `loupe quotas` */
 import { formatQuotaEntity, QuotaEntityType, QuotaName } from '#contract/quotas'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
 import { listFlag, pairsFlag, parseChoice, textFlag } from '../flags.ts'

@@ -2,7 +2,7 @@
 
 import { once } from 'node:events'
 import { DIALECTS } from '#broker/ecosystem/rest-proxy/index'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { approveService, SERVICE_FLAGS } from '../approve-service.ts'
 import { plainCommand } from '../command.ts'
 import { ADDRESS_FLAGS, choiceFlag, integerFlag, switchFlag } from '../flags.ts'

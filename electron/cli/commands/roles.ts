@@ -10,7 +10,7 @@ import {
   type Role,
   type RoleDefinition,
 } from '#contract/roles'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { ROLES_DENIED } from '../../services/shared/cluster/role-topic.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'

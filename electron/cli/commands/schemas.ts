@@ -1,7 +1,7 @@
 /** `loupe schemas` */
 
 import { CompatibilityLevel, type SchemaText, SchemaType } from '#contract/schemas'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import type { Call } from '../call.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'

@@ -8,7 +8,7 @@ import {
   type SurvivalRun,
 } from '#broker/applications/model/fault'
 import { SECOND_MS } from '#broker/base/units'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { AUDIT_RULE_FLAGS, readAuditRule } from '../audit-flags.ts'
 import { changeCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'

@@ -2,7 +2,7 @@
 
 import { AppError } from '#contract/errors'
 import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#contract/logic/topic-statistics'
-import { parseIntegerOption } from '../../options.ts'
+import { parseIntegerOption } from '../../flags/options.ts'
 import { changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { integerFlag, listFlag } from '../flags.ts'

@@ -2,7 +2,7 @@
 
 import { plural } from '#contract/logic/format-number'
 import { TopicName } from '#contract/values'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
 import { integerFlag, listFlag, pairsFlag, parseAsUsage, switchFlag } from '../flags.ts'

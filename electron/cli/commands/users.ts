@@ -1,6 +1,6 @@
 /** `loupe users` */
 import { AppError } from '#contract/errors'
-import { UsageError } from '../../options.ts'
+import { UsageError } from '../../flags/options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
 import { choiceFlag, textFlag } from '../flags.ts'

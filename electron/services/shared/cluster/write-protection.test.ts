@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
 import { contract } from '#contract'
 import type { Area, Mutation } from '#contract/define'
-import { type App, createApp } from '../../../compose.ts'
+import { type App, createApp } from '../../../compose/compose.ts'
 import { createHeadlessPlatform } from '../../../platform/headless/headless-platform.ts'
 import { PLAINTEXT_SETTINGS } from '../../../testing/connections-fixture.ts'
 

@@ -7,7 +7,7 @@ import { KafkaClient } from '#broker/client/index'
 import { AUDIT_FIELDS } from '#contract/audit'
 import { AppError } from '#contract/errors'
 import { TopicName } from '#contract/values'
-import type { attachServices } from '../attach-services.ts'
+import type { attachServices } from '../compose/attach-services.ts'
 import { runAudit } from '../cli/run-audit.ts'
 import { waitForMetadata } from '../services/shared/cluster/wait-for-metadata.ts'
 import { Baseline } from './baseline.ts'
@@ -39,7 +39,7 @@ export function createTestActions(parts: ControlledParts, readyAtMs: number) {
     ...parts,
     kafka,
     reachApp: async (signal = new AbortController().signal) => {
-      app ??= import('../attach-services.ts').then((module) =>
+      app ??= import('../compose/attach-services.ts').then((module) =>
         module.attachServices(cluster, { schemaRegistry: services.urls.schemaRegistry }),
       )
       return { ...(await app), options: { signal } }

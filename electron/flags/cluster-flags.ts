@@ -30,9 +30,9 @@ import {
   parseOptions,
   UsageError,
 } from './options.ts'
-import { defaultDataDirectory } from './platform/data-directory.ts'
-import type { ServerSettings } from './services/config-files/server-resources.ts'
-import type { DeploymentSource } from './services/shared/deployment/read-deployment.ts'
+import { defaultDataDirectory } from '../platform/data-directory.ts'
+import type { ServerSettings } from '../services/config-files/server-resources.ts'
+import type { DeploymentSource } from '../services/shared/deployment/read-deployment.ts'
 
 const MAX_CONTROLLERS = 5
 /** What `--for-tests` stands for. The first group of a test would otherwise wait for 50 new partitions. */

@@ -8,7 +8,7 @@ import type { WaitOptions } from '#broker/launch/test-control'
 import { KafkaError } from '#broker/wire/kafka-error'
 import { AppError } from '#contract/errors'
 import type { ClusterContext } from '../cli/read-cluster.ts'
-import type { StartCopy } from '../start-copy.ts'
+import type { StartCopy } from '../standalone/start-copy.ts'
 
 export const DEFAULT_TIMEOUT_MS = 30_000
 /** How long a check can run beyond the timeout.  */

@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { findNearestName } from '#contract/logic/nearest-name'
-import { asSentence } from './services/shared/runtime/sentence.ts'
+import { asSentence } from '../services/shared/runtime/sentence.ts'
 
 /** Exit code for an invalid command line. */
 export const USAGE_EXIT_CODE = 2

@@ -20,7 +20,7 @@ import type { HttpRequest } from '#broker/http/http-request'
 import type { HttpRoute } from '#broker/http/http-routes'
 import { checkToken, type HttpServer, openHttpServer } from '#broker/http/http-server'
 import { createClientRoutes } from './client-routes.ts'
-import { asSentence } from './services/shared/runtime/sentence.ts'
+import { asSentence } from '../services/shared/runtime/sentence.ts'
 
 const MAX_FREEZE_SECONDS = 86_400
 

@@ -3,7 +3,7 @@ import type { LocalCluster } from '#broker'
 import { loadCopy, restoreCopy } from '#broker/launch/load-copy'
 import { openCopyFile } from '#broker/node/copy-file'
 import { describeCopy } from '#contract/logic/describe-copy'
-import { summarizeCopy } from './services/shared/cluster/summarize-copy.ts'
+import { summarizeCopy } from '../services/shared/cluster/summarize-copy.ts'
 
 export type StartCopy = Awaited<ReturnType<typeof openStartCopy>>
 

@@ -11,8 +11,8 @@ import { silentLogger } from '#broker/base/logger'
 import { REMOTE_STORAGE_FOLDER } from '#broker/base/object-store'
 import { fieldsOf } from '#broker/base/objects'
 import type { RemoteTier } from '#contract/remote-tier'
-import { createFileCipher } from './platform/headless/file-cipher.ts'
-import { STORE_CONFIGS, toRemoteTierConfigs } from './services/local-cluster/remote-tier-configs.ts'
+import { createFileCipher } from '../platform/headless/file-cipher.ts'
+import { STORE_CONFIGS, toRemoteTierConfigs } from '../services/local-cluster/remote-tier-configs.ts'
 
 type Configs = Readonly<Record<string, string>>
 
@@ -107,7 +107,7 @@ async function readTier(file: string): Promise<RemoteTier | null> {
 
 async function readSecret({ id, appDirectory: dataDirectory }: AppCluster): Promise<string> {
   const { ConnectionId } = await import('#contract/values')
-  const { SecretStore } = await import('./store/secret-store.ts')
+  const { SecretStore } = await import('../store/secret-store.ts')
   const secrets = new SecretStore({
     dataDirectory,
     cipher: createFileCipher(dataDirectory),

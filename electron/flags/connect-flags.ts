@@ -4,7 +4,7 @@ import path from 'node:path'
 import type { ConnectOptions } from '#broker'
 import type { ConnectionId } from '#contract/values'
 import { UsageError } from './options.ts'
-import type { SecretStore } from './store/secret-store.ts'
+import type { SecretStore } from '../store/secret-store.ts'
 
 interface ConnectFlags {
   readonly javaPlugins?: readonly string[] | undefined

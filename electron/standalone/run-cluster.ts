@@ -24,20 +24,20 @@ import { describeError } from '#broker/base/logger'
 import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
 import { SERVICE_NAMES } from '#broker/launch/start-services'
 import { isPortInUse } from '#broker/ports/claim-port'
-import type { Demo } from '../resources/demo/demo.ts'
-import { attachAuditor } from './attach-auditor.ts'
-import { CLUSTER_HELP, type ClusterSettings, evenQuorumHint, parseClusterFlags } from './cluster-flags.ts'
-import { type ControlServer, openControlPort, openLabPort } from './control-port.ts'
-import { onInputEnd, onStopRequest } from './lifetime.ts'
-import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './options.ts'
-import { lockDataDirectory, resolveClusterDirectory } from './platform/data-directory.ts'
-import type { LocalAddress } from './platform/local-address.ts'
-import { readVersion } from './platform/version.ts'
+import type { Demo } from '../../resources/demo/demo.ts'
+import { attachAuditor } from '../compose/attach-auditor.ts'
+import { CLUSTER_HELP, type ClusterSettings, evenQuorumHint, parseClusterFlags } from '../flags/cluster-flags.ts'
+import { type ControlServer, openControlPort, openLabPort } from '../control/control-port.ts'
+import { onInputEnd, onStopRequest } from '../platform/lifetime.ts'
+import { formatUsageError, USAGE_EXIT_CODE, UsageError } from '../flags/options.ts'
+import { lockDataDirectory, resolveClusterDirectory } from '../platform/data-directory.ts'
+import type { LocalAddress } from '../platform/local-address.ts'
+import { readVersion } from '../platform/version.ts'
 import { withSavedRemoteTier } from './saved-remote-tier.ts'
-import type { Deployment } from './services/shared/deployment/read-deployment.ts'
+import type { Deployment } from '../services/shared/deployment/read-deployment.ts'
 import { openStartFiles } from './start-files.ts'
-import { type OpenTestControl, openTestControl } from './test-control/open-test-control.ts'
-import { createTestRoutes } from './test-control/test-routes.ts'
+import { type OpenTestControl, openTestControl } from '../control/open-test-control.ts'
+import { createTestRoutes } from '../control/test-routes.ts'
 
 const FILE_PORT_ADVICE =
   'Stop the containers of the file, or a local cluster of the app. Or pass --port 0, which picks free ports.'
@@ -87,7 +87,7 @@ async function main(): Promise<void> {
     // The schema of the address file loads while the nodes start.
     const [, { createLocalAddressWriter }] = await Promise.all([
       cluster.start(),
-      import('./platform/local-address.ts'),
+      import('../platform/local-address.ts'),
     ])
     if (dataDir !== null) writeAddress = createLocalAddressWriter(dataDir)
   } catch (error) {
@@ -250,7 +250,7 @@ function describeCluster(
 }
 
 async function startClusterDemo(cluster: LocalCluster, { schemaRegistry }: ClusterServices) {
-  const { startDemo } = await import('../resources/demo/demo.ts') // its codecs would slow every start
+  const { startDemo } = await import('../../resources/demo/demo.ts') // its codecs would slow every start
   const access = internalAccessOf(cluster)
   return startDemo({
     directory: cluster.directory.path,

@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import kafkajs from 'kafkajs'
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { RunningCluster } from '#broker/package-types'
-import '../attach-services.ts' // Vitest needs longer to load it than a test may take
+import '../compose/attach-services.ts' // Vitest needs longer to load it than a test may take
 import { fieldsOf } from '#broker/base/objects'
 import { KafkaClient, startCluster, systemRuntime } from '../library.ts'
 
