@@ -118,7 +118,7 @@ export class BatchRecordReader {
 
   /** @throws KafkaError CORRUPT_MESSAGE for a malformed or oversized batch. */
   constructor(buffer: Buffer, header: BatchHeader, options: ReadOptions = {}) {
-    const bytes = decompressPayload(buffer, header, options)
+    const bytes = options.decompressed ?? decompressPayload(buffer, header, options)
     if (header.recordCount < 0 || header.recordCount * MIN_RECORD_BYTES > bytes.length) {
       throw corruptRecordError(`${bytes.length} bytes are too few for ${header.recordCount} records`)
     }
@@ -178,6 +178,8 @@ export function decodeRecords(
 }
 
 interface ReadOptions {
+  /** The records of the batch, if the caller has decompressed them. */
+  readonly decompressed?: Buffer | undefined
   readonly maxDecompressedBytes?: number
   /** If true, the bytes of the records are valid only until the next reader with this option. */
   readonly isTemporary?: boolean

@@ -3,11 +3,13 @@
  * records before the requested offset are skipped. With `readCommitted`, records of aborted transactions are also
  * skipped. Messages in the formats v0 and v1 are read as batches too.
  */
+import { KIB } from '../../base/units.ts'
 import { AbortedTransactionFilter } from '../../wire/aborted-transactions.ts'
+import { decompressInPool } from '../../wire/compression/decompress-in-pool.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { type LegacyEntry, openLegacyEntry, splitLogEntries } from '../../wire/legacy-messages.ts'
 import type { RecordView } from '../../wire/record.ts'
-import { type BatchHeader, isCrcValid } from '../../wire/record-batch.ts'
+import { BATCH_HEADER_BYTES, type BatchHeader, isCrcValid } from '../../wire/record-batch.ts'
 import { BatchRecordReader } from '../../wire/record-batch-records.ts'
 import type { FetchedPartition, Isolation } from '../client-types.ts'
 
@@ -30,6 +32,11 @@ export interface UnreadableBatch {
   readonly isPartlyReadable: boolean
 }
 
+/** For a smaller batch, the way to another thread costs more than the decompression. */
+const MIN_POOLED_BYTES = 16 * KIB
+/** The memory that is set aside for a decompressed batch, relative to its size. A larger one waits until it is read. */
+const MAX_POOLED_RATIO = 16
+
 /** The batch that is being read. */
 interface OpenBatch {
   readonly batch: BatchHeader
@@ -45,10 +52,13 @@ interface OpenBatch {
 export class FetchedBatches {
   /** Compressed size of all batches. */
   readonly sizeBytes: number
+  /** True while `decompressAhead` works. A read would do the same work again. */
+  isDecompressing = false
   readonly #bytes: Buffer
   readonly #batches: readonly (BatchHeader | LegacyEntry)[]
   readonly #abortedTransactionFilter: AbortedTransactionFilter | null
   readonly #markAbortedRecords: boolean
+  readonly #decompressed = new Map<BatchHeader, Buffer>()
   #nextBatchIndex = 0
   #openBatch: OpenBatch | null = null
   #nextOffset: number
@@ -140,6 +150,30 @@ export class FetchedBatches {
     return true
   }
 
+  /** Decompresses large batches on other cores, into at most `maxBytes`. Never rejects; `read` reports a damaged batch. */
+  async decompressAhead(maxBytes: number): Promise<void> {
+    let freeBytes = maxBytes
+    const tasks: Promise<unknown>[] = []
+    for (const batch of this.#batches.slice(this.#nextBatchIndex)) {
+      if ('isLegacy' in batch || batch.compression === 'none' || batch.sizeBytes < MIN_POOLED_BYTES) continue
+      const limitBytes = batch.sizeBytes * MAX_POOLED_RATIO
+      freeBytes -= limitBytes
+      if (freeBytes < 0) break
+      const payload = this.#bytes.subarray(
+        batch.position + BATCH_HEADER_BYTES,
+        batch.position + batch.sizeBytes,
+      )
+      tasks.push(
+        decompressInPool(batch.compression, payload, limitBytes).then(
+          (bytes) => bytes && this.#decompressed.set(batch, bytes),
+        ),
+      )
+    }
+    this.isDecompressing = tasks.length > 0
+    await Promise.all(tasks)
+    this.isDecompressing = false
+  }
+
   /** Skips the batch that `read` could not decode. */
   skipBatch(): UnreadableBatch {
     const batch = this.#openBatch?.batch ?? this.#batches[this.#nextBatchIndex]
@@ -176,7 +210,10 @@ export class FetchedBatches {
         !batch.isControl &&
         batch.lastOffset >= this.#nextOffset
       ) {
-        const records = new BatchRecordReader(this.#bytes, batch)
+        const records = new BatchRecordReader(this.#bytes, batch, {
+          decompressed: this.#decompressed.get(batch),
+        })
+        this.#decompressed.delete(batch)
         this.#nextBatchIndex += 1
         return { batch, records, isAborted, decodedEndOffset: batch.baseOffset, shouldRepeatRecord: false }
       }

@@ -63,7 +63,7 @@ export class PartitionReader implements TopicPartition {
 
   /** True if `read` can continue without another fetch. */
   get hasBufferedBatches(): boolean {
-    return this.#bufferedResponses.length > 0
+    return this.#bufferedResponses[0]?.isDecompressing === false
   }
 
   /** Offset of the next fetch, or null if no fetch is necessary. */
@@ -107,7 +107,7 @@ export class PartitionReader implements TopicPartition {
   read(visit: RecordVisitor, filter?: BatchFilter): void {
     for (;;) {
       const [oldestResponse] = this.#bufferedResponses
-      if (oldestResponse === undefined || this.isAtEnd) break
+      if (oldestResponse === undefined || oldestResponse.isDecompressing || this.isAtEnd) break
       const { seekCount } = this
       try {
         const hasStoppedEarly = oldestResponse.read(this.#endOffset, visit, filter)

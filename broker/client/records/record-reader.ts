@@ -29,6 +29,8 @@ import { PartitionReader, type ReadPosition } from './partition-reader.ts'
 
 /** Maximum size of a response. If the first batch is larger, the broker still returns the whole batch. */
 const MAX_FETCH_BYTES = 16 * MIB
+/** For one response of each partition, of which it buffers two. */
+const MAX_DECOMPRESSED_AHEAD_BYTES = 128 * MIB
 /** Lower and upper bound for the `partitionMaxBytes` field of a Fetch request. */
 const MIN_PARTITION_BYTES = 64 * 1024
 const MAX_PARTITION_BYTES = MIB
@@ -98,6 +100,8 @@ export interface RecordReaderOptions {
    * the client's ordinary connections.
    */
   readonly sizeFetch?: ((partition: PartitionReader, offset: number) => number) | undefined
+  /** True to decompress on other cores. Only a search needs that, which does little else with most batches. */
+  readonly decompressesAhead?: boolean
   /** Timeout for one fetch, including `maxWaitMs`. */
   readonly fetchTimeoutMs: number
   /**
@@ -418,6 +422,10 @@ export class RecordReader {
       }
       if (!batches.isIncomplete) {
         partition.addFetchedBatches(batches)
+        if (this.#options.decompressesAhead === true)
+          void batches
+            .decompressAhead(MAX_DECOMPRESSED_AHEAD_BYTES / this.#partitions.size)
+            .then(() => this.#closeController.signal.aborted || this.#options.onChange())
         return
       }
       if (this.#options.sizeFetch !== undefined) return // it asks for more the next time

@@ -2,7 +2,7 @@ import { lz4Compress as wasmCompress } from '@platformatic/wasm-utils/bundled'
 import { KIB } from '../../base/units.ts'
 import { copyLiteral, copyMatch, readLittleEndian } from './byte-copy.ts'
 import { malformedDataError, outputTooLargeError } from './malformed.ts'
-import { getNativeLz4Decoder, MIN_NATIVE_INPUT_BYTES } from './native-blocks.ts'
+import { getNativeLz4Decoder, getPooledLz4Decoder, MIN_NATIVE_INPUT_BYTES } from './native-blocks.ts'
 
 /**
  * The LZ4 frame format. Compression uses WebAssembly and writes independent blocks, because Java clients require them.
@@ -57,6 +57,20 @@ export function lz4Decompress(bytes: Buffer, maxOutputBytes: number, isTemporary
   let position = 0
   for (const block of blocks) position += block.copy(reusedOutput, position)
   return reusedOutput.subarray(0, sizeBytes)
+}
+
+/** Decompresses a usual frame in Node's thread pool. Resolves with null for another frame. Rejects for malformed input. */
+export async function lz4DecompressInPool(bytes: Buffer, maxOutputBytes: number): Promise<Buffer | null> {
+  const { blocks, maxBlockBytes, hasIndependentBlocks } = readFrame(bytes)
+  const decode = getPooledLz4Decoder()
+  if (decode === null || !hasIndependentBlocks || blocks.length * maxBlockBytes > maxOutputBytes) return null
+  return Buffer.concat(
+    await Promise.all(
+      blocks.map(async ({ start, end, isUncompressed }) =>
+        isUncompressed ? bytes.subarray(start, end) : decode(bytes.subarray(start, end), maxBlockBytes),
+      ),
+    ),
+  )
 }
 
 /** The page faults of a new buffer cost as much as decoding into it. */

@@ -202,6 +202,7 @@ export class ScanRun {
       fetchTimeoutMs: MAX_FAILING_MS,
       maxFailureMs: MAX_FAILING_MS,
       outOfRange: 'continue',
+      decompressesAhead: this.#matcher.isFiltering && !isLive,
       sizeFetch: sizer?.sizeFetch.bind(sizer),
       onChange: options.onChange,
       onFailure: (partition, failure) => this.#handleFailure(partition, failure),

@@ -1,0 +1,31 @@
+import { promisify } from 'node:util'
+import zlib from 'node:zlib'
+import { MIB } from '../../base/units.ts'
+import type { CompressionName } from './codec.ts'
+import { lz4DecompressInPool } from './lz4.ts'
+
+/** zlib returns to the caller's thread after each chunk. Kafka's default limit keeps most batches below this size. */
+const MAX_CHUNK_BYTES = MIB
+
+/**
+ * Decompresses in Node's thread pool, so that other cores do the work. Resolves with null if it cannot: for malformed or
+ * unusual input, more than `maxOutputBytes`, or a codec without such a decoder. `decompress` then gives the result or the reason.
+ */
+export async function decompressInPool(
+  codec: CompressionName,
+  bytes: Buffer,
+  maxOutputBytes: number,
+): Promise<Buffer | null> {
+  const options = { maxOutputLength: maxOutputBytes, chunkSize: Math.min(maxOutputBytes, MAX_CHUNK_BYTES) }
+  try {
+    if (codec === 'lz4') return await lz4DecompressInPool(bytes, maxOutputBytes)
+    if (codec === 'gzip') return await promisify(zlib.gunzip)(bytes, options)
+    if (codec !== 'zstd' || !Object.hasOwn(zlib, 'zstdDecompress')) return null
+    const result: unknown = await promisify(zlib.zstdDecompress)(bytes, { ...options, info: true })
+    // The cast is safe, because `info` changes the result.
+    const { buffer, engine } = result as { readonly buffer: Buffer; readonly engine: zlib.Zlib }
+    return engine.bytesWritten === bytes.length ? buffer : null // zlib stops after the first frame
+  } catch {
+    return null
+  }
+}
