@@ -181,18 +181,28 @@ const BatchRecord = ProduceInput.pick({
   timestampMs: true,
 })
 const TextEncoding = PayloadInput.options[2].pick({ schema: true, format: true })
-const Texts = z.array(z.string().max(MAX_VALUE_BYTES).nullable()).max(MAX_BATCH_RECORDS)
+/** Texts that each end with a line feed. */
+const Lines = z.string().max(2 * MAX_VALUE_BYTES)
 
-/** Records that differ only in the texts of their keys and values. This form is much faster to send and to validate. */
-const TextRecords = BatchRecord.pick({ partition: true, headers: true })
-  .extend({ keyEncoding: TextEncoding, valueEncoding: TextEncoding, keys: Texts, values: Texts })
-  .refine(({ keys, values }) => keys.length === values.length, 'Each value needs a key, or null.')
+/**
+ * Records that differ only in their keys and values, which are lines of text. Two long texts are much faster to send, to
+ * validate and to encode than many short ones.
+ */
+const LineRecords = BatchRecord.pick({ partition: true, headers: true }).extend({
+  keyEncoding: TextEncoding,
+  valueEncoding: TextEncoding,
+  /** The key of all records, or a line for each. */
+  keys: z.object({ text: z.string().max(MAX_VALUE_BYTES).nullable() }).or(z.object({ lines: Lines })),
+  values: Lines,
+  /** True if an empty value is a tombstone. */
+  hasTombstones: z.boolean(),
+})
 
 /** Records for one topic. */
 export const BatchInput = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
-  records: z.array(BatchRecord).max(MAX_BATCH_RECORDS).or(TextRecords),
+  records: z.array(BatchRecord).max(MAX_BATCH_RECORDS).or(LineRecords),
 })
 export type BatchInput = z.infer<typeof BatchInput>
 

@@ -14,7 +14,7 @@ const MAX_FILE_BYTES = 16 * MIB
 
 const LINE_FEED = 10
 
-const READ_AHEAD_BYTES = MIB
+const READ_AHEAD_BYTES = 2 * MIB
 
 /** Reads a text file, or stdin for `-`. @throws AppError with code `invalid-input`. */
 export async function readUserFile(file: string, terminal: Terminal): Promise<string> {

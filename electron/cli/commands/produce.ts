@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import { FormatName } from '#contract/messages'
-import { Compression, MAX_BATCH_RECORDS } from '#contract/producing'
+import { type BatchInput, Compression, MAX_BATCH_RECORDS } from '#contract/producing'
 import { UsageError } from '../../flags/options.ts'
 import { asSentence } from '../../services/shared/runtime/sentence.ts'
 import type { ChangeCall } from '../call.ts'
@@ -97,7 +97,10 @@ interface Feed {
   readonly confirmation: string | null
 }
 
-/** Sends lines as they arrive, and stops at the first one that fails. Empty lines are skipped. */
+/**
+ * Sends lines as they arrive, and stops at the first one that fails. Empty lines are skipped. The next batch is
+ * prepared while one is on its way, but sent only after it: no line may pass one that the broker has refused.
+ */
 async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: Feed) {
   const { client, connectionId, flags, terminal } = call
   const feed = { connectionId, topic, feedId: randomUUID(), compression: flags.compression }
@@ -110,19 +113,46 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
     valueEncoding: { format: encoding.value.format, schema: encoding.value.schema ?? undefined },
     headers: flags.header.map(([key, text]) => ({ key, value: { type: 'text', text } as const })),
     partition: flags.partition ?? null,
+    hasTombstones: flags.tombstones,
   }
   let batch: ReturnType<typeof splitLine>[] = []
   const feedWindow = new FeedWindow()
   let characterCount = 0
+  const failure = new AbortController()
+  let problem: string | null = null
+  let lastCall: Promise<void> = Promise.resolve()
+  let fatalError: unknown = null
   const flush = async (isLast: boolean) => {
-    const startMs = performance.now()
-    const lines = batch
-    const records = {
-      ...sharedFields,
-      keys: lines.map(({ key }) => key),
-      values: lines.map(({ value }) => value),
+    const joinLines = (part: 'key' | 'value') =>
+      batch
+        .map((line) => line[part])
+        .concat('')
+        .join('\n')
+    const keys = separator === undefined ? { text: flags.key ?? null } : { lines: joinLines('key') }
+    const prepared = {
+      lines: batch,
+      characterCount,
+      records: { ...sharedFields, keys, values: joinLines('value') },
     }
     batch = []
+    characterCount = 0
+    await lastCall
+    if (failure.signal.aborted) return
+    lastCall = sendLines(prepared, isLast).catch((error: unknown) => {
+      if (!(error instanceof AppError) || error.code === 'disconnected') fatalError = error
+      problem = describeError(error)
+      failure.abort()
+    })
+  }
+  const sendLines = async (
+    {
+      lines,
+      characterCount,
+      records,
+    }: { lines: typeof batch; characterCount: number; records: BatchInput['records'] },
+    isLast: boolean,
+  ) => {
+    const startMs = performance.now()
     const send = async () => {
       if (confirmation !== null) return client.producing.sendBatch({ ...feed, records, isLast, confirmation })
       const problem = await client.producing.checkBatch({ ...feed, records })
@@ -132,7 +162,6 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
       terminal.signal.aborted ? send() : terminal.withoutInterruption(send),
     )
     feedWindow.addCall({ characterCount, elapsedMs: performance.now() - startMs })
-    characterCount = 0
     recordCount += writtenCount
     terminal.progress(countText(recordCount, 'record'))
     if (problem === null) return
@@ -142,9 +171,10 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
       `Line ${lines[problem.index]?.lineNumber}: ${asSentence(problem.message)}${laterText}`,
     )
   }
-  let problem: string | null = null
+  const stop = AbortSignal.any([terminal.signal, failure.signal])
+  let inputProblem: string | null = null
   try {
-    for await (const lines of readLines(openStdin(), terminal.signal)) {
+    for await (const lines of readLines(openStdin(), stop)) {
       for (const line of lines) {
         lineCount += 1
         if (lineCount === 1 && RECORD_LINE.test(line?.slice(0, 400) ?? ''))
@@ -158,17 +188,19 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
         // The broker may refuse a large line, and then no later line should be on its way.
         if (!isFull && !isLarger(line ?? '', maxLineBytes)) continue
         await flush(false)
-        if (terminal.signal.aborted) break
+        if (stop.aborted) break
       }
       if (batch.length > 0) await flush(false)
     }
   } catch (error) {
-    if (!(error instanceof AppError) || error.code === 'disconnected') throw error
-    problem = error.message
+    if (!(error instanceof AppError)) throw error
+    inputProblem = error.message
   }
   // The lines before an invalid one are still in the batch. An error in them comes first.
-  await flush(true).catch((error: unknown) => (problem = describeError(error)))
-  return { recordCount, problem }
+  await flush(true)
+  await lastCall
+  if (fatalError !== null) throw fatalError
+  return { recordCount, problem: problem ?? inputProblem }
 }
 
 function splitLine(
@@ -178,11 +210,10 @@ function splitLine(
 ) {
   const reject = (reason: string) => new AppError('invalid-input', `Line ${lineNumber} ${reason}`)
   if (line === null) throw reject('is not UTF-8. Convert the input, or use loupe import.')
-  if (separator === undefined) return { lineNumber, key: flags.key ?? null, value: line }
+  if (separator === undefined) return { lineNumber, key: '', value: line }
   const keyLength = line.indexOf(separator)
   if (keyLength < 0) throw reject(`has no key separator (${flags['key-separator']}).`)
-  const value = line.slice(keyLength + separator.length)
-  return { lineNumber, key: line.slice(0, keyLength), value: flags.tombstones && value === '' ? null : value }
+  return { lineNumber, key: line.slice(0, keyLength), value: line.slice(keyLength + separator.length) }
 }
 
 /** A UTF-16 unit takes at most three bytes, so most lines need no count. */

@@ -1,6 +1,7 @@
 /** The `producing` service: produces one record, or many records from a template (a run). */
 import { type KafkaClient, type Producer, partitionForKey } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { KIB } from '#broker/base/units'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
@@ -24,6 +25,9 @@ import { DELIVERY_TIMEOUT_MS, produceRecord, readTopicMetadata } from './produce
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { encodeBatch, RecordFeeds } from './record-feed.ts'
 import { writeCurl } from './write-curl.ts'
+
+/** Large batches save requests. This is half of the default `max.message.bytes`; the producer splits a refused batch. */
+const BATCH_BYTES = 512 * KIB
 
 type ProduceService = AppServices['producing']
 
@@ -168,7 +172,12 @@ export class ProducingService implements ProduceService {
     const client = this.#access.client(connectionId)
     const producerByCompression = this.#producers.get(client) ?? new Map<Compression, Producer>()
     this.#producers.set(client, producerByCompression)
-    const options = { compression, lingerMs: 0, deliveryTimeoutMs: DELIVERY_TIMEOUT_MS }
+    const options = {
+      compression,
+      lingerMs: 0,
+      batchBytes: BATCH_BYTES,
+      deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
+    }
     const producer = producerByCompression.get(compression) ?? client.producer(options)
     producerByCompression.set(compression, producer)
     return producer
