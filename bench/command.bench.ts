@@ -40,7 +40,7 @@ export async function run(): Promise<readonly Metric[] | null> {
     return [
       { metric: 'loupe topics list, without the app', unit: 'ms', value: loupeMs },
       { metric: 'the Java class of kafka-topics.sh --list', unit: 'ms', value: javaMs },
-      { metric: 'Loupe relative to Java', unit: '×', value: loupeMs / javaMs, budget: 0.25 },
+      { metric: 'Loupe relative to Java', unit: '×', value: loupeMs / javaMs, budget: 0.15 },
     ]
   } finally {
     await cluster.stop()

@@ -25,7 +25,7 @@ function measureApp({ checkout, folder }: Build, hasDemo: boolean): Promise<read
         metric: `${name}, CPU`,
         unit: 'CPU-ms/s',
         value: await measureCpuRate(app, MEASUREMENT_MS),
-        budget: hasDemo ? 80 : 10,
+        budget: hasDemo ? 30 : 5,
       },
       {
         metric: `${name}, resident memory`,

@@ -69,7 +69,7 @@ function compareAll({ checkout, folder }: Build, { bootstrap }: LoupeProcess): M
     ...compare(
       ['loupe consume --format raw', 'kcat -C'],
       [read(loupe('consume none --format raw'), digests.all), read(kcat('-C -e -t none'), digests.all)],
-      { budget: 1.5 },
+      { budget: 1.3 },
     ),
     ...COMPRESSIONS.flatMap((name) =>
       compare(

@@ -97,7 +97,10 @@ async function startWork(client: Backend['client']) {
 }
 
 /** Returns medians, because garbage collection and retention make each figure rise and fall. */
-async function samplePeriod({ pid }: LoupeProcess, { folder, bootstrapServers }: Readonly<Record<'folder' | 'bootstrapServers', string>>): Promise<Metric[]> {
+async function samplePeriod(
+  { pid }: LoupeProcess,
+  { folder, bootstrapServers }: Readonly<Record<'folder' | 'bootstrapServers', string>>,
+): Promise<Metric[]> {
   const memory: number[] = []
   const files: number[] = []
   const disk: number[] = []

@@ -40,6 +40,7 @@ export const FILE_GROUPS = {
       'client-mistakes',
       'clients',
       'cluster-host',
+      'cluster-rest',
       'cluster-watch',
       'commands',
       'compose-cluster',

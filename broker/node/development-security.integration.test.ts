@@ -4,7 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { KafkaClient } from '../client/index.ts'
-import { createClientRuntime } from '../launch/internal-access.ts'
+import { createClientRuntime } from '../launch/client-runtime.ts'
 import { openLocalCluster } from '../launch/start-cluster.ts'
 import type { PasswordStore } from './development-security.ts'
 

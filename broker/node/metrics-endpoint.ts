@@ -34,7 +34,11 @@ type Users = Readonly<Record<string, string>>
  */
 export function openMetricsEndpoint(
   { registry, clock, logger }: EndpointDependencies,
-  { port, users, onRequest }: { readonly port: number; readonly users: Users | undefined; readonly onRequest?: () => void },
+  {
+    port,
+    users,
+    onRequest,
+  }: { readonly port: number; readonly users: Users | undefined; readonly onRequest?: () => void },
 ): Promise<HttpServer> {
   const respond = (request: unknown, signal: AbortSignal) =>
     respondToJolokia(request, { registry, signal, nowMs: clock.nowMs() })
@@ -84,7 +88,9 @@ export function openMetricsEndpoint(
     },
   })
   const options = {
-    routes: routes.map(withNotice).map((route) => (users === undefined ? route : withBasicAuth(route, users))),
+    routes: routes
+      .map(withNotice)
+      .map((route) => (users === undefined ? route : withBasicAuth(route, users))),
     originPolicy: 'deny-all',
     logger,
     maxConnections: MAX_CONNECTIONS,

@@ -8,7 +8,7 @@ import { type BrokerSecuritySettings, securitySettingsFrom } from '../config/sec
 import type { ServiceSecurity } from '../ecosystem/service-guard.ts'
 import { HttpError } from '../http/http-error.ts'
 import { isSameSecret } from '../http/http-server.ts'
-import { createClientRuntime } from '../launch/internal-access.ts'
+import { createClientRuntime } from '../launch/client-runtime.ts'
 import { parseAddress } from '../net/parse-address.ts'
 import type { ClientAccess } from '../net/secured-network.ts'
 import { parsePrincipalMapping } from '../security/principal-mapping.ts'

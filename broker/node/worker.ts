@@ -181,7 +181,9 @@ async function start(message: StartMessage): Promise<void> {
   logger.info('serving', { port: node.port, durationMs })
   send({ type: 'ready', port: node.port, listenerPorts: node.listenerPorts, metricsPort, durationMs })
   releaseStartupMemory(clock)
-  stopMetricsReporter = reportMetrics(clock, node, (metrics) => send({ type: 'metrics', metrics, clientIds: observer.listClientIds() }))
+  stopMetricsReporter = reportMetrics(clock, node, (metrics) =>
+    send({ type: 'metrics', metrics, clientIds: observer.listClientIds() }),
+  )
 }
 
 async function stop({ isControllerUp }: StopMessage): Promise<void> {

@@ -42,6 +42,8 @@ export interface CollectorOptions {
   }
   /** Without it, every connected cluster is sampled. */
   readonly demand?: Demand
+  /** A local cluster that rests is not sampled. */
+  readonly isResting?: (id: ConnectionId) => boolean
   readonly roundMsOf?: (id: ConnectionId) => number
   readonly readProblems?: (id: ConnectionId, signal: AbortSignal) => Promise<readonly AttentionItem[]>
   readonly localNodes: (id: ConnectionId) => readonly {
@@ -84,7 +86,8 @@ export class Collector {
     this.#cancelTimers = [
       clock.every(options.intervalMs ?? METRICS_INTERVAL_MS, () => {
         for (const id of connections.connectedIds())
-          if ((options.demand?.scopeOf(id) ?? 'cluster') === 'cluster') void this.sample(id)
+          if ((options.demand?.scopeOf(id) ?? 'cluster') === 'cluster' && !options.isResting?.(id))
+            void this.sample(id)
       }),
       clock.after(FIRST_CLEANUP_DELAY_MS, cleanUp),
       clock.every(CLEANUP_INTERVAL_MS, cleanUp),
