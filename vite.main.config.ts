@@ -4,6 +4,10 @@ import { entries, externalPackages } from './scripts/entries.ts'
 
 const BROKER_FOLDER = path.join(import.meta.dirname, 'broker', path.sep)
 
+/** What a command needs of local clusters. The bundler would put it into one chunk with the code that starts them. */
+const CLUSTER_BASICS =
+  /broker.(cluster.(control-messages|node-(handle|host|security))|http.port-relay|launch.(container-access|deployment|labs|timer-profiles))[.]ts$/
+
 /** Builds the back end to `dist/main` as ES modules. Native packages are not bundled. */
 export default defineConfig({
   resolve: {
@@ -30,6 +34,10 @@ export default defineConfig({
         // Names and line breaks stay, for stack traces.
         minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
         comments: false,
+        codeSplitting: {
+          includeDependenciesRecursively: false,
+          groups: [{ name: 'cluster-basics', test: CLUSTER_BASICS }],
+        },
         format: 'es',
         entryFileNames: '[name].js',
         chunkFileNames: '[name]-[hash].js',

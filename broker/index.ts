@@ -14,7 +14,7 @@ export type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
 export type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
 export type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'
 export type { HostedService } from './ecosystem/service.ts'
-export { labOf } from './launch/cluster-lab.ts'
+export { createClientRuntime } from './launch/client-runtime.ts'
 export {
   type ContainerAddresses,
   type ContainerOptions,
@@ -22,7 +22,8 @@ export {
   defaultContainerPort,
   exposureWarnings,
 } from './launch/container-access.ts'
-export { createClientRuntime, internalAccessOf } from './launch/internal-access.ts'
+export { internalAccessOf } from './launch/internal-access.ts'
+export { labOf } from './launch/labs.ts'
 export {
   type AdditionalListener,
   openLocalCluster,

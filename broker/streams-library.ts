@@ -13,7 +13,7 @@ import {
 } from './ecosystem/streams/index.ts'
 import { RegistrySerde } from './ecosystem/streams/serdes/registry-serde.ts'
 import { basicAuthorization } from './http/http-client.ts'
-import { createClientRuntime } from './launch/internal-access.ts'
+import { createClientRuntime } from './launch/client-runtime.ts'
 import { createNodeDisk } from './node/node-disk.ts'
 import { RegistryClient } from './registry-client/registry-client.ts'
 

@@ -1,7 +1,7 @@
 /** Tests the client features for frameworks against one real broker. */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { deferred } from '../base/deferred.ts'
-import { createClientRuntime } from '../launch/internal-access.ts'
+import { createClientRuntime } from '../launch/client-runtime.ts'
 import { type RunningCluster, startCluster } from '../launch/start-cluster.ts'
 import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import {

@@ -4,16 +4,15 @@ import { createLab } from '../applications/control/create-lab.ts'
 import type { Observers } from '../applications/control/observers.ts'
 import type { OpenAuditor } from '../applications/control/run-auditor.ts'
 import type { ApplicationLab } from '../applications/model/application-lab.ts'
-import { assert } from '../base/assert.ts'
 import { KafkaClient } from '../client/index.ts'
 import type { LocalCluster } from '../cluster/local-cluster.ts'
 import type { RunningWorker } from '../cluster/start-worker.ts'
 import type { HttpEndpoint } from '../http/http-client.ts'
 import { counterFiles } from '../node/match-counter.ts'
-import { createClientRuntime, internalCredentials } from './internal-access.ts'
+import { createClientRuntime } from './client-runtime.ts'
+import { internalCredentials } from './internal-access.ts'
+import { labs } from './labs.ts'
 
-/** The supervisor cannot hold its lab, because it must not depend on the Kafka client. */
-const labs = new WeakMap<object, ApplicationLab>()
 const auditors = new WeakMap<ApplicationLab, () => Promise<OpenAuditor>>()
 const registries = new WeakMap<object, HttpEndpoint>()
 
@@ -49,13 +48,6 @@ export function attachLab(cluster: LocalCluster, observers: Observers): void {
     void lab.faults.remove()
     observers.forget()
   })
-}
-
-/** Returns the lab of a cluster that `openLocalCluster` has opened. */
-export function labOf(cluster: Pick<LocalCluster, 'options'>): ApplicationLab {
-  const lab = labs.get(cluster)
-  assert(lab !== undefined, 'openLocalCluster has opened the cluster')
-  return lab
 }
 
 /** Connects the thread of a cluster's registry to the lab. */

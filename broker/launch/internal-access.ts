@@ -2,14 +2,10 @@
  * Connects Loupe's own clients (the supervisor, the schema registry and the demo) to a local cluster. They use the
  * inter-broker listener. See docs/internals/security.md.
  */
-import type { KafkaClientOptions } from '../client/index.ts'
 import type { LocalCluster } from '../cluster/local-cluster.ts'
 import type { NodeSecurity } from '../cluster/node-security.ts'
-import { type ClientAccess, createSecuredNetwork } from '../net/secured-network.ts'
+import type { ClientAccess } from '../net/secured-network.ts'
 import { nodeAccessFor } from '../node/node-credentials.ts'
-import { tcpNetwork } from '../node/node-network.ts'
-import { systemClock } from '../node/system-clock.ts'
-import { systemRandom } from '../node/system-random.ts'
 
 /** The addresses and credentials for an internal client. Plain data, so it can be sent to a worker thread. */
 export interface InternalAccess {
@@ -29,10 +25,4 @@ export function internalCredentials(options: {
   readonly configs: Readonly<Record<string, string>>
 }): ClientAccess | null {
   return nodeAccessFor('interBroker', { ...options, configs: new Map(Object.entries(options.configs)) })
-}
-
-/** Returns the runtime for a Kafka client. If `access` is null, the client uses neither TLS nor SASL. */
-export function createClientRuntime(access: ClientAccess | null): KafkaClientOptions['runtime'] {
-  const runtime = { clock: systemClock, random: systemRandom, network: tcpNetwork }
-  return access === null ? runtime : { ...runtime, network: createSecuredNetwork(runtime, access) }
 }

@@ -17,7 +17,8 @@ import { systemClock } from '../node/system-clock.ts'
 import { DEFAULT_CONTEXT } from '../registry-client/subject-name.ts'
 import { metadata } from '../wire/generated/metadata.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { createClientRuntime, internalAccessOf } from './internal-access.ts'
+import { createClientRuntime } from './client-runtime.ts'
+import { internalAccessOf } from './internal-access.ts'
 
 const MAX_REPLICATION_FACTOR = 3
 /** A running application can create a topic, or join its group, between two steps. */

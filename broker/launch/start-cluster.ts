@@ -28,7 +28,8 @@ import { type ListenerLayout, resolveListenerLayout } from '../node/listener-lay
 import { newUuid } from '../node/new-uuid.ts'
 import { systemClock } from '../node/system-clock.ts'
 import { systemRandom } from '../node/system-random.ts'
-import { attachLab, labOf } from './cluster-lab.ts'
+import { createClientRuntime } from './client-runtime.ts'
+import { attachLab } from './cluster-lab.ts'
 import {
   type ContainerAddresses,
   type ContainerOptions,
@@ -37,7 +38,8 @@ import {
   exposureWarnings,
 } from './container-access.ts'
 import { bootstrapOf, DEPLOYMENT_ADMIN, type DeploymentAccess, type DeploymentReport } from './deployment.ts'
-import { createClientRuntime, internalCredentials } from './internal-access.ts'
+import { internalCredentials } from './internal-access.ts'
+import { labOf } from './labs.ts'
 import {
   type ClusterProtocol,
   checkContainers,

@@ -4,10 +4,10 @@
  * Envelope.
  */
 import type { AnyApiCodec, ApiCodec } from './codec.ts'
+import { decodeRequestHeader } from './decode-request-header.ts'
 import { defaultPrincipalData } from './generated/default-principal-data.ts'
 import { type EnvelopeRequest, type EnvelopeResponse, envelope } from './generated/envelope.ts'
 import {
-  decodeRequestHeader,
   decodeResponseHeader,
   encodeRequestHeader,
   encodeResponseHeader,

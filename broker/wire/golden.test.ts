@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { AnyApiCodec } from './codec.ts'
+import { decodeRequestHeader } from './decode-request-header.ts'
 import { apiVersions } from './generated/api-versions.ts'
 import { fetch } from './generated/fetch.ts'
 import { findCoordinator } from './generated/find-coordinator.ts'
@@ -9,12 +10,7 @@ import { joinGroup } from './generated/join-group.ts'
 import { metadata } from './generated/metadata.ts'
 import { produce } from './generated/produce.ts'
 import { shareFetch } from './generated/share-fetch.ts'
-import {
-  decodeRequestHeader,
-  decodeResponseHeader,
-  encodeRequestHeader,
-  encodeResponseHeader,
-} from './header.ts'
+import { decodeResponseHeader, encodeRequestHeader, encodeResponseHeader } from './header.ts'
 import { Reader } from './reader.ts'
 import { Writer } from './writer.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { decodeRequestHeader } from './decode-request-header.ts'
 import { apiByKey, apis } from './generated/table.ts'
 import {
-  decodeRequestHeader,
   decodeResponseHeader,
   encodeRequestHeader,
   encodeResponseHeader,

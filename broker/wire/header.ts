@@ -1,5 +1,4 @@
 import type { AnyApiCodec } from './codec.ts'
-import { apiByKey } from './generated/table.ts'
 import type { Reader } from './reader.ts'
 import type { Writer } from './writer.ts'
 
@@ -35,18 +34,6 @@ export function requestHeaderVersion(api: ApiHeaderInfo, apiVersion: number): 0 
 /** Returns the version of the response header: 1 for flexible versions, except for ApiVersions. */
 export function responseHeaderVersion(api: ApiHeaderInfo, apiVersion: number): 0 | 1 {
   return api.key !== API_VERSIONS_KEY && apiVersion >= api.firstFlexibleVersion ? 1 : 0
-}
-
-/** Reads a request header. Reads no tagged fields for an unknown API. @throws KafkaError INVALID_REQUEST. */
-export function decodeRequestHeader(reader: Reader): RequestHeader {
-  const apiKey = reader.int16()
-  const apiVersion = reader.int16()
-  const correlationId = reader.int32()
-  const api = apiByKey.get(apiKey) ?? { key: apiKey, firstFlexibleVersion: Number.POSITIVE_INFINITY }
-  const headerVersion = requestHeaderVersion(api, apiVersion)
-  const clientId = headerVersion === 0 ? null : reader.nullableString()
-  if (headerVersion === 2) reader.skipTaggedFields()
-  return { apiKey, apiVersion, correlationId, clientId }
 }
 
 /** Writes the header of a request to `api`. */

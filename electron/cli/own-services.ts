@@ -11,7 +11,7 @@ import { silentLogger } from '#broker/base/logger'
 import { DataDirectoryError, lockDirectory } from '#broker/cluster/directory-lock'
 import { contract } from '#contract'
 import { createClient } from '#contract/client'
-import { createApp } from '../compose/compose.ts'
+import { createCommandServices } from '../compose/compose-command.ts'
 import { createMemoryTransportPair } from '../host/memory-transport.ts'
 import { serveTransport } from '../host/rpc-server.ts'
 import { createHeadlessPlatform } from '../platform/headless/headless-platform.ts'
@@ -32,11 +32,10 @@ export async function startOwnServices(
   const sqlDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-command-'))
   const removeSqlDirectory = () => fs.rmSync(sqlDirectory, { recursive: true, force: true })
   process.once('exit', removeSqlDirectory)
-  const app = await createApp({
+  const app = await createCommandServices({
     platform: createHeadlessPlatform({ dataDirectory, notice: null }),
     logger: silentLogger,
     isDemoAllowed: false,
-    isCommand: true,
     reader,
     printNotice: () => {},
     sql: { dataDirectory: sqlDirectory, limits: { snapshotBytes: 0 } },

@@ -1,5 +1,6 @@
 import type { LocalCluster } from '#broker'
-import { labOf, setLabAuditor } from '#broker/launch/cluster-lab'
+import { setLabAuditor } from '#broker/launch/cluster-lab'
+import { labOf } from '#broker/launch/labs'
 import type { ServiceUrls } from './attach-services.ts'
 
 /** Lets "Does it survive?" audit a cluster that runs without the app. The services load when a run needs them. */

@@ -1,20 +1,17 @@
-/** The part of the composition root that watches clusters: samples, health, owners and the map. */
+/** The part of the composition root that watches clusters: samples, health and the map. */
 
 import type { Clock } from '#broker/base/clock'
-import { type DisposableStack } from '#broker/base/disposable'
+import type { DisposableStack } from '#broker/base/disposable'
 import type { Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
-import { OWN_WORKER } from '#contract/connect'
-import { splitConnectUrls } from '#contract/connections'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import type { Platform } from '../platform/platform.ts'
-import { type BalancerService } from '../services/balancer/balancer-service.ts'
+import type { BalancerService } from '../services/balancer/balancer-service.ts'
 import { ClusterWatches } from '../services/brokers/cluster-watches.ts'
 import { EventStore } from '../services/brokers/event-store.ts'
-import { type Connections } from '../services/connections/connections-service.ts'
+import type { Connections } from '../services/connections/connections-service.ts'
 import type { FlowDependencies } from '../services/flow/flow-service.ts'
 import { createFlowService } from '../services/flow/flow-service.ts'
-import { type KsqlUse } from '../services/flow/ksql-use.ts'
 import { createHealthService } from '../services/health/health-service.ts'
 import type { HistoryDependencies } from '../services/history/history-service.ts'
 import { HistoryStore } from '../services/history/history-store.ts'
@@ -24,10 +21,10 @@ import type { LocalClusters } from '../services/local-cluster/local-clusters.ts'
 import { Collector } from '../services/metrics/collector.ts'
 import { MetricStore } from '../services/metrics/metric-store.ts'
 import { Demand } from '../services/shared/cluster/demand.ts'
-import { OwnerDirectory } from '../services/shared/owners/owner-directory.ts'
 import { readTopicFormats } from '../services/shared/payloads/topic-formats.ts'
-import { type Database } from '../store/database.ts'
-import { type WorkspaceStore } from '../store/workspace-store.ts'
+import type { Database } from '../store/database.ts'
+import type { WorkspaceStore } from '../store/workspace-store.ts'
+import type { ReadingServices } from './reading-services.ts'
 
 interface MonitorContext {
   readonly platform: Platform
@@ -43,7 +40,6 @@ interface MonitoredParts {
   readonly workspace: WorkspaceStore
   readonly clusters: LocalClusters
   readonly connections: Connections
-  readonly balancer: BalancerService
 }
 
 /** Creates the background tasks that monitor clusters: broker state, metrics and offset history. */
@@ -54,11 +50,12 @@ export function createMonitors(
 ) {
   // A command takes no samples, so the timers of its samplers never fire.
   const samplingClock: Clock = isCommand ? { ...clock, every: () => () => {}, after: () => () => {} } : clock
+  const isResting = (id: ConnectionId) => clusters.find(id)?.host.rest.isResting === true
   const eventStore = new EventStore({ database, logger: logger.child('events') })
   resources.defer(() => eventStore.close())
   const watches = new ClusterWatches({
     access: connections,
-    isHidden: (id) => connections.isHidden(id),
+    isHidden: (id) => connections.isHidden(id) || isResting(id),
     clock,
     ...(isCommand ? {} : { eventStore }),
     localNodes: (id) => {
@@ -82,6 +79,7 @@ export function createMonitors(
   if (!isCommand) resources.defer(clock.after(0, () => connections.connectKeptHistories()))
   const collector = new Collector({
     demand,
+    isResting,
     roundMsOf,
     store: new MetricStore(database),
     platform,
@@ -105,7 +103,7 @@ export function createMonitors(
     demandOf: (id) => (isLocalId(id) ? undefined : { scope: demand.scopeOf(id), roundMs: roundMsOf(id) }),
     measure: (id, intervalMs) =>
       isLocalId(id) ? () => {} : connections.trafficOf(id).measureSample(intervalMs),
-    connectedIds: () => connections.connectedIds(),
+    connectedIds: () => connections.connectedIds().filter((id) => !isResting(id)),
     client: (connectionId) => connections.client(connectionId),
   })
   resources.defer(() => sampler.dispose())
@@ -114,35 +112,21 @@ export function createMonitors(
 
 /** Creates the services that join what the others report. */
 export function createOverviews(
-  { clock, resources, isCommand }: MonitorContext,
-  { connections, clusters, workspace, balancer }: MonitoredParts,
-  parts: {
-    collector: Collector
-    historySources: HistoryDependencies
-    ksqlUse: KsqlUse
-    services: () => AppServices
-  },
-): Pick<AppServices, 'flow' | 'health'> & { owners: OwnerDirectory } {
-  const { historySources, ksqlUse, services } = parts
-  const lifetime = new AbortController()
-  resources.defer(() => lifetime.abort())
+  { isCommand }: MonitorContext,
+  { connections, clusters, workspace, balancer }: MonitoredParts & { readonly balancer: BalancerService },
+  parts: { collector: Collector; historySources: HistoryDependencies; sources: ReadingServices['sources'] },
+): Pick<AppServices, 'flow' | 'health'> {
+  const { historySources } = parts
+  const { services } = parts.sources
   const sources: FlowDependencies = {
-    access: connections,
-    clock,
-    signal: lifetime.signal,
+    ...parts.sources,
     findLab: clusters.findLab,
-    services,
     readTraffic: createTrafficReader({
       ...historySources,
       history: () => services().history,
       client: (id) => connections.client(id),
     }),
     readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),
-    listConnectUrls: (id) => listConnectUrls({ connections, clusters }, id),
-    isKsqlRunning: (id) =>
-      isLocalId(id)
-        ? clusters.get(id).host.services.isThreadRunning('ksql')
-        : ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
   }
   const health = createHealthService({
     ...sources,
@@ -157,17 +141,5 @@ export function createOverviews(
         .list()
         .map(({ id, host, settings }) => ({ ...host.status(), connectionId: id, settings: settings.read() })),
   })
-  return { flow: createFlowService(sources), health, owners: new OwnerDirectory(sources) }
-}
-
-/** Undefined stands for the built-in runtime, if it runs. */
-export function listConnectUrls(
-  { connections, clusters }: Pick<MonitoredParts, 'connections' | 'clusters'>,
-  id: ConnectionId,
-) {
-  if (!isLocalId(id))
-    return splitConnectUrls(connections.profileOf(id).security.connectUrls).concat(
-      connections.ownWorkers.has(id) ? OWN_WORKER : [],
-    )
-  return clusters.get(id).host.services.isThreadRunning('connect') ? [undefined] : []
+  return { flow: createFlowService(sources), health }
 }

@@ -19,8 +19,8 @@ import { jsonReply } from '#broker/http/http-reply'
 import type { HttpRequest } from '#broker/http/http-request'
 import type { HttpRoute } from '#broker/http/http-routes'
 import { checkToken, type HttpServer, openHttpServer } from '#broker/http/http-server'
-import { createClientRoutes } from './client-routes.ts'
 import { asSentence } from '../services/shared/runtime/sentence.ts'
+import { createClientRoutes } from './client-routes.ts'
 
 const MAX_FREEZE_SECONDS = 86_400
 

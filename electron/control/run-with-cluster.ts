@@ -9,8 +9,8 @@ import { describeError } from '#broker/base/logger'
 import { readLines } from '#broker/http/read-lines'
 import type { Check } from '../cli/check-findings.ts'
 import { toPrintableText } from '../cli/terminal.ts'
-import { LONG_RUNNING_NODE_FLAGS } from '../launcher/run-program.mjs'
 import { USAGE_EXIT_CODE } from '../flags/options.ts'
+import { LONG_RUNNING_NODE_FLAGS } from '../launcher/run-program.mjs'
 
 const HELP = `loupe run [options] -- COMMAND [ARGUMENTS]
 

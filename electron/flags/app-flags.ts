@@ -1,6 +1,7 @@
 /** The command-line flags of `npm start`. They are the same with and without an Electron window. */
-import { parseDataDirectoryOption, parseIntegerOption, parseOptions } from './options.ts'
+
 import { defaultDataDirectory } from '../platform/data-directory.ts'
+import { parseDataDirectoryOption, parseIntegerOption, parseOptions } from './options.ts'
 
 export interface AppFlags {
   /** The port of the app's HTTP server; 0 selects a free port. */

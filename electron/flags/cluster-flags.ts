@@ -21,6 +21,9 @@ import {
   type TimerProfile,
 } from '#broker'
 import { DIALECTS } from '#broker/ecosystem/rest-proxy/index'
+import { defaultDataDirectory } from '../platform/data-directory.ts'
+import type { ServerSettings } from '../services/config-files/server-resources.ts'
+import type { DeploymentSource } from '../services/shared/deployment/read-deployment.ts'
 import { toConnectOptions } from './connect-flags.ts'
 import { toKsqlOptions } from './ksql-flags.ts'
 import {
@@ -30,9 +33,6 @@ import {
   parseOptions,
   UsageError,
 } from './options.ts'
-import { defaultDataDirectory } from '../platform/data-directory.ts'
-import type { ServerSettings } from '../services/config-files/server-resources.ts'
-import type { DeploymentSource } from '../services/shared/deployment/read-deployment.ts'
 
 const MAX_CONTROLLERS = 5
 /** What `--for-tests` stands for. The first group of a test would otherwise wait for 50 new partitions. */

@@ -3,8 +3,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { ConnectOptions } from '#broker'
 import type { ConnectionId } from '#contract/values'
-import { UsageError } from './options.ts'
 import type { SecretStore } from '../store/secret-store.ts'
+import { UsageError } from './options.ts'
 
 interface ConnectFlags {
   readonly javaPlugins?: readonly string[] | undefined

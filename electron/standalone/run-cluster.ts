@@ -26,18 +26,23 @@ import { SERVICE_NAMES } from '#broker/launch/start-services'
 import { isPortInUse } from '#broker/ports/claim-port'
 import type { Demo } from '../../resources/demo/demo.ts'
 import { attachAuditor } from '../compose/attach-auditor.ts'
-import { CLUSTER_HELP, type ClusterSettings, evenQuorumHint, parseClusterFlags } from '../flags/cluster-flags.ts'
 import { type ControlServer, openControlPort, openLabPort } from '../control/control-port.ts'
-import { onInputEnd, onStopRequest } from '../platform/lifetime.ts'
-import { formatUsageError, USAGE_EXIT_CODE, UsageError } from '../flags/options.ts'
-import { lockDataDirectory, resolveClusterDirectory } from '../platform/data-directory.ts'
-import type { LocalAddress } from '../platform/local-address.ts'
-import { readVersion } from '../platform/version.ts'
-import { withSavedRemoteTier } from './saved-remote-tier.ts'
-import type { Deployment } from '../services/shared/deployment/read-deployment.ts'
-import { openStartFiles } from './start-files.ts'
 import { type OpenTestControl, openTestControl } from '../control/open-test-control.ts'
 import { createTestRoutes } from '../control/test-routes.ts'
+import {
+  CLUSTER_HELP,
+  type ClusterSettings,
+  evenQuorumHint,
+  parseClusterFlags,
+} from '../flags/cluster-flags.ts'
+import { formatUsageError, USAGE_EXIT_CODE, UsageError } from '../flags/options.ts'
+import { lockDataDirectory, resolveClusterDirectory } from '../platform/data-directory.ts'
+import { onInputEnd, onStopRequest } from '../platform/lifetime.ts'
+import type { LocalAddress } from '../platform/local-address.ts'
+import { readVersion } from '../platform/version.ts'
+import type { Deployment } from '../services/shared/deployment/read-deployment.ts'
+import { withSavedRemoteTier } from './saved-remote-tier.ts'
+import { openStartFiles } from './start-files.ts'
 
 const FILE_PORT_ADVICE =
   'Stop the containers of the file, or a local cluster of the app. Or pass --port 0, which picks free ports.'

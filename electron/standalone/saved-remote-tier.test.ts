@@ -6,11 +6,11 @@ import { silentLogger as logger } from '#broker/base/logger'
 import type { RemoteTier } from '#contract/remote-tier'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { createFileCipher } from '../platform/headless/file-cipher.ts'
-import { withSavedRemoteTier } from './saved-remote-tier.ts'
 import { STORE_CONFIGS, toRemoteTierConfigs } from '../services/local-cluster/remote-tier-configs.ts'
 import { LocalClusterStore } from '../store/local-cluster-store.ts'
 import { SecretStore } from '../store/secret-store.ts'
 import { SettingsStore } from '../store/settings-store.ts'
+import { withSavedRemoteTier } from './saved-remote-tier.ts'
 
 const BUCKET = {
   type: 's3',

@@ -26,7 +26,9 @@ export async function openStartFiles({
 
 async function openDeployment(source: DeploymentSource) {
   const { readDeployment } = await import('../services/shared/deployment/read-deployment.ts')
-  const { finishDeployment, formatReport } = await import('../services/shared/deployment/finish-deployment.ts')
+  const { finishDeployment, formatReport } = await import(
+    '../services/shared/deployment/finish-deployment.ts'
+  )
   const deployment = await readDeployment(source)
   const finish = async (cluster: LocalCluster, services: ClusterServices) => {
     const report = await finishDeployment(cluster, services, deployment)

@@ -2,7 +2,7 @@
 import { type Consumer, KafkaError, systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
 import { DEMO_GROUPS } from '#contract/logic/demo-shop'
-import { type Applications } from './applications.ts'
+import type { Applications } from './applications.ts'
 
 /** Minimum time between two offset commits. */
 const COMMIT_INTERVAL_MS = 2_000

@@ -178,7 +178,14 @@ async function runUntilError(
       status.serviceError = error
     }
     tasks.push(
-      produceShopRecords(openShopProducer(applications), { status, encode, ...claim, isWatched, isResting, ...attempt }),
+      produceShopRecords(openShopProducer(applications), {
+        status,
+        encode,
+        ...claim,
+        isWatched,
+        isResting,
+        ...attempt,
+      }),
       runConsumers(applications, claim.ownTopics, attempt.signal),
     )
     if (folder !== undefined)
@@ -242,7 +249,9 @@ async function produceShopRecords(
     const dueEventCounts = { clicks: 0, purchases: 0, customers: 0 }
     while (!signal.aborted) {
       const tickMs = options.isWatched() ? TICK_MS : UNWATCHED_TICK_MS
-      const tickSeconds = options.isResting() ? 0 : (tickMs / 1_000) * (options.isWatched() ? 1 : UNWATCHED_PACE)
+      const tickSeconds = options.isResting()
+        ? 0
+        : (tickMs / 1_000) * (options.isWatched() ? 1 : UNWATCHED_PACE)
       const nowMs = clock.nowMs()
       for (
         dueEventCounts.clicks += EVENTS_PER_SECOND.clicks * tickSeconds;

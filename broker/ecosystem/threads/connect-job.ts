@@ -1,6 +1,7 @@
 /** The entry point of a Connect job, as a thread or as a process. The first message is the job, and later ones change a note or stop it. */
 import { parentPort } from 'node:worker_threads'
-import { createClientRuntime, type InternalAccess } from '../../launch/internal-access.ts'
+import { createClientRuntime } from '../../launch/client-runtime.ts'
+import { type InternalAccess } from '../../launch/internal-access.ts'
 import { tcpNetwork } from '../../node/node-network.ts'
 import { openClient } from '../../node/open-client.ts'
 import { applyNote, runJob, toFailure } from '../connect/tasks/run-job.ts'

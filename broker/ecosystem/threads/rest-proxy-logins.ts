@@ -1,7 +1,7 @@
 /** Turns the `Authorization` header of a caller of the REST proxy into logins at the brokers. */
 import { securitySettingsFrom } from '../../config/security-settings.ts'
 import { type Credentials, parseAuthorization } from '../../http/parse-authorization.ts'
-import { createClientRuntime } from '../../launch/internal-access.ts'
+import { createClientRuntime } from '../../launch/client-runtime.ts'
 import type { SaslLogin } from '../../net/sasl-login.ts'
 import type { ClientAccess } from '../../net/secured-network.ts'
 import { readTlsIdentity } from '../../node/security-files.ts'

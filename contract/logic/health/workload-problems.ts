@@ -1,7 +1,7 @@
 /** The one judgement of a connector, a mirror and a query, for their pages, the map and the health check. */
 import type { Connector, ConnectorTask } from '../../connect.ts'
 import type { FlowProblem } from '../../flow.ts'
-import { type GroupDetail } from '../../groups.ts'
+import type { GroupDetail } from '../../groups.ts'
 import type { KsqlQuery } from '../../ksql.ts'
 import type { LocalClusterStatus } from '../../local-cluster.ts'
 import { formatInteger, plural } from '../format-number.ts'

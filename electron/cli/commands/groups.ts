@@ -22,7 +22,7 @@ import {
 import { planReset } from '../plan-changes.ts'
 import { describeGroup, listGroups, parseResetTarget } from '../read-cluster.ts'
 import { readUserFile } from '../read-input.ts'
-import { type Terminal } from '../terminal.ts'
+import type { Terminal } from '../terminal.ts'
 
 const list = readCommand({
   usage: 'list',

@@ -1,6 +1,6 @@
 /** Finds other ways to run a config from a tutorial: on this machine's servers, or with the original connector. */
 import dns from 'node:dns/promises'
-import { type ConfigFix, type ConnectorConfig } from '#contract/connect'
+import type { ConfigFix, ConnectorConfig } from '#contract/connect'
 
 const MAX_LOOKUPS = 8
 const LOOKUP_TIMEOUT_MS = 2_000

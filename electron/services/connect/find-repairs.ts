@@ -1,8 +1,8 @@
 /** Tries each possible fix of a connector on real records, and keeps those that work. */
-import { type ConfigFix, type Connector, type ConnectorPreview, type Repair } from '#contract/connect'
+import type { ConfigFix, Connector, ConnectorPreview, Repair } from '#contract/connect'
 import { plural } from '#contract/logic/format-number'
-import { type ConnectClient } from '../shared/connect/connect-client.ts'
-import { type ConnectCall } from './connect-call.ts'
+import type { ConnectClient } from '../shared/connect/connect-client.ts'
+import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'
 import { offerLocalhost } from './find-offers.ts'
 import { previewConnector } from './preview-connector.ts'

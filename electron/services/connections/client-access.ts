@@ -19,7 +19,7 @@ import {
   splitConnectUrls,
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { type KubernetesSettings } from '#contract/kubernetes'
+import type { KubernetesSettings } from '#contract/kubernetes'
 import { listLocalActions } from '#contract/logic/local-actions'
 import { CREDENTIAL_LABELS } from '#contract/logic/token-presets'
 import type { EngineService } from '../shared/engines/engine-client.ts'

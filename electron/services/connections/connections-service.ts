@@ -28,7 +28,7 @@ import { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { LocalConnection } from '../shared/cluster/local-connection.ts'
 import { logIn } from '../shared/cluster/log-in.ts'
 import { ConnectAccess } from '../shared/connect/connect-access.ts'
-import { type ConnectEndpoint } from '../shared/connect/connect-client.ts'
+import type { ConnectEndpoint } from '../shared/connect/connect-client.ts'
 import type { EngineService } from '../shared/engines/engine-client.ts'
 import { watchEvents } from '../shared/runtime/watch.ts'
 import {

@@ -1,6 +1,6 @@
 /** Opens the source of a copy, with the reader of its payloads. */
 
-import { type KafkaClient } from '#broker'
+import type { KafkaClient } from '#broker'
 import { assert } from '#broker/base/assert'
 import { ThreadClient } from '../shared/cluster/client-cache.ts'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'

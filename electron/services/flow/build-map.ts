@@ -1,7 +1,7 @@
 /** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
 import type { Application } from '#broker/applications/model/application'
 import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/flow'
-import { type GroupDetail } from '#contract/groups'
+import type { GroupDetail } from '#contract/groups'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 import { queryNameOf } from '#contract/ksql'
 import { groupBy } from '#contract/logic/group-by'

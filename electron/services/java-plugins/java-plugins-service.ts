@@ -6,12 +6,12 @@ import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
 import { quoteForeign } from '#broker/base/quoted-text'
 import { addJavaPlugin, findJava, JavaFolder, readHostEnvironment } from '#broker/ecosystem/connect/index'
-import { type AppServices } from '#contract'
+import type { AppServices } from '#contract'
 import { ConnectorLogEntry } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { JavaStatus } from '#contract/java-plugins'
-import { type ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
-import { type OwnWorkers } from './own-workers.ts'
+import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
+import type { OwnWorkers } from './own-workers.ts'
 
 export function createJavaPluginsService(
   access: ClusterAndConnectAccess,

@@ -4,11 +4,11 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { type ConnectOptions, type HostedService, startConnect } from '#broker'
 import { describeError, type Logger } from '#broker/base/logger'
-import { type ConnectionProfile } from '#contract/connections'
+import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { type ConnectionId } from '#contract/values'
-import { type ClusterAccess } from '../shared/cluster/cluster-access.ts'
-import { type ConnectEndpoint } from '../shared/connect/connect-client.ts'
+import type { ConnectionId } from '#contract/values'
+import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import type { ConnectEndpoint } from '../shared/connect/connect-client.ts'
 
 /** Each worker is a thread. */
 const MAX_WORKERS = 8

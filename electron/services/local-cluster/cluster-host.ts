@@ -13,7 +13,6 @@ import {
   findPortRange,
   type KafkaRelease,
   type LocalCluster,
-  openLocalCluster,
   type PasswordStore,
   type PortChange,
   SHORT_INTERVAL_CONFIGS,
@@ -375,6 +374,7 @@ export class ClusterHost {
     const deployment = await followComposeFile(this.#options.settings, containers ? containerBindHost : null)
     this.#deployment = deployment
     this.#report = undefined
+    const { openLocalCluster } = (await import('./cluster-engine.ts')).clusterEngine
     const cluster = openLocalCluster({
       brokers: deployment?.brokers ?? brokerCount,
       port,

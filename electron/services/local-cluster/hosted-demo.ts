@@ -1,8 +1,8 @@
 /** Runs the demo data generator while it is enabled and its local cluster runs. */
-import { internalAccessOf, type LocalCluster } from '#broker'
+import type { LocalCluster } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { type DemoPreview, type DemoService } from '#contract/local-cluster'
+import type { DemoPreview, DemoService } from '#contract/local-cluster'
 import type { HostStatus } from './cluster-status.ts'
 import type { DemoDelays } from './traffic.ts'
 
@@ -16,15 +16,13 @@ interface RunningDemo {
   stop(): Promise<void>
 }
 
-export type InternalAccess = ReturnType<typeof internalAccessOf>
-
 export interface HostedDemoOptions {
   readonly startDemo: (
-    access: InternalAccess,
+    cluster: LocalCluster,
     start: { readonly directory: string; readonly isRequested: boolean; readonly onDeclined: () => void },
   ) => RunningDemo
   readonly removeDemo?: (
-    access: InternalAccess,
+    cluster: LocalCluster,
     removal: { readonly directory: string; readonly usedTopics: readonly string[] },
   ) => Promise<string[]>
   readonly isDemoEnabled: boolean
@@ -81,7 +79,7 @@ export class HostedDemo {
     try {
       await this.setEnabled(false)
       return (
-        (await this.#options.removeDemo?.(internalAccessOf(cluster), {
+        (await this.#options.removeDemo?.(cluster, {
           directory: cluster.directory.path,
           usedTopics,
         })) ?? []
@@ -108,7 +106,7 @@ export class HostedDemo {
   start(): void {
     const cluster = this.#cluster()
     if (!this.#isEnabled || this.#demo !== null || cluster === null || cluster.state === 'stopped') return
-    this.#demo = this.#options.startDemo(internalAccessOf(cluster), {
+    this.#demo = this.#options.startDemo(cluster, {
       directory: cluster.directory.path,
       isRequested: this.#isRequested,
       onDeclined: this.#onDeclined,

@@ -6,7 +6,6 @@ import {
   type KsqlOptions,
   type LocalCluster,
   type ServiceName,
-  startServices,
 } from '#broker'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { Deployment } from '../shared/deployment/read-deployment.ts'
@@ -62,6 +61,7 @@ export class HostedServices {
     const onError = (error: string) => logger.error('a service of the local cluster failed', { error })
 
     try {
+      const { startServices } = (await import('./cluster-engine.ts')).clusterEngine
       this.#services ??= await startServices(cluster, {
         names,
         connect: { ...deployment?.connect, ...connect },

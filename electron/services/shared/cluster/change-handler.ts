@@ -2,7 +2,7 @@
 
 import type { Clock } from '#broker/base/clock'
 import type { Reassignment } from '#contract/balancer'
-import { type ChangePreview, type ClusterChange } from '#contract/changes'
+import type { ChangePreview, ClusterChange } from '#contract/changes'
 import type { OffsetsResult } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import type { ConnectAccess } from '../connect/connect-access.ts'

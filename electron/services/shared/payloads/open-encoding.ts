@@ -3,7 +3,6 @@ import { withConditions } from '#broker/registry-client/write-rules'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
-import { openCodecOfKey } from '#broker/serde/vendor-codec'
 import { AppError } from '#contract/errors'
 import type { EncodingSchema } from '#contract/producing'
 import { openOwnCodec } from './payload-format.ts'
@@ -20,6 +19,7 @@ export async function openEncoding(
   try {
     if ('files' in choice || 'source' in choice) return { codec: openOwnCodec(choice), id: null }
     if (schemas === null) throw new AppError('unsupported', 'The connection has no schema registry.')
+    const { openCodecOfKey } = await import('#broker/serde/vendor-codec') // plain text needs no codecs
     const message = choice.message ?? undefined
     if ('id' in choice) {
       const schema = await schemas.registry.schema(choice.id)

@@ -14,7 +14,6 @@ import type { RegistryClient, ResolvedSchema } from '#broker/registry-client/reg
 import { subjectPath } from '#broker/registry-client/registry-client'
 import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import { openCodecOfKey } from '#broker/serde/vendor-codec'
 import { isVendorKey, parseVendorKey } from '#broker/serde/vendor-frame'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from '../cluster/cluster-access.ts'
@@ -220,7 +219,11 @@ export class SchemaDecoders {
 
   async #loadDecoder(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     try {
-      const schema = await this.fetch(key)
+      // The codecs take longer to load than a short read of records without a schema.
+      const [schema, { openCodecOfKey }] = await Promise.all([
+        this.fetch(key),
+        import('#broker/serde/vendor-codec'),
+      ])
       const decoder = { schema, codec: openCodecOfKey(key, schema) }
       this.#decoders.set(key, decoder)
       this.#outage = null

@@ -6,7 +6,7 @@
  * list their runs, so it translates exactly. For Java's syncs, it gives Java's results.
  */
 
-import { type TopicPartition } from '../../../../client/index.ts'
+import type { TopicPartition } from '../../../../client/index.ts'
 import type { OffsetRun, OffsetSync } from './mirror-records.ts'
 import { toPartitionKey } from './partition-key.ts'
 

@@ -1,0 +1,11 @@
+import type { KafkaClientOptions } from '../client/index.ts'
+import { type ClientAccess, createSecuredNetwork } from '../net/secured-network.ts'
+import { tcpNetwork } from '../node/node-network.ts'
+import { systemClock } from '../node/system-clock.ts'
+import { systemRandom } from '../node/system-random.ts'
+
+/** Returns the runtime for a Kafka client. If `access` is null, the client uses neither TLS nor SASL. */
+export function createClientRuntime(access: ClientAccess | null): KafkaClientOptions['runtime'] {
+  const runtime = { clock: systemClock, random: systemRandom, network: tcpNetwork }
+  return access === null ? runtime : { ...runtime, network: createSecuredNetwork(runtime, access) }
+}

@@ -1,0 +1,13 @@
+import type { ApplicationLab } from '../applications/model/application-lab.ts'
+import { assert } from '../base/assert.ts'
+import type { LocalCluster } from '../cluster/local-cluster.ts'
+
+/** The lab of each cluster. The supervisor cannot hold it, because it must not depend on the Kafka client. */
+export const labs = new WeakMap<object, ApplicationLab>()
+
+/** Returns the lab of a cluster that `openLocalCluster` has opened. */
+export function labOf(cluster: Pick<LocalCluster, 'options'>): ApplicationLab {
+  const lab = labs.get(cluster)
+  assert(lab !== undefined, 'openLocalCluster has opened the cluster')
+  return lab
+}

@@ -1,0 +1,238 @@
+/** All other services. A command loads them at its first call to one of them. */
+import { internalAccessOf } from '#broker'
+import type { AppServices } from '#contract'
+import { startDemo } from '../../resources/demo/demo.ts'
+import { removeDemo } from '../../resources/demo/remove-demo.ts'
+import { javaFolderOf, toAppConnectOptions } from '../flags/connect-flags.ts'
+import { toKsqlOptions } from '../flags/ksql-flags.ts'
+import { createAclsService } from '../services/acls/acls-service.ts'
+import { createAuditService } from '../services/audit/audit-service.ts'
+import { BalancerService } from '../services/balancer/balancer-service.ts'
+import { createBrokersService } from '../services/brokers/brokers-service.ts'
+import { createChangesService } from '../services/changes/changes-service.ts'
+import { createClientsService } from '../services/clients/clients-service.ts'
+import { createConfigFilesService } from '../services/config-files/config-files-service.ts'
+import { formatPermissions } from '../services/config-files/format-permissions.ts'
+import { createConnectService } from '../services/connect/connect-service.ts'
+import { ConnectionUses } from '../services/connections/connection-uses.ts'
+import { CopyService } from '../services/copy/copy-service.ts'
+import { createExperimentsService } from '../services/experiments/experiments-service.ts'
+import { createHistoryService, type HistoryDependencies } from '../services/history/history-service.ts'
+import { createJavaPluginsService } from '../services/java-plugins/java-plugins-service.ts'
+import { OwnWorkers } from '../services/java-plugins/own-workers.ts'
+import { KsqlServers } from '../services/ksql/ksql-servers.ts'
+import { createKsqlService } from '../services/ksql/ksql-service.ts'
+import { createRemoteEngines } from '../services/ksql/remote/remote-engines.ts'
+import { createLocalClusterService } from '../services/local-cluster/local-cluster-service.ts'
+import { logActions } from '../services/local-cluster/log-actions.ts'
+import { createMetricsService } from '../services/metrics/metrics-service.ts'
+import { createMirrorService } from '../services/mirror/mirror-service.ts'
+import { workerContract as mirrorContract } from '../services/mirror/worker-contract.ts'
+import { createOffsetsService } from '../services/offsets/offsets-service.ts'
+import { SnapshotStore } from '../services/offsets/snapshot-store.ts'
+import { createQuotasService } from '../services/quotas/quotas-service.ts'
+import { createRecoveryService } from '../services/recovery/recovery-service.ts'
+import { createRolesService } from '../services/roles/roles-service.ts'
+import { createKsqlRequests } from '../services/shared/ksql-requests.ts'
+import { readTopicFormats } from '../services/shared/payloads/topic-formats.ts'
+import { APP_WORKERS } from '../services/shared/runtime/app-workers.ts'
+import { ServiceThread } from '../services/shared/runtime/service-thread.ts'
+import { SqlService } from '../services/sql/sql-service.ts'
+import { createStreamDebugService } from '../services/stream-debug/stream-debug-service.ts'
+import { createTransactionsService } from '../services/transactions/transactions-service.ts'
+import { createUsersService } from '../services/users/users-service.ts'
+import { createViewsService } from '../services/views/views-service.ts'
+import { StagedChangesStore } from '../store/staged-changes-store.ts'
+import { createExactCopies } from './compose-copies.ts'
+import { createMonitors, createOverviews } from './compose-monitors.ts'
+import type { AppContext, Core } from './open-core.ts'
+import type { ReadingServices } from './reading-services.ts'
+import type { WritingServices } from './writing-services.ts'
+
+export type FurtherServices = Omit<AppServices, keyof ReadingServices['areas'] | keyof WritingServices>
+
+export function createFurtherServices(
+  context: AppContext,
+  core: Core,
+  { reading, producing }: { readonly reading: ReadingServices } & Pick<WritingServices, 'producing'>,
+) {
+  const { platform, logger, clock, resources } = context
+  const { settings, workspace, database, activity, clusters, connections, jobs, reader } = core
+  const { sources, owners, ksqlUse } = reading
+  const { services } = sources
+  const balancer = new BalancerService({
+    isCommand: context.isCommand === true,
+    access: connections,
+    dataDirectory: platform.dataDirectory,
+    jobs,
+    clock,
+    logger: logger.child('balancer'),
+  })
+  resources.defer(() => balancer.dispose())
+  const { watches, collector, historyStore, sampler, demand } = createMonitors(context, core, services)
+  // If a login fails, the first read reports why.
+  connections.onShown(
+    (address, signal) => void Promise.resolve(reader.records.logIn(address, { signal })).catch(() => {}),
+  )
+  const sql = new SqlService({
+    dataDirectory: platform.dataDirectory,
+    ...context.sql,
+    workspace,
+    masking: (connectionId) => connections.maskingFor(connectionId),
+    access: connections,
+    services,
+    jobs,
+    clock,
+    logger: logger.child('sql'),
+  })
+  resources.defer(() => sql.dispose())
+  const copies = new CopyService({
+    access: connections,
+    dataDirectory: platform.dataDirectory,
+    masking: () => settings.value,
+    isCommand: context.isCommand === true,
+    exportSql: sql.service.export,
+    jobs,
+    clock,
+    logger: logger.child('copy'),
+  })
+  resources.defer(() => copies.dispose())
+  const ksqlServers = new KsqlServers(connections, toKsqlOptions(undefined, platform.dataDirectory))
+  resources.defer(() => ksqlServers.dispose())
+  const ownWorkers = new OwnWorkers({
+    access: connections,
+    dataDirectory: platform.dataDirectory,
+    logger,
+    optionsOf: (id) => toAppConnectOptions(platform.dataDirectory, core.secrets, id),
+  })
+  if (context.isCommand !== true) ownWorkers.resume()
+  resources.defer(() => ownWorkers.dispose())
+  const remoteEngines = createRemoteEngines(connections)
+  resources.defer(() => remoteEngines.flink.dispose())
+
+  const offsets = createOffsetsService(connections, {
+    clock,
+    scan: reading.areas.messages.scan,
+    jobs,
+    snapshots: new SnapshotStore({ database, clock, logger: logger.child('offsets') }),
+  })
+  const historySources: HistoryDependencies = {
+    store: historyStore,
+    clock,
+    demand,
+    longestIntervalMs: (id) => sampler.longestIntervalMs(id),
+    latestSnapshot: (id, groupId) => sampler.latestSnapshot(id, groupId),
+  }
+  const { flow, health } = createOverviews(
+    context,
+    { ...core, balancer },
+    {
+      collector,
+      historySources,
+      sources,
+    },
+  )
+  const changes = createChangesService(connections, {
+    plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
+    runners: { balancer, ksql: createKsqlRequests(ksqlServers), offsets },
+    readOwners: (id, signal) => owners.read(id, signal),
+    clock,
+  })
+  const uses = new ConnectionUses({
+    connections,
+    jobs,
+    copies,
+    ksqlServers,
+    clock,
+    services,
+    listWorkerIds: () => clusters.list().flatMap(({ id }) => sources.listConnectUrls(id).map(() => id)),
+    localPortOf: (id) => clusters.find(id)?.settings.read().port,
+  })
+  const areas: FurtherServices = {
+    connections: { ...connections.service, ...uses.methods },
+    localCluster: logActions(
+      createLocalClusterService(clusters, {
+        jobs,
+        clock,
+        secrets: core.secrets,
+        stopUses: (id) => uses.stop(id),
+      }),
+      clusters,
+      connections.recordActivity,
+    ),
+    experiments: createExperimentsService({ dataDirectory: platform.dataDirectory, jobs, clock, logger }),
+    brokers: createBrokersService(connections, watches),
+    balancer,
+    copy: copies.service,
+    offsets,
+    clients: createClientsService({
+      access: connections,
+      findLab: clusters.findLab,
+      formatPermissions,
+      services,
+    }),
+    recovery: createRecoveryService({
+      access: connections,
+      clock,
+      database,
+      workspace,
+      readRows: reader.records.readRows,
+      services: { changes, producing },
+    }),
+    history: createHistoryService(historySources),
+    flow,
+    health,
+    metrics: createMetricsService(collector, activity.service),
+    transactions: createTransactionsService(connections, clock),
+    acls: createAclsService(connections),
+    roles: createRolesService(connections),
+    quotas: createQuotasService(connections),
+    users: createUsersService(connections),
+    connect: createConnectService(connections),
+    javaPlugins: createJavaPluginsService(connections, ownWorkers, javaFolderOf(platform.dataDirectory)),
+    mirror: createMirror(context, core, sources),
+    changes,
+    configFiles: createConfigFilesService({
+      jobs,
+      readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),
+      hasSql: (id) => ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
+      access: connections,
+      services,
+      hasConnect: (id) => sources.listConnectUrls(id).length > 0,
+    }),
+    exactCopy: createExactCopies(context, core),
+    sql: sql.service,
+    audit: createAuditService({
+      access: connections,
+      clock,
+      query: (...call) => sql.query(...call),
+      services,
+    }),
+    ksql: ksqlUse.watch(createKsqlService(connections, ksqlServers, remoteEngines)),
+    streamDebug: createStreamDebugService(connections, ksqlServers, (chunk, context) =>
+      sql.service.addFile(chunk, context),
+    ),
+    views: createViewsService(platform.dataDirectory, logger.child('views')),
+  }
+  return { areas, balancer, copies, demo: { startDemo, removeDemo, internalAccessOf } }
+}
+
+function createMirror(
+  { clock, logger, resources }: AppContext,
+  core: Core,
+  { services, listConnectUrls }: ReadingServices['sources'],
+): AppServices['mirror'] {
+  const thread = new ServiceThread({
+    entry: APP_WORKERS.mirrorReader,
+    contract: mirrorContract,
+    logger: logger.child('mirror'),
+  })
+  resources.defer(() => thread.dispose())
+  return createMirrorService({
+    access: core.connections,
+    thread,
+    clock,
+    services,
+    listConnectUrls,
+  })
+}

@@ -1,0 +1,4 @@
+/** Loaded at the first start of a cluster, because most commands start none. */
+import { openLocalCluster, startServices } from '#broker'
+
+export const clusterEngine = { openLocalCluster, startServices }
