@@ -56,6 +56,8 @@ class ChangeModel {
   readonly #isPostgres: boolean
   readonly #isPolled: boolean
   readonly #keys: readonly string[]
+  /** A warning about another change would excuse the rows that a missed truncate leaves. */
+  readonly #isOnlyTruncated: boolean
   #usedKeys = new Set<string>()
   #lastNumber = 0
 
@@ -66,6 +68,7 @@ class ChangeModel {
     this.#random = random
     this.#isPostgres = isPostgres
     this.#isPolled = isPolled
+    this.#isOnlyTruncated = seed % 5 === 0
     this.name = `${isPolled ? 'p' : pick(random, ['c', 'c', 'l'])}${seed}_`
     const hasTextKey = random.below(3) > 0
     this.#keys = hasTextKey ? TEXT_KEYS.map((key) => `'${key.replace("'", "''")}'`) : LARGE_KEYS
@@ -135,15 +138,17 @@ class ChangeModel {
         ? `ALTER TABLE ${from} RENAME TO ${to}`
         : `RENAME TABLE ${from} TO ${to}`
     const staging = `staging_${name}${number}`
+    const truncate = () => {
+      this.#usedKeys.clear()
+      return [`TRUNCATE ${name}`]
+    }
+    if (this.#isOnlyTruncated) return [truncate, truncate, truncate]
     return [
       () => [...this.create(staging), rename(name, `old_${name}${number}`), rename(staging, name)],
       () => [`DROP TABLE ${name}`, ...this.create()],
       () => [rename(name, (this.name = `${name}${number}_`))],
       () => [rename(name, staging), this.#write(staging), rename(staging, name)],
-      () => {
-        this.#usedKeys.clear()
-        return [`TRUNCATE ${name}`]
-      },
+      truncate,
       () => {
         const column = pick(this.#random, this.columns.slice(1))
         return [`ALTER TABLE ${name} RENAME COLUMN ${column.name} TO ${(column.name = `renamed${number}`)}`]
