@@ -68,6 +68,19 @@ const PICTURES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.getByRole('radio', { name: 'Time' }).click()
     await page.keyboard.type('30 s ago\n')
   },
+  'audit-light': async (page) => {
+    await goToRoute(page, '#/c/local/clients?view=audit')
+    await page.getByLabel('Input topics').first().fill('orders')
+    await page.getByLabel('Output topics').first().fill('shipments')
+    await page.getByRole('textbox', { name: 'Match' }).fill('orderId')
+    await page.keyboard.press('Enter')
+    await page.getByRole('row', { name: /orders/ }).first().waitFor()
+  },
+  'reproduce-light': async (page) => {
+    await goToRoute(page, '#/c/local/groups/order-fulfilment?tab=stuck')
+    await page.getByRole('button', { name: 'Reproduce locally…' }).last().click()
+    await page.getByRole('row', { name: /orders-0/ }).first().waitFor()
+  },
   'dead-letters-light': (page) => goToRoute(page, '#/c/local/topics/orders.dead-letters/dead-letters'),
   'sql-light': async (page) => {
     await goToRoute(page, '#/c/local/sql-example')

@@ -43,5 +43,5 @@ it('runs the commands of the tutorial, which print what it says', OPTIONS, async
       checkCount += 1
     }
   }
-  expect(checkCount).toBe(4)
+  expect(checkCount).toBe(5)
 })
