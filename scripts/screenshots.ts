@@ -74,12 +74,18 @@ const PICTURES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.getByLabel('Output topics').first().fill('shipments')
     await page.getByRole('textbox', { name: 'Match' }).fill('orderId')
     await page.keyboard.press('Enter')
-    await page.getByRole('row', { name: /orders/ }).first().waitFor()
+    await page
+      .getByRole('row', { name: /orders/ })
+      .first()
+      .waitFor()
   },
   'reproduce-light': async (page) => {
     await goToRoute(page, '#/c/local/groups/order-fulfilment?tab=stuck')
     await page.getByRole('button', { name: 'Reproduce locally…' }).last().click()
-    await page.getByRole('row', { name: /orders-0/ }).first().waitFor()
+    await page
+      .getByRole('row', { name: /orders-0/ })
+      .first()
+      .waitFor()
   },
   'dead-letters-light': (page) => goToRoute(page, '#/c/local/topics/orders.dead-letters/dead-letters'),
   'sql-light': async (page) => {

@@ -6,7 +6,9 @@ import { SECOND_MS } from '../base/units.ts'
  * thread costs an idle node more than the tasks do. The first run of a task can be up to one second early. The timer
  * runs until the thread ends. With longer ticks, a task runs at most once per tick, and long intervals keep their length.
  */
-export function createSharedTickClock(clock: Clock): Clock & { setTickMs(tickMs: number): void } {
+export function createSharedTickClock(
+  clock: Clock,
+): Clock & { readonly setTickMs: (tickMs: number) => void } {
   const tasks = new Set<{ dueMs: number; readonly intervalMs: number; readonly run: () => void }>()
   let tickAtMs = clock.monotonicMs()
   const tick = () => {

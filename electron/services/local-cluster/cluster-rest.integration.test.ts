@@ -28,6 +28,7 @@ beforeAll(async () => {
     brokers: 2,
     port: 0,
     dataDir: fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-rest-')),
+    isPortStrict: false,
     ephemeral: true,
     profile: 'kafka',
     configs: {
