@@ -135,6 +135,10 @@ export function createOverviews(
     maskingFor: (id) => connections.maskingFor(id),
     readBalanceRun: (id, signal) => balancer.readRun(id, signal),
     listUnsampledGroups: (id) => (isLocalId(id) ? [] : (historySources.latestSnapshot(id)?.gaps ?? [])),
+    sampleAfterRest: async (id) => {
+      const hasRested = isLocalId(id) && parts.collector.getOrCreateSampler(id).sampledAtMs !== null
+      if (hasRested && connections.connectedIds().includes(id)) await parts.collector.sample(id)
+    },
     listSamples: (id) => parts.collector.getOrCreateSampler(id).currentSamples,
     listLocalClusters: () =>
       clusters

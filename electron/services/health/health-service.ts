@@ -22,6 +22,8 @@ interface HealthDependencies extends HealthSources {
   readonly clock: Clock
   /** Aborts when the app stops. */
   readonly signal: AbortSignal
+  /** Takes a sample of a local cluster, which has none right after a rest. */
+  readonly sampleAfterRest?: (id: ConnectionId) => Promise<void>
   readonly maskingFor: (id: ConnectionId) => ClusterAddress['masking']
 }
 
@@ -73,6 +75,8 @@ export function createHealthService(dependencies: HealthDependencies): AppServic
     },
     check: async ({ connectionId: viewId }, { signal }) => {
       const connectionId = fromAssistantId(viewId) ?? viewId
+      if (dependencies.listSamples(connectionId).length === 0)
+        await dependencies.sampleAfterRest?.(connectionId)
       const [results, { facts, gaps }] = await Promise.all([
         Promise.all(checks.map(({ run }) => run(viewId, signal))),
         readClusterFacts(dependencies, connectionId, signal),

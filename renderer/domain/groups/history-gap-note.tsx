@@ -18,7 +18,8 @@ export function HistoryGapNote() {
   if (profile?.kind !== 'remote' || profile.keepsHistory)
     return (
       <p className="history-gap-note">
-        In the gaps, Loupe was closed or not connected, or the cluster did not answer.
+        In the gaps, Loupe was closed or not connected, or the cluster
+        {profile?.kind === 'remote' ? '' : ' rested or'} did not answer.
       </p>
     )
   return (
