@@ -82,10 +82,7 @@ const PICTURES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   'reproduce-light': async (page) => {
     await goToRoute(page, '#/c/local/groups/order-fulfilment?tab=stuck')
     await page.getByRole('button', { name: 'Reproduce locally…' }).last().click()
-    await page
-      .getByRole('row', { name: /orders-0/ })
-      .first()
-      .waitFor()
+    await page.getByRole('table', { name: 'Fields of the record' }).waitFor()
   },
   'dead-letters-light': (page) => goToRoute(page, '#/c/local/topics/orders.dead-letters/dead-letters'),
   'sql-light': async (page) => {
