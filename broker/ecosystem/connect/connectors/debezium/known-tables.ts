@@ -36,6 +36,8 @@ export interface TableFacts {
   readonly columns: readonly ColumnFacts[] | null
   /** True if the stream began before the table had rows. */
   readonly isStreamedFromStart?: boolean
+  /** True if only the stream has shown it so far. */
+  readonly isUnlisted?: boolean
 }
 
 interface Listener {
@@ -84,8 +86,9 @@ export class KnownTables {
   /** Call it when the stream has passed the time at which `tables` were listed. */
   compare(tables: readonly TableFacts[]): void {
     const ids = new Set(tables.map(({ path }) => path.join('.')))
-    for (const [id, { path }] of this.#tables) {
-      if (ids.has(id)) continue
+    for (const [id, { path, oid, isUnlisted }] of this.#tables) {
+      // MySQL lists no table that the user may not read. Its log shows a drop.
+      if (ids.has(id) || (isUnlisted && oid === null)) continue
       if (this.#listener.isCaptured(path)) this.noteRemoved(id)
       else this.#store(id, null)
     }
@@ -101,6 +104,17 @@ export class KnownTables {
   noteCreated(path: TableFacts['path']): void {
     const id = path.join('.')
     if (!this.#tables.has(id)) this.#store(id, { path, oid: null, isPublished: true, columns: null })
+  }
+
+  /**
+   * For a captured table with events. It can be dropped before the next listing, and a copy then keeps its rows. Returns
+   * true if it was unknown, so that a listing under way is outdated.
+   */
+  noteEvents(path: TableFacts['path'], oid: number | null): boolean {
+    const id = path.join('.')
+    if (this.#tables.has(id) || !this.#listener.isCaptured(path)) return false
+    this.#store(id, { path, oid, isPublished: true, columns: null, isUnlisted: true })
+    return true
   }
 
   /** For a table that was dropped, or has another name now. */
@@ -135,12 +149,12 @@ export class KnownTables {
 
   #findCause(id: string, table: TableFacts): string | null {
     const known = this.#tables.get(id)
-    if (known === undefined || known.oid !== table.oid) {
-      if (known !== undefined) this.#warnOfRemoval(id)
+    if (known === undefined || known.isUnlisted || known.oid !== table.oid) {
+      if (known !== undefined && known.oid !== table.oid) this.#warnOfRemoval(id)
       const oid = table.oid ?? 0
       if (table.isStreamedFromStart && (!this.#streamedIds.has(oid) || this.#streamedIds.get(oid) === id))
         return null
-      return `${known === undefined ? 'is new to the connector' : 'was replaced'}, so its existing rows have no events`
+      return `${known === undefined || known.isUnlisted ? 'is new to the connector' : 'was replaced'}, so its existing rows have no events`
     }
     if (table.isPublished && !known.isPublished)
       return 'was not published for a time, so it can have rows without events'

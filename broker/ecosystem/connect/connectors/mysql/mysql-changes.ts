@@ -143,6 +143,8 @@ export class MysqlChanges {
     if (logged === undefined)
       throw new ConnectError(`The position ${pos} of ${file} is not the start of a transaction.`)
     const { table } = logged
+    if (table !== null && this.#snapshots.tables.noteEvents(table.path, null))
+      this.#snapshots.checkTables({ isOutdated: true })
     for (const [index, { before, after }] of logged.readRows(event).entries()) {
       if (table !== null && (before ?? after) !== null && this.#isComplete(table, { before, after })) {
         const isFirst = this.#transactionId === null

@@ -277,6 +277,8 @@ export class ChangeReader {
     for (const oid of oids) {
       const table = this.#relations.get(oid)?.table
       if (table === undefined) continue
+      if (this.#snapshots.tables.noteEvents([table.schema, table.name], oid))
+        this.#snapshots.checkTables({ isOutdated: true })
       const source = this.#toSource(
         table,
         { lsn, commitLsn: this.#commitLsn, transactionId, timeMicros },

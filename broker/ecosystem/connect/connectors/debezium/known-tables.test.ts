@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest'
+import { KnownTables } from './known-tables.ts'
+
+const PATH = ['shop', 'orders'] as const
+
+/** Each call of `open` is a run of the same connector. */
+function createConnector() {
+  const entries = new Map<string, string>()
+  const warnings: string[] = []
+  const set = (key: string, value: string | null) =>
+    void (value === null ? entries.delete(key) : entries.set(key, value))
+  const open = () =>
+    new KnownTables(
+      { entries, set, withdrawWarnings: () => {} },
+      { warn: (text) => warnings.push(text), onMissingRows: () => {}, isCaptured: () => true },
+    )
+  return { open, warnings }
+}
+
+it.each<[string, (tables: KnownTables) => void]>([
+  ['the log', (tables) => tables.noteRemoved('shop.orders')],
+  ['a listing', (tables) => tables.compare([])],
+  ['its successor', (tables) => tables.compare([{ path: PATH, oid: 8, isPublished: true, columns: [] }])],
+])('warns of a table that had events and was gone before its first listing, as %s shows', (_, notice) => {
+  const { open, warnings } = createConnector()
+  expect(open().noteEvents(PATH, 7)).toBe(true)
+  notice(open())
+  expect(warnings[0]).toContain('shop.orders was dropped, renamed or replaced')
+})
+
+it.each([false, true])(
+  'judges such a table at its first listing (streamed from its start: %s)',
+  (isStreamedFromStart) => {
+    const { open, warnings } = createConnector()
+    const tables = open()
+    tables.noteEvents(PATH, 7)
+    tables.compare([{ path: PATH, oid: 7, isPublished: true, columns: [], isStreamedFromStart }])
+    expect(warnings).toEqual(isStreamedFromStart ? [] : [expect.stringContaining('is new to the connector')])
+  },
+)
