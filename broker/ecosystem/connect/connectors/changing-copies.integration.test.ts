@@ -32,7 +32,8 @@ const PAIRS = [
   'MariaDB MySQL',
 ]
 const CONVERTERS = ['JsonConverter', 'AvroConverter', 'ProtobufConverter', 'JsonSchemaConverter']
-const PATIENT = { timeout: SOON.timeout * 3, interval: 1_000 }
+/** Snapshots run one after the other, and the last ones of a round can take over a minute. */
+const PATIENT = { timeout: SOON.timeout * 6, interval: 1_000 }
 /** After these, a copy can also lack rows. After other warnings, it can only have rows that the source no longer has. */
 const LOSS_WARNING = /deleted and created again|has several partitions/
 
