@@ -200,6 +200,11 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
   await flush(true)
   await lastCall
   if (fatalError !== null) throw fatalError
+  // A call that has thrown has not ended the feed, so the activity log still lacks the records before it.
+  if (failure.signal.aborted) {
+    const records = { ...sharedFields, keys: { text: null }, values: '' }
+    await sendLines({ lines: [], characterCount: 0, records }, true).catch(() => {}) // `problem` says more
+  }
   return { recordCount, problem: problem ?? inputProblem }
 }
 
