@@ -37,7 +37,7 @@ export function readVitestReport(file: string): TestReport {
       // `skipUnless` sets the reason. Vitest also skips the tests of a suite whose `beforeAll` hook failed.
       .map(
         ({ label, meta }) =>
-          `${label}: ${'skipReason' in meta ? String(meta.skipReason) : 'the setup failed'}`,
+          `${label}: ${'skipReason' in meta ? String(meta.skipReason) : 'the setup failed, or the process crashed'}`,
       ),
     flakes: [],
   }

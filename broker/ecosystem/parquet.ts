@@ -31,17 +31,24 @@ export function readJsonLinesSql({ file, columns, maxLineBytes }: JsonLines): st
   return `read_json(${quotePath(file)}, format = 'newline_delimited', hive_partitioning = false, maximum_object_size = ${maxLineBytes}, columns = {${types}})`
 }
 
+interface ParquetFile {
+  readonly file: string
+  readonly codec?: string
+  readonly groupRowCount?: number
+  readonly hasDictionaries?: boolean
+}
+
 /** Returns the statement that writes the result of `selectSql` as Parquet. */
 export function writeParquetSql(
   selectSql: string,
-  {
-    file,
-    codec = 'snappy',
-    groupRowCount,
-  }: { readonly file: string; readonly codec?: string; readonly groupRowCount?: number },
+  { file, codec = 'snappy', groupRowCount, hasDictionaries = true }: ParquetFile,
 ): string {
-  const groupOption = groupRowCount === undefined ? '' : `, ROW_GROUP_SIZE ${groupRowCount}`
-  return `COPY (${selectSql}) TO ${quote(file)} (FORMAT parquet, COMPRESSION ${quote(codec === 'none' ? 'uncompressed' : codec)}${groupOption})`
+  const options = [
+    `COMPRESSION ${quote(codec === 'none' ? 'uncompressed' : codec)}`,
+    ...(groupRowCount === undefined ? [] : [`ROW_GROUP_SIZE ${groupRowCount}`]),
+    ...(hasDictionaries ? [] : ['DICTIONARY_SIZE_LIMIT 0']),
+  ]
+  return `COPY (${selectSql}) TO ${quote(file)} (FORMAT parquet, ${options.join(', ')})`
 }
 
 /** Quotes the path of a file to read. DuckDB would take it for a pattern. */

@@ -41,7 +41,7 @@ describe('a cluster with one process per node', () => {
       sendPromises.push(producer.send({ topic, partition: 0, key: null, value: Buffer.from(String(value)) }))
       if (value === RECORD_COUNT / 2) {
         await Promise.all(sendPromises.slice(0, 100))
-        process.kill(findNode(leaderId)?.pid ?? -1, 'SIGKILL')
+        process.kill(findNode(leaderId)?.pid ?? expect.unreachable(), 'SIGKILL')
       }
     }
     await Promise.all(sendPromises)
@@ -64,7 +64,7 @@ describe('a cluster with one process per node', () => {
 
   it('does not restart a killed process automatically, and resumes a frozen process', async () => {
     const { supervisor } = cluster()
-    process.kill(findNode(3)?.pid ?? -1, 'SIGKILL')
+    process.kill(findNode(3)?.pid ?? expect.unreachable(), 'SIGKILL')
     await waitUntil('the killed process to be reported', () => findNode(3)?.state === 'failed')
     await new Promise((resolve) => setTimeout(resolve, 1_500)) // wait longer than the restart delay that applies to a crashed worker thread
     expect(findNode(3)?.state).toBe('failed')

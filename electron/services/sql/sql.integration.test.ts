@@ -563,3 +563,9 @@ describe('bad input', () => {
     await limitedApp.close()
   })
 })
+
+it('filters right by a COALESCE of constant columns, which DuckDB gets wrong on a Parquet dictionary', async () => {
+  const rows = await queryRows(`SELECT count(*) FROM (SELECT *, NULL AS a, 'x' AS b FROM events)
+    WHERE CASE WHEN n IN (1, 99, 198, 70) THEN _key || coalesce(a::VARCHAR, b) = _key || 'x' ELSE true END`)
+  expect(rows).toEqual([[String(EVENT_COUNT)]])
+})
