@@ -181,19 +181,20 @@ const BatchRecord = ProduceInput.pick({
   timestampMs: true,
 })
 const TextEncoding = PayloadInput.options[2].pick({ schema: true, format: true })
-/** Texts that each end with a line feed. */
-const Lines = z.string().max(2 * MAX_VALUE_BYTES)
 
 /**
- * Records that differ only in their keys and values, which are lines of text. Two long texts are much faster to send, to
- * validate and to encode than many short ones.
+ * Records that differ only in their keys and values, which are lines of text. One block of bytes is much faster to send, to
+ * validate and to encode than many short texts.
  */
 const LineRecords = BatchRecord.pick({ partition: true, headers: true }).extend({
   keyEncoding: TextEncoding,
   valueEncoding: TextEncoding,
-  /** The key of all records, or a line for each. */
-  keys: z.object({ text: z.string().max(MAX_VALUE_BYTES).nullable() }).or(z.object({ lines: Lines })),
-  values: Lines,
+  /** The key of all records, or the text between the key and the value of each line. */
+  keys: z
+    .object({ text: z.string().max(MAX_VALUE_BYTES).nullable() })
+    .or(z.object({ separator: z.string().min(1) })),
+  /** Lines in UTF-8 that end with LF or CRLF, as one Latin-1 character for each byte. An empty line is no record. */
+  lines: z.string().max(2 * MAX_VALUE_BYTES),
   /** True if an empty value is a tombstone. */
   hasTombstones: z.boolean(),
 })

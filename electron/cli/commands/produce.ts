@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import { FormatName } from '#contract/messages'
-import { type BatchInput, Compression, MAX_BATCH_RECORDS } from '#contract/producing'
+import { Compression } from '#contract/producing'
 import { UsageError } from '../../flags/options.ts'
 import { asSentence } from '../../services/shared/runtime/sentence.ts'
 import type { ChangeCall } from '../call.ts'
@@ -14,8 +14,9 @@ import { findTopicEncoding, type TopicEncoding } from '../encode-records.ts'
 import { FeedWindow } from '../feed-window.ts'
 import { choiceFlag, IGNORE_RULE_FLAG, integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
 import { DECODER_FLAGS, readFormatFlags } from '../format-flags.ts'
+import { readLineBatches } from '../line-batches.ts'
 import { countText, printRows } from '../output.ts'
-import { openStdin, readLines } from '../read-input.ts'
+import { openStdin } from '../read-input.ts'
 import { EXIT_CODES } from '../terminal.ts'
 import { waitForRegistry } from '../wait-for-registry.ts'
 
@@ -104,124 +105,68 @@ interface Feed {
 async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: Feed) {
   const { client, connectionId, flags, terminal } = call
   const feed = { connectionId, topic, feedId: randomUUID(), compression: flags.compression }
-  let recordCount = 0
-  let lineCount = 0
   const separator = flags['key-separator']?.replaceAll('\\t', '\t')
-  const maxLineBytes = Number(encoding.configs['max.message.bytes'] ?? DEFAULT_MAX_MESSAGE_BYTES)
   const sharedFields = {
     keyEncoding: { format: encoding.key.format, schema: encoding.key.schema ?? undefined },
     valueEncoding: { format: encoding.value.format, schema: encoding.value.schema ?? undefined },
+    keys: separator === undefined ? { text: flags.key ?? null } : { separator },
     headers: flags.header.map(([key, text]) => ({ key, value: { type: 'text', text } as const })),
     partition: flags.partition ?? null,
     hasTombstones: flags.tombstones,
   }
-  let batch: ReturnType<typeof splitLine>[] = []
-  const feedWindow = new FeedWindow()
-  let characterCount = 0
-  const failure = new AbortController()
-  let problem: string | null = null
-  let lastCall: Promise<void> = Promise.resolve()
-  let fatalError: unknown = null
-  const flush = async (isLast: boolean) => {
-    const joinLines = (part: 'key' | 'value') =>
-      batch
-        .map((line) => line[part])
-        .concat('')
-        .join('\n')
-    const keys = separator === undefined ? { text: flags.key ?? null } : { lines: joinLines('key') }
-    const prepared = {
-      lines: batch,
-      characterCount,
-      records: { ...sharedFields, keys, values: joinLines('value') },
-    }
-    batch = []
-    characterCount = 0
-    await lastCall
-    if (failure.signal.aborted) return
-    lastCall = sendLines(prepared, isLast).catch((error: unknown) => {
-      if (!(error instanceof AppError) || error.code === 'disconnected') fatalError = error
-      problem = describeError(error)
-      failure.abort()
-    })
-  }
-  const sendLines = async (
-    {
-      lines,
-      characterCount,
-      records,
-    }: { lines: typeof batch; characterCount: number; records: BatchInput['records'] },
-    isLast: boolean,
-  ) => {
+  const window = new FeedWindow()
+  let recordCount = 0
+  const sendLines = async (lines: string, lineNumbers: readonly number[]) => {
     const startMs = performance.now()
+    const batch = { ...feed, records: { ...sharedFields, lines } }
     const send = async () => {
-      if (confirmation !== null) return client.producing.sendBatch({ ...feed, records, isLast, confirmation })
-      const problem = await client.producing.checkBatch({ ...feed, records })
-      return { writtenCount: problem?.index ?? lines.length, problem }
+      if (confirmation !== null)
+        return client.producing.sendBatch({ ...batch, isLast: lines === '', confirmation })
+      const problem = await client.producing.checkBatch(batch)
+      return { writtenCount: problem?.index ?? lineNumbers.length, problem }
     }
     const { writtenCount, problem } = await waitForRegistry(terminal, () =>
       terminal.signal.aborted ? send() : terminal.withoutInterruption(send),
     )
-    feedWindow.addCall({ characterCount, elapsedMs: performance.now() - startMs })
+    window.addCall({ sizeBytes: lines.length, elapsedMs: performance.now() - startMs })
     recordCount += writtenCount
     terminal.progress(countText(recordCount, 'record'))
     if (problem === null) return
     const laterText = writtenCount > problem.index ? ` Later lines were written to other partitions.` : ''
     throw new AppError(
       'invalid-input',
-      `Line ${lines[problem.index]?.lineNumber}: ${asSentence(problem.message)}${laterText}`,
+      `Line ${lineNumbers[problem.index]}: ${asSentence(problem.message)}${laterText}`,
     )
   }
-  const stop = AbortSignal.any([terminal.signal, failure.signal])
-  let inputProblem: string | null = null
+  const failure = new AbortController()
+  const batches = readLineBatches(openStdin(), {
+    signal: AbortSignal.any([terminal.signal, failure.signal]),
+    separator,
+    maxLineBytes: Number(encoding.configs['max.message.bytes'] ?? DEFAULT_MAX_MESSAGE_BYTES),
+    window,
+  })
+  let lastCall: Promise<void> = Promise.resolve()
+  let inputError: unknown = null
   try {
-    for await (const lines of readLines(openStdin(), stop)) {
-      for (const line of lines) {
-        lineCount += 1
-        if (lineCount === 1 && RECORD_LINE.test(line?.slice(0, 400) ?? ''))
-          terminal.note(
-            'Line 1 describes a whole record, but produce writes each line as a value. To restore keys and headers, use loupe import.',
-          )
-        if (line === '') continue
-        batch.push(splitLine(line, lineCount, { flags, separator }))
-        characterCount += line?.length ?? 0
-        const isFull = batch.length === MAX_BATCH_RECORDS || characterCount >= feedWindow.maxCharacters
-        // The broker may refuse a large line, and then no later line should be on its way.
-        if (!isFull && !isLarger(line ?? '', maxLineBytes)) continue
-        await flush(false)
-        if (stop.aborted) break
-      }
-      if (batch.length > 0) await flush(false)
+    for await (const { bytes, lineNumbers } of batches) {
+      const lines = bytes.toString('latin1')
+      if (lineNumbers[0] === 1 && RECORD_LINE.test(lines.slice(0, 400)))
+        terminal.note(
+          'Line 1 describes a whole record, but produce writes each line as a value. To restore keys and headers, use loupe import.',
+        )
+      await lastCall
+      if (failure.signal.aborted) break
+      lastCall = sendLines(lines, lineNumbers).catch((error: unknown) => failure.abort(error))
     }
   } catch (error) {
-    if (!(error instanceof AppError)) throw error
-    inputProblem = error.message
+    inputError = error
   }
-  // The lines before an invalid one are still in the batch. An error in them comes first.
-  await flush(true)
   await lastCall
-  if (fatalError !== null) throw fatalError
-  // A call that has thrown has not ended the feed, so the activity log still lacks the records before it.
-  if (failure.signal.aborted) {
-    const records = { ...sharedFields, keys: { text: null }, values: '' }
-    await sendLines({ lines: [], characterCount: 0, records }, true).catch(() => {}) // `problem` says more
-  }
-  return { recordCount, problem: problem ?? inputProblem }
-}
-
-function splitLine(
-  line: string | null,
-  lineNumber: number,
-  { flags, separator }: Pick<ProduceCall, 'flags'> & { readonly separator: string | undefined },
-) {
-  const reject = (reason: string) => new AppError('invalid-input', `Line ${lineNumber} ${reason}`)
-  if (line === null) throw reject('is not UTF-8. Convert the input, or use loupe import.')
-  if (separator === undefined) return { lineNumber, key: '', value: line }
-  const keyLength = line.indexOf(separator)
-  if (keyLength < 0) throw reject(`has no key separator (${flags['key-separator']}).`)
-  return { lineNumber, key: line.slice(0, keyLength), value: line.slice(keyLength + separator.length) }
-}
-
-/** A UTF-16 unit takes at most three bytes, so most lines need no count. */
-function isLarger(line: string, sizeBytes: number): boolean {
-  return line.length * 3 > sizeBytes && Buffer.byteLength(line) > sizeBytes
+  // No lines end the feed, which writes it to the activity log.
+  await sendLines('', []).catch((error: unknown) => failure.abort(error))
+  // An error in the lines before an invalid one comes first.
+  const error: unknown = failure.signal.reason ?? inputError
+  if (error === null) return { recordCount, problem: null }
+  if (!(error instanceof AppError) || error.code === 'disconnected') throw error
+  return { recordCount, problem: describeError(error) }
 }

@@ -12,13 +12,13 @@ import {
   type PayloadInput,
 } from '#contract/producing'
 import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
+import { findLines } from '../shared/payloads/line-bytes.ts'
 import { isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { createPayloadEncoder } from './payload-encoder.ts'
 
 /** A feed that is silent for this long is logged, because its command may have been killed. It can still go on. */
 const IDLE_LOG_DELAY_MS = 60_000
-const LINE_FEED = 10
 
 interface Feed {
   readonly input: Pick<FeedInput, 'connectionId' | 'topic'>
@@ -56,62 +56,53 @@ export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | n
 /** A shortcut for texts that are written as they are, without headers. Returns null for other records. */
 function encodePlainTexts({ records }: BatchInput) {
   if (Array.isArray(records)) return null
-  const { keyEncoding, valueEncoding, headers, partition } = records
+  const { keyEncoding, valueEncoding, headers } = records
   const isPlain = [keyEncoding, valueEncoding].every(
     ({ schema, format = 'text' }) => schema === undefined && isUtf8(format),
   )
   if (!isPlain || headers.length > 0) return null
-  return pairLines(records, {
-    split: (lines) => splitBytes(Buffer.from(lines)),
-    read: (text) => Buffer.from(text),
-    toRecord: (key, value) => ({ key, value, partition }),
-  })
+  return splitLines(records)
 }
 
 function listRecords({ records }: BatchInput) {
   if (Array.isArray(records)) return records
-  const { keyEncoding, valueEncoding, headers, partition } = records
-  const toInput = (text: string | null, { format, schema }: typeof keyEncoding): PayloadInput =>
-    text === null ? { type: 'null' } : { type: 'text', text, format, schema }
-  return pairLines(records, {
-    split: (lines) => lines.split('\n').slice(0, -1),
-    read: (text) => text,
-    toRecord: (key, value) => ({
-      key: toInput(key, keyEncoding),
-      value: toInput(value, valueEncoding),
-      headers,
+  const { keyEncoding, valueEncoding, headers } = records
+  const toInput = (bytes: Buffer | null, { format, schema }: typeof keyEncoding): PayloadInput =>
+    bytes === null ? { type: 'null' } : { type: 'text', text: bytes.toString(), format, schema }
+  return splitLines(records).map(({ key, value, partition }) => ({
+    key: toInput(key, keyEncoding),
+    value: toInput(value, valueEncoding),
+    headers,
+    partition,
+    timestampMs: null,
+  }))
+}
+
+/** @throws AppError with code `invalid-input` for too many lines, or for a line without the key separator. */
+function splitLines({
+  keys,
+  lines,
+  hasTombstones,
+  partition,
+}: Exclude<BatchInput['records'], readonly unknown[]>) {
+  const bytes = Buffer.from(lines, 'latin1')
+  const ranges = findLines(bytes).filter(({ start, end }) => end > start)
+  if (ranges.length > MAX_BATCH_RECORDS)
+    throw new AppError('invalid-input', `Send at most ${MAX_BATCH_RECORDS} lines.`)
+  const sharedKey = 'text' in keys && keys.text !== null ? Buffer.from(keys.text) : null
+  const separator = 'separator' in keys ? Buffer.from(keys.separator) : null
+  return ranges.map(({ start, end }) => {
+    const line = bytes.subarray(start, end)
+    if (separator === null) return { key: sharedKey, value: line, partition }
+    const keyLength = line.indexOf(separator)
+    if (keyLength < 0) throw new AppError('invalid-input', 'Each line needs the key separator.')
+    const value = line.subarray(keyLength + separator.length)
+    return {
+      key: line.subarray(0, keyLength),
+      value: hasTombstones && value.length === 0 ? null : value,
       partition,
-      timestampMs: null,
-    }),
+    }
   })
-}
-
-/** @throws AppError with code `invalid-input` for too many lines, or if their numbers differ. */
-function pairLines<Line extends string | Buffer, Result>(
-  { keys, values, hasTombstones }: Exclude<BatchInput['records'], readonly unknown[]>,
-  form: {
-    readonly split: (lines: string) => Line[]
-    readonly read: (text: string) => Line
-    readonly toRecord: (key: Line | null, value: Line | null) => Result
-  },
-): Result[] {
-  const valueLines = form.split(values)
-  const keyLines = 'lines' in keys ? form.split(keys.lines) : null
-  const sharedKey = 'text' in keys && keys.text !== null ? form.read(keys.text) : null
-  if (valueLines.length > MAX_BATCH_RECORDS || (keyLines ?? valueLines).length !== valueLines.length)
-    throw new AppError('invalid-input', `Send at most ${MAX_BATCH_RECORDS} values, and a key for each.`)
-  return valueLines.map((value, index) =>
-    form.toRecord(keyLines?.[index] ?? sharedKey, hasTombstones && value.length === 0 ? null : value),
-  )
-}
-
-function splitBytes(bytes: Buffer): Buffer[] {
-  const lines: Buffer[] = []
-  for (let start = 0, end = bytes.indexOf(LINE_FEED); end >= 0; end = bytes.indexOf(LINE_FEED, start)) {
-    lines.push(bytes.subarray(start, end))
-    start = end + 1
-  }
-  return lines
 }
 
 export class RecordFeeds {
