@@ -1,8 +1,10 @@
 /** `loupe local-copy --exact`, and the forms of that command that open a `.loupe` file or return a cluster to it. */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { findPortRange } from '#broker'
+import { countOf } from '#broker/base/count-of'
 import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { type CopySummary, DEFAULT_RANGE, type ExactCopyPlan, MAX_RANGE_COUNT } from '#contract/exact-copy'
@@ -15,7 +17,7 @@ import { LONG_RUNNING_NODE_FLAGS, runProgram } from '../launcher/run-program.mjs
 import type { BackendCall } from './call.ts'
 import { confirmPlan } from './confirm-plan.ts'
 import { type CHANGE_FLAGS, type FORMAT_FLAGS, integerFlag, listFlag, switchFlag, textFlag } from './flags.ts'
-import { countText, formatTable, printObject, printRows } from './output.ts'
+import { formatTable, printObject, printRows } from './output.ts'
 import { parseTimeText } from './read-records.ts'
 
 const FIRST_PORT = 9_092
@@ -196,7 +198,7 @@ async function showPlan(call: ExactCall, plan: ExactCopyPlan, sourceName: string
   if (flags['dry-run']) await printRows(call, fields, rows)
   else terminal.printToStderr(formatTable(fields, rows))
   terminal.note(
-    `The copy has about ${countText(plan.recordCount, 'record')}, ${formatBytes(plan.sizeBytes)}. ${sourceName} is only read.`,
+    `The copy has about ${countOf(plan.recordCount, 'record')}, ${formatBytes(plan.sizeBytes)}. ${sourceName} is only read.`,
   )
   const offered = plan.internalTopics.filter((name) => plan.topics.every((topic) => topic.name !== name))
   if (offered.length > 0)

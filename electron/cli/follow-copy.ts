@@ -1,8 +1,9 @@
 /** Shows the progress of a copy until it ends. Ctrl-C pauses it, so that the command can say exactly how far it got. */
+import { countOf } from '#broker/base/count-of'
 import type { Copy, SkippedRecord } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import type { ClusterCall } from './call.ts'
-import { countText, printRows } from './output.ts'
+import { printRows } from './output.ts'
 import { EXIT_CODES } from './terminal.ts'
 
 /** Returns the exit code. It is 1 if a record was skipped. */
@@ -44,7 +45,7 @@ async function waitForEnd({ client, terminal }: ClusterCall, id: string): Promis
     if (state === 'waiting' && message !== lastReason) terminal.note(`${message} Retrying.`)
     lastReason = message
     terminal.progress(
-      `${Math.floor(100 * progress.fraction)} %, ${countText(progress.counts.written, 'record')} written`,
+      `${Math.floor(100 * progress.fraction)} %, ${countOf(progress.counts.written, 'record')} written`,
     )
   }
   throw new AppError('not-found', 'The copy was removed.')

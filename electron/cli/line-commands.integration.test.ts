@@ -36,6 +36,16 @@ it('counts exactly the written lines after Ctrl-C', HAS_SIGNALS, async () => {
   expect(await read('endless --format raw')).toEqual(lines.slice(0, JSON.parse(stdout)[0].written))
 })
 
+it.each(['lz4', 'zstd', 'gzip', 'snappy'])('finds each match in large %s batches', async (codec) => {
+  const random = new SeededRandom(1)
+  const lines = Array.from({ length: 20_000 }, (_, index) => `${index} ${random.below(2 ** 30)} `.repeat(5))
+  await run(`topics create ${codec} --partitions 1 --yes`)
+  await run(`produce ${codec} --compression ${codec} --yes`, lines.join('\n'))
+  expect(await read(`${codec} --filter 777 --format raw`)).toEqual(
+    lines.filter((line) => line.includes('777')),
+  )
+})
+
 describe.each(['own', 'app'])('with the services: %s', (topic) => {
   beforeAll(async () => {
     const app = topic === 'app' ? await loupe.startApp() : null

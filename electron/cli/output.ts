@@ -81,11 +81,6 @@ export function createLineFormatter(
   return Object.assign(formatLine, { widths })
 }
 
-export function countText(count: number, noun: string): string {
-  // The first call of `toLocaleString` would take 15 ms.
-  return `${String(count).replace(/\B(?=(\d{3})+$)/g, ',')} ${noun}${count === 1 ? '' : 's'}`
-}
-
 function toText(cell: Cell | undefined, nullText: string): string {
   return cell === null || cell === undefined ? nullText : String(cell)
 }

@@ -1,9 +1,9 @@
 /** Selects the differences that `loupe promote` applies, and previews them. */
+import { countOf } from '#broker/base/count-of'
 import type { ClusterDifference } from '#contract/config-files'
 import { splitIntoBatches } from '#contract/logic/change-batches'
 import { formatNames } from '../services/shared/runtime/sentence.ts'
 import type { Step } from './apply-steps.ts'
-import { countText } from './output.ts'
 import type { ClusterContext } from './read-cluster.ts'
 
 export async function planPromotion(
@@ -29,11 +29,11 @@ export async function planPromotion(
   const notes = selected.flatMap(({ name, note }) => (note === null ? [] : `${name}: ${note}`))
   if (!choice.prunes && removals.length > 0)
     notes.push(
-      `Without --prune, what only ${choice.targetName} has stays, and nothing is stopped: ${countText(removals.length, 'difference')} in ${formatNames(removals.map(({ name }) => name))}.`,
+      `Without --prune, what only ${choice.targetName} has stays, and nothing is stopped: ${countOf(removals.length, 'difference')} in ${formatNames(removals.map(({ name }) => name))}.`,
     )
   if (offered.length < differences.length)
     notes.push(
-      `Without --broker-configs, the brokers keep their configs: ${countText(differences.length - offered.length, 'difference')}.`,
+      `Without --broker-configs, the brokers keep their configs: ${countOf(differences.length - offered.length, 'difference')}.`,
     )
   const planned = selected.flatMap(({ change, isRemoval }) =>
     change === null ? [] : { change, source: isRemoval ? 'prune' : choice.sourceName },

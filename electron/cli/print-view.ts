@@ -1,4 +1,5 @@
 /** Prints records with the columns and in the order of a saved view. */
+import { countOf } from '#broker/base/count-of'
 import { MIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
 import { formatCsvText } from '#contract/logic/csv-text'
@@ -14,7 +15,7 @@ import { createRecordSorter } from '#contract/logic/records/sort-records'
 import { MAX_SCAN_RECORDS, type WholeRecord } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import type { SavedView } from '#contract/views'
-import { countText, createLineFormatter } from './output.ts'
+import { createLineFormatter } from './output.ts'
 import type { Terminal } from './terminal.ts'
 
 const MAX_SORTED_CHARACTERS = 256 * MIB
@@ -46,7 +47,7 @@ export function createViewSorter({ flags, terminal }: PrintCall, { sort }: Saved
       if (records.length > MAX_SCAN_RECORDS || characterCount > MAX_SORTED_CHARACTERS)
         throw new AppError(
           'invalid-input',
-          `The view sorts its records, which works for up to ${countText(MAX_SCAN_RECORDS, 'record')} and 256 MiB. Use --last, --from or loupe sql.`,
+          `The view sorts its records, which works for up to ${countOf(MAX_SCAN_RECORDS, 'record')} and 256 MiB. Use --last, --from or loupe sql.`,
         )
     },
     sort: (): WholeRecord[] => createRecordSorter(sort)(records),
@@ -94,7 +95,7 @@ export function createViewFormatter({ flags }: PrintCall, { columns }: SavedView
         : []),
       ...(counts.withoutFields > 0
         ? [
-            `The value of ${countText(counts.withoutFields, 'record')} is a tombstone or no JSON object, so its fields are empty. --format json shows it.`,
+            `The value of ${countOf(counts.withoutFields, 'record')} is a tombstone or no JSON object, so its fields are empty. --format json shows it.`,
           ]
         : []),
     ],

@@ -1,4 +1,5 @@
 /** Reads records with the ranges, filters and decoders of the message browser, for commands and for assistants. */
+import { countOf } from '#broker/base/count-of'
 import type { AppClient } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
@@ -16,7 +17,6 @@ import type {
 } from '#contract/messages'
 import type { ConnectionId, Int64 } from '#contract/values'
 import { readTopicFormats } from '../services/shared/payloads/topic-formats.ts'
-import { countText } from './output.ts'
 
 export type ReadProgress = Extract<ReadEvent, { type: 'progress' }>
 
@@ -107,6 +107,6 @@ export function describeUndecoded({ undecoded }: ReadProgress): string[] {
   return undecoded === null
     ? []
     : [
-        `${countText(undecoded.count, 'record')} could not be decoded, so output and filters used the raw bytes. ${undecoded.reason}`,
+        `${countOf(undecoded.count, 'record')} could not be decoded, so output and filters used the raw bytes. ${undecoded.reason}`,
       ]
 }

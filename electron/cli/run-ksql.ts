@@ -1,4 +1,5 @@
 /** Runs a script of streaming SQL, and prints its results as they come. */
+import { countOf } from '#broker/base/count-of'
 import { positionAt } from '#broker/serde/json-text/json-node'
 import { AppError } from '#contract/errors'
 import type { KsqlEvent, KsqlProblem } from '#contract/ksql'
@@ -9,7 +10,7 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import type { ChangeCall } from './call.ts'
 import { confirmPlan } from './confirm-plan.ts'
 import { pairsFlag, switchFlag, textFlag } from './flags.ts'
-import { countText, createLineFormatter } from './output.ts'
+import { createLineFormatter } from './output.ts'
 import { createWaitReporter } from './wait-for-registry.ts'
 
 export const KSQL_FLAGS = {
@@ -112,7 +113,7 @@ async function printEvents(
       const { topic, partition, offset, message } = event.lastError
       ;({ errorCount } = event)
       terminal.note(
-        `${countText(errorCount, 'error')} in records, the last at ${topic}-${partition}, offset ${offset}: ${message}`,
+        `${countOf(errorCount, 'error')} in records, the last at ${topic}-${partition}, offset ${offset}: ${message}`,
       )
     }
   }

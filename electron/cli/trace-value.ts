@@ -1,6 +1,6 @@
+import { countOf } from '#broker/base/count-of'
 import { AppError } from '#contract/errors'
 import { explainGaps } from '#contract/gaps'
-import { countText } from './output.ts'
 import { type ClusterContext, findGaps, listTopics } from './read-cluster.ts'
 import { parseTimeText } from './read-records.ts'
 
@@ -35,7 +35,7 @@ export async function traceValue(
     if (event.type === 'plan' && event.isTooLarge)
       throw new AppError(
         'invalid-input',
-        `The trace would read ${countText(event.recordCount, 'record')}. Name topics or a start time.`,
+        `The trace would read ${countOf(event.recordCount, 'record')}. Name topics or a start time.`,
       )
     if (event.type !== 'topic') continue
     const { topic, gap, readers } = event

@@ -1,8 +1,8 @@
 /** The verdicts of a run. "Survived" needs evidence: an audit, or for a refused write the records that came again. */
+import { countOf } from '../../base/count-of.ts'
 import { type FixTarget, listFixes } from '../findings/fixes.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import type { ProgressEvent } from '../ledger/progress.ts'
-import { countOf } from '../model/describe-fault.ts'
 import type { LossExplanation, SurvivalRow, SurvivalRun } from '../model/fault.ts'
 
 /** What the brokers and the audit saw around one fault. */

@@ -1,10 +1,11 @@
 /** The faults that happen once. They use the admin API, so a client sees exactly what Kafka would show it. */
+
 import { type Clock, delay } from '../../base/clock.ts'
+import { countOf } from '../../base/count-of.ts'
 import { throwFirstError } from '../../client/failures.ts'
 import type { KafkaClient } from '../../client/index.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { toApplicationName } from '../model/client-name.ts'
-import { countOf } from '../model/describe-fault.ts'
 import { type FaultAction, FaultError } from '../model/fault.ts'
 
 const EARLIEST_TIMESTAMP = -2

@@ -1,6 +1,6 @@
 /** How a run causes each fault, and what counts as the recovery from it. */
+import { countOf } from '../../base/count-of.ts'
 import { SECOND_MS } from '../../base/units.ts'
-import { countOf } from '../model/describe-fault.ts'
 import { type FaultAction, FaultError, type NewFaultRule, type SurvivalFault } from '../model/fault.ts'
 import { REGISTRY_API } from '../model/fault-apis.ts'
 import type { TallyKind } from '../model/messages.ts'

@@ -1,5 +1,5 @@
+import { countOf } from '../../base/count-of.ts'
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
-import { countOf } from '../model/describe-fault.ts'
 import { type Draft, type View } from './draft.ts'
 
 const MIN_SINGLE_COMMITS = 20

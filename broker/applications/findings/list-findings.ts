@@ -1,5 +1,5 @@
+import { countOf } from '../../base/count-of.ts'
 import type { Finding, Severity } from '../model/application.ts'
-import { countOf } from '../model/describe-fault.ts'
 import { findConsumerProblems } from './consumer-findings.ts'
 import type { Draft, View } from './draft.ts'
 import { listFixes } from './fixes.ts'

@@ -1,6 +1,6 @@
+import { countOf } from '../../base/count-of.ts'
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
 import { DEAD_LETTER_TOPIC, STREAMS_TOPIC } from '../model/client-name.ts'
-import { countOf } from '../model/describe-fault.ts'
 import { type Draft, isCured, type View } from './draft.ts'
 
 const MIN_SINGLE_WRITES = 10

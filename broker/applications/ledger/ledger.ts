@@ -1,7 +1,8 @@
 /** Joins the reports of all brokers. It does no I/O, and all its collections have limits. */
+
 import { BoundedCache } from '../../base/bounded-cache.ts'
+import { countOf } from '../../base/count-of.ts'
 import type { RecordPlace, RegistryCall } from '../model/application.ts'
-import { countOf } from '../model/describe-fault.ts'
 import type {
   ClientIdentity,
   GroupChange,

@@ -1,6 +1,6 @@
 /** The words for an audit, which the app, the command and the test kits share. */
+import { countOf } from '../../base/count-of.ts'
 import type { AuditOutcome, AuditReport, AuditRule } from './audit.ts'
-import { countOf } from './describe-fault.ts'
 import type { SurvivalRun } from './fault.ts'
 
 /** Each label follows a number. */

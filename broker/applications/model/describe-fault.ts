@@ -15,11 +15,6 @@ export function describeEffect(effect: FaultEffect): string {
   return 'delayMs' in effect ? `Delayed ${effect.delayMs} ms` : `Throttled ${effect.throttleMs} ms`
 }
 
-/** Returns a count with its noun, such as `3 records`. */
-export function countOf(count: number, noun: string, plural = `${noun}s`): string {
-  return `${count.toLocaleString('en-US')} ${count === 1 ? noun : plural}`
-}
-
 function describeMatch({ client, api = 'Any request', topic, partition, group }: FaultMatch): string {
   return [
     api,

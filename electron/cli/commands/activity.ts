@@ -1,11 +1,12 @@
 /** `loupe activity` and `loupe undo` */
+import { countOf } from '#broker/base/count-of'
 import { listEntriesInEffect, MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { AppError } from '#contract/errors'
 import { UsageError } from '../../flags/options.ts'
 import { changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
 import { integerFlag, switchFlag, textFlag } from '../flags.ts'
-import { countText, printRows } from '../output.ts'
+import { printRows } from '../output.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 import { EXIT_CODES } from '../terminal.ts'
 
@@ -56,7 +57,7 @@ export const undo = changeCommand({
       id === undefined ? listEntriesInEffect(entries) : entries.filter((entry) => String(entry.id) === id)
     ).slice(0, count)
     if (selected.length < count) {
-      const found = selected.length === 0 ? 'no change' : `only ${countText(selected.length, 'change')}`
+      const found = selected.length === 0 ? 'no change' : `only ${countOf(selected.length, 'change')}`
       throw new AppError(
         'not-found',
         `The latest ${MAX_ACTIVITY_ENTRIES} entries of ${call.connection.name} contain ${id === undefined ? `${found} to undo` : `no entry ${id}`}.`,

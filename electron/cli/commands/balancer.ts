@@ -1,6 +1,8 @@
 /** `loupe balancer` */
+
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { z } from 'zod'
+import { countOf } from '#broker/base/count-of'
 import {
   BalanceRequest,
   type BalanceRun,
@@ -22,7 +24,7 @@ import type { ChangeCall, ClusterCall } from '../call.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { integerFlag, listFlag, switchFlag } from '../flags.ts'
-import { countText, printObject, printRows } from '../output.ts'
+import { printObject, printRows } from '../output.ts'
 import { readUserFile } from '../read-input.ts'
 import { EXIT_CODES } from '../terminal.ts'
 
@@ -111,7 +113,7 @@ async function planAndRun(
       ),
       ...missed,
       ...notes,
-      `${countText(moves.length, 'partition')}, ${toMib(bytesToCopy(moves))} MiB to copy, about ${Math.ceil(estimateMs(moves, pace) / 1_000)} s at ${toMib(pace.bytesPerSecond)} MiB/s.`,
+      `${countOf(moves.length, 'partition')}, ${toMib(bytesToCopy(moves))} MiB to copy, about ${Math.ceil(estimateMs(moves, pace) / 1_000)} s at ${toMib(pace.bytesPerSecond)} MiB/s.`,
     ],
     objectName: connection.name,
   })
@@ -166,7 +168,7 @@ function toMib(bytes: number): number {
 }
 
 function describeRollback({ moveCount, finishedCount, skippedCount }: BalanceRun): string {
-  return `The run has reassigned ${finishedCount - skippedCount} of ${countText(moveCount, 'partition')}; they move back. A rollback is itself a run, so rolling it back repeats the original moves.`
+  return `The run has reassigned ${finishedCount - skippedCount} of ${countOf(moveCount, 'partition')}; they move back. A rollback is itself a run, so rolling it back repeats the original moves.`
 }
 
 function controlCommand(usage: string, action: 'pause' | 'resume' | 'cancel' | 'rollBack', summary: string) {

@@ -1,4 +1,5 @@
 /** `loupe compare`, `loupe promote` and `loupe local-copy` */
+import { countOf } from '#broker/base/count-of'
 import { MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
 import { BootstrapServers, type ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
@@ -9,7 +10,7 @@ import { backendCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { copyExactly, EXACT_FLAGS, listExactFlags, openCopy, startAgain } from '../exact-copy.ts'
 import { CHANGE_FLAGS, FORMAT_FLAGS, integerFlag, NO_LOGIN_FLAGS, switchFlag } from '../flags.ts'
-import { countText, printRows } from '../output.ts'
+import { printRows } from '../output.ts'
 import { planPromotion } from '../plan-promotion.ts'
 import { selectConnection } from '../select-connection.ts'
 import { EXIT_CODES } from '../terminal.ts'
@@ -139,7 +140,7 @@ export const localCopy = backendCommand({
           recordCount === 0
             ? []
             : [
-                `Only the masking rules hide data: ${[...fields, countText(patterns.length, 'pattern')].join(', ')}.`,
+                `Only the masking rules hide data: ${[...fields, countOf(patterns.length, 'pattern')].join(', ')}.`,
               ],
         objectName: connection.name,
       },

@@ -1,5 +1,7 @@
 /** `loupe plan`, `loupe apply` and `loupe export-config` */
+
 import path from 'node:path'
+import { countOf } from '#broker/base/count-of'
 import { MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { getConfirmationText } from '#contract/changes'
 import { type ConfigPlan, ObjectKind, type ObjectScope, parseScope } from '#contract/config-files'
@@ -12,7 +14,7 @@ import { changeCommand, clusterCommand, readCommand } from '../command.ts'
 import { confirmPlan, listClusterWideNotes } from '../confirm-plan.ts'
 import { fillSecrets, savePasswords } from '../fill-secrets.ts'
 import { type Flag, listFlag, switchFlag, textFlag } from '../flags.ts'
-import { countText, printRows } from '../output.ts'
+import { printRows } from '../output.ts'
 import { readUserFile } from '../read-input.ts'
 import { EXIT_CODES } from '../terminal.ts'
 
@@ -106,7 +108,7 @@ export function refuseProblems(
 ): void {
   for (const problem of problems.slice(0, MAX_PRINTED_PROBLEMS)) terminal.note(problem)
   if (problems.length > 0)
-    throw new AppError('invalid-input', `${countText(problems.length, 'problem')}. Nothing was changed.`)
+    throw new AppError('invalid-input', `${countOf(problems.length, 'problem')}. Nothing was changed.`)
 }
 
 function toRow({ preview: { action, objectName, property, before, after }, source }: Step) {

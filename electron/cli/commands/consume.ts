@@ -1,5 +1,6 @@
 /** `loupe consume` */
 
+import { countOf } from '#broker/base/count-of'
 import { parseExpression } from '#contract/logic/filter/parse-expression'
 import { CSV_HEADER, recordAsCsv } from '#contract/logic/record-text'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
@@ -21,7 +22,7 @@ import {
 } from '../flags.ts'
 import { DECODER_FLAGS, readFormatFlags } from '../format-flags.ts'
 import { createJsonFormatter } from '../json-lines.ts'
-import { countText, createLineFormatter, reportWarnings } from '../output.ts'
+import { createLineFormatter, reportWarnings } from '../output.ts'
 import { createViewFormatter, createViewSorter } from '../print-view.ts'
 import {
   chooseFormats,
@@ -167,7 +168,7 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
     else if (event.type === 'progress') {
       progress = event
       reportWait(event.waitingFor)
-      terminal.progress(`${countText(event.scannedRecords, 'record')} read, ${event.matchedRecords} match`)
+      terminal.progress(`${countOf(event.scannedRecords, 'record')} read, ${event.matchedRecords} match`)
     }
   }
   await print(sorter?.sort() ?? newestRecords.reverse())
@@ -212,7 +213,7 @@ function describeEmptyResult(
   const notes = filter
     .filter((text) => /[<>=:~]/.test(text) && parseExpression(text) === null)
     .map((text) => ` "${text}" was searched for as text; a condition has the form "field = value".`)
-  return `No record matches (${countText(scannedRecords, 'record')} read).${notes.join('')}`
+  return `No record matches (${countOf(scannedRecords, 'record')} read).${notes.join('')}`
 }
 
 function createLossReporter({ terminal }: ConsumeCall): (record: ValueLines['lossyRecord']) => void {

@@ -1,5 +1,6 @@
 /** `loupe dead-letters` */
 
+import { countOf } from '#broker/base/count-of'
 import { AppError } from '#contract/errors'
 import type { ScanRange } from '#contract/messages'
 import { type DeadLetter, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
@@ -7,7 +8,7 @@ import type { ClusterCall } from '../call.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
-import { countText, printObject, printRows, reportWarnings } from '../output.ts'
+import { printObject, printRows, reportWarnings } from '../output.ts'
 
 const MAX_LETTERS = 100_000
 const SELECTION_FLAGS = {
@@ -134,7 +135,7 @@ async function readLetters({
     readCount += page.letters.length
     if (page.letters.length === 0) break
   } while (ranges.length > 0 && readCount < MAX_LETTERS)
-  if (ranges.length > 0) gaps.add(`Only the newest ${countText(readCount, 'letter')} were read.`)
+  if (ranges.length > 0) gaps.add(`Only the newest ${countOf(readCount, 'letter')} were read.`)
   const missing = flags.record.find((place) => !letters.some((letter) => placeOf(letter) === place))
   if (missing !== undefined) throw new AppError('not-found', `${topic} has no such letter at ${missing}.`)
   return { letters, gaps: [...gaps] }

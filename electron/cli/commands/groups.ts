@@ -1,5 +1,6 @@
 /** `loupe groups` */
 
+import { countOf } from '#broker/base/count-of'
 import { AppError } from '#contract/errors'
 import { parseOffsetsFile } from '#contract/logic/offsets-file'
 import { requireResetResult, toResetInput } from '#contract/logic/single-change'
@@ -9,7 +10,6 @@ import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { listFlag, parseAsUsage, textFlag } from '../flags.ts'
 import {
-  countText,
   listJsonFields,
   listOwnerField,
   markLowerBound,
@@ -95,7 +95,7 @@ const reset = changeCommand({
       strategy,
       topics: flags.topic,
     })
-    const membersText = `Group ${groupId} has ${countText(memberCount, 'member')}. Kafka accepts new offsets only after its consumers have stopped.`
+    const membersText = `Group ${groupId} has ${countOf(memberCount, 'member')}. Kafka accepts new offsets only after its consumers have stopped.`
     if (memberCount > 0 && !flags['dry-run'])
       throw new AppError('broker-error', `${membersText} Nothing was changed.`)
     const confirmation = await confirmPlan(call, {
@@ -134,7 +134,7 @@ const remove = changeCommand({
     if (members.length > 0)
       throw new AppError(
         'broker-error',
-        `Group ${groupId} has ${countText(members.length, 'member')}. Stop its consumers first.`,
+        `Group ${groupId} has ${countOf(members.length, 'member')}. Stop its consumers first.`,
       )
     const row = { action: 'Delete group', object: groupId, partitions: partitions.length }
     const notes = gaps.map(({ reason }) => `${reason} The group also loses its offsets in the other topics.`)

@@ -1,6 +1,7 @@
 /** `loupe produce` */
 
 import { randomUUID } from 'node:crypto'
+import { countOf } from '#broker/base/count-of'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import { FormatName } from '#contract/messages'
@@ -15,7 +16,7 @@ import { FeedWindow } from '../feed-window.ts'
 import { choiceFlag, IGNORE_RULE_FLAG, integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
 import { DECODER_FLAGS, readFormatFlags } from '../format-flags.ts'
 import { readLineBatches } from '../line-batches.ts'
-import { countText, printRows } from '../output.ts'
+import { printRows } from '../output.ts'
 import { openStdin } from '../read-input.ts'
 import { EXIT_CODES } from '../terminal.ts'
 import { waitForRegistry } from '../wait-for-registry.ts'
@@ -81,7 +82,7 @@ export const produce = changeCommand({
     const confirmation = await confirmPlan(call, { rows: [row], objectName: topic, isRoutine: true })
     if (process.stdin.isTTY) terminal.note('Type one record per line. End with Ctrl-D (on Windows, Ctrl-C).')
     const { recordCount, problem } = await feedLines(call, { topic, encoding, confirmation })
-    const recordsText = countText(recordCount, 'record')
+    const recordsText = countOf(recordCount, 'record')
     if (confirmation !== null) await printRows(call, ['topic', 'written'], [{ topic, written: recordCount }])
     const outcome =
       confirmation === null ? `${recordsText} can be encoded.` : `Written to ${topic}: ${recordsText}.`
@@ -130,7 +131,7 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
     )
     window.addCall({ sizeBytes: lines.length, elapsedMs: performance.now() - startMs })
     recordCount += writtenCount
-    terminal.progress(countText(recordCount, 'record'))
+    terminal.progress(countOf(recordCount, 'record'))
     if (problem === null) return
     const laterText = writtenCount > problem.index ? ` Later lines were written to other partitions.` : ''
     throw new AppError(

@@ -1,10 +1,11 @@
 /** `loupe transactions` */
 
+import { countOf } from '#broker/base/count-of'
 import { AppError } from '#contract/errors'
 import { explainGaps } from '#contract/gaps'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
-import { countText, printObject, printRows, reportGaps, toGapList } from '../output.ts'
+import { printObject, printRows, reportGaps, toGapList } from '../output.ts'
 
 export const transactions: CommandGroup = {
   usage: 'transactions',
@@ -49,7 +50,7 @@ export const transactions: CommandGroup = {
           warnings: [
             ...overview.unreachable.map((id) => `Broker ${id} did not list its transactions.`),
             ...(overview.unreadCount > 0
-              ? [`The producers of ${countText(overview.unreadCount, 'partition')} were not read.`]
+              ? [`The producers of ${countOf(overview.unreadCount, 'partition')} were not read.`]
               : []),
           ],
         })

@@ -2,8 +2,9 @@
  * Learns how outputs match inputs, from the newest records that an application has processed. A rule is offered only
  * if it explains every one of them, because a rule that is nearly right would invent losses.
  */
+
 import type { AuditRule, LearnedRule } from '#broker/applications/model/audit'
-import { countOf } from '#broker/applications/model/describe-fault'
+import { countOf } from '#broker/base/count-of'
 import { MASK } from '#broker/serde/masker'
 import { quoteStringLiteral } from '#contract/logic/sql-text'
 

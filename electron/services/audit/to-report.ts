@@ -1,4 +1,5 @@
 /** Judges the rows of the audit statement. What the records cannot prove becomes unknown, with a note. */
+
 import {
   AUDIT_OUTCOMES,
   type AuditOptions,
@@ -8,7 +9,7 @@ import {
   INPUT_OUTCOMES,
 } from '#broker/applications/model/audit'
 import { summarizeAudit } from '#broker/applications/model/describe-audit'
-import { countOf } from '#broker/applications/model/describe-fault'
+import { countOf } from '#broker/base/count-of'
 import { MINUTE_MS } from '#broker/base/units'
 import { type AuditQuery, type AuditRows, type RawOutcome, SINCE_MARGIN_MS } from './audit-statement.ts'
 import type { Removals } from './find-removals.ts'

@@ -5,6 +5,7 @@
 
 import { z } from 'zod'
 import { type ClientAccess, createSecuredNetwork, KafkaClient, KafkaError } from '#broker'
+import { countOf } from '#broker/base/count-of'
 import { describeError } from '#broker/base/logger'
 import { NetworkError } from '#broker/base/network'
 import { DAY_MS, MINUTE_MS } from '#broker/base/units'
@@ -87,7 +88,7 @@ export async function* testConnection(input: TestSettings & StepContext): AsyncG
       const rest = new ConnectClient(endpoint, signal)
       const { version } = await rest.describeWorker()
       const names = await rest.request(z.array(z.string()), { path: 'connectors' })
-      return `Version ${version}, ${formatCount(names.length, 'connector')}`
+      return `Version ${version}, ${countOf(names.length, 'connector')}`
     })
   for (const step of ['ksqlDb', 'flink', 'flinkWeb'] as const) {
     const endpoint = buildEngineEndpoint(step, settings.security, settings.secrets)
@@ -135,7 +136,7 @@ async function* testToken(context: TestContext): AsyncGenerator<TestStep, boolea
     const validity =
       expiresAtMs === null
         ? ''
-        : `, valid for ${formatCount(Math.round((expiresAtMs - runtime.clock.nowMs()) / MINUTE_MS), 'minute')}`
+        : `, valid for ${countOf(Math.round((expiresAtMs - runtime.clock.nowMs()) / MINUTE_MS), 'minute')}`
     return `From ${target}${account === null ? '' : ` for ${account}`}${validity}`
   })
   yield step
@@ -263,7 +264,7 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
       leaderIds = [...metadata.topics.values()].flatMap(({ partitions }) =>
         partitions.map(({ leaderId }) => leaderId),
       )
-      return `${formatCount(metadata.brokers.length, 'broker')}, ${formatCount(metadata.topics.size, 'topic')}`
+      return `${countOf(metadata.brokers.length, 'broker')}, ${countOf(metadata.topics.size, 'topic')}`
     })
     const advertisedAddresses = brokers.map(({ host, port }) => `${host}:${port}`)
     for (const [index, address] of advertisedAddresses.slice(0, MAX_ADVERTISED_ADDRESSES).entries()) {
@@ -307,10 +308,6 @@ function testRegistry(context: TestContext): Promise<TestStep> {
       path: 'subjects',
       signal: context.signal,
     })
-    return formatCount(subjects.length, 'subject')
+    return countOf(subjects.length, 'subject')
   })
-}
-
-function formatCount(count: number, noun: string): string {
-  return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 }

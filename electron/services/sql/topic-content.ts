@@ -3,6 +3,7 @@
  * writes.
  */
 
+import { countOf } from '#broker/base/count-of'
 import { emptyShape, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
 import type { SqlColumn } from '#contract/sql'
@@ -110,19 +111,17 @@ export function buildReadNdjsonSql(
 
 export function contentWarnings(topic: string, { shape, textCount, undecoded }: TopicContent): string[] {
   const warnings = typeConflictWarnings(shape, topic).slice(0, MAX_TYPE_CONFLICT_WARNINGS)
-  const formatCount = (count: number, noun: string) =>
-    `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'} of ${topic}`
   if (undecoded.value.count > 0)
     warnings.push(
-      `${formatCount(undecoded.value.count, 'value')} cannot be decoded. For these records, the _bytes column contains the bytes, and the other value columns are NULL. ${undecoded.value.first}`,
+      `${countOf(undecoded.value.count, 'value')} of ${topic} cannot be decoded. For these records, the _bytes column contains the bytes, and the other value columns are NULL. ${undecoded.value.first}`,
     )
   if (undecoded.key.count > 0)
     warnings.push(
-      `${formatCount(undecoded.key.count, 'key')} cannot be decoded. For these records, the _key column contains the bytes. ${undecoded.key.first}`,
+      `${countOf(undecoded.key.count, 'key')} of ${topic} cannot be decoded. For these records, the _key column contains the bytes. ${undecoded.key.first}`,
     )
   if (textCount > 0 && shape.fields.length > 0)
     warnings.push(
-      `${formatCount(textCount, 'value')} cannot be read as a JSON object. For these records, the _value column contains the text, and the other value columns are NULL.`,
+      `${countOf(textCount, 'value')} of ${topic} cannot be read as a JSON object. For these records, the _value column contains the text, and the other value columns are NULL.`,
     )
   if (shape.hasOtherFields)
     warnings.push(
