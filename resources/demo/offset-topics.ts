@@ -1,8 +1,8 @@
-/** Compaction skips the active segment, so the demo's commits would pile up for hours in the topics for offsets. */
+/** Compaction skips the active segment, so the demo's commits would pile up for hours in these internal topics. */
 import { DAY_MS } from '#broker/base/units'
 import { AGE_LIMITS, type ServiceContext } from './claim-topics.ts'
 
-const TOPICS = ['__consumer_offsets', 'connect-offsets']
+const TOPICS = ['__consumer_offsets', '__transaction_state', 'connect-offsets']
 const DEFAULT_SEGMENT_MS = String(7 * DAY_MS)
 
 /** Sets or deletes a short `segment.ms` on those of the topics that exist. A value of the user stays. */

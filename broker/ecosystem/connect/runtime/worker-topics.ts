@@ -21,8 +21,8 @@ export interface Status {
 }
 
 const REPLICATION_FACTOR = 3
-/** Small segments let compaction remove old offsets, of which a busy source writes ten per second. */
-const SEGMENT_BYTES = 16 * MIB
+/** Small segments let compaction remove old offsets, of which a busy source writes ten per second. A batch of 1 MiB must fit. */
+const SEGMENT_BYTES = 2 * MIB
 const WRITE_TIMEOUT_MS = 15_000
 
 type Entry = readonly [key: string, value: string | null]
