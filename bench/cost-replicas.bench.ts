@@ -16,6 +16,8 @@ import { measureLongestDelayMs } from './produce-delay.ts'
 
 const COMMAND = 'cluster --port 0'
 const PARTITIONS_PER_TOPIC = 100
+/** Kafka accepts 10,000 new topics and partitions in one request. */
+const TOPICS_PER_REQUEST = 50
 const CALL = { timeoutMs: 300_000 }
 const MEASUREMENT_MS = 10_000
 /** How long the brokers get to start replicating after they have created the last folder. */
@@ -74,8 +76,10 @@ function listTopics(partitionCount: number): readonly string[] {
 
 async function createTopics(loupe: LoupeProcess, { folder }: Build, names: readonly string[]): Promise<void> {
   const topics = names.map((name) => ({ name, partitionCount: PARTITIONS_PER_TOPIC, replicationFactor: 3 }))
-  for (const { error } of await loupe.openClient().admin.createTopics(topics, CALL))
-    if (error !== null) throw error
+  const { admin } = loupe.openClient()
+  for (let start = 0; start < topics.length; start += TOPICS_PER_REQUEST)
+    for (const { error } of await admin.createTopics(topics.slice(start, start + TOPICS_PER_REQUEST), CALL))
+      if (error !== null) throw error
   const signal = AbortSignal.timeout(CALL.timeoutMs)
   // A broker creates the topics in order.
   const lastName = `${names.at(-1)}-${PARTITIONS_PER_TOPIC - 1}`
