@@ -1,8 +1,5 @@
 /** Runs a program that was written for the first release of the library. */
-import fs from 'node:fs'
 import net from 'node:net'
-import os from 'node:os'
-import path from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import {
   forEachRecord,
@@ -14,6 +11,7 @@ import {
   releaseOf,
   splitBatches,
 } from './library.ts'
+import { createTemporaryFolder } from './testing/temporary-folder.ts'
 
 async function occupyPort() {
   const server = net.createServer()
@@ -30,7 +28,7 @@ it('runs a program that uses the names of the first release', async () => {
     port,
     isPortStrict: false,
     onPortsMoved: (move) => moves.push(move),
-    dataDir: fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-names-')),
+    dataDir: createTemporaryFolder(),
     ephemeral: true,
     profile: 'fast',
     release: releaseOf('3.9.1') ?? undefined,

@@ -2,10 +2,10 @@
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { root } from './steps.ts'
 
 const native = { version: '1.0.0', optional: true, cpu: [process.arch] }
@@ -26,8 +26,7 @@ const FAKE_NPM = `
   }`
 
 function createCheckout() {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bootstrap-'))
-  onTestFinished(() => fs.rmSync(folder, { recursive: true }))
+  const folder = createTemporaryFolder()
   const copiedFiles = ['scripts/bootstrap.mjs', 'scripts/node-runtime', 'electron/launcher/run-program.mjs']
   for (const file of copiedFiles)
     fs.cpSync(path.join(root, file), path.join(folder, file), { recursive: true })

@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
-import { expect, it, onTestFinished } from 'vitest'
-import { formatSummary, readPlaywrightReport, readVitestReport } from './test-reports.ts'
+import { expect, it } from 'vitest'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
+import { EMPTY_REPORT, formatSummary, readPlaywrightReport, readVitestReport } from './test-reports.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
 
@@ -30,16 +30,18 @@ test.describe.serial('a suite', () => {
 `
 
 it('reads the reason of each skipped test from the report of a real Vitest run', async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-skips-'))
-  onTestFinished(() => fs.rmSync(folder, { recursive: true }))
+  const folder = createTemporaryFolder()
   fs.writeFileSync(path.join(folder, 'a.test.js'), VITEST_FILE)
   const report = path.join(folder, 'report.json')
   const vitest = path.join(root, 'node_modules/vitest/vitest.mjs')
   const args = [vitest, 'run', '--globals', '--pool=threads', '--reporter=json', `--outputFile=${report}`]
   await promisify(execFile)(process.execPath, args, { cwd: folder })
 
-  const { skips, ...rest } = readVitestReport(report)
+  const { skips, secondsByFile, ...rest } = readVitestReport(report)
   expect(rest).toEqual({ passedCount: 1, failures: [], flakes: [] })
+  expect(Object.entries(secondsByFile)).toEqual([
+    [expect.stringMatching(/a[.]test[.]js$/), expect.toSatisfy((seconds) => seconds > 0)],
+  ])
   expect(skips.map((line) => line.split('a.test.js: ')[1])).toEqual([
     'one test: no Java',
     'a suite case 1: no kcat',
@@ -48,8 +50,7 @@ it('reads the reason of each skipped test from the report of a real Vitest run',
 })
 
 it('reads the skipped, flaky and failed tests from the report of a real Playwright run', async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-skips-'))
-  onTestFinished(() => fs.rmSync(folder, { recursive: true }))
+  const folder = createTemporaryFolder()
   fs.writeFileSync(path.join(folder, 'a.spec.js'), PLAYWRIGHT_FILE)
   const report = path.join(folder, 'report.json')
   const args = [
@@ -69,11 +70,12 @@ it('reads the skipped, flaky and failed tests from the report of a real Playwrig
     'FLAKY a.spec.js: second attempt',
     'FAILED a.spec.js: fails',
   ])
+  expect(lines[2]).toMatch(/^ +\d+ s {2}.*a[.]spec[.]js$/)
   expect(lines.slice(-2)).toEqual(['2 passed, 1 failed, 2 skipped', ''])
 })
 
 it('counts a missing report as one failure, and adds up the counts of all reports', () => {
-  const passedReport = { passedCount: 3, failures: [], skips: [], flakes: [] }
+  const passedReport = { ...EMPTY_REPORT, passedCount: 3 }
   const reports = [
     passedReport,
     readVitestReport('missing.json'),

@@ -1,9 +1,10 @@
 /** Tests the client against a real cluster, with TCP sockets and brokers in worker threads. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '../launch/start-cluster.ts'
+import { type RunningCluster } from '../launch/start-cluster.ts'
 import { tcpNetwork } from '../node/node-network.ts'
 import { systemClock } from '../node/system-clock.ts'
 import { systemRandom } from '../node/system-random.ts'
+import { startTestCluster } from '../testing/start-test-cluster.ts'
 import { COMPRESSION_NAMES } from '../wire/compression/codec.ts'
 import { splitBatches } from '../wire/record-batch.ts'
 import { type Consumer, type ConsumerRecord, KafkaClient } from './index.ts'
@@ -22,7 +23,7 @@ const createClient = () =>
   })
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 3 })
+  cluster = await startTestCluster({ brokers: 3 })
   client = createClient()
 })
 

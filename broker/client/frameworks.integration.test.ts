@@ -2,7 +2,8 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { deferred } from '../base/deferred.ts'
 import { createClientRuntime } from '../launch/client-runtime.ts'
-import { type RunningCluster, startCluster } from '../launch/start-cluster.ts'
+import { type RunningCluster } from '../launch/start-cluster.ts'
+import { startTestCluster } from '../testing/start-test-cluster.ts'
 import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import {
   ASSIGNORS,
@@ -25,7 +26,7 @@ let client: KafkaClient
 
 beforeAll(async () => {
   const configs = { 'group.initial.rebalance.delay.ms': '0', 'auto.create.topics.enable': 'true' }
-  cluster = await startCluster({ brokers: 1, logDirs: 2, configs })
+  cluster = await startTestCluster({ brokers: 1, logDirs: 2, configs })
   client = new KafkaClient({
     ...fromJavaProperties({ 'bootstrap.servers': cluster.bootstrap }).client,
     runtime,

@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { REQUIRES_LINUX } from '../testing/requirements.ts'
+import { createTemporaryFolder } from '../testing/temporary-folder.ts'
 import { resolveControllerLayout } from './controller-layout.ts'
 import { DataDirectory, LAYOUT_VERSION } from './data-directory.ts'
 import { DataDirectoryError } from './directory-lock.ts'
@@ -13,12 +13,11 @@ describe('the data directory', () => {
   let directory: string
   const openDirectories: DataDirectory[] = []
   beforeEach(() => {
-    parentDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-dir-'))
+    parentDirectory = createTemporaryFolder()
     directory = path.join(parentDirectory, 'données du cluster ✓', 'a b')
   })
   afterEach(() => {
     for (const dataDirectory of openDirectories.splice(0)) dataDirectory.release({ remove: false })
-    fs.rmSync(parentDirectory, { recursive: true, force: true })
   })
 
   const lockDataDirectory = (path = directory) => {

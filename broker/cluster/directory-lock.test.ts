@@ -1,9 +1,9 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { DAY_MS } from '../base/units.ts'
 import { skipUnless } from '../testing/requirements.ts'
+import { createTemporaryFolder } from '../testing/temporary-folder.ts'
 import { lockDirectory } from './directory-lock.ts'
 import { queryProcessStartMs } from './process-start.ts'
 
@@ -16,7 +16,7 @@ describe('a lock on a system without /proc', skipUnless(canQuery, 'needs the ps 
     fs.writeFileSync(path.join(directory, 'lock'), JSON.stringify({ pid, startedAt: null, lockedAtMs }))
 
   beforeEach(() => {
-    directory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-lock-'))
+    directory = createTemporaryFolder()
     const { readFileSync } = fs
     vi.spyOn(fs, 'readFileSync').mockImplementation((file, options) =>
       readFileSync(String(file).replace(/^\/proc/, directory), options),
@@ -25,7 +25,6 @@ describe('a lock on a system without /proc', skipUnless(canQuery, 'needs the ps 
   afterEach(() => {
     vi.restoreAllMocks()
     vi.unstubAllEnvs()
-    fs.rmSync(directory, { recursive: true })
   })
 
   it.each([

@@ -1,12 +1,10 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { openLocalCluster } from '../launch/start-cluster.ts'
+import { createTemporaryFolder } from '../testing/temporary-folder.ts'
 
-const dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-supervisor-'))
-
-afterAll(() => fs.rmSync(dataDir, { recursive: true, force: true }))
+const dataDir = createTemporaryFolder()
 
 describe('the supervisor', () => {
   it.each(['start', 'stop', 'kill', 'restart'] as const)(

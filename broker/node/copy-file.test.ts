@@ -1,11 +1,11 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { afterAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
 import { GIB, MIB } from '../base/units.ts'
 import { listSeeds } from '../testing/case-counts.ts'
 import { encodeTestBatch, openTestLog } from '../testing/log-fixture.ts'
+import { createTemporaryFolder } from '../testing/temporary-folder.ts'
 import { encodeMarkerBatch } from '../wire/control-record.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { splitBatches, writeBaseOffset, writeCrc } from '../wire/record-batch.ts'
@@ -13,9 +13,8 @@ import { adoptBatches, inflateBlock } from './copy-block.ts'
 import { CopyFileWriter, openCopyFile } from './copy-file.ts'
 import type { CopyManifest } from './copy-manifest.ts'
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-copy-file-'))
+const folder = createTemporaryFolder()
 const file = path.join(folder, 'a.loupe')
-afterAll(() => fs.rmSync(folder, { recursive: true, force: true }))
 
 function createBatches(): Buffer[] {
   const producer = { producerId: 7, producerEpoch: 0 }

@@ -1,16 +1,15 @@
 import { X509Certificate } from 'node:crypto'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { KafkaClient } from '../client/index.ts'
 import { createClientRuntime } from '../launch/client-runtime.ts'
 import { openLocalCluster } from '../launch/start-cluster.ts'
+import { createTemporaryFolder } from '../testing/temporary-folder.ts'
 import type { PasswordStore } from './development-security.ts'
 
 it('accepts the admin user’s password when the app and the command line use the same directory', async () => {
-  const dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-passwords-'))
-  onTestFinished(() => fs.rmSync(dataDir, { recursive: true, force: true }))
+  const dataDir = createTemporaryFolder()
   let savedPasswords: string | null = null
   const store: PasswordStore = { read: () => savedPasswords, write: (text) => void (savedPasswords = text) }
   const openCluster = (passwordStore?: PasswordStore) =>
@@ -41,8 +40,7 @@ it('accepts the admin user’s password when the app and the command line use th
 })
 
 it('replaces the broker and admin certificates when it creates a new CA', async () => {
-  const dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-certificates-'))
-  onTestFinished(() => fs.rmSync(dataDir, { recursive: true, force: true }))
+  const dataDir = createTemporaryFolder()
   const pemPath = (name: string) => path.join(dataDir, 'security', `${name}.pem`)
   const readCertificate = (name: string) => new X509Certificate(fs.readFileSync(pemPath(name)))
   const createSecurityFiles = () =>

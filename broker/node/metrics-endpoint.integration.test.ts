@@ -2,7 +2,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { silentLogger } from '../base/logger.ts'
 import { type HttpServer, openHttpServer } from '../http/http-server.ts'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '../index.ts'
+import { KafkaClient, type RunningCluster, systemRuntime } from '../index.ts'
+import { startTestCluster } from '../testing/start-test-cluster.ts'
 
 let cluster: RunningCluster
 let client: KafkaClient
@@ -25,7 +26,7 @@ beforeAll(async () => {
       },
     ],
   })
-  cluster = await startCluster({
+  cluster = await startTestCluster({
     brokers: 1,
     combined: true,
     otlp: `http://127.0.0.1:${collector.port}/v1/metrics`,

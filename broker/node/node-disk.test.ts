@@ -1,5 +1,4 @@
-import fs, { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import fs from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { ManualClock } from '../base/clock.ts'
@@ -9,6 +8,7 @@ import { SeededRandom } from '../base/random.ts'
 import { LogManager } from '../log/log-manager.ts'
 import { DEFAULT_LOG_CONFIG } from '../log/log-types.ts'
 import { append, readAll, TEST_TOPIC_ID } from '../testing/log-fixture.ts'
+import { createTemporaryFolder } from '../testing/temporary-folder.ts'
 import { createNodeDisk } from './node-disk.ts'
 
 describe('createNodeDisk', () => {
@@ -16,12 +16,11 @@ describe('createNodeDisk', () => {
   let root = ''
 
   beforeEach(() => {
-    root = mkdtempSync(path.join(tmpdir(), 'loupe disk – Größe '))
+    root = createTemporaryFolder('loupe disk – Größe ')
   })
 
   afterEach(() => {
     vi.restoreAllMocks()
-    rmSync(root, { recursive: true, force: true })
   })
 
   /** Lets a file system function fail for `holdMs`, as it does while a virus scanner holds the file. Time is simulated. */

@@ -1,21 +1,19 @@
 /** Tests that nodes connect to each other on the configured listeners. */
-import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { afterAll, expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { KafkaClient } from '../client/index.ts'
 import { createClientRuntime } from '../launch/client-runtime.ts'
 import { internalAccessOf } from '../launch/internal-access.ts'
-import { startCluster } from '../launch/start-cluster.ts'
 import { ClientConnection } from '../net/client-connection.ts'
 import type { ClientAccess } from '../net/secured-network.ts'
+import { startTestCluster } from '../testing/start-test-cluster.ts'
+import { createTemporaryFolder } from '../testing/temporary-folder.ts'
 import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import { describeQuorum } from '../wire/generated/describe-quorum.ts'
 import { nodeAccessFor } from './node-credentials.ts'
 
 /** All clusters in this file use one data directory and reuse its certificates, because generating keys is slow. */
-const dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-listeners-'))
-afterAll(() => fs.rmSync(dataDir, { recursive: true, force: true }))
+const dataDir = createTemporaryFolder()
 
 it.each([
   ['SSL', 'SASL_SSL'],
@@ -24,7 +22,7 @@ it.each([
 ] as const)(
   'replicates records when the inter-broker listener uses %s and the controller listener uses %s',
   async (interBrokerProtocol, controllerProtocol) => {
-    const cluster = await startCluster({
+    const cluster = await startTestCluster({
       dataDir,
       brokers: 2,
       combined: true,
@@ -84,7 +82,7 @@ it.each([
 it('fails with an error that names the trust store if the trust store cannot be read', async () => {
   const configs = { 'ssl.truststore.location': path.join(dataDir, 'security/truststore.p12') }
   await expect(
-    startCluster({ dataDir, brokers: 1, combined: true, security: 'ssl', configs }),
+    startTestCluster({ dataDir, brokers: 1, combined: true, security: 'ssl', configs }),
   ).rejects.toThrow('truststore.p12 cannot be opened: the password is incorrect')
 })
 

@@ -1,13 +1,14 @@
 /** Tests broker-side schema validation. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '../index.ts'
+import { KafkaClient, type RunningCluster, systemRuntime } from '../index.ts'
 import { withSchemaFrame } from '../serde/schema-frame.ts'
+import { startTestCluster } from '../testing/start-test-cluster.ts'
 
 let cluster: RunningCluster
 let client: KafkaClient
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 2, schemaRegistry: true })
+  cluster = await startTestCluster({ brokers: 2, schemaRegistry: true })
   client = new KafkaClient({
     bootstrapServers: cluster.bootstrap.split(','),
     clientId: 'test',

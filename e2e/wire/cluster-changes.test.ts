@@ -3,12 +3,12 @@
  */
 import fs from 'node:fs'
 import http from 'node:http'
-import os from 'node:os'
 import path from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import type { HttpServer } from '#broker/http/http-server'
 import { openLocalCluster } from '#broker/launch/start-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { openControlPort } from '../../electron/control/control-port.ts'
 import { REQUIRES_KCAT, runKcat } from './kcat.ts'
@@ -43,7 +43,7 @@ let currentCluster: TestCluster | null = null
 async function startTestCluster(
   options: Partial<Parameters<typeof openLocalCluster>[0]> = {},
 ): Promise<TestCluster> {
-  const dataDir = options.dataDir ?? fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-elastic-'))
+  const dataDir = options.dataDir ?? createTemporaryFolder()
   const cluster = openLocalCluster({
     brokers: 3,
     port: 0,

@@ -3,8 +3,9 @@ import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { skipUnless } from '#broker/testing/requirements'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { commandScript } from '../../electron/testing/command-script.ts'
 
@@ -17,7 +18,7 @@ const toArgs = (line: string) => [...line.split(' '), '-b', cluster.bootstrap]
 const run = (line: string, input?: string | Buffer) => loupe.run(toArgs(line), input)
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   await run('topics create numbers --partitions 3 --yes')
   await run('produce numbers --yes', Array.from({ length: 50_000 }, (_, index) => index).join('\n'))
 })
@@ -153,7 +154,7 @@ describe('processes and signals', () => {
 })
 
 it('manages the ACLs of a secured cluster with --command-config', async () => {
-  const secured = await startCluster({ brokers: 1, security: 'sasl_ssl' })
+  const secured = await startTestCluster({ brokers: 1, security: 'sasl_ssl' })
   try {
     const runSecured = (line: string) =>
       loupe.run([

@@ -5,10 +5,10 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import net from 'node:net'
-import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { createClientRoutes } from '../../electron/control/client-routes.ts'
 import { createTestRoutes } from '../../electron/control/test-routes.ts'
@@ -29,11 +29,10 @@ describe('a command', () => {
   let tempDirectory: string
   const children: ChildProcess[] = []
   beforeEach(() => {
-    tempDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-commands-'))
+    tempDirectory = createTemporaryFolder()
   })
   afterEach(() => {
     for (const child of children.splice(0)) child.kill('SIGKILL')
-    fs.rmSync(tempDirectory, { recursive: true, force: true })
   })
 
   const dataDirectory = () => path.join(tempDirectory, 'data')

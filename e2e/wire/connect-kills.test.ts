@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { expect, it, onTestFinished } from 'vitest'
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, systemRuntime } from '#broker'
 import { callConnect } from '#broker/ecosystem/connect/testing/connect-fixture'
 import {
   POSTGRES_BIN,
@@ -10,6 +10,7 @@ import {
   startPostgres,
 } from '#broker/ecosystem/connect/testing/postgres-server'
 import { skipUnless } from '#broker/testing/requirements'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { commandScript } from '../../electron/testing/command-script.ts'
 
 const CHANGE_COUNT = Number(process.env['LOUPE_CONNECT_CHANGES'] ?? 60_000)
@@ -27,7 +28,7 @@ it('loses and repeats no change', {
 }, async () => {
   const [postgres, cluster] = await Promise.all([
     startPostgres(),
-    startCluster({ brokers: 3, profile: 'fast', schemaRegistry: true }),
+    startTestCluster({ brokers: 3, profile: 'fast', schemaRegistry: true }),
   ])
   const client = new KafkaClient({
     bootstrapServers: cluster.bootstrap.split(','),

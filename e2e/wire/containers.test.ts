@@ -5,10 +5,10 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { skipUnless } from '#broker/testing/requirements'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { commandScript } from '../../electron/testing/command-script.ts'
 
@@ -32,7 +32,7 @@ describe(
     let cluster: ChildProcess | undefined
 
     beforeAll(() => {
-      directory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-containers-'))
+      directory = createTemporaryFolder()
       fs.writeFileSync(path.join(directory, 'hosts'), `${BRIDGE_HOST} host.docker.internal\n`)
       for (const command of [
         `netns add ${MACHINE}`,
@@ -51,7 +51,6 @@ describe(
     })
     afterAll(() => {
       for (const name of [MACHINE, CONTAINER]) spawnSync('ip', ['netns', 'delete', name])
-      fs.rmSync(directory, { recursive: true, force: true })
     })
 
     const clusterArgs = (flags: string) => [

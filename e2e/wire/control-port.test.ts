@@ -1,14 +1,13 @@
 /** Tests the control port, an HTTP API that reports the cluster's status and injects faults. */
-import fs from 'node:fs'
 import http from 'node:http'
 import net from 'node:net'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
 import type { HttpServer } from '#broker/http/http-server'
 import { openLocalCluster } from '#broker/launch/start-cluster'
 import { ClientConnection } from '#broker/net/client-connection'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { metadata } from '#broker/wire/generated/metadata'
 import { openControlPort } from '../../electron/control/control-port.ts'
@@ -39,7 +38,7 @@ describe('the control port', () => {
   let cluster: ReturnType<typeof openLocalCluster>
   let controlServer: HttpServer
   beforeAll(async () => {
-    dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-control-'))
+    dataDir = createTemporaryFolder()
     cluster = openLocalCluster({
       brokers: 2,
       port: 0,
@@ -55,7 +54,6 @@ describe('the control port', () => {
   afterAll(async () => {
     await controlServer.close()
     await cluster.dispose()
-    fs.rmSync(dataDir, { recursive: true, force: true })
   })
 
   const sendRequest = (

@@ -1,6 +1,6 @@
 /** Confluent's Python client with the associations and the DEK API of the built-in registry. */
 import { expect, it, onTestFinished } from 'vitest'
-import { startCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { REQUIRES_PYTHON, runPython } from './external-clients.ts'
 
 const PROGRAM = `
@@ -34,7 +34,7 @@ for topic, more in [('plain', {}), ('rotated', {'encrypt.dek.expiry.days': '1', 
 `
 
 it('encrypts a field with a local key, under the subject of an association', REQUIRES_PYTHON, async () => {
-  const cluster = await startCluster({ brokers: 1, schemaRegistry: true })
+  const cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
   onTestFinished(() => cluster.stop())
   expect(await runPython(['-c', PROGRAM, cluster.schemaRegistry ?? ''])).toContain(
     'plain False 4111-1111 []\nrotated False 4111-1111 []',

@@ -2,8 +2,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker/launch/start-cluster'
+import { type RunningCluster } from '#broker/launch/start-cluster'
 import { mountSmallDisk } from '#broker/testing/small-disk'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { splitBatches } from '#broker/wire/record-batch'
 import { createRecord, createTopic, responseErrorName, sendFetch, sendProduce } from './raw-calls.ts'
 import { RawClient } from './raw-client.ts'
@@ -18,7 +19,7 @@ describe('a broker with a full disk', disk.requirement, () => {
   let cluster: RunningCluster
   let client: RawClient
   beforeAll(async () => {
-    cluster = await startCluster({
+    cluster = await startTestCluster({
       brokers: 1,
       dataDir: path.join(disk.directory, 'data'),
       logLevel: 'error',

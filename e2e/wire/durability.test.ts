@@ -4,16 +4,16 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import type { Readable } from 'node:stream'
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { KCAT, REQUIRES_KCAT } from './kcat.ts'
 
 const repositoryRoot = path.resolve(import.meta.dirname, '../..')
-const temporaryFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-durability-'))
+const temporaryFolder = createTemporaryFolder()
 // The path contains a space and non-ASCII letters, which brokers must support.
 const dataDirectory = path.join(temporaryFolder, 'Daten Zürich')
 
@@ -22,7 +22,6 @@ let cluster: ClusterProcess | null = null
 
 afterAll(() => {
   cluster?.kill('SIGKILL')
-  fs.rmSync(temporaryFolder, { recursive: true, force: true })
 })
 
 /** Starts the built cluster script in a child process, like `npm run cluster`. Returns the bootstrap servers. */

@@ -6,7 +6,8 @@ import path from 'node:path'
 import { text as readBody } from 'node:stream/consumers'
 import zlib from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { getFormatsStorageKey } from '#contract/messages'
 import { CALL_CONTEXT, openSqlFixture } from '../../electron/testing/sql-fixture.ts'
 import { APP_WAYS } from './round-trips/app-ways.ts'
@@ -49,7 +50,7 @@ beforeAll(async () => {
     PROFILE: undefined,
   }))
     vi.stubEnv(`AWS_${name}`, value)
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   const open = async (schemaRegistry: string) => {
     const view: RunningCluster = Object.create(cluster, {
       schemaRegistry: { value: schemaRegistry },

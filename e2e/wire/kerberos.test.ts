@@ -3,16 +3,16 @@ import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_proces
 import { once } from 'node:events'
 import fs from 'node:fs'
 import net, { type AddressInfo } from 'node:net'
-import os from 'node:os'
-import path from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { DAY_MS, HOUR_MS } from '#broker/base/units'
 import { followServiceKeys } from '#broker/node/security-files'
 import { parseNameRules } from '#broker/security/kerberos/name-rules'
 import { gssapiMechanism } from '#broker/security/sasl/gssapi'
 import { skipUnless } from '#broker/testing/requirements'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { saslAuthenticate } from '#broker/wire/generated/sasl-authenticate'
 import { KafkaError } from '#broker/wire/kafka-error'
@@ -63,7 +63,7 @@ describe(
       )
 
     beforeAll(async () => {
-      folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-kerberos-'))
+      folder = createTemporaryFolder()
       const address = `127.0.0.1:${await findFreePort()}`
       fs.writeFileSync(
         `${folder}/krb5.conf`,
@@ -95,7 +95,7 @@ LOUPE.TEST = {
       kdc = spawn('krb5kdc', ['-n'], { ...options(), stdio: 'ignore' })
       await vi.waitFor(() => run('kinit', '-kt', 'client', 'billing'), { timeout: WAIT_TIMEOUT_MS })
 
-      cluster = await startCluster({
+      cluster = await startTestCluster({
         brokers: 1,
         combined: true,
         security: 'sasl_plaintext',
@@ -105,7 +105,6 @@ LOUPE.TEST = {
     afterAll(async () => {
       kdc?.kill()
       await cluster?.stop()
-      fs.rmSync(folder, { recursive: true, force: true })
     })
 
     it.each(TYPES)('accepts kcat with %s', async (type) => {

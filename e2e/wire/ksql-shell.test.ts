@@ -3,8 +3,9 @@ import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { stripVTControlCharacters } from 'node:util'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { skipUnless } from '#broker/testing/requirements'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { commandScript } from '../../electron/testing/command-script.ts'
 
@@ -19,7 +20,7 @@ const loupe = createCommandFixture()
 let cluster: RunningCluster
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, ksql: true })
+  cluster = await startTestCluster({ brokers: 1, ksql: true })
 })
 afterAll(async () => {
   await cluster.stop()

@@ -1,19 +1,18 @@
 /** Tests `startCluster()`: its options, and which files it leaves behind after `stop()`. */
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { startCluster } from '#broker/launch/start-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { REQUIRES_BUILD, runTypeScriptProgram } from './typescript-project.ts'
 
 describe('startCluster', () => {
-  const temporaryFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-library-'))
+  const temporaryFolder = createTemporaryFolder()
   const listTemporaryFolder = () => fs.readdirSync(temporaryFolder)
   beforeAll(() => void vi.stubEnv('TMPDIR', temporaryFolder))
   afterAll(() => {
     vi.unstubAllEnvs()
-    fs.rmSync(temporaryFolder, { recursive: true, force: true })
   })
 
   it('starts a cluster, and deletes its files when the cluster stops', async () => {

@@ -1,12 +1,6 @@
 /** `loupe mirror` with a hub and two spokes, of which the hub and one spoke are secured. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import {
-  createClientRuntime,
-  fromJavaProperties,
-  KafkaClient,
-  type RunningCluster,
-  startCluster,
-} from '#broker'
+import { createClientRuntime, fromJavaProperties, KafkaClient, type RunningCluster } from '#broker'
 import { SOON } from '#broker/ecosystem/connect/testing/connect-fixture'
 import {
   createTopic,
@@ -15,6 +9,7 @@ import {
   readRecords,
 } from '#broker/ecosystem/connect/testing/mirror-fixture'
 import { ALL_OPERATIONS, OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { startMirror } from './mirror-process.ts'
 
 let hub: Site
@@ -28,7 +23,7 @@ interface Site {
 }
 
 async function startSite(alias: string, isSecured: boolean): Promise<Site> {
-  const cluster = await startCluster({
+  const cluster = await startTestCluster({
     brokers: 1,
     profile: 'fast',
     ...(isSecured ? { security: 'sasl_plaintext' } : {}),

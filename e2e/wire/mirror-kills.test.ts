@@ -1,7 +1,8 @@
 /** Mirrors transactions and a compacted topic exactly once, while the mirror and brokers on both sides are killed. */
 import { expect, it, onTestFinished } from 'vitest'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { createTopic, readGroupOffset, readRecords } from '#broker/ecosystem/connect/testing/mirror-fixture'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { startMirror } from './mirror-process.ts'
 
 const RECORD_COUNT = Number(process.env['LOUPE_MIRROR_RECORDS'] ?? 60_000)
@@ -17,7 +18,7 @@ const DURABLE = { 'min.insync.replicas': '2', 'log.cleaner.backoff.ms': '200' }
 it('leaves the target equal to the source, and a group misses nothing', {
   timeout: 3 * WAIT.timeout,
 }, async () => {
-  const start = () => startCluster({ brokers: 3, profile: 'fast', configs: DURABLE })
+  const start = () => startTestCluster({ brokers: 3, profile: 'fast', configs: DURABLE })
   const [source, target] = await Promise.all([start(), start()])
   const connect = ({ bootstrap }: RunningCluster) =>
     new KafkaClient({ bootstrapServers: bootstrap.split(','), clientId: 'test', runtime: systemRuntime })

@@ -2,8 +2,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import { listSeeds } from '#broker/testing/case-counts'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { Condition } from '#contract/logic/filter/condition'
 import { fieldColumnId, readFieldCell } from '#contract/logic/records/cells'
 import { buildScanRequest } from '#contract/logic/records/scan-request'
@@ -18,11 +20,7 @@ import { listTableFields } from '../../renderer/features/messages/table/table-fi
 import { countTopValues, negate } from '../../renderer/features/messages/table/top-values.ts'
 import { toViewSql } from '../../renderer/features/messages/table/view-sql.ts'
 
-const FIRST_SEED = Number(process.env['LOUPE_FIRST_SEED'] ?? 1)
-const SEEDS = Array.from(
-  { length: Number(process.env['LOUPE_SEEDS'] ?? 2) },
-  (_, index) => FIRST_SEED + index,
-)
+const SEEDS = listSeeds(2)
 const RECORD_COUNT = 120
 const PATHS = ['id', 'amount', 'price', 'at', 'state', 'ok', 'tags', 'it\'s "odd"'].map((name) => [name])
 const NESTED = ['payer', 'country']
@@ -32,7 +30,7 @@ let app: SqlFixture
 const loupe = createCommandFixture()
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   app = await openSqlFixture(cluster)
 })
 afterAll(async () => {

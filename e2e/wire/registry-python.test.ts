@@ -1,6 +1,6 @@
 /** Confluent's Python client registers Protobuf schemas as descriptors, and reads them back as descriptors. */
 import { expect, it, onTestFinished } from 'vitest'
-import { startCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { REQUIRES_PYTHON, runPython } from './external-clients.ts'
 
 const SCRIPT = `
@@ -44,7 +44,7 @@ it(
   'knows each built-in import of the client, and returns its descriptors whole',
   REQUIRES_PYTHON,
   async () => {
-    const cluster = await startCluster({ brokers: 1, schemaRegistry: true })
+    const cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
     onTestFinished(() => cluster.stop())
     expect(await runPython(['-c', SCRIPT, cluster.schemaRegistry ?? ''])).toContain('all kept')
   },

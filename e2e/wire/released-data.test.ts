@@ -4,12 +4,12 @@
  */
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type ConsumerRecord, KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { skipUnless } from '#broker/testing/requirements'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { ConnectionId, GroupId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { type App, createApp } from '../../electron/compose/compose.ts'
 import { resolveClusterDirectory } from '../../electron/platform/data-directory.ts'
@@ -38,9 +38,8 @@ const CONFIGS_WITHOUT_EXPIRY = {
 function useReleasedData(commit: string): () => string {
   let folder = ''
   beforeAll(() => {
-    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-release-'))
+    folder = createTemporaryFolder()
     execFileSync('tar', ['-xzf', path.resolve(RELEASES_FOLDER, `data-${commit}.tar.gz`), '-C', folder])
-    return () => fs.rmSync(folder, { recursive: true, force: true })
   })
   return () => path.join(folder, 'data')
 }

@@ -4,15 +4,13 @@
  */
 
 import { createHash } from 'node:crypto'
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { UnsecuredJWT } from 'jose'
 import { expect, it, onTestFinished } from 'vitest'
 import { createClientRuntime, internalAccessOf, KafkaClient, openLocalCluster } from '#broker'
 import { brokerHandlerTable } from '#broker/handlers/table'
 import { ACCESS_CASES, TOPIC } from '#broker/testing/access-table'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { TEST_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { apiVersions } from '#broker/wire/generated/api-versions'
 import { saslAuthenticate } from '#broker/wire/generated/sasl-authenticate'
@@ -42,7 +40,7 @@ it('survives malformed requests without leaking or changing data', {
     brokers: 1,
     port: 0,
     isPortStrict: false,
-    dataDir: fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-fuzz-')),
+    dataDir: createTemporaryFolder(),
     ephemeral: true,
     profile: 'fast',
     security: 'sasl_plaintext',

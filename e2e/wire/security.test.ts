@@ -4,15 +4,16 @@
  */
 import fs from 'node:fs'
 import net from 'node:net'
-import os from 'node:os'
 import path from 'node:path'
 import tls from 'node:tls'
 import { Admin, Consumer, Producer, stringDeserializers, stringSerializers } from '@platformatic/kafka'
 import { Kafka, logLevel, type SASLOptions } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { basicAuthorization } from '#broker/http/http-client'
-import { type RunningCluster, startCluster } from '#broker/launch/start-cluster'
+import { type RunningCluster } from '#broker/launch/start-cluster'
 import { createCertificate } from '#broker/security/certificates'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { REQUIRES_JAVA, REQUIRES_PYTHON, runJava, runPython } from './external-clients.ts'
 import { kcatConfigArgs, REQUIRES_KCAT, runKcat } from './kcat.ts'
@@ -22,8 +23,8 @@ let cluster: RunningCluster
 let folder = ''
 
 beforeAll(async () => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-security-'))
-  cluster = await startCluster({
+  folder = createTemporaryFolder()
+  cluster = await startTestCluster({
     brokers: 2,
     dataDir: path.join(folder, 'data'),
     ephemeral: true,
@@ -38,7 +39,6 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await cluster?.stop()
-  fs.rmSync(folder, { recursive: true, force: true })
 })
 
 function clientSettings() {
@@ -312,7 +312,7 @@ describe('clients with wrong settings', () => {
 
 describe('TLS between brokers', () => {
   it('replicates records, and reloads a replaced certificate without a restart', async () => {
-    const securedCluster = await startCluster({
+    const securedCluster = await startTestCluster({
       brokers: 2,
       combined: true,
       security: 'ssl',

@@ -1,7 +1,5 @@
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { runKillScenario } from './streams-kills.ts'
 import { useCluster } from './wire-cluster.ts'
@@ -12,8 +10,7 @@ const { bootstrap, cluster } = useCluster({ profile: 'fast', configs: { 'default
 it('has exact totals while workers and a broker are killed', {
   timeout: scaleTimeout(180_000 + ORDER_COUNT / 5),
 }, async ({ signal }) => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-streams-'))
-  onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true }))
+  const folder = createTemporaryFolder()
   const restartBroker = async () => {
     await cluster().supervisor.act(2, 'kill')
     await cluster().supervisor.act(2, 'start')

@@ -4,7 +4,6 @@
  */
 import fs from 'node:fs'
 import net from 'node:net'
-import os from 'node:os'
 import path from 'node:path'
 import type { Worker } from 'node:worker_threads'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
@@ -13,8 +12,10 @@ import { ManualClock } from '#broker/base/clock'
 import { FIRST_CONTROLLER_ID } from '#broker/cluster/controller-layout'
 import type * as launching from '#broker/cluster/launch'
 import { LocalCluster } from '#broker/cluster/local-cluster'
-import { openLocalCluster, startCluster } from '#broker/launch/start-cluster'
+import { openLocalCluster } from '#broker/launch/start-cluster'
 import { ClientConnection } from '#broker/net/client-connection'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { createTopics } from '#broker/wire/generated/create-topics'
 import { metadata } from '#broker/wire/generated/metadata'
@@ -40,12 +41,11 @@ describe('the supervisor', () => {
   const openClusters: LocalCluster[] = []
   const portBlockingServers: net.Server[] = []
   beforeEach(() => {
-    parentFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sup-'))
+    parentFolder = createTemporaryFolder()
   })
   afterEach(async () => {
     for (const cluster of openClusters.splice(0)) await cluster.dispose()
     for (const server of portBlockingServers.splice(0)) server.close()
-    fs.rmSync(parentFolder, { recursive: true, force: true })
   })
 
   const openCluster = (options: Partial<Parameters<typeof openLocalCluster>[0]> = {}): LocalCluster => {
@@ -169,7 +169,7 @@ describe('the supervisor', () => {
     const cluster = openCluster()
     await cluster.start()
     await expect(
-      startCluster({ brokers: 1, dataDir: cluster.directory.path, logLevel: 'error' }),
+      startTestCluster({ brokers: 1, dataDir: cluster.directory.path, logLevel: 'error' }),
     ).rejects.toMatchObject({ code: 'LOCKED' })
     expectRunning(cluster)
   })
@@ -220,7 +220,7 @@ describe('the supervisor', () => {
 
   it('reports a port that is in use, and leaves no node running', async () => {
     const port = await occupyPort(0)
-    await expect(startCluster({ brokers: 1, port, logLevel: 'error' })).rejects.toMatchObject({
+    await expect(startTestCluster({ brokers: 1, port, logLevel: 'error' })).rejects.toMatchObject({
       code: 'ADDRESS_IN_USE',
       message: expect.stringContaining(`127.0.0.1:${port}`),
     })

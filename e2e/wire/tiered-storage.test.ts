@@ -2,9 +2,9 @@
 import { Kafka, logLevel } from 'kafkajs'
 import { expect, it, onTestFinished } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { startCluster } from '#broker/library'
 import { S3Store } from '#broker/log/remote/s3-store'
 import { skipUnless } from '#broker/testing/requirements'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { SERVERS, startMinio } from '#broker/testing/storage-servers'
 import { scaleTimeout } from '#broker/testing/time-limits'
 
@@ -15,7 +15,7 @@ const topic = 'orders'
 
 /** Writes 12 transactions of 500 KB, and aborts every third one. */
 async function startWithRecords(configs: Readonly<Record<string, string>> = {}) {
-  const cluster = await startCluster({ brokers: 3, profile: 'fast', configs })
+  const cluster = await startTestCluster({ brokers: 3, profile: 'fast', configs })
   onTestFinished(() => cluster.stop())
   const brokers = cluster.bootstrap.split(',')
   const client = new KafkaClient({ bootstrapServers: brokers, clientId: 'test', runtime: systemRuntime })

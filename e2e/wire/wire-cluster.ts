@@ -1,6 +1,7 @@
 /** Starts a cluster for all tests of a file, and creates unique names for topics and groups. */
 import { afterAll, beforeAll } from 'vitest'
-import { type RunningCluster, type StartClusterOptions, startCluster } from '#broker/launch/start-cluster'
+import { type RunningCluster, type StartClusterOptions } from '#broker/launch/start-cluster'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
 
 let cluster: RunningCluster | null = null
@@ -17,7 +18,7 @@ export function useCluster(
   readonly cluster: () => RunningCluster
 } {
   beforeAll(async () => {
-    cluster = await startCluster({ brokers: 3, ...options })
+    cluster = await startTestCluster({ brokers: 3, ...options })
   })
   afterAll(async () => {
     await cluster?.stop()

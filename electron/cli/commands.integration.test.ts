@@ -1,7 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { contract } from '#contract'
 import { createClient } from '#contract/client'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
@@ -27,7 +28,7 @@ async function runJson(line: string, input?: string) {
 }
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, schemaRegistry: true })
+  cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
 })
 afterAll(async () => {
   await cluster.stop()

@@ -1,7 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { createTestClient, readPartitions } from '../testing/copy-fixture.ts'
@@ -14,7 +15,7 @@ const fileOf = (name: string) => path.join(loupe.dataDirectory, name)
 const resumeIdOf = (stderr: string) => /--resume (\S+)/.exec(stderr)?.[1]
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
 })
 afterAll(async () => {
   await cluster.stop()

@@ -1,12 +1,10 @@
 /** Tests that RPC calls and streams behave the same over the in-memory, MessagePort and WebSocket transports. */
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { MessageChannel } from 'node:worker_threads'
 import { afterEach, describe, expect, it } from 'vitest'
 import WebSocket from 'ws'
 import { z } from 'zod'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { type ClientHandle, createClient } from '#contract/client'
 import { type Implements, mutation, query, stream } from '#contract/define'
 import { STREAM_CREDIT, type Transport } from '#contract/envelope'
@@ -126,7 +124,7 @@ async function connectOverMessagePort(): Promise<TestHost> {
 
 async function connectOverWebSocket(): Promise<TestHost> {
   const counters = new ServiceCounters()
-  const staticDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-page-'))
+  const staticDirectory = createTemporaryFolder()
   const host = await openHttpHost({
     port: 0,
     staticDirectory,

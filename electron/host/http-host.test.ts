@@ -6,9 +6,10 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import WebSocket from 'ws'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { type HttpHost, openHttpHost } from './http-host.ts'
 
-const staticDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-page-'))
+const staticDirectory = createTemporaryFolder()
 fs.writeFileSync(path.join(staticDirectory, 'index.html'), '<p>page</p>')
 fs.writeFileSync(path.join(os.tmpdir(), 'loupe-outside.txt'), 'outside')
 

@@ -3,12 +3,11 @@
  * broker's.
  */
 
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { Acl } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { type GuardMode, NO_CONNECTION_SECURITY } from '#contract/connections'
@@ -22,7 +21,7 @@ import { createUsersService } from '../services/users/users-service.ts'
 import { StagedChangesStore } from '../store/staged-changes-store.ts'
 import { createConnections, PLAINTEXT_SETTINGS } from '../testing/connections-fixture.ts'
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-acls-'))
+const dataDirectory = createTemporaryFolder()
 const activityEntries: NewActivityEntry[] = []
 const connections = createConnections(dataDirectory, (entry) => activityEntries.push(entry))
 const context = () => ({ signal: new AbortController().signal })
@@ -60,7 +59,7 @@ async function saveConnection(
 }
 
 beforeAll(async () => {
-  cluster = await startCluster({
+  cluster = await startTestCluster({
     brokers: 1,
     security: 'sasl_ssl',
     listeners: [{ name: 'CERTIFICATE', protocol: 'SSL' }],
@@ -81,7 +80,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await connections.dispose()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 const acl = (overrides: Partial<Acl>): Acl => ({
@@ -127,7 +125,7 @@ describe('the list of ACLs', () => {
   })
 
   it('has the state `no-authorizer` if the cluster has no authorizer', async () => {
-    const unsecuredCluster = await startCluster({ brokers: 1 })
+    const unsecuredCluster = await startTestCluster({ brokers: 1 })
     try {
       const id = await saveConnection('open', { bootstrapServers: unsecuredCluster.bootstrap })
       expect(await listAcls(id)).toEqual({ state: 'no-authorizer' })

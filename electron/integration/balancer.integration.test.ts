@@ -1,7 +1,8 @@
 /** The balancer on three brokers, through the app and through the command. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { BalanceRequest, type Pace } from '#contract/balancer'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
@@ -40,7 +41,7 @@ async function saveConnection(name: string, guard: string): Promise<ConnectionId
 }
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 3, port: 0, profile: 'fast' })
+  cluster = await startTestCluster({ brokers: 3, port: 0, profile: 'fast' })
   client = new KafkaClient({
     bootstrapServers: cluster.bootstrap.split(','),
     clientId: 'test',

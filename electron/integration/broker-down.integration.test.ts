@@ -1,10 +1,9 @@
 /** Tests the services with a cluster in which one broker was killed. */
 
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type RunningCluster, systemRuntime } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import type { ConnectionId } from '#contract/values'
 import { createBrokersService } from '../services/brokers/brokers-service.ts'
@@ -15,7 +14,7 @@ import { createTopicsService } from '../services/topics/topics-service.ts'
 import { addTopic, createChanges } from '../testing/changes-fixture.ts'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-down-'))
+const dataDirectory = createTemporaryFolder()
 const { clock } = systemRuntime
 const context = () => ({ signal: new AbortController().signal })
 const KILLED_BROKER_ID = 2
@@ -28,7 +27,7 @@ let connections: Connections
 let connectionId: ConnectionId
 
 beforeAll(async () => {
-  cluster = await startCluster({
+  cluster = await startTestCluster({
     brokers: 2,
     configs: {
       'broker.heartbeat.interval.ms': '200',
@@ -61,7 +60,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await connections.dispose()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 describe('a cluster with a broker that is down', () => {

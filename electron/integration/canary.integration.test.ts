@@ -11,9 +11,10 @@ import path from 'node:path'
 import { text as readBody } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { z } from 'zod'
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, systemRuntime } from '#broker'
 import { describeError, type Logger, silentLogger } from '#broker/base/logger'
 import { createTopic, readContents } from '#broker/ecosystem/connect/testing/mirror-fixture'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { NO_CONNECTION_SECURITY, SecretName } from '#contract/connections'
 import { TopicSource } from '#contract/copy'
@@ -324,7 +325,7 @@ it('shows no canary in any query or stream', async () => {
   await vi.waitFor(() => prepare('exactCopy.result', { jobId }), WAIT_TIMEOUT_MS)
   const store = /"stores":\[\{"name":"([^"]+)/.exec(await call('streamDebug.query'))?.[1]
   const select = script(`${SELECT} LIMIT 1;`)
-  const source = await startCluster({ brokers: 1, profile: 'fast' })
+  const source = await startTestCluster({ brokers: 1, profile: 'fast' })
   onTestFinished(() => source.stop())
   const sourceId = readField(
     await prepare('connections.save', { name: 'Source', bootstrapServers: source.bootstrap }),

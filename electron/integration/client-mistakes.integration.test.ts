@@ -1,10 +1,11 @@
 /** Mistakes that show only over several requests, each beside an application that does it right. */
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { type ConsumerRunConfig, Kafka, logLevel, Partitioners, type ProducerConfig } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { formatAcceptedFindings } from '#contract/logic/accepted-findings'
 import { readCheck } from '../cli/check-findings.ts'
@@ -14,7 +15,7 @@ const WAIT = { timeout: WAIT_TIMEOUT_MS }
 let cluster: RunningCluster
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, profile: 'fast' })
+  cluster = await startTestCluster({ brokers: 1, profile: 'fast' })
 })
 afterAll(() => cluster.stop())
 
@@ -194,8 +195,7 @@ describe.each([
 })
 
 it('fails the check for the chosen findings that nobody has accepted', async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-accepted-'))
-  onTestFinished(() => fs.rmSync(folder, { recursive: true }))
+  const folder = createTemporaryFolder()
   const file = path.join(folder, 'accepted.json')
   const finding = { kind: 'acks-1', client: 'metrics', subject: 'samples', severity: 'warning' } as const
   const fails = async (failOn: string[], accept: string[] = [], subject = 'samples') =>

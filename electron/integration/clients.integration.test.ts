@@ -6,12 +6,13 @@ import net from 'node:net'
 import { SchemaRegistry, SchemaType } from '@kafkajs/confluent-schema-registry'
 import { Kafka, logLevel, Partitioners } from 'kafkajs'
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { FAULT_APIS } from '#broker/applications/model/fault-apis'
 import { SeededRandom } from '#broker/base/random'
 import type { HttpServer } from '#broker/http/http-server'
 import { listSeeds } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { consumerGroupHeartbeat } from '#broker/wire/generated/consumer-group-heartbeat'
 import { describeTopicPartitions } from '#broker/wire/generated/describe-topic-partitions'
@@ -32,7 +33,7 @@ let control: HttpServer
 let own: KafkaClient
 
 beforeAll(async () => {
-  cluster = await startCluster({
+  cluster = await startTestCluster({
     brokers: 2,
     keepRequests: true,
     schemaRegistry: true,
@@ -196,7 +197,7 @@ describe('rules', () => {
   })
 
   it('count their matches across brokers in separate processes', async () => {
-    const processes = await startCluster({ brokers: 2, combined: true, isolation: 'process' })
+    const processes = await startTestCluster({ brokers: 2, combined: true, isolation: 'process' })
     const client = openClient('counted', processes)
     onTestFinished(() => client.close().then(() => processes.stop()))
     await expect.poll(async () => (await client.metadata({ fresh: true })).brokers.length, WAIT).toBe(2)

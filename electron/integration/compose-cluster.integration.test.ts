@@ -1,18 +1,18 @@
 /** A stock client against the clusters of a Compose file, in the library and in the app. */
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import kafkajs from 'kafkajs'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { beforeAll, expect, it, onTestFinished } from 'vitest'
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { findFreePorts } from '#broker/ports/free-ports'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { startCluster } from '../library.ts'
 import { ClusterHost } from '../services/local-cluster/cluster-host.ts'
 import { readComposeSettings } from '../services/local-cluster/compose-cluster.ts'
 import { createClusterSettings } from '../testing/cluster-settings-fixture.ts'
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-compose-'))
+const folder = createTemporaryFolder()
 const PLAIN_MODULE = 'org.apache.kafka.common.security.plain.PlainLoginModule'
 let ports: readonly number[]
 
@@ -63,7 +63,6 @@ services:${broker(0)}${broker(1)}
 `,
   )
 })
-afterAll(() => fs.rmSync(folder, { recursive: true }))
 
 it("serves the file's users, ACLs, topics and registry at its ports, also after a reset", async () => {
   const cluster = await startCluster({ compose: folder })

@@ -1,11 +1,11 @@
 /** The connectors and the query of the demo shop, and its removal, in the app. */
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { createTopic } from '#broker/ecosystem/connect/testing/mirror-fixture'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { LOCAL_CONNECTION_ID as connectionId } from '#contract/values'
 import { readDemoFile } from '../../resources/demo/demo-store.ts'
@@ -15,7 +15,7 @@ import { readPartitions } from '../testing/copy-fixture.ts'
 
 const WAIT = { timeout: scaleTimeout(40_000), interval: 250 }
 const TEST = { timeout: scaleTimeout(120_000) }
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-demo-'))
+const dataDirectory = createTemporaryFolder()
 const clusterDirectory = path.join(dataDirectory, 'cluster')
 const folder = path.join(dataDirectory, 'connect', 'files', 'demo')
 const window = new AbortController()
@@ -58,7 +58,6 @@ afterAll(async () => {
   window.abort()
   await client.close()
   await app.dispose()
-  fs.rmSync(dataDirectory, { recursive: true })
 })
 
 async function startServices(): Promise<void> {

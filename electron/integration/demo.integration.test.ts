@@ -1,10 +1,11 @@
 /** The demo shop, on a real cluster. */
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, systemRuntime } from '#broker'
 import { createTopic } from '#broker/ecosystem/connect/testing/mirror-fixture'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { claimTopics } from '../../resources/demo/claim-topics.ts'
 import { startDemo } from '../../resources/demo/demo.ts'
@@ -12,14 +13,13 @@ import { CUSTOMER_COUNT } from '../../resources/demo/shop.ts'
 import { readPartitions } from '../testing/copy-fixture.ts'
 
 async function openShop() {
-  const cluster = await startCluster({ brokers: 1, profile: 'fast' })
+  const cluster = await startTestCluster({ brokers: 1, profile: 'fast' })
   const { bootstrap } = cluster
-  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-demo-'))
+  const directory = createTemporaryFolder()
   const client = new KafkaClient({ bootstrapServers: [bootstrap], clientId: 'test', runtime: systemRuntime })
   onTestFinished(async () => {
     await client.close()
     await cluster.stop()
-    fs.rmSync(directory, { recursive: true })
   })
   const options = { bootstrap, directory, schemaRegistry: null, isRequested: false, onError: () => {} }
   return { client, options }

@@ -1,10 +1,9 @@
 /** Experiments of the failure lab, on real clusters. */
 import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { Experiment, type Load } from '#contract/experiments'
 import type { Job } from '#contract/jobs'
@@ -24,11 +23,10 @@ const context = { signal: new AbortController().signal }
 
 function openLab() {
   const { clock } = systemRuntime
-  const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-experiments-'))
+  const dataDirectory = createTemporaryFolder()
   const jobs = new JobManager({ clock, recordActivity: () => {} })
   onTestFinished(async () => {
     await jobs.dispose()
-    fs.rmSync(dataDirectory, { recursive: true })
   })
   const openService = () => createExperimentsService({ dataDirectory, jobs, clock, logger: silentLogger })
   const service = openService()

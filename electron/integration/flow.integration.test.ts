@@ -1,8 +1,9 @@
 /** The map and the trace on a real cluster. */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
-import { createClientRuntime, KafkaClient, startCluster, systemRuntime } from '#broker'
+import { createClientRuntime, KafkaClient, systemRuntime } from '#broker'
 import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ClusterChange } from '#contract/changes'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
@@ -161,7 +162,7 @@ it('searches no further topic after a trace is stopped', async () => {
 })
 
 it('names the topics that the user may not read or describe, and traces the others', async () => {
-  const cluster = await startCluster({
+  const cluster = await startTestCluster({
     brokers: 1,
     security: 'sasl_plaintext',
     listeners: [{ name: 'ANONYMOUS', protocol: 'PLAINTEXT' }],

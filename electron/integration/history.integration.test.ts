@@ -1,11 +1,10 @@
 /** Tests the history sampler against a real cluster. */
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type RunningCluster, systemRuntime } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { ConnectionId } from '#contract/values'
 import { createHistoryService } from '../services/history/history-service.ts'
 import { HistoryStore } from '../services/history/history-store.ts'
@@ -13,7 +12,7 @@ import { HistorySampler, SAMPLE_INTERVAL_MS } from '../services/history/sampler.
 import { Database } from '../store/database.ts'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sampler-'))
+const dataDirectory = createTemporaryFolder()
 const context = () => ({ signal: new AbortController().signal })
 
 let cluster: RunningCluster
@@ -22,7 +21,7 @@ let connectionId: ConnectionId
 let database: Database
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap)
   database = new Database({ dataDirectory, logger: silentLogger })
@@ -31,7 +30,6 @@ afterAll(async () => {
   await connections.dispose()
   await database.close()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 describe('the sampler', () => {

@@ -5,8 +5,9 @@ import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { skipUnless } from '#broker/testing/requirements'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout, WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { toListenerSettings } from '#contract/logic/listener-settings'
@@ -53,7 +54,7 @@ describe('Kubernetes', skipUnless(BIN !== '', 'set LOUPE_KUBERNETES_BIN'), () =>
     }
     Object.assign(command.env, variables)
     for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value)
-    cluster = await startCluster({
+    cluster = await startTestCluster({
       brokers: 2,
       combined: true,
       security: 'sasl_ssl',

@@ -1,6 +1,6 @@
 /** Asks what every page asks, through an imitation of each managed service, and compares it with the full cluster. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { startCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { openBackend } from '../cli/backend.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { startCountingProxy } from '../testing/counting-proxy.ts'
@@ -24,7 +24,7 @@ let truths: ReadonlyMap<string, Answer>
 
 beforeAll(async () => {
   const configs = { 'offsets.topic.num.partitions': 1, 'transaction.state.log.num.partitions': 1 }
-  const cluster = resources.adopt(await startCluster({ brokers: 1, configs }), (each) => each.stop())
+  const cluster = resources.adopt(await startTestCluster({ brokers: 1, configs }), (each) => each.stop())
   bootstrap = cluster.bootstrap
   resources.adopt(await fillCluster({ open: bootstrap, secured: '', stop: () => cluster.stop() }), (each) =>
     each.close(),

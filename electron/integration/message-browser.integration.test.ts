@@ -1,10 +1,9 @@
 /** Tests the message browser with a real cluster: transactions, and topics that change during a scan. */
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { type KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import {
   createSearchFilter,
   PREVIEW_CHARACTERS,
@@ -20,7 +19,7 @@ import { ReaderThread } from '../services/messages/reader-thread.ts'
 import { createTopicsService } from '../services/topics/topics-service.ts'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-messages-'))
+const dataDirectory = createTemporaryFolder()
 const context = () => ({ signal: new AbortController().signal })
 
 let cluster: RunningCluster
@@ -31,7 +30,7 @@ const readerThread = new ReaderThread(silentLogger)
 let client: KafkaClient
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 3, profile: 'fast' })
+  cluster = await startTestCluster({ brokers: 3, profile: 'fast' })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
   messagesService = createMessagesService(connections, {
@@ -45,7 +44,6 @@ afterAll(async () => {
   await readerThread.dispose()
   await connections.dispose()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 async function createTopic(name: string, partitionCount = 1): Promise<void> {
@@ -310,7 +308,7 @@ describe('a scan of a topic that cannot be read completely', () => {
 describe('a value of 100 MB', () => {
   it('has a short preview, and is streamed in small chunks', async () => {
     // On a busy machine, the append takes longer than the broker session of the profile `fast`.
-    const patient = await startCluster({ brokers: 1, configs: { 'broker.session.timeout.ms': 600_000 } })
+    const patient = await startTestCluster({ brokers: 1, configs: { 'broker.session.timeout.ms': 600_000 } })
     onTestFinished(() => patient.stop())
     const patientId = await saveConnection(connections, patient.bootstrap, 'ask')
     const writer = connections.client(patientId)

@@ -3,16 +3,17 @@ import { once } from 'node:events'
 import fs from 'node:fs'
 import http from 'node:http'
 import net from 'node:net'
-import os from 'node:os'
 import path from 'node:path'
 import { pipeline, Transform } from 'node:stream'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger as logger } from '#broker/base/logger'
 import type { HttpReply } from '#broker/http/http-reply'
 import { type HttpServer, openHttpServer } from '#broker/http/http-server'
 import { parseAddress } from '#broker/net/parse-address'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { MetricQuery } from '#contract/metrics'
 import { ConnectionId } from '#contract/values'
 import { createFileCipher } from '../platform/headless/file-cipher.ts'
@@ -23,7 +24,7 @@ import { createEndpointReader, mbeanSourcesFor } from '../services/metrics/scrap
 import { Database } from '../store/database.ts'
 import { createConnections, PLAINTEXT_SETTINGS, saveConnection } from '../testing/connections-fixture.ts'
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-metrics-'))
+const dataDirectory = createTemporaryFolder()
 const context = { signal: new AbortController().signal }
 const clock = new ManualClock()
 const connections = createConnections(dataDirectory)
@@ -44,7 +45,7 @@ let server: HttpServer
 let connectionId: ConnectionId
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, combined: true })
+  cluster = await startTestCluster({ brokers: 1, combined: true })
   connectionId = await saveConnection(connections, cluster.bootstrap)
   server = await openHttpServer({
     port: 0,
@@ -69,7 +70,6 @@ afterAll(async () => {
   await connections.dispose()
   await database.close()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 const fakeEndpointUrl = () => `http://127.0.0.1:${server.port}/secret-path`

@@ -1,9 +1,10 @@
 /** Long work on a remote cluster gives the same result if the cluster is away for a while, whenever that happens. */
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, it } from 'vitest'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { createSearchFilter } from '#contract/messages'
 import { ConnectionId } from '#contract/values'
@@ -31,7 +32,7 @@ let runCount = 0
 
 beforeAll(async () => {
   const configs = { 'offsets.topic.num.partitions': 1 }
-  cluster = resources.adopt(await startCluster({ brokers: 1, configs }), (each) => each.stop())
+  cluster = resources.adopt(await startTestCluster({ brokers: 1, configs }), (each) => each.stop())
   const options = { bootstrapServers: [cluster.bootstrap], clientId: 'owner', runtime: systemRuntime }
   const owner = resources.adopt(new KafkaClient(options), (each) => each.close())
   await owner.admin.createTopics([{ name: 'orders', partitionCount: 2, replicationFactor: 1 }])
@@ -42,7 +43,7 @@ beforeAll(async () => {
   }))
   await owner.producer().sendBatch('orders', records)
   await owner.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 100 }])
-  folder = resources.adopt(fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-outages-')), (each) =>
+  folder = resources.adopt(createTemporaryFolder(), (each) =>
     fs.rmSync(each, { recursive: true, force: true }),
   )
   fixture = resources.adopt(await openCopyFixture(folder), ({ app }) => app.dispose())

@@ -5,7 +5,8 @@ import path from 'node:path'
 import { UnsecuredJWT } from 'jose'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { z } from 'zod'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout, WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import type { Acl } from '#contract/acls'
 import { type ClusterChange, getChangedObjectName } from '#contract/changes'
@@ -76,8 +77,8 @@ async function expectKept(connectionId: ConnectionId, names: readonly string[]):
 
 beforeAll(async () => {
   await once(tokenServer.listen(0, '127.0.0.1'), 'listening')
-  source = await startCluster({ brokers: 1, security: 'sasl_plaintext' })
-  target = await startCluster({
+  source = await startTestCluster({ brokers: 1, security: 'sasl_plaintext' })
+  target = await startTestCluster({
     brokers: 1,
     security: 'sasl_plaintext',
     listeners: [
@@ -163,7 +164,7 @@ it('warns if a file takes ACLs from the principal of the connection', async () =
 })
 
 it('warns if the brokers name principals in their own way, but only if access is removed', async () => {
-  const custom = await startCluster({
+  const custom = await startTestCluster({
     brokers: 1,
     security: 'sasl_plaintext',
     configs: { 'principal.builder.class': 'org.example.Builder' },

@@ -1,12 +1,11 @@
 /** Tests produce runs with a real cluster. A produce run generates many records from one template. */
 
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { z } from 'zod'
-import { type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { AppServices } from '#contract'
 import type { RunInput, RunStatus } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
@@ -19,7 +18,7 @@ import { protectServices } from '../services/shared/cluster/write-protection.ts'
 import { addTopic, createChanges } from '../testing/changes-fixture.ts'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-runs-'))
+const dataDirectory = createTemporaryFolder()
 const { clock } = systemRuntime
 const context = () => ({ signal: new AbortController().signal })
 const jobManager = new JobManager({ clock, recordActivity: () => {} })
@@ -31,7 +30,7 @@ let connectionId: ConnectionId
 let producingService: AppServices['producing']
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
   const producing = new ProducingService(connections, { clock, startJob: (spec) => jobManager.start(spec) })
@@ -43,7 +42,6 @@ afterAll(async () => {
   await readerThread.dispose()
   await connections.dispose()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 async function createTopicAndRunInput(topic: string, overrides: Partial<RunInput> = {}): Promise<RunInput> {

@@ -2,13 +2,12 @@
  * Tests records whose timestamps are not in milliseconds, with a real cluster. The UI must show the exact timestamp
  * that the producer sent.
  */
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { type Int64, int64ToJson } from '#broker/base/int64'
 import { silentLogger } from '#broker/base/logger'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { Int64 as Int64Value } from '#contract/values'
@@ -57,7 +56,7 @@ const TOPIC_CONFIGS = new Map([
   ['file.delete.delay.ms', String(MAX_INT64)],
 ])
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-clocks-'))
+const dataDirectory = createTemporaryFolder()
 const context = () => ({ signal: new AbortController().signal })
 
 let cluster: RunningCluster
@@ -68,7 +67,7 @@ let messages: ReturnType<typeof createMessagesService>
 const readerThread = new ReaderThread(silentLogger)
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, configs: { 'log.cleaner.backoff.ms': '50' } })
+  cluster = await startTestCluster({ brokers: 1, configs: { 'log.cleaner.backoff.ms': '50' } })
   const bootstrapServers = cluster.bootstrap.split(',')
   client = new KafkaClient({ bootstrapServers, clientId: 'clocks', runtime: systemRuntime })
   connections = createConnections(dataDirectory)
@@ -96,7 +95,6 @@ afterAll(async () => {
   await readerThread.dispose()
   await connections.dispose()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 async function scan(

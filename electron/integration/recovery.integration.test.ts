@@ -1,7 +1,8 @@
 /** Dead letters, stuck groups and topic statistics, with the app's services and a real cluster. */
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { type RunningCluster, readRecord, startCluster, systemRuntime } from '#broker'
+import { type RunningCluster, readRecord, systemRuntime } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { toResetInput } from '#contract/logic/single-change'
 import { buildLatestValuesSql, buildStatisticsSql, TopicStatistics } from '#contract/logic/topic-statistics'
 import { DEAD_LETTER_PAGE_RECORDS, type DeadLetterHeaders, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
@@ -13,7 +14,7 @@ let cluster: RunningCluster
 let app: SqlFixture
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   app = await openSqlFixture(cluster)
 })
 afterAll(async () => {

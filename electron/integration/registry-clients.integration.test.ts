@@ -3,8 +3,9 @@ import fs from 'node:fs'
 import http from 'node:http'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { KafkaStreams, registrySerde, StreamsBuilder } from '#broker/streams-library'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { createTestClient, readPartitions } from '../testing/copy-fixture.ts'
 
@@ -61,7 +62,7 @@ const countRecords = async (topic: string) => (await readPartitions(client, topi
 
 beforeAll(async () => {
   fs.writeFileSync(path.join(loupe.dataDirectory, 'buyers.ndjson'), `${VALUE}\n`)
-  cluster = await startCluster({
+  cluster = await startTestCluster({
     brokers: 1,
     port: 0,
     schemaRegistry: true,

@@ -1,7 +1,8 @@
 /** What a remote cluster is asked, counted by a proxy. `npm run bench -- remote` measures the pages. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import type { AppClient } from '#contract'
 import { openBackend } from '../cli/backend.ts'
@@ -22,7 +23,7 @@ async function connect(name: string) {
 }
 
 beforeAll(async () => {
-  cluster = resources.adopt(await startCluster({ brokers: 1 }), (each) => each.stop())
+  cluster = resources.adopt(await startTestCluster({ brokers: 1 }), (each) => each.stop())
   const options = { bootstrapServers: [cluster.bootstrap], clientId: 'owner', runtime: systemRuntime }
   owner = resources.adopt(new KafkaClient(options), (each) => each.close())
   await owner.admin.createTopics([

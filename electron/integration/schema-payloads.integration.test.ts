@@ -1,9 +1,10 @@
 /** Reads records whose keys and values have schemas, with a real cluster and its schema registry. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { AUTOMATIC_FORMATS, type RecordFilter, type RecordPreview, type ScanInput } from '#contract/messages'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createRecordsService } from '../services/messages/records-service.ts'
@@ -55,7 +56,7 @@ async function registerAndEncode(
 const avroSchema = (schema: object) => ({ type: 'AVRO', text: JSON.stringify(schema) }) as const
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, schemaRegistry: true })
+  cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
   client = new KafkaClient({
     bootstrapServers: cluster.bootstrap.split(','),
     clientId: 'test',

@@ -1,13 +1,12 @@
 /** Tests the `schemasService` service with a real cluster and its registry. */
 
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { AppError } from '#contract/errors'
 import type { DraftImpact, SchemaText } from '#contract/schemas'
 import type { ConnectionId } from '#contract/values'
@@ -17,7 +16,7 @@ import { APP_WORKERS } from '../services/shared/runtime/app-workers.ts'
 import { ServiceThread } from '../services/shared/runtime/service-thread.ts'
 import { createConnections, PLAINTEXT_SETTINGS } from '../testing/connections-fixture.ts'
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-schemas-'))
+const dataDirectory = createTemporaryFolder()
 const connections = createConnections(dataDirectory)
 const thread = new ServiceThread({
   entry: APP_WORKERS.schemaReader,
@@ -31,14 +30,13 @@ let cluster: RunningCluster
 let connectionId: ConnectionId
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, schemaRegistry: true })
+  cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
   connectionId = await saveConnectionWithRegistry(cluster.schemaRegistry ?? null)
 })
 afterAll(async () => {
   await thread.dispose()
   await connections.dispose()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 async function saveConnectionWithRegistry(

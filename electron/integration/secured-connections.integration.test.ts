@@ -14,11 +14,13 @@ import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
 import type { ServiceRequest } from '#broker/http/service-client'
-import { type RunningCluster, startCluster } from '#broker/launch/start-cluster'
+import { type RunningCluster } from '#broker/launch/start-cluster'
 import { parseAddress } from '#broker/net/parse-address'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
 import { createAuthority, createCertificate } from '#broker/security/certificates'
 import { toAllowAcl } from '#broker/testing/access-table'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import {
   type ConnectionSecrets,
@@ -36,7 +38,7 @@ import { openRegistry } from '../services/shared/payloads/open-registry.ts'
 import { createConnections } from '../testing/connections-fixture.ts'
 import { REQUIRES_SSHD, setUpSshServer } from '../testing/ssh-server.ts'
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-secured-'))
+const dataDirectory = createTemporaryFolder()
 const connections = createConnections(dataDirectory)
 const context = () => ({ signal: new AbortController().signal })
 const dataFilePath = (name: string) => path.join(dataDirectory, name)
@@ -45,7 +47,7 @@ let cluster: RunningCluster
 let clientCredentials: NonNullable<RunningCluster['client']>
 
 beforeAll(async () => {
-  cluster = await startCluster({
+  cluster = await startTestCluster({
     brokers: 1,
     security: 'sasl_ssl',
     listeners: [
@@ -66,7 +68,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await connections.dispose()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 const scramSecurity = (): ConnectionSecurity => ({

@@ -1,11 +1,10 @@
 /** Tests the services against a real cluster, using the same calls as the UI. */
 
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { createSearchFilter, type ScanEvent, type ScanInput } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { createBrokersService } from '../services/brokers/brokers-service.ts'
@@ -20,7 +19,7 @@ import { createTopicsService } from '../services/topics/topics-service.ts'
 import { addTopic, createChanges } from '../testing/changes-fixture.ts'
 import { createConnections, PLAINTEXT_SETTINGS, saveConnection } from '../testing/connections-fixture.ts'
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-services-'))
+const dataDirectory = createTemporaryFolder()
 const { clock } = systemRuntime
 const context = () => ({ signal: new AbortController().signal })
 
@@ -36,7 +35,7 @@ let producingService: ProducingService
 const readerThread = new ReaderThread(silentLogger)
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 2 })
+  cluster = await startTestCluster({ brokers: 2 })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
   topicsService = protectServices(connections, { topics: createTopicsService(connections, clock) }).topics
@@ -51,7 +50,6 @@ afterAll(async () => {
   await readerThread.dispose()
   await connections.dispose()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 async function createTopic(name: string, partitionCount = 2): Promise<string> {

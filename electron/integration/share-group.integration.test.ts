@@ -1,9 +1,8 @@
 /** Tests how the services report a share group: its partition assignment, its start offset and its lag. */
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type RunningCluster, systemRuntime } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { alterShareGroupOffsets } from '#broker/wire/generated/alter-share-group-offsets'
 import { shareFetch } from '#broker/wire/generated/share-fetch'
 import { shareGroupHeartbeat } from '#broker/wire/generated/share-group-heartbeat'
@@ -15,7 +14,7 @@ import { createConnections, saveConnection } from '../testing/connections-fixtur
 
 const { clock } = systemRuntime
 const context = () => ({ signal: new AbortController().signal })
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-share-'))
+const dataDirectory = createTemporaryFolder()
 
 const GROUP = 'workers'
 const TOPIC = 'jobs'
@@ -30,7 +29,7 @@ describe('a share group', () => {
   const groupsService = () => createGroupsService(connections, clock)
 
   beforeAll(async () => {
-    cluster = await startCluster({ brokers: 1 })
+    cluster = await startTestCluster({ brokers: 1 })
     connections = createConnections(dataDirectory)
     connectionId = await saveConnection(connections, cluster.bootstrap)
     const [creationResult] = await client().admin.createTopics([
@@ -48,7 +47,6 @@ describe('a share group', () => {
   afterAll(async () => {
     await connections.dispose()
     await cluster.stop()
-    fs.rmSync(dataDirectory, { recursive: true, force: true })
   })
 
   const setStartOffsetToZero = () =>

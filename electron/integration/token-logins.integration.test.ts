@@ -9,12 +9,13 @@ import { text } from 'node:stream/consumers'
 import { Worker } from 'node:worker_threads'
 import { jwtVerify, UnsecuredJWT } from 'jose'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type RunningCluster, systemRuntime } from '#broker'
 import { resumeLogins } from '#broker/http/cancelled-logins'
 import { LoginPrompts } from '#broker/http/login-prompts'
 import { runProgram } from '#broker/http/user-program'
 import { startExchange } from '#broker/net/sasl-login'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { ConnectionInput, type ConnectionSecurity, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { readSettings } from '#contract/logic/client-config/read-settings'
 import { ConnectionId } from '#contract/values'
@@ -44,7 +45,7 @@ let url: string
 let cluster: RunningCluster
 
 beforeAll(async () => {
-  cluster = await startCluster({
+  cluster = await startTestCluster({
     brokers: 1,
     combined: true,
     security: 'sasl_plaintext',

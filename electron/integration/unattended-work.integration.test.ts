@@ -2,8 +2,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, systemRuntime } from '#broker'
 import { createTopic, numberedRecords, readRecords } from '#broker/ecosystem/connect/testing/mirror-fixture'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { contract } from '#contract'
 import { ConnectionInput } from '#contract/connections'
@@ -33,7 +34,7 @@ function openClient(bootstrap: string) {
 }
 
 async function openCluster(options: { port?: number; dataDir?: string } = {}) {
-  const cluster = await startCluster({ brokers: 1, profile: 'fast', ...options })
+  const cluster = await startTestCluster({ brokers: 1, profile: 'fast', ...options })
   onTestFinished(() => cluster.stop())
   const { bootstrap } = cluster
   return {

@@ -1,16 +1,15 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { DataDirectoryError, lockDirectory } from '#broker'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { lockDataDirectory, resolveClusterDirectory } from './data-directory.ts'
 
 describe('the data directory of a command', () => {
   let directory: string
   beforeEach(() => {
-    directory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-data-'))
+    directory = createTemporaryFolder()
   })
-  afterEach(() => fs.rmSync(directory, { recursive: true, force: true }))
 
   const errorCodeAndMessage = (action: () => unknown) => {
     try {

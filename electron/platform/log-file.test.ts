@@ -1,12 +1,11 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { openAppLogger } from './log-file.ts'
 
 it('drops lines while the file cannot be written, and resumes logging when it is writable again', () => {
-  const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-log-'))
-  onTestFinished(() => fs.rmSync(dataDirectory, { recursive: true }))
+  const dataDirectory = createTemporaryFolder()
   const file = path.join(dataDirectory, 'logs', 'loupe.log')
   const logger = openAppLogger(dataDirectory, () => 0)
   fs.mkdirSync(file)

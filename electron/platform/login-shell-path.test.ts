@@ -1,16 +1,15 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { skipUnless } from '#broker/testing/requirements'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { addLoginShellPath } from './login-shell-path.ts'
 
 it(
   'adds the folders of a talkative profile, unless a terminal has started the app',
   skipUnless(process.platform !== 'win32' && fs.existsSync('/bin/bash'), 'it needs bash, and no Windows'),
   async () => {
-    const home = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-shell-'))
-    onTestFinished(() => fs.rmSync(home, { recursive: true }))
+    const home = createTemporaryFolder()
     fs.writeFileSync(
       path.join(home, '.bash_profile'),
       'echo PATH=/wrong; printf hello; export PATH="/my tools:/usr/bin"',

@@ -1,8 +1,8 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import { silentLogger as logger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { RemoteTier } from '#contract/remote-tier'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { createFileCipher } from '../platform/headless/file-cipher.ts'
@@ -22,9 +22,8 @@ const BUCKET = {
 let dataDirectory: string
 
 beforeEach(() => {
-  dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-tier-'))
+  dataDirectory = createTemporaryFolder()
 })
-afterEach(() => fs.rmSync(dataDirectory, { recursive: true }))
 
 const choose = (localRemoteTier: RemoteTier) =>
   new SettingsStore(dataDirectory, logger).update({ localRemoteTier })

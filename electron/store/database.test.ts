@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import * as duckdb from '@duckdb/node-api'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
 import { skipUnless } from '#broker/testing/requirements'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { ActivityLog } from '../services/activity/activity.ts'
 import { SnapshotStore } from '../services/offsets/snapshot-store.ts'
@@ -22,9 +22,7 @@ const fileIn = (directory: string) => path.join(directory, 'loupe.duckdb')
 const COPIES_OPEN_FILE = skipUnless(process.platform !== 'win32', 'Windows cannot copy an open database')
 
 function createDirectory() {
-  const directory = fs.mkdtempSync(path.join(os.tmpdir(), "loupe-o'database-"))
-  onTestFinished(() => fs.rmSync(directory, { recursive: true, force: true }))
-  return directory
+  return createTemporaryFolder("loupe-o'database-")
 }
 
 function open(dataDirectory: string, options: Partial<DatabaseOptions> = {}) {

@@ -1,15 +1,14 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { z } from 'zod'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { JsonStore } from './json-store.ts'
 import { listSetAsideFiles } from './set-aside.ts'
 
 function load(text: string) {
-  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-store-'))
-  onTestFinished(() => fs.rmSync(directory, { recursive: true }))
+  const directory = createTemporaryFolder()
   const file = path.join(directory, 'settings.json')
   fs.writeFileSync(file, text)
   const schema = z.object({ limit: z.number() })

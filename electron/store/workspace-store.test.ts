@@ -1,16 +1,15 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { MAX_VALUES, WorkspaceStore } from './workspace-store.ts'
 
 let directory = ''
 
 beforeEach(() => {
-  directory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-workspace-'))
+  directory = createTemporaryFolder()
 })
-afterEach(() => fs.rmSync(directory, { recursive: true, force: true }))
 
 async function openStore(): Promise<WorkspaceStore> {
   const store = new WorkspaceStore(directory, silentLogger)

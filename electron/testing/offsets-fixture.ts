@@ -3,8 +3,9 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { type KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { AppServices } from '#contract'
 import type { GuardMode } from '#contract/connections'
 import type { CallContext } from '#contract/define'
@@ -41,7 +42,7 @@ export interface OffsetsFixture {
 
 export async function startOffsetsFixture({ brokers = 1 } = {}): Promise<OffsetsFixture> {
   const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-offsets-'))
-  const cluster = await startCluster({ brokers })
+  const cluster = await startTestCluster({ brokers })
   const activity: NewActivityEntry[] = []
   const connections = createConnections(dataDirectory, (entry) => activity.push(entry))
   const connect = (guard: GuardMode) => saveConnection(connections, cluster.bootstrap, guard)

@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { skipUnless } from '#broker/testing/requirements'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import packageJson from '../../package.json' with { type: 'json' }
 import { root } from '../steps.ts'
 
@@ -19,8 +19,7 @@ it(
   "asks for the release of the action's own version, whatever its ref",
   skipUnless(process.platform !== 'win32', 'it needs bash'),
   () => {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-action-'))
-    onTestFinished(() => fs.rmSync(folder, { recursive: true }))
+    const folder = createTemporaryFolder()
     const action = path.join(root, 'kits/action')
     const [step] = parse(fs.readFileSync(path.join(action, 'action.yml'), 'utf8')).runs.steps
     const { stdout } = spawnSync('bash', ['--norc', '-ec', `gh() { echo "$@"; exit; }\n${step.run}`], {

@@ -1,8 +1,6 @@
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { startCluster } from '../../index.ts'
+import { startTestCluster } from '../../testing/start-test-cluster.ts'
+import { createTemporaryFolder } from '../../testing/temporary-folder.ts'
 
 const KEKS = '/dek-registry/v1/keks'
 const KEK = { name: 'k', kmsType: 'local-kms', kmsKeyId: 'own' }
@@ -14,10 +12,10 @@ const associate = (resourceId: string, more: object) => ({
 })
 
 it('protects keys and associations, and keeps them over a restart', async () => {
-  const dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-entries-'))
-  const start = () => startCluster({ brokers: 1, port: 0, schemaRegistry: true, dataDir })
+  const dataDir = createTemporaryFolder()
+  const start = () => startTestCluster({ brokers: 1, port: 0, schemaRegistry: true, dataDir })
   let cluster = await start()
-  onTestFinished(() => cluster.stop().then(() => fs.rmSync(dataDir, { recursive: true })))
+  onTestFinished(() => cluster.stop())
   const call = async (line: string, status: number, body?: object) => {
     const [method = '', route] = line.split(' ')
     const response = await fetch(`${cluster.schemaRegistry}${route}`, {

@@ -4,7 +4,8 @@ import { setImmediate as nextEventLoopTurn } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { silentLogger } from '../../base/logger.ts'
 import { fieldsOf } from '../../base/objects.ts'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '../../index.ts'
+import { KafkaClient, type RunningCluster, systemRuntime } from '../../index.ts'
+import { startTestCluster } from '../../testing/start-test-cluster.ts'
 import type { OpenService } from '../service.ts'
 import { openRegistry } from './open-registry.ts'
 import { encodeChange } from './registry-record.ts'
@@ -22,7 +23,7 @@ const openTestRegistry = () =>
   })
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   registry = await openTestRegistry()
 })
 afterAll(async () => {

@@ -1,11 +1,12 @@
 /** Tests the first write to `_schemas`, which creates the topic. */
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { silentLogger } from '../../base/logger.ts'
-import { KafkaClient, startCluster, systemRuntime } from '../../index.ts'
+import { KafkaClient, systemRuntime } from '../../index.ts'
+import { startTestCluster } from '../../testing/start-test-cluster.ts'
 import { SCHEMAS_TOPIC, SchemaLog } from './schema-log.ts'
 
 it('writes the first change in one attempt if a broker does not know the new topic yet', async () => {
-  const cluster = await startCluster({ brokers: 1 })
+  const cluster = await startTestCluster({ brokers: 1 })
   onTestFinished(() => cluster.stop())
   const options = { bootstrapServers: cluster.bootstrap.split(','), runtime: systemRuntime }
   const client = new KafkaClient({ ...options, clientId: 'test' })

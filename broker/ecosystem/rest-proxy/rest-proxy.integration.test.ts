@@ -1,8 +1,9 @@
 import http from 'node:http'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { KafkaClient } from '../../client/index.ts'
-import { createClientRuntime, type RunningCluster, startCluster, startRestProxy } from '../../index.ts'
+import { createClientRuntime, type RunningCluster, startRestProxy } from '../../index.ts'
 import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '../../security/acl.ts'
+import { startTestCluster } from '../../testing/start-test-cluster.ts'
 import { WAIT_TIMEOUT_MS } from '../../testing/time-limits.ts'
 
 const WAIT = { timeout: WAIT_TIMEOUT_MS }
@@ -17,7 +18,7 @@ let v3: string
 
 beforeAll(async () => {
   const configs = { 'group.initial.rebalance.delay.ms': '0', 'auto.create.topics.enable': 'false' }
-  cluster = await startCluster({ brokers: 1, port: 0, configs, schemaRegistry: true, restProxy: true })
+  cluster = await startTestCluster({ brokers: 1, port: 0, configs, schemaRegistry: true, restProxy: true })
   client = new KafkaClient({
     bootstrapServers: [cluster.bootstrap],
     clientId: 'test',
@@ -447,7 +448,7 @@ it('passes the credentials of each caller on, so that ACLs apply', async () => {
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-512,OAUTHBEARER',
   }
-  const secured = await startCluster({
+  const secured = await startTestCluster({
     brokers: 1,
     port: 0,
     security: 'sasl_plaintext',

@@ -1,13 +1,13 @@
 /** A task that is restored from its changelogs or checkpoints must go on as if it had never stopped. */
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { afterAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { silentLogger } from '../../base/logger.ts'
 import { SeededRandom } from '../../base/random.ts'
 import { createNodeDisk } from '../../node/node-disk.ts'
 import { systemClock } from '../../node/system-clock.ts'
 import { listSeeds } from '../../testing/case-counts.ts'
+import { createTemporaryFolder } from '../../testing/temporary-folder.ts'
 import { readCheckpoint, writeCheckpoint } from './runner/checkpoint.ts'
 import { type ChangelogRecord, StateStore, type StoreSpec } from './state/state-store.ts'
 import { AsyncCalls } from './task/async-calls.ts'
@@ -17,7 +17,7 @@ import { buildTopology } from './testing/build-topology.ts'
 import { generateCases, type Operator, type TopologyCase } from './testing/topology-cases.ts'
 import type { TopologyLayout } from './topology.ts'
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-restore-'))
+const folder = createTemporaryFolder()
 const file = path.join(folder, 'store.checkpoint')
 const run = {
   logger: silentLogger,
@@ -28,8 +28,6 @@ const run = {
 const save = (store: StateStore) =>
   writeCheckpoint(run, file, { store, header: { topicId: 'id', offset: 1, writtenAtMs: 0 } })
 const load = (store: StateStore) => readCheckpoint(run, file, { store, isUsable: () => true })
-
-afterAll(() => fs.rmSync(folder, { recursive: true }))
 
 class Application {
   readonly output: string[] = []

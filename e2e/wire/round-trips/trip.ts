@@ -1,8 +1,9 @@
 /** Puts a sample into a topic, lets a way move it to another topic, and compares the records. */
 import { inspect } from 'node:util'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { AppError } from '#contract/errors'
 import { openSqlFixture, type SqlFixture } from '../../../electron/testing/sql-fixture.ts'
 import { createDescriber, type Sameness } from './describe-value.ts'
@@ -43,7 +44,7 @@ export interface Way {
 }
 
 export async function openSite() {
-  const cluster = await startCluster({ brokers: 1, schemaRegistry: true, restProxy: true, ksql: true })
+  const cluster = await startTestCluster({ brokers: 1, schemaRegistry: true, restProxy: true, ksql: true })
   await fetch(`${cluster.schemaRegistry}/config`, {
     method: 'PUT',
     headers: { 'content-type': 'application/json' },

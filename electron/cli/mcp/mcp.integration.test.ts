@@ -1,7 +1,8 @@
 import { Client } from '@modelcontextprotocol/client'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { ConnectionId } from '#contract/values'
 import type { App } from '../../compose/compose.ts'
 import { createCommandFixture } from '../../testing/command-fixture.ts'
@@ -22,7 +23,7 @@ async function call(name: string, input: Record<string, unknown> = {}) {
 }
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   const args = [commandScript('loupe'), 'mcp', '--data-dir', loupe.dataDirectory]
   const env = { LOUPE_BUNDLED_WORKERS: process.env['LOUPE_BUNDLED_WORKERS'] ?? '' }
   await assistant.connect(new StdioClientTransport({ command: process.execPath, args, env }))

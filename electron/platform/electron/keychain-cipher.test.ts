@@ -1,7 +1,5 @@
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it, vi } from 'vitest'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { createKeychainCipher } from './keychain-cipher.ts'
 
 /** A fake `safeStorage`, because the `electron` module is available only inside Electron. */
@@ -14,8 +12,7 @@ const safeStorage = vi.hoisted(() => ({
 vi.mock('electron', () => ({ safeStorage }))
 
 it('uses the keychain when it is available, and still decrypts secrets that were encrypted while it was unavailable', async () => {
-  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-keychain-'))
-  onTestFinished(() => fs.rmSync(directory, { recursive: true, force: true }))
+  const directory = createTemporaryFolder()
   const cipher = createKeychainCipher(directory)
   const fileCiphertext = await cipher.encrypt('first')
   safeStorage.isAsyncEncryptionAvailable.mockResolvedValue(true)

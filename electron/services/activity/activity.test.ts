@@ -1,9 +1,9 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { ActivityFilter } from '#contract/activity'
 import { ConnectionId } from '#contract/values'
 import { Database, type DatabaseOptions } from '../../store/database.ts'
@@ -28,12 +28,11 @@ let dataDirectory = ''
 const databases = new Map<ActivityLog, Database>()
 
 beforeEach(() => {
-  dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-activity-'))
+  dataDirectory = createTemporaryFolder()
 })
 afterEach(async () => {
   await Promise.all([...databases.keys()].map(closeActivityLog))
   databases.clear()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 function openActivityLog(clock = new ManualClock(), options: Partial<DatabaseOptions> = {}): ActivityLog {

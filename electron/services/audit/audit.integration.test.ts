@@ -1,9 +1,10 @@
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import type { AuditOptions, AuditReport } from '#broker/applications/model/audit'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 
 let cluster: RunningCluster
@@ -11,7 +12,7 @@ let app: SqlFixture
 let setCount = 0
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   app = await openSqlFixture(cluster)
 })
 

@@ -4,7 +4,8 @@
  */
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type RunningCluster, systemRuntime } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { ClusterEvent, ClusterEventDetail, ClusterMap } from '#contract/cluster-map'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { ClusterView } from '../shared/cluster/cluster-view.ts'
@@ -29,7 +30,7 @@ const recordedEvents: ClusterEvent[] = []
 let clusterMap: ClusterMap | undefined
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 3, profile: 'fast', logLevel: 'error' })
+  cluster = await startTestCluster({ brokers: 3, profile: 'fast', logLevel: 'error' })
   client = new ClusterView({
     link: null,
     bootstrapServers: cluster.bootstrap.split(','),

@@ -1,6 +1,7 @@
 /** Tests `CoordinatorTracker` with a real cluster in which a group's coordinator is killed. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { ClusterEventDetail } from '#contract/cluster-map'
 import { CoordinatorTracker } from './coordinator-tracker.ts'
 
@@ -10,7 +11,7 @@ const GROUP = 'billing'
 let cluster: RunningCluster
 let client: KafkaClient
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 3, profile: 'fast', logLevel: 'error' })
+  cluster = await startTestCluster({ brokers: 3, profile: 'fast', logLevel: 'error' })
   const bootstrapServers = cluster.bootstrap.split(',')
   client = new KafkaClient({ bootstrapServers, clientId: 'test', runtime: systemRuntime })
   await client.admin.createTopics([{ name: TOPIC, partitionCount: 1, replicationFactor: 3 }])

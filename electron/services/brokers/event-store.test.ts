@@ -1,8 +1,6 @@
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { type ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { Database } from '../../store/database.ts'
@@ -23,12 +21,11 @@ const killedEvent = (sequence: number): ClusterEvent => ({
 })
 
 beforeEach(() => {
-  dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-events-'))
+  dataDirectory = createTemporaryFolder()
 })
 
 afterEach(async () => {
   await database.close()
-  fs.rmSync(dataDirectory, { recursive: true })
 })
 
 describe('EventStore', () => {

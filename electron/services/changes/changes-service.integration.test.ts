@@ -1,11 +1,10 @@
 /** Tests previewing, staging and applying changes against a real cluster. */
 
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../../store/staged-changes-store.ts'
@@ -14,7 +13,7 @@ import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
 import { protectServices } from '../shared/cluster/write-protection.ts'
 import { createChangesService } from './changes-service.ts'
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-changes-'))
+const dataDirectory = createTemporaryFolder()
 const context = () => ({ signal: new AbortController().signal })
 
 let cluster: RunningCluster
@@ -31,7 +30,7 @@ const createService = () =>
   }).changes
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   connections = createConnections(dataDirectory, (entry) => activityEntries.push(entry))
   unprotectedConnectionId = await saveConnection(connections, cluster.bootstrap, 'open')
 })
@@ -39,7 +38,6 @@ beforeEach(() => void activityEntries.splice(0))
 afterAll(async () => {
   await connections.dispose()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 async function createTopic(name: string): Promise<string> {

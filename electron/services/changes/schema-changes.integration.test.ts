@@ -1,17 +1,16 @@
 /** Tests schema, compatibility and mode changes against a real schema registry. */
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type HostedService, type RunningCluster, startCluster, startRegistry, systemRuntime } from '#broker'
+import { type HostedService, type RunningCluster, startRegistry, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { ChangeResult, ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import { createConnections, PLAINTEXT_SETTINGS, saveConnection } from '../../testing/connections-fixture.ts'
 import { createChangesService } from './changes-service.ts'
 
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-schema-changes-'))
+const dataDirectory = createTemporaryFolder()
 const context = () => ({ signal: new AbortController().signal })
 const connections = createConnections(dataDirectory)
 const service = createChangesService(connections, {
@@ -24,7 +23,7 @@ let registry: HostedService
 let connectionId: ConnectionId
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   registry = await startRegistry({ bootstrapServers: cluster.bootstrap.split(','), port: 0 })
   const savedProfile = await connections.service.save(
     {
@@ -44,7 +43,6 @@ afterAll(async () => {
   await connections.dispose()
   await registry.stop()
   await cluster.stop()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 /** Returns a change that registers an Avro record schema with one `int` field for each name in `fields`. */

@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { startCluster, systemRuntime } from '#broker'
+import { systemRuntime } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { findMissingController, findUnwritablePartitions } from './cluster-checks.ts'
@@ -7,7 +8,7 @@ import { findMissingController, findUnwritablePartitions } from './cluster-check
 it('finds a partition that refuses writes, and a dead controller, while all brokers are up', async ({
   signal,
 }) => {
-  const cluster = await startCluster({ brokers: 2 })
+  const cluster = await startTestCluster({ brokers: 2 })
   const client = new ClusterView({
     link: null,
     bootstrapServers: cluster.bootstrap.split(','),

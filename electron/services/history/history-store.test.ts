@@ -1,9 +1,9 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { ConnectionId } from '#contract/values'
 import { Database } from '../../store/database.ts'
 import { createHistoryService } from './history-service.ts'
@@ -21,13 +21,12 @@ let database: Database
 let store: HistoryStore
 
 beforeEach(() => {
-  dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-history-'))
+  dataDirectory = createTemporaryFolder()
   database = new Database({ dataDirectory, logger: silentLogger })
   store = new HistoryStore(database)
 })
 afterEach(async () => {
   await database.close()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 const BILLING_MEMBER = { clientId: 'billing-1', host: '10.0.0.1' }

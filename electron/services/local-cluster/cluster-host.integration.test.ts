@@ -1,9 +1,7 @@
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { createClusterSettings } from '../../testing/cluster-settings-fixture.ts'
 import { ClusterHost } from './cluster-host.ts'
 import { RollingRestartManager } from './rolling-restart.ts'
@@ -16,7 +14,7 @@ let configs: Record<string, string>
 
 beforeEach(() => {
   configs = {}
-  dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-host-'))
+  dataDirectory = createTemporaryFolder()
   host = new ClusterHost({
     clock: systemRuntime.clock,
     logger: silentLogger,
@@ -36,7 +34,6 @@ beforeEach(() => {
 
 afterEach(async () => {
   await host.dispose()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 const nodeStatus = (id: number) => host.status().nodes.find((node) => node.id === id)

@@ -1,9 +1,7 @@
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { KafkaClient, type LocalCluster, openLocalCluster, systemRuntime } from '#broker'
 import { ManualClock } from '#broker/base/clock'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ClusterRest } from './cluster-rest.ts'
 
@@ -27,7 +25,7 @@ beforeAll(async () => {
   cluster = openLocalCluster({
     brokers: 2,
     port: 0,
-    dataDir: fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-rest-')),
+    dataDir: createTemporaryFolder(),
     isPortStrict: false,
     ephemeral: true,
     profile: 'kafka',

@@ -1,9 +1,7 @@
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { createClusterSettings } from '../../testing/cluster-settings-fixture.ts'
 import { ClusterHost } from './cluster-host.ts'
 import { readLogs } from './local-cluster-service.ts'
@@ -13,7 +11,7 @@ let host: ClusterHost
 const { clock } = systemRuntime
 
 beforeEach(() => {
-  dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-logs-'))
+  dataDirectory = createTemporaryFolder()
   host = new ClusterHost({
     clock,
     logger: silentLogger,
@@ -32,7 +30,6 @@ beforeEach(() => {
 
 afterEach(async () => {
   await host.dispose()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 it('ends the log stream when the cluster is replaced, but not when the same cluster restarts', async () => {

@@ -1,8 +1,8 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type LocalCluster, openLocalCluster } from '#broker'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { SnapshotFolder } from './snapshot-folder.ts'
 
 const context = { signal: new AbortController().signal, report: () => {} }
@@ -15,7 +15,7 @@ const inRoot = (...names: string[]) => path.join(root, ...names)
 const firstId = () => snapshots.list()[0]?.id ?? ''
 
 beforeEach(async () => {
-  root = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-snapshots-'))
+  root = createTemporaryFolder()
   const options = { brokers: 1, port: 0, isPortStrict: false, ephemeral: false, profile: 'fast' } as const
   directory = openLocalCluster({ ...options, dataDir: inRoot('data') }).directory
   for (const name of ['node-1', 'security']) {
@@ -28,7 +28,6 @@ beforeEach(async () => {
 afterEach(() => {
   vi.restoreAllMocks()
   directory.release({ remove: false })
-  fs.rmSync(root, { recursive: true })
 })
 
 it('keeps the name out of the path, and the keys out of the snapshot', () => {

@@ -1,14 +1,13 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { defaultRules, MetricsSettings } from './metrics-settings.ts'
 
 it('adds the rule for tiered storage to a file of version 0, but not again after its deletion', () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-metrics-'))
-  onTestFinished(() => fs.rmSync(folder, { recursive: true }))
+  const folder = createTemporaryFolder()
   const rules = defaultRules(LOCAL_CONNECTION_ID).slice(0, 2)
   const local = { endpoints: [], pins: [], rules, history: [], webhook: { host: 'chat', encryptedUrl: 'x' } }
   fs.writeFileSync(path.join(folder, 'metrics.json'), JSON.stringify({ version: 0, data: { local } }))

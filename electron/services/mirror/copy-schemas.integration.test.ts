@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { startCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { copySchemas } from './copy-schemas.ts'
 
 async function startRegistry() {
-  const cluster = await startCluster({ brokers: 1, port: 0, schemaRegistry: true })
+  const cluster = await startTestCluster({ brokers: 1, port: 0, schemaRegistry: true })
   onTestFinished(() => cluster.stop())
   return openRegistry({ url: cluster.schemaRegistry ?? '', authorization: null })
 }

@@ -2,7 +2,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import zlib from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { CsvForm } from '#contract/logic/csv-text'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 
@@ -11,7 +12,7 @@ let app: SqlFixture
 let filesFolder: string
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   app = await openSqlFixture(cluster)
   filesFolder = (await app.services.sql.catalog({}, CALL_CONTEXT)).filesFolder
 })

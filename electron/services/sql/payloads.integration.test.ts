@@ -3,9 +3,10 @@ import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Kafka, logLevel, Partitioners } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import {
   createSearchFilter,
   getFormatsStorageKey,
@@ -19,7 +20,7 @@ let cluster: RunningCluster
 let app: SqlFixture
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, schemaRegistry: true })
+  cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
   app = await openSqlFixture(cluster)
 })
 

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { getFormatsStorageKey, type PayloadFormats } from '#contract/messages'
 import type { SqlProduceOptions } from '#contract/sql'
 import { addTopic } from '../../testing/changes-fixture.ts'
@@ -9,7 +10,7 @@ let cluster: RunningCluster
 let app: SqlFixture
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, schemaRegistry: true })
+  cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
   app = await openSqlFixture(cluster)
 })
 

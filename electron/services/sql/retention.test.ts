@@ -1,16 +1,15 @@
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { afterAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { RunHistory } from './run-history.ts'
 import { SnapshotStore } from './snapshot-store.ts'
 import { emptyContent } from './topic-content.ts'
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sql-test-'))
-afterAll(() => fs.rmSync(folder, { recursive: true }))
+const folder = createTemporaryFolder()
 
 it('deletes the least recently used snapshot, and ignores a damaged snapshot', () => {
   const store = new SnapshotStore(path.join(folder, 'snapshots'))

@@ -4,9 +4,10 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { DuckDBInstance } from '@duckdb/node-api'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { getFormatsStorageKey } from '#contract/messages'
 import { commandScript } from '../../testing/command-script.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
@@ -30,7 +31,7 @@ async function createTopicWithRecords(
 }
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, schemaRegistry: true })
+  cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
   app = await openSqlFixture(cluster, { limits: { resultRows: 15_000 } })
   await createTopicWithRecords('orders', ['{"id":1,"city":"Gent"}', '{"id":2,"city":"Wien, \\"AT\\""}'])
   await createTopicWithRecords(

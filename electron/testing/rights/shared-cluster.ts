@@ -1,7 +1,7 @@
 /** A cluster that two teams share, with a super user and logins that have few rights. Nothing in it changes by itself. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, systemRuntime } from '#broker'
 import type { Random } from '#broker/base/random'
 import {
   type Acl,
@@ -11,6 +11,7 @@ import {
   PERMISSION,
   RESOURCE,
 } from '#broker/security/acl'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { AppClient } from '#contract'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { ConnectionId } from '#contract/values'
@@ -34,14 +35,12 @@ export interface Listeners {
 }
 
 export async function startLoupeListeners(brokers = 1): Promise<Listeners> {
-  const cluster = await startCluster({
+  const cluster = await startTestCluster({
     brokers,
     security: 'sasl_plaintext',
     listeners: [{ name: 'OPEN', protocol: 'PLAINTEXT' }],
     configs: {
       'super.users': 'User:admin;User:ANONYMOUS',
-      'offsets.topic.num.partitions': 3,
-      'transaction.state.log.num.partitions': 3,
     },
   })
   return { open: cluster.listeners['OPEN'] ?? '', secured: cluster.bootstrap, stop: () => cluster.stop() }

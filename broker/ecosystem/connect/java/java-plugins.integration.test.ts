@@ -2,11 +2,11 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { skipUnless } from '../../../testing/requirements.ts'
 import { freePort } from '../../../testing/storage-servers.ts'
+import { createTemporaryFolder } from '../../../testing/temporary-folder.ts'
 import { scaleTimeout } from '../../../testing/time-limits.ts'
 import { addJavaPlugin } from '../system/java/add-plugin.ts'
 import { JavaFolder } from '../system/java/java-folder.ts'
@@ -51,7 +51,7 @@ describe('Java plugins', {
   }
   beforeAll(async () => {
     for (const source of [MONGO_PLUGIN, ...DEBEZIUM_PLUGINS]) await addJavaPlugin(folder, source)
-    const work = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-probe-'))
+    const work = createTemporaryFolder()
     const source = path.join(import.meta.dirname, '../testing/Probe.java')
     execFileSync('javac', ['-proc:none', '-cp', path.join(folder.findKafkaJars(), '*'), '-d', work, source])
     const classes = fs.readdirSync(work).map((name) => [name, fs.readFileSync(path.join(work, name))])

@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
 import https from 'node:https'
-import os from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { skipUnless } from '../../../testing/requirements.ts'
+import { createTemporaryFolder } from '../../../testing/temporary-folder.ts'
 import { scaleTimeout } from '../../../testing/time-limits.ts'
 import { addJavaPlugin } from '../system/java/add-plugin.ts'
 import { JavaFolder } from '../system/java/java-folder.ts'
@@ -33,7 +33,7 @@ describe('the Java worker', {
     (await connect.read(topic)).map(({ value }) => JSON.parse(value ?? 'null'))
   const mongoJars = () => folder.pathOf(folder.requirePlugin(MONGO_PLUGIN).id, 'lib')
   beforeAll(async () => {
-    folder = new JavaFolder(fs.mkdtempSync(path.join(os.tmpdir(), 'loupe java, ')))
+    folder = new JavaFolder(createTemporaryFolder('loupe java, '))
     connect = await openConnectFixture({
       secrets: { db: POSTGRES_PASSWORD },
       java: { folder: folder.path, plugins: [MONGO_PLUGIN, DEBEZIUM] },

@@ -3,13 +3,8 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { expect } from 'vitest'
-import {
-  type ConnectOptions,
-  KafkaClient,
-  type StartClusterOptions,
-  startCluster,
-  systemRuntime,
-} from '../../../index.ts'
+import { type ConnectOptions, KafkaClient, type StartClusterOptions, systemRuntime } from '../../../index.ts'
+import { startTestCluster } from '../../../testing/start-test-cluster.ts'
 import { scaleTimeout } from '../../../testing/time-limits.ts'
 
 /** The options of `expect.poll` for something that a task does. */
@@ -45,7 +40,7 @@ export async function openConnectFixture(
 ) {
   const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-connect-')))
   const connect = { allowedFolders: [folder], pluginFolder: path.join(folder, 'plugins'), ...options }
-  const cluster = await startCluster({
+  const cluster = await startTestCluster({
     brokers: 1,
     schemaRegistry: true,
     profile: 'fast',

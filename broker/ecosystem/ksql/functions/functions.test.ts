@@ -1,7 +1,7 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { createTemporaryFolder } from '../../../testing/temporary-folder.ts'
 import { evaluateSql, parseCall } from '../expressions/testing/evaluate-sql.ts'
 import { loadFunctionFolder } from './function-folder.ts'
 import { BUILT_IN_FUNCTIONS } from './function-registry.ts'
@@ -27,8 +27,7 @@ describe('scalar functions', () => {
 
 describe('user functions', () => {
   it('runs the examples of the reference from a folder, and names the file that is broken', () => {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-functions-'))
-    onTestFinished(() => fs.rmSync(folder, { recursive: true }))
+    const folder = createTemporaryFolder()
     const reference = fs.readFileSync(
       new URL('../../../../docs/reference/streaming-functions.md', import.meta.url),
       'utf8',

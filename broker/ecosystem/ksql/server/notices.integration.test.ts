@@ -1,7 +1,8 @@
 /** What a server does and says when records are lost, or results must be computed again. */
 import http2 from 'node:http2'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '../../../index.ts'
+import { KafkaClient, type RunningCluster, systemRuntime } from '../../../index.ts'
+import { startTestCluster } from '../../../testing/start-test-cluster.ts'
 
 const SETTINGS = { 'auto.offset.reset': 'earliest', 'loupe.pull.catch.up.ms': 20_000, 'max.task.idle.ms': 50 }
 let cluster: RunningCluster
@@ -20,7 +21,7 @@ const send = (topic: string, partition: number, n: number) =>
   client.producer().send({ topic, partition, key: Buffer.from('a'), value: Buffer.from(`{"n":${n}}`) })
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, profile: 'fast', ksql: true })
+  cluster = await startTestCluster({ brokers: 1, profile: 'fast', ksql: true })
   client = new KafkaClient({
     bootstrapServers: [cluster.bootstrap],
     clientId: 'test',

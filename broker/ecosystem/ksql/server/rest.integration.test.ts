@@ -2,16 +2,17 @@
 import { once } from 'node:events'
 import fs from 'node:fs'
 import http2 from 'node:http2'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { readLines } from '../../../http/read-lines.ts'
-import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '../../../index.ts'
+import { KafkaClient, type RunningCluster, systemRuntime } from '../../../index.ts'
+import { startTestCluster } from '../../../testing/start-test-cluster.ts'
+import { createTemporaryFolder } from '../../../testing/temporary-folder.ts'
 import { WAIT_TIMEOUT_MS } from '../../../testing/time-limits.ts'
 
 const POLL = { timeout: WAIT_TIMEOUT_MS }
 const SETTINGS = { 'auto.offset.reset': 'earliest', 'loupe.pull.catch.up.ms': 20_000 }
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-ksql-'))
+const folder = createTemporaryFolder()
 let cluster: RunningCluster
 let client: KafkaClient
 
@@ -33,7 +34,7 @@ const listQueries = async (): Promise<{ id: string; queryType: string; state: st
 
 beforeAll(async () => {
   const options = { connect: { allowedFolders: [folder] }, ksql: { maxStateBytes: 200_000 } }
-  cluster = await startCluster({ brokers: 1, profile: 'fast', schemaRegistry: true, ...options })
+  cluster = await startTestCluster({ brokers: 1, profile: 'fast', schemaRegistry: true, ...options })
   client = new KafkaClient({
     bootstrapServers: [cluster.bootstrap],
     clientId: 'test',
@@ -43,7 +44,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await client.close()
   await cluster.stop()
-  fs.rmSync(folder, { recursive: true })
 })
 
 it('answers statements, their status and the health check in the shapes of ksqlDB', async () => {

@@ -1,11 +1,12 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { deferred } from '../../../base/deferred.ts'
 import { KafkaClient } from '../../../client/index.ts'
-import { createClientRuntime, type RunningCluster, startCluster, systemRuntime } from '../../../index.ts'
+import { createClientRuntime, type RunningCluster, systemRuntime } from '../../../index.ts'
 import { createNodeDisk } from '../../../node/node-disk.ts'
+import { startTestCluster } from '../../../testing/start-test-cluster.ts'
+import { createTemporaryFolder } from '../../../testing/temporary-folder.ts'
 import { WAIT_TIMEOUT_MS } from '../../../testing/time-limits.ts'
 import { type RunOptions, StreamsBuilder, StreamsRunner, serdes } from '../index.ts'
 
@@ -17,8 +18,8 @@ let folder: string
 let runners: StreamsRunner[] = []
 
 beforeAll(async () => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-streams-'))
-  cluster = await startCluster({
+  folder = createTemporaryFolder()
+  cluster = await startTestCluster({
     brokers: 1,
     port: 0,
     configs: { 'group.initial.rebalance.delay.ms': '0', 'auto.create.topics.enable': 'false' },
@@ -38,7 +39,6 @@ afterEach(async () => {
 afterAll(async () => {
   await client.close()
   await cluster.stop()
-  fs.rmSync(folder, { recursive: true })
 })
 
 async function createTopics(partitionCounts: Record<string, number>): Promise<void> {

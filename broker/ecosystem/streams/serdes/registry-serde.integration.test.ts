@@ -2,13 +2,14 @@ import { once } from 'node:events'
 import http from 'node:http'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { fieldsOf } from '../../../base/objects.ts'
-import { type RunningCluster, startCluster } from '../../../index.ts'
+import { type RunningCluster } from '../../../index.ts'
 import {
   type RegistrySchemaOptions,
   registrySerde,
   StreamsBuilder,
   TestDriver,
 } from '../../../streams-library.ts'
+import { startTestCluster } from '../../../testing/start-test-cluster.ts'
 
 let cluster: RunningCluster
 const open = (options: RegistrySchemaOptions = {}) =>
@@ -16,7 +17,7 @@ const open = (options: RegistrySchemaOptions = {}) =>
 const writing = (topic: string) => ({ topic, isKey: false, isWritten: true })
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, port: 0, schemaRegistry: true })
+  cluster = await startTestCluster({ brokers: 1, port: 0, schemaRegistry: true })
 })
 afterAll(() => cluster.stop())
 

@@ -1,15 +1,14 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { listSeeds } from '#broker/testing/case-counts'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { FileSource } from '#contract/copy'
 import { openFileReader } from './file-source.ts'
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-import-'))
-afterAll(() => fs.rmSync(folder, { recursive: true }))
+const folder = createTemporaryFolder()
 
 async function read(
   name: string,

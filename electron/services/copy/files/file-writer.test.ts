@@ -1,13 +1,12 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
-import { afterAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { createFirstCheckpoint } from '../checkpoint.ts'
 import { toFileError } from './file-error.ts'
 import { openFileWriter } from './file-writer.ts'
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-export-'))
-afterAll(() => fs.rmSync(folder, { recursive: true }))
+const folder = createTemporaryFolder()
 
 it('drops what was written after the last commit, and continues from there', async () => {
   const target = { type: 'file', path: path.join(folder, 'a.json'), format: 'json', csvForm: 'raw' } as const

@@ -1,8 +1,6 @@
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { contract } from '#contract'
 import type { Area, Mutation } from '#contract/define'
 import { type App, createApp } from '../../../compose/compose.ts'
@@ -10,7 +8,7 @@ import { createHeadlessPlatform } from '../../../platform/headless/headless-plat
 import { PLAINTEXT_SETTINGS } from '../../../testing/connections-fixture.ts'
 
 const context = { signal: new AbortController().signal }
-const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-protection-'))
+const dataDirectory = createTemporaryFolder()
 const mutations = Object.entries<Area>(contract).flatMap(([area, methods]) =>
   Object.entries(methods)
     .filter((entry): entry is [string, Mutation] => entry[1].kind === 'mutation')
@@ -31,7 +29,6 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await app.dispose()
-  fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
 /** No broker listens, so a mutation that passed its check would fail with another error. */

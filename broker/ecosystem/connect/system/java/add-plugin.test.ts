@@ -1,8 +1,8 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { REQUIRES_LINUX } from '../../../../testing/requirements.ts'
+import { createTemporaryFolder } from '../../../../testing/temporary-folder.ts'
 import { addJavaPlugin } from './add-plugin.ts'
 import { JavaFolder } from './java-folder.ts'
 import { startJavaProcess } from './java-process.ts'
@@ -25,7 +25,7 @@ describe('Java plugins', REQUIRES_LINUX, () => {
   }
   const writeProgram = (name: string, script: string) => write(`bin/${name}`, `#!/bin/sh\n${script}`)
   beforeEach(() => {
-    home = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-plugins-'))
+    home = createTemporaryFolder()
     writeProgram('java', `echo 'openjdk version "21.0.1"' >&2`)
     write('libs/connect-runtime-4.1.0.jar', '')
     vi.stubEnv('PATH', path.join(home, 'bin'))
@@ -33,7 +33,6 @@ describe('Java plugins', REQUIRES_LINUX, () => {
   })
   afterEach(() => {
     vi.unstubAllEnvs()
-    fs.rmSync(home, { recursive: true })
   })
 
   it('adds a zip offline, extends it with a driver, and replaces it with another version', async () => {
