@@ -73,7 +73,7 @@ export const importRules: readonly ImportRule[] = [
   forbid('base-imports-no-folder', 'base/ does not import from other folders.', {
     from: /^broker\/base\//,
     to: /^(contract|broker|electron|renderer|e2e|scripts)\//,
-    allowedTargets: /^broker\/base\//,
+    allowedTargets: /^broker\/(base\/|testing\/case-counts[.]ts$)/,
   }),
   forbid(
     'base-uses-no-node-module',

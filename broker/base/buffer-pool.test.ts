@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { pickSeed } from '../testing/case-counts.ts'
 import { AssertionError } from './assert.ts'
 import { BufferPool, MAX_POOLED_BYTES, MIN_POOLED_BYTES } from './buffer-pool.ts'
 import { SeededRandom } from './random.ts'
@@ -86,7 +87,7 @@ describe('BufferPool', () => {
   })
 
   it('never shares memory between open leases during many random allocations and releases', () => {
-    const random = new SeededRandom(7)
+    const random = new SeededRandom(pickSeed(7))
     const pool = new BufferPool(4 * MIB)
     const openLeases: {
       readonly lease: ReturnType<BufferPool['lease']>

@@ -1,5 +1,6 @@
 import { BlockList } from 'node:net'
 import { describe, expect, it } from 'vitest'
+import { pickSeed } from '../testing/case-counts.ts'
 import { coversHost, isHostRange } from './host-ranges.ts'
 import { SeededRandom } from './random.ts'
 
@@ -44,7 +45,7 @@ describe('host ranges', () => {
   ] as const)(
     'agrees with the BlockList of Node for $family',
     ({ family, partCount, partBits, radix, separator }) => {
-      const random = new SeededRandom(62)
+      const random = new SeededRandom(pickSeed(62))
       const format = (parts: readonly number[]) =>
         parts
           .map((part) => part.toString(radix))

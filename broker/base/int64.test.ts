@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { pickSeed } from '../testing/case-counts.ts'
 import {
   addInt64,
   clampInt64,
@@ -38,7 +39,7 @@ describe('Int64', () => {
         expectCanonical(addInt64(toInt64(left), toInt64(right)), left + right)
         expectCanonical(subtractInt64(toInt64(left), toInt64(right)), left - right)
       }),
-      { seed: 53 },
+      { seed: pickSeed(53) },
     )
   })
 
@@ -49,7 +50,7 @@ describe('Int64', () => {
         expect([a < b, a === b, a > b]).toEqual([left < right, left === right, left > right])
         expect(maxInt64(a, b)).toBe(left > right ? a : b)
       }),
-      { seed: 53 },
+      { seed: pickSeed(53) },
     )
   })
 
@@ -64,7 +65,7 @@ describe('Int64', () => {
         expect(readClampedInt64(bytes, 1)).toBe(clampInt64(int64Value))
         expect(int64FromJson(JSON.parse(JSON.stringify(int64ToJson(int64Value))))).toBe(int64Value)
       }),
-      { seed: 53 },
+      { seed: pickSeed(53) },
     )
   })
 

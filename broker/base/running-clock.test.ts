@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { listSeeds } from '../testing/case-counts.ts'
 import { type Clock, ManualClock } from './clock.ts'
 import { SeededRandom } from './random.ts'
 import { REST_FACTOR, RunningClock } from './running-clock.ts'
@@ -38,7 +39,7 @@ function createMachine() {
 }
 
 describe('RunningClock', () => {
-  it.each([1, 2, 3, 4, 5])('counts a tenth of each rest, and takes none for a stall (seed %i)', (seed) => {
+  it.each(listSeeds(5))('counts a tenth of each rest, and takes none for a stall (seed %i)', (seed) => {
     const random = new SeededRandom(seed)
     const { clock, run, rest } = createMachine()
     const errorsMs: number[] = []
@@ -70,30 +71,27 @@ describe('RunningClock', () => {
     expect(clock.monotonicMs()).toBeCloseTo(3_025)
   })
 
-  it.each(Array.from({ length: 20 }, (_, seed) => seed + 1))(
-    'ends a timeout after its running time, whatever the stalls (seed %i)',
-    (seed) => {
-      const random = new SeededRandom(seed)
-      const { clock, run, stall } = createMachine()
-      const startedAtMs = clock.nowMs()
-      let [ranMs, stalledMs, stallCount, hasFired] = [0, 0, 0, false]
-      clock.after(30_000, () => (hasFired = true))
-      while (ranMs < 60_000) {
-        const durationMs = random.below(8_000)
-        run(durationMs)
-        ranMs += durationMs
-        // A stall adds at most 250 ms, and hides at most the second since the last tick.
-        expect(clock.monotonicMs() - ranMs).toBeLessThanOrEqual(250 * stallCount)
-        expect(ranMs - clock.monotonicMs()).toBeLessThanOrEqual(1_000 * stallCount)
-        expect(hasFired).toBe(clock.monotonicMs() >= 30_000)
-        expect(clock.stalledMsSince(startedAtMs)).toBe(ranMs + stalledMs - clock.monotonicMs())
-        const stallMs = 1_500 + random.below(600_000)
-        stall(stallMs)
-        stalledMs += stallMs
-        stallCount += 1
-      }
-    },
-  )
+  it.each(listSeeds(20))('ends a timeout after its running time, whatever the stalls (seed %i)', (seed) => {
+    const random = new SeededRandom(seed)
+    const { clock, run, stall } = createMachine()
+    const startedAtMs = clock.nowMs()
+    let [ranMs, stalledMs, stallCount, hasFired] = [0, 0, 0, false]
+    clock.after(30_000, () => (hasFired = true))
+    while (ranMs < 60_000) {
+      const durationMs = random.below(8_000)
+      run(durationMs)
+      ranMs += durationMs
+      // A stall adds at most 250 ms, and hides at most the second since the last tick.
+      expect(clock.monotonicMs() - ranMs).toBeLessThanOrEqual(250 * stallCount)
+      expect(ranMs - clock.monotonicMs()).toBeLessThanOrEqual(1_000 * stallCount)
+      expect(hasFired).toBe(clock.monotonicMs() >= 30_000)
+      expect(clock.stalledMsSince(startedAtMs)).toBe(ranMs + stalledMs - clock.monotonicMs())
+      const stallMs = 1_500 + random.below(600_000)
+      stall(stallMs)
+      stalledMs += stallMs
+      stallCount += 1
+    }
+  })
 
   it('counts an idle thread, a short delay and a block on purpose in full', () => {
     const { clock, run, stall } = createMachine()

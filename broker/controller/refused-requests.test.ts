@@ -2,6 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { NEWEST_RELEASE } from '../base/kafka-releases.ts'
 import { SeededRandom } from '../base/random.ts'
+import { pickSeed } from '../testing/case-counts.ts'
 import {
   type ControllerFixture,
   createTopic,
@@ -81,7 +82,7 @@ describe('a request', () => {
   it.each(Object.entries(COMMANDS))(
     '%s refuses a repeated name, and writes nothing for a refused name',
     (_api, run) => {
-      const random = new SeededRandom(62)
+      const random = new SeededRandom(pickSeed(62))
       let writtenCount = 0
       for (let round = 0; round < 100; round += 1) {
         const entries = Array.from({ length: 1 + random.below(4) }, () => ({

@@ -5,7 +5,7 @@ import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import { imageToRecords } from '../metadata/image-records.ts'
 import { loadSnapshot } from '../metadata/load-snapshot.ts'
 import { decodeSnapshot, encodeSnapshot } from '../metadata/snapshot-format.ts'
-import { testSeeds } from '../testing/case-counts.ts'
+import { caseCount, listSeeds } from '../testing/case-counts.ts'
 import {
   type ControllerFixture,
   createTopic,
@@ -218,7 +218,7 @@ describe('a controller with metadata snapshots', () => {
     await expect(openController({ disk, clock: first.clock })).rejects.toThrow('has no snapshot')
   })
 
-  it.each(testSeeds(40))(
+  it.each(listSeeds(caseCount(40)))(
     'keeps all acknowledged records when the process is killed (seed %i)',
     async (seed) => {
       const random = new SeededRandom(seed)
@@ -237,7 +237,7 @@ describe('a controller with metadata snapshots', () => {
     },
   )
 
-  it.each(testSeeds(40))(
+  it.each(listSeeds(caseCount(40)))(
     'recovers a prefix of the metadata log after a power failure, at least up to the newest snapshot (seed %i)',
     async (seed) => {
       const random = new SeededRandom(seed)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
-import { testSeeds } from '../testing/case-counts.ts'
+import { caseCount, listSeeds } from '../testing/case-counts.ts'
 import { GroupFixture, type TrackedPromise } from '../testing/group-fixture.ts'
 import type { JoinGroupResponseInput } from '../wire/generated/join-group.ts'
 import type { SyncGroupResponseInput } from '../wire/generated/sync-group.ts'
@@ -139,7 +139,7 @@ function checkInvariants(fixture: GroupFixture, clients: readonly SimulatedClien
 }
 
 describe('a group with random clients', () => {
-  it.each(testSeeds(25))(
+  it.each(listSeeds(caseCount(25)))(
     'never decreases the generation, and never assigns a partition to two members (seed %i)',
     (seed) => runSimulation(seed),
   )

@@ -130,7 +130,7 @@ describe('a log after a crash during compaction', () => {
     expect(changeCount).toBeGreaterThan(20)
     expect(log.sizeBytes).toBeLessThan(sizeBeforeCompaction)
     expect(readCommittedValues(log)).toEqual(expected.state)
-    for (let killAt = 0; killAt < changeCount; killAt += CASE_STEP) {
+    for (let killAt = 0; killAt < changeCount; killAt += 1) {
       const testLog = await createLog()
       testLog.disk.fileChangesUntilKill = killAt
       await compactNow(testLog.log).catch(() => null)
@@ -172,7 +172,7 @@ describe('a log after a crash during compaction', () => {
       logEndOffset: log.logEndOffset,
       recoveryPoint: log.recoveryPoint,
     }
-    for (let firstKillAt = 0; firstKillAt < 60; firstKillAt += CASE_STEP) {
+    for (let firstKillAt = 0; firstKillAt < 60; firstKillAt += 1) {
       const testLog = await createLog()
       testLog.disk.fileChangesUntilKill = firstKillAt
       await compactNow(testLog.log).catch(() => null)

@@ -6,7 +6,7 @@ import type { Int64 } from '../base/int64.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import { describeError } from '../base/logger.ts'
 import { SeededRandom } from '../base/random.ts'
-import { caseCount } from '../testing/case-counts.ts'
+import { caseCount, listSeeds } from '../testing/case-counts.ts'
 import { COMPACTED_LOG_CONFIG, compactNow, readBatches } from '../testing/compaction-fixture.ts'
 import { openTestLog, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
@@ -387,7 +387,7 @@ async function runRandomSteps(seed: number): Promise<Record<string, number>> {
 describe('a compacted log', () => {
   it(`has the same latest records as a log without compaction, in ${SEED_COUNT} random runs`, async () => {
     const totalCounts: Record<string, number> = {}
-    for (let seed = 1; seed <= SEED_COUNT; seed += 1) {
+    for (const seed of listSeeds(SEED_COUNT)) {
       for (const [kind, count] of Object.entries(await runRandomSteps(seed)))
         totalCounts[kind] = (totalCounts[kind] ?? 0) + count
     }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
-import { caseCount } from '../testing/case-counts.ts'
+import { caseCount, listSeeds } from '../testing/case-counts.ts'
 import { append, openTestLog, readAll } from '../testing/log-fixture.ts'
 
 const SYNC_EVERY_RECORD_CONFIG = { flushMessages: 1, segmentBytes: 400 }
 
 describe('flush.messages', () => {
   it('syncs a record to disk before it is acknowledged, so that the record survives a power failure', async () => {
-    for (let seed = 0; seed < 40; seed += 1) {
+    for (const seed of listSeeds(40)) {
       const { log, disk } = openTestLog({ config: SYNC_EVERY_RECORD_CONFIG })
       for (let index = 0; index < 12; index += 1) {
         append(log, [`value-${index}`])
@@ -47,7 +47,7 @@ describe('flush.messages', () => {
     expect([log.isFlushDueByMessageCount, log.recoveryPoint]).toEqual([true, 1])
     await secondFlush
     expect([log.isFlushDueByMessageCount, log.recoveryPoint]).toEqual([false, 3])
-    for (let seed = 0; seed < 20; seed += 1) {
+    for (const seed of listSeeds(20)) {
       const crashedDisk = disk.afterPowerLoss(new SeededRandom(seed))
       expect(readAll(openTestLog({ disk: crashedDisk, config: SYNC_EVERY_RECORD_CONFIG }).log)).toHaveLength(
         3,
@@ -58,7 +58,7 @@ describe('flush.messages', () => {
 
 describe('a log after a power failure', () => {
   it('loses at most the records that were not synced, and has no gap', async () => {
-    for (let seed = 0; seed < caseCount(200); seed += 1) {
+    for (const seed of listSeeds(caseCount(200))) {
       const random = new SeededRandom(seed)
       const { log, disk } = openTestLog({ config: { segmentBytes: 300, indexIntervalBytes: 64 } })
       const syncAtIndex = random.below(20)
@@ -82,7 +82,7 @@ describe('a log after a power failure', () => {
   })
 
   it('loses no records if the shutdown was clean', async () => {
-    for (let seed = 0; seed < 50; seed += 1) {
+    for (const seed of listSeeds(50)) {
       const { log, disk } = openTestLog({ config: { segmentBytes: 300 } })
       for (let index = 0; index < 20; index += 1)
         append(log, [`value-${index}`], { timestampMs: 1_700_000_000_000 + index })

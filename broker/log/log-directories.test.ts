@@ -4,6 +4,7 @@ import { ManualClock } from '../base/clock.ts'
 import { DiskError } from '../base/disk.ts'
 import { silentLogger } from '../base/logger.ts'
 import { SeededRandom } from '../base/random.ts'
+import { listSeeds } from '../testing/case-counts.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
@@ -283,7 +284,7 @@ describe('LogDirectories', () => {
       } catch (error) {
         if (!(error instanceof KafkaError)) throw error
       }
-      for (let seed = 1; seed <= 10; seed += 1) {
+      for (const seed of listSeeds(10)) {
         const reopenedDirectories = openDirectories(disk.afterPowerLoss(new SeededRandom(seed)))
         expect(
           reopenedDirectories.open(openRequest).logEndOffset,

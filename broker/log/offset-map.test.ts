@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
+import { pickSeed } from '../testing/case-counts.ts'
 import { KeyHasher } from './key-digest.ts'
 import { OFFSET_MAP_SLOT_BYTES, OffsetMap } from './offset-map.ts'
 
@@ -19,7 +20,7 @@ describe('OffsetMap', () => {
   it('returns the latest offset of each key', () => {
     const map = new OffsetMap({ memoryBytes: 1 << 20, keyCount: 1_000, seed: SEED })
     const model = new Map<string, number>()
-    const random = new SeededRandom(1)
+    const random = new SeededRandom(pickSeed())
     for (let offset = 0; offset < 3_000; offset += 1) {
       const key = `key-${random.below(900)}`
       expect(put(map, key, offset)).toBe(true)

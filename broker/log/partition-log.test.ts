@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
+import { pickSeed } from '../testing/case-counts.ts'
 import { append, encodeTestBatch, openTestLog, readAll, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { isCrcValid, readBatchHeader, splitBatches } from '../wire/record-batch.ts'
@@ -319,7 +320,7 @@ describe('PartitionLog.findOffsetByTimestamp', () => {
 
   it('finds records by timestamp if the timestamps do not increase with the offsets', () => {
     const { log } = openTestLog({ config: { segmentBytes: 1_000, indexIntervalBytes: 0 } })
-    const random = new SeededRandom(5)
+    const random = new SeededRandom(pickSeed(5))
     const timestampsMs = Array.from({ length: 120 }, () => BASE_TIMESTAMP_MS + random.below(1_000))
     for (const timestampMs of timestampsMs) append(log, ['v'], { timestampMs })
     for (

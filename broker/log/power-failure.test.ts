@@ -3,6 +3,7 @@ import { ManualClock } from '../base/clock.ts'
 import { deferred } from '../base/deferred.ts'
 import { silentLogger } from '../base/logger.ts'
 import { SeededRandom } from '../base/random.ts'
+import { listSeeds } from '../testing/case-counts.ts'
 import { append, encodeTestBatch, openTestLog, readAll, TEST_TOPIC_ID } from '../testing/log-fixture.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
 import { LogManager } from './log-manager.ts'
@@ -15,7 +16,7 @@ const ORDERS = {
   topicId: TEST_TOPIC_ID,
   config: { ...DEFAULT_LOG_CONFIG, segmentBytes: 100 },
 }
-const SEEDS = Array.from({ length: 30 }, (_, seed) => seed)
+const SEEDS = listSeeds(30)
 
 function open(disk: MemoryDisk, request = ORDERS) {
   const runtime = { disk, clock: new ManualClock(), random: new SeededRandom(1) }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
-import { CASE_STEP, caseCount } from '../testing/case-counts.ts'
+import { CASE_STEP, caseCount, pickSeed } from '../testing/case-counts.ts'
 import { append, openTestLog, readAll, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import type { MemoryDisk } from '../testing/memory-disk.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -88,7 +88,7 @@ describe('a log after a crash', () => {
   it('keeps all batches before a corrupt byte, and deletes later segments', () => {
     const { log, disk } = openTestLog({ config: CONFIG })
     for (let index = 0; index < 30; index += 1) append(log, [`value-${index}`])
-    const random = new SeededRandom(3)
+    const random = new SeededRandom(pickSeed(3))
     for (let round = 0; round < caseCount(300); round += 1) {
       const diskCopy = disk.clone()
       const files = logFiles(diskCopy)
@@ -126,7 +126,7 @@ describe('a log after a crash', () => {
   })
 
   it('ignores zeros and random bytes after the last batch', () => {
-    const random = new SeededRandom(1)
+    const random = new SeededRandom(pickSeed())
     for (const trailingBytes of [
       Buffer.alloc(5_000),
       Buffer.from(random.bytes(3_000)),

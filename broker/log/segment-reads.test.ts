@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
+import { pickSeed } from '../testing/case-counts.ts'
 import { append, openTestLog, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import { BATCH_FIELD_POSITIONS, splitBatches } from '../wire/record-batch.ts'
 import type { PartitionLog } from './partition-log.ts'
@@ -63,7 +64,7 @@ describe('a read that cuts off a batch', () => {
   })
 
   it('returns the right batch to consumers at different offsets, for any batch size and limit', () => {
-    const random = new SeededRandom(7)
+    const random = new SeededRandom(pickSeed(7))
     const { log } = openTestLog()
     for (let index = 0; index < 500; index += 1) append(log, ['x'.repeat(random.below(2_000)), 'y'])
     const fetchOffsets = [0, 0, 301]

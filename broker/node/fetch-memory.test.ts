@@ -18,7 +18,7 @@ import { Listener } from '../net/listener.ts'
 import { Partition } from '../replication/partition.ts'
 import { Purgatory } from '../replication/purgatory.ts'
 import { ReplicaMetrics } from '../replication/replica-metrics.ts'
-import { caseCount } from '../testing/case-counts.ts'
+import { caseCount, pickSeed } from '../testing/case-counts.ts'
 import { partitionImage } from '../testing/group-fixture.ts'
 import { openTestLog, TEST_TOPIC_ID } from '../testing/log-fixture.ts'
 import { standaloneServices } from '../testing/replica-fixture.ts'
@@ -34,7 +34,7 @@ import { tcpNetwork } from './node-network.ts'
 import { RequestLoop } from './request-loop.ts'
 import { systemClock } from './system-clock.ts'
 
-const SEED = 20_260_214
+const SEED = pickSeed(20_260_214)
 const ROUND_COUNT = caseCount(4)
 const FETCH_VERSION = 11
 const OVERWRITE_BYTE = 0xee

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { assert } from '../base/assert.ts'
 import { SeededRandom } from '../base/random.ts'
-import { testSeeds } from '../testing/case-counts.ts'
+import { caseCount, listSeeds } from '../testing/case-counts.ts'
 import { checkFetchPosition, type EpochEnd, type LogState, truncationOffset } from './fetch-position.ts'
 import { type ElectionState, Raft, type RaftEffect } from './raft.ts'
 
@@ -372,7 +372,7 @@ describe('a Raft quorum', () => {
     expect(follower.log).toEqual(quorum.leader?.log)
   })
 
-  it.each(testSeeds(60))(
+  it.each(listSeeds(caseCount(60)))(
     'commits the same records on all voters when messages are lost (seed %i)',
     (seed) => {
       const quorum = new Quorum(seed % 2 === 0 ? 3 : 5, seed)

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
-import { testSeeds } from '../testing/case-counts.ts'
+import { caseCount, listSeeds } from '../testing/case-counts.ts'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { ACK, initializeShareState, ShareMember } from '../testing/share-fixture.ts'
 import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
@@ -62,7 +62,7 @@ async function readLetters(): Promise<string[]> {
     .map(({ value, headers }) => [value, headers[2]?.value, headers[4]?.value].join(' '))
 }
 
-it.each(testSeeds(4))(
+it.each(listSeeds(caseCount(4)))(
   'writes each rejected or exhausted record once, and no other (seed %i)',
   async (seed) => {
     const random = new SeededRandom(seed)

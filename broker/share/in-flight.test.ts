@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
-import { testSeeds } from '../testing/case-counts.ts'
+import { caseCount, listSeeds } from '../testing/case-counts.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import { InFlightRecords } from './in-flight.ts'
 import { RECORD_STATE_IDS } from './ranges.ts'
@@ -236,7 +236,7 @@ class ExpectedState {
 }
 
 describe('in-flight records under random operations by several members', () => {
-  it.each(testSeeds(30))('satisfy the invariants (seed %i)', (seed) => {
+  it.each(listSeeds(caseCount(30)))('satisfy the invariants (seed %i)', (seed) => {
     const random = new SeededRandom(seed)
     const limits = { maxDeliveryCount: 2 + random.below(4), maxRecordLocks: 20 + random.below(60) }
     const endOffset = 200

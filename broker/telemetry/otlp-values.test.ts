@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { pickSeed } from '../testing/case-counts.ts'
 import { readOtlpValues } from './otlp-values.ts'
 
 const lengthDelimitedField = (fieldNumber: number, ...parts: Buffer[]) =>
@@ -28,6 +29,6 @@ it('ignores the malformed parts of a push', () => {
         Number.isFinite,
       ),
     ),
-    { seed: 1, numRuns: 500 },
+    { seed: pickSeed(), numRuns: 500 },
   )
 })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { BufferPool } from '../base/buffer-pool.ts'
-import { caseCount } from '../testing/case-counts.ts'
+import { caseCount, pickSeed } from '../testing/case-counts.ts'
 import { FrameAssembler, withLengthPrefix } from './frame.ts'
 import { KafkaError } from './kafka-error.ts'
 
@@ -32,7 +32,7 @@ describe('FrameAssembler', () => {
           expect(assembleFrames(chunks)).toEqual(bodies.map((body) => Buffer.from(body)))
         },
       ),
-      { seed: 11 },
+      { seed: pickSeed(11) },
     )
   })
 
@@ -82,7 +82,7 @@ describe('FrameAssembler', () => {
           expect(pool).toMatchObject({ openLeaseCount: 0, leasedBytes: 0 })
         },
       ),
-      { seed: 12, numRuns: caseCount(40) },
+      { seed: pickSeed(12), numRuns: caseCount(40) },
     )
   })
 

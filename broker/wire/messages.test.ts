@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { CASE_STEP, caseCount } from '../testing/case-counts.ts'
+import { CASE_STEP, caseCount, pickSeed } from '../testing/case-counts.ts'
 import type { MessageCodec } from './codec.ts'
 import { KafkaError } from './kafka-error.ts'
 import { Reader } from './reader.ts'
@@ -14,7 +14,7 @@ import {
 } from './testing/schema-arbitrary.ts'
 import { Writer } from './writer.ts'
 
-const SEED = 20_260_801
+const SEED = pickSeed(20_260_801)
 const ROUND_TRIPS_PER_VERSION = caseCount(12)
 const MUTATIONS_PER_VERSION = caseCount(40)
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
-import { caseCount } from '../testing/case-counts.ts'
+import { caseCount, pickSeed } from '../testing/case-counts.ts'
 import { KafkaError } from './kafka-error.ts'
 import type { RecordInput } from './record.ts'
 import {
@@ -211,7 +211,7 @@ describe('encodeBatch and decodeRecords', () => {
   })
 
   it('round-trip all records with every compression type', () => {
-    const random = new SeededRandom(11)
+    const random = new SeededRandom(pickSeed(11))
     for (const compression of ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const) {
       for (const count of [1, 2, 130]) {
         const records = randomRecords(random, count)
@@ -293,7 +293,7 @@ describe('encodeBatch and decodeRecords', () => {
   })
 
   it('return records or throw CORRUPT_MESSAGE for corrupt bytes', () => {
-    const random = new SeededRandom(23)
+    const random = new SeededRandom(pickSeed(23))
     for (let round = 0; round < caseCount(3_000); round += 1) {
       const batch = encodeBatch({ records: randomRecords(random, 1 + random.below(4)) })
       for (let remainingChanges = random.below(4); remainingChanges >= 0; remainingChanges -= 1) {

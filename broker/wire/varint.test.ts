@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { pickSeed } from '../testing/case-counts.ts'
 import { Reader } from './reader.ts'
 import { unsignedVarintSize, unzigzag, varintSize, zigzag } from './varint.ts'
 import { Writer } from './writer.ts'
@@ -43,7 +44,7 @@ describe('varints', () => {
         expect(bytes).toHaveLength(varintSize(value))
         expect(new Reader(bytes).varint()).toBe(value)
       }),
-      { seed: 7 },
+      { seed: pickSeed(7) },
     )
   })
 

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { brokerHandlerTable } from '#broker/handlers/table'
+import { pickSeed } from '#broker/testing/case-counts'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import type { AnyApiCodec } from '#broker/wire/codec'
 import { apiVersions } from '#broker/wire/generated/api-versions'
@@ -105,7 +106,7 @@ describe('invalid frames', () => {
   })
 
   it('closes the connection after random bytes', async () => {
-    const random = new SeededRandom(20_261_120)
+    const random = new SeededRandom(pickSeed(20_261_120))
     for (let round = 0; round < 150; round += 1) {
       const connection = await RawClient.connect(bootstrap())
       const body = Buffer.from(random.bytes(1 + random.below(300)))
@@ -125,7 +126,7 @@ describe('invalid frames', () => {
       const version = handler.versions.max
       const [request] = fc.sample(invalidRequestArbitrary(schema.request, version, { topicIds: [] }), {
         numRuns: 1,
-        seed: 9,
+        seed: pickSeed(9),
       })
       const completeRequest = encodeRequest(codec, request, { version, correlationId: 1 })
       const connection = await RawClient.connect(bootstrap())
@@ -382,7 +383,7 @@ describe('a broker that receives invalid values', () => {
       for (let version = handler.versions.min; version <= handler.versions.max; version += 1) {
         const requests = fc.sample(invalidRequestArbitrary(schema.request, version, existingTopics), {
           numRuns: 12,
-          seed: 31 + version,
+          seed: pickSeed(31) + version,
         })
         await sendAll(codec, version, requests)
       }

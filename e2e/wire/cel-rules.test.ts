@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { withConditions } from '#broker/registry-client/write-rules'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import { pickSeed } from '#broker/testing/case-counts'
 import { REQUIRES_PYTHON, runPython } from './external-clients.ts'
 
 const SCHEMA = JSON.stringify({
@@ -79,7 +80,7 @@ function generate(random: SeededRandom): string {
 }
 
 it('computes what the Python executor computes, and fails where it fails', REQUIRES_PYTHON, async () => {
-  const random = new SeededRandom(1)
+  const random = new SeededRandom(pickSeed())
   const expressions = [...OTHERS, ...Array.from({ length: 300 }, () => generate(random))]
   const output = await runPython(['-c', PROGRAM, SCHEMA, JSON.stringify(expressions)])
   const results: (string | null)[] = JSON.parse(/^\[.*\]$/m.exec(output)?.[0] ?? output)

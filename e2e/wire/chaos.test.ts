@@ -3,12 +3,19 @@
  * producer, a transactional copy job, and random transactions.
  */
 import { describe, expect, it } from 'vitest'
+import { pickSeed } from '#broker/testing/case-counts'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { runCopyWorkload } from '../chaos/copy-workload.ts'
 import { runProduceWorkload } from '../chaos/produce-workload.ts'
 import { runTransactionWorkload } from '../chaos/transaction-workload.ts'
 
-const chaosPlan = { seconds: 8, killEveryMs: 4_000, seed: 7, isolation: 'process', victims: 'all' } as const
+const chaosPlan = {
+  seconds: 8,
+  killEveryMs: 4_000,
+  seed: pickSeed(7),
+  isolation: 'process',
+  victims: 'all',
+} as const
 
 describe('a cluster whose nodes are killed at random', () => {
   it('keeps every acknowledged record once and in order, with the same bytes on every replica', {

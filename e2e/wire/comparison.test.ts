@@ -1,15 +1,15 @@
 /** A short form of the generated comparison with Apache Kafka, with fixed seeds. `npm run interop` runs the long form. */
-import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { CheckFailure } from '../interop/checks.ts'
 import { CommandRunner } from '../interop/commands.ts'
 import { compareWithKafka } from '../interop/comparison/comparison-program.ts'
 import { fetchPackages, findUnavailableReason } from '../interop/toolchains.ts'
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-comparison-'))
+const folder = createTemporaryFolder()
 const commands = new CommandRunner(path.join(folder, 'output.txt'))
 const skipReason =
   findUnavailableReason('new-kafka') ??
@@ -21,13 +21,8 @@ const skipReason =
     },
   ))
 
-async function cleanUp(): Promise<void> {
-  await commands.close()
-  fs.rmSync(folder, { recursive: true, force: true })
-}
-
-if (skipReason === null) afterAll(cleanUp)
-else await cleanUp()
+if (skipReason === null) afterAll(() => commands.close())
+else await commands.close()
 
 it(
   'responds to generated requests as Apache Kafka does',
@@ -35,7 +30,7 @@ it(
   async () => {
     const score = await compareWithKafka(
       { brokerCount: 1, folder, commands },
-      { firstSeed: 30, seedCount: 40 },
+      { firstSeed: pickSeed(30), seedCount: 40 },
     )
     expect(score).toMatch(/^\d{4} of \d{4} equal$/)
   },

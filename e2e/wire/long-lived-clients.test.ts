@@ -3,16 +3,13 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { RunningCluster } from '#broker/package-types'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import '../../electron/compose/attach-services.ts' // Vitest needs longer to load it than a test may take
+import { listSeeds } from '#broker/testing/case-counts'
 import { startCluster } from '../../electron/library.ts'
 import { kafkajsDriver, LongLivedClient } from '../interop/kits/long-lived-client.ts'
 import { proveResets } from '../interop/kits/prove-resets.ts'
 import { proveWaits, QUICK_GROUP_CONFIGS } from '../interop/kits/prove-waits.ts'
 
-const FIRST_SEED = Number(process.env['LOUPE_FIRST_SEED'] ?? 1)
-const seeds = Array.from(
-  { length: Number(process.env['LOUPE_SEEDS'] ?? 2) },
-  (_, index) => FIRST_SEED + index,
-)
+const seeds = listSeeds(2)
 const timeout = scaleTimeout(60_000) * seeds.length
 
 let cluster: RunningCluster

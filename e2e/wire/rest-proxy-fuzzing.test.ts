@@ -1,12 +1,13 @@
 /** Sends the requests that schemathesis generates from the OpenAPI description to a REST proxy on loopback. */
 import { execFile, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it, onTestFinished } from 'vitest'
-import { startCluster } from '#broker'
+import { pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { CACHE_FOLDER } from '../interop/toolchains.ts'
 
@@ -30,8 +31,8 @@ it('answers generated requests without a server error', {
     await run('python3', ['-m', 'venv', FOLDER])
     await run(path.join(FOLDER, 'bin/pip'), ['install', '-q', `schemathesis==${VERSION}`])
   }
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-fuzzing-'))
-  const cluster = await startCluster({
+  const folder = createTemporaryFolder()
+  const cluster = await startTestCluster({
     brokers: 1,
     port: 0,
     profile: 'fast',
@@ -40,7 +41,6 @@ it('answers generated requests without a server error', {
   })
   onTestFinished(async () => {
     await cluster.stop()
-    fs.rmSync(folder, { recursive: true })
   })
   const post = (target: string, body: object) =>
     fetch(`${cluster.restProxy}${target}`, {
@@ -58,7 +58,7 @@ it('answers generated requests without a server error', {
       `${cluster.restProxy}/openapi`,
       '--checks=not_a_server_error',
       `--phases=${PHASES}`,
-      '--seed=1',
+      `--seed=${pickSeed()}`,
       '--suppress-health-check=all',
       '--no-color',
       '--max-examples=10',

@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { caseCount, listSeeds } from '#broker/testing/case-counts'
 import { KEPT_SEEDS } from '../simulation/kept-seeds.ts'
 import { SeedRunner } from '../simulation/seed-runner.ts'
 
-/** About a minute on one core. */
-const SEEDS = [...new Set([...KEPT_SEEDS, ...Array.from({ length: 80 }, (_, index) => index + 1)])]
+const SEEDS = listSeeds(caseCount(80), KEPT_SEEDS)
 
 const runner = new SeedRunner()
 afterAll(() => runner.close())

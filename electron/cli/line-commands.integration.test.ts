@@ -1,8 +1,10 @@
 /** Sends many lines through `loupe produce` and `loupe consume --format raw`, with and without the app. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import { pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 
 const HAS_SIGNALS = skipUnless(process.platform !== 'win32', 'Windows has no SIGINT for a child process')
@@ -14,7 +16,7 @@ const run = (line: string, input?: string) => loupe.run(toArguments(line), input
 const read = async (line: string) => (await run(`consume ${line}`)).stdout.split('\n').slice(0, -1)
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1 })
   await run('topics create own app large endless --partitions 3 --yes')
 })
 afterAll(async () => {
@@ -37,7 +39,7 @@ it('counts exactly the written lines after Ctrl-C', HAS_SIGNALS, async () => {
 })
 
 it.each(['lz4', 'zstd', 'gzip', 'snappy'])('finds each match in large %s batches', async (codec) => {
-  const random = new SeededRandom(1)
+  const random = new SeededRandom(pickSeed())
   const lines = Array.from({ length: 20_000 }, (_, index) => `${index} ${random.below(2 ** 30)} `.repeat(5))
   await run(`topics create ${codec} --partitions 1 --yes`)
   await run(`produce ${codec} --compression ${codec} --yes`, lines.join('\n'))
@@ -53,7 +55,7 @@ describe.each(['own', 'app'])('with the services: %s', (topic) => {
   })
 
   it('keeps all lines, and prints raw values in the order of the other formats', async () => {
-    const random = new SeededRandom(1)
+    const random = new SeededRandom(pickSeed())
     const lines = Array.from(
       { length: 8_000 },
       (_, index) => `k${index}:${(['x', 'é', 'y:'][random.below(3)] ?? '').repeat(random.below(400))}`,

@@ -1,6 +1,5 @@
 import { once } from 'node:events'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import fc from 'fast-check'
 import kafkajs from 'kafkajs'
@@ -8,9 +7,11 @@ import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vite
 import type { RunningCluster } from '#broker/package-types'
 import '../compose/attach-services.ts' // Vitest needs longer to load it than a test may take
 import { fieldsOf } from '#broker/base/objects'
+import { pickSeed } from '#broker/testing/case-counts'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { KafkaClient, startCluster, systemRuntime } from '../library.ts'
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-test-control-'))
+const folder = createTemporaryFolder()
 const SCHEMA = '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}'
 let cluster: RunningCluster
 let kafka: kafkajs.Kafka
@@ -57,7 +58,6 @@ afterEach(() => cluster.reset())
 afterAll(async () => {
   await client.close()
   await cluster.stop()
-  fs.rmSync(folder, { recursive: true })
 })
 
 it('writes with the schema, reads exact values and bytes, and says what a wait saw', async () => {
@@ -317,7 +317,7 @@ it('undoes any sequence of changes, as kafkajs and the registry see it', async (
     () => cluster.supervisor.act(2, 'stop'),
   ]
   const before = await observe()
-  for (const chosen of [steps, ...fc.sample(fc.subarray(steps), { seed: 1, numRuns: 4 })]) {
+  for (const chosen of [steps, ...fc.sample(fc.subarray(steps), { seed: pickSeed(), numRuns: 4 })]) {
     for (const step of chosen) await step()
     await cluster.reset()
     expect(await observe()).toEqual(before)

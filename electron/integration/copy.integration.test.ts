@@ -1,18 +1,14 @@
 /** Copies records between two real clusters with schema registries, and through files. */
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import {
-  type BatchRecord,
-  type KafkaClient,
-  partitionForKey,
-  type RunningCluster,
-  startCluster,
-} from '#broker'
+import { type BatchRecord, type KafkaClient, partitionForKey, type RunningCluster } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { pickSeed } from '#broker/testing/case-counts'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { CopyRule, FileTarget } from '#contract/copy'
 import type { ConnectionId } from '#contract/values'
 import {
@@ -24,7 +20,7 @@ import {
   wholeTopic,
 } from '../testing/copy-fixture.ts'
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-copy-test-'))
+const folder = createTemporaryFolder()
 const dataDirectory = path.join(folder, 'data')
 let clusters: RunningCluster[]
 let shop: KafkaClient
@@ -35,7 +31,7 @@ let fixture: CopyFixture
 
 beforeAll(async () => {
   fs.mkdirSync(dataDirectory)
-  const start = () => startCluster({ brokers: 1, schemaRegistry: true })
+  const start = () => startTestCluster({ brokers: 1, schemaRegistry: true })
   const [first, second] = await Promise.all([start(), start()])
   clusters = [first, second]
   shop = createTestClient(first.bootstrap)
@@ -48,7 +44,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await fixture.app.dispose()
   await Promise.all([shop.close(), laptop.close(), ...clusters.map((cluster) => cluster.stop())])
-  fs.rmSync(folder, { recursive: true, force: true })
 })
 
 async function createTopic(client: KafkaClient, name: string, { partitionCount = 1, configs = {} } = {}) {
@@ -470,7 +465,9 @@ describe('files', () => {
     headers: fc.array(fc.record({ key: fc.string({ unit: 'grapheme' }), value: bytes }), { maxLength: 3 }),
     timestampMs: fc.oneof(fc.constant(-1), fc.integer({ min: 0, max: 1_700_000_000_000 })),
   })
-  beforeAll(async () => void (await fill('random', fc.sample(record, { seed: 35, numRuns: 1_500 }), 3)))
+  beforeAll(
+    async () => void (await fill('random', fc.sample(record, { seed: pickSeed(35), numRuns: 1_500 }), 3)),
+  )
 
   it.each<Pick<FileTarget, 'format' | 'csvForm'>>([
     { format: 'ndjson', csvForm: 'raw' },

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
+import { listSeeds } from '../../testing/case-counts.ts'
 import type { Assignor, GroupMember } from './assignor.ts'
 import { rangeAssignor } from './range.ts'
 import { roundRobinAssignor } from './round-robin.ts'
@@ -75,7 +76,7 @@ describe('round robin', () => {
 
 describe.each([rangeAssignor, roundRobinAssignor])('$name', (assignor) => {
   it('assigns every partition of a subscribed topic to exactly one subscriber', () => {
-    for (let seed = 1; seed <= 200; seed += 1) {
+    for (const seed of listSeeds(200)) {
       const random = new SeededRandom(seed)
       const topics = ['t', 'u', 'v']
       const members = Array.from({ length: 1 + random.below(6) }, (_, index) =>

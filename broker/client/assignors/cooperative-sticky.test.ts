@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { partitionKey } from '../../base/partition-key.ts'
 import { SeededRandom } from '../../base/random.ts'
+import { pickSeed } from '../../testing/case-counts.ts'
 import { type Assignment, type Assignor, type GroupMember, toPartitions } from './assignor.ts'
 import { cooperativeStickyAssignor } from './cooperative-sticky.ts'
 import { checkAssignments, withholdOwnedPartitions } from './ownership.ts'
@@ -39,7 +40,7 @@ describe('cooperative-sticky', () => {
   it.each([true, false])(
     'hands over partitions safely under random changes (same subscriptions: %s)',
     (isUniform) => {
-      const random = new SeededRandom(7)
+      const random = new SeededRandom(pickSeed(7))
       const counts = { a: 17, b: 6 }
       let members = [createMember('anchor')]
       for (let step = 0; step < 150; step += 1) {

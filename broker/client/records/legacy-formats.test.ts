@@ -1,6 +1,7 @@
 import zlib from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
+import { pickSeed } from '../../testing/case-counts.ts'
 import { type CompressionName, compress, compressionIdByName } from '../../wire/compression/codec.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { encodeBatch } from '../../wire/record-batch-records.ts'
@@ -143,7 +144,7 @@ describe('the message formats v0 and v1', () => {
   })
 
   it('report random content with a valid checksum as corrupt', () => {
-    const random = new SeededRandom(5)
+    const random = new SeededRandom(pickSeed(5))
     for (let index = 0; index < 300; index += 1) {
       const body = Buffer.concat([
         Buffer.from([index % 2, random.below(8)]),

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
+import { listSeeds, pickSeed } from '../../testing/case-counts.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { compileTopicRegex } from './topic-regex.ts'
 
@@ -96,7 +97,7 @@ describe('a regular expression', () => {
   })
 
   it('either compiles or fails with INVALID_REGULAR_EXPRESSION for random combinations of operators', () => {
-    const random = new SeededRandom(1)
+    const random = new SeededRandom(pickSeed())
     const patternFragments = [
       'a',
       '(',
@@ -129,18 +130,15 @@ describe('a regular expression', () => {
     expect(validCount).toBeGreaterThan(100)
   })
 
-  it.each(Array.from({ length: 60 }, (_, seed) => seed + 1))(
-    'matches the same names as a JavaScript RegExp (seed %i)',
-    (seed) => {
-      const random = new SeededRandom(seed)
-      const pattern = randomPattern(random, 3)
-      const javaScriptRegex = new RegExp(`^(?:${pattern})$`)
-      for (let iteration = 0; iteration < 40; iteration += 1) {
-        const text = Array.from({ length: random.below(7) }, () => 'ab-'.charAt(random.below(3))).join('')
-        expect([pattern, text, matches(pattern, text)]).toEqual([pattern, text, javaScriptRegex.test(text)])
-      }
-    },
-  )
+  it.each(listSeeds(60))('matches the same names as a JavaScript RegExp (seed %i)', (seed) => {
+    const random = new SeededRandom(seed)
+    const pattern = randomPattern(random, 3)
+    const javaScriptRegex = new RegExp(`^(?:${pattern})$`)
+    for (let iteration = 0; iteration < 40; iteration += 1) {
+      const text = Array.from({ length: random.below(7) }, () => 'ab-'.charAt(random.below(3))).join('')
+      expect([pattern, text, matches(pattern, text)]).toEqual([pattern, text, javaScriptRegex.test(text)])
+    }
+  })
 })
 
 function randomPattern(random: SeededRandom, depth: number): string {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
+import { listSeeds } from '../../testing/case-counts.ts'
 import {
   type Assignment,
   assignmentFromList,
@@ -82,7 +83,7 @@ describe('the simple assignor', () => {
     expect(targetAssignments.get('c')).toEqual(NO_PARTITIONS)
   })
 
-  it.each(Array.from({ length: 40 }, (_, index) => index + 1))(
+  it.each(listSeeds(40))(
     'assigns every partition, and gives each member at least one partition (seed %i)',
     (seed) => {
       const random = new SeededRandom(seed)

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
 import { streamsGroupHeartbeatHandler } from '../../handlers/88-streams-group-heartbeat.ts'
-import { testSeeds } from '../../testing/case-counts.ts'
+import { caseCount, listSeeds } from '../../testing/case-counts.ts'
 import { GroupFixture, responseErrorName } from '../../testing/group-fixture.ts'
 import { internalTopic, STREAMS_JOIN, topologyOf } from '../../testing/streams-topology.ts'
 import {
@@ -85,7 +85,7 @@ it('sends tasks only if they are news, and refuses a report of a task that does 
   expect(describeGroup()).toMatchObject({ groupState: 'Empty', assignmentEpoch: describeGroup().groupEpoch })
 })
 
-it.each(testSeeds(20))(
+it.each(listSeeds(caseCount(20)))(
   'never runs a task twice, and ends balanced, with lost responses and restarts (seed %i)',
   async (seed) => {
     const random = new SeededRandom(seed)

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
+import { pickSeed } from '../../testing/case-counts.ts'
 import { ClusterFixture } from '../../testing/cluster-fixture.ts'
 import { initializeShareState, ShareMember } from '../../testing/share-fixture.ts'
 import {
@@ -210,7 +211,7 @@ describe('a tiered topic', () => {
 
   it('frees the disk of a follower, with a store that fails and loses answers', async () => {
     await start({ brokers: 2, replicas: [1, 2] })
-    const random = new SeededRandom(1)
+    const random = new SeededRandom(pickSeed())
     cluster.objectStore.intercept = async (apply, method) => {
       if (method === 'get' || random.next() > 0.2) return apply()
       if (random.next() > 0.5) apply()

@@ -3,6 +3,7 @@ import { ManualClock } from '../../base/clock.ts'
 import { DiskError } from '../../base/disk.ts'
 import { SeededRandom } from '../../base/random.ts'
 import { DAY_MS } from '../../base/units.ts'
+import { listSeeds } from '../../testing/case-counts.ts'
 import { append, encodeTestBatch, openTestLog, readAll } from '../../testing/log-fixture.ts'
 import { MemoryDisk } from '../../testing/memory-disk.ts'
 import { MemoryObjectStore } from '../../testing/memory-object-store.ts'
@@ -105,7 +106,7 @@ describe('the copy lag', () => {
 
 describe('a power failure at any file change', () => {
   it('of the local retention loses no record, producer or epoch', async () => {
-    for (let seed = 0; seed < 100; seed += 1) {
+    for (const seed of listSeeds(100)) {
       const { open, runPass, read } = createTier()
       const disk = new MemoryDisk()
       const log = open(disk, 'abcdefg')
@@ -139,7 +140,7 @@ describe('a power failure at any file change', () => {
     const { open, runPass, read, follow } = createTier()
     const leader = open(undefined, 'abcdefg')
     await runPass(leader)
-    for (let seed = 0; seed < 200; seed += 1) {
+    for (const seed of listSeeds(200)) {
       const disk = new MemoryDisk()
       const log = open(disk, 'abc')
       if (seed >= 100) await runPass(log, { isLeader: false })
@@ -155,7 +156,7 @@ describe('a power failure at any file change', () => {
 
 describe('a follower whose local part begins inside a copy', () => {
   it('can lead after a power failure, because it still has the end of that copy', async () => {
-    for (let seed = 0; seed < 10; seed += 1) {
+    for (const seed of listSeeds(10)) {
       const { open, runPass, read, follow } = createTier()
       await runPass(open(undefined, 'abc'))
       const disk = new MemoryDisk()

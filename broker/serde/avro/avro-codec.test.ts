@@ -1,6 +1,7 @@
 import avsc from 'avsc'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { pickSeed } from '../../testing/case-counts.ts'
 import { openAvroCodec } from './avro-codec.ts'
 
 const codecFor = (schema: unknown) => openAvroCodec({ text: JSON.stringify(schema), references: [] })
@@ -78,6 +79,7 @@ describe('a value is unchanged after decoding and encoding', () => {
           const bytes = plainLongCodec.encode(String(value))
           expect(codec.encode(codec.decode(bytes))).toEqual(bytes)
         }),
+        { seed: pickSeed() },
       )
     }
   })
@@ -124,6 +126,7 @@ describe('the independent Avro library `avsc`', () => {
         expect(codec.encode(text)).toEqual(bytes)
         expect(() => JSON.parse(text)).not.toThrow()
       }),
+      { seed: pickSeed() },
     )
   })
 })
@@ -157,6 +160,7 @@ describe('invalid payloads', () => {
           expect(error).toMatchObject({ name: 'PayloadError' })
         }
       }),
+      { seed: pickSeed() },
     )
   })
 

@@ -1,6 +1,7 @@
 import protobuf from 'protobufjs'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
+import { pickSeed } from '../../testing/case-counts.ts'
 import { rawProtobufCodec as codec } from './raw-protobuf.ts'
 
 it('shows the fields that protobufjs has written, and writes the same bytes', () => {
@@ -23,7 +24,7 @@ it('shows the fields that protobufjs has written, and writes the same bytes', ()
 })
 
 it('keeps any bytes of a field, whatever they look like', () => {
-  const random = new SeededRandom(1)
+  const random = new SeededRandom(pickSeed())
   const alphabet = [0, 1, 2, 8, 8, 9, 10, 13, 16, 16, 65, 128, 255]
   for (let round = 0; round < 20_000; round += 1) {
     const inner = Array.from({ length: random.below(12) }, () => alphabet[random.below(alphabet.length)] ?? 0)

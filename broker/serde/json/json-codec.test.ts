@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { pickSeed } from '../../testing/case-counts.ts'
 import { PayloadError } from '../payload-error.ts'
 import { openJsonCodec } from './json-codec.ts'
 
@@ -35,6 +36,7 @@ describe('the JSON Schema codec', () => {
         const text = `{"id":${id},"items":${JSON.stringify(items)}}`
         expect(codec.decode(codec.encode(text))).toBe(text)
       }),
+      { seed: pickSeed() },
     )
   })
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import protobuf from 'protobufjs'
 import { describe, expect, it } from 'vitest'
+import { pickSeed } from '../../testing/case-counts.ts'
 import { openProtobufCodec } from './protobuf-codec.ts'
 
 const PARCEL_PROTO = `syntax = "proto3";
@@ -103,6 +104,7 @@ describe('the Protobuf codec', () => {
         const bytes = Buffer.concat([Buffer.of(0), type.encode(type.fromObject(value)).finish()])
         expect(codec.encode(codec.decode(bytes))).toEqual(bytes)
       }),
+      { seed: pickSeed() },
     )
   })
 

@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib'
 import { snappyCompress as rawSnappy } from '@platformatic/wasm-utils/bundled'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
-import { caseCount } from '../../testing/case-counts.ts'
+import { caseCount, pickSeed } from '../../testing/case-counts.ts'
 import { KafkaError } from '../kafka-error.ts'
 import { COMPRESSION_NAMES, compress, compressionIdByName, compressionNameById, decompress } from './codec.ts'
 
@@ -47,7 +47,7 @@ describe('compression codecs', () => {
   for (const codec of CODECS) {
     describe(codec, () => {
       it('returns the original data after compressing and decompressing, for various sizes', () => {
-        const random = new SeededRandom(42)
+        const random = new SeededRandom(pickSeed(42))
         for (const length of [0, 1, 2, 15, 60, 61, 300, 4096, 32_768, 32_769, 100_000, 300_000]) {
           const input = randomCompressibleBytes(random, length)
           const output = decompress(codec, compress(codec, input), MAX_OUTPUT_BYTES)
@@ -62,7 +62,7 @@ describe('compression codecs', () => {
       })
 
       it('handles corrupt input by throwing a KafkaError or by returning output within the size limit', () => {
-        const random = new SeededRandom(7)
+        const random = new SeededRandom(pickSeed(7))
         const compressedData = compress(codec, randomCompressibleBytes(random, 3_000))
         for (let round = 0; round < caseCount(2_000); round += 1) {
           const corruptData = Buffer.from(compressedData.subarray(0, 1 + random.below(compressedData.length)))
@@ -171,7 +171,7 @@ describe('lz4', () => {
 })
 
 it.each(CODECS)('gives the same temporary result with %s, and leaves lasting results alone', (codec) => {
-  const random = new SeededRandom(62)
+  const random = new SeededRandom(pickSeed(62))
   const first = randomCompressibleBytes(random, 300_000)
   const lasting = decompress(codec, compress(codec, first), MAX_OUTPUT_BYTES)
   for (const length of [900_000, 200_000, 10, 5_000_000, 70_000]) {

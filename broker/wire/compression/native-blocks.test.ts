@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
+import { pickSeed } from '../../testing/case-counts.ts'
 import { KafkaError } from '../kafka-error.ts'
 import { compress, decompress } from './codec.ts'
 import { getNativeLz4Decoder, getNativeSnappyDecoder } from './native-blocks.ts'
@@ -21,7 +22,7 @@ describe('the native decoders', () => {
 
 describe.each(['lz4', 'snappy'] as const)('%s data that the native decoder rejects', (codec) => {
   it('is rejected with a KafkaError that names the reason', () => {
-    const random = new SeededRandom(3)
+    const random = new SeededRandom(pickSeed(3))
     const text = Array.from({ length: 20_000 }, () => `order-${random.below(500)};`).join('')
     const compressedData = compress(codec, Buffer.from(text))
     let rejectedCount = 0

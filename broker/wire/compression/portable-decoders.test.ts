@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
-import { caseCount } from '../../testing/case-counts.ts'
+import { caseCount, pickSeed } from '../../testing/case-counts.ts'
 import { KafkaError } from '../kafka-error.ts'
 import { compress, decompress } from './codec.ts'
 
@@ -18,7 +18,7 @@ function compressibleText(random: SeededRandom, length: number): Buffer {
 
 describe.each(['lz4', 'snappy'] as const)('the %s decoder without the native package', (codec) => {
   it('decompresses blocks of various sizes', () => {
-    const random = new SeededRandom(1)
+    const random = new SeededRandom(pickSeed())
     for (const length of [1, 1_000, 32_769, 300_000]) {
       const input = compressibleText(random, length)
       expect(decompress(codec, compress(codec, input), length).equals(input), `length ${length}`).toBe(true)
@@ -31,7 +31,7 @@ describe.each(['lz4', 'snappy'] as const)('the %s decoder without the native pac
   })
 
   it('handles corrupt data by throwing a KafkaError or by returning output within the size limit', () => {
-    const random = new SeededRandom(3)
+    const random = new SeededRandom(pickSeed(3))
     const compressedData = compress(codec, compressibleText(random, 20_000))
     for (let round = 0; round < caseCount(100); round += 1) {
       const corruptData = Buffer.from(compressedData)

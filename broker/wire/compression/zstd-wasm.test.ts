@@ -1,7 +1,7 @@
 import zlib from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
-import { caseCount } from '../../testing/case-counts.ts'
+import { caseCount, pickSeed } from '../../testing/case-counts.ts'
 import { KafkaError } from '../kafka-error.ts'
 import { wasmZstdCompress, wasmZstdDecompress } from './zstd-wasm.ts'
 
@@ -38,7 +38,7 @@ describe('zstd as WebAssembly', () => {
     const input = compressibleText(5_000)
     const compressedData = wasmZstdCompress(input, 3)
     expect(() => wasmZstdDecompress(compressedData.subarray(0, -5), 10_000)).toThrow('Malformed zstd data')
-    const random = new SeededRandom(7)
+    const random = new SeededRandom(pickSeed(7))
     for (let round = 0; round < caseCount(1_000); round += 1) {
       const corruptData = Buffer.from(compressedData)
       corruptData[random.below(corruptData.length)] = random.below(256)

@@ -1,4 +1,6 @@
 /** Runs the proofs of the reset and of the waits with each client library. `LOUPE_SEEDS` sets their length. */
+
+import { listSeeds } from '#broker/testing/case-counts'
 import type { RunningCluster } from '../../../broker/package-types.ts'
 import { startCluster } from '../../../electron/library.ts'
 import type { Program } from '../program.ts'
@@ -7,11 +9,7 @@ import { type Driver, LongLivedClient } from './long-lived-client.ts'
 import { proveResets } from './prove-resets.ts'
 import { proveWaits, QUICK_GROUP_CONFIGS, type WaitCase } from './prove-waits.ts'
 
-const FIRST_SEED = Number(process.env['LOUPE_FIRST_SEED'] ?? 1)
-const SEEDS = Array.from(
-  { length: Number(process.env['LOUPE_SEEDS'] ?? 3) },
-  (_, index) => FIRST_SEED + index,
-)
+const SEEDS = listSeeds(3)
 
 interface Library {
   readonly name: string

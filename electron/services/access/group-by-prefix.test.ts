@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import { testSeeds } from '#broker/testing/case-counts'
+import { caseCount, listSeeds } from '#broker/testing/case-counts'
 import { groupByPrefix, type NamedRights } from './group-by-prefix.ts'
 
 it('puts each name in the one row that matches it, with its own rights', () => {
-  for (const seed of testSeeds(200)) {
+  for (const seed of listSeeds(caseCount(200))) {
     const random = new SeededRandom(seed)
     const drawName = () =>
       Array.from({ length: 1 + random.below(6) }, () => 'ab._-'.charAt(random.below(5))).join('')

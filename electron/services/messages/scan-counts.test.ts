@@ -3,6 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
+import { listSeeds } from '#broker/testing/case-counts'
 import { createSearchFilter, type ScanEvent, type ScanInput } from '#contract/messages'
 import { createFakeClient, DEFAULT_SCAN_INPUT } from '../../testing/scan-fixture.ts'
 import { type ScanOptions, scan } from './scan.ts'
@@ -30,38 +31,35 @@ async function runUntil(stopAt: number, options: Pick<ScanOptions, 'client' | 'i
   return { ids, rest, scannedCount: scannedRecords - restScannedRecords }
 }
 
-it.each(Array.from({ length: 24 }, (_, seed) => seed))(
-  'reads and counts each record once (seed %i)',
-  async (seed) => {
-    const random = new SeededRandom(seed)
-    const sizes = Array.from({ length: 1 + random.below(4) }, () => random.below(300))
-    const fakeClient = createFakeClient(
-      sizes.map((length) => ({ timestamps: Array.from({ length }, (_, index) => index) })),
-    )
-    const client = {
-      ...fakeClient,
-      fetchBatches: async (query) => fakeClient.fetchBatches(await nextTurn(query)),
-    } as typeof fakeClient
-    const text = ['@', '1', '77'][seed % 3] ?? ''
-    let input: ScanInput = {
-      ...DEFAULT_SCAN_INPUT,
-      order: seed % 2 === 0 ? 'newest' : 'oldest',
-      filters: [createSearchFilter(text)],
-      limit: 20 + random.below(200),
-      readLimit: 50 + random.below(200),
-    }
-    const ids: string[] = []
-    let scannedCount = 0
-    for (let runCount = 0; input.ranges?.length !== 0; runCount += 1) {
-      const run = await runUntil(runCount < 3 ? 1 + random.below(6) : -1, { client, input, random })
-      ids.push(...run.ids)
-      scannedCount += run.scannedCount
-      input = { ...input, readLimit: null, ranges: run.rest }
-    }
-    const allIds = sizes.flatMap((length, partition) =>
-      Array.from({ length }, (_, offset) => `${partition}@${offset}`),
-    )
-    expect(ids.toSorted()).toEqual(allIds.filter((id) => id.includes(text)).toSorted())
-    expect(scannedCount).toBe(allIds.length)
-  },
-)
+it.each(listSeeds(24))('reads and counts each record once (seed %i)', async (seed) => {
+  const random = new SeededRandom(seed)
+  const sizes = Array.from({ length: 1 + random.below(4) }, () => random.below(300))
+  const fakeClient = createFakeClient(
+    sizes.map((length) => ({ timestamps: Array.from({ length }, (_, index) => index) })),
+  )
+  const client = {
+    ...fakeClient,
+    fetchBatches: async (query) => fakeClient.fetchBatches(await nextTurn(query)),
+  } as typeof fakeClient
+  const text = ['@', '1', '77'][seed % 3] ?? ''
+  let input: ScanInput = {
+    ...DEFAULT_SCAN_INPUT,
+    order: seed % 2 === 0 ? 'newest' : 'oldest',
+    filters: [createSearchFilter(text)],
+    limit: 20 + random.below(200),
+    readLimit: 50 + random.below(200),
+  }
+  const ids: string[] = []
+  let scannedCount = 0
+  for (let runCount = 0; input.ranges?.length !== 0; runCount += 1) {
+    const run = await runUntil(runCount < 3 ? 1 + random.below(6) : -1, { client, input, random })
+    ids.push(...run.ids)
+    scannedCount += run.scannedCount
+    input = { ...input, readLimit: null, ranges: run.rest }
+  }
+  const allIds = sizes.flatMap((length, partition) =>
+    Array.from({ length }, (_, offset) => `${partition}@${offset}`),
+  )
+  expect(ids.toSorted()).toEqual(allIds.filter((id) => id.includes(text)).toSorted())
+  expect(scannedCount).toBe(allIds.length)
+})

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { emptyShape } from '#broker/serde/json-text/shape'
+import { pickSeed } from '#broker/testing/case-counts'
 import { JsonScanner } from './json-scanner.ts'
 import { sqlTypeOf } from './shape.ts'
 
@@ -38,7 +39,7 @@ describe('JsonScanner', () => {
           else parseAssertion.not.toThrow()
         },
       ),
-      { seed: 1, numRuns: 1_000 },
+      { seed: pickSeed(), numRuns: 1_000 },
     )
   })
 

@@ -23,12 +23,26 @@ async function runBatch({ loads, batch }: QueryCase): Promise<string[]> {
     .sort()
 }
 
-it.for(listSeeds(6))('gives the result of DuckDB (seed %i)', async (seed, { skip }) => {
-  const world = new World(seed)
-  const queryCase = generateCase(world.dice.fork())
-  const engine = await compile(queryCase)
-  const [warning] = listWarnings(engine)
-  if (warning !== undefined) skip(`the statement has warned: ${warning}`)
+/** A statement that warns promises no result. About 1 in 40 does, so this many in a row mean that the engine warns needlessly. */
+const MAX_WARNED_CASES = 5
+
+/** Returns the first case from `firstSeed` on that compiles without a warning. */
+async function drawCase(firstSeed: number) {
+  const warnings: string[] = []
+  while (warnings.length < MAX_WARNED_CASES) {
+    const seed = firstSeed + warnings.length
+    const world = new World(seed)
+    const queryCase = generateCase(world.dice.fork())
+    const engine = await compile(queryCase)
+    const [warning] = listWarnings(engine)
+    if (warning === undefined) return { seed, world, queryCase, engine }
+    warnings.push(warning)
+  }
+  return expect.fail(`every statement has warned: ${warnings.join('; ')}`)
+}
+
+it.each(listSeeds(6))('gives the result of DuckDB (seed %i)', async (firstSeed) => {
+  const { seed, world, queryCase, engine } = await drawCase(firstSeed)
   const expectedRows = await runBatch(queryCase)
   const text = queryCase.statements.join(';\n')
   if (queryCase.statements.length === 1)

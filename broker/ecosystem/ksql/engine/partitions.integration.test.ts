@@ -2,8 +2,10 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SeededRandom } from '../../../base/random.ts'
 import { KafkaClient } from '../../../client/index.ts'
-import { createClientRuntime, type RunningCluster, startCluster, systemRuntime } from '../../../index.ts'
+import { createClientRuntime, type RunningCluster, systemRuntime } from '../../../index.ts'
 import { createNodeDisk } from '../../../node/node-disk.ts'
+import { pickSeed } from '../../../testing/case-counts.ts'
+import { startTestCluster } from '../../../testing/start-test-cluster.ts'
 import { WAIT_TIMEOUT_MS } from '../../../testing/time-limits.ts'
 import { StreamsRunner } from '../../streams/index.ts'
 import { parseStatement } from '../language/parse-statement.ts'
@@ -30,13 +32,17 @@ async function createTopic(name: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, port: 0, configs: { 'group.initial.rebalance.delay.ms': '0' } })
+  cluster = await startTestCluster({
+    brokers: 1,
+    port: 0,
+    configs: { 'group.initial.rebalance.delay.ms': '0' },
+  })
   client = new KafkaClient({
     bootstrapServers: cluster.bootstrap.split(','),
     clientId: 'test',
     runtime: createClientRuntime(null),
   })
-  const random = new SeededRandom(37)
+  const random = new SeededRandom(pickSeed(37))
   const producer = client.producer()
   for (const [kind, format] of KINDS.flatMap((one) => FORMATS.map((other) => [one, other]))) {
     const name = `${kind}_${format}`

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../../base/random.ts'
-import { testSeeds } from '../../../testing/case-counts.ts'
+import { caseCount, listSeeds } from '../../../testing/case-counts.ts'
 import type { Uuid } from '../../../wire/reader.ts'
 import { type Assignment, hasPartition, NO_PARTITIONS, partitionCount } from '../assignment.ts'
 import type { Assignor, AssignorInput, AssignorMember } from './assignor.ts'
@@ -151,7 +151,7 @@ describe('the uniform assignor', () => {
 })
 
 describe.each(ASSIGNORS)('%s under random changes', (_, assign) => {
-  const seeds = testSeeds(40)
+  const seeds = listSeeds(caseCount(40))
 
   it.each(seeds)(
     'assigns each partition exactly once, and moves no partition when it runs again on its own result (seed %i)',
@@ -225,7 +225,7 @@ function checkBalanced(input: AssignorInput, assignments: ReadonlyMap<string, As
 }
 
 describe('the uniform assignor with random groups', () => {
-  it.each(testSeeds(30))('moves only the partitions that a new member needs (seed %i)', (seed) => {
+  it.each(listSeeds(caseCount(30)))('moves only the partitions that a new member needs (seed %i)', (seed) => {
     const random = new SeededRandom(seed)
     const partitionCounts: Record<Uuid, number> = { t1: 1 + random.below(30), t2: 1 + random.below(30) }
     const totalCount = (partitionCounts['t1'] ?? 0) + (partitionCounts['t2'] ?? 0)

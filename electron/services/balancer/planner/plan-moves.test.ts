@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { z } from 'zod'
 import { SeededRandom } from '#broker/base/random'
+import { listSeeds } from '#broker/testing/case-counts'
 import { type BalancePlan, BalanceRequest } from '#contract/balancer'
 import {
   addedBy,
@@ -38,7 +39,7 @@ function apply(facts: ClusterFacts, { moves }: BalancePlan): ClusterFacts {
 
 it('breaks no hard goal and loses no replica in 600 random clusters', () => {
   let plannedCount = 0
-  for (let seed = 0; seed < 600; seed += 1) {
+  for (const seed of listSeeds(600)) {
     const random = new SeededRandom(seed)
     const brokerCount = 2 + random.below(7)
     const even = createCluster(random, {

@@ -1,13 +1,13 @@
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import fc from 'fast-check'
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
+import { listSeeds, pickSeed } from '#broker/testing/case-counts'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { type DeploymentSource, readDeployment } from './read-deployment.ts'
 
-const root = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-deployment-'))
-afterAll(() => fs.rmSync(root, { recursive: true }))
+const root = createTemporaryFolder()
 
 /** Writes the files, and reads the first. */
 function read(files: Record<string, string | Buffer>, source: Partial<DeploymentSource> = {}) {
@@ -90,7 +90,7 @@ it('gets the same cluster from each image, syntax and encoding', async () => {
         expect(deployment.configs).toEqual({ 'num.partitions': String(partitionCount) })
       },
     ),
-    { seed: 1, numRuns: Number(process.env['LOUPE_SEEDS'] ?? 40) },
+    { seed: pickSeed(), numRuns: listSeeds(40).length },
   )
 })
 

@@ -1,6 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { listSeeds, pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
 import { listCommands } from './shell-commands.ts'
 
@@ -69,7 +70,7 @@ it(
         const found = listCommands({ ...SERVICE, command: ['/bin/bash', '-ec', text] })
         expect(found.map((each) => `${each.join('|')}|\n`).join('')).toBe(printed)
       }),
-      { seed: 1, numRuns: Number(process.env['LOUPE_SEEDS'] ?? 60) },
+      { seed: pickSeed(), numRuns: listSeeds(60).length },
     )
   },
 )

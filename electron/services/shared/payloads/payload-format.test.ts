@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { PayloadError } from '#broker/serde/payload-error'
+import { pickSeed } from '#broker/testing/case-counts'
 import type { FormatName } from '#contract/messages'
 import { decodeAs, decodeDetectedKey, decodeDetectedValue, encodeAs } from './payload-format.ts'
 
@@ -90,7 +91,7 @@ describe('a selected format', () => {
         const result = decodeAs(Buffer.from(bytes), format)
         if ('text' in result && result.kind === 'json') expect(() => JSON.parse(result.text)).not.toThrow()
       }),
-      { seed: 1, numRuns: 2_000 },
+      { seed: pickSeed(), numRuns: 2_000 },
     )
   })
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { caseCount } from '#broker/testing/case-counts'
+import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import { selectJsonFields } from './json-fields.ts'
 
 const selectFields = (text: string, ...names: string[]) => {
@@ -84,7 +84,7 @@ describe('selectJsonFields', () => {
           expect(selectFields(mutatedText) !== null).toBe(isJsonObject(mutatedText))
         },
       ),
-      { seed: 1, numRuns: caseCount(2_000) },
+      { seed: pickSeed(), numRuns: caseCount(2_000) },
     )
   })
 })

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../../../base/random.ts'
+import { listSeeds } from '../../../../testing/case-counts.ts'
 import { decodeOffsetSync, encodeOffsetSync } from './mirror-records.ts'
 import { OffsetTranslator, toRuns } from './offset-translator.ts'
 
@@ -34,7 +35,7 @@ function simulate(seed: number, { losesSyncs = false, maxRuns = 10_000 }) {
 }
 
 describe('OffsetTranslator', () => {
-  const seeds = Array.from({ length: 15 }, (_, seed) => seed + 1)
+  const seeds = listSeeds(15)
 
   it('translates every offset exactly, also after aborted copies', () => {
     for (const { translation, unread, wanted } of seeds.flatMap((seed) => simulate(seed, {}))) {
