@@ -1,6 +1,5 @@
 import { defineConfig } from '@playwright/test'
 import { scaleTimeout, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
-import { FILE_GROUPS, listTestFiles } from './scripts/test-tiers.ts'
 
 /** Selects the main user flows: tests with the tag `@electron`, and all tests in the two spec files named here. */
 const MAIN_USER_FLOWS = [/@electron/, /(main-tasks|restored-state)\.spec/]
@@ -15,7 +14,7 @@ export default defineConfig({
   expect: { timeout: WAIT_TIMEOUT_MS },
   reporter: [['list'], ['json']],
   projects: [
-    { name: 'chromium', testMatch: listTestFiles(FILE_GROUPS.browser) },
+    { name: 'chromium' },
     // The UI is the same in the browser and in Electron, so only the main user flows are repeated in Electron.
     { name: 'electron', grep: MAIN_USER_FLOWS },
     // `npm run interop` starts the cluster for these tests.

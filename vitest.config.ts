@@ -1,12 +1,7 @@
 import os from 'node:os'
-import { configDefaults, defineConfig } from 'vitest/config'
+import { defineConfig } from 'vitest/config'
 import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
-
-/** Test files that mock a module or measure the memory of their thread. Each file runs in a new thread. */
-const ISOLATED_TESTS = [
-  'broker/wire/compression/portable-decoders.test.ts',
-  'broker/node/fetch-memory.test.ts',
-]
+import { listProjects } from './scripts/test-projects.ts'
 
 export default defineConfig({
   test: {
@@ -17,19 +12,6 @@ export default defineConfig({
     testTimeout: TEST_TIMEOUT_MS,
     hookTimeout: TEST_TIMEOUT_MS,
     expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
-    projects: [
-      {
-        extends: true,
-        test: {
-          name: 'unit',
-          include: ['{contract,broker,electron,scripts,renderer,resources}/**/*.test.ts'],
-          // Integration tests need a real cluster, so they run with vitest.wire.config.ts instead.
-          exclude: [...configDefaults.exclude, '**/*.integration.test.ts', ...ISOLATED_TESTS],
-          // Importing a module has no side effects, so test files can share a thread and load each module only once.
-          isolate: false,
-        },
-      },
-      { extends: true, test: { name: 'isolated', include: ISOLATED_TESTS } },
-    ],
+    projects: listProjects('unit'),
   },
 })

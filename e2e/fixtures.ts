@@ -15,6 +15,8 @@ export { expect }
 const FIRST_CLUSTER_PORT = 19_100
 /** Each of the up to nine local clusters of an app takes 100 ports. */
 const PORTS_PER_WORKER = 1_000
+/** The queue of `npm test` starts Playwright several times at once, each with one worker and its own slot. */
+const FIRST_SLOT = Number(process.env['LOUPE_TEST_SLOT'] ?? 0)
 
 /** A file sets these options with `test.use`. The defaults are the cheapest app. */
 interface AppOptions {
@@ -93,7 +95,7 @@ export const test = base.extend<
     async ({ perFileApp, brokerCount, hasDemo, sampleSeconds }, use, { file, parallelIndex }) => {
       const flags = [
         `--brokers=${brokerCount}`,
-        `--cluster-port=${FIRST_CLUSTER_PORT + parallelIndex * PORTS_PER_WORKER}`,
+        `--cluster-port=${FIRST_CLUSTER_PORT + (FIRST_SLOT + parallelIndex) * PORTS_PER_WORKER}`,
         `--sample-seconds=${sampleSeconds}`,
         ...(hasDemo ? [] : ['--no-demo']),
       ]

@@ -1,4 +1,4 @@
-/** Runs the steps of `npm run check` and `npm test`, and prints their results. */
+/** Runs the programs behind the commands of this repository. */
 import { spawn } from 'node:child_process'
 import path from 'node:path'
 
@@ -38,17 +38,21 @@ export async function runStep(
   return { name, isOk }
 }
 
-/** Like `runStep`, but prints no heading or summary. Resolves with true when the program exits with 0. */
+/**
+ * Like `runStep`, but prints no heading or summary. Resolves with true when the program exits with 0. With `output`, a
+ * file descriptor, the program writes there instead of to the terminal.
+ */
 export function runCommand(
   [program, ...args]: readonly [string, ...string[]],
   env: Readonly<Record<string, string>> = {},
+  output: number | 'inherit' = 'inherit',
 ): Promise<boolean> {
   const binFolder = path.join(root, 'node_modules', '.bin')
   const isNode = program === 'node'
   // Other programs are found on the PATH below. On Windows, the shell would split a full path at its spaces.
   const child = spawn(isNode ? process.execPath : program, args, {
     cwd: root,
-    stdio: ['ignore', 'inherit', 'inherit'],
+    stdio: ['ignore', output, output],
     shell: process.platform === 'win32' && !isNode,
     detached: HAS_PROCESS_GROUPS,
     env: {

@@ -3,6 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter'
 import type { JsonTestResults } from 'vitest/node'
+import { root } from './steps.ts'
 
 /** Each entry of a list contains the file and the name of one test, and an error or a reason. */
 export interface TestReport {
@@ -11,13 +12,25 @@ export interface TestReport {
   readonly skips: readonly string[]
   /** The tests that passed only on their retry. They count as passed. */
   readonly flakes: readonly string[]
+  /** The elapsed time of each file that has run, by its path in the repository. */
+  readonly secondsByFile: Readonly<Record<string, number>>
 }
+
+export const EMPTY_REPORT: TestReport = {
+  passedCount: 0,
+  failures: [],
+  skips: [],
+  flakes: [],
+  secondsByFile: {},
+}
+
+const SLOWEST_FILE_COUNT = 10
 
 /** A test file that does not load, or whose hook fails, counts as one failure. So does a missing report. */
 export function readVitestReport(file: string): TestReport {
-  const { testResults = [] }: Partial<JsonTestResults> = readJson(file)
+  const { testResults = [], startTime = 0 }: Partial<JsonTestResults> = readJson(file)
   const tests = testResults.flatMap(({ name, assertionResults }) =>
-    assertionResults.map((test) => ({ ...test, label: `${path.relative('.', name)}: ${test.fullName}` })),
+    assertionResults.map((test) => ({ ...test, label: `${toRepositoryPath(name)}: ${test.fullName}` })),
   )
   const failedFiles = testResults.filter(
     ({ status, assertionResults }) =>
@@ -27,7 +40,7 @@ export function readVitestReport(file: string): TestReport {
     passedCount: tests.filter(({ status }) => status === 'passed').length,
     failures: [
       ...(testResults.length === 0 ? [describeEmptyReport(file)] : []),
-      ...failedFiles.map(({ name, message }) => `${path.relative('.', name)}: ${message}`),
+      ...failedFiles.map(({ name, message }) => `${toRepositoryPath(name)}: ${message}`),
       ...tests
         .filter(({ status }) => status === 'failed')
         .map(({ label, failureMessages }) => `${label}\n${failureMessages?.join('\n')}`),
@@ -40,13 +53,35 @@ export function readVitestReport(file: string): TestReport {
           `${label}: ${'skipReason' in meta ? String(meta.skipReason) : 'the setup failed, or the process crashed'}`,
       ),
     flakes: [],
+    secondsByFile: measureVitestFiles(testResults, startTime),
   }
+}
+
+/**
+ * The report has only the times of the tests, without imports and hooks. The files of a job run one after the other, so
+ * a file has taken the time since the end of the file before it.
+ */
+function measureVitestFiles(
+  results: JsonTestResults['testResults'],
+  startTimeMs: number,
+): Record<string, number> {
+  const inOrder = results.toSorted((a, b) => a.endTime - b.endTime)
+  return Object.fromEntries(
+    inOrder.map(({ name, endTime }, index) => [
+      toRepositoryPath(name),
+      (endTime - (inOrder[index - 1]?.endTime ?? startTimeMs)) / 1_000,
+    ]),
+  )
 }
 
 /** A run without tests counts as one failure. So does a missing report. */
 export function readPlaywrightReport(file: string): TestReport {
-  const { suites = [] }: Partial<JSONReport> = readJson(file)
+  const { suites = [], config }: Partial<JSONReport> = readJson(file)
   const tests = suites.flatMap(listPlaywrightTests)
+  const sumSeconds = (suite: JSONReportSuite) =>
+    listPlaywrightTests(suite)
+      .flatMap(({ results }) => results)
+      .reduce((sum, { duration }) => sum + duration / 1_000, 0)
   const describeErrors = (outcome: string) =>
     tests
       .filter(({ status }) => status === outcome)
@@ -66,6 +101,12 @@ export function readPlaywrightReport(file: string): TestReport {
         return `${label}: ${reason}`
       }),
     flakes: describeErrors('flaky'),
+    secondsByFile: Object.fromEntries(
+      suites.map((suite) => [
+        toRepositoryPath(path.resolve(config?.rootDir ?? '', suite.file)),
+        sumSeconds(suite),
+      ]),
+    ),
   }
 }
 
@@ -74,7 +115,13 @@ export function formatSummary(reports: readonly TestReport[]): string {
   const passedCount = reports.reduce((sum, report) => sum + report.passedCount, 0)
   const skips = reports.flatMap((report) => report.skips)
   const failures = reports.flatMap((report) => report.failures)
+  const slowestFiles = reports
+    .flatMap(({ secondsByFile }) => Object.entries(secondsByFile))
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, SLOWEST_FILE_COUNT)
   return [
+    '\nThe slowest files:\n',
+    ...slowestFiles.map(([file, seconds]) => `${seconds.toFixed(0).padStart(5)} s  ${file}\n`),
     '\n',
     ...skips.map((skip) => `SKIPPED ${skip}\n`),
     ...reports.flatMap((report) => report.flakes).map((flake) => `\nFLAKY ${flake}\n`),
@@ -92,6 +139,10 @@ function listPlaywrightTests({ specs, suites = [] }: JSONReportSuite): Playwrigh
     ),
     ...suites.flatMap(listPlaywrightTests),
   ]
+}
+
+function toRepositoryPath(file: string): string {
+  return path.relative(root, file).replaceAll(path.sep, '/')
 }
 
 function describeEmptyReport(file: string): string {

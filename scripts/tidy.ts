@@ -100,7 +100,7 @@ const UNFINISHED_WORK_MARKERS = new RegExp(
 const EXPORT_DECLARATION =
   /(\*\/\n(?:\/\/.*\n)*)?^export (?:async |abstract )?(?:function\*?|class|const|interface|type) (\w+)/gm
 const FOCUSED_OR_SKIPPED_TEST = /\b(it|describe|test)\.(only|skip)\(/
-const SKIP_WITHOUT_REASON = /\.(skipIf|runIf)\(|\bcontext\.skip\(|\(\{\s*skip,?\s*\}\) =>/
+const SKIP_WITHOUT_REASON = /\.(skipIf|runIf)\(|\bcontext\.skip\(|\{\s*skip,?\s*\}\) =>/
 
 /** Returns one message for each violation. */
 export function findStyleViolations(tree: RepositoryTree): string[] {

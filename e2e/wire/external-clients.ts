@@ -9,6 +9,9 @@ import { skipUnless } from '#broker/testing/requirements'
 const CLASSPATH = process.env['LOUPE_KAFKA_CLASSPATH'] ?? ''
 const PYTHON = process.env['LOUPE_CONFLUENT_PYTHON'] ?? ''
 
+/** The programs are short-lived, so they use only the JVM's fast compiler and its simplest garbage collector. */
+export const JAVA_FLAGS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', CLASSPATH]
+
 /** Options for a test that calls `runJava`. */
 export const REQUIRES_JAVA = skipUnless(CLASSPATH !== '', 'LOUPE_KAFKA_CLASSPATH is not set')
 
@@ -17,7 +20,7 @@ export const REQUIRES_PYTHON = skipUnless(PYTHON !== '', 'LOUPE_CONFLUENT_PYTHON
 
 /** Runs a Java class or a Java source file with the jars in the class path. Returns stdout and stderr together. */
 export function runJava(args: readonly string[]): Promise<string> {
-  return runAndCollectOutput('java', ['-cp', CLASSPATH, ...args])
+  return runAndCollectOutput('java', [...JAVA_FLAGS, ...args])
 }
 
 /** Runs a Python program and returns its output. */

@@ -1,20 +1,18 @@
 /**
  * Tests feature levels on a running cluster: a client updates them, brokers report them, and transactional producers
- * use the protocol that `transaction.version` selects. If LOUPE_KAFKA_TOOLS is the path of a launcher for Kafka's
- * tools, `kafka-features` is tested too.
+ * use the protocol that `transaction.version` selects. With Kafka's jars in LOUPE_KAFKA_CLASSPATH,
+ * `kafka-features` is tested too.
  */
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { skipUnless } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { updateFeatures } from '#broker/wire/generated/update-features'
 import { errorNameOf } from '#broker/wire/kafka-error'
+import { JAVA_FLAGS, REQUIRES_JAVA } from './external-clients.ts'
 import { uniqueName, useCluster } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 2, controllers: 1, profile: 'fast' })
-const toolsPath = process.env['LOUPE_KAFKA_TOOLS'] ?? ''
-const REQUIRES_TOOLS = skipUnless(toolsPath !== '', 'LOUPE_KAFKA_TOOLS is not set')
 const POLL_OPTIONS = { timeout: scaleTimeout(15_000), interval: 20 }
 
 const UPGRADE = 1
@@ -116,13 +114,13 @@ describe('a cluster with feature levels', () => {
   })
 
   it('lets the kafka-features tool describe and update the levels', {
-    ...REQUIRES_TOOLS,
+    ...REQUIRES_JAVA,
     timeout: scaleTimeout(60_000),
   }, () => {
     const runFeaturesTool = (...args: string[]) => {
       const { stdout, status } = spawnSync(
-        toolsPath,
-        ['org.apache.kafka.tools.FeatureCommand', '--bootstrap-server', bootstrap(), ...args],
+        'java',
+        [...JAVA_FLAGS, 'org.apache.kafka.tools.FeatureCommand', '--bootstrap-server', bootstrap(), ...args],
         { encoding: 'utf8' },
       )
       return { text: stdout, status }

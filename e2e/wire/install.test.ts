@@ -118,7 +118,7 @@ it(`installs from a git URL on Node ${OLDEST_NODE}`, {
   expect(await project.run(['node', '--version'])).toBe(`v${OLDEST_NODE}`)
   // A copy of the working tree, because a clone of the checkout would lack uncommitted changes.
   const repository = path.join(project.parentFolder, 'repository')
-  const ignoredNames = ['.git', 'node_modules', 'dist', 'out', 'test-results']
+  const ignoredNames = ['.git', '.loupe', 'node_modules', 'dist', 'out', 'test-results']
   for (const name of fs.readdirSync(repositoryRoot).filter((name) => !ignoredNames.includes(name)))
     fs.cpSync(path.join(repositoryRoot, name), path.join(repository, name), { recursive: true })
   const git = [

@@ -1,0 +1,34 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { expect, it } from 'vitest'
+import { packFiles, runQueue, sortLongestFirst } from './test-queue.ts'
+import { EMPTY_REPORT } from './test-reports.ts'
+
+it('packs each file once, and gives a long file a batch of its own', () => {
+  const seconds: Record<string, number> = { a: 4, b: 30, c: 5, d: 3, e: 1 }
+  expect(packFiles(Object.keys(seconds), (file) => seconds[file] ?? 0, 10)).toEqual([
+    { files: ['a', 'c', 'e'], expectedSeconds: 10 },
+    { files: ['b'], expectedSeconds: 30 },
+    { files: ['d'], expectedSeconds: 3 },
+  ])
+})
+
+it('starts the longest job first, fills each slot with one job at a time, and goes on after a failure', async () => {
+  const started: number[] = []
+  const busySlots = new Set<number>()
+  let mostBusyCount = 0
+  const jobs = [2, 9, 1, 5, 3].map((expectedSeconds) => ({
+    name: String(expectedSeconds),
+    expectedSeconds,
+    run: async (slot: number) => {
+      expect(busySlots).not.toContain(slot)
+      started.push(expectedSeconds)
+      mostBusyCount = Math.max(mostBusyCount, busySlots.add(slot).size)
+      for (let turn = 0; turn < expectedSeconds; turn += 1) await nextTurn()
+      busySlots.delete(slot)
+      return { ...EMPTY_REPORT, failures: [String(expectedSeconds)] }
+    },
+  }))
+  expect(await runQueue(sortLongestFirst(jobs), 2)).toHaveLength(5)
+  expect(started).toEqual([9, 5, 3, 2, 1])
+  expect(mostBusyCount).toBe(2)
+})

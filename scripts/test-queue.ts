@@ -1,0 +1,71 @@
+/**
+ * The one queue of a test run. Static checks and batches of test files are its jobs. A few run at a time, the longest
+ * first, so that no long job is left for the end while the other cores are idle.
+ *
+ * The expected times come from `test-times.json`, and not from the last run on this machine. So one commit always has
+ * the same batches in the same order.
+ */
+import os from 'node:os'
+import type { TestReport } from './test-reports.ts'
+import KEPT_SECONDS from './test-times.json' with { type: 'json' }
+
+/** Each slot has its own range of ports (`e2e/fixtures.ts`). More would reach the ports that the system hands out. */
+const MAX_SLOTS = 8
+
+/** More slots than cores, because a test with a cluster waits for about half of its time. */
+export const SLOT_COUNT = Math.min(MAX_SLOTS, os.availableParallelism() + 2)
+
+export interface Job {
+  readonly name: string
+  readonly expectedSeconds: number
+  /** No other running job has the same `slot`, a number from 0. */
+  readonly run: (slot: number) => Promise<TestReport>
+}
+
+export interface Batch {
+  readonly files: readonly string[]
+  readonly expectedSeconds: number
+}
+
+/** Returns the kept time of a test file or a job. Those that take under two seconds are not kept. */
+export function findKeptSeconds(name: string): number | undefined {
+  const secondsByName: Readonly<Record<string, number>> = KEPT_SECONDS
+  return secondsByName[name]
+}
+
+/**
+ * Packs the files into batches of at most `maxSeconds`; a longer file is a batch of its own. Neighbours stay together,
+ * because they import the same modules, and a batch loads each module once.
+ */
+export function packFiles(
+  files: readonly string[],
+  secondsOf: (file: string) => number,
+  maxSeconds: number,
+): Batch[] {
+  const batches: { files: string[]; expectedSeconds: number }[] = []
+  for (const file of files) {
+    const seconds = secondsOf(file)
+    const batch = batches.find(({ expectedSeconds }) => expectedSeconds + seconds <= maxSeconds)
+    if (batch === undefined) batches.push({ files: [file], expectedSeconds: seconds })
+    else {
+      batch.files.push(file)
+      batch.expectedSeconds += seconds
+    }
+  }
+  return batches
+}
+
+export function sortLongestFirst(jobs: readonly Job[]): Job[] {
+  return jobs.toSorted((a, b) => b.expectedSeconds - a.expectedSeconds)
+}
+
+/** Runs the jobs in their order. A failed job does not stop the others. */
+export async function runQueue(jobs: Iterable<Job>, slotCount = SLOT_COUNT): Promise<TestReport[]> {
+  const pendingJobs = Iterator.from(jobs)
+  const reports: TestReport[] = []
+  const fillSlot = async (slot: number) => {
+    for (const job of pendingJobs) reports.push(await job.run(slot))
+  }
+  await Promise.all(Array.from({ length: slotCount }, (_, slot) => fillSlot(slot)))
+  return reports
+}
