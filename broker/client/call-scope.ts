@@ -13,6 +13,8 @@ const MAX_TRANSFER_MS = 15 * 60_000
 export class CallScope {
   /** Aborts when the caller cancels the call or the client is closed. */
   readonly signal: AbortSignal
+  /** See `CallOptions`. */
+  readonly isSentOnce: boolean
   readonly #clock: Clock
   readonly #startMs: number
   readonly #timeoutMs: number
@@ -24,7 +26,9 @@ export class CallScope {
     readonly timeoutMs: number
     readonly signal: AbortSignal
     readonly linkPace?: LinkPace | null
+    readonly isSentOnce?: boolean | undefined
   }) {
+    this.isSentOnce = options.isSentOnce ?? false
     this.#clock = options.clock
     this.#timeoutMs = options.timeoutMs
     this.#startMs = options.clock.monotonicMs()

@@ -98,6 +98,7 @@ export class ClientCore {
       clock: this.runtime.clock,
       timeoutMs: options.timeoutMs ?? defaultTimeoutMs,
       linkPace: this.linkPace,
+      isSentOnce: options.isSentOnce,
       signal: options.signal === undefined ? closeSignal : AbortSignal.any([closeSignal, options.signal]),
     })
   }

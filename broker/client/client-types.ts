@@ -38,6 +38,11 @@ export interface LinkPace {
 export interface CallOptions {
   readonly signal?: AbortSignal
   readonly timeoutMs?: number
+  /**
+   * For a change of the admin client: true to stop at the first error after which the change may have been made, such
+   * as a lost response. Any other error is then a refusal, and not the reply to a second attempt.
+   */
+  readonly isSentOnce?: boolean
 }
 
 /**

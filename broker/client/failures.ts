@@ -92,6 +92,23 @@ export const MISSING_TOPIC_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'UNKNOWN_TOPIC_ID',
 ])
 
+/**
+ * Errors that do not say whether a change was made. A leader, a coordinator or a controller that loses its role returns
+ * them also for a change that it has written, and its successor can keep that change.
+ */
+export const INCONCLUSIVE_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
+  'NETWORK_EXCEPTION',
+  'REQUEST_TIMED_OUT',
+  'BROKER_NOT_AVAILABLE',
+  'UNKNOWN_SERVER_ERROR',
+  'NOT_CONTROLLER',
+  'NOT_COORDINATOR',
+  'COORDINATOR_NOT_AVAILABLE',
+  'NOT_LEADER_OR_FOLLOWER',
+  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+  'KAFKA_STORAGE_ERROR',
+])
+
 /** Returns the results of an admin call if none has an error. */
 export function throwFirstError<Result extends { readonly error: Error | null }>(
   results: readonly Result[],

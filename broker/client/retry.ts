@@ -3,7 +3,7 @@ import { type Clock, delay } from '../base/clock.ts'
 import type { Random } from '../base/random.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
-import { isKafkaError, MISSING_TOPIC_ERRORS, UnreachableError } from './failures.ts'
+import { INCONCLUSIVE_ERRORS, isKafkaError, MISSING_TOPIC_ERRORS, UnreachableError } from './failures.ts'
 
 /** Backoff before the first retry. */
 const FIRST_BACKOFF_MS = 50
@@ -31,6 +31,11 @@ export function maxAttemptsForError(error: unknown): number {
   return error instanceof KafkaError && error.isRetriable ? MAX_ATTEMPTS : 1
 }
 
+/** False if the call is sent once, and its change may have been made. */
+export function mayRepeat(scope: CallScope, error: unknown): boolean {
+  return !scope.isSentOnce || error instanceof UnreachableError || !isKafkaError(error, INCONCLUSIVE_ERRORS)
+}
+
 /**
  * Waits for the backoff and returns true. Returns false without waiting if the maximum number of attempts or the time
  * limit is reached.
@@ -41,6 +46,7 @@ export async function waitBeforeRetry(
   failure: { readonly error: unknown; readonly attempt: number; readonly attemptLimit?: number },
 ): Promise<boolean> {
   scope.signal.throwIfAborted()
+  if (!mayRepeat(scope, failure.error)) return false
   if (failure.attempt + 1 >= (failure.attemptLimit ?? maxAttemptsForError(failure.error))) return false
   const pauseMs = backoffMs(failure.attempt, runtime.random)
   if (pauseMs >= scope.remainingMs) return false

@@ -2,7 +2,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
 import type { ClientCore } from './client-core.ts'
 import { COORDINATOR_ERRORS, isKafkaError, STALE_METADATA_ERRORS } from './failures.ts'
-import { maxAttemptsForError, waitBeforeRetry } from './retry.ts'
+import { maxAttemptsForError, mayRepeat, waitBeforeRetry } from './retry.ts'
 
 /** How to route and send a list of items, such as partitions or group ids. */
 export interface ItemHandlers<Item, Value> {
@@ -39,7 +39,7 @@ export async function sendItems<Item, Value>(
     for (const [item, outcome] of outcomes) {
       outcomeByItem.set(item, outcome)
       if (outcome instanceof KafkaError && attempt + 1 < maxAttemptsForError(outcome)) {
-        failures.push({ item, error: outcome })
+        if (mayRepeat(scope, outcome)) failures.push({ item, error: outcome })
         handlers.onFailure(item, outcome)
       }
     }

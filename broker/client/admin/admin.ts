@@ -125,7 +125,11 @@ export interface Admin {
     topics: readonly TopicToCreate[],
     options?: CallOptions & { readonly validateOnly?: boolean },
   ): Promise<readonly CreatedTopic[]>
-  deleteTopics(names: readonly string[], options?: CallOptions): Promise<readonly NamedOutcome[]>
+  /** `topicIds` has ids by name. From Kafka 2.8, a topic of that name with another id is not deleted. */
+  deleteTopics(
+    names: readonly string[],
+    options?: CallOptions & { readonly topicIds?: ReadonlyMap<string, string> },
+  ): Promise<readonly NamedOutcome[]>
   /** Increases the partition count of a topic to `totalCount`. */
   createPartitions(name: string, totalCount: number, options?: CallOptions): Promise<void>
   /**

@@ -62,7 +62,8 @@ export function createAdmin(core: ClientCore): Admin {
         scope: core.scope(options),
         validateOnly: options?.validateOnly ?? false,
       }),
-    deleteTopics: (names, options) => deleteTopics(core, names, core.scope(options)),
+    deleteTopics: (names, options) =>
+      deleteTopics(core, names, { scope: core.scope(options), topicIds: options?.topicIds }),
     createPartitions: (name, totalCount, options) =>
       createPartitions(core, { name, totalCount }, core.scope(options)),
     deleteRecords: (topic, offsets, options) =>

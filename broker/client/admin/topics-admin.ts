@@ -60,12 +60,20 @@ export async function createTopics(
   }))
 }
 
-/** Deletes topics. Returns one result per topic, in the requested order. */
+/** Deletes topics, by id if it is given and the broker accepts ids. Returns one result per topic, in the requested order. */
 export async function deleteTopics(
   core: ClientCore,
   names: readonly string[],
-  scope: CallScope,
+  {
+    scope,
+    topicIds = new Map(),
+  }: { readonly scope: CallScope; readonly topicIds?: ReadonlyMap<string, string> | undefined },
 ): Promise<NamedOutcome[]> {
+  const nameById = new Map([...topicIds].map(([name, topicId]) => [topicId, name]))
+  const toRequested = ({ name }: { readonly name: string }) => {
+    const topicId = topicIds.get(name)
+    return topicId === undefined ? { name } : { name: null, topicId }
+  }
   const outcomes = await sendToController(
     core,
     scope,
@@ -75,7 +83,7 @@ export async function deleteTopics(
         deleteTopicsApi,
         (version) => ({
           ...(version >= FIRST_VERSION_WITH_TOPIC_IDS
-            ? { topics: items.map(({ name }) => ({ name })) }
+            ? { topics: items.map(toRequested) }
             : { topicNames: items.map(({ name }) => name) }),
           timeoutMs: brokerTimeoutMs(core, scope),
         }),
@@ -83,7 +91,7 @@ export async function deleteTopics(
       )
       return new Map(
         response.responses.map((topicResult) => [
-          topicResult.name ?? '',
+          topicResult.name ?? nameById.get(topicResult.topicId) ?? '',
           errorFromCode(topicResult.errorCode, topicResult.errorMessage, 'Delete'),
         ]),
       )

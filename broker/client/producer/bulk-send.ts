@@ -22,8 +22,10 @@ export class BatchSendError extends KafkaError {
   readonly errorByIndex: ReadonlyMap<number, Error>
   /** The partition and the offset of a failed record are -1. */
   readonly sent: SentBatch
+  /** True if a failed record got no answer at one attempt, so that the broker may have written it. */
+  readonly mayBeWritten: boolean
 
-  constructor(sent: SentBatch, errorByIndex: ReadonlyMap<number, Error>) {
+  constructor(sent: SentBatch, errorByIndex: ReadonlyMap<number, Error>, mayBeWritten = false) {
     const [cause] = errorByIndex.values()
     super(
       cause instanceof KafkaError ? cause.errorName : 'UNKNOWN_SERVER_ERROR',
@@ -32,6 +34,7 @@ export class BatchSendError extends KafkaError {
     )
     this.errorByIndex = errorByIndex
     this.sent = sent
+    this.mayBeWritten = mayBeWritten
   }
 }
 
@@ -49,6 +52,8 @@ export class BulkSend {
     readonly isSettled: () => boolean
     readonly complete: (outcome: SentBatch | Error) => void
   } | null = null
+  /** See `BatchSendError`. */
+  mayBeWritten = false
   readonly #partitions: number[] = []
   readonly #offsets: number[]
   readonly #errorByIndex = new Map<number, Error>()
@@ -127,7 +132,9 @@ export class BulkSend {
     this.#unfinishedCount -= count
     if (this.#unfinishedCount > 0) return
     const sent = { topic: this.topic, partitions: this.#partitions, offsets: this.#offsets }
-    this.call?.complete(this.#errorByIndex.size === 0 ? sent : new BatchSendError(sent, this.#errorByIndex))
+    this.call?.complete(
+      this.#errorByIndex.size === 0 ? sent : new BatchSendError(sent, this.#errorByIndex, this.mayBeWritten),
+    )
   }
 }
 
@@ -165,6 +172,10 @@ class BulkRecord implements PendingRecord, RecordInput {
 
   isSettled(): boolean {
     return this.#bulk.call?.isSettled() ?? false
+  }
+
+  noteUnknownOutcome(): void {
+    this.#bulk.mayBeWritten = true
   }
 
   complete(outcome: SentRecord | Error): void {

@@ -20,6 +20,8 @@ export interface PendingRecord {
   /** Returns true if the promise of the record's call is settled, for example because the call was cancelled. */
   readonly isSettled: () => boolean
   readonly onWriteStateChange: ((mayBeWritten: boolean) => void) | null
+  /** Called before `complete` if the record fails, although the broker may have written it. */
+  readonly noteUnknownOutcome?: () => void
   /** Reports the result of the record. It has no effect if the call is settled. */
   readonly complete: (outcome: SentRecord | Error) => void
 }
@@ -182,6 +184,7 @@ export class ProducerBatch {
    */
   fail(error: Error, errorByIndex?: ReadonlyMap<number, Error>): void {
     this.#unpack()
+    if (this.isOutcomeUnknown) for (const record of this.#records) record.noteUnknownOutcome?.()
     for (const [index, record] of this.#records.entries()) record.complete(errorByIndex?.get(index) ?? error)
   }
 
