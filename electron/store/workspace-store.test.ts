@@ -51,6 +51,15 @@ describe('the workspace store', () => {
     expect(fs.readdirSync(path.join(directory, 'workspace'))).toHaveLength(MAX_VALUES)
   })
 
+  it('does not take a folder that it cannot read for an empty one, and reads it when it can', async () => {
+    const store = new WorkspaceStore(directory, silentLogger)
+    fs.writeFileSync(path.join(directory, 'workspace'), 'a file in place of the folder')
+    await expect(store.read('width')).rejects.toThrow('cannot read its saved tabs')
+    fs.rmSync(path.join(directory, 'workspace'))
+    await (await openStore()).write({ width: '300' })
+    expect(await store.read('width')).toBe('300')
+  })
+
   it('rejects writes if the folder is not writable, and accepts writes when it is writable again', async () => {
     const store = await openStore()
     fs.writeFileSync(path.join(directory, 'workspace'), 'a file in place of the folder')

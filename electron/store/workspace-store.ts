@@ -2,12 +2,15 @@
  * Stores UI state on disk, with one file per value. This way, a small change writes a small file, and a damaged file
  * affects only one value. Writes are asynchronous, run in order, and replace files atomically.
  */
+
 import { createHash } from 'node:crypto'
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { z } from 'zod'
 import { describeError, type Logger } from '#broker/base/logger'
+import { fieldsOf } from '#broker/base/objects'
 import { MIB } from '#broker/base/units'
+import { AppError } from '#contract/errors'
 import { setAside } from './set-aside.ts'
 
 /**
@@ -53,9 +56,12 @@ export class WorkspaceStore {
     return this.#version
   }
 
-  /** Reads the files on the first call only. Damaged files are set aside. */
+  /** Reads the files on the first call only. Damaged files are set aside. Rejects while the folder cannot be read. */
   load(): Promise<void> {
-    this.#loadPromise ??= this.#load()
+    this.#loadPromise ??= this.#load().catch((error: unknown) => {
+      this.#loadPromise = null
+      throw error
+    })
     return this.#loadPromise
   }
 
@@ -137,7 +143,11 @@ export class WorkspaceStore {
   }
 
   async #load(): Promise<void> {
-    const fileNames = await fs.readdir(this.#directory).catch(() => []) // The folder may not exist yet.
+    const fileNames = await fs.readdir(this.#directory).catch((cause: unknown) => {
+      if (fieldsOf(cause)['code'] === 'ENOENT') return []
+      const message = `Loupe cannot read its saved tabs, filters and formats. ${describeError(cause)}`
+      throw new AppError('unsupported', message, { cause })
+    })
     const jsonFileNames = fileNames.filter((name) => name.endsWith('.json'))
     const storedFiles: { readonly name: string; readonly value: string; readonly writtenAtMs: number }[] = []
     for (let start = 0; start < jsonFileNames.length; start += MAX_PARALLEL_READS) {
