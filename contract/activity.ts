@@ -21,6 +21,11 @@ export const ActivityEntry = z.object({
   after: z.string().nullable(),
   /** Null when the change succeeded. */
   error: z.string().nullable(),
+  /**
+   * Set if the outcome is unknown; `error` then says why. Loupe decides an `open` doubt when the cluster answers again.
+   * No reading can decide a `lasting` one.
+   */
+  doubt: z.enum(['open', 'lasting']).optional(),
   /** The equivalent Kafka CLI command. */
   command: z.string().nullable(),
   /** The change that restores the previous value; null when this entry cannot be undone. */
@@ -53,7 +58,7 @@ export const activity = {
       entries: z.array(ActivityEntry),
       /** Total number of entries that match. */
       matchCount: z.number().int(),
-      /** Number of failed changes and jobs that match the filter, ignoring the filter's `show` field. */
+      /** Number of changes and jobs that failed or whose outcome is unknown, and that match the filter, ignoring the filter's `show` field. */
       failedCount: z.number().int(),
     }),
     errors: ['unsupported'],
@@ -64,7 +69,7 @@ export const activity = {
 export function listEntriesInEffect(entries: readonly ActivityEntry[]): ActivityEntry[] {
   const undoIds = new Set(entries.map(({ undoneBy }) => undoneBy?.id))
   return entries.filter(
-    ({ id, undoneBy, error, undo }) =>
-      undoneBy === null && !undoIds.has(id) && (error === null || undo !== null),
+    ({ id, undoneBy, error, undo, doubt }) =>
+      undoneBy === null && !undoIds.has(id) && (error === null || undo !== null || doubt !== undefined),
   )
 }

@@ -13,7 +13,7 @@ import { formatQuotaEntity, QuotaEntity, QuotaName } from './quotas.ts'
 import { RoleDefinition, RoleName } from './roles.ts'
 import { CompatibilityLevel, RegistryMode, SchemaText, SubjectName } from './schemas.ts'
 import { ScramMechanism, UserName } from './users.ts'
-import { Confirmation, ConnectionId, GroupId, Int64, PartitionIndex, TopicName } from './values.ts'
+import { Confirmation, ConnectionId, GroupId, Identity, Int64, PartitionIndex, TopicName } from './values.ts'
 
 /** Maximum number of changes in a plan, and in one call. */
 export const MAX_CHANGES = 500
@@ -22,6 +22,8 @@ export const MAX_CHANGES = 500
 export const MAX_RESTORED_VERSIONS = 1_000
 
 const Change = z.object({
+  /** The change is refused if one of these objects has been replaced. The user cannot override that. */
+  boundTo: Identity.optional(),
   /** Only in an undo: the properties of the object as the undone change left them. Other values are a conflict. */
   leftAs: z.record(z.string(), z.string()).optional(),
 })
@@ -92,10 +94,11 @@ export const ClusterChange = z.discriminatedUnion('type', [
       .min(1)
       .max(MAX_RESET_PARTITIONS),
     /**
-     * Names a reset that the user has just planned, for example `Earliest`. Its offsets are kept within the log, and an
-     * unexpected commit fails only its partition.
+     * Names a reset that the user has just planned, for example `Earliest`. Its offsets are kept within the log.
      */
     reason: z.string().max(1_000).optional(),
+    /** Only in an undo: the part of the group that it may not restore. */
+    caveat: z.string().max(1_000).optional(),
   }),
   /** Adds a version to a subject of the schema registry. Creates the subject if it does not exist. */
   Change.extend({ type: z.literal('registerSchema'), subject: SubjectName, schema: SchemaText }),
@@ -232,6 +235,10 @@ export const ChangePreview = z.object({
   use: z.string().optional(),
   /** Equals `problem` if the only obstacle is that the object of an undo has changed since. The user can override it. */
   conflict: z.string().optional(),
+  /** What the change may leave out. `consequence` repeats it. */
+  caveat: z.string().optional(),
+  /** The objects that the preview describes. */
+  identity: Identity.optional(),
   command: z.string(),
   /** Reason why the change cannot be applied, or null. */
   problem: z.string().nullable(),
@@ -241,9 +248,15 @@ export type ChangePreview = z.infer<typeof ChangePreview>
 /** The result of one change. */
 export const ChangeResult = z.object({
   target: z.string(),
-  state: z.enum(['done', 'failed', 'skipped']),
-  /** The reason why the change failed or was skipped; null when it succeeded. */
+  /**
+   * `failed` needs a refusal, or a reading of the cluster that shows no change or only a part of it. `unknown` means
+   * that there was neither an answer nor such a reading.
+   */
+  state: z.enum(['done', 'failed', 'skipped', 'unknown']),
+  /** The reason for any state but `done`. */
   error: z.string().nullable(),
+  /** True if nothing was sent, because the cluster is no longer as the preview has shown it. */
+  isOutdated: z.boolean().optional(),
   /** The change that restores the previous value; null when Kafka cannot undo this change. */
   undo: ClusterChange.nullable(),
   /** The result for each partition of a reset, also if some of them have failed. */
@@ -295,6 +308,8 @@ export const changes = {
              * fails. Undefined skips this check.
              */
             expectedBefore: z.string().nullable().optional(),
+            /** The `identity` of the preview. If one of its objects has been replaced, the change fails. */
+            expectedIdentity: Identity.optional(),
             /** The `destroysData` of the preview. If it is false, a change that would destroy data fails. */
             expectedDataLoss: z.boolean().optional(),
             /** The `conflict` that the user has seen and overrides. */
@@ -316,6 +331,13 @@ export const changes = {
     }),
     output: z.array(ChangeResult),
     errors: ['not-connected', 'read-only', 'confirmation-required'],
+  }),
+  settle: mutation({
+    doc: 'Reads the cluster to decide the entries of the activity log whose outcome is unknown. The app does this by itself.',
+    effect: 'local-setting',
+    input: z.object({ connectionId: ConnectionId }),
+    output: z.object({}),
+    errors: [],
   }),
 } as const
 

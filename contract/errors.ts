@@ -28,6 +28,8 @@ export const AppErrorCode = z.enum([
   /** The feature is not available in this environment. For example, native dialogs are not available in a browser. */
   'unsupported',
   'cancelled',
+  /** A change was sent, and Loupe could not find out whether it was applied. Any mutation of a cluster can have it. */
+  'outcome-unknown',
   /** The connection between the UI and the back end is closed. */
   'disconnected',
   'internal',

@@ -183,7 +183,14 @@ export const groups = {
   delete: mutation({
     doc: 'Deletes a group and its committed offsets, or a share group and its state. Kafka rejects the deletion while the group has members.',
     effect: 'destroys-data',
-    input: z.object({ ...GroupIdentityFields, confirmation: Confirmation }),
+    input: z.object({
+      ...GroupIdentityFields,
+      /** The offsets that the user has seen. If the group has others, nothing is deleted. */
+      expectedOffsets: z
+        .array(z.object({ topic: z.string(), partition: PartitionIndex, committedOffset: Int64.nullable() }))
+        .optional(),
+      confirmation: Confirmation,
+    }),
     label: ({ groupId }) => ({ action: 'delete the group', objectName: groupId }),
     output: z.object({}),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],

@@ -4,7 +4,16 @@ import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 import { Gaps } from './gaps.ts'
 import { RecordFilter, RecordPreview } from './messages.ts'
-import { Confirmation, ConnectionId, GroupId, Int64, Offset, PartitionIndex, TimestampMs } from './values.ts'
+import {
+  Confirmation,
+  ConnectionId,
+  GroupId,
+  Identity,
+  Int64,
+  Offset,
+  PartitionIndex,
+  TimestampMs,
+} from './values.ts'
 
 /** Maximum number of partitions in one plan. */
 export const MAX_RESET_PARTITIONS = 10_000
@@ -163,6 +172,8 @@ export const offsets = {
       members: z.array(z.object({ clientId: z.string(), host: z.string() })),
       /** Kafka omits the offsets of topics that the login may not describe, so the reset leaves them as they are. */
       gaps: Gaps,
+      /** The cluster and the topics, for the `boundTo` of the reset. */
+      identity: Identity.optional(),
     }),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],
   }),
@@ -237,8 +248,12 @@ export const offsets = {
   snapshots: query({
     doc: 'Saved offsets of a group, newest first.',
     input: z.object(GroupIdentityFields),
-    output: z.array(OffsetSnapshot),
-    errors: ['unsupported'],
+    output: z.object({
+      snapshots: z.array(OffsetSnapshot),
+      /** Why the list has only the snapshots that are in memory, or null. */
+      problem: z.string().nullable(),
+    }),
+    errors: [],
   }),
   saveSnapshot: mutation({
     doc: 'Saves the current offsets of a group. Does not change the cluster.',

@@ -210,6 +210,8 @@ export const topics = {
     effect: 'destroys-data',
     input: z.object({
       ...TopicIdentityFields,
+      /** The id of the topic that the user has seen. If the topic has another id, nothing is deleted. */
+      topicId: z.string().nullable().optional(),
       partitions: z
         .array(z.object({ partition: PartitionIndex, beforeOffset: Offset }))
         .min(1)

@@ -97,3 +97,10 @@ export const MAX_VALUE_BYTES = 32 * 1024 * 1024
 
 /** The names of a schema's write rules, such as an ENCRYPT rule, without which the user wants to write. */
 export const IgnoredRules = z.array(z.string().max(256)).max(100).optional()
+
+/**
+ * The ids of the objects that a plan or an undo has seen, by object: `cluster`, `topic orders`. They tell an object from
+ * a later one with the same name.
+ */
+export const Identity = z.record(z.string(), z.string())
+export type Identity = z.infer<typeof Identity>

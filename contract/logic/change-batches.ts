@@ -32,6 +32,7 @@ export function toReviewedChange(change: ClusterChange, preview: ChangePreview |
   return {
     change,
     expectedBefore: preview?.before,
+    expectedIdentity: preview?.identity,
     expectedDataLoss: preview?.destroysData,
     overriddenConflict: preview?.conflict,
   }

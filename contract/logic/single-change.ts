@@ -2,7 +2,7 @@
 import type { ChangeResult, ClusterChange } from '../changes.ts'
 import { AppError } from '../errors.ts'
 import type { OffsetsResult } from '../offsets.ts'
-import type { ConnectionId } from '../values.ts'
+import type { ConnectionId, Identity } from '../values.ts'
 
 type OffsetsChange = Extract<ClusterChange, { type: 'groupOffsets' }>
 
@@ -12,23 +12,33 @@ export interface OffsetReset {
   readonly groupId: string
   readonly offsets: readonly Omit<OffsetsChange['offsets'][number], 'metadata'>[]
   readonly reason: string
+  /** The `identity` of the plan. */
+  readonly identity?: Identity | undefined
   readonly confirmation?: string | undefined
 }
 
 /** Returns the input of `changes.apply` for a reset. */
-export function toResetInput({ connectionId, groupId, offsets, reason, confirmation }: OffsetReset) {
+export function toResetInput({
+  connectionId,
+  groupId,
+  offsets,
+  reason,
+  identity,
+  confirmation,
+}: OffsetReset) {
   const change: OffsetsChange = {
     type: 'groupOffsets',
     groupId,
     offsets: offsets.map((row) => ({ ...row, metadata: '' })),
     reason,
+    ...(identity && { boundTo: identity }),
   }
   return { connectionId, changes: [{ change }], confirmation }
 }
 
 /** Returns the result for each partition of a reset. @throws AppError with code `broker-error` if nothing was reset. */
 export function requireResetResult([result]: readonly ChangeResult[]): OffsetsResult {
-  if (result?.offsets === undefined) throw toError(result)
+  if (result?.offsets === undefined || result.state === 'unknown') throw toError(result)
   return result.offsets
 }
 
@@ -38,5 +48,6 @@ export function requireDone([result]: readonly ChangeResult[]): void {
 }
 
 function toError(result: ChangeResult | undefined): AppError {
-  return new AppError('broker-error', result?.error ?? 'The change has no result.')
+  const code = result?.state === 'unknown' ? 'outcome-unknown' : 'broker-error'
+  return new AppError(code, result?.error ?? 'The change has no result.')
 }

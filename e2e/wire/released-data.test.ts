@@ -178,7 +178,8 @@ describe('the app data of release 4e2c4201', REQUIRES_RELEASES, () => {
       expect.objectContaining({ action: expect.stringMatching(/reset/i), objectName: 'invoicing' }),
     )
     expect(
-      await offsets.snapshots({ connectionId, groupId: GroupId.parse('invoicing') }, CALL_CONTEXT),
+      (await offsets.snapshots({ connectionId, groupId: GroupId.parse('invoicing') }, CALL_CONTEXT))
+        .snapshots,
     ).toMatchObject([{ partitionCount: 1 }])
   })
 })

@@ -3,6 +3,7 @@
 import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange } from '#contract/logic/change-batches'
+import { summarizeProblems } from '#contract/logic/change-results'
 import type { ChangeCall } from './call.ts'
 import { formatTable, printRows, type Row } from './output.ts'
 import { EXIT_CODES } from './terminal.ts'
@@ -75,22 +76,10 @@ export async function applyChanges(
   const advice = isUndo && !isForced && conflicts.length > 0 ? ' To undo it anyway, pass --force.' : ''
   if (problems.length > 0)
     throw new AppError('invalid-input', `${[...new Set(problems)].join(' ')} Nothing was changed.${advice}`)
-  const rows = previews.map(({ action, objectName, property, before, after }) => ({
-    action,
-    object: objectName,
-    property,
-    before,
-    after,
-  }))
+  const { rows, notes } = toPlan(previews)
   const confirmation = await confirmPlan(call, {
     rows,
-    notes: [
-      ...conflicts,
-      ...previews
-        .map(({ consequence, isPermanent }) => `${consequence}${isPermanent ? ' There is no undo.' : ''}`)
-        .filter(Boolean),
-      ...listClusterWideNotes(previews),
-    ],
+    notes: [...conflicts, ...notes],
     objectName: getConfirmationText(changes, call.connection.name),
   })
   if (confirmation === null) return 0
@@ -104,10 +93,43 @@ export async function applyChanges(
     error: results[index]?.error ?? null,
   }))
   await printRows(call, ['action', 'object', 'property', 'after', 'result', 'error'], resultRows)
-  const failures = results.filter(({ state }) => state !== 'done')
-  if (failures.length === 0) return 0
-  terminal.note(`${failures.length} of ${results.length} changes were not applied. ${failures[0]?.error}`)
+  for (const [index, { caveat }] of previews.entries())
+    if (caveat !== undefined && results[index]?.state === 'done') terminal.note(caveat)
+  const summary = summarizeProblems(results)
+  if (summary === null) return 0
+  terminal.note(`${summary} ${results.find(({ state }) => state !== 'done')?.error}`)
+  await showNewPlan(
+    call,
+    changes.filter((_, index) => results[index]?.isOutdated),
+  )
   return EXIT_CODES.failed
+}
+
+/** Shows what the changes would do now, because their objects have changed since the user saw the plan. */
+async function showNewPlan(call: ChangeCall, changes: ClusterChange[]): Promise<void> {
+  const { client, connectionId, terminal } = call
+  if (changes.length === 0) return
+  const { rows, notes } = toPlan(await client.changes.preview({ connectionId, changes }, call.options))
+  terminal.printToStderr(`The plan is now:\n${formatTable(Object.keys(rows[0] ?? {}), rows)}`)
+  for (const note of new Set(notes)) terminal.note(note)
+}
+
+function toPlan(previews: readonly ChangePreview[]) {
+  return {
+    rows: previews.map(({ action, objectName, property, before, after }) => ({
+      action,
+      object: objectName,
+      property,
+      before,
+      after,
+    })),
+    notes: [
+      ...previews
+        .map(({ consequence, isPermanent }) => `${consequence}${isPermanent ? ' There is no undo.' : ''}`)
+        .filter(Boolean),
+      ...listClusterWideNotes(previews),
+    ],
+  }
 }
 
 /** Repeats each cluster-wide change below the table, with what it affects. */

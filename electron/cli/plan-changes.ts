@@ -93,6 +93,7 @@ export async function planReset({ client, connectionId, options }: ClusterContex
   const isNew =
     plan.members.length === 0 && plan.partitions.every(({ committedOffset }) => committedOffset === null)
   return {
+    identity: plan.identity,
     notes: [
       ...(isNew
         ? [await describeNewGroup({ client, connectionId, options }, groupId)]

@@ -132,7 +132,11 @@ export function createFurtherServices(
       sources,
     },
   )
+  const lifetime = new AbortController()
+  context.resources.defer(() => lifetime.abort())
   const changes = createChangesService(connections, {
+    log: activity,
+    lifetime: context.isCommand === true ? undefined : lifetime.signal,
     plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
     runners: { balancer, ksql: createKsqlRequests(ksqlServers), offsets },
     readOwners: (id, signal) => owners.read(id, signal),
@@ -161,7 +165,7 @@ export function createFurtherServices(
       connections.recordActivity,
     ),
     experiments: createExperimentsService({ dataDirectory: platform.dataDirectory, jobs, clock, logger }),
-    brokers: createBrokersService(connections, watches),
+    brokers: createBrokersService(connections, watches, clock),
     balancer,
     copy: copies.service,
     offsets,

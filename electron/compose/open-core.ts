@@ -215,6 +215,7 @@ function createConnections(
       return isMasking || (isAssistant && masksForAssistants) ? maskingRules : undefined
     },
     recordActivity: (entry) => activity.record(entry),
+    recordAhead: (entries) => activity.recordAhead(entries),
   })
   resources.defer(() => connections.dispose())
   clusters.onChange((id) => connections.handleLocalClusterChange(id))

@@ -49,7 +49,7 @@ beforeAll(async () => {
     .client(connectionId)
     .admin.alterGroupOffsets('readers', [{ topic: 'orders', partition: 0, offset: 0 }])
   await cluster.supervisor.act(KILLED_BROKER_ID, 'kill')
-  const brokers = createBrokersService(connections, createClusterWatches(connections))
+  const brokers = createBrokersService(connections, createClusterWatches(connections), clock)
   await vi.waitFor(async () => {
     const summary = await brokers.summary({ connectionId }, context())
     expect(summary.brokers.some(({ isFenced }) => isFenced)).toBe(true)
@@ -77,10 +77,11 @@ describe('a cluster with a broker that is down', () => {
   })
 
   it('counts all replicas on the killed broker as out of sync', async () => {
-    const { brokers } = await createBrokersService(connections, createClusterWatches(connections)).summary(
-      { connectionId },
-      context(),
-    )
+    const { brokers } = await createBrokersService(
+      connections,
+      createClusterWatches(connections),
+      clock,
+    ).summary({ connectionId }, context())
     const killedBroker = brokers.find(({ id }) => id === KILLED_BROKER_ID)
     expect(killedBroker?.partitionCount).toBeGreaterThan(0)
     expect(killedBroker?.outOfSyncCount).toBe(killedBroker?.partitionCount)

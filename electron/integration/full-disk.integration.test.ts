@@ -45,7 +45,7 @@ describe('a full disk', disk.requirement, () => {
     const group = { connectionId: CONNECTION_ID, groupId: 'billing' }
     const offsets = [{ topic: 'orders', partition: 0, offset: 4, metadata: 'm' }]
     const { id } = await snapshotStore.save(group, { reason: 'Before: Earliest', offsets })
-    expect(await snapshotStore.loadOffsets(group, id)).toEqual(offsets)
+    expect((await snapshotStore.load(group, id)).offsets).toEqual(offsets)
     fs.rmSync(fillerFile)
     await expect.poll(() => addSample(MAX_SAMPLES + 1).then(() => 'stored', String)).toBe('stored')
     expect(store.storageProblem).toBeNull()

@@ -164,23 +164,6 @@ describe('a change that is only partly applied', () => {
     ])
     expect(await readCommittedOffsets()).toMatchObject({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: '4 m1' })
   })
-
-  it('does not change an offset that another client committed after the plan was made', async () => {
-    const partitions = await planReset({ type: 'earliest' })
-    await fixture.client.admin.alterGroupOffsets(groupId, [{ topic, partition: 1, offset: 9 }])
-    const result = await apply(partitions)
-    expect(result.partitions).toMatchObject([
-      { partition: 0, committedOffset: 0, error: null },
-      {
-        partition: 1,
-        previousOffset: 9,
-        committedOffset: 9,
-        error: 'Not changed: the committed offset changed to 9 after the plan was made.',
-      },
-    ])
-    await undo(result)
-    expect(await readCommittedOffsets()).toEqual({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: 9 })
-  })
 })
 
 describe('two app windows that reset the same group', () => {
@@ -203,6 +186,13 @@ describe('two app windows that reset the same group', () => {
 })
 
 describe('an outdated reset plan', () => {
+  it('changes no partition if another client has committed an offset', async () => {
+    const partitions = await planReset({ type: 'earliest' })
+    await fixture.client.admin.alterGroupOffsets(groupId, [{ topic, partition: 1, offset: 9 }])
+    await expect(apply(partitions)).rejects.toThrow(`The committed offset of ${topic}-1 changed to 9`)
+    expect(await readCommittedOffsets()).toEqual({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: 9 })
+  })
+
   it('is refused if a consumer has joined', async () => {
     const partitions = await planReset({ type: 'earliest' })
     const consumer = fixture.client.consumer({ groupId, autoOffsetReset: 'earliest' })
@@ -345,7 +335,7 @@ it('saves a snapshot before a change that has no reason, such as that of an assi
     { state: 'done' },
   ])
   expect(await readCommittedOffsets()).toMatchObject({ [`${topic}-0`]: '3 m' })
-  expect(await service.snapshots({ connectionId, groupId }, callContext())).toMatchObject([
+  expect((await service.snapshots({ connectionId, groupId }, callContext())).snapshots).toMatchObject([
     { reason: 'Before: Set offsets' },
   ])
 })

@@ -58,7 +58,9 @@ it('reports what was changed when the coordinator is killed, and undo restores t
   const applyPromise = fixture.reset({ ...group, offsets, reason: 'Earliest' }, callContext()).catch(String)
   // The snapshot is saved immediately before the offsets are written, so kill the coordinator as soon as the snapshot
   // exists.
-  await expect.poll(() => service.snapshots(group, callContext()), { interval: 1 }).toHaveLength(1)
+  await expect
+    .poll(async () => (await service.snapshots(group, callContext())).snapshots, { interval: 1 })
+    .toHaveLength(1)
   await cluster.supervisor.act(groupDescription?.coordinatorId ?? 0, 'kill')
   const resultOrError = await applyPromise
   const offsetsAfter = await waitForCommittedOffsets()
@@ -69,7 +71,7 @@ it('reports what was changed when the coordinator is killed, and undo restores t
     expect(resultOrError.partitions.map(({ error }) => error)).toEqual(topicPartitions.map(() => null))
     expect(Object.values(offsetsAfter)).toEqual(topicPartitions.map(() => 0))
   }
-  const [snapshot] = await service.snapshots(group, callContext())
+  const [snapshot] = (await service.snapshots(group, callContext())).snapshots
   await service.restore({ ...group, snapshotId: snapshot?.id ?? '' }, callContext())
   expect(await waitForCommittedOffsets()).toEqual(offsetsBefore)
 })

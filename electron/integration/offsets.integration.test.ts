@@ -219,7 +219,10 @@ describe('snapshots', () => {
       clock: systemRuntime.clock,
       logger: silentLogger,
     })
-    expect(await snapshotStore.list({ connectionId, groupId: 'kept' })).toEqual([savedSnapshot])
+    expect(await snapshotStore.list({ connectionId, groupId: 'kept' })).toEqual({
+      snapshots: [savedSnapshot],
+      problem: null,
+    })
     const { partitions } = await planReset('kept', { type: 'snapshot', snapshotId: savedSnapshot.id })
     expect(partitions.map(({ newOffset }) => newOffset)).toEqual([4, 4])
   })

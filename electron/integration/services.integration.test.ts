@@ -349,7 +349,7 @@ describe('write protection', () => {
 
 describe('clusters', () => {
   it('have a summary with every broker', async () => {
-    const summary = await createBrokersService(connections, createClusterWatches(connections)).summary(
+    const summary = await createBrokersService(connections, createClusterWatches(connections), clock).summary(
       { connectionId },
       context(),
     )

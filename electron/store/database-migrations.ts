@@ -46,4 +46,12 @@ const VERSION_2 = `
 
 const VERSION_3 = 'ALTER TABLE local_events ADD COLUMN IF NOT EXISTS connection VARCHAR;'
 
-export const DATABASE_MIGRATIONS: readonly string[] = [VERSION_1, VERSION_2, VERSION_3]
+/** `doubt` is a `StoredDoubt`. `sender` names the process that waits for the answer. `bound_to` is an `Identity`. */
+const VERSION_4 = `
+  ALTER TABLE activity ADD COLUMN IF NOT EXISTS key VARCHAR;
+  ALTER TABLE activity ADD COLUMN IF NOT EXISTS doubt VARCHAR;
+  ALTER TABLE activity ADD COLUMN IF NOT EXISTS sender VARCHAR;
+  ALTER TABLE activity ADD COLUMN IF NOT EXISTS bound_to VARCHAR;
+  ALTER TABLE offset_snapshots ADD COLUMN IF NOT EXISTS bound_to VARCHAR;`
+
+export const DATABASE_MIGRATIONS: readonly string[] = [VERSION_1, VERSION_2, VERSION_3, VERSION_4]

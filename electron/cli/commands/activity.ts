@@ -66,6 +66,8 @@ export const undo = changeCommand({
     const changes = selected.flatMap((entry) => {
       const name = `Entry ${entry.id} (${entry.action} ${entry.objectName})`
       if (entry.undoneBy !== null) throw new AppError('invalid-input', `${name} is already undone.`)
+      if (entry.doubt === 'open')
+        throw new AppError('outcome-unknown', `${name} cannot be undone yet. ${entry.error}`)
       if (entry.undo === null) call.terminal.note(`${name} cannot be undone.`)
       return entry.undo ?? []
     })
@@ -76,7 +78,15 @@ export const undo = changeCommand({
   },
 })
 
-async function readEntries({ client, connectionId, options }: ClusterContext, search: string) {
+/** Decides unknown outcomes first, because a command has no background work that would. */
+async function readEntries(context: ClusterContext, search: string) {
+  const entries = await readLog(context, search)
+  if (entries.every(({ doubt }) => doubt !== 'open')) return entries
+  await context.client.changes.settle({ connectionId: context.connectionId }, context.options)
+  return readLog(context, search)
+}
+
+async function readLog({ client, connectionId, options }: ClusterContext, search: string) {
   for await (const { entries } of client.activity.watch(
     { connectionId, search, show: 'all', sinceMs: null },
     options,

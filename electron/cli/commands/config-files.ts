@@ -6,6 +6,7 @@ import { MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { getConfirmationText } from '#contract/changes'
 import { type ConfigPlan, ObjectKind, type ObjectScope, parseScope } from '#contract/config-files'
 import { AppError } from '#contract/errors'
+import { summarizeProblems } from '#contract/logic/change-results'
 import { UsageError } from '../../flags/options.ts'
 import { listConfigFiles } from '../../services/config-files/disk-files.ts'
 import { applySteps, type Step } from '../apply-steps.ts'
@@ -150,13 +151,14 @@ export async function confirmAndApply(
     error: results[index]?.error ?? null,
   }))
   await printRows(call, ['action', 'object', 'property', 'source', 'result', 'error'], rows)
-  const failedCount = rows.filter(({ result }) => result !== 'done').length
-  if (failedCount === 0) return 0
-  const doneCount = rows.length - failedCount
-  const canUndo = doneCount > 0 && results.length <= MAX_ACTIVITY_ENTRIES
+  const summary = summarizeProblems(rows.map(({ result }) => ({ state: result })))
+  if (summary === null) return 0
+  const doneCount = rows.filter(({ result }) => result === 'done').length
+  const canUndo =
+    doneCount > 0 &&
+    results.length <= MAX_ACTIVITY_ENTRIES &&
+    results.every(({ state }) => state !== 'unknown')
   const undoAdvice = canUndo ? `, or go back with loupe undo --last ${doneCount} on the same connection` : ''
-  terminal.note(
-    `${failedCount} of ${rows.length} changes were not applied. Apply again to continue${undoAdvice}.`,
-  )
+  terminal.note(`${summary} Apply again to continue${undoAdvice}.`)
   return EXIT_CODES.failed
 }

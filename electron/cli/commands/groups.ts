@@ -90,7 +90,7 @@ const reset = changeCommand({
       throw new UsageError('Pass either --to or --shift-by, or --from-file.')
     const strategy =
       file === undefined ? parseStrategy(flags.to, flags['shift-by']) : await readStrategy(file, terminal)
-    const { rows, offsets, memberCount, notes } = await planReset(call, {
+    const { rows, offsets, memberCount, notes, identity } = await planReset(call, {
       groupId,
       strategy,
       topics: flags.topic,
@@ -110,7 +110,7 @@ const reset = changeCommand({
         : `To ${flags.to ?? 'the offsets of a file'}`
     const { partitions } = await terminal.withoutInterruption(() =>
       client.changes
-        .apply(toResetInput({ connectionId, groupId, offsets, reason, confirmation }))
+        .apply(toResetInput({ connectionId, groupId, offsets, reason, identity, confirmation }))
         .then(requireResetResult),
     )
     await printRows(call, ['topic', 'partition', 'previousOffset', 'committedOffset', 'error'], partitions)
@@ -140,7 +140,9 @@ const remove = changeCommand({
     const notes = gaps.map(({ reason }) => `${reason} The group also loses its offsets in the other topics.`)
     const confirmation = await confirmPlan(call, { rows: [row], notes, objectName: groupId })
     if (confirmation === null) return
-    await terminal.withoutInterruption(() => client.groups.delete({ connectionId, groupId, confirmation }))
+    await terminal.withoutInterruption(() =>
+      client.groups.delete({ connectionId, groupId, expectedOffsets: partitions, confirmation }),
+    )
     await printRows(call, ['action', 'object', 'result'], [{ ...row, result: 'done' }])
   },
 })

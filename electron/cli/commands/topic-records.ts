@@ -27,7 +27,7 @@ export const deleteRecords = changeCommand({
   run: async (call) => {
     const { client, connectionId, flags, terminal } = call
     const [name = ''] = call.args
-    const { partitions } = await client.topics.get({ connectionId, name }, call.options)
+    const { partitions, topicId } = await client.topics.get({ connectionId, name }, call.options)
     const selected = flags.partition
       .flatMap((list) => list.split(','))
       .map((text) => parseIntegerOption(text, { name: 'partition', min: 0, max: partitions.length - 1 }))
@@ -52,7 +52,7 @@ export const deleteRecords = changeCommand({
     const confirmation = await confirmPlan(call, { rows, notes: ['There is no undo.'], objectName: name })
     if (confirmation === null) return 0
     const results = await terminal.withoutInterruption(() =>
-      client.topics.deleteRecords({ connectionId, name, partitions: rows, confirmation }),
+      client.topics.deleteRecords({ connectionId, name, topicId, partitions: rows, confirmation }),
     )
     await printRows(call, ['partition', 'startOffset', 'error'], results)
     return reportWarnings(call, [...new Set(results.flatMap(({ error }) => error ?? []))])

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange } from '#contract/logic/change-batches'
+import { requireAllDone } from '#contract/logic/change-results'
 
 import { TopicName } from '#contract/values'
 import { planReset, planTopicChanges } from '../plan-changes.ts'
@@ -71,14 +72,18 @@ export const CHANGE_TOOLS: readonly Tool[] = [
       dryRun,
     },
     run: async ({ group: groupId, to, topics, ...input }, target) => {
-      const { offsets, rows, memberCount, notes } = await planReset(target, {
+      const { offsets, rows, memberCount, notes, identity } = await planReset(target, {
         groupId,
         strategy: parseResetTarget(to),
         topics,
       })
       const options = { ...input, isProblemTemporary: memberCount > 0 }
       return {
-        ...(await submitChanges(target, [{ type: 'groupOffsets', groupId, offsets }], options)),
+        ...(await submitChanges(
+          target,
+          [{ type: 'groupOffsets', groupId, offsets, boundTo: identity }],
+          options,
+        )),
         partitions: rows,
         ...(notes.length > 0 && { notes }),
       }
@@ -138,10 +143,6 @@ export async function submitChanges(
     connectionId,
     changes: changes.map((change, index) => toReviewedChange(change, previews[index])),
   })
-  const errors = results.flatMap(({ error }) => error ?? [])
-  if (errors.length === 0) return { state: 'applied', plan }
-  throw new AppError(
-    'broker-error',
-    `${errors.length} of ${results.length} changes failed; the others were applied. ${errors.join(' ')}`,
-  )
+  requireAllDone(results)
+  return { state: 'applied', plan }
 }

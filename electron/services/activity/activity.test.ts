@@ -172,3 +172,37 @@ describe('the activity log', () => {
     })
   })
 })
+
+describe('an entry that is stored ahead', () => {
+  const request = { kind: 'electLeaders', identity: { cluster: 'c1' } } as const
+  const undo = { type: 'deleteTopic', topic: 'orders', boundTo: { cluster: 'c1' } } as const
+  const entry = { ...configChange, key: 'k', undo }
+  const unanswered = { ...entry, error: 'Unknown.', doubt: { request, reason: 'Lost.', isLate: true } }
+
+  it('is hidden until its outcome replaces it, and keeps its place', async () => {
+    const activityLog = openActivityLog()
+    await activityLog.recordAhead([unanswered])
+    expect(await readActivityLog(activityLog)).toMatchObject({ entries: [], failedCount: 0 })
+    expect(await activityLog.listUnsettled(stagingId)).toEqual([])
+    activityLog.record({ ...configChange, objectName: 'later' })
+    activityLog.record(entry)
+    await activityLog.flush()
+    expect((await readActivityLog(activityLog)).entries).toMatchObject([
+      { objectName: 'later' },
+      { objectName: 'orders', error: null, undo },
+    ])
+  })
+
+  it('is unknown after a crash, and offers its undo only when it is settled', async () => {
+    const crashedLog = openActivityLog()
+    await crashedLog.recordAhead([unanswered])
+    await closeActivityLog(crashedLog)
+    const activityLog = openActivityLog()
+    expect((await readActivityLog(activityLog)).entries).toMatchObject([{ id: 1, doubt: 'open', undo: null }])
+    const unsettled = await activityLog.listUnsettled(stagingId)
+    expect(unsettled).toMatchObject([unanswered])
+    for (const each of unsettled) activityLog.record({ ...each, error: null, doubt: undefined })
+    expect(await activityLog.listUnsettled(stagingId)).toEqual([])
+    expect((await readActivityLog(activityLog)).entries).toMatchObject([{ id: 1, error: null, undo }])
+  })
+})

@@ -1,18 +1,29 @@
 /**
  * The activity log, stored in DuckDB. Entries are written in the background, so a slow or failed write does not affect
- * the change that is being logged.
+ * the change that is being logged. Only `recordAhead` is waited for. Its entries have an unknown outcome, and this
+ * process hides them until it replaces them.
  */
+import { randomUUID } from 'node:crypto'
+import { assert } from '#broker/base/assert'
 import type { CancelTimer, Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
-import { type ActivityEntry, type ActivityFilter, MAX_ACTIVITY_ENTRIES } from '#contract/activity'
-import { ClusterChange } from '#contract/changes'
+import { type ActivityFilter, MAX_ACTIVITY_ENTRIES } from '#contract/activity'
+import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
-import { ConnectionId, withoutVariant } from '#contract/values'
-import type { Database, SqlRow, SqlValue } from '../../store/database.ts'
-import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
-import { normalizeAll } from '../shared/cluster/config-values.ts'
+import { type ConnectionId, withoutVariant } from '#contract/values'
+import type { Database, SqlValue } from '../../store/database.ts'
+import type { NewActivityEntry, RecordAhead } from '../shared/cluster/cluster-access.ts'
+import type { UnsettledEntry, UnsettledLog } from '../shared/cluster/unsettled-log.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
+import {
+  formatChange,
+  type PendingEntry,
+  TEXT_COLUMNS,
+  toActivityEntry,
+  toTextValues,
+  toUnsettledEntry,
+} from './activity-rows.ts'
 
 /** Maximum number of entries. The oldest entries are deleted first. */
 export const MAX_STORED_ENTRIES = 200_000
@@ -28,18 +39,19 @@ const MAX_ROWS_PER_INSERT = 100
 /** How often queued entries are written again while the database cannot be opened. */
 const RETRY_INTERVAL_MS = 5_000
 
-/** Maximum length of the `before`, `after`, `error` and `command` fields of an entry. Longer text is truncated. */
-const MAX_VALUE_CHARACTERS = 10_000
+/** Maximum number of unknown outcomes that are decided in one round. */
+const MAX_UNSETTLED_ENTRIES = 1_000
 
-interface PendingEntry extends NewActivityEntry {
-  readonly timeMs: number
-}
+const TEXT_PARAMETERS = TEXT_COLUMNS.map(() => '?::VARCHAR').join()
+const ENTRY_COLUMNS = `epoch_ms(time)::DOUBLE AS timeMs, ${TEXT_COLUMNS.join()}`
 
-export class ActivityLog {
+export class ActivityLog implements UnsettledLog {
   readonly #database: Database
   readonly #clock: Clock
   readonly #logger: Logger
   readonly #listeners = new Set<() => void>()
+  readonly #unsettledListeners = new Set<(connectionId: ConnectionId) => void>()
+  readonly #sender = randomUUID()
   #pendingEntries: PendingEntry[] = []
   #pendingWrite: Promise<void> | null = null
   #cancelRetry: CancelTimer = () => {}
@@ -56,27 +68,59 @@ export class ActivityLog {
     return { watch: (filter, { signal }) => this.#watch(filter, signal) }
   }
 
-  /** Adds an entry with the current time. */
+  /** Adds an entry with the current time, or replaces the one with its key. */
   record(entry: NewActivityEntry): void {
-    this.#pendingEntries.push({
-      ...entry,
-      connectionId: withoutVariant(entry.connectionId),
-      timeMs: this.#clock.nowMs(),
-    })
+    this.#enqueue([entry])
+    if (entry.doubt?.request) this.#emitUnsettled(entry.connectionId)
+  }
+
+  readonly recordAhead: RecordAhead = (entries) => {
+    assert(
+      entries.every(({ doubt }) => doubt !== undefined),
+      'an entry that is stored ahead has no outcome',
+    )
+    this.#enqueue(entries.map((entry) => ({ ...entry, sender: this.#sender })))
+    return this.flush()
+  }
+
+  async listUnsettled(connectionId: ConnectionId): Promise<UnsettledEntry[]> {
+    await this.flush()
+    const rows = await this.#database.run(
+      `SELECT ${ENTRY_COLUMNS} FROM activity WHERE connection = $1 AND sender IS DISTINCT FROM $2 AND doubt IS NOT NULL
+       AND NOT contains(doubt, '"request":null') ORDER BY id DESC LIMIT ${MAX_UNSETTLED_ENTRIES}`,
+      [withoutVariant(connectionId), this.#sender],
+    )
+    return rows.flatMap((row) => toUnsettledEntry(row) ?? []).reverse()
+  }
+
+  onUnsettled(listener: (connectionId: ConnectionId) => void): () => void {
+    this.#unsettledListeners.add(listener)
+    return () => void this.#unsettledListeners.delete(listener)
+  }
+
+  async flush(): Promise<void> {
+    if (this.#pendingEntries.length > 0) this.#startWriting()
+    await this.#pendingWrite
+  }
+
+  /** Flushes the queue. Returns the reason why entries are missing from the log, or null. */
+  async close(): Promise<string | null> {
+    await this.flush()
+    this.#cancelRetry()
+    return this.#pendingEntries.length > 0 ? this.#database.problem : this.#writeProblem
+  }
+
+  #enqueue(entries: readonly Omit<PendingEntry, 'timeMs'>[]): void {
+    const timeMs = this.#clock.nowMs()
+    for (const entry of entries)
+      this.#pendingEntries.push({ ...entry, connectionId: withoutVariant(entry.connectionId), timeMs })
     if (this.#pendingEntries.length > MAX_PENDING_ENTRIES)
       this.#pendingEntries = this.#pendingEntries.slice(-MAX_PENDING_ENTRIES)
     this.#startWriting()
   }
 
-  /**
-   * Waits until all queued entries are written, or until the database has refused them once more. Returns the reason
-   * why entries are missing from the log, or null.
-   */
-  async close(): Promise<string | null> {
-    if (this.#pendingEntries.length > 0) this.#startWriting()
-    await this.#pendingWrite
-    this.#cancelRetry()
-    return this.#pendingEntries.length > 0 ? this.#database.problem : this.#writeProblem
+  #emitUnsettled(connectionId: ConnectionId): void {
+    for (const listener of this.#unsettledListeners) listener(connectionId)
   }
 
   #startWriting(): void {
@@ -102,8 +146,7 @@ export class ActivityLog {
     while (this.#pendingEntries.length > 0) {
       // An entry that changes earlier rows ends its batch.
       const endIndex = this.#pendingEntries.findIndex(
-        ({ isUndo, change }, index) =>
-          isUndo || change?.type === 'deleteTopic' || index + 1 === MAX_ROWS_PER_INSERT,
+        (entry, index) => isAppliedUndo(entry) || index + 1 === MAX_ROWS_PER_INSERT,
       )
       const entries = this.#pendingEntries.splice(0, endIndex < 0 ? MAX_ROWS_PER_INSERT : endIndex + 1)
       try {
@@ -122,28 +165,28 @@ export class ActivityLog {
   }
 
   async #write(entries: readonly PendingEntry[]): Promise<void> {
-    const insertedRows = await this.#database.run(
-      `INSERT INTO activity (time, connection, kind, action, object, before, after, error, command, undo)
-       VALUES ${entries.map(() => `(make_timestamp(?::BIGINT * 1000)${', ?::VARCHAR'.repeat(9)})`).join()}
-       RETURNING id::DOUBLE AS id`,
-      entries.flatMap((entry) => [
-        entry.timeMs,
-        entry.connectionId,
-        entry.kind ?? 'change',
-        entry.action,
-        entry.objectName,
-        truncate(entry.before),
-        truncate(entry.after),
-        truncate(entry.error),
-        truncate(entry.command),
-        entry.undo ? formatChange(entry.undo) : null,
-      ]),
-    )
+    const latestEntries = [...new Map(entries.map((entry) => [entry.key ?? entry, entry])).values()]
+    const replacements = latestEntries.filter(({ key, sender }) => key !== undefined && sender === undefined)
+    const idByKey = await this.#replace(replacements)
+    const newEntries = latestEntries.filter(({ key }) => !idByKey.has(key))
+    const insertedRows =
+      newEntries.length === 0
+        ? []
+        : await this.#database.run(
+            `INSERT INTO activity (time, ${TEXT_COLUMNS.join()})
+             VALUES ${newEntries.map(() => `(make_timestamp(?::BIGINT * 1000), ${TEXT_PARAMETERS})`).join()}
+             RETURNING id::DOUBLE AS id`,
+            newEntries.flatMap((entry) => [entry.timeMs, ...toTextValues(entry)]),
+          )
     const entry = entries.at(-1)
-    if (entry?.isUndo === true && entry.change !== undefined)
-      await this.#markUndone(entry, Number(insertedRows.at(-1)?.['id']))
-    if (entry?.change?.type === 'deleteTopic')
-      await this.#removeConfigUndo(entry.connectionId, entry.change.topic)
+    if (entry !== undefined && isAppliedUndo(entry))
+      await this.#markUndone(
+        entry,
+        idByKey.get(entry.key) ?? Number(insertedRows[newEntries.indexOf(entry)]?.['id']),
+      )
+    for (const { connectionId, change, error } of latestEntries)
+      if (change?.type === 'deleteTopic' && error === null)
+        await this.#removeConfigUndo(connectionId, change.topic)
     this.#insertsUntilPrune -= entries.length
     if (this.#insertsUntilPrune > 0) return
     this.#insertsUntilPrune = INSERTS_PER_PRUNE
@@ -152,16 +195,28 @@ export class ActivityLog {
     ])
   }
 
+  /** Returns the ids of the rows that had these keys. */
+  async #replace(entries: readonly PendingEntry[]): Promise<Map<unknown, number>> {
+    if (entries.length === 0) return new Map()
+    const rows = await this.#database.run(
+      `UPDATE activity SET ${TEXT_COLUMNS.map((column) => `${column} = next.${column}`).join()}
+       FROM (VALUES ${entries.map(() => `(${TEXT_PARAMETERS})`).join()}) next (${TEXT_COLUMNS.join()})
+       WHERE activity.key = next.key RETURNING id::DOUBLE AS id, activity.key AS key`,
+      entries.flatMap(toTextValues),
+    )
+    return new Map(rows.map((row) => [row['key'], Number(row['id'])]))
+  }
+
   /**
    * If the change reverts an earlier entry, marks that entry as undone. If that entry had itself reverted an older
    * change, the older change applies again, so it is no longer marked as undone.
    */
-  async #markUndone({ connectionId, change }: PendingEntry, id: number): Promise<void> {
+  async #markUndone({ connectionId, change }: AppliedUndo, id: number): Promise<void> {
     const [undoneRow] = await this.#database.run(
       `UPDATE activity SET undone_by = $1::BIGINT WHERE id = (
          SELECT max(id) FROM activity WHERE connection = $2 AND undo IN ($3, $4) AND undone_by IS NULL AND id < $1::BIGINT
        ) RETURNING id::DOUBLE AS id`,
-      [id, connectionId, formatChange(change), formatChange(change && { ...change, leftAs: undefined })],
+      [id, connectionId, formatChange(change), formatChange({ ...change, leftAs: undefined })],
     )
     if (undoneRow === undefined) return
     await this.#database.run('UPDATE activity SET undone_by = NULL WHERE undone_by = $1::BIGINT', [
@@ -181,10 +236,10 @@ export class ActivityLog {
   }
 
   async #read(filter: ActivityFilter) {
-    const { where, values } = buildWhereClause(filter)
+    const { where, values } = buildWhereClause(filter, this.#sender)
     const rows = await this.#database.run(
-      `SELECT id::DOUBLE AS id, epoch_ms(time)::DOUBLE AS timeMs, connection, kind, action, object, before, after, error,
-         command, undo, undone_by::DOUBLE AS undoneBy, count(*) OVER ()::DOUBLE AS matchCount,
+      `SELECT id::DOUBLE AS id, ${ENTRY_COLUMNS},
+         undone_by::DOUBLE AS undoneBy, count(*) OVER ()::DOUBLE AS matchCount,
          (SELECT epoch_ms(other.time)::DOUBLE FROM activity other WHERE other.id = activity.undone_by) AS undoneMs
        FROM activity WHERE ${where} AND ${SHOW_CONDITIONS[filter.show]} ORDER BY id DESC LIMIT ${MAX_ACTIVITY_ENTRIES}`,
       values,
@@ -193,12 +248,20 @@ export class ActivityLog {
       `SELECT count(*)::DOUBLE AS failed FROM activity WHERE ${where} AND ${SHOW_CONDITIONS.failed}`,
       values,
     )
+    const entries = rows.map(toActivityEntry)
+    for (const { connectionId, doubt } of entries) if (doubt === 'open') this.#emitUnsettled(connectionId)
     return {
-      entries: rows.map(toActivityEntry),
+      entries,
       matchCount: Number(rows[0]?.['matchCount'] ?? 0),
       failedCount: Number(counts?.['failed'] ?? 0),
     }
   }
+}
+
+type AppliedUndo = PendingEntry & { readonly change: ClusterChange }
+
+function isAppliedUndo(entry: PendingEntry): entry is AppliedUndo {
+  return entry.isUndo === true && entry.change !== undefined && entry.error === null
 }
 
 const SHOW_CONDITIONS: Readonly<Record<ActivityFilter['show'], string>> = {
@@ -208,13 +271,16 @@ const SHOW_CONDITIONS: Readonly<Record<ActivityFilter['show'], string>> = {
   failed: 'error IS NOT NULL',
 }
 
-function buildWhereClause({ connectionId, search, sinceMs }: ActivityFilter): {
+function buildWhereClause(
+  { connectionId, search, sinceMs }: ActivityFilter,
+  sender: string,
+): {
   readonly where: string
   readonly values: SqlValue[]
 } {
   const values: SqlValue[] = []
   const bind = (value: SqlValue) => `$${values.push(value)}`
-  const conditions = ['true']
+  const conditions = [`sender IS DISTINCT FROM ${bind(sender)}`]
   if (connectionId !== null) conditions.push(`connection = ${bind(withoutVariant(connectionId))}`)
   if (sinceMs !== null) conditions.push(`time >= make_timestamp(${bind(sinceMs)}::BIGINT * 1000)`)
   for (const word of search.toLowerCase().split(/\s+/).filter(Boolean)) {
@@ -223,53 +289,4 @@ function buildWhereClause({ connectionId, search, sinceMs }: ActivityFilter): {
     )
   }
   return { where: conditions.join(' AND '), values }
-}
-
-function toActivityEntry(row: SqlRow): ActivityEntry {
-  const readTextColumn = (name: string) => (typeof row[name] === 'string' ? row[name] : null)
-  return {
-    id: Number(row['id']),
-    timeMs: Number(row['timeMs']),
-    connectionId: ConnectionId.parse(readTextColumn('connection')),
-    kind: readTextColumn('kind') === 'job' ? 'job' : 'change',
-    action: readTextColumn('action') ?? '',
-    objectName: readTextColumn('object') ?? '',
-    before: readTextColumn('before'),
-    after: readTextColumn('after'),
-    error: readTextColumn('error'),
-    command: readTextColumn('command'),
-    undo: parseUndo({
-      text: readTextColumn('undo'),
-      action: readTextColumn('action'),
-      after: readTextColumn('after'),
-    }),
-    undoneBy:
-      typeof row['undoneBy'] === 'number' && typeof row['undoneMs'] === 'number'
-        ? { id: row['undoneBy'], timeMs: row['undoneMs'] }
-        : null,
-  }
-}
-
-/** Parsing puts the fields in one order, so that equal changes have the same text. */
-function formatChange(change: ClusterChange | undefined): string {
-  return JSON.stringify(ClusterChange.safeParse(change).data ?? change)
-}
-
-/** Entries of earlier releases have no `leftAs`. For a config or a quota, their `after` tells it. */
-function parseUndo({
-  text,
-  action,
-  after,
-}: Record<'text' | 'action' | 'after', string | null>): ClusterChange | null {
-  const undo = text === null ? null : (ClusterChange.safeParse(JSON.parse(text)).data ?? null)
-  if (undo?.leftAs !== undefined || (undo?.type !== 'topicConfig' && undo?.type !== 'quota')) return undo
-  if (action === 'Reset config' || action === 'Remove quota') return { ...undo, leftAs: {} }
-  const [, name, value = ''] = /^(.*?)=(.*)$/s.exec(after ?? '') ?? []
-  return name === undefined ? undo : { ...undo, leftAs: normalizeAll({ [name]: value }) }
-}
-
-function truncate(text: string | null): string | null {
-  return text !== null && text.length > MAX_VALUE_CHARACTERS
-    ? `${text.slice(0, MAX_VALUE_CHARACTERS)}…`
-    : text
 }

@@ -1,41 +1,30 @@
 /** The `brokers` service: the brokers of a cluster, their replicas and their configs. */
 
 import type { ClusterMetadata } from '#broker'
+import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import type { Broker, ClusterSummary } from '#contract/brokers'
-import { ELECTION_CONFIRMATION_TEXT } from '#contract/brokers'
 import { AppError } from '#contract/errors'
-import type { ConnectionId } from '#contract/values'
-import {
-  type ClusterAccess,
-  formatItemError,
-  type LoggedChange,
-  runLoggedChange,
-  withAppErrors,
-} from '../shared/cluster/cluster-access.ts'
+import { type ClusterAccess, formatItemError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import { toSizeGaps } from '../shared/cluster/result-gaps.ts'
 import type { ClusterWatches } from './cluster-watches.ts'
+import { electLeaders } from './elect-leaders.ts'
 import { toQuorum, toQuorumError } from './quorum.ts'
 import { readController } from './read-controller.ts'
 import { readPlacement } from './read-placement.ts'
 
-export function createBrokersService(access: ClusterAccess, watches: ClusterWatches): AppServices['brokers'] {
+export function createBrokersService(
+  access: ClusterAccess,
+  watches: ClusterWatches,
+  clock: Clock,
+): AppServices['brokers'] {
   return {
     map: ({ connectionId }, { signal }) => watches.watchClusterMap(connectionId, signal),
     events: ({ connectionId }, { signal }) => watches.watchClusterEvents(connectionId, signal),
     electPreferred: ({ connectionId }, { signal }) =>
       withAppErrors('Electing the preferred leaders', () =>
-        runLoggedChange(access, toElectionChange(connectionId), async () => {
-          const outcomes = await access.client(connectionId).admin.electPreferredLeaders(null, { signal })
-          return {
-            electedCount: outcomes.filter(({ isElected }) => isElected).length,
-            failed: outcomes.flatMap(({ topic, partition, error }) => {
-              const message = formatItemError(error)
-              return message === null ? [] : [{ topic, partition, error: message }]
-            }),
-          }
-        }),
+        electLeaders(access, connectionId, { clock, signal }),
       ),
     summary: ({ connectionId }, { signal }) =>
       withAppErrors('Reading the cluster', async () => {
@@ -153,21 +142,4 @@ export function countReplicas(
     }
   }
   return { byBroker, totals }
-}
-
-type ElectionResult = Awaited<ReturnType<AppServices['brokers']['electPreferred']>>
-
-function toElectionChange(connectionId: ConnectionId): LoggedChange<ElectionResult> {
-  return {
-    connectionId,
-    objectName: ELECTION_CONFIRMATION_TEXT,
-    log: {
-      action: 'Elect leaders',
-      command: ['kafka-leader-election.sh', '--election-type', 'preferred', '--all-topic-partitions'],
-      outcome: ({ electedCount, failed }) => ({
-        after: `${electedCount} elected`,
-        error: failed[0]?.error ?? null,
-      }),
-    },
-  }
 }

@@ -1,9 +1,12 @@
 /** The change handlers that create or delete one ACL. */
+
 import { ACL_WILDCARD, type Acl, aclCommand, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { fromKafkaAcl, toKafkaAcl } from '../shared/cluster/acl-values.ts'
+import { compareValue, sentOnce } from '../shared/cluster/carry-out.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { toOutcome } from '../shared/cluster/outcome.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 type AclChange = Extract<ClusterChange, { acl: Acl }>
@@ -18,32 +21,35 @@ export const createAcl: ChangeHandler<Extract<AclChange, { type: 'createAcl' }>>
   targetOf,
   describe: describeAclChanges,
   apply: async ({ acl }, { client, signal }) => {
-    const [error] = await client.admin.createAcls([toKafkaAcl(acl)], { signal })
-    if (error) throw error
+    const [error] = await client.admin.createAcls([toKafkaAcl(acl)], sentOnce(signal))
+    return toOutcome(error)
   },
+  readBack: async ({ acl }, context) =>
+    compareValue((await listAclKeys(context)).has(aclKey(acl)), { before: false, after: true }),
 }
 
 export const deleteAcl: ChangeHandler<Extract<AclChange, { type: 'deleteAcl' }>> = {
   targetOf,
   describe: describeAclChanges,
   apply: async ({ acl }, { client, signal }) => {
-    const [error] = await client.admin.deleteAcls([toKafkaAcl(acl)], { signal })
-    if (error) throw error
+    const [error] = await client.admin.deleteAcls([toKafkaAcl(acl)], sentOnce(signal))
+    return toOutcome(error)
   },
+  readBack: async ({ acl }, context) =>
+    compareValue((await listAclKeys(context)).has(aclKey(acl)), { before: true, after: false }),
 }
 
 async function describeAclChanges(
   changes: readonly AclChange[],
   context: ChangeContext,
 ): Promise<readonly ChangeDescription[]> {
-  const aclKeysOrError = await readAclKeys(context)
+  const aclKeysOrError = await resultOrErrorMessage('Reading the ACLs', listAclKeys(context), context.signal)
   return changes.map((change) => describeAclChange(change, aclKeysOrError, context))
 }
 
-/** Returns the keys of all ACLs, or the reason why they cannot be read. */
-async function readAclKeys({ client, signal }: ChangeContext): Promise<ReadonlySet<string> | string> {
-  const acls = await resultOrErrorMessage('Reading the ACLs', client.admin.describeAcls({ signal }), signal)
-  return typeof acls === 'string' ? acls : new Set(acls.flatMap((acl) => fromKafkaAcl(acl) ?? []).map(aclKey))
+async function listAclKeys({ client, signal }: ChangeContext): Promise<ReadonlySet<string>> {
+  const acls = await client.admin.describeAcls({ signal })
+  return new Set(acls.flatMap((acl) => fromKafkaAcl(acl) ?? []).map(aclKey))
 }
 
 function describeAclChange(

@@ -1,7 +1,11 @@
 /** Adds partitions to a topic. */
+
 import type { ClusterChange } from '#contract/changes'
-import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { compareValue, sentOnce } from '../shared/cluster/carry-out.ts'
+import { type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { readSameTopic } from '../shared/cluster/identity.ts'
+import { APPLIED } from '../shared/cluster/outcome.ts'
 import { waitForLeaders } from '../shared/cluster/wait-for-leaders.ts'
 
 export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPartitions' }>> = {
@@ -29,14 +33,26 @@ export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPar
           '--partitions',
           String(partitionCount),
         ]),
+        state: toPropertyState(`partitions/${topic}`, 'partitions', {
+          before: currentCount,
+          after: partitionCount,
+        }),
         undo: null,
         problem: validatePartitionCount(topic, currentCount, partitionCount),
       }
     })
   },
   apply: async ({ topic, partitionCount }, { client, clock, signal }) => {
-    await client.admin.createPartitions(topic, partitionCount, { signal })
-    await waitForLeaders(client, topic, { clock, signal })
+    await client.admin.createPartitions(topic, partitionCount, sentOnce(signal))
+    await waitForLeaders(client, topic, { clock, signal }).catch(() => {}) // the partitions exist anyway
+    return APPLIED
+  },
+  readBack: async ({ topic, partitionCount, boundTo }, { client, signal }, before) => {
+    const current = await readSameTopic(client, topic, { identity: boundTo, signal })
+    return compareValue(current?.partitions.length, {
+      before: Number(before['partitions']),
+      after: partitionCount,
+    })
   },
 }
 

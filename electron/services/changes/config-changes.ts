@@ -1,7 +1,9 @@
 /** Sets and removes configs of topics and brokers. Those of one resource are checked and sent together. */
+
 import { assert } from '#broker/base/assert'
 import { type ClusterChange, getChangedObjectName } from '#contract/changes'
 import { groupBy } from '#contract/logic/group-by'
+import { compareValue, sentOnce } from '../shared/cluster/carry-out.ts'
 import {
   type ChangeContext,
   type ChangeDescription,
@@ -10,6 +12,8 @@ import {
 } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { normalize } from '../shared/cluster/config-values.ts'
+import { readSameTopic } from '../shared/cluster/identity.ts'
+import { APPLIED } from '../shared/cluster/outcome.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { type ConfigEffects, readBrokerEffects, readTopicEffects } from './config-effects.ts'
 import { describeDataLoss } from './data-loss.ts'
@@ -30,7 +34,19 @@ export const configChanges: ChangeHandler<ConfigChange> = {
   },
   applyTogether: async (changes, context) => {
     await alter(changes, { ...context, validateOnly: false })
-    return changes.map(() => ({ error: null }))
+    return changes.map(() => APPLIED)
+  },
+  readBack: async (change, context, before) => {
+    const { config, value, boundTo: identity } = change
+    const { client, signal } = context
+    if (change.type === 'topicConfig' && !(await readSameTopic(client, change.topic, { identity, signal })))
+      return 'unclear'
+    const { entries, override } = await readEffects(change, new Map(), context)
+    if (entries.get(config)?.isSensitive) return 'hidden'
+    return compareValue(normalize(override(config)), {
+      before: before[config] ?? null,
+      after: normalize(value),
+    })
   },
 }
 
@@ -45,15 +61,23 @@ function toValues(changes: readonly ConfigChange[]) {
   return new Map(changes.map(({ config, value }) => [config, value]))
 }
 
+function readEffects(
+  change: ConfigChange,
+  values: ReadonlyMap<string, string | null>,
+  context: ChangeContext,
+) {
+  return change.type === 'topicConfig'
+    ? readTopicEffects(change.topic, values, context)
+    : readBrokerEffects(change.brokerId, values, context)
+}
+
 async function describeResource(changes: readonly ConfigChange[], context: ChangeContext) {
   const [first] = changes
   assert(first !== undefined, 'a resource has a change')
   const values = toValues(changes)
   const result = await resultOrErrorMessage(
     'Reading the configs',
-    first.type === 'topicConfig'
-      ? readTopicEffects(first.topic, values, context)
-      : readBrokerEffects(first.brokerId, values, context),
+    readEffects(first, values, context),
     context.signal,
   )
   const effects = typeof result === 'string' ? null : result
@@ -134,7 +158,7 @@ function alter(
       value,
       operation: value === null ? 'delete' : 'set',
     })),
-    { signal, validateOnly },
+    validateOnly ? { signal, validateOnly } : sentOnce(signal),
   )
 }
 

@@ -1,18 +1,24 @@
 /** Creates, changes, pauses, restarts and deletes connectors, changes their offsets, and requests snapshots. */
+
+import { createHash } from 'node:crypto'
 import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
+import { findServiceError, ServiceError } from '#broker/http/service-error'
 import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import type { ClusterChange } from '#contract/changes'
 import { type ConnectorConfig, type ConnectorOffset, UNCHANGED_CONFIG } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { listChangedSettings } from '#contract/logic/connector-secrets'
 import { formatShellCommand } from '#contract/logic/shell-command'
+import { combineReadings, compareValue, type Reading } from '../shared/cluster/carry-out.ts'
 import {
   type ChangeContext,
   type ChangeDescription,
   type ChangeHandler,
+  type ObjectState,
   toPropertyState,
 } from '../shared/cluster/change-handler.ts'
+import { APPLIED, notApplied, type Outcome, toOutcome } from '../shared/cluster/outcome.ts'
 import { type ConnectClient, connectorPath } from '../shared/connect/connect-client.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
@@ -23,6 +29,7 @@ type Request = Parameters<ConnectClient['send']>[0]
 /** A Java worker accepts a change first and makes it later. Loupe waits this long, so that the next change can rely on it. */
 const MAX_STATE_POLLS = 40
 const STATE_POLL_MS = 250
+const DIGEST_LENGTH = 12
 
 const STATES = {
   RUNNING: {
@@ -43,7 +50,9 @@ interface Definition<Change> {
   /** `config` is null only for a connector that does not exist. @throws AppError with the problem. */
   readonly read: (change: Change, worker: Worker) => Promise<Partial<ChangeDescription>>
   /** Default: sends `request`. */
-  readonly apply?: (change: Change, worker: Worker) => Promise<unknown>
+  readonly apply?: (change: Change, worker: Worker) => Promise<Outcome>
+  /** Without it, the worker shows no trace of the change. `config` is null if the connector does not exist. */
+  readonly readBack?: (change: Change, worker: Worker, before: ObjectState['before']) => Promise<Reading>
 }
 
 interface Worker extends ChangeContext {
@@ -87,9 +96,21 @@ export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
       connect.unmask({ ...change.config, name: change.connector }, worker.config),
     )
     await rest.send(toSaveRequest(change, config)).catch((error: unknown) => {
-      throw new AppError('invalid-input', connect.hide(describeError(error), config))
+      const message = connect.hide(describeError(error), config)
+      // The cause keeps only the kind of the failure, because its text can quote a password.
+      const call = findServiceError(error)
+      throw new AppError('invalid-input', message, {
+        cause: call && new ServiceError(call.failure, message, { status: call.status }),
+      })
     })
     await waitForState(change, worker, (state) => state !== undefined)
+    return APPLIED
+  },
+  readBack: async ({ connector, config }, worker, before) => {
+    const earlierConfig = Object.keys(before).length === 0 ? null : before
+    if (hasConfig(worker, worker.connect.unmask({ ...config, name: connector }, earlierConfig)))
+      return 'applied'
+    return hasConfig(worker, before) ? 'unchanged' : 'unclear'
   },
 })
 
@@ -110,7 +131,12 @@ export const connectorState = toHandler<ChangeOf<'connectorState'>>({
   apply: async (change, worker) => {
     await worker.rest.send(toStateRequest(change))
     await waitForState(change, worker, (state) => state === change.state || state === 'FAILED')
+    return APPLIED
   },
+  readBack: async (change, worker, before) =>
+    worker.config === null
+      ? 'unclear'
+      : compareValue(await readTargetState(change, worker), { before: before['state'], after: change.state }),
 })
 
 export const restartConnector = toHandler<ChangeOf<'restartConnector'>>({
@@ -176,18 +202,30 @@ export const deleteConnector = toHandler<ChangeOf<'deleteConnector'>>({
     const createAs = await readTargetState(change, worker)
     return {
       before: config['connector.class'] ?? connector,
+      identity: { [`config of ${connector}`]: toDigest(worker.connect.mask(config)) },
       isPermanent: dropsSlot,
       state: { object: `connector/${connector}`, before: config, after: {} },
       undo: dropsSlot ? null : { type: 'saveConnector', connector, connectUrl, config, createAs },
     }
   },
+  readBack: async ({ dropsSlot }, worker, before) => {
+    if (worker.config !== null) return hasConfig(worker, before) ? 'unchanged' : 'unclear'
+    return dropsSlot ? 'unclear' : 'applied'
+  },
   apply: async (change, { rest, config }) => {
     await rest.send(toDeleteRequest(change))
-    if (!change.dropsSlot) return
-    await rest.send({ method: 'POST', path: 'loupe/release', body: { config } }).catch((cause: unknown) => {
-      const message = `The connector is deleted, but its slot is not. ${describeError(cause)}`
-      throw new AppError('broker-error', message, { cause })
-    })
+    if (!change.dropsSlot) return APPLIED
+    const outcome = await rest
+      .send({ method: 'POST', path: 'loupe/release', body: { config } })
+      .then(() => APPLIED, toOutcome)
+    if (outcome.state === 'applied') return outcome
+    return outcome.state === 'unknown'
+      ? { ...outcome, reason: `The connector is deleted, but its slot may remain. ${outcome.reason}` }
+      : {
+          state: 'not-applied',
+          isPartial: true,
+          reason: `The connector is deleted, but its slot is not. ${outcome.reason}`,
+        }
   },
 })
 
@@ -227,19 +265,34 @@ export const connectorOffsets = toHandler<ChangeOf<'connectorOffsets'>>({
       undo: offsets.length === 0 ? null : { ...change, offsets },
     }
   },
+  readBack: async ({ connector, offsets }, { rest }, before) => {
+    const current = toOffsetProperties(await rest.readOffsets(connector))
+    const after = toOffsetProperties(offsets ?? [])
+    return combineReadings(
+      Object.keys({ ...before, ...after })
+        .filter((partition) => before[partition] !== after[partition])
+        .map((partition) =>
+          compareValue(current[partition], { before: before[partition], after: after[partition] }),
+        ),
+    )
+  },
 })
 
 function toHandler<Change extends ConnectorChange>(definition: Definition<Change>): ChangeHandler<Change> {
   const openWorker = async (change: Change, context: ChangeContext): Promise<Worker> => {
     const rest = context.connect.open(change.connectUrl, context.signal)
     const config = await rest.readConfig(change.connector)
-    if (config === null && change.type !== 'saveConnector')
-      throw new AppError('not-found', `The connector ${change.connector} does not exist.`)
     await context.connect.loadTypes(rest, [config, change.type === 'saveConnector' ? change.config : null])
     return { ...context, rest, config }
   }
-  const read = async (change: Change, context: ChangeContext) => {
+  const findConnector = async (change: Change, context: ChangeContext) => {
     const worker = await openWorker(change, context)
+    if (worker.config === null && change.type !== 'saveConnector')
+      throw new AppError('not-found', `The connector ${change.connector} does not exist.`)
+    return worker
+  }
+  const read = async (change: Change, context: ChangeContext) => {
+    const worker = await findConnector(change, context)
     const command = formatCurlCommand(worker.rest, definition.request(change, worker))
     return { command, ...(await definition.read(change, worker)) }
   }
@@ -260,10 +313,27 @@ function toHandler<Change extends ConnectorChange>(definition: Definition<Change
     targetOf: ({ type, connectUrl = '', connector }) => `${type}/${connectUrl}/${connector}`,
     describe: (changes, context) => Promise.all(changes.map((change) => describe(change, context))),
     apply: async (change, context) => {
-      const worker = await openWorker(change, context)
-      await (definition.apply?.(change, worker) ?? worker.rest.send(definition.request(change, worker)))
+      const worker = await resultOrErrorMessage('The change', findConnector(change, context), context.signal)
+      if (typeof worker === 'string') return notApplied(worker)
+      if (definition.apply !== undefined) return definition.apply(change, worker)
+      await worker.rest.send(definition.request(change, worker))
+      return APPLIED
     },
+    readBack: async (change, context, before) =>
+      definition.readBack?.(change, await openWorker(change, context), before) ?? 'unclear',
   }
+}
+
+function hasConfig({ connect, config }: Worker, expected: ConnectorConfig): boolean {
+  return listChangedSettings(connect.resolve(config ?? {}), connect.resolve(expected)).length === 0
+}
+
+/** A connector has no id, so its config stands for it. */
+function toDigest(config: ConnectorConfig): string {
+  const settings = Object.entries(config)
+    .map((setting) => JSON.stringify(setting))
+    .sort()
+  return createHash('sha256').update(settings.join()).digest('hex').slice(0, DIGEST_LENGTH)
 }
 
 function toSaveRequest(

@@ -1,16 +1,21 @@
 /** Creates a topic. The undo deletes it again, but only while it has no records. */
+
+import { isDeepStrictEqual } from 'node:util'
 import type { ClusterChange } from '#contract/changes'
+import { AppError } from '#contract/errors'
 import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { normalizeAll } from '../shared/cluster/config-values.ts'
 import { createTopicCommand, createTopics } from '../shared/cluster/create-topic.ts'
-import { toTopicIdentity } from './delete-topic.ts'
+import { readSameTopic } from '../shared/cluster/identity.ts'
+import { toOutcome } from '../shared/cluster/outcome.ts'
+import { readOverrides, toTopicIdentity } from './delete-topic.ts'
 import { toErrorMessage } from './result-or-error-message.ts'
 
 export const createTopic: ChangeHandler<Extract<ClusterChange, { type: 'createTopic' }>> = {
   targetOf: ({ topic }) => `createTopic/${topic}`,
   describe: async (changes, { client, address, clock, signal }) => {
-    const errors = await createTopics(
+    const { errors } = await createTopics(
       client,
       changes.map((change) => ({ ...change, name: change.topic })),
       { clock, signal, validateOnly: true },
@@ -41,15 +46,37 @@ export const createTopic: ChangeHandler<Extract<ClusterChange, { type: 'createTo
   },
   applyTogether: async (changes, context) => {
     const { client, signal } = context
-    const errors = await createTopics(
+    const { errors, topicIds } = await createTopics(
       client,
       changes.map((change) => ({ ...change, name: change.topic })),
       context,
     )
-    const { topics } = await client.metadata({ topics: changes.map(({ topic }) => topic), signal })
-    return changes.map(({ topic }) => ({
-      error: toErrorMessage('The change', errors.get(topic)),
-      leftAs: toTopicIdentity(topics.get(topic)),
-    }))
+    const topics = await client.metadata({ topics: [...topicIds.keys()], signal }).then(
+      (metadata) => metadata.topics,
+      () => null, // the undo then expects the requested number of partitions
+    )
+    return changes.map(({ topic, partitionCount }) => {
+      const topicId = topicIds.get(topic)
+      const partitions = String(partitionCount ?? topics?.get(topic)?.partitions.length)
+      return {
+        ...toOutcome(errors.get(topic)),
+        ...(topicId && { leftAs: { 'topic id': topicId, partitions } }),
+      }
+    })
+  },
+  readBack: async ({ topic, partitionCount, configs }, context) => {
+    const current = await readSameTopic(context.client, topic, context)
+    if (current === null) return 'unchanged'
+    const overrides = (await readOverrides([topic], context)).get(topic)
+    if (overrides instanceof Error) throw overrides
+    const isAsRequested =
+      (partitionCount ?? current.partitions.length) === current.partitions.length &&
+      isDeepStrictEqual(overrides, normalizeAll(configs))
+    return isAsRequested ? 'applied' : 'unclear'
+  },
+  completeUndo: async ({ topic }, context, undo) => {
+    const current = await readSameTopic(context.client, topic, context)
+    if (current === null) throw new AppError('not-found', `Topic ${topic} does not exist.`)
+    return { ...undo, leftAs: { ...undo.leftAs, ...toTopicIdentity(current) } }
   },
 }

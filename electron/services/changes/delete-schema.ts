@@ -1,14 +1,18 @@
 /** Deletes one or all versions of a schema registry subject. */
+
 import { z } from 'zod'
 import { subjectPath } from '#broker/registry-client/registry-client'
 import { type ClusterChange, MAX_RESTORED_VERSIONS } from '#contract/changes'
+import { combineReadings } from '../shared/cluster/carry-out.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { APPLIED } from '../shared/cluster/outcome.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import {
   createRegistryReader,
   curlCommand,
   describeRegistryChanges,
+  toVersionIdentity,
   toVersionState,
 } from './registry-change.ts'
 
@@ -42,6 +46,18 @@ export const deleteSchema: ChangeHandler<DeleteSchema> = {
       ...buildDeleteRequest(change),
       signal: context.signal,
     })
+    return APPLIED
+  },
+  readBack: async ({ subject, isPermanent, boundTo = {} }, context) => {
+    const registry = createRegistryReader(context)
+    const numbers = await registry.versionNumbers(subject, {
+      withDeleted: isPermanent,
+      signal: context.signal,
+    })
+    const current = toVersionIdentity(subject, await registry.versions(subject, numbers))
+    return combineReadings(
+      Object.entries(boundTo).map(([key, id]) => (current[key] === id ? 'unchanged' : 'applied')),
+    )
   },
 }
 
@@ -76,11 +92,19 @@ async function describeVersions(
   // The registry deletes the level of a subject with its last version.
   const level =
     canRestore && remainingVersions.length === 0 ? await registry.explicitLevel(subject, signal) : null
+  const identity = toVersionIdentity(subject, await registry.versions(subject, versions))
   return {
+    identity,
     state: toVersionState(subject, { before: activeVersions, after: remainingVersions }),
     before: versions.join(', '),
     undo: canRestore
-      ? { type: 'restoreSchema', subject, versions: [...versions], ...(level && { level }) }
+      ? {
+          type: 'restoreSchema',
+          subject,
+          versions: [...versions],
+          boundTo: identity,
+          ...(level && { level }),
+        }
       : null,
     problem:
       checkVersionState({ subject, version, isPermanent }, { activeVersions, allVersions }) ??

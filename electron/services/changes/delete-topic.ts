@@ -2,13 +2,15 @@
 
 import type { KafkaClient, TopicMetadata } from '#broker'
 import type { ClusterChange } from '#contract/changes'
-import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { sentOnce } from '../shared/cluster/carry-out.ts'
+import type { ChangeContext, ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { toTopicOverrides } from '../shared/cluster/config-entries.ts'
 import { normalizeAll } from '../shared/cluster/config-values.ts'
+import { readSameTopic, toTopicKey } from '../shared/cluster/identity.ts'
+import { toOutcome } from '../shared/cluster/outcome.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
 import { isRefusal } from '../shared/cluster/refusals.ts'
-import { toErrorMessage } from './result-or-error-message.ts'
 import { describeOwners, describeTopicUse } from './topic-use.ts'
 
 export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTopic' }>> = {
@@ -21,18 +23,14 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
     const recordCounts = await countRecords(client, existingTopics, signal)
     const uses = context.isPreview ? await describeTopicUse(existingTopics, context) : null
     const owners = context.isPreview ? await describeOwners(names, context) : null
-    const configs = await client.admin.describeConfigs(
-      changes
-        .filter(({ leftAs }) => leftAs !== undefined)
-        .map(({ topic }) => ({ type: 'topic', name: topic, omitsDetails: true })),
-      { signal },
-    )
-    const overrides = new Map(
-      configs.map((each) => [each.name, normalizeAll(toTopicOverrides(each.configs))]),
+    const overrides = await readOverrides(
+      changes.filter(({ leftAs }) => leftAs !== undefined).map(({ topic }) => topic),
+      context,
     )
     return changes.map(({ topic, onlyIfEmpty = false }) => {
       const recordCount = recordCounts.get(topic)
       const error = topics.get(topic)?.error
+      const configs = overrides.get(topic)
       const use = uses?.get(topic)
       const emptinessProblem =
         onlyIfEmpty && recordCount !== 0
@@ -51,7 +49,7 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
         destroysData: !onlyIfEmpty,
         state: {
           object: `topic/${topic}`,
-          before: { ...overrides.get(topic), ...toTopicIdentity(topics.get(topic)) },
+          before: { ...(configs instanceof Error ? {} : configs), ...toTopicIdentity(topics.get(topic)) },
           after: {},
         },
         isPermanent: true,
@@ -66,12 +64,30 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
     })
   },
   applyTogether: async (changes, { client, signal }) => {
-    const results = await client.admin.deleteTopics([...new Set(changes.map(({ topic }) => topic))], {
-      signal,
-    })
+    const topicIds = new Map(
+      changes.flatMap(({ topic, boundTo }) => {
+        const topicId = boundTo?.[toTopicKey(topic)]
+        return topicId === undefined ? [] : [[topic, topicId]]
+      }),
+    )
+    const names = [...new Set(changes.map(({ topic }) => topic))]
+    const results = await client.admin.deleteTopics(names, { ...sentOnce(signal), topicIds })
     const errors = new Map(results.map(({ name, error }) => [name, error]))
-    return changes.map(({ topic }) => ({ error: toErrorMessage('The change', errors.get(topic)) }))
+    return changes.map(({ topic }) => toOutcome(errors.get(topic)))
   },
+  readBack: async ({ topic, boundTo: identity }, { client, signal }) =>
+    (await readSameTopic(client, topic, { identity, signal })) === null ? 'applied' : 'unchanged',
+}
+
+/** Returns the configs that each topic sets itself, or the error that hides them. */
+export async function readOverrides(topics: readonly string[], { client, signal }: ChangeContext) {
+  const results = await client.admin.describeConfigs(
+    topics.map((name) => ({ type: 'topic', name, omitsDetails: true })),
+    { signal },
+  )
+  return new Map(
+    results.map(({ name, error, configs }) => [name, error ?? normalizeAll(toTopicOverrides(configs))]),
+  )
 }
 
 /** The id tells a topic from a later one with the same name. */

@@ -12,7 +12,9 @@ import {
 } from '../shared/cluster/change-offsets.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { readPositions } from '../shared/cluster/group-positions.ts'
+import { findReplacement, readIdentities } from '../shared/cluster/identity.ts'
 import { isRefusal } from '../shared/cluster/refusals.ts'
+import { readOffsetsBack } from '../shared/cluster/write-offsets.ts'
 
 type Change = Extract<ClusterChange, { type: 'groupOffsets' }>
 
@@ -22,7 +24,7 @@ export const groupOffsets: ChangeHandler<Change> = {
   describe: async (changes, context) => {
     const descriptions = []
     for (const change of changes) {
-      const { groupId } = change
+      const { groupId, caveat } = change
       const { before, after, isStreamsGroup, ...obstacles } = await readChange(change, context)
       descriptions.push({
         action: 'Set offsets',
@@ -30,7 +32,13 @@ export const groupOffsets: ChangeHandler<Change> = {
         property: 'offsets',
         before: formatOffsets(before),
         after: formatOffsets(after),
-        consequence: 'The consumers continue at the new offsets, so they skip records or read them again.',
+        consequence: [
+          'The consumers continue at the new offsets, so they skip records or read them again.',
+          caveat,
+        ]
+          .filter(Boolean)
+          .join(' '),
+        caveat,
         isPermanent: false,
         command: formatKafkaCommand(context.address, [
           isStreamsGroup ? 'kafka-streams-groups.sh' : 'kafka-consumer-groups.sh',
@@ -48,6 +56,20 @@ export const groupOffsets: ChangeHandler<Change> = {
     return descriptions
   },
   apply: (change, context) => context.runner('offsets').setOffsets(change, context),
+  readBack: async (change, { client, signal }) => {
+    const { groupId, offsets, boundTo } = change
+    const identityOf = await readIdentities(
+      client,
+      offsets.map(({ topic }) => topic),
+      signal,
+    )
+    if (findReplacement(boundTo, identityOf()) !== null) return 'unclear'
+    const before = toWantedOffsets({
+      ...change,
+      offsets: offsets.map((row) => ({ ...row, offset: row.expectedOffset })),
+    })
+    return readOffsetsBack(client, { groupId, before, after: toWantedOffsets(change) }, signal)
+  },
 }
 
 async function readChange(change: Change, { client, signal }: ChangeContext) {

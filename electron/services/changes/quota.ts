@@ -1,8 +1,11 @@
 /** Sets or removes one client quota. */
+
 import type { ClusterChange } from '#contract/changes'
 import { entityKey, formatQuotaEntity, getEntityComponents } from '#contract/quotas'
+import { compareValue, sentOnce } from '../shared/cluster/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { APPLIED } from '../shared/cluster/outcome.ts'
 import { readQuotas } from '../shared/cluster/read-quotas.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
@@ -43,8 +46,16 @@ export const quota: ChangeHandler<QuotaChange> = {
       }
     })
   },
-  apply: ({ entity, quota: key, value }, { client, signal }) =>
-    client.admin.alterQuota({ entity: getEntityComponents(entity), key, value }, { signal }),
+  apply: async ({ entity, quota: key, value }, { client, signal }) => {
+    await client.admin.alterQuota({ entity: getEntityComponents(entity), key, value }, sentOnce(signal))
+    return APPLIED
+  },
+  readBack: async ({ entity, quota: name, value }, { client, signal }, before) => {
+    const current = (await readQuotas(client, signal)).find(
+      (each) => entityKey(each.entity) === entityKey(entity),
+    )
+    return compareValue(current?.values[name]?.toString(), { before: before[name], after: value?.toString() })
+  },
 }
 
 const CLI_ENTITY_TYPES = { user: 'users', 'client-id': 'clients', ip: 'ips' } as const

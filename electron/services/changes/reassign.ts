@@ -1,9 +1,11 @@
 /** Starts a run of the balancer. It has no undo, because the run has its own roll back. */
+
 import { MIB } from '#broker/base/units'
 import type { ClusterChange } from '#contract/changes'
 import { bytesToCopy } from '#contract/logic/reassignment'
 import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { APPLIED, notApplied } from '../shared/cluster/outcome.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 export const reassign: ChangeHandler<Extract<ClusterChange, { type: 'reassign' }>> = {
@@ -38,5 +40,14 @@ export const reassign: ChangeHandler<Extract<ClusterChange, { type: 'reassign' }
         }
       }),
     ),
-  apply: (change, context) => context.runner('balancer').start(change, context),
+  // The start only reads the cluster. The run sends the requests, and has its own stored state.
+  apply: async (change, context) => {
+    const whenStarted = context
+      .runner('balancer')
+      .start(change, context)
+      .then(() => APPLIED)
+    const result = await resultOrErrorMessage('The change', whenStarted, context.signal)
+    return typeof result === 'string' ? notApplied(result) : result
+  },
+  readBack: async () => 'unclear',
 }

@@ -1,21 +1,25 @@
 /** Adds a version to a subject of the schema registry. */
+
 import { z } from 'zod'
 import { nullIfNotFound } from '#broker/http/service-error'
 import { subjectPath } from '#broker/registry-client/registry-client'
 import type { ClusterChange } from '#contract/changes'
+import { AppError } from '#contract/errors'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { APPLIED } from '../shared/cluster/outcome.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import {
   createRegistryReader,
   curlCommand,
   describeRegistryChanges,
+  findVersion,
   toSchemaRequestBody,
+  toVersionIdentity,
   toVersionState,
 } from './registry-change.ts'
 
 type RegisterSchema = Extract<ClusterChange, { type: 'registerSchema' }>
 
-const VersionLookupResponse = z.object({ version: z.number().int() })
 const CompatibilityResponse = z.object({
   is_compatible: z.boolean(),
   messages: z.array(z.string()).nullish(),
@@ -44,17 +48,30 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
       ...buildRegisterRequest(change),
       signal: context.signal,
     })
+    return APPLIED
   },
+  readBack: async (change, context) =>
+    (await findVersion(createRegistryReader(context), { ...change, signal: context.signal }))
+      ? 'applied'
+      : 'unchanged',
   // Looks up the actual version number, because another client might have added a version since the preview.
-  findUndo: async ({ subject, schema }, context) => {
-    const { version } = await createRegistryReader(context).client.request(VersionLookupResponse, {
-      method: 'POST',
-      path: subjectPath(subject),
-      body: toSchemaRequestBody(schema),
+  completeUndo: async ({ subject, schema }, context) => {
+    const found = await findVersion(createRegistryReader(context), {
+      subject,
+      schema,
       signal: context.signal,
     })
+    if (found === null) throw new AppError('not-found', `${subject} does not have this schema.`)
+    const { version } = found
     const leftAs = toVersionState(subject, { before: [], after: [version] }).after
-    return { type: 'deleteSchema', subject, version, isPermanent: false, leftAs }
+    return {
+      type: 'deleteSchema',
+      subject,
+      version,
+      isPermanent: false,
+      leftAs,
+      boundTo: toVersionIdentity(subject, [found]),
+    }
   },
 }
 
@@ -80,6 +97,7 @@ async function describeVersions(
   const nextVersion = (allVersions.at(-1) ?? 0) + 1
   return {
     before: latestVersion === undefined ? null : `version ${latestVersion}`,
+    identity: toVersionIdentity(subject, await registry.versions(subject, activeVersions.slice(-1))),
     after: `version ${nextVersion}`,
     undo: { type: 'deleteSchema', subject, version: nextVersion, isPermanent: false },
     problem:
@@ -90,7 +108,7 @@ async function describeVersions(
 /** Returns the reason why the registry would not add a version, or null. */
 async function validateRegistration(
   change: RegisterSchema,
-  { client }: RegistryReader,
+  registry: RegistryReader,
   { changes, signal }: Pick<ChangeContext, 'changes' | 'signal'>,
 ): Promise<string | null> {
   const { subject, schema } = change
@@ -101,9 +119,7 @@ async function validateRegistration(
     schema.references.some((reference) => reference.subject === other.subject)
   if (earlierChanges.some(registersReference)) return null
   const request = { method: 'POST', body: toSchemaRequestBody(schema), signal } as const
-  const identicalVersion = await nullIfNotFound(
-    client.request(VersionLookupResponse, { ...request, path: subjectPath(subject) }),
-  )
+  const identicalVersion = await findVersion(registry, { subject, schema, signal })
   if (identicalVersion !== null) return `Version ${identicalVersion.version} already has this schema.`
   const isLevelChanged = earlierChanges.some(
     (earlierChange) => earlierChange.type === 'schemaCompatibility' && earlierChange.subject === subject,
@@ -112,7 +128,7 @@ async function validateRegistration(
   // Some registries lack the compatibility endpoint. Such a registry checks the schema only when the change is applied.
   const path = `compatibility/${subjectPath(subject)}/versions?verbose=true`
   const compatibilityResponse = await nullIfNotFound(
-    client.request(CompatibilityResponse, { ...request, path }),
+    registry.client.request(CompatibilityResponse, { ...request, path }),
   )
   if (compatibilityResponse === null || compatibilityResponse.is_compatible) return null
   const [reason = 'the registry gives no reason'] = compatibilityResponse.messages ?? []

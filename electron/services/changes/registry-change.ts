@@ -1,7 +1,11 @@
 /** Helpers that are shared by the handlers for schema registry changes. */
+import { z } from 'zod'
+import { nullIfNotFound } from '#broker/http/service-error'
+import { subjectPath } from '#broker/registry-client/registry-client'
 import { AppError } from '#contract/errors'
 import { formatShellCommand } from '#contract/logic/shell-command'
 import type { SchemaText } from '#contract/schemas'
+import type { Identity } from '#contract/values'
 import {
   type ChangeContext,
   type ChangeDescription,
@@ -88,4 +92,38 @@ export function toVersionState(
     before: before.at(-1),
     after: after.at(-1),
   })
+}
+
+/** Returns the ids of versions, which tell them from later versions with the same numbers. */
+export function toVersionIdentity(
+  subject: string,
+  versions: readonly { readonly version: number; readonly id: number }[],
+): Identity {
+  return Object.fromEntries(
+    versions.map(({ version, id }) => [`schema of ${subject} version ${version}`, String(id)]),
+  )
+}
+
+/** Returns the active version of a subject that has this schema, or null. */
+export function findVersion(
+  { client }: RegistryReader,
+  {
+    subject,
+    schema,
+    signal,
+  }: {
+    readonly subject: string
+    readonly schema: Parameters<typeof toSchemaRequestBody>[0]
+    readonly signal: AbortSignal
+  },
+) {
+  const request = {
+    method: 'POST',
+    path: subjectPath(subject),
+    body: toSchemaRequestBody(schema),
+    signal,
+  } as const
+  return nullIfNotFound(
+    client.request(z.object({ version: z.number().int(), id: z.number().int() }), request),
+  )
 }

@@ -1,13 +1,18 @@
 /** Registers deleted versions of a subject again. The registry recognizes each schema and reuses its id. */
+
 import { z } from 'zod'
 import { subjectPath } from '#broker/registry-client/registry-client'
 import type { ClusterChange } from '#contract/changes'
+import { combineReadings } from '../shared/cluster/carry-out.ts'
 import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { APPLIED } from '../shared/cluster/outcome.ts'
 import {
   createRegistryReader,
   curlCommand,
   describeRegistryChanges,
+  findVersion,
   toSchemaRequestBody,
+  toVersionIdentity,
   toVersionState,
 } from './registry-change.ts'
 import { buildConfigRequest } from './schema-compatibility.ts'
@@ -42,7 +47,11 @@ export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restor
           curlCommand(context, { method: 'POST', path, body: toSchemaRequestBody(schema) }),
         )
         const before = await registry.versionNumbers(subject, { withDeleted: false, signal })
-        return { command: commands.join('\n'), state: toVersionState(subject, { before, after: versions }) }
+        return {
+          command: commands.join('\n'),
+          identity: toVersionIdentity(subject, schemas),
+          state: toVersionState(subject, { before, after: versions }),
+        }
       },
     }),
   apply: async ({ subject, versions, level }, context) => {
@@ -60,5 +69,16 @@ export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restor
         body: toSchemaRequestBody(schema),
         signal,
       })
+    return APPLIED
+  },
+  isStepwise: true,
+  readBack: async ({ subject, versions }, context) => {
+    const registry = createRegistryReader(context)
+    const readings: ('applied' | 'unchanged')[] = []
+    for (const schema of await registry.versions(subject, versions))
+      readings.push(
+        (await findVersion(registry, { subject, schema, signal: context.signal })) ? 'applied' : 'unchanged',
+      )
+    return combineReadings(readings)
   },
 }

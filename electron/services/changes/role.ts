@@ -1,12 +1,15 @@
 /** Saves or deletes a role, together with its ACLs. After a failure at any step, the same change finishes the work. */
+
 import { delay } from '#broker/base/clock'
 import { type Acl, aclCommand, aclKey } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { findRoleProblem, formatRole, planRole } from '#contract/roles'
 import { fromKafkaAcl, toKafkaAcl } from '../shared/cluster/acl-values.ts'
+import { sentOnce } from '../shared/cluster/carry-out.ts'
 import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { APPLIED } from '../shared/cluster/outcome.ts'
 import { MAX_ROLES, ROLES_DENIED, readRoles, writeRole } from '../shared/cluster/role-topic.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
@@ -67,12 +70,31 @@ export const role: ChangeHandler<Extract<ClusterChange, { type: 'role' }>> = {
       ['createAcls', created],
       ['deleteAcls', deleted],
     ] as const) {
-      const errors = acls.length === 0 ? [] : await client.admin[method](acls.map(toKafkaAcl), { signal })
+      const errors =
+        acls.length === 0 ? [] : await client.admin[method](acls.map(toKafkaAcl), sentOnce(signal))
       for (const error of errors) if (error) throw error
     }
     if (definition === null || allKeys.length > ownedKeys.length)
       await writeRole(context, name, definition && { definition, ownedKeys })
-    await waitForAcls(context, { created, deleted })
+    await waitForAcls(context, { created, deleted }).catch(() => {}) // the role is saved anyway
+    return APPLIED
+  },
+  isStepwise: true,
+  readBack: async (change, context, before) => {
+    const cluster = await readCluster(context)
+    const current = cluster.roles.find(({ name }) => name === change.role)
+    const text = current && formatRole(current.definition)
+    const isInEffect = (candidate: typeof change) => {
+      const { created, deleted } = planRole(candidate, cluster)
+      return created.length + deleted.length === 0
+    }
+    if (text === (change.definition === null ? undefined : formatRole(change.definition)))
+      return isInEffect(change) ? 'applied' : 'partial'
+    if (text !== before['the role']) return 'unclear'
+    // Only a deletion changes ACLs before it writes the role.
+    const hasLostAcls =
+      change.definition === null && !isInEffect({ ...change, definition: current?.definition ?? null })
+    return hasLostAcls ? 'partial' : 'unchanged'
   },
 }
 

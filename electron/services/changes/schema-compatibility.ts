@@ -1,8 +1,11 @@
 /** Sets or removes the compatibility level of a subject or of the schema registry. */
+
 import { z } from 'zod'
 import { nullIfNotFound } from '#broker/http/service-error'
 import type { ClusterChange } from '#contract/changes'
+import { compareValue } from '../shared/cluster/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
+import { APPLIED } from '../shared/cluster/outcome.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
@@ -58,7 +61,13 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
     })
     // Ignore a 404 when removing the level: it means that the subject already uses the default level.
     await (change.level === null ? nullIfNotFound(request) : request)
+    return APPLIED
   },
+  readBack: async ({ subject, level }, context, before) =>
+    compareValue(await createRegistryReader(context).explicitLevel(subject, context.signal), {
+      before: before['compatibility'] ?? null,
+      after: level ?? (subject === null ? 'BACKWARD' : null),
+    }),
 }
 
 export function buildConfigRequest({ subject, level }: SchemaCompatibility) {

@@ -1,9 +1,12 @@
 /** Sets or removes the mode of a subject or of the schema registry. */
+
 import { z } from 'zod'
 import { nullIfNotFound } from '#broker/http/service-error'
 import type { ClusterChange } from '#contract/changes'
 import { RegistryMode } from '#contract/schemas'
+import { compareValue } from '../shared/cluster/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
+import { APPLIED } from '../shared/cluster/outcome.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 
@@ -61,7 +64,13 @@ export const schemaMode: ChangeHandler<SchemaMode> = {
     })
     // Ignore a 404 when removing the mode: the subject already uses the default.
     await (change.mode === null ? nullIfNotFound(request) : request)
+    return APPLIED
   },
+  readBack: async ({ subject, mode }, context, before) =>
+    compareValue(await readMode(createRegistryReader(context), subject, context.signal), {
+      before: before['mode'] ?? null,
+      after: mode ?? (subject === null ? 'READWRITE' : null),
+    }),
 }
 
 /** Reads the mode of a subject, or of the registry if `subject` is null. Returns null if no mode is set there. */

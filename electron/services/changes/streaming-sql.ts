@@ -1,9 +1,11 @@
 /** Creates, replaces or drops an object of streaming SQL. No topic is deleted. */
+
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { KsqlEvent, ksql } from '#contract/ksql'
 import { formatShellCommand } from '#contract/logic/shell-command'
 import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
+import { APPLIED } from '../shared/cluster/outcome.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 type SqlChange = Extract<ClusterChange, { type: 'streamingSql' }>
@@ -52,6 +54,14 @@ export const streamingSql: ChangeHandler<SqlChange> = {
         if (event.type === 'problem') throw new AppError('invalid-input', event.message)
       }
     }
+    return APPLIED
+  },
+  // The server reports its own lost requests to Kafka as problems of the statement.
+  isStepwise: true,
+  readBack: async (change, context, before) => {
+    const current = (await planSteps([change], context))[0]?.before
+    if (current === change.statement) return 'applied'
+    return current === (before['the statement'] ?? null) ? 'unchanged' : 'unclear'
   },
 }
 

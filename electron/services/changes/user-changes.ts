@@ -2,10 +2,13 @@
  * Sets passwords of SCRAM users, and deletes users. Kafka does not return passwords, so an old password cannot be
  * restored. Only the creation of a user can be undone.
  */
+
 import { assert } from '#broker/base/assert'
 import type { ClusterChange } from '#contract/changes'
+import { sentOnce } from '../shared/cluster/carry-out.ts'
 import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { APPLIED } from '../shared/cluster/outcome.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 const NO_UNDO_WARNING = 'You cannot undo this.'
@@ -28,15 +31,23 @@ export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassw
         consequence: `${exists ? `${NO_UNDO_WARNING} ` : ''}Clients need this password the next time they connect.`,
         isPermanent: exists,
         command: buildUserConfigCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),
-        state: toPropertyState(`user/${user}`, 'mechanisms', { before: null, after: mechanism }),
+        state: toPropertyState(`user/${user}`, 'mechanisms', {
+          before: getMechanisms(user).join(', ') || null,
+          after: mechanism,
+        }),
         undo: exists ? null : { type: 'deleteUser', user },
         problem: password === undefined ? LOST_PASSWORD_MESSAGE : problem,
       }
     })
   },
-  apply: ({ user, mechanism, password }, { client, signal }) => {
+  apply: async ({ user, mechanism, password }, { client, signal }) => {
     assert(password !== undefined, 'a validated password change must have a password')
-    return client.admin.setScramPassword({ user, mechanism, password }, { signal })
+    await client.admin.setScramPassword({ user, mechanism, password }, sentOnce(signal))
+    return APPLIED
+  },
+  readBack: async ({ user, mechanism }, context, before) => {
+    if (!(await readMechanisms(user, context)).includes(mechanism)) return 'unchanged'
+    return before['mechanisms']?.includes(mechanism) ? 'hidden' : 'applied'
   },
 }
 
@@ -63,12 +74,22 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
       }
     })
   },
-  apply: async ({ user }, { client: { admin }, signal }) => {
-    const existingUser = (await admin.listScramUsers({ signal })).find(({ name }) => name === user)
+  apply: async ({ user }, context) => {
     // Kafka rejects a request that alters the same user twice, so send one request per mechanism.
-    for (const mechanism of existingUser?.mechanisms ?? [])
-      await admin.deleteScramCredential({ user, mechanism }, { signal })
+    for (const mechanism of await readMechanisms(user, context))
+      await context.client.admin.deleteScramCredential({ user, mechanism }, sentOnce(context.signal))
+    return APPLIED
   },
+  isStepwise: true,
+  readBack: async ({ user }, context, before) => {
+    const mechanisms = await readMechanisms(user, context)
+    if (mechanisms.length === 0) return 'applied'
+    return mechanisms.join(', ') === before['mechanisms'] ? 'unchanged' : 'partial'
+  },
+}
+
+async function readMechanisms(user: string, { client, signal }: ChangeContext) {
+  return (await client.admin.listScramUsers({ signal })).find(({ name }) => name === user)?.mechanisms ?? []
 }
 
 async function readUsers({ client, signal }: ChangeContext) {

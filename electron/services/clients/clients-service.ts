@@ -1,4 +1,5 @@
 /** The `clients` service. It passes calls to the lab of a local cluster, and adds masking and the activity log. */
+
 import type { ApplicationDetail, MessageContent } from '#broker/applications/model/application'
 import type { ApplicationLab } from '#broker/applications/model/application-lab'
 import { hideRecordContent } from '#broker/applications/model/describe-audit'
@@ -9,7 +10,8 @@ import type { AppServices } from '#contract'
 import type { AclFileKind } from '#contract/clients'
 import { AppError } from '#contract/errors'
 import { type ConnectionId, isLocalId } from '#contract/values'
-import { type ClusterAccess, runLoggedChange, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { runLoggedChange } from '../shared/cluster/logged-change.ts'
 import { withFaultErrors } from '../shared/cluster/with-fault-errors.ts'
 import { createAuditor } from '../shared/create-auditor.ts'
 import { listGroupClients } from './list-group-clients.ts'
@@ -44,7 +46,7 @@ export function createClientsService({
   ) =>
     runLoggedChange<Result>(
       access,
-      { ...change, log: { action, command: null, outcome: (result) => ({ after: describe(result) }) } },
+      { ...change, log: { action, outcome: (result) => ({ after: describe(result) }) } },
       () => withLab(change.connectionId, task),
     )
   return {

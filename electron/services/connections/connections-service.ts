@@ -23,7 +23,12 @@ import type { MaskingRules } from '#contract/settings'
 import type { ConnectionTraffic } from '#contract/traffic'
 import { type ConnectionId, fromAssistantId, isLocalId, withoutVariant } from '#contract/values'
 import { mergeSecrets } from '../../store/secret-store.ts'
-import type { ClusterAccess, ClusterAddress, RecordActivity } from '../shared/cluster/cluster-access.ts'
+import type {
+  ClusterAccess,
+  ClusterAddress,
+  RecordActivity,
+  RecordAhead,
+} from '../shared/cluster/cluster-access.ts'
 import { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { LocalConnection } from '../shared/cluster/local-connection.ts'
 import { logIn } from '../shared/cluster/log-in.ts'
@@ -380,6 +385,8 @@ export class Connections implements ClusterAccess {
   }
 
   readonly recordActivity: RecordActivity = (entry) => this.#options.recordActivity(entry)
+
+  readonly recordAhead: RecordAhead = async (entries) => this.#options.recordAhead?.(entries)
 
   /**
    * Returns the ids of the connections that passed their last health check. Includes the local clusters that

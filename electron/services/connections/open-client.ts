@@ -9,7 +9,7 @@ import type { MaskingRules } from '#contract/settings'
 import type { ConnectionId } from '#contract/values'
 import type { ProfileStore } from '../../store/profile-store.ts'
 import type { SecretStore } from '../../store/secret-store.ts'
-import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
+import type { RecordActivity, RecordAhead } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { LocalConnection } from '../shared/cluster/local-connection.ts'
 import type { BrokerAddress } from './diagnose-brokers.ts'
@@ -32,6 +32,8 @@ export interface ConnectionsOptions {
   /** Returns the masking rules for the user or for an assistant, or undefined while masking is off. */
   readonly masking: (isAssistant: boolean) => MaskingRules | undefined
   readonly recordActivity: RecordActivity
+  /** Without it, an entry is written only after its change. */
+  readonly recordAhead?: RecordAhead
 }
 
 export interface OpenClient {

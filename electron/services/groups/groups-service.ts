@@ -3,14 +3,11 @@
 import { type Clock, delay } from '#broker/base/clock'
 import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
-import { AppError } from '#contract/errors'
 import type { GroupSummary } from '#contract/groups'
 import { computeGroupDetailMs } from '#contract/logic/refresh-pace'
-import { toOffsetsChange, toSavedOffsets } from '../shared/cluster/change-offsets.ts'
 import {
   type ClusterAccess,
   formatItemError,
-  runLoggedChange,
   toAppError,
   withAppErrors,
 } from '../shared/cluster/cluster-access.ts'
@@ -21,8 +18,8 @@ import {
   readGroupsWithOffsets,
   sumLags,
 } from '../shared/cluster/group-offsets.ts'
-import { readPositions } from '../shared/cluster/group-positions.ts'
 import { readEndOffsets } from '../shared/cluster/read-offsets.ts'
+import { deleteGroup } from './delete-group.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
 import { findUnreachableCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
 
@@ -79,37 +76,8 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
       }
     },
     delete: (input, { signal }) =>
-      withAppErrors(`Deleting group ${input.groupId}`, async () => {
-        const undo = await findUndoOfDeletion(access.client(input.connectionId), input.groupId, signal)
-        const change = {
-          connectionId: input.connectionId,
-          objectName: input.groupId,
-          log: {
-            action: 'Delete group',
-            command: ['kafka-consumer-groups.sh', '--delete', '--group', input.groupId],
-            outcome: () => ({ after: null, undo }),
-          },
-        }
-        return runLoggedChange(access, change, async () => {
-          const [deleteResult] = await access
-            .client(input.connectionId)
-            .admin.deleteGroups([input.groupId], { signal })
-          if (deleteResult === undefined)
-            throw new AppError('not-found', `Group ${input.groupId} does not exist.`)
-          if (deleteResult.error !== null) throw deleteResult.error
-          return {}
-        })
-      }),
+      withAppErrors(`Deleting group ${input.groupId}`, () => deleteGroup(access, input, { clock, signal })),
   }
-}
-
-/** Returns the change that commits the offsets again. Null for a share group, which a commit cannot recreate. */
-async function findUndoOfDeletion(client: ClusterView, groupId: string, signal: AbortSignal) {
-  // A user who may delete a group need not be allowed to read its offsets.
-  const state = await readPositions(client, { groupId, additionalPartitions: [] }, signal).catch(() => null)
-  if (state === null || state.isShareGroup) return null
-  const offsets = toSavedOffsets(state, state.positions).filter(({ offset }) => offset !== null)
-  return offsets.length === 0 ? null : toOffsetsChange(groupId, { from: [], to: offsets })
 }
 
 /**

@@ -5,7 +5,7 @@ import { MASK, Masker } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { KsqlEvent, type KsqlProblem, ksql } from '#contract/ksql'
-import { runLoggedChange } from '../shared/cluster/cluster-access.ts'
+import { runLoggedChange } from '../shared/cluster/logged-change.ts'
 import { createKsqlRequests } from '../shared/ksql-requests.ts'
 import { ColumnMasker, type SqlCatalog } from '../shared/payloads/column-masker.ts'
 import type { KsqlAccess, KsqlServers } from './ksql-servers.ts'
@@ -104,7 +104,7 @@ export function createKsqlService(
         after: messages.at(-1) ?? null,
         error: problem?.message ?? null,
       })
-      const log = { action: ACTIONS[input.server ?? 'builtIn'], command: null, outcome }
+      const log = { action: ACTIONS[input.server ?? 'builtIn'], outcome }
       return runLoggedChange(
         access,
         { connectionId: input.connectionId, objectName: labels.join('; '), log },

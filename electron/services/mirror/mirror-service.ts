@@ -1,4 +1,5 @@
 /** The `mirror` service. It talks to Connect; a thread, which starts at the first use, reads the clusters. */
+
 import { z } from 'zod'
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
@@ -11,6 +12,7 @@ import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { maskSecrets } from '#contract/logic/connector-secrets'
 import { plural } from '#contract/logic/format-number'
+import { requireDone } from '#contract/logic/single-change'
 import {
   type Drill,
   type MirrorAddress,
@@ -19,7 +21,7 @@ import {
   mirror as methods,
 } from '#contract/mirror'
 import { type ConnectionId, isLocalId } from '#contract/values'
-import { runLoggedChange } from '../shared/cluster/cluster-access.ts'
+import { runLoggedChange } from '../shared/cluster/logged-change.ts'
 import { checkWriteProtection } from '../shared/cluster/write-protection.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
@@ -126,7 +128,6 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
       }
       const log = {
         action: 'Copy schemas',
-        command: null,
         outcome: (count: number) => ({ after: plural(count, 'version') }),
       }
       const run = () => copySchemas(ids, { source: open(sourceId), target: open(connectionId) })
@@ -319,8 +320,7 @@ async function apply(
   const confirmation = getConfirmationText(changes, access.profileOf(connectionId).name)
   const input = { connectionId, confirmation, changes: changes.map((change) => ({ change })) }
   const results = await services().changes.apply(input, { signal: new AbortController().signal })
-  const error = results.find((result) => result.error !== null)?.error
-  if (error) throw new AppError('broker-error', error)
+  for (const result of results) requireDone([result])
 }
 
 async function* runDrill(

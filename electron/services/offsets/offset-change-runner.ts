@@ -2,24 +2,37 @@
  * Changes the offsets of a group: saves a snapshot, writes the offsets, reads them back, and writes the result to the
  * activity log. A change that has started cannot be cancelled, because its result would be unknown.
  */
+
+import { randomUUID } from 'node:crypto'
+import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import { int64ToJson } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'
-import type { ConnectionId } from '#contract/values'
+import type { ConnectionId, Identity } from '#contract/values'
+import type { ChangeOutcome } from '../shared/cluster/change-handler.ts'
 import {
-  changeOffsets,
   formatOffsets,
   nonEmptyGroupError,
   type OffsetChange,
   type RejectedChange,
-  type SavedOffset,
   toOffsetsChange,
   toSavedOffsets,
 } from '../shared/cluster/change-offsets.ts'
 import type { ClusterAccess, NewActivityEntry } from '../shared/cluster/cluster-access.ts'
 import type { GroupState } from '../shared/cluster/group-positions.ts'
+import { findReplacement, readIdentities } from '../shared/cluster/identity.ts'
+import { toOutcomeFields, UNANSWERED } from '../shared/cluster/logged-change.ts'
+import {
+  APPLIED,
+  mayHaveEffect,
+  notApplied,
+  type Outcome,
+  requireApplied,
+  toOutcome,
+} from '../shared/cluster/outcome.ts'
+import { changeOffsets } from '../shared/cluster/write-offsets.ts'
 import type { SnapshotStore } from './snapshot-store.ts'
 
 /** An offset change that has passed the connection's read-only and confirmation checks. */
@@ -34,9 +47,15 @@ export interface PermittedChange {
   readonly rejectedChanges: readonly RejectedChange[]
   readonly groupState: GroupState
   readonly command: string | null
-  /** Receives the entry in place of the activity log. */
-  readonly onActivity?: (entry: NewActivityEntry) => void
+  /** The cluster and the topics that the offsets belong to. */
+  readonly boundTo?: Identity | undefined
 }
+
+type Group = Pick<PermittedChange, 'connectionId' | 'groupId'>
+type Prepare = () => Promise<Omit<PermittedChange, keyof Group>>
+
+/** It has `offsets` if an offset has changed. */
+type OffsetsOutcome = ChangeOutcome & { readonly activity: NewActivityEntry }
 
 export class OffsetChangeRunner {
   readonly #access: ClusterAccess
@@ -55,14 +74,26 @@ export class OffsetChangeRunner {
   }
 
   /**
-   * Locks the group, calls `prepare` to read the current offsets and build the change, and then applies the change.
-   * @throws AppError with code `broker-error` if another offset change for this group is in progress, or if the group
-   * has members.
+   * Locks the group, calls `prepare` to read the current offsets and build the change, and then applies and logs it.
+   * @throws AppError with code `outcome-unknown`, or with `broker-error` if nothing was changed.
    */
-  async run(
-    { connectionId, groupId }: Pick<PermittedChange, 'connectionId' | 'groupId'>,
-    prepare: () => Promise<Omit<PermittedChange, 'connectionId' | 'groupId'>>,
-  ): Promise<OffsetsResult> {
+  async run(group: Group, prepare: Prepare): Promise<OffsetsResult> {
+    const key = randomUUID()
+    const outcome = await this.attempt(group, prepare, (entry) =>
+      this.#access.recordAhead([{ ...entry, key }]),
+    )
+    this.#access.recordActivity({ ...outcome.activity, key })
+    if (outcome.offsets === undefined) requireApplied(outcome)
+    assert(outcome.offsets !== undefined, 'an applied change has results')
+    return outcome.offsets
+  }
+
+  /** Like `run`, for a caller that writes the activity log itself. @throws AppError only before anything is sent. */
+  async attempt(
+    { connectionId, groupId }: Group,
+    prepare: Prepare,
+    recordAhead?: (entry: NewActivityEntry) => Promise<void>,
+  ): Promise<OffsetsOutcome> {
     const key = `${connectionId}/${groupId}`
     if (this.#busyGroups.has(key))
       throw new AppError(
@@ -71,31 +102,58 @@ export class OffsetChangeRunner {
       )
     this.#busyGroups.add(key)
     try {
-      return await this.#apply({ connectionId, groupId, ...(await prepare()) })
+      return await this.#apply({ connectionId, groupId, ...(await prepare()) }, recordAhead)
     } finally {
       this.#busyGroups.delete(key)
     }
   }
 
-  async #apply(change: PermittedChange): Promise<OffsetsResult> {
+  async #apply(
+    change: PermittedChange,
+    recordAhead: ((entry: NewActivityEntry) => Promise<void>) | undefined,
+  ): Promise<OffsetsOutcome> {
     const { connectionId, groupId, reason, changes, rejectedChanges, groupState } = change
     if (changes.length === 0)
       throw new AppError(
         'broker-error',
         formatNothingChanged(rejectedChanges.map((row) => ({ ...row, error: row.reason }))),
       )
+    const client = this.#access.client(connectionId)
+    const topics = changes.map(({ topic }) => topic)
+    const identity = (await readIdentities(client, topics, new AbortController().signal))()
+    const replacement = findReplacement(change.boundTo, identity)
+    if (replacement !== null) throw new AppError('invalid-input', `${replacement} Nothing was changed.`)
     const offsetsBefore = toSavedOffsets(groupState, changes)
     const snapshot = await this.#snapshots.save(
       { connectionId, groupId },
-      { reason: `Before: ${reason}`, offsets: offsetsBefore },
+      { reason: `Before: ${reason}`, offsets: offsetsBefore, boundTo: identity },
     )
-    const client = this.#access.client(connectionId)
-    const changedPartitions = await changeOffsets(client, {
+    const sentChange = {
+      ...toOffsetsChange(groupId, { from: offsetsBefore, to: changes }),
+      boundTo: identity,
+    }
+    const toEntry = (outcome: Outcome): NewActivityEntry => ({
+      connectionId,
+      action: change.action ?? 'Reset offsets',
+      objectName: groupId,
+      before: formatOffsets(offsetsBefore),
+      after: `${reason}: ${formatOffsets(changes)}`,
+      command: change.command,
+      isUndo: change.isUndo,
+      undo: mayHaveEffect(outcome)
+        ? { ...toOffsetsChange(groupId, { from: changes, to: offsetsBefore }), boundTo: identity }
+        : null,
+      change: sentChange,
+      ...toOutcomeFields(outcome, { kind: 'change', identity, change: sentChange, before: {} }),
+    })
+    await recordAhead?.(toEntry(UNANSWERED))
+    const { outcome: reply, partitions: changedPartitions } = await changeOffsets(client, {
       groupId,
       positions: groupState,
       changes,
       clock: this.#clock,
     })
+    if (reply.state === 'unknown') return { ...reply, activity: toEntry(reply) }
     const previousOffsetByKey = new Map(offsetsBefore.map((row) => [partitionKey(row), row.offset]))
     const partitions = [
       ...changedPartitions.map(({ topic, partition, committedOffset, error }) => {
@@ -109,52 +167,22 @@ export class OffsetChangeRunner {
         error,
       })),
     ]
-    this.#logActivity(change, { before: offsetsBefore, partitions })
-    if (changedPartitions.every(({ isRejectedAsNonEmpty }) => isRejectedAsNonEmpty))
-      throw nonEmptyGroupError(groupId)
-    if (partitions.every((row) => row.error !== null && row.committedOffset === row.previousOffset))
-      throw new AppError('broker-error', formatNothingChanged(partitions))
-    return { appliedAtMs: this.#clock.nowMs(), partitions, snapshotId: snapshot.id }
+    const isRejectedAsNonEmpty = changedPartitions.every((row) => row.isRejectedAsNonEmpty)
+    const outcome = isRejectedAsNonEmpty
+      ? toOutcome(nonEmptyGroupError(groupId))
+      : judgePartitions(partitions)
+    const offsets = { appliedAtMs: this.#clock.nowMs(), partitions, snapshotId: snapshot.id }
+    return { ...outcome, activity: toEntry(outcome), ...(mayHaveEffect(outcome) && { offsets }) }
   }
+}
 
-  #logActivity(
-    {
-      connectionId,
-      groupId,
-      action = 'Reset offsets',
-      isUndo,
-      reason,
-      changes,
-      command,
-      onActivity = (entry) => this.#access.recordActivity(entry),
-    }: PermittedChange,
-    {
-      before,
-      partitions,
-    }: {
-      readonly before: readonly SavedOffset[]
-      readonly partitions: readonly { readonly error: string | null }[]
-    },
-  ): void {
-    const failedPartitions = partitions.filter(({ error }) => error !== null)
-    onActivity({
-      connectionId,
-      action,
-      objectName: groupId,
-      before: formatOffsets(before),
-      after: `${reason}: ${formatOffsets(changes)}`,
-      error:
-        failedPartitions.length === 0
-          ? null
-          : `${failedPartitions.length} of ${partitions.length} partitions failed: ${failedPartitions[0]?.error}`,
-      command,
-      isUndo,
-      undo: toOffsetsChange(groupId, { from: changes, to: before }),
-      ...(failedPartitions.length === 0
-        ? { change: toOffsetsChange(groupId, { from: before, to: changes }) }
-        : {}),
-    })
-  }
+function judgePartitions(partitions: OffsetsResult['partitions']): Outcome {
+  const failures = partitions.filter(({ error }) => error !== null)
+  if (failures.length === 0) return APPLIED
+  const isUnchanged = partitions.every((row) => row.committedOffset === row.previousOffset)
+  if (isUnchanged && failures.length === partitions.length) return notApplied(formatNothingChanged(failures))
+  const reason = `${failures.length} of ${partitions.length} partitions failed: ${failures[0]?.error}`
+  return { state: 'not-applied', isPartial: true, reason }
 }
 
 function formatNothingChanged(

@@ -9,6 +9,7 @@ import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import type { PlannedOffset } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
+import { sentOnce } from '../shared/cluster/carry-out.ts'
 import type { ChangeContext, ChangeOutcome, ChangeRunners } from '../shared/cluster/change-handler.ts'
 import {
   assertGroupIsEmpty,
@@ -18,13 +19,11 @@ import {
   type OffsetChange,
   toSavedOffsets,
 } from '../shared/cluster/change-offsets.ts'
-import {
-  type ClusterAccess,
-  formatKafkaCommand,
-  type NewActivityEntry,
-  withAppErrors,
-} from '../shared/cluster/cluster-access.ts'
+import { type ClusterAccess, formatKafkaCommand, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { type GroupState, readPositions } from '../shared/cluster/group-positions.ts'
+import { readIdentities } from '../shared/cluster/identity.ts'
+import { runCheckedRequest } from '../shared/cluster/logged-change.ts'
+import { APPLIED, requireApplied } from '../shared/cluster/outcome.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { findFirstRecord, findTargets } from './find-targets.ts'
 import { OffsetChangeRunner } from './offset-change-runner.ts'
@@ -81,7 +80,12 @@ export function createOffsetsService(
           reason: `${gap.reason} The group keeps its offsets in the other topics.`,
         }))
         const members = groupState.members.map(({ clientId, clientHost }) => ({ clientId, host: clientHost }))
-        return { partitions: [...partitions], members, command, file, gaps }
+        const identityOf = await readIdentities(
+          access.client(input.connectionId),
+          partitions.map(({ topic }) => topic),
+          signal,
+        )
+        return { partitions: [...partitions], members, command, file, gaps, identity: identityOf() }
       }),
     timelines: (input, { signal }) =>
       withAppErrors('Reading offsets by time', () =>
@@ -139,7 +143,7 @@ async function createPlan(
     scan,
     clock,
     signal,
-    loadSnapshotOffsets: (id: string) => snapshots.loadOffsets({ connectionId, groupId }, id),
+    loadSnapshotOffsets: async (id: string) => (await snapshots.load({ connectionId, groupId }, id)).offsets,
   }
   const manualOffsetByPartition = new Map(
     manualOffsets.map((row) => [partitionKey(row), int64FromJson(row.offset)]),
@@ -188,16 +192,25 @@ async function setOffsets(
 ): Promise<ChangeOutcome> {
   const { groupId, reason = 'Set offsets' } = change
   const isReset = change.reason !== undefined
-  let outcome: ChangeOutcome = { error: null }
-  const onActivity = (activity: NewActivityEntry) => {
-    outcome = { error: activity.error, ...(isReset && { activity }) }
-  }
-  const offsets = await changeRunner.run({ connectionId, groupId }, async () => {
-    const groupState = await readPositions(client, { groupId, additionalPartitions: change.offsets }, signal)
-    const command = resetFromFileCommand(access, { connectionId, groupId, groupState })
-    return { ...checkOffsetsChange(groupState, change), reason, groupState, command, onActivity }
-  })
-  return isReset ? { ...outcome, offsets } : outcome
+  const { activity, offsets, ...outcome } = await changeRunner.attempt(
+    { connectionId, groupId },
+    async () => {
+      const groupState = await readPositions(
+        client,
+        { groupId, additionalPartitions: change.offsets },
+        signal,
+      )
+      const command = resetFromFileCommand(access, { connectionId, groupId, groupState })
+      return {
+        ...checkOffsetsChange(groupState, change),
+        reason,
+        groupState,
+        command,
+        boundTo: change.boundTo,
+      }
+    },
+  )
+  return isReset ? { ...outcome, activity, ...(offsets && { offsets }) } : outcome
 }
 
 async function applyWhenEmpty(context: Context, input: InputOf<'applyWhenEmpty'>, signal: AbortSignal) {
@@ -235,7 +248,12 @@ async function saveSnapshot(
   const offsets = toSavedOffsets(groupState, groupState.positions)
   if (offsets.every(({ offset }) => offset === null))
     throw new AppError('not-found', `Group ${groupId} has no committed offsets.`)
-  return snapshots.save({ connectionId, groupId }, { reason, offsets })
+  const identityOf = await readIdentities(
+    access.client(connectionId),
+    offsets.map(({ topic }) => topic),
+    signal,
+  )
+  return snapshots.save({ connectionId, groupId }, { reason, offsets, boundTo: identityOf() })
 }
 
 async function restoreSnapshot(
@@ -245,7 +263,7 @@ async function restoreSnapshot(
 ) {
   const { connectionId, groupId, snapshotId } = input
   return changeRunner.run(input, async () => {
-    const snapshotOffsets = await snapshots.loadOffsets({ connectionId, groupId }, snapshotId)
+    const { offsets: snapshotOffsets, boundTo } = await snapshots.load({ connectionId, groupId }, snapshotId)
     const client = access.client(connectionId)
     const groupState = await readPositions(client, { groupId, additionalPartitions: snapshotOffsets }, signal)
     assertGroupIsEmpty(groupState, groupId)
@@ -255,6 +273,7 @@ async function restoreSnapshot(
       ...checkSnapshot(groupState, snapshotOffsets),
       action: 'Restore offsets',
       isUndo: true,
+      boundTo,
       reason: 'Restore snapshot',
       groupState,
       command,
@@ -295,18 +314,20 @@ async function deleteTopicOffsets(
   })
 }
 
-async function removeMember({ access }: Context, input: InputOf<'removeMember'>, signal: AbortSignal) {
+async function removeMember({ access, clock }: Context, input: InputOf<'removeMember'>, signal: AbortSignal) {
   const { connectionId, groupId, memberId, instanceId } = input
-  await access.client(connectionId).admin.removeGroupMember(groupId, { memberId, instanceId }, { signal })
-  access.recordActivity({
-    connectionId,
-    action: 'Remove member',
-    objectName: groupId,
-    before: instanceId ?? memberId,
-    after: null,
-    error: null,
-    command: null,
+  const client = access.client(connectionId)
+  const identityOf = await readIdentities(client, [], signal)
+  const before = instanceId ?? memberId
+  const outcome = await runCheckedRequest(access, {
+    clock,
+    signal,
+    entry: { connectionId, action: 'Remove member', objectName: groupId, before, after: null, command: null },
+    request: { kind: 'removeMember', identity: identityOf(), groupId, memberId },
+    send: () =>
+      client.admin.removeGroupMember(groupId, { memberId, instanceId }, sentOnce(signal)).then(() => APPLIED),
   })
+  requireApplied(outcome)
   return {}
 }
 

@@ -2,6 +2,7 @@
  * Stores snapshots of group offsets in the embedded database. Recent snapshots are also kept in memory, so that a
  * change can be undone when the database is not available.
  */
+
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
@@ -9,6 +10,7 @@ import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { OffsetSnapshot } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
+import { Identity } from '#contract/values'
 import type { Database, SqlRow } from '../../store/database.ts'
 import type { SavedOffset } from '../shared/cluster/change-offsets.ts'
 
@@ -23,9 +25,13 @@ interface GroupKey {
   readonly groupId: string
 }
 
-interface SnapshotEntry extends GroupKey, OffsetSnapshot {
+interface SnapshotContent {
   readonly offsets: readonly SavedOffset[]
+  /** The cluster and the topics that the offsets belong to. Earlier releases did not store them. */
+  readonly boundTo?: Identity | undefined
 }
+
+interface SnapshotEntry extends GroupKey, OffsetSnapshot, SnapshotContent {}
 
 export class SnapshotStore {
   readonly #database: Database
@@ -48,7 +54,7 @@ export class SnapshotStore {
   /** Saves offsets. A snapshot that cannot be written to the disk is kept in memory until it can. */
   async save(
     group: GroupKey,
-    { reason, offsets }: { readonly reason: string; readonly offsets: readonly SavedOffset[] },
+    { reason, offsets, boundTo }: SnapshotContent & { readonly reason: string },
   ): Promise<OffsetSnapshot> {
     const savedAtMs = this.#clock.nowMs()
     const entry: SnapshotEntry = {
@@ -58,6 +64,7 @@ export class SnapshotStore {
       reason,
       partitionCount: offsets.length,
       offsets,
+      boundTo,
     }
     this.#recentSnapshots = [entry, ...this.#recentSnapshots].slice(0, MAX_SNAPSHOTS_IN_MEMORY)
     await this.#store(entry)
@@ -66,9 +73,13 @@ export class SnapshotStore {
 
   /**
    * Returns the snapshots of a group, newest first. If the database is unavailable, returns only the snapshots that are
-   * in memory.
+   * in memory, and the problem.
    */
-  async list({ connectionId, groupId }: GroupKey): Promise<OffsetSnapshot[]> {
+  async list({
+    connectionId,
+    groupId,
+  }: GroupKey): Promise<{ snapshots: OffsetSnapshot[]; problem: string | null }> {
+    let problem: string | null = null
     const recentSnapshots = this.#recentSnapshots.filter(
       (snapshot) => snapshot.connectionId === connectionId && snapshot.groupId === groupId,
     )
@@ -78,25 +89,31 @@ export class SnapshotStore {
          WHERE connection = $1 AND consumer_group = $2 ORDER BY time DESC LIMIT ${MAX_SNAPSHOTS_PER_GROUP}`,
         [connectionId, groupId],
       )
-      .catch(() => [])
+      .catch((error: unknown) => {
+        problem = `Offsets that were saved earlier are missing from this list. ${describeError(error)}`
+        return []
+      })
     const recentIds = new Set(recentSnapshots.map(({ id }) => id))
-    return [
+    const snapshots = [
       ...recentSnapshots.map(toSummary),
       ...storedRows.map(rowToSummary).filter(({ id }) => !recentIds.has(id)),
     ].toSorted((a, b) => b.savedAtMs - a.savedAtMs)
+    return { snapshots, problem }
   }
 
   /** @throws AppError with code `not-found` if the group has no snapshot with this id. */
-  async loadOffsets({ connectionId, groupId }: GroupKey, id: string): Promise<readonly SavedOffset[]> {
+  async load({ connectionId, groupId }: GroupKey, id: string): Promise<SnapshotContent> {
     const recentSnapshot = this.#recentSnapshots.find((snapshot) => snapshot.id === id)
     if (recentSnapshot?.connectionId === connectionId && recentSnapshot.groupId === groupId)
-      return recentSnapshot.offsets
+      return recentSnapshot
     const [row] = await this.#database.run(
-      'SELECT offsets FROM offset_snapshots WHERE id = $1 AND connection = $2 AND consumer_group = $3',
+      'SELECT offsets, bound_to FROM offset_snapshots WHERE id = $1 AND connection = $2 AND consumer_group = $3',
       [id, connectionId, groupId],
     )
     if (row === undefined) throw new AppError('not-found', 'This snapshot no longer exists.')
-    return parseOffsets(String(row['offsets']))
+    const boundTo =
+      typeof row['bound_to'] === 'string' ? Identity.parse(JSON.parse(row['bound_to'])) : undefined
+    return { offsets: parseOffsets(String(row['offsets'])), boundTo }
   }
 
   async #store(entry: SnapshotEntry): Promise<void> {
@@ -108,7 +125,15 @@ export class SnapshotStore {
     })
   }
 
-  async #write({ id, savedAtMs, connectionId, groupId, reason, offsets }: SnapshotEntry): Promise<void> {
+  async #write({
+    id,
+    savedAtMs,
+    connectionId,
+    groupId,
+    reason,
+    offsets,
+    boundTo = {},
+  }: SnapshotEntry): Promise<void> {
     const text = JSON.stringify(
       offsets.map(({ topic, partition, offset, metadata }) => [
         topic,
@@ -118,8 +143,8 @@ export class SnapshotStore {
       ]),
     )
     await this.#database.run(
-      'INSERT OR IGNORE INTO offset_snapshots VALUES ($1, make_timestamp($2::BIGINT * 1000), $3, $4, $5, $6, $7)',
-      [id, savedAtMs, connectionId, groupId, reason, offsets.length, text],
+      'INSERT OR IGNORE INTO offset_snapshots VALUES ($1, make_timestamp($2::BIGINT * 1000), $3, $4, $5, $6, $7, $8)',
+      [id, savedAtMs, connectionId, groupId, reason, offsets.length, text, JSON.stringify(boundTo)],
     )
     await this.#database.run(
       `DELETE FROM offset_snapshots WHERE connection = $1 AND consumer_group = $2 AND id NOT IN (

@@ -2,11 +2,13 @@
  * Produces one record for the UI. The user waits for the result, so the timeouts are short. If delivery fails, the
  * error message names the partition and states whether the record may have been written.
  */
+
 import { type KafkaClient, KafkaError, type Producer, partitionForKey, type TopicMetadata } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { ProducedRecord, ProduceInput } from '#contract/producing'
+import { toAppError } from '../shared/cluster/cluster-access.ts'
 import type { PayloadEncoder } from './payload-encoder.ts'
 
 /** Timeout for the whole produce call. */
@@ -43,7 +45,9 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
   const deadlineMs = clock.monotonicMs() + PRODUCE_TIMEOUT_MS
   const key = options.encode(input.key)
   const value = options.encode(input.value)
-  const partition = await resolvePartition(options, key)
+  const partition = await resolvePartition(options, key).catch((error: unknown) => {
+    throw toUnsentError(toAppError(error, `Producing to ${input.topic}`))
+  })
   const sizeBytes = (key?.length ?? 0) + (value?.length ?? 0)
   const abortController = new AbortController()
   const onCancel = () => abortController.abort(options.signal.reason)
@@ -86,6 +90,12 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
     stopTimer()
     options.signal.removeEventListener('abort', onCancel)
   }
+}
+
+function toUnsentError(cause: unknown): unknown {
+  if (!(cause instanceof AppError)) return cause
+  const { code, message, isRetriable, detail } = cause
+  return new AppError(code, message, { isRetriable, detail: { ...detail, mayBeWritten: false }, cause })
 }
 
 function toDeliveryError(

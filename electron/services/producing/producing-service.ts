@@ -1,4 +1,5 @@
 /** The `producing` service: produces one record, or many records from a template (a run). */
+
 import { type KafkaClient, type Producer, partitionForKey } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { KIB } from '#broker/base/units'
@@ -7,12 +8,8 @@ import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
 import type { Compression } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
-import {
-  type ClusterAccess,
-  type LoggedChange,
-  runLoggedChange,
-  withAppErrors,
-} from '../shared/cluster/cluster-access.ts'
+import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { type LoggedChange, runLoggedChange } from '../shared/cluster/logged-change.ts'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { openEncoding } from '../shared/payloads/open-encoding.ts'
 import {
@@ -78,7 +75,6 @@ export class ProducingService implements ProduceService {
         objectName: input.topic,
         log: {
           action: 'Produce',
-          command: null, // kafka-console-producer.sh reads records from stdin, so there is no equivalent command
           outcome: ({ partition, offset }) => ({ after: `Partition ${partition}, offset ${offset}` }),
         },
       }

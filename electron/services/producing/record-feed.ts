@@ -1,8 +1,8 @@
 /** Produces the records that a command sends in batches, and writes one entry to the activity log for all of them. */
+
 import { BatchSendError, type Producer } from '#broker'
 import type { CancelTimer, Clock } from '#broker/base/clock'
 import { int64FromJson } from '#broker/base/int64'
-import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import {
   type BatchInput,
@@ -12,6 +12,12 @@ import {
   type PayloadInput,
 } from '#contract/producing'
 import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
+import {
+  describeWriteFailure,
+  toBatchOutcomeFields,
+  type WriteFailure,
+} from '../shared/cluster/logged-change.ts'
+import { findDoubt } from '../shared/cluster/outcome.ts'
 import { findLines } from '../shared/payloads/line-bytes.ts'
 import { isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
@@ -120,13 +126,16 @@ export class RecordFeeds {
     const { feedId, connectionId, topic } = input
     const batch = await encodeBatch(input, schemas)
     let problem: BatchProblem | null = batch.problem
+    let failure: WriteFailure | undefined = problem ?? undefined
     let writtenCount = batch.encodedRecords.length
     try {
       if (writtenCount > 0) await producer.sendBatch(topic, batch.encodedRecords)
     } catch (error) {
       const errorByIndex = error instanceof BatchSendError ? error.errorByIndex : null
       const index = Math.min(...(errorByIndex?.keys() ?? [0]))
-      problem = { index, message: describeError(errorByIndex?.get(index) ?? error) }
+      const mayBeWritten = error instanceof BatchSendError ? error.mayBeWritten : findDoubt(error) !== null
+      failure = describeWriteFailure(errorByIndex?.get(index) ?? error, mayBeWritten)
+      problem = { index, message: failure.message }
       writtenCount = errorByIndex === null ? 0 : writtenCount - errorByIndex.size
     }
     const earlierFeed = this.#feeds.get(feedId)
@@ -134,25 +143,25 @@ export class RecordFeeds {
     this.#feeds.set(feedId, {
       input: { connectionId, topic },
       writtenCount: writtenCount + (earlierFeed?.writtenCount ?? 0),
-      cancelTimer: this.#clock.after(IDLE_LOG_DELAY_MS, () => this.#log(feedId, null)),
+      cancelTimer: this.#clock.after(IDLE_LOG_DELAY_MS, () => this.#log(feedId)),
     })
-    if (input.isLast || problem !== null) this.#log(feedId, problem?.message ?? null)
+    if (input.isLast || problem !== null) this.#log(feedId, failure)
     return { writtenCount, problem }
   }
 
-  #log(feedId: string, error: string | null): void {
+  #log(feedId: string, failure?: WriteFailure): void {
     const feed = this.#feeds.get(feedId)
     if (feed === undefined) return
     this.#feeds.delete(feedId)
     feed.cancelTimer()
-    if (feed.writtenCount === 0 && error === null) return
+    if (feed.writtenCount === 0 && failure === undefined) return
     this.#recordActivity({
       connectionId: feed.input.connectionId,
       action: 'Produce',
       objectName: feed.input.topic,
       before: null,
       after: `${feed.writtenCount} ${feed.writtenCount === 1 ? 'record' : 'records'}`,
-      error,
+      ...toBatchOutcomeFields(failure),
       command: null,
     })
   }

@@ -1,9 +1,16 @@
 /** Sends dead letters back. Each requested record is either sent and remembered, or listed as a failure. */
+
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import { groupBy } from '#contract/logic/group-by'
-import { runLoggedChange, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { withAppErrors } from '../shared/cluster/cluster-access.ts'
+import {
+  describeWriteFailure,
+  runLoggedChange,
+  toBatchOutcomeFields,
+} from '../shared/cluster/logged-change.ts'
+import { findDoubt } from '../shared/cluster/outcome.ts'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
 import { restoreOriginal } from './dead-letter-headers.ts'
@@ -46,11 +53,11 @@ export async function sendBack(context: RecoveryContext, input: Input, signal: A
   }
   const outcome = ({ sentCount, failures }: Awaited<ReturnType<typeof sendRecords>>) => ({
     after: `${sentCount} of ${records.length} to ${[...partitionCounts.keys()].join(', ')}`,
-    error: failures[0]?.message ?? null,
+    ...toBatchOutcomeFields(failures.find(({ mayBeWritten }) => mayBeWritten) ?? failures[0]),
   })
   return runLoggedChange(
     context.access,
-    { connectionId, objectName: topic, log: { action: 'Send back dead letters', command: null, outcome } },
+    { connectionId, objectName: topic, log: { action: 'Send back dead letters', outcome } },
     () => sendRecords(context, input, partitionCounts),
   )
 }
@@ -68,7 +75,7 @@ async function sendRecords(
     const offsets = requests.map(({ offset }) => offset)
     return { partition, from: Math.min(...offsets), to: Math.max(...offsets) + 1 }
   })
-  const failures: (Request & { message: string })[] = []
+  const failures: (Request & { message: string; mayBeWritten?: boolean })[] = []
   const sent: Request[] = []
   const producer = context.access.client(connectionId).producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
   const send = async (row: HeaderRow, sources: SourceRows) => {
@@ -76,16 +83,24 @@ async function sendRecords(
     if (request === undefined || row.topicId !== topicId) return
     unread.delete(positionKey(row))
     const { targetTopic } = request
+    let mayBeWritten = false
     try {
       const record = toOriginalRecord(withSource(row, sources), input, {
         topic: targetTopic,
         partitionCount: partitionCounts.get(targetTopic) ?? 0,
       })
-      if (editedValue === undefined) await producer.send(record)
+      if (editedValue === undefined)
+        await producer.send(record, { onWriteStateChange: (isPossible) => (mayBeWritten = isPossible) })
       else await sendEdited(context, record, { ...input, editedValue })
       sent.push(request)
     } catch (error) {
-      failures.push({ ...request, message: describeError(error) })
+      if (editedValue !== undefined)
+        failures.push({
+          ...request,
+          message: describeError(error),
+          mayBeWritten: findDoubt(error) === 'lasting',
+        })
+      else failures.push({ ...request, ...describeWriteFailure(error, mayBeWritten) })
     }
   }
   let readProblem: string | undefined

@@ -6,6 +6,7 @@ import { requireDone, requireResetResult, toResetInput } from '#contract/logic/s
 import { assertGroupIsEmpty } from '../shared/cluster/change-offsets.ts'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { readPositions } from '../shared/cluster/group-positions.ts'
+import { toTopicKey } from '../shared/cluster/identity.ts'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
 import {
@@ -51,14 +52,16 @@ export async function skipRecord(context: RecoveryContext, input: Input, signal:
     groupId,
     offsets: [{ topic, partition, expectedOffset, offset: offset + 1 }],
     reason: 'Skip one record',
+    ...(input.topicId && { identity: { [toTopicKey(topic)]: input.topicId } }),
   }
   return context.services.changes
     .apply(toResetInput(change), { signal })
     .then(requireResetResult)
     .catch((cause: unknown) => {
       if (deadLetterTopic === null) throw cause
-      const message = `The record was copied to ${deadLetterTopic}, but not skipped. ${describeError(cause)}`
-      throw new AppError('broker-error', message, { cause })
+      const isUnknown = cause instanceof AppError && cause.code === 'outcome-unknown'
+      const message = `The record was copied to ${deadLetterTopic}, ${isUnknown ? 'and may be skipped' : 'but not skipped'}. ${describeError(cause)}`
+      throw new AppError(isUnknown ? 'outcome-unknown' : 'broker-error', message, { cause })
     })
 }
 

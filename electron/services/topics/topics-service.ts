@@ -8,16 +8,11 @@ import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { PartitionDetail, TopicDetail, TopicSummary } from '#contract/topics'
-import {
-  type ClusterAccess,
-  formatItemError,
-  type LoggedChange,
-  runLoggedChange,
-  withAppErrors,
-} from '../shared/cluster/cluster-access.ts'
+import { type ClusterAccess, formatItemError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
 import { toSizeGaps } from '../shared/cluster/result-gaps.ts'
+import { deleteRecords } from './delete-records.ts'
 import { readTopicConsumers } from './topic-consumers.ts'
 import { readTopicLags } from './topic-lags.ts'
 import { readTopicRates } from './topic-rates.ts'
@@ -66,50 +61,10 @@ export function createTopicsService(access: ClusterAccess, clock: Clock): Topics
       withAppErrors(`Reading the consumers of ${name}`, () =>
         readTopicConsumers(access.client(connectionId), { name, groupIds }, signal),
       ),
-    ...createWriteMethods(access),
-  }
-}
-
-/**
- * The methods that change the cluster immediately. For changes that the user stages and applies later, see the
- * `changes` service.
- */
-function createWriteMethods(access: ClusterAccess): Pick<TopicsService, 'deleteRecords'> {
-  return {
     deleteRecords: (input, { signal }) =>
       withAppErrors(`Deleting records of ${input.name}`, () =>
-        runLoggedChange(access, toRecordDeletionChange(input), async () => {
-          const deleteBeforeOffsets = input.partitions.map(({ partition, beforeOffset }) => ({
-            partition,
-            offset: beforeOffset,
-          }))
-          const results = await access
-            .client(input.connectionId)
-            .admin.deleteRecords(input.name, deleteBeforeOffsets, { signal })
-          return results.map(({ partition, lowWatermark, error }) => ({
-            partition,
-            startOffset: error === null ? lowWatermark : null,
-            error: formatItemError(error),
-          }))
-        }),
+        deleteRecords(access, input, { clock, signal }),
       ),
-  }
-}
-
-function toRecordDeletionChange(
-  input: Parameters<TopicsService['deleteRecords']>[0],
-): LoggedChange<readonly { readonly error: string | null }[]> {
-  return {
-    connectionId: input.connectionId,
-    objectName: input.name,
-    log: {
-      action: 'Delete records',
-      command: null, // No equivalent one-line command exists, because kafka-delete-records.sh needs a JSON file.
-      outcome: (results) => ({
-        after: `${results.filter(({ error }) => error === null).length} of ${results.length} partitions`,
-        error: results.find(({ error }) => error !== null)?.error ?? null,
-      }),
-    },
   }
 }
 

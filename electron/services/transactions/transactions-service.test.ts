@@ -37,6 +37,7 @@ describe('the transactions service with a real cluster', () => {
         peek: () => client,
         address: () => ({ bootstrapServers: [], access: null, schemaRegistry: null }),
         recordActivity: () => {},
+        recordAhead: async () => {},
       },
       clock,
     )
@@ -123,6 +124,7 @@ describe('a transaction', () => {
       peek: () => undefined,
       address: () => ({ bootstrapServers: [], access: null, schemaRegistry: null }),
       recordActivity: () => {},
+      recordAhead: async () => {},
     } satisfies ClusterAccess
     return createTransactionsService(access, { ...clock, nowMs: () => 1_000_000 }).overview(
       { connectionId },

@@ -8,12 +8,11 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { plural } from '#contract/logic/format-number'
 import { MAX_PRODUCER_PARTITIONS, type Producer } from '#contract/transactions'
-import {
-  type ClusterAccess,
-  type LoggedChange,
-  runLoggedChange,
-  withAppErrors,
-} from '../shared/cluster/cluster-access.ts'
+import { sentOnce } from '../shared/cluster/carry-out.ts'
+import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { readIdentities } from '../shared/cluster/identity.ts'
+import { runCheckedRequest } from '../shared/cluster/logged-change.ts'
+import { APPLIED, requireApplied } from '../shared/cluster/outcome.ts'
 import { isRefusal } from '../shared/cluster/refusals.ts'
 
 /**
@@ -77,37 +76,50 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
         }
       }),
     abort: (input, { signal }) =>
-      withAppErrors('Aborting the transaction', () =>
-        runLoggedChange(access, toAbortChange(input), async () => {
-          const { topic, partition, producerId } = input
-          const { admin } = access.client(input.connectionId)
-          const [partitionResult] = await admin.describeProducers([{ topic, partition }], { signal })
-          if (partitionResult?.error) throw partitionResult.error
-          const producer = partitionResult?.producers.find(
-            (entry) => entry.producerId === int64FromJson(producerId),
+      withAppErrors('Aborting the transaction', async () => {
+        const { connectionId, topic, partition, producerId } = input
+        const client = access.client(connectionId)
+        const identityOf = await readIdentities(client, [topic], signal)
+        const [partitionResult] = await client.admin.describeProducers([{ topic, partition }], { signal })
+        if (partitionResult?.error) throw partitionResult.error
+        const producer = partitionResult?.producers.find(
+          (entry) => entry.producerId === int64FromJson(producerId),
+        )
+        if (producer === undefined || producer.transactionStartOffset < 0) {
+          throw new AppError(
+            'not-found',
+            `Producer ${producerId} no longer has an open transaction in ${topic}-${partition}.`,
           )
-          if (producer === undefined || producer.transactionStartOffset < 0) {
-            throw new AppError(
-              'not-found',
-              `Producer ${producerId} no longer has an open transaction in ${topic}-${partition}.`,
-            )
-          }
-          await admin.abortTransaction({ topic, partition, ...producer }, { signal })
-          return {}
-        }),
-      ),
-  }
-}
-
-function toAbortChange(input: Parameters<AppServices['transactions']['abort']>[0]): LoggedChange<unknown> {
-  return {
-    connectionId: input.connectionId,
-    objectName: `${input.topic}-${input.partition}`,
-    log: {
-      action: 'Abort transaction',
-      command: null, // No command is logged, because kafka-transactions.sh needs the start offset, which is not in the input.
-      outcome: () => ({ after: `producer ${input.producerId}` }),
-    },
+        }
+        const startOffset = producer.transactionStartOffset
+        const objectName = `${topic}-${partition}`
+        const outcome = await runCheckedRequest(access, {
+          clock,
+          signal,
+          entry: {
+            connectionId,
+            action: 'Abort transaction',
+            objectName,
+            before: null,
+            after: `producer ${producerId}`,
+            command: null,
+          },
+          request: {
+            kind: 'abortTransaction',
+            identity: identityOf(),
+            topic,
+            partition,
+            producerId,
+            startOffset,
+          },
+          send: () =>
+            client.admin
+              .abortTransaction({ topic, partition, ...producer }, sentOnce(signal))
+              .then(() => APPLIED),
+        })
+        requireApplied(outcome)
+        return {}
+      }),
   }
 }
 

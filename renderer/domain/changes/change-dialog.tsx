@@ -6,6 +6,7 @@ import { errorMessage } from '../requests/describe-error.tsx'
 import { useGuardedAction } from './guarded-action.tsx'
 import { StageButton } from './stage-button.tsx'
 import { useApplyChanges } from './use-apply-changes.ts'
+import { useSeenIdentity } from './use-seen-identity.ts'
 
 export interface ChangeDialogProps {
   readonly title: string
@@ -32,6 +33,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
   const { name, guard } = useConnection()
   const { readOnlyReason } = useGuardedAction()
   const apply = useApplyChanges()
+  const identity = useSeenIdentity(changes)
   const [isSubmitted, setIsSubmitted] = useState(false)
   const finish = (result: 'applied' | 'staged') => {
     onClose()
@@ -43,7 +45,11 @@ export function ChangeDialog(props: ChangeDialogProps) {
     setIsSubmitted(true)
     if (readOnlyReason !== null || problem !== null) return
     if (changes.length === 0) onClose()
-    else apply.mutate({ changes, confirmation: confirmationName }, { onSuccess: () => finish('applied') })
+    else
+      apply.mutate(
+        { changes, identity: identity.data, confirmation: confirmationName },
+        { onSuccess: () => finish('applied'), onError: () => identity.isEnabled && void identity.refetch() },
+      )
   }
   return (
     <ConfirmDialog

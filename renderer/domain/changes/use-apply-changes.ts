@@ -1,6 +1,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { type ChangeResult, type ClusterChange } from '#contract/changes'
-import { AppError } from '#contract/errors'
+import type { ClusterChange } from '#contract/changes'
+import { requireAllDone } from '#contract/logic/change-results'
+import type { Identity } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
@@ -16,23 +17,18 @@ export function useApplyChanges() {
   return useMutation({
     mutationFn: async (input: {
       readonly changes: readonly ClusterChange[]
+      /** The objects that the user has seen. */
+      readonly identity?: Identity | undefined
       readonly confirmation?: string
     }) => {
-      const { changes, ...rest } = input
+      const { changes, identity, ...rest } = input
       const results = await client.changes.apply({
         connectionId,
-        changes: changes.map((change) => ({ change })),
+        changes: changes.map((change) => ({ change, expectedIdentity: identity })),
         ...rest,
       })
       requireAllDone(results)
     },
     onSettled: () => queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
   })
-}
-
-/** @throws AppError with the first error. */
-export function requireAllDone(results: readonly ChangeResult[]): void {
-  const errors = results.flatMap(({ error }) => error ?? [])
-  const messagePrefix = results.length === 1 ? '' : `${errors.length} of ${results.length} changes failed. `
-  if (errors.length > 0) throw new AppError('broker-error', messagePrefix + errors[0])
 }

@@ -2,13 +2,13 @@ import { useQueryClient } from '@tanstack/react-query'
 import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange } from '#contract/logic/change-batches'
+import { requireAllDone } from '#contract/logic/change-results'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnection } from '../connection/connection-context.tsx'
 import { describeEffect } from './describe-effect.ts'
 import { type ChangeRequest, useGuardedAction } from './guarded-action.tsx'
-import { requireAllDone } from './use-apply-changes.ts'
 import { ValueChange } from './value-change.tsx'
 
 /**
@@ -36,7 +36,9 @@ export function useReviewedChanges(id?: ConnectionId) {
     const answer = await confirm({
       ...request,
       ...(hasConflict && { confirmLabel: `${request.confirmLabel} anyway` }),
-      ...((hasConflict || previews.length > 1 || previews[0]?.affects !== undefined) && {
+      ...((hasConflict ||
+        previews.length > 1 ||
+        (previews[0]?.affects ?? previews[0]?.caveat) !== undefined) && {
         alwaysNeedsConfirmation: true,
       }),
       description: previews.map((preview, index) => <PreviewLines key={index} preview={preview} />),

@@ -53,7 +53,7 @@ function ConnectionCell({ entry: { connectionId } }: { readonly entry: ActivityE
   )
 }
 
-function ResultCell({ entry: { error, undoneBy } }: { readonly entry: ActivityEntry }) {
+function ResultCell({ entry: { error, undoneBy, doubt } }: { readonly entry: ActivityEntry }) {
   if (undoneBy !== null)
     return (
       <span className="muted">
@@ -62,7 +62,11 @@ function ResultCell({ entry: { error, undoneBy } }: { readonly entry: ActivityEn
     )
   return (
     <span className="truncate" title={error ?? undefined}>
-      <StateDot tone={error === null ? 'good' : 'bad'} label={error ?? 'Done'} />
+      {doubt === undefined ? (
+        <StateDot tone={error === null ? 'good' : 'bad'} label={error ?? 'Done'} />
+      ) : (
+        <StateDot tone="notice" label="Outcome unknown" />
+      )}
     </span>
   )
 }

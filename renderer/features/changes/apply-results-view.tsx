@@ -9,11 +9,19 @@ import { editableValue } from './change-value.ts'
 import { CliCommands } from './commands.tsx'
 import { type AppliedLine, applyResultsStore, editedTargetStore } from './queries.ts'
 
-/** Shows the result of each applied change. Changes that failed remain staged. */
+const RESULT_DOTS = {
+  done: { tone: 'good', label: 'Done' },
+  failed: { tone: 'bad', label: 'Failed' },
+  skipped: { tone: 'bad', label: 'Failed' },
+  unknown: { tone: 'notice', label: 'Unknown' },
+} as const
+
+/** Shows the result of each applied change. The other changes remain staged. */
 export function ApplyResultsView({ lines }: { readonly lines: readonly AppliedLine[] }) {
   const [undoneChangeTargets, setUndoneChangeTargets] = useState<ReadonlySet<string>>(new Set())
   const undo = useUndo()
   const succeededLines = lines.filter(({ result }) => result.state === 'done')
+  const unknownCount = lines.filter(({ result }) => result.state === 'unknown').length
   const undoLine = ({ result }: AppliedLine) => {
     if (result.undo === null) return
     undo.mutate([result.undo], {
@@ -31,6 +39,7 @@ export function ApplyResultsView({ lines }: { readonly lines: readonly AppliedLi
       <header className="changes-header">
         <h2 role="status">
           {succeededLines.length} of {plural(lines.length, 'change')} applied
+          {unknownCount > 0 && `, ${unknownCount} unknown`}
         </h2>
         <span className="fill" />
         <Button onClick={() => applyResultsStore.set(null)}>Done</Button>
@@ -50,9 +59,7 @@ export function ApplyResultsView({ lines }: { readonly lines: readonly AppliedLi
               key={result.target}
               preview={preview}
               isMuted={isUndone}
-              leadingContent={
-                <StateDot isLabelHidden tone={isDone ? 'good' : 'bad'} label={isDone ? 'Done' : 'Failed'} />
-              }
+              leadingContent={<StateDot isLabelHidden {...RESULT_DOTS[result.state]} />}
               note={
                 isUndone
                   ? 'Undone'

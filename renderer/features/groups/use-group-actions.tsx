@@ -1,4 +1,4 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { Copy, CopyPlus, FolderOpen, History, Laptop, Trash2 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { GroupListing } from '#contract/groups'
@@ -128,8 +128,23 @@ function DeleteGroupDialog({ groupId, kind, onClose, onDeleted }: DeleteGroupDia
   const client = useClient()
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
+  // The offsets at the time when the dialog opened. The key is outside that of the connection, so a refresh keeps them.
+  const seenGroup = useQuery({
+    queryKey: ['group-to-delete', connectionId, groupId],
+    queryFn: ({ signal }) => client.groups.get({ connectionId, groupId }, { signal }),
+    refetchOnWindowFocus: false,
+    retry: false,
+    gcTime: 0,
+  })
   const deleteMutation = useMutation({
-    mutationFn: () => client.groups.delete({ connectionId, groupId, confirmation: groupId }),
+    mutationFn: () =>
+      client.groups.delete({
+        connectionId,
+        groupId,
+        expectedOffsets: seenGroup.data?.partitions,
+        confirmation: groupId,
+      }),
+    onError: () => void seenGroup.refetch(),
     onSuccess: async () => {
       await queryClient.invalidateQueries({ queryKey: groupQueries.all(connectionId) })
       onClose()

@@ -54,7 +54,7 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
     mutationFn: () => client.offsets.saveSnapshot({ connectionId, groupId, reason: 'Saved by hand' }),
     onSuccess: () => refetch(),
   })
-  const options = (data ?? []).map(({ id, savedAtMs, reason, partitionCount }) => ({
+  const options = (data?.snapshots ?? []).map(({ id, savedAtMs, reason, partitionCount }) => ({
     value: id,
     label: `${formatDateTime(savedAtMs, timeZone).slice(0, -4)}  ${reason}, ${plural(partitionCount, 'partition')}`,
   }))
@@ -71,8 +71,11 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
     onChange({ ...draft, file: { name: file.name, offsets: [...parseResult.offsets] }, moved: [] })
   }
   const problemText =
-    problem ?? (saveSnapshotMutation.isError ? errorMessage(saveSnapshotMutation.error) : null)
-  const placeholder = draft.file?.name ?? (options.length === 0 ? 'No saved offsets' : 'Select saved offsets')
+    problem ??
+    (saveSnapshotMutation.isError ? errorMessage(saveSnapshotMutation.error) : (data?.problem ?? null))
+  const placeholder =
+    draft.file?.name ??
+    (options.length === 0 && data?.problem === null ? 'No saved offsets' : 'Select saved offsets')
   return (
     <>
       <div className="reset-snapshot">

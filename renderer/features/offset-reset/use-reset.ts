@@ -114,11 +114,20 @@ export function useReset(input: ResetInput): Reset {
       if (confirmedPlan === null) return
       const offsets = confirmedPlan.changes
       const result = await client.changes
-        .apply(toResetInput({ ...group, offsets, reason, ...confirmedPlan.answer }))
+        .apply(
+          toResetInput({
+            ...group,
+            offsets,
+            reason,
+            identity: confirmedPlan.plan.identity,
+            ...confirmedPlan.answer,
+          }),
+        )
         .then(requireResetResult)
       setApplied({ result, planned: confirmedPlan.plan.partitions })
       void refresh()
     },
+    onError: () => void refresh(), // the group can have changed since the plan
   })
   const scheduleMutation = useMutation({
     mutationFn: async () => {

@@ -6,11 +6,17 @@ import { useDeleteAllRecords } from './queries.ts'
 
 export interface DeleteAllRecordsDialogProps {
   readonly name: string
+  readonly topicId: string | null
   readonly partitionCount: number
   readonly onClose: () => void
 }
 
-export function DeleteAllRecordsDialog({ name, partitionCount, onClose }: DeleteAllRecordsDialogProps) {
+export function DeleteAllRecordsDialog({
+  name,
+  topicId,
+  partitionCount,
+  onClose,
+}: DeleteAllRecordsDialogProps) {
   const deleteRecordsMutation = useDeleteAllRecords()
   const [partialFailure, setPartialFailure] = useState<string | null>(null)
   return (
@@ -24,7 +30,7 @@ export function DeleteAllRecordsDialog({ name, partitionCount, onClose }: Delete
       onCancel={onClose}
       onConfirm={(confirmation) =>
         deleteRecordsMutation.mutate(
-          { name, partitionCount, confirmation },
+          { name, topicId, partitionCount, confirmation },
           {
             onSuccess: (results) => {
               const failedPartitions = results.filter(({ error }) => error !== null)

@@ -19,6 +19,8 @@ export interface DeleteTopicsDialogProps {
   readonly onDeleted?: () => void
 }
 
+const RESULT_TONES = { done: 'good', failed: 'bad', skipped: 'bad', unknown: 'notice' } as const
+
 /** Lists the topics, asks for confirmation, and then shows the result for each topic. */
 export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDialogProps) {
   const connection = useConnection()
@@ -26,13 +28,14 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
   const deleteMutation = useDeleteTopics()
   const uses = useTopicUses(names)
   const notDeletedCount = names.length - [...outcomes.values()].filter(({ error }) => error === null).length
+  const isAnyUnknown = [...outcomes.values()].some(({ state }) => state === 'unknown')
   const isDone = deleteMutation.isSuccess || (deleteMutation.isError && outcomes.size > 0)
 
   if (isDone && notDeletedCount > 0) {
     return (
       <Dialog
         isOpen
-        title={`${notDeletedCount} of ${plural(names.length, 'topic')} not deleted`}
+        title={`${notDeletedCount} of ${plural(names.length, 'topic')} ${isAnyUnknown ? 'may not be' : 'not'} deleted`}
         onClose={onClose}
         footer={<DialogFooter confirmLabel="Close" onCancel={onClose} onConfirm={onClose} />}
       >
@@ -57,6 +60,7 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
         deleteMutation.mutate(
           {
             names,
+            identities: uses.data?.identities,
             onBatch: (batch) =>
               setOutcomes(
                 (previousOutcomes) =>
@@ -79,13 +83,13 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
           : 'These topics, all their records and their configuration'}{' '}
         will be permanently deleted from <strong>{connection.name}</strong>.
       </p>
-      <TopicList names={names} outcomes={outcomes} uses={uses.data} />
+      <TopicList names={names} outcomes={outcomes} uses={uses.data?.uses} />
       <p className="secondary" role="status">
         {uses.isError
           ? `Not checked whether ${names.length === 1 ? 'it is' : 'they are'} in use: ${errorMessage(uses.error)}`
           : uses.data === undefined
             ? 'Looking for groups and recent records…'
-            : describeUses(uses.data.size, names.length)}
+            : describeUses(uses.data.uses.size, names.length)}
       </p>
     </ConfirmDialog>
   )
@@ -120,7 +124,7 @@ function TopicList({
             )}
             {outcome === undefined && uses?.has(name) && <span className="plan-use">{uses.get(name)}</span>}
             {outcome !== undefined && (
-              <StateDot tone={outcome.error === null ? 'good' : 'bad'} label={outcome.error ?? 'Deleted'} />
+              <StateDot tone={RESULT_TONES[outcome.state]} label={outcome.error ?? 'Deleted'} />
             )}
           </li>
         )

@@ -1,8 +1,9 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import type { ClusterChange } from '#contract/changes'
+import type { ChangeResult, ClusterChange } from '#contract/changes'
 import { MAX_CHANGES } from '#contract/changes'
 import { requireDone } from '#contract/logic/single-change'
 import { MAX_STATS_TOPICS } from '#contract/topics'
+import type { Identity } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { brokerQueries, topicQueries } from '../../domain/requests/queries.ts'
@@ -36,6 +37,7 @@ export function useCreateTopic() {
 
 export interface DeleteOutcome {
   readonly name: string
+  readonly state: ChangeResult['state']
   readonly error: string | null
 }
 
@@ -44,7 +46,7 @@ export function deleteConfirmationText(names: readonly string[]): string {
   return names.length === 1 ? (names[0] ?? '') : `${names.length} topics`
 }
 
-/** Loads the signs that topics are in use, or why they cannot be deleted, by name. A topic without an entry is unused. */
+/** Loads the signs that topics are in use, or why they cannot be deleted, and their ids. An unused topic has no use. */
 export function useTopicUses(names: readonly string[]) {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -53,15 +55,18 @@ export function useTopicUses(names: readonly string[]) {
     queryKey: ['topic-uses', connectionId, names],
     queryFn: async ({ signal }) => {
       const uses = new Map<string, string>()
+      const identities = new Map<string, Identity | undefined>()
       for (let start = 0; start < names.length; start += MAX_CHANGES) {
         const changes = names
           .slice(start, start + MAX_CHANGES)
           .map((topic) => ({ type: 'deleteTopic', topic }) as const)
         const previews = await client.changes.preview({ connectionId, changes }, { signal })
-        for (const { objectName, use, problem } of previews)
+        for (const { objectName, use, problem, identity } of previews) {
           if (use || problem) uses.set(objectName, [problem, use].filter(Boolean).join(' '))
+          identities.set(objectName, identity)
+        }
       }
-      return uses
+      return { uses, identities }
     },
     refetchOnWindowFocus: false,
     retry: false,
@@ -77,6 +82,7 @@ export function useDeleteTopics() {
   return useMutation({
     mutationFn: async (input: {
       readonly names: readonly string[]
+      readonly identities: ReadonlyMap<string, Identity | undefined> | undefined
       readonly onBatch: (outcomes: readonly DeleteOutcome[]) => void
     }) => {
       const outcomes: DeleteOutcome[] = []
@@ -84,10 +90,17 @@ export function useDeleteTopics() {
         const names = input.names.slice(batchStart, batchStart + MAX_STATS_TOPICS)
         const results = await client.changes.apply({
           connectionId,
-          changes: names.map((topic) => ({ change: { type: 'deleteTopic', topic } })),
+          changes: names.map((topic) => ({
+            change: { type: 'deleteTopic', topic },
+            expectedIdentity: input.identities?.get(topic),
+          })),
           confirmation: deleteConfirmationText(names),
         })
-        const batchOutcomes = results.map(({ error }, index) => ({ name: names[index] ?? '', error }))
+        const batchOutcomes = results.map(({ state, error }, index) => ({
+          name: names[index] ?? '',
+          state,
+          error,
+        }))
         outcomes.push(...batchOutcomes)
         input.onBatch(batchOutcomes)
       }
@@ -108,6 +121,7 @@ export function useDeleteAllRecords() {
   return useMutation({
     mutationFn: (input: {
       readonly name: string
+      readonly topicId: string | null
       readonly partitionCount: number
       readonly confirmation?: string
     }) => {

@@ -34,6 +34,7 @@ type ActiveDialog =
   | {
       readonly dialog: 'empty' | 'addPartitions' | 'clone'
       readonly name: string
+      readonly topicId: string | null
       readonly partitionCount: number
       readonly replicationFactor: number
     }
@@ -53,7 +54,10 @@ export interface TopicActions {
   readonly dialogs: ReactNode
 }
 
-type TargetTopic = Pick<TopicSummary, 'name' | 'partitionCount' | 'replicationFactor' | 'isInternal'>
+type TargetTopic = Pick<
+  TopicSummary,
+  'name' | 'topicId' | 'partitionCount' | 'replicationFactor' | 'isInternal'
+>
 
 /** Provides the menus and dialogs for topics. */
 export function useTopicActions(onDeleted?: () => void): TopicActions {
@@ -204,6 +208,7 @@ export function TopicDialogs({
       return (
         <DeleteAllRecordsDialog
           name={activeDialog.name}
+          topicId={activeDialog.topicId}
           partitionCount={activeDialog.partitionCount}
           onClose={onClose}
         />

@@ -8,8 +8,10 @@ import type { ConnectionId } from '#contract/values'
 import type { ConnectAccess } from '../connect/connect-access.ts'
 import type { createKsqlRequests } from '../ksql-requests.ts'
 import type { OwnerFacts } from '../owners/owners.ts'
+import type { Reading } from './carry-out.ts'
 import type { ClusterAddress, NewActivityEntry } from './cluster-access.ts'
 import type { ClusterView } from './cluster-view.ts'
+import type { Outcome } from './outcome.ts'
 
 /** The parts of other services that carry out changes. They neither check the write protection nor log. */
 export interface ChangeRunners {
@@ -27,13 +29,12 @@ export interface ChangeRunners {
   }
 }
 
-/** The result of a change that can succeed in part. */
-export interface ChangeOutcome {
-  readonly error: string | null
-  /** Replaces the entry that is derived from the description. */
+/** The outcome of a change, with what only its handler knows. */
+export type ChangeOutcome = Outcome & {
+  /** Replaces the fields of the entry that are derived from the description. */
   readonly activity?: NewActivityEntry
   readonly offsets?: OffsetsResult
-  /** The properties of the object that are known only after the change. */
+  /** The properties of the object that only the reply to the change tells. */
   readonly leftAs?: ObjectState['after']
 }
 
@@ -74,7 +75,7 @@ export function toPropertyState(
 }
 
 export interface ChangeDescription
-  extends Pick<ChangePreview, 'destroysData' | 'affects' | 'conflict' | 'use'> {
+  extends Pick<ChangePreview, 'destroysData' | 'affects' | 'conflict' | 'use' | 'caveat' | 'identity'> {
   readonly state?: ObjectState
   /** What is applied instead if the user overrides `conflict`. */
   readonly forcedChange?: ClusterChange
@@ -95,10 +96,14 @@ export interface ChangeDescription
   readonly problem: string | null
 }
 
-/** Both ways to apply reject with the error of the broker or registry. */
+/**
+ * Both ways to apply send each request once (`sentOnce`), and may reject with the error of the broker or service. They
+ * never reject after the cluster has accepted the change. The `boundTo` of their changes has the objects that
+ * `describe` has just seen.
+ */
 export type ChangeHandler<Change extends ClusterChange> = ChangeReader<Change> &
   (
-    | { readonly apply: (change: Change, context: ChangeContext) => Promise<ChangeOutcome | void> }
+    | { readonly apply: (change: Change, context: ChangeContext) => Promise<ChangeOutcome> }
     | {
         /** Gets all changes of its type, or the configs of one resource. Returns one outcome for each. */
         readonly applyTogether: (
@@ -120,8 +125,20 @@ interface ChangeReader<Change extends ClusterChange> {
     context: ChangeContext,
   ) => Promise<readonly ChangeDescription[]>
   /**
-   * Returns the change that undoes this change. Called after `apply` has succeeded. If a handler has no `findUndo`, the
-   * `undo` from `describe` is used.
+   * Reads the object after a request without an answer. `before` is that of the described `state`. Rejects if the
+   * object cannot be read: a failed read must not pass for a missing object.
    */
-  readonly findUndo?: (change: Change, context: ChangeContext) => Promise<ClusterChange | null>
+  readonly readBack: (
+    change: Change,
+    context: ChangeContext,
+    before: ObjectState['before'],
+  ) => Promise<Reading>
+  /** True if a change takes several requests, so that a refusal does not prove that nothing has changed. */
+  readonly isStepwise?: boolean
+  /** Adds to the `undo` from `describe` what is known only after the change was applied. */
+  readonly completeUndo?: (
+    change: Change,
+    context: ChangeContext,
+    undo: ClusterChange,
+  ) => Promise<ClusterChange>
 }

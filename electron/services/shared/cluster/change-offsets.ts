@@ -1,16 +1,10 @@
-/** Changes the offsets of a group and reads them back. */
-import { type KafkaClient, KafkaError } from '#broker'
-import { type Clock, delay } from '#broker/base/clock'
+/** Checks a change of offsets against the group, and converts between the forms of offsets. */
 import { clampInt64, type Int64, int64FromJson, int64ToJson } from '#broker/base/int64'
-import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'
-import { formatItemError } from './cluster-access.ts'
-import { COORDINATOR_TIMEOUT_MS } from './group-offsets.ts'
 import type { GroupPosition, GroupState, TopicPartition } from './group-positions.ts'
-import { readPositions } from './group-positions.ts'
 
 export interface SavedOffset extends TopicPartition {
   /** Null for a partition without an offset. */
@@ -27,12 +21,7 @@ export interface RejectedChange extends TopicPartition {
   readonly reason: string
 }
 
-type PartitionResult = Omit<OffsetsResult['partitions'][number], 'previousOffset'>
-
-interface PartitionChangeResult extends PartitionResult {
-  /** True if Kafka rejected the change because a member had joined the group. */
-  readonly isRejectedAsNonEmpty: boolean
-}
+export type PartitionResult = Omit<OffsetsResult['partitions'][number], 'previousOffset'>
 
 /**
  * @throws AppError with code `broker-error` if the group has members, because Kafka allows an offset reset only for an
@@ -63,7 +52,7 @@ interface CheckedChanges {
 
 /**
  * Validates the changes of a reset plan before they are applied. Rejects the changes of partitions that were deleted,
- * or whose committed offset has changed since the plan was made. Clamps each new offset to the range from the log start
+ * and the whole plan if a committed offset has changed since it was made. Clamps each new offset to the range from the log start
  * offset to the end offset, so that `auto.offset.reset` does not decide where the consumers start.
  */
 function checkPlan(groupState: GroupState, offsets: OffsetsChange['offsets']): CheckedChanges {
@@ -74,7 +63,10 @@ function checkPlan(groupState: GroupState, offsets: OffsetsChange['offsets']): C
     if (isDeleted(position)) return 'Not changed: the partition was deleted after the plan was made.'
     if (committedOffset !== expectedOffset) {
       const changeDescription = committedOffset === null ? 'was deleted' : `changed to ${committedOffset}`
-      return `Not changed: the committed offset ${changeDescription} after the plan was made.`
+      throw new AppError(
+        'broker-error',
+        `Nothing was changed. The committed offset of ${topic}-${partition} ${changeDescription} after the plan was made. Check the new plan.`,
+      )
     }
     const offset = row.offset === null ? null : clampToLog(int64FromJson(row.offset), position)
     return { topic, partition, offset, metadata: row.metadata }
@@ -127,11 +119,12 @@ export function assertNoNewCommits(
   for (const position of positions) {
     const { topic, partition, committedOffset } = position
     const key = partitionKey(position)
-    if (committedOffset === null || !expectedOffsets.has(key)) continue
+    if (isDeleted(position) || !expectedOffsets.has(key)) continue
     if ([expectedOffsets.get(key), savedOffsets.get(key)].includes(String(committedOffset))) continue
+    const event = committedOffset === null ? 'lost its offset' : `committed offset ${committedOffset}`
     throw new AppError(
       'broker-error',
-      `The group committed offset ${committedOffset} of ${topic}-${partition} in the meantime. To set the offsets anyway, start a new reset; its Snapshot strategy has the old offsets.`,
+      `The group ${event} of ${topic}-${partition} in the meantime. To set the offsets anyway, start a new reset; “Saved offsets” has the old ones.`,
     )
   }
 }
@@ -177,156 +170,6 @@ function clampToLog(offset: Int64, position: GroupPosition | undefined): Int64 {
   const { startOffset = null, endOffset = null } = position ?? {}
   if (startOffset === null || endOffset === null) return offset
   return Math.min(endOffset, Math.max(startOffset, clampInt64(offset)))
-}
-
-/**
- * Writes the offsets, then reads them back, so that the result shows what the cluster stored. Returns a KafkaError in
- * the result of each affected partition instead of throwing it, because some changes may have been applied.
- */
-export async function changeOffsets(
-  client: KafkaClient,
-  change: GroupOffsetsChange,
-): Promise<PartitionChangeResult[]> {
-  const { changes } = change
-  const errors = new Map<string, KafkaError | null>()
-  try {
-    for (const { topic, partition, error } of await writeOffsets(client, change))
-      errors.set(partitionKey({ topic, partition }), error)
-  } catch (error) {
-    for (const row of changes) errors.set(partitionKey(row), toKafkaError(error))
-  }
-  const groupStateAfterChange = await readBack(client, change)
-  const positionByKey = new Map(
-    groupStateAfterChange?.positions.map((position) => [partitionKey(position), position]),
-  )
-  return changes.map((row) => {
-    const error = errors.get(partitionKey(row)) ?? null
-    return toPartitionChangeResult(row, { error, position: positionByKey.get(partitionKey(row)) })
-  })
-}
-
-export interface GroupOffsetsChange {
-  readonly clock: Clock
-  readonly groupId: string
-  /** The state of the group before the change. */
-  readonly positions: GroupState
-  readonly changes: readonly OffsetChange[]
-}
-
-/** Timeout for reading the offsets back after a change. It is long enough for a coordinator failover. */
-const READ_BACK_TIMEOUT_MS = 30_000
-const READ_BACK_INTERVAL_MS = 500
-
-/** Reads the group's offsets after a change. Retries until the timeout, and then returns null. */
-async function readBack(
-  client: KafkaClient,
-  { groupId, changes, clock }: GroupOffsetsChange,
-): Promise<GroupState | null> {
-  const signal = new AbortController().signal // never aborts, because a change cannot be cancelled after it has started
-  const deadlineMs = clock.monotonicMs() + READ_BACK_TIMEOUT_MS
-  for (;;) {
-    const groupState = await readPositions(client, { groupId, additionalPartitions: changes }, signal).catch(
-      () => null,
-    )
-    if (groupState !== null || clock.monotonicMs() > deadlineMs) return groupState
-    await delay(clock, READ_BACK_INTERVAL_MS, signal)
-  }
-}
-
-/** Kafka returns these errors for an offset change if the group has members. */
-const NON_EMPTY_GROUP_ERRORS: ReadonlySet<string> = new Set(['UNKNOWN_MEMBER_ID', 'NON_EMPTY_GROUP'])
-
-function toPartitionChangeResult(
-  { topic, partition, offset }: OffsetChange,
-  { error, position }: { readonly error: KafkaError | null; readonly position: GroupPosition | undefined },
-): PartitionChangeResult {
-  const currentOffset = position?.committedOffset ?? null
-  const result = {
-    topic,
-    partition,
-    committedOffset: currentOffset === null ? null : int64ToJson(currentOffset),
-    isRejectedAsNonEmpty: false,
-  }
-  // The change may have succeeded even if its response was lost.
-  if (position !== undefined && currentOffset === offset) return { ...result, error: null }
-  if (error !== null && NON_EMPTY_GROUP_ERRORS.has(error.errorName))
-    return { ...result, isRejectedAsNonEmpty: true, error: 'Not changed: a member has joined the group.' }
-  if (offset === null && currentOffset !== null && error?.errorName === 'UNSUPPORTED_VERSION')
-    return {
-      ...result,
-      error: `This cluster cannot delete offsets (it has no OffsetDelete), so the committed offset remains.`,
-    }
-  if (error !== null) return { ...result, error: formatItemError(error) }
-  const reason =
-    position === undefined
-      ? 'The offset was sent, but could not be read back. Check it when the cluster is reachable again.'
-      : `The group has ${currentOffset === null ? 'no offset' : `offset ${currentOffset}`} after the change. Another client may have changed it.`
-  return { ...result, error: reason }
-}
-
-interface WriteOutcome extends TopicPartition {
-  readonly error: KafkaError | null
-}
-
-async function writeOffsets(
-  client: KafkaClient,
-  change: GroupOffsetsChange,
-): Promise<readonly WriteOutcome[]> {
-  const { admin } = client
-  const { groupId, changes, positions } = change
-  if (positions.isShareGroup) return writeShareGroupOffsets(client, change)
-  const options = { timeoutMs: COORDINATOR_TIMEOUT_MS }
-  const newOffsets = changes.flatMap(({ offset, ...rest }) => (offset === null ? [] : [{ ...rest, offset }]))
-  const deletions = changes.filter(({ offset }) => offset === null)
-  const commitOutcomes =
-    newOffsets.length === 0 ? [] : await admin.alterGroupOffsets(groupId, newOffsets, options)
-  if (deletions.length === 0) return commitOutcomes
-  // A failed deletion must not hide the results of the commit.
-  const deletionOutcomes = await admin
-    .deleteGroupOffsets(groupId, deletions, options)
-    .catch((error: unknown) => deletions.map((row) => ({ ...row, error: toKafkaError(error) })))
-  return [...commitOutcomes, ...deletionOutcomes]
-}
-
-function toKafkaError(error: unknown): KafkaError {
-  return error instanceof KafkaError ? error : new KafkaError('NETWORK_EXCEPTION', describeError(error))
-}
-
-/** Alters and deletes the offsets of a share group. Kafka can delete them only per topic, not per partition. */
-async function writeShareGroupOffsets(
-  { admin }: KafkaClient,
-  { groupId, changes, positions }: GroupOffsetsChange,
-): Promise<readonly WriteOutcome[]> {
-  const options = { timeoutMs: COORDINATOR_TIMEOUT_MS }
-  const newOffsets = changes.flatMap(({ topic, partition, offset }) =>
-    offset === null ? [] : [{ topic, partition, offset: clampInt64(offset) }],
-  )
-  const deletions = changes.filter(({ offset }) => offset === null)
-  const deletedKeys = new Set(deletions.map(partitionKey))
-  const topicsWithRemainingOffsets = new Set(
-    positions.positions
-      .filter((position) => position.committedOffset !== null && !deletedKeys.has(partitionKey(position)))
-      .map(({ topic }) => topic),
-  )
-  const topicsToDelete = [...new Set(deletions.map(({ topic }) => topic))].filter(
-    (topic) => !topicsWithRemainingOffsets.has(topic),
-  )
-  const outcomes =
-    topicsToDelete.length === 0 ? [] : await admin.deleteShareGroupOffsets(groupId, topicsToDelete, options)
-  const errorByTopic = new Map(outcomes.map(({ name, error }) => [name, error]))
-  return [
-    ...(newOffsets.length === 0 ? [] : await admin.alterShareGroupOffsets(groupId, newOffsets, options)),
-    ...deletions.map(({ topic, partition }) => ({
-      topic,
-      partition,
-      error: topicsWithRemainingOffsets.has(topic)
-        ? new KafkaError(
-            'INVALID_REQUEST',
-            'The offsets of a share group can be deleted only for a whole topic',
-          )
-        : (errorByTopic.get(topic) ?? null),
-    })),
-  ]
 }
 
 /** Returns the current offsets of the given partitions, in the form that a snapshot stores. */

@@ -15,6 +15,7 @@ import type { ConnectionId } from '#contract/values'
 import type { GlueEndpoint } from '../payloads/glue-client.ts'
 import { asSentence } from '../runtime/sentence.ts'
 import type { ClusterView } from './cluster-view.ts'
+import type { StoredDoubt } from './sent-request.ts'
 
 /** Everything that a worker thread needs to connect to a cluster. */
 export interface ClusterAddress {
@@ -59,14 +60,24 @@ export interface NewActivityEntry {
   readonly command: string | null
   /** The change that restores the previous value. */
   readonly undo?: ClusterChange | null
-  /** The applied change. */
+  /** The change. It counts as applied only if `error` is null. */
   readonly change?: ClusterChange
   /** If true, the latest entry whose `undo` equals `change` is marked as undone. */
   readonly isUndo?: boolean | undefined
+  /** An entry replaces the earlier one with the same key, and keeps its id and its time. */
+  readonly key?: string
+  /** Set if the outcome is unknown. */
+  readonly doubt?: Pick<StoredDoubt, 'request' | 'reason' | 'isLate'> | undefined
 }
 
 /** Writes an entry to the activity log. Never fails and returns immediately. */
 export type RecordActivity = (entry: NewActivityEntry) => void
+
+/**
+ * Stores entries before their requests are sent, so that they and their undos outlast a crash. Each must be replaced
+ * through `RecordActivity`. Never fails: if the database does, the entries wait in memory.
+ */
+export type RecordAhead = (entries: readonly (NewActivityEntry & { readonly key: string })[]) => Promise<void>
 
 export interface ClusterAccess {
   /** @throws AppError with code `not-found` or `not-connected`. */
@@ -77,51 +88,7 @@ export interface ClusterAccess {
   address(connectionId: ConnectionId): ClusterAddress
   /** Writes a successful or failed change to the activity log. */
   readonly recordActivity: RecordActivity
-}
-
-/**
- * A change that is written to the activity log. `log.command` is the CLI tool and its arguments, without
- * `--bootstrap-server`.
- */
-export interface LoggedChange<T> {
-  readonly connectionId: ConnectionId
-  readonly objectName: string
-  readonly log: {
-    readonly action: string
-    readonly command: readonly string[] | null
-    /** Describes the result for the log. It must set `error` if part of the change failed. */
-    readonly outcome: (
-      result: T,
-    ) => Pick<NewActivityEntry, 'after' | 'undo'> & { readonly error?: string | null }
-  }
-}
-
-/** Makes the change and writes the result to the activity log. */
-export async function runLoggedChange<T>(
-  access: ClusterAccess,
-  change: LoggedChange<T>,
-  run: () => Promise<T>,
-): Promise<T> {
-  const { connectionId, objectName, log } = change
-  const logOutcome = ({ after, error = null, undo = null }: ReturnType<typeof log.outcome>) =>
-    access.recordActivity({
-      connectionId,
-      action: log.action,
-      objectName,
-      before: null,
-      after,
-      error,
-      undo,
-      command: log.command === null ? null : formatKafkaCommand(access.address(connectionId), log.command),
-    })
-  try {
-    const result = await run()
-    logOutcome(log.outcome(result))
-    return result
-  } catch (error) {
-    logOutcome({ after: null, error: describeError(toAppError(error, log.action)) })
-    throw error
-  }
+  readonly recordAhead: RecordAhead
 }
 
 /** Returns a Kafka CLI command for a POSIX shell: the tool, the bootstrap servers, and the other arguments. */

@@ -15,12 +15,12 @@ interface NewTopic {
 const MAX_RECORDS_PER_REQUEST = 5_000
 const ASSUMED_PARTITION_COUNT = 50
 
-/** Returns the errors by topic, when the other topics have leaders. With `validateOnly`, creates nothing. */
+/** Returns the errors by topic, and the ids of the other topics when they have leaders. With `validateOnly`, creates nothing. */
 export async function createTopics(
   client: KafkaClient,
   topics: readonly NewTopic[],
   options: { readonly clock: Clock; readonly signal: AbortSignal; readonly validateOnly?: boolean },
-): Promise<Map<string, KafkaError>> {
+): Promise<{ readonly errors: Map<string, KafkaError>; readonly topicIds: Map<string, string> }> {
   const { signal, validateOnly = false } = options
   const recordCounts = topics.map(
     ({ partitionCount, configs }) =>
@@ -28,6 +28,7 @@ export async function createTopics(
   )
   const topicsPerRequest = Math.ceil(MAX_RECORDS_PER_REQUEST / Math.max(...recordCounts))
   const errors = new Map<string, KafkaError>()
+  const topicIds = new Map<string, string>()
   for (let start = 0; start < topics.length; start += topicsPerRequest) {
     const batch = topics
       .slice(start, start + topicsPerRequest)
@@ -38,16 +39,19 @@ export async function createTopics(
         configs: new Map(Object.entries(configs)),
       }))
     const results = await client.admin
-      .createTopics(batch, { signal, validateOnly })
+      .createTopics(batch, { signal, validateOnly, isSentOnce: !validateOnly })
       .catch((error: unknown) => {
-        if (error instanceof KafkaError) return batch.map(({ name }) => ({ name, error }))
+        if (error instanceof KafkaError) return batch.map(({ name }) => ({ name, error, topicId: null }))
         throw error
       })
-    for (const { name, error } of results) if (error !== null) errors.set(name, error)
+    for (const { name, error, topicId } of results)
+      if (error !== null) errors.set(name, error)
+      else if (topicId !== null) topicIds.set(name, topicId)
   }
   const createdNames = topics.map(({ name }) => name).filter((name) => !errors.has(name))
-  if (!validateOnly && createdNames.length > 0) await waitForLeaders(client, createdNames, options)
-  return errors
+  if (!validateOnly && createdNames.length > 0)
+    await waitForLeaders(client, createdNames, options).catch(() => {}) // the topics exist anyway
+  return { errors, topicIds }
 }
 
 /** Returns the equivalent command, without `--bootstrap-server`. */

@@ -55,7 +55,7 @@ export async function writeRole(
   const { brokers, topics } = await client.metadata({ topics: [ROLE_TOPIC], fresh: true, signal })
   if (topics.get(ROLE_TOPIC)?.error !== null) {
     const replicationFactor = Math.min(MAX_REPLICAS, brokers.length)
-    const errors = await createTopics(
+    const { errors } = await createTopics(
       client,
       [{ name: ROLE_TOPIC, partitionCount: 1, replicationFactor, configs: { 'cleanup.policy': 'compact' } }],
       context,

@@ -1,0 +1,183 @@
+/** Applies changes. Each is in the activity log, with its undo, before its request is sent. */
+import { randomUUID } from 'node:crypto'
+import { assert } from '#broker/base/assert'
+import type { AppServices } from '#contract'
+import { type ChangeResult, type ClusterChange, isPermanentDeletion } from '#contract/changes'
+import { getConfigResource } from '#contract/logic/change-batches'
+import { groupBy } from '#contract/logic/group-by'
+import { carryOut } from '../shared/cluster/carry-out.ts'
+import type { ChangeContext, ChangeOutcome } from '../shared/cluster/change-handler.ts'
+import type { ClusterAccess, NewActivityEntry } from '../shared/cluster/cluster-access.ts'
+import { findReplacement } from '../shared/cluster/identity.ts'
+import { toOutcomeFields, UNANSWERED } from '../shared/cluster/logged-change.ts'
+import { describeOutcome, notApplied } from '../shared/cluster/outcome.ts'
+import type { SentRequest } from '../shared/cluster/sent-request.ts'
+import { getHandler, targetOf } from './change-handlers.ts'
+import { describeChanges, type Step } from './describe-changes.ts'
+import { withoutPassword } from './staged-passwords.ts'
+import { finishUndo, planUndo, storeValueSecrets } from './undo-changes.ts'
+
+type ApplyInput = Parameters<AppServices['changes']['apply']>[0]
+
+interface PreparedStep {
+  /** The change as it is sent, bound to the objects that were just described. */
+  readonly change: ClusterChange
+  readonly target: string
+  /** The entry of the applied change. */
+  readonly entry: NewActivityEntry & { readonly key: string }
+  readonly request: Extract<SentRequest, { kind: 'change' }>
+  /** Why the change is not sent, or null. */
+  readonly refusal: { readonly reason: string; readonly isOutdated: boolean } | null
+}
+
+const RESULT_STATES = { applied: 'done', 'not-applied': 'failed', unknown: 'unknown' } as const
+
+/** Permanent deletions run last, and only if all other changes were applied. */
+export async function applyChanges(
+  access: ClusterAccess,
+  { changes, isUndo }: ApplyInput,
+  context: ChangeContext,
+): Promise<ChangeResult[]> {
+  const steps: PreparedStep[] = []
+  for (const [index, step] of (await describeChanges(context)).entries())
+    steps.push(await prepare({ ...changes[index], ...step, isUndo }, context))
+  const results = new Map<PreparedStep, ChangeResult>()
+  const applyAll = async (selectedSteps: readonly PreparedStep[]) => {
+    if (selectedSteps.length === 0) return
+    // Refused changes are stored too, so that the log has the order of the plan.
+    await access.recordAhead(
+      selectedSteps.map(({ entry, request }) => ({ ...entry, ...toOutcomeFields(UNANSWERED, request) })),
+    )
+    const toRequestKey = ({ change }: PreparedStep) =>
+      'apply' in getHandler(change) ? change : (getConfigResource(change) ?? change.type)
+    for (const group of groupBy(selectedSteps, toRequestKey).values())
+      for (const [step, outcome] of await applyGroup(group, context)) {
+        const entry = await toFinalEntry(step, outcome, context)
+        access.recordActivity(entry)
+        results.set(step, toResult(step, outcome, entry))
+      }
+  }
+  await applyAll(steps.filter(({ change }) => !isPermanentDeletion(change)))
+  if ([...results.values()].every(({ state }) => state === 'done'))
+    await applyAll(steps.filter(({ change }) => isPermanentDeletion(change)))
+  const error = 'Not deleted, because another change failed.'
+  return steps.map(
+    (step) => results.get(step) ?? { target: step.target, state: 'skipped', error, undo: null },
+  )
+}
+
+type RequestedStep = Step & ApplyInput['changes'][number] & Pick<ApplyInput, 'isUndo'>
+
+async function prepare(step: RequestedStep, context: ChangeContext): Promise<PreparedStep> {
+  const { description, identity, isUndo } = step
+  const { action, objectName, property, before, after, command, caveat, state } = description
+  const change = { ...(description.forcedChange ?? step.change), boundTo: { ...description.identity } }
+  return {
+    change,
+    target: targetOf(change),
+    refusal: findRefusal(step),
+    entry: {
+      key: randomUUID(),
+      connectionId: context.connectionId,
+      action,
+      objectName,
+      before: before === null ? null : `${property}=${before}`,
+      after: after === null ? null : `${property}=${after}${caveat === undefined ? '' : `. ${caveat}`}`,
+      error: null,
+      command,
+      undo: await planUndo(step, context),
+      isUndo,
+      change: withoutPassword(step.change),
+    },
+    request: {
+      kind: 'change',
+      identity,
+      change: withoutPassword(change),
+      before: await storeValueSecrets(change, state?.before ?? {}, context.connect),
+    },
+  }
+}
+
+/** Returns why a change must not be applied, or null. */
+function findRefusal(step: RequestedStep): PreparedStep['refusal'] {
+  const { change, description, expectedBefore, expectedIdentity, expectedDataLoss, overriddenConflict } = step
+  const { before, problem, conflict, destroysData, consequence, identity = {} } = description
+  const outdated = (text: string) => ({
+    reason: `${text} Check the change and apply it again.`,
+    isOutdated: true,
+  })
+  const replacement = findReplacement(expectedIdentity, identity)
+  if (replacement !== null) return outdated(replacement)
+  if (problem !== null) return { reason: problem, isOutdated: false }
+  if (conflict !== undefined && conflict !== overriddenConflict)
+    return { reason: conflict, isOutdated: false }
+  // A topic deletion skips this check: its `before` is the record count, which changes constantly.
+  if (change.type !== 'deleteTopic' && expectedBefore !== undefined && expectedBefore !== before)
+    return outdated(`Changed by another user to ${before ?? 'nothing'}.`)
+  return destroysData && expectedDataLoss === false
+    ? outdated(`The plan did not show this effect: ${consequence}`)
+    : null
+}
+
+/** Applies the changes that share a request. */
+async function applyGroup(
+  steps: readonly PreparedStep[],
+  context: ChangeContext,
+): Promise<Map<PreparedStep, ChangeOutcome>> {
+  const [first] = steps
+  assert(first !== undefined, 'a group has a change')
+  const handler = getHandler(first.change)
+  const isBlocked = getConfigResource(first.change) !== null && steps.some(({ refusal }) => refusal !== null)
+  const findReason = ({ refusal }: PreparedStep) => {
+    if (refusal !== null) return refusal.reason
+    if (isBlocked) return 'Not changed, because another config of the same resource failed.'
+    return context.signal.aborted ? 'Not sent, because the call was cancelled.' : null
+  }
+  const outcomes = new Map<PreparedStep, ChangeOutcome>(
+    steps.map((step) => [step, notApplied(findReason(step) ?? '')]),
+  )
+  const readySteps = steps.filter((step) => findReason(step) === null)
+  const readyOutcomes = await carryOut(readySteps, {
+    ...context,
+    isStepwise: handler.isStepwise,
+    send: async (openSteps) =>
+      'apply' in handler
+        ? [await handler.apply(first.change, context)]
+        : handler.applyTogether(
+            openSteps.map(({ change }) => change),
+            context,
+          ),
+    readBack: ({ change, request }) => handler.readBack(change, context, request.before),
+  })
+  for (const [index, step] of readySteps.entries()) {
+    const outcome = readyOutcomes[index]
+    assert(outcome !== undefined, 'every change has an outcome')
+    outcomes.set(step, outcome)
+  }
+  return outcomes
+}
+
+async function toFinalEntry(
+  { change, entry, request }: PreparedStep,
+  outcome: ChangeOutcome,
+  context: ChangeContext,
+): Promise<NewActivityEntry> {
+  if (outcome.activity !== undefined) return { ...outcome.activity, key: entry.key }
+  const undo = await finishUndo({ change, undo: entry.undo ?? null }, outcome, context)
+  return { ...entry, undo, ...toOutcomeFields(outcome, request) }
+}
+
+function toResult(
+  { target, refusal }: PreparedStep,
+  outcome: ChangeOutcome,
+  entry: NewActivityEntry,
+): ChangeResult {
+  return {
+    target,
+    state: RESULT_STATES[outcome.state],
+    error: describeOutcome(outcome),
+    undo: outcome.state === 'unknown' ? null : (entry.undo ?? null),
+    ...(refusal?.isOutdated && { isOutdated: true }),
+    ...(outcome.offsets && { offsets: outcome.offsets }),
+  }
+}

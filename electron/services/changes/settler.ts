@@ -1,0 +1,106 @@
+/** Decides the entries of the activity log whose outcome is unknown, when their cluster can be read again. */
+
+import type { CancelTimer, Clock } from '#broker/base/clock'
+import type { ConnectionId } from '#contract/values'
+import { judge, type Reading } from '../shared/cluster/carry-out.ts'
+import type { ChangeContext } from '../shared/cluster/change-handler.ts'
+import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import { CLUSTER_KEY, findReplacement, readIdentities } from '../shared/cluster/identity.ts'
+import { toOutcomeFields } from '../shared/cluster/logged-change.ts'
+import { findDoubt, mayHaveEffect } from '../shared/cluster/outcome.ts'
+import { readBack } from '../shared/cluster/read-back.ts'
+import type { SentRequest } from '../shared/cluster/sent-request.ts'
+import type { UnsettledEntry, UnsettledLog } from '../shared/cluster/unsettled-log.ts'
+import { getHandler } from './change-handlers.ts'
+import { finishUndo } from './undo-changes.ts'
+
+/** A request whose wait has ended counts as under way for this long after it was stored. */
+export const MAX_UNDER_WAY_MS = 120_000
+const FIRST_PAUSE_MS = 2_000
+const MAX_PAUSE_MS = 60_000
+/** About a day. The rounds start again when the activity log is shown. */
+const MAX_ROUNDS = 1_440
+
+interface SettlerOptions {
+  readonly access: ClusterAccess
+  readonly log: UnsettledLog
+  readonly clock: Clock
+  readonly createContext: (connectionId: ConnectionId, signal: AbortSignal) => ChangeContext
+}
+
+export class Settler {
+  readonly #options: SettlerOptions
+  /** Only connections with an unknown outcome have a timer. */
+  readonly #timers = new Map<ConnectionId, CancelTimer>()
+
+  constructor(options: SettlerOptions) {
+    this.#options = options
+  }
+
+  /** Reads only the clusters to which the app is connected anyway. */
+  runInBackground(lifetime: AbortSignal): void {
+    const { access, log, clock } = this.#options
+    const schedule = (connectionId: ConnectionId, round: number) => {
+      const run = async () => {
+        const isSettled =
+          access.peek(connectionId) !== undefined && (await this.settle(connectionId, lifetime))
+        this.#timers.delete(connectionId)
+        if (!isSettled && !lifetime.aborted && round + 1 < MAX_ROUNDS) schedule(connectionId, round + 1)
+      }
+      const pauseMs = Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS * (round + 1))
+      this.#timers.set(
+        connectionId,
+        clock.after(pauseMs, () => void run()),
+      )
+    }
+    const stopListening = log.onUnsettled((id) => this.#timers.has(id) || schedule(id, 0))
+    lifetime.addEventListener('abort', () => {
+      stopListening()
+      for (const cancel of this.#timers.values()) cancel()
+    })
+  }
+
+  /** Returns true if no entry is left. Never rejects: an entry that cannot be decided stays as it is. */
+  async settle(connectionId: ConnectionId, signal: AbortSignal): Promise<boolean> {
+    const { log, createContext } = this.#options
+    const entries = await log.listUnsettled(connectionId).catch(() => null)
+    if (entries === null) return false
+    let openCount = entries.length
+    for (const entry of entries) {
+      try {
+        if (await this.#settleEntry(entry, createContext(connectionId, signal))) openCount -= 1
+      } catch (error) {
+        // The other entries of the cluster would wait for the same link.
+        if (findDoubt(error) !== null && CLUSTER_KEY in entry.doubt.request.identity) break
+      }
+    }
+    await log.flush()
+    return openCount === 0
+  }
+
+  async #settleEntry(entry: UnsettledEntry, context: ChangeContext): Promise<boolean> {
+    const { request, reason, isLate } = entry.doubt
+    const isUnderWay = isLate && context.clock.nowMs() - entry.timeMs < MAX_UNDER_WAY_MS
+    const reading = await readRequest(request, context)
+    const outcome = judge({ state: 'unknown', reason, doubt: isUnderWay ? 'late' : 'lost' }, reading)
+    if (outcome.state === 'unknown' && outcome.doubt !== 'lasting') return false
+    const plannedUndo = mayHaveEffect(outcome) ? (entry.undo ?? null) : null
+    const undo =
+      request.kind === 'change'
+        ? await finishUndo({ change: request.change, undo: plannedUndo }, outcome, context)
+        : plannedUndo
+    this.#options.access.recordActivity({ ...entry, undo, ...toOutcomeFields(outcome, request) })
+    return true
+  }
+}
+
+async function readRequest(request: SentRequest, context: ChangeContext): Promise<Reading> {
+  const { client, signal } = context
+  client.prepareForPlan()
+  if (CLUSTER_KEY in request.identity) {
+    const identityOf = await readIdentities(client, [], signal)
+    if (findReplacement(request.identity, identityOf()) !== null) return 'unclear'
+  }
+  if (request.kind !== 'change') return readBack(client, request, signal)
+  return getHandler(request.change).readBack(request.change, context, request.before)
+}
