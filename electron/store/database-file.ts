@@ -17,6 +17,8 @@ const INSTANCE_OPTIONS = {
   memory_limit: '512MB',
   // With the default of 256 KiB, the tables of metric samples waste a third of each block.
   default_block_size: '65536',
+  // Releases of Loupe with DuckDB 1.5 cannot read DuckDB's latest format.
+  storage_compatibility_version: 'v0.10.2',
 } as const
 
 /** The suffix of DuckDB's write-ahead log, which contains the changes since the last checkpoint. */

@@ -156,6 +156,15 @@ describe('Database', () => {
     expect(await readActions(newerDatabase)).toEqual(['new'])
   })
 
+  it('creates a file in the storage format that earlier releases read', async () => {
+    const directory = createDirectory()
+    const database = open(directory)
+    await database.run(insert('first'))
+    await database.close()
+    // The header has a checksum, the letters DUCK, and the version. DuckDB 1.5 reads the versions 64 to 68.
+    expect(fs.readFileSync(fileIn(directory)).readUInt32LE(12)).toBe(64)
+  })
+
   it('undoes a migration that fails halfway', async () => {
     const directory = createDirectory()
     const database = open(directory)

@@ -12,6 +12,14 @@ import { quoteStringLiteral } from '#contract/logic/sql-text'
  */
 const INTERRUPT_INTERVAL_MS = 20
 
+/** Saved queries keep the results that they had with DuckDB 1.5. Each of these settings has another default in 2.0. */
+const DIALECT_SETTINGS = {
+  error_on_division_by_zero: 'false',
+  lambda_syntax: 'ENABLE_SINGLE_ARROW',
+  legacy_disable_null_type: 'true',
+  regex_match_operator_semantics: 'full',
+} as const
+
 export interface SessionOptions {
   readonly file: string
   /** DuckDB configuration options. */
@@ -39,6 +47,7 @@ export class DuckDbSession {
     const instance = await DuckDBInstance.create(file, {
       autoinstall_known_extensions: 'false',
       autoload_known_extensions: 'false',
+      ...DIALECT_SETTINGS,
       ...settings,
     })
     const session = new DuckDbSession(

@@ -184,3 +184,16 @@ it('reads a saved query that an editor stored as UTF-16', async () => {
   fs.writeFileSync(path.join(folder, 'mills.sql'), "\ufeffSELECT 'Mühle'", 'utf16le')
   expect(await app.services.sql.saved({}, CALL_CONTEXT)).toEqual([{ name: 'mills', text: "SELECT 'Mühle'" }])
 })
+
+it.each([
+  ['n // 0, n % 0', [null, null]],
+  ['list_transform([n], x -> x + 1)', ['[8]']],
+  ["city ~ 'en', city !~ 'en', city ~ 'G.*'", ['false', 'true', 'true']],
+  ['(SELECT column_type FROM (DESCRIBE SELECT NULL AS a))', ['INTEGER']],
+])('keeps the result that DuckDB 1.5 gave for %s', async (columns, row) => {
+  expect((await query('n,city\n7,Gent\n', `SELECT ${columns} FROM 'a.csv'`)).rows).toEqual([row])
+})
+
+it('shows a tuple as a JSON array', async () => {
+  expect((await app.run("SELECT (1, 'a')")).rows).toEqual([['[1,"a"]']])
+})

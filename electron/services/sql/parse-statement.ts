@@ -59,6 +59,9 @@ export interface ParsedStatement {
   readonly files: readonly FileArgument[]
 }
 
+const ONLY_QUERIES_MESSAGE =
+  'Only SELECT, DESCRIBE and SUMMARIZE can run. To save a result, export it or produce it to a topic.'
+
 interface SerializedStatement {
   readonly error_type?: string
   readonly error_message?: string
@@ -72,8 +75,8 @@ interface ParseContext {
 }
 
 /**
- * Replaces parameters with literals, and SHOW TABLES with a query. A numeric parameter value becomes a number literal,
- * unless it is enclosed in single quotes.
+ * Replaces parameters with literals, and short forms such as SHOW TABLES with a query. A numeric parameter value becomes
+ * a number literal, unless it is enclosed in single quotes.
  */
 export function bindParameters({ text, parameters }: Pick<SqlStatement, 'text' | 'parameters'>): EditedText {
   const [statement, secondStatement] = splitSqlStatements(text)
@@ -97,18 +100,40 @@ export function bindParameters({ text, parameters }: Pick<SqlStatement, 'text' |
   })
   if (/^show\s+(all\s+)?(tables|topics)$/i.test(statement.text))
     edits.push({ start: 0, end: statement.text.length, text: 'FROM kafka.topics ORDER BY topic' })
+  else edits.push(...expandShortForms(statement.text))
   return editText({ text: statement.text, originalOffset: (offset) => statement.start + offset }, edits)
+}
+
+/** The tokens after which a query can begin. */
+const BEFORE_QUERY = /^(|\(|\)|union|except|intersect|all|distinct|name|describe|desc|summarize|show)$/i
+
+/**
+ * Returns the edits that put FROM before the table in `TABLE t`, `DESCRIBE t`, `SHOW t` and `SUMMARIZE t`. Without
+ * FROM, DuckDB's parser does not report the position of the table.
+ */
+function expandShortForms(text: string): SqlSpan[] {
+  const tokens = tokenizeSql(text)
+  const textAt = (index: number) => tokens[index]?.text ?? ''
+  return tokens.flatMap((token, index) => {
+    const keyword = token.text.toUpperCase()
+    if (!/^[\p{L}_"']/u.test(textAt(index + 1))) return []
+    if (keyword === 'TABLE') return BEFORE_QUERY.test(textAt(index - 1)) ? { ...token, text: 'FROM' } : []
+    if (!/^(DESCRIBE|DESC|SHOW|SUMMARIZE)$/.test(keyword) || !/^\(?$/.test(textAt(index - 1))) return []
+    if (keyword === 'SHOW' && /^(databases|schemas|tables|variables)$/i.test(textAt(index + 1))) return []
+    let afterName = index + 2
+    while (textAt(afterName) === '.') afterName += 2
+    if (!/^\)?$/.test(textAt(afterName))) return []
+    return { ...token, text: `${keyword === 'SUMMARIZE' ? keyword : 'DESCRIBE'} FROM` }
+  })
 }
 
 /** @throws AppError with code `invalid-input` for a syntax error, and for any statement other than SELECT. */
 export async function parseStatement(statement: EditedText, context: ParseContext): Promise<ParsedStatement> {
   const { text } = statement
-  const serializedStatement = await parseToSyntaxTree(text, context)
+  // Without the semicolon, DuckDB reports an incomplete statement at its last token.
+  const serializedStatement = await parseToSyntaxTree(`${text}\n;`, context)
   if (serializedStatement.error_type === 'parser') {
-    // DuckDB reports the position in code points, so convert it to a string index.
-    const offset = Array.from(text)
-      .slice(0, Number(serializedStatement.position ?? 0))
-      .join('').length
+    const offset = byteToCharOffset(text, Number(serializedStatement.position ?? 0))
     throw syntaxError(statement, offset, serializedStatement.error_message ?? '')
   }
   const root =
@@ -118,30 +143,29 @@ export async function parseStatement(statement: EditedText, context: ParseContex
       statement.originalOffset(0),
       /\bpivot\b/i.test(text)
         ? "PIVOT needs an explicit list of values, for example ON city IN ('Gent', 'Wien')."
-        : 'Only SELECT, DESCRIBE and SUMMARIZE can run. To save a result, export it or produce it to a topic.',
+        : ONLY_QUERIES_MESSAGE,
     )
   rejectUnsupportedSources(root, statement)
   const tokens = tokenizeSql(text)
   const spanOf = (node: SyntaxNode, tokenCount: number) => {
-    const start = byteToCharOffset(text, node.query_location ?? 0)
-    return { start, end: tokens.filter(({ end }) => end > start)[tokenCount - 1]?.end ?? start }
+    const offset = byteToCharOffset(text, node.query_location ?? 0)
+    const following = tokens.filter(({ end }) => end > offset)
+    // A table's position includes an alias before it, as in `FROM o: orders`.
+    const ownTokens = following[1]?.text === ':' ? following.slice(2) : following
+    return { start: ownTokens[0]?.start ?? offset, end: ownTokens[tokenCount - 1]?.end ?? offset }
   }
   const tables: TableReference[] = []
   for (const node of tableNodes(root)) {
-    const names = [node.catalog_name ?? '', node.schema_name ?? '', node.table_name ?? ''].filter(Boolean)
+    const names = node.qualified_name?.path ?? []
     const span = spanOf(node, 2 * names.length - 1)
     // Skip duplicates: the parser copies some expressions, such as the operand of CASE.
     if (tables.some(({ start }) => start === span.start)) continue
     const requirements = await analyzeScanRequirements(node, { root, statement }, context)
-    const hasAlias =
-      Boolean(node.alias) ||
-      /^(describe|desc|summarize|show|table)$/i.test(
-        tokens.findLast(({ end }) => end <= span.start)?.text ?? '',
-      )
+    const hasAlias = Boolean(node.alias)
     tables.push({ names, ...span, hasAlias, isSingleQuoted: text[span.start] === "'", requirements })
   }
   const files = allNodes(root).flatMap(({ function: call }): FileArgument[] => {
-    const [firstArgument, ...options] = call?.children ?? []
+    const [firstArgument, ...options] = argumentsOf(call)
     const functionName = call?.function_name ?? ''
     if (firstArgument === undefined || !/^(read_|parquet_|sniff_csv|glob)/.test(functionName)) return []
     const isCsv = functionName.startsWith('read_csv')
@@ -149,23 +173,26 @@ export async function parseStatement(statement: EditedText, context: ParseContex
       /^(all_varchar|columns|(column_|d)?types|auto_type_candidates)$/i.test(
         option.alias || (option.left?.column_names?.[0] ?? ''),
       )
-    const paths =
-      firstArgument.function_name === 'list_value' ? (firstArgument.children ?? []) : [firstArgument]
+    const paths = firstArgument.function_name === 'list_value' ? argumentsOf(firstArgument) : [firstArgument]
     return paths.flatMap((node) => {
-      if (typeof node.value?.value !== 'string') return []
+      if (node.literal?.kind !== 'STRING') return []
       const span = spanOf(node, 1)
       const index = tokens.findIndex(({ end }) => end === span.end)
       const [nameToken, , , closingToken] = tokens.slice(index - 2)
       const isPlain = isCsv && nameToken?.text.toLowerCase() === functionName && closingToken?.text === ')'
       return {
         ...span,
-        text: node.value.value,
+        text: node.literal.text ?? '',
         plainCsvCall: isPlain ? { start: nameToken.start, end: closingToken.end } : null,
         guessesCsvTypes: isCsv && !options.some(setsTypes),
       }
     })
   })
   return { tables, files }
+}
+
+function argumentsOf(call: SyntaxNode | undefined): SyntaxNode[] {
+  return call?.arguments?.map(({ expression }) => expression) ?? []
 }
 
 async function analyzeScanRequirements(
@@ -194,8 +221,9 @@ async function areAllScalarFunctions(
   { session, signal }: ParseContext,
 ): Promise<boolean> {
   if (names.length === 0) return true
+  // A macro can hide an aggregate. The macro `if` does not.
   const query =
-    "SELECT function_name FROM duckdb_functions() GROUP BY 1 HAVING bool_and(function_type = 'scalar')"
+    "SELECT function_name FROM duckdb_functions() GROUP BY 1 HAVING bool_and(function_type = 'scalar') OR function_name = 'if'"
   const scalarNames =
     scalarFunctionNamesBySession.get(session) ?? (await session.queryAsStrings(query, signal)).flat()
   scalarFunctionNamesBySession.set(session, scalarNames)
@@ -209,10 +237,14 @@ async function areAllScalarFunctions(
 const ALLOWED_TABLE_FUNCTIONS =
   /^(range|generate_series|unnest|repeat|glob|json_(each|tree)|sniff_csv|read_(csv|json|ndjson|parquet|text|blob)\w*|parquet_(scan|schema|metadata)|duckdb_(functions|keywords|types)|pg_timezone_names)$/i
 
+/** Matches the nodes of statements that write, such as COPY and DELETE, which DuckDB allows in a WITH clause. */
+const WRITING_NODE = /^(?!(SELECT|SET_OPERATION|RECURSIVE_CTE|CTE)_NODE$)\w+_NODE$/
+
 function rejectUnsupportedSources(root: SyntaxNode, statement: EditedText): void {
   for (const node of allNodes(root)) {
     const errorAtNode = (message: string) =>
       errorAt(statement.originalOffset(byteToCharOffset(statement.text, node.query_location ?? 0)), message)
+    if (typeof node.type === 'string' && WRITING_NODE.test(node.type)) throw errorAtNode(ONLY_QUERIES_MESSAGE)
     const name = node.function?.function_name ?? ''
     if (node.type === 'TABLE_FUNCTION' && !ALLOWED_TABLE_FUNCTIONS.test(name))
       throw errorAtNode(`The table function ${name} is not available. Use a topic, a file, range or unnest.`)

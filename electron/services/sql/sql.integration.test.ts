@@ -213,6 +213,7 @@ describe('column types', () => {
     await createTopicWithRecords('wide', ['{}', '{"Id":1,"a":{"b":"x"},"c":2,"_key":3}'])
     for (const [select, expected] of [
       ['a.b || c.abs() FROM wide w', 'x2'],
+      ['a.b.upper() FROM w: wide', 'X'],
       ['w.ID + "value._key" FROM wide w', '4'],
       ["to_json(w) ->> 'c' FROM wide w", '2'],
       ['count(*) FROM wide w JOIN (SELECT 2 AS c) USING (c)', '1'],
@@ -269,6 +270,13 @@ describe('reading topics', () => {
     ['SELECT count(n) FROM events WHERE _timestamp > current_date - 1', '0', 0],
     ['SELECT count(n) FROM (FROM events LIMIT 7)', '7', 7],
     ['SELECT count(m) FROM (SELECT abs(n) + 1 AS m FROM events LIMIT 7 OFFSET 2)', '7', 9],
+    ['SELECT count(m) FROM (SELECT if(n > 1, 1, 2) AS m FROM events LIMIT 1_0)', '10', 10],
+    ['SELECT count(*) FROM (SELECT 1 FROM events LIMIT 10%)', '1200', EVENT_COUNT],
+    [
+      'SELECT count(*) FROM (SELECT 1) JOIN events e APPROX NEAREST 1 BY DISTANCE e._offset WHERE e._offset > 5',
+      '0',
+      EVENT_COUNT,
+    ],
     ['SELECT count(*) OVER () FROM events LIMIT 1', '12000', EVENT_COUNT],
     ['SELECT count(*) FROM events LIMIT 1', '12000', EVENT_COUNT],
     ['SELECT count(*) FROM events WHERE _offset < 1.4 AND (_offset = 0 OR _partition = 1)', '4', EVENT_COUNT],
@@ -385,14 +393,23 @@ describe('reading topics', () => {
     ])
   })
 
-  it('distinguishes topics from CTE names, and supports SHOW TABLES and DESCRIBE', async () => {
+  it('distinguishes topics from CTE names, and supports SHOW TABLES', async () => {
     expect(
       await queryRows(
         'WITH RECURSIVE r(n) AS (SELECT 1 UNION SELECT n + 1 FROM r WHERE n < 2) FROM (WITH orders AS (FROM Orders WHERE id = 2) SELECT n FROM orders JOIN r ON id = n); -- end',
       ),
     ).toEqual([['2']])
     expect((await queryRows('show tables;')).flat()).toContain('orders')
-    expect((await queryRows('DESCRIBE orders'))[0]?.slice(0, 2)).toEqual(['id', 'BIGINT'])
+  })
+
+  it.each([
+    ['DESCRIBE orders', 'id BIGINT'],
+    ['show "orders"', 'id BIGINT'],
+    ['DESC TABLE Shop.orders', 'id BIGINT'],
+    ["SELECT column_name, max AS table FROM (SUMMARIZE orders) WHERE 'é' > ''", 'id 2'],
+    ['WITH orders AS (TABLE orders) TABLE orders ORDER BY id DESC', '2 Wien, "AT"'],
+  ])('finds the topic in %s', async (text, firstCells) => {
+    expect((await queryRows(text))[0]?.slice(0, 2).join(' ')).toBe(firstCells)
   })
 })
 
@@ -500,6 +517,10 @@ describe('bad input', () => {
     ['SELECT * ^form orders', 'Did you mean FROM?'],
     ['SELECT ^:other', 'needs a value'],
     ["^COPY (SELECT 1) TO 'x.csv'", 'Only SELECT'],
+    ["^WITH c AS (COPY (SELECT 1) TO 'x.csv') FROM c", 'Only SELECT'],
+    ['^WITH d AS (DELETE FROM orders RETURNING *) FROM d', 'Only SELECT'],
+    ['DESCRIBE ^ordres', 'Did you mean orders?'],
+    ["FROM ^read_single_csv_file('a.csv')", 'not available'],
     ['SELECT 1; ^INSTALL httpfs', 'one statement'],
   ])('%s', async (text, message) => {
     const runPromise = app.run(text.replace('^', ''), { parameters: { p: "it's long" } })
@@ -517,6 +538,9 @@ describe('bad input', () => {
     for (const table of [
       "'../../connections.json'",
       "'link.json'",
+      `read_json("${secretFile}")`,
+      "glob('../../*')",
+      "read_blob(['../../connections.json'])",
       `read_text('' || '${secretFile}')`,
       "'http://127.0.0.1:1/a.csv'",
     ])
@@ -543,7 +567,7 @@ describe('bad input', () => {
   it('spills to disk at the memory limit, and fails if the query still needs too much memory or disk space', async () => {
     const memoryBytes = 32 * 1024 ** 2
     const largeQuery =
-      'WITH t AS MATERIALIZED (SELECT range AS n FROM range(6000000)) SELECT max(n), (SELECT min(n) FROM t) FROM t'
+      'WITH t AS MATERIALIZED (SELECT range AS n FROM range(6000000)) SELECT max(n), min(n) FROM t WHERE n <= (SELECT max(n) FROM t)'
     const appWithDiskSpace = await openSqlFixture(cluster, { limits: { memoryBytes } })
     await expect(appWithDiskSpace.run('SELECT list(range) FROM range(50000000)')).rejects.toThrow(
       'more memory',
@@ -565,8 +589,12 @@ describe('bad input', () => {
   })
 })
 
-it('filters right by a COALESCE of constant columns, which DuckDB gets wrong on a Parquet dictionary', async () => {
-  const rows = await queryRows(`SELECT count(*) FROM (SELECT *, NULL AS a, 'x' AS b FROM events)
-    WHERE CASE WHEN n IN (1, 99, 198, 70) THEN _key || coalesce(a::VARCHAR, b) = _key || 'x' ELSE true END`)
-  expect(rows).toEqual([[String(EVENT_COUNT)]])
+it('loses no row of a Parquet dictionary to a COALESCE of constant columns, in a topic or a file', async () => {
+  const { runId } = await app.run("SELECT range AS n, 'k' || range % 100 AS _key FROM range(12000)")
+  await app.services.sql.export({ runId, format: 'parquet', file: 'own.parquet' }, CALL_CONTEXT)
+  for (const table of ['events', "'own.parquet'"]) {
+    const rows = await queryRows(`SELECT count(*) FROM (SELECT *, NULL AS a, 'x' AS b FROM ${table})
+      WHERE CASE WHEN n IN (1, 99, 198, 70) THEN _key || coalesce(a::VARCHAR, b) = _key || 'x' ELSE true END`)
+    expect(rows, table).toEqual([[String(EVENT_COUNT)]])
+  }
 })

@@ -7,16 +7,15 @@ export interface SyntaxNode {
   readonly class?: string
   readonly alias?: string
   readonly query_location?: number
-  readonly catalog_name?: string
+  /** The parts of a table or function name. In a chained call such as `o.city.upper()`, the first parts name a column. */
+  readonly qualified_name?: { readonly path?: readonly string[] }
   readonly schema_name?: string
   readonly table_name?: string
   readonly column_name_alias?: readonly string[]
   readonly column_names?: readonly string[]
   readonly using_columns?: readonly string[]
   readonly function_name?: string
-  /** In a chained call such as `o.city.upper()`, `catalog` and `schema` together hold the column name. */
-  readonly catalog?: string
-  readonly schema?: string
+  readonly arguments?: readonly { readonly expression: SyntaxNode }[]
   readonly function?: SyntaxNode
   readonly ref_type?: string
   readonly cte_name?: string
@@ -31,6 +30,7 @@ export interface SyntaxNode {
   readonly qualify?: unknown
   readonly sample?: unknown
   readonly modifiers?: readonly SyntaxNode[]
+  readonly limit_type?: string
   readonly limit?: SyntaxNode | null
   readonly offset?: SyntaxNode | null
   readonly children?: readonly SyntaxNode[]
@@ -39,7 +39,7 @@ export interface SyntaxNode {
   readonly input?: SyntaxNode
   readonly lower?: SyntaxNode
   readonly upper?: SyntaxNode
-  readonly value?: { readonly value?: unknown }
+  readonly literal?: { readonly kind: string; readonly text?: string }
 }
 
 export type Operator = 'in' | '<' | '<=' | '>' | '>='
@@ -99,9 +99,8 @@ export function usedValueFields(root: SyntaxNode): string[] | null {
   const aliases = tableNodes(root).map(aliasOf)
   const fields = new Set<string>()
   for (const node of allNodes(root)) {
-    const path = (node.column_names ?? [node.catalog, node.schema]).flatMap(
-      (name) => name?.toLowerCase() || [],
-    )
+    const chainedColumn = node.function_name === undefined ? [] : node.qualified_name?.path?.slice(0, -1)
+    const path = (node.column_names ?? chainedColumn ?? []).map((name) => name.toLowerCase())
     const usesWholeRow = aliases.includes(path.at(-1) ?? '')
     const usesPositions = node.class === 'POSITIONAL_REFERENCE' || Boolean(node.column_name_alias?.length)
     if (
@@ -171,7 +170,7 @@ export interface PushdownLimit {
 export function findPushdownLimit(root: SyntaxNode, table: SyntaxNode): PushdownLimit | undefined {
   const selectNode = allNodes(root).find((node) => node.from_table === table)
   const [modifier] = selectNode?.modifiers ?? []
-  if (selectNode === undefined || modifier?.type !== 'LIMIT_MODIFIER' || !modifier.limit) return undefined
+  if (selectNode === undefined || modifier?.limit_type !== 'ROW_COUNT' || !modifier.limit) return undefined
   const isFiltered = [
     selectNode.where_clause,
     selectNode.having,
@@ -182,23 +181,28 @@ export function findPushdownLimit(root: SyntaxNode, table: SyntaxNode): Pushdown
   const isGrouped =
     Boolean(selectNode.group_sets?.length) || selectNode.aggregate_handling !== 'STANDARD_HANDLING'
   const functionNames = allNodes(selectNode.select_list ?? []).flatMap((node) => node.function_name ?? [])
-  const limit = modifier.limit.value?.value
-  const offset = modifier.offset ? modifier.offset.value?.value : 0
-  if (isFiltered || isGrouped || typeof limit !== 'number' || typeof offset !== 'number') return undefined
-  return { count: limit + offset, functionNames, node: modifier.limit }
+  const count = toRowCount(modifier.limit) + (modifier.offset ? toRowCount(modifier.offset) : 0)
+  if (isFiltered || isGrouped || !Number.isSafeInteger(count)) return undefined
+  return { count, functionNames, node: modifier.limit }
+}
+
+/** Returns NaN for any expression other than a plain count. */
+function toRowCount({ literal }: SyntaxNode): number {
+  const digits = literal?.kind === 'INTEGER' ? /^[\d_]+$/.exec(literal.text ?? '')?.[0] : undefined
+  return Number(digits?.replaceAll('_', ''))
 }
 
 /**
  * Returns the tables to which WHERE conditions can be pushed down. Pushdown is safe for outer joins, because each
- * pushed-down condition filters out rows in which its column is NULL. It is not safe for ASOF and POSITIONAL joins:
- * removing rows would change which rows match.
+ * pushed-down condition filters out rows in which its column is NULL. It is not safe for ASOF, NEAREST and POSITIONAL
+ * joins: removing rows would change which rows match.
  */
 function pushdownTables(node: SyntaxNode | undefined): SyntaxNode[] {
   if (node === undefined || node.sample) return []
   if (node.type !== 'JOIN') return [node]
-  return node.ref_type === 'ASOF' || node.ref_type === 'POSITIONAL'
-    ? []
-    : [node.left, node.right].flatMap(pushdownTables)
+  return /^(REGULAR|NATURAL|CROSS)$/.test(node.ref_type ?? '')
+    ? [node.left, node.right].flatMap(pushdownTables)
+    : []
 }
 
 function aliasOf(table: SyntaxNode): string {
@@ -217,13 +221,8 @@ function isConstant(expression: SyntaxNode): boolean {
   return allNodes(expression).every((node) => {
     if (node.class === 'COLUMN_REF')
       return /^current_(date|timestamp)$/i.test(node.column_names?.join('.') ?? '')
-    const value = node.value?.value
-    const mayBeRounded = typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER
     return (
-      !mayBeRounded &&
-      node.class !== 'SUBQUERY' &&
-      node.class !== 'COLLATE' &&
-      !/random|uuid/.test(node.function_name ?? '')
+      node.class !== 'SUBQUERY' && node.class !== 'COLLATE' && !/random|uuid/.test(node.function_name ?? '')
     )
   })
 }

@@ -3,6 +3,7 @@ import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { openDuckDb, writeParquetSql } from '#broker/ecosystem/parquet'
 import { listSeeds } from '#broker/testing/case-counts'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { FileSource } from '#contract/copy'
@@ -218,6 +219,20 @@ it('reads plain lines, and names the cause for files that it cannot read', async
   await expect(read('book.csv', Buffer.from('PK\x03\x04\x14\0\0'))).rejects.toThrow('workbook')
   await expect(read('cut.parquet', 'PAR1 and nothing more')).rejects.toThrow('not a complete Parquet file')
 })
+
+it.each(['TIMESTAMP_NS', 'TIMESTAMPTZ_NS'])(
+  'keeps the nanoseconds of a %s in a Parquet file',
+  async (type) => {
+    const file = path.join(folder, `${type}.parquet`)
+    const { connection, close } = await openDuckDb()
+    await connection
+      .run(writeParquetSql(`SELECT '2023-11-14 22:13:20.9999996+00'::${type} AS seen`, { file }))
+      .finally(close)
+    expect((await read('times.parquet', fs.readFileSync(file))).values).toEqual([
+      '{"seen":"2023-11-14T22:13:20.9999996Z"}',
+    ])
+  },
+)
 
 describe('the layout', () => {
   it.each([

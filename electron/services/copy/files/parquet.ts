@@ -84,12 +84,12 @@ function describeColumn(
 ): { name: string; sql: string; toCell: (text: string) => Cell } {
   const column = `"${name.replaceAll('"', '""')}"`
   if (type === 'BLOB') return { name, sql: `base64(${column})`, toCell: (text) => ({ text, isBase64: true }) }
-  if (/^TIMESTAMP[\w ]*$/.test(type))
-    return {
-      name,
-      sql: `replace(make_timestamp(epoch_us(${column}))::VARCHAR, ' ', 'T') || 'Z'`,
-      toCell: (text) => ({ text }),
-    }
+  if (/^TIMESTAMP[\w ]*$/.test(type)) {
+    const utcTime = type.endsWith('_NS')
+      ? `make_timestamp_ns(epoch_ns(${column}))`
+      : `make_timestamp(epoch_us(${column}))`
+    return { name, sql: `replace(${utcTime}::VARCHAR, ' ', 'T') || 'Z'`, toCell: (text) => ({ text }) }
+  }
   if (/^(STRUCT|MAP|JSON)|\]$/.test(type))
     return { name, sql: `to_json(${column})::VARCHAR`, toCell: (text) => ({ text, json: text }) }
   const isLiteral = /INT(EGER)?$|^(BOOLEAN|FLOAT|DOUBLE|DECIMAL)/.test(type)
