@@ -35,18 +35,16 @@ interface ParquetFile {
   readonly file: string
   readonly codec?: string
   readonly groupRowCount?: number
-  readonly hasDictionaries?: boolean
 }
 
 /** Returns the statement that writes the result of `selectSql` as Parquet. */
 export function writeParquetSql(
   selectSql: string,
-  { file, codec = 'snappy', groupRowCount, hasDictionaries = true }: ParquetFile,
+  { file, codec = 'snappy', groupRowCount }: ParquetFile,
 ): string {
   const options = [
     `COMPRESSION ${quote(codec === 'none' ? 'uncompressed' : codec)}`,
     ...(groupRowCount === undefined ? [] : [`ROW_GROUP_SIZE ${groupRowCount}`]),
-    ...(hasDictionaries ? [] : ['DICTIONARY_SIZE_LIMIT 0']),
   ]
   return `COPY (${selectSql}) TO ${quote(file)} (FORMAT parquet, ${options.join(', ')})`
 }

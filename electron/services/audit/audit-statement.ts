@@ -174,8 +174,7 @@ function selectSource({ match, sinceMs }: AuditQuery, source: AuditSource, index
       ? texts.join()
       : `CASE WHEN ${texts.map((_, place) => `part${place} IS NOT NULL`).join(' AND ')} THEN to_json([${texts.join(', ')}])::VARCHAR END`
   const isInRange = `_offset < ${offsetIn(source.ends)}`
-  // Both can be constants, and their COALESCE can crash DuckDB on the snapshots of 0.2.0 (ADR 18).
-  const value = 'CASE WHEN _bytes IS NULL THEN _value::VARCHAR ELSE _bytes::VARCHAR END'
+  const value = 'coalesce(_bytes::VARCHAR, _value::VARCHAR)'
   const isMasked = `coalesce(contains(anyId, ${quoteStringLiteral(MASK)}), false)`
   return `SELECT ${index}, _partition, _offset, epoch_ms(_timestamp), _key, CASE WHEN NOT ${isMasked} THEN anyId END, isRaw,
     ${isMasked} OR (anyId IS NULL AND _bytes IS NOT NULL), ${role === 'dead-letter'},

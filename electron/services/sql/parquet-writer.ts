@@ -118,12 +118,7 @@ export class ParquetWriter {
       1 + Math.floor((ROW_GROUP_BYTES * part.lineCount) / (part.sizeBytes + 1)),
     )
     await session.queryAsStrings(
-      writeParquetSql(selectSql, {
-        file: `${part.file}.parquet`,
-        groupRowCount: rowsPerRowGroup,
-        // DuckDB 1.5 can compute wrong results from a dictionary, or crash (ADR 18).
-        hasDictionaries: false,
-      }),
+      writeParquetSql(selectSql, { file: `${part.file}.parquet`, groupRowCount: rowsPerRowGroup }),
       AbortSignal.any([signal, this.#closeController.signal]),
     )
     part.selectSql = selectSql
