@@ -9,6 +9,7 @@ const LOGIN = words(`
 `)
 const FORMAT = words('format= format=table format=json format=csv spreadsheet')
 const CHANGE = words('dry-run yes yes/y confirm=')
+const AUDIT_RULE = words('from= to= match= where= dead-letter= outputs= group=')
 const PAYLOAD_FORMATS = words(`
   auto registry text hex int16 int32 int64 float32 float64 uuid messagepack cbor protobuf-raw gzip time-window
   session-window window-store consumer-offsets transaction-state mirror-heartbeat mirror-checkpoint
@@ -49,7 +50,7 @@ export const COMMAND_FLAGS = {
     ...PAYLOAD_FORMATS,
     ...words(`
       from= to= partition= partition/p limit= limit/n last= follow follow/f filter= where= case-sensitive
-      read-uncommitted key-decoder= value-decoder= format=raw
+      read-uncommitted key-decoder= value-decoder= format=raw view=
     `),
   ],
   produce: [
@@ -117,11 +118,27 @@ export const COMMAND_FLAGS = {
   'groups describe': [...CLUSTER, ...LOGIN, ...FORMAT],
   'groups reset': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE, ...words('to= shift-by= from-file= topic=')],
   'groups delete': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE],
-  'clients list': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('control-port= check')],
+  'clients list': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('control-port= check fail-on= accept=')],
+  'clients assign': [...CLUSTER, ...LOGIN, ...words('control-port= part= to= undo')],
   'clients describe': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('control-port=')],
   'clients requests': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('control-port=')],
   'clients acls': [...CLUSTER, ...LOGIN, ...words('control-port= as= as=KafkaUser as=Role')],
-  'clients survive': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE, ...words('control-port= fault= timeout=')],
+  'clients survive': [
+    ...CLUSTER,
+    ...LOGIN,
+    ...FORMAT,
+    ...CHANGE,
+    ...AUDIT_RULE,
+    ...words('control-port= fault= timeout= command='),
+  ],
+  audit: [
+    ...CLUSTER,
+    ...LOGIN,
+    ...FORMAT,
+    ...AUDIT_RULE,
+    ...words('since= wait= grace= allow= list= limit='),
+  ],
+  access: [...CLUSTER, ...LOGIN, ...FORMAT, ...words('request= for= for=kafka-acls for=strimzi')],
   'faults list': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('control-port=')],
   'faults add': [
     ...CLUSTER,
@@ -158,7 +175,10 @@ export const COMMAND_FLAGS = {
   'connectors list': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('connect-url=')],
   'connectors describe': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('connect-url= trace')],
   'connectors plugins': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('connect-url=')],
-  'connectors add-plugin': [...FORMAT, ...words('to= java-home= kafka-home= heap-mb= yes yes/y data-dir=')],
+  'connectors add-plugin': [
+    ...FORMAT,
+    ...words('to= java-home= kafka-home= heap-mb= repository= yes yes/y data-dir='),
+  ],
   'connectors remove-plugin': words('data-dir='),
   'connectors preview': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('connect-url= name= set=')],
   'connectors create': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE, ...words('connect-url= name= set=')],
@@ -177,6 +197,8 @@ export const COMMAND_FLAGS = {
   'connectors offsets': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('connect-url=')],
   'connectors set-offset': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE, ...words('connect-url=')],
   'connectors reset-offsets': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE, ...words('connect-url=')],
+  'connectors snapshot': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE, ...words('connect-url=')],
+  'connectors cancel-snapshots': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE, ...words('connect-url=')],
   'acls list': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('principal=')],
   'acls check': [
     ...CLUSTER,
@@ -245,7 +267,7 @@ export const COMMAND_FLAGS = {
       brokers= port= kafka-version= kafka-version=2.8 kafka-version=3.0 kafka-version=3.1 kafka-version=3.2
       kafka-version=3.3 kafka-version=3.4 kafka-version=3.5 kafka-version=3.6 kafka-version=3.7
       kafka-version=3.8 kafka-version=3.9 kafka-version=4.0 kafka-version=4.1 kafka-version=4.2
-      kafka-version=4.3 kafka-version=4.4 secure data-dir=
+      kafka-version=4.3 kafka-version=4.4 secure compose= data-dir=
     `),
   ],
   'local-clusters start': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE],
@@ -270,7 +292,14 @@ export const COMMAND_FLAGS = {
   'export-config': [...CLUSTER, ...LOGIN, ...words('only= connect-url=')],
   compare: [...FORMAT, ...words('only= exit-code data-dir=')],
   promote: [...FORMAT, ...CHANGE, ...words('only= prune broker-configs new-passwords= data-dir=')],
-  'local-copy': [...FORMAT, ...CHANGE, ...words('only= records= data-dir=')],
+  'local-copy': [
+    ...FORMAT,
+    ...CHANGE,
+    ...words(`
+      only= records= data-dir= exact to-file= overwrite group= record= since= until= before= after= topic= whole=
+      partial= internal-topics rewind keep-undecodable no-masking schema-registry= port= start-again
+    `),
+  ],
   'balancer balance': [
     ...CLUSTER,
     ...LOGIN,
@@ -387,7 +416,7 @@ export const JSON_FIELDS = {
   'groups reset billing --to earliest --topic orders --yes': words(
     '[].topic [].partition [].previousOffset [].committedOffset [].error',
   ),
-  'groups list': words('[].group [].type [].state [].members [].lag [].topics [].owner'),
+  'groups list': words('[].group [].type [].state [].members [].lag [].topics [].owner [].isLagPartial'),
   'groups describe billing': words(`
     group type state assignor coordinator lag partitions partitions[].topic partitions[].partition
     partitions[].committedOffset partitions[].startOffset partitions[].endOffset partitions[].lag
@@ -473,4 +502,17 @@ export const JSON_FIELDS = {
     hangingCount transactions transactions[].transactionalId transactions[].state transactions[].producerId
     transactions[].isOverdue transactions[].partitions open
   `),
+  'audit --from orders --to copied --match in._key=out._key --grace 0 --list once': words(`
+    verdict summary inputCount skippedCount counts counts.once counts.dead-letter counts.lost counts.twice
+    counts.not-yet counts.unknown counts.out-of-order counts.without-input counts.unknown-output notes records
+    records[].outcome records[].topic records[].partition records[].offset records[].timestampMs records[].key
+    records[].id records[].outputCount
+  `),
+  access: words(`
+    principal allowsEverything rights rights[].type rights[].name rights[].count rights[].operations
+    rights[].youMay limits
+  `),
+  'local-copy local --exact --topic orders --to-file orders.loupe --yes': words(
+    'file fileBytes topics group recordCount schemaCount maskedCount undecodableCount',
+  ),
 }

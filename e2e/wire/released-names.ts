@@ -1,7 +1,7 @@
 /**
- * The names that users' programs and scripts rely on, from the releases at the commits c451160c, 4e2c4201, 92823404
- * and c39e5ace. `released-commands.ts` and `released-routes.ts` continue the lists. Add the names of each new release.
- * Never remove or change a name: keep it working instead.
+ * The names that users' programs and scripts rely on, from the releases at the commits c451160c, 4e2c4201, 92823404,
+ * c39e5ace and 5259485f. `released-commands.ts` and `released-routes.ts` continue the lists. Add the names of each new
+ * release. Never remove or change a name: keep it working instead.
  */
 
 export const words = (text: string) => text.trim().split(/\s+/)
@@ -17,8 +17,8 @@ export const LIBRARY_VALUES = words(`
 `)
 
 export const LIBRARY_TYPES = words(`
-  AdditionalListener Admin Application ApplicationDetail Assignment Assignor AssignorName BatchFilter
-  BatchHeader BatchRecord BrokerAddress BrokerLogDirs BulkProducer CallOptions ClientAccess ClientList Clients
+  AdditionalListener Admin Application ApplicationDetail Assignment Assignor AssignorName AuditOptions AuditReport
+  BatchFilter BatchHeader BatchRecord BrokerAddress BrokerLogDirs BulkProducer CallOptions ClientAccess ClientList Clients
   ClusterDescription ClusterMetadata ClusterPlacement ClusterProtocol CommittedOffset CommittedPosition
   CommittingMember CompactedTopicOptions CompactedTopicReader ConfigChange ConfigDescription ConfigQuery
   ConfigResource ConnectOptions ConnectRecord Consumer ConsumerBatch ConsumerOptions ConsumerRecord
@@ -67,7 +67,7 @@ export const FLAGS = {
     security= listener= config= control-port= no-registry demo verbose version help
     containers container-host= container-port= container-bind= apply= control-token= no-connect connect-folder=
     connect-plugins= connect-env= no-ksql ksql-functions= no-rest-proxy rest-proxy-dialect=
-    for-tests java-plugin= kafka-home= keep-requests
+    for-tests java-plugin= kafka-home= keep-requests compose= compose-service= server-properties= bind= from=
   `),
 }
 
@@ -75,7 +75,7 @@ export const FLAGS = {
 export const CLUSTER_LINE_FIELDS = words(`
   bootstrap clusterId readyMs schemaRegistry controlPort clientProperties listeners connect ksql restProxy
   brokers.0.id brokers.0.host brokers.0.port brokers.0.pid brokers.0.dataDir brokers.0.metrics
-  controllers.0.id controllers.0.metrics
+  controllers.0.id controllers.0.metrics controlToken
 `)
 
 /** The members of the cluster that `startCluster` returns. */
@@ -84,21 +84,21 @@ export const CLUSTER_MEMBERS = words(`
   supervisor stop waitUntilAssigned waitUntilCaughtUp waitForRecords records produce createTopic compact
   applyRetention reset saveBaseline keepData clients.list clients.describe clients.requests clients.forget
   clients.survive clients.runs clients.stopRun faults.list faults.add faults.setOn faults.remove faults.cause
-  faults.findWarning
+  faults.findWarning audit report clients.assign clients.confirmCrash
 `)
 
 /** The flags that `loupe run` has besides those of `loupe cluster`, and the variables that its command gets. */
 export const RUN_NAMES = words(`
   --apply --check --keep-failed KAFKA_BOOTSTRAP_SERVERS SCHEMA_REGISTRY_URL KAFKA_CONNECT_URL KSQL_URL
-  KAFKA_REST_URL LOUPE_CONTROL_URL LOUPE_CONTROL_TOKEN KAFKA_CLIENT_PROPERTIES
+  KAFKA_REST_URL LOUPE_CONTROL_URL LOUPE_CONTROL_TOKEN KAFKA_CLIENT_PROPERTIES --compose --from --fail-on --accept
 `)
 
 /** The methods and fixtures of the pytest kit, with their named parameters. */
 export const PYTHON_FUNCTIONS = {
   json: [],
   close: [],
-  wait_until_assigned: words('group members timeout'),
-  wait_until_caught_up: words('group timeout'),
+  wait_until_assigned: words('group topics members timeout'),
+  wait_until_caught_up: words('group topics timeout'),
   wait_for_records: words('topic count filter timeout'),
   records: words('topic filter'),
   produce: words('topic value key headers partition timestamp_ms'),
@@ -109,7 +109,8 @@ export const PYTHON_FUNCTIONS = {
   remove_faults: [],
   findings: words('severity'),
   reset: [],
-  save_baseline: [],
+  save_baseline: words('records'),
+  audit: words('source target options'),
   keep_data: words('folder'),
   call: words('method path body'),
   loupe_cluster: [],
@@ -119,7 +120,8 @@ export const PYTHON_FUNCTIONS = {
 /** The attributes and pytest options of that kit. */
 export const PYTHON_NAMES = words(`
   self.addresses self.bootstrap_servers self.schema_registry_url partition: offset: timestamp_ms: key: value:
-  headers: "loupe_apply" "loupe_args" "--loupe-keep" "Loupe" "LoupeError" "Record" "VERSION"
+  headers: "loupe_apply" "loupe_args" "--loupe-keep" "Loupe" "LoupeError" "Record" "VERSION" "loupe_compose"
+  "loupe_server_properties" "loupe_from"
 `)
 
 /** The declarations of the JUnit kit. */
@@ -130,6 +132,7 @@ export const JAVA_DECLARATIONS = [
   'String address(String name)',
   'void waitUntilAssigned(String group)',
   'void waitUntilAssigned(String group, int members, Duration timeout)',
+  'void waitUntilAssigned(String group, int members, Duration timeout, List<String> topics)',
   'void waitUntilCaughtUp(String group, String... topics)',
   'void waitUntilCaughtUp(String group, Duration timeout, String... topics)',
   'List<TestRecord> waitForRecords(String topic, int count)',
@@ -148,11 +151,17 @@ export const JAVA_DECLARATIONS = [
   'List<Finding> seriousFindings()',
   'JsonObject reset()',
   'void saveBaseline()',
+  'void saveBaselineWithRecords()',
+  'JsonObject audit(String from, String to, String match, String group)',
+  'JsonObject audit(String json)',
   'String keepData(Path folder)',
   'JsonObject call(String method, String path, String body)',
   'void close()',
   'String[] apply()',
   'String[] args()',
+  'String[] compose()',
+  'String[] serverProperties()',
+  'String from()',
   'record Finding(String kind, String severity, String client, String message, String evidence)',
   'record TestRecord(int partition, long offset, long timestampMs, String key, String value, List<Header> headers, List<String> binaryParts)',
   'record Header(String name, String value)',
@@ -185,7 +194,7 @@ export const MCP_TOOLS = {
   list_connectors: words('connection! connectUrl'),
   explain_connector: words('connection! connector! connectUrl'),
   preview_connector: words('connection! connector settings connectUrl'),
-  change_connector: words('connection! connector! action! settings connectUrl dryRun'),
+  change_connector: words('connection! connector! action! settings connectUrl dryRun tables'),
   start_cluster: words('brokers kafkaVersion'),
   stop_cluster: words('connection!'),
   break_broker: words('connection! brokerId! action! seconds latencyMs'),
@@ -193,4 +202,6 @@ export const MCP_TOOLS = {
   add_fault: words('connection! fault!'),
   remove_faults: words('connection! id'),
   test_survival: words('connection! client! faults timeoutMs'),
+  describe_my_access: words('connection! checkAgain'),
+  audit_topics: words('connection! from! to! match where deadLetters outputsPerInput group since waitMs'),
 }

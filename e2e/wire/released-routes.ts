@@ -36,6 +36,10 @@ export const CONTROL_PORT_ROUTES: Routes = {
   '/reset': ['POST'],
   '/baseline': ['POST'],
   '/keep': ['POST'],
+  '/clients/{name}/runs': ['GET'],
+  '/clients/{name}/crashed': ['POST'],
+  '/assignments': ['POST'],
+  '/audit': ['POST'],
 }
 
 export const METRICS_ROUTES: Routes = {
@@ -75,6 +79,7 @@ const ROUTES_OF_A_CONTEXT: Routes = {
 
 export const REGISTRY_ROUTES: Routes = {
   '/': ['GET'],
+  '/loupe/catch-up': ['POST'],
   '/contexts': ['GET'],
   '/contexts/{context}': ['DELETE'],
   '/associations/resources/{resourceNamespace}/{resourceName}': ['GET'],
@@ -144,6 +149,8 @@ export const CONNECT_ROUTES: Routes = {
   '/connectors/{name}/resume': ['PUT'],
   '/connectors/{name}/stop/': ['PUT'],
   '/connectors/{name}/stop': ['PUT'],
+  '/connectors/{name}/snapshots/': ['GET', 'POST', 'DELETE'],
+  '/connectors/{name}/snapshots': ['GET', 'POST', 'DELETE'],
   '/connectors/{name}/topics/': ['GET'],
   '/connectors/{name}/topics': ['GET'],
   '/connectors/{name}/topics/reset/': ['PUT'],
