@@ -5,13 +5,14 @@
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type ConsumerRecord, KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { skipUnless } from '#broker/testing/requirements'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { ConnectionId, GroupId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { type App, createApp } from '../../electron/compose/compose.ts'
+import { startCluster as startFromFiles } from '../../electron/library.ts'
 import { resolveClusterDirectory } from '../../electron/platform/data-directory.ts'
 import { createHeadlessPlatform } from '../../electron/platform/headless/headless-platform.ts'
 
@@ -192,6 +193,12 @@ describe.each([
     entryCount: 15,
     queryIds: ['CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
   },
+  {
+    commit: '5259485f',
+    clusterId: 'DLSXxjGeTtauyfI5c3mqLQ',
+    entryCount: 22,
+    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
+  },
 ])('the data of release $commit', REQUIRES_RELEASES, ({ commit, clusterId, entryCount, queryIds }) => {
   const dataDirectory = useReleasedData(commit)
   let app: App
@@ -228,7 +235,11 @@ describe.each([
     expect(entries.filter(({ connectionId }) => connectionId === LOCAL_CONNECTION_ID)).toHaveLength(
       entryCount,
     )
-    expect(entries.filter(({ connectionId }) => connectionId?.startsWith('local-'))).toHaveLength(4) // the second cluster
+    const hasExactCopy = commit === '5259485f'
+    expect(entries.filter(({ connectionId }) => connectionId?.startsWith('local-'))).toHaveLength(
+      hasExactCopy ? 5 : 4, // the other clusters
+    )
+    expect(entries.filter(({ action }) => action === 'Reproduce')).toHaveLength(hasExactCopy ? 2 : 0)
   })
 
   it('contains a topic and its finished copy', async () => {
@@ -256,7 +267,7 @@ describe.each([
       expect(queries).toContainEqual(expect.objectContaining({ id, state: 'RUNNING' }))
   })
 
-  if (commit === 'c39e5ace') {
+  if (commit !== '92823404') {
     it('continues the windows of a query that re-keys its input', async () => {
       // The records are from 2023, so retention has removed some from the output topic. A pull query reads the state.
       const readCounts = async () => {
@@ -272,12 +283,18 @@ describe.each([
       await expect.poll(readCounts).toEqual({ home: 3, cart: 1 })
     })
 
-    it('contains configs that Kafka would refuse or write differently, and the connection', async () => {
-      const [topic, broker] = await client.admin.describeConfigs([
-        { type: 'topic', name: 'visits' },
-        { type: 'broker', name: '1' },
-      ])
+    it('contains a config that Kafka writes differently, and the connection', async () => {
+      const [topic] = await client.admin.describeConfigs([{ type: 'topic', name: 'visits' }])
       expect(topic?.configs.find(({ name }) => name === 'min.cleanable.dirty.ratio')?.value).toBe('0.9')
+      expect(await app.services.connections.list({}, CALL_CONTEXT)).toContainEqual(
+        expect.objectContaining({ name: 'Staging' }),
+      )
+    })
+  }
+
+  if (commit === 'c39e5ace') {
+    it('contains a config that Kafka would refuse', async () => {
+      const [broker] = await client.admin.describeConfigs([{ type: 'broker', name: '1' }])
       expect(broker?.configs.find(({ name }) => name === 'min.insync.replicas')).toMatchObject({
         value: '1',
         sourceId: 2, // DYNAMIC_BROKER_CONFIG
@@ -285,9 +302,49 @@ describe.each([
       await client.admin.alterConfigs({ type: 'broker', name: '1' }, [
         { name: 'min.insync.replicas', value: null, operation: 'delete' },
       ])
-      expect(await app.services.connections.list({}, CALL_CONTEXT)).toContainEqual(
-        expect.objectContaining({ name: 'Staging' }),
-      )
+    })
+  }
+
+  if (commit === '5259485f') {
+    it('continues the join of a stream with a table', async () => {
+      expect(await readLines('located')).toEqual(['ann {"N":1,"CITY":"Gent"}'])
+      await client
+        .producer()
+        .send({ topic: 'calls', partition: 0, key: Buffer.from('ann'), value: Buffer.from('{"n":2}') })
+      await expect
+        .poll(() => readLines('located'))
+        .toEqual(['ann {"N":1,"CITY":"Gent"}', 'ann {"N":2,"CITY":"Gent"}'])
+    })
+
+    it('contains a view and a star', async () => {
+      const cents = 'field:["cents"]'
+      expect(
+        await app.services.views.list({ connectionId: LOCAL_CONNECTION_ID }, CALL_CONTEXT),
+      ).toMatchObject({
+        views: [
+          {
+            name: 'Largest first',
+            topic: 'payments',
+            columns: ['key', cents],
+            sort: { columnId: cents, isDescending: true },
+          },
+        ],
+        stars: [{ kind: 'topic', name: 'payments' }],
+      })
+    })
+
+    it('starts an exact copy, on which a group continues', async () => {
+      const readCopy = async () =>
+        (await readFirst(app.services.localCluster.watch({}, CALL_CONTEXT))).find(
+          ({ settings }) => settings.name === 'dialler from Local cluster',
+        )
+      await expect.poll(readCopy).toMatchObject({ state: 'running' })
+      await expectDiallerCopy((await readCopy())?.bootstrapServers ?? '')
+    })
+
+    it('starts the same copy from its file', async () => {
+      const cluster = await startFromFiles({ from: path.join(dataDirectory(), '../dialler.loupe'), port: 0 })
+      await expectDiallerCopy(cluster.bootstrap).finally(() => cluster.stop())
     })
   }
 
@@ -322,6 +379,20 @@ describe.each([
       .toContainEqual(expect.objectContaining({ id: jobId, state: 'done' }))
   })
 })
+
+async function expectDiallerCopy(bootstrap: string): Promise<void> {
+  const client = new KafkaClient({
+    bootstrapServers: bootstrap.split(','),
+    clientId: 'release',
+    runtime: systemRuntime,
+  })
+  onTestFinished(() => client.close())
+  const { records } = await readTopic(client, 'lines')
+  expect(records.map(({ offset, value }) => [offset, value].join(' '))).toEqual(['0 one', '1 two'])
+  expect(await client.admin.listGroupOffsets(['dialler'])).toMatchObject([
+    { partitions: [{ topic: 'lines', partition: 0, offset: 1 }] },
+  ])
+}
 
 async function startApp(
   dataDirectory: string,
