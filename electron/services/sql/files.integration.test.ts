@@ -197,3 +197,9 @@ it.each([
 it('shows a tuple as a JSON array', async () => {
   expect((await app.run("SELECT (1, 'a')")).rows).toEqual([['[1,"a"]']])
 })
+
+it('offers the editor functions, but not those behind collations', async () => {
+  const names = (await app.services.sql.functions({}, CALL_CONTEXT)).map(({ name }) => name)
+  expect(names).toEqual(expect.arrayContaining(['sum', 'row_number', 'date_trunc']))
+  expect(names.filter((name) => name.includes('collate'))).toEqual([])
+})

@@ -34,7 +34,7 @@ const ASSUMED_RECORDS_PER_MS = 300
 const ASSUMED_BYTES_PER_MS = 30_000
 const LIST_FUNCTIONS_SQL = `SELECT function_name, function_name || '(' || array_to_string(first(parameters), ', ') || ')', coalesce(any_value(description), '')
   FROM duckdb_functions() WHERE function_name SIMILAR TO '[a-z]\\w*' AND function_type <> 'pragma'
-  AND function_name NOT SIMILAR TO '(icu|duckdb|pg|pragma)_.*' GROUP BY 1 ORDER BY 1`
+  AND function_name NOT SIMILAR TO '(icu|collate|duckdb|pg|pragma)_.*' GROUP BY 1 ORDER BY 1`
 
 export class SqlEngine {
   readonly #clients = new ClientCache('loupe-sql')
