@@ -2,6 +2,7 @@
 import path from 'node:path'
 import { createLogger, type LogRecord } from './base/logger.ts'
 import type { TlsIdentity } from './base/network.ts'
+import { splitUrls } from './base/split-urls.ts'
 import { KafkaClient } from './client/index.ts'
 import {
   type RegistrySchemaOptions,
@@ -76,7 +77,7 @@ export interface RegistrySerdeOptions extends RegistrySchemaOptions {
 /** Creates a serde for Avro, Protobuf and JSON Schema with a schema registry. */
 export function registrySerde<T = unknown>(options: RegistrySerdeOptions): Serde<T> {
   const { url, auth, tls } = options
-  if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
+  if (!/^https?:\/\//i.test(url) || !splitUrls(url).every((each) => URL.canParse(each)))
     throw new StreamsError('invalid-option', 'url must be the http or https address of a schema registry')
   const authorization =
     auth === undefined

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { OAUTH_GRANTS } from '#broker/base/oauth-settings'
 import { mutation, query, stream } from './define.ts'
 import { KubernetesListing, KubernetesScope, KubernetesSettings } from './kubernetes.ts'
+import { RegistryUrl, RegistryUrlInput } from './registry-url.ts'
 import { ConnectionTraffic } from './traffic.ts'
 import { BrokerId, ConnectionId, TimestampMs } from './values.ts'
 
@@ -47,16 +48,6 @@ function validateServerAddress(server: string): string | null {
   const isInRange = Number(port) >= 1 && Number(port) <= MAX_PORT
   return isInRange ? null : `The port must be a number from 1 to ${MAX_PORT}, not ${port.slice(0, 20)}.`
 }
-
-/**
- * The URL of a schema registry that implements Confluent's REST API. A path `/contexts/NAME` selects a context, for
- * example `https://registry.example.org/contexts/.staging`.
- */
-export const RegistryUrl = z
-  .string()
-  .trim()
-  .max(2_048)
-  .regex(/^https?:\/\/[^\s/]+/i, 'The URL of a schema registry must start with http:// or https://.')
 
 /** The values of Kafka's `security.protocol` client config. */
 export const SecurityProtocol = z.enum(['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'])
@@ -358,7 +349,7 @@ export const ConnectionInput = z.object({
   color: ColorIndex,
   environment: Environment,
   guard: GuardMode,
-  schemaRegistry: RegistryUrl.nullable().default(null),
+  schemaRegistry: RegistryUrlInput.nullable().default(null),
   security: ConnectionSecurity.default(NO_CONNECTION_SECURITY),
   secrets: ConnectionSecrets.default({}),
 })
@@ -373,6 +364,8 @@ export const AttachInput = ConnectionInput.pick({
 }).extend({
   /** True for the local cluster while `loupe cluster` runs it. */
   isLocal: z.boolean().default(false),
+  /** True if the settings file makes the cluster read-only. */
+  isReadOnly: z.boolean().optional(),
   /** True for the throw-away cluster of an assistant, whose records are its own and need no masking. */
   isScratch: z.boolean().default(false),
   /** The streaming SQL server of the cluster. Without one, the services run their own. */

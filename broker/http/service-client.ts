@@ -6,12 +6,15 @@ import type { z } from 'zod'
 import { backoffMs } from '../base/backoff.ts'
 import { delay } from '../base/clock.ts'
 import { describeError } from '../base/logger.ts'
+import { NetworkError } from '../base/network.ts'
 import { fieldsOf } from '../base/objects.ts'
 import type { Runtime } from '../base/runtime.ts'
+import { splitUrls } from '../base/split-urls.ts'
 import { SECOND_MS } from '../base/units.ts'
 import { HttpClient, type HttpEndpoint, type HttpResponse, type OutgoingRequest } from './http-client.ts'
 import type { RequestPacer } from './request-pacer.ts'
-import { ServiceError } from './service-error.ts'
+import { ServerOrder } from './server-order.ts'
+import { isTemporaryStatus, ServiceError } from './service-error.ts'
 
 const DEFAULT_TIMEOUT_MS = 30 * SECOND_MS
 /** Six attempts span about 8 s if the service does not ask for a longer wait. */
@@ -22,6 +25,7 @@ const MAX_FAILED_ATTEMPTS = 3
 const MAX_QUOTED_CHARACTERS = 500
 const MAX_ERROR_CHARACTERS = 1_000_000
 const TOO_MANY_REQUESTS = 429
+const UNSENT_CODES = ['REFUSED', 'UNKNOWN_HOST']
 const JSON_HEADERS = { accept: 'application/json', 'content-type': 'application/json' }
 
 /** What a client needs of its thread. */
@@ -40,6 +44,8 @@ export interface ServiceOptions {
   /** Turns the retries off, for a caller that has its own schedule. */
   readonly triesOnce?: boolean
   readonly firstRetryDelayMs?: number
+  /** True if the URL of the endpoint can be a list of equal servers. `send` then asks the next if one fails. */
+  readonly failsOver?: boolean
   readonly pacer?: RequestPacer | undefined
   /** True for an answer besides 429 which says that nothing was done, and that the caller should ask again. */
   readonly isBusy?: (response: HttpResponse) => boolean
@@ -68,13 +74,18 @@ export class ServiceClient {
   readonly label: string
   readonly #runtime: ServiceRuntime
   readonly #options: ServiceOptions
-  readonly #http: HttpClient
+  readonly #servers: ServerOrder
+  readonly #httpByUrl = new Map<string, HttpClient>()
+  readonly #endpoint: HttpEndpoint
 
   constructor(runtime: ServiceRuntime, endpoint: HttpEndpoint, options: ServiceOptions) {
-    this.label = `${options.name} at ${URL.canParse(endpoint.url) ? new URL(endpoint.url).origin : 'an invalid URL'}`
+    const urls = options.failsOver ? splitUrls(endpoint.url) : [endpoint.url]
+    const origins = urls.map((url) => (URL.canParse(url) ? new URL(url).origin : 'an invalid URL'))
+    this.label = `${options.name} at ${origins.join(' or ')}`
     this.#runtime = runtime
     this.#options = options
-    this.#http = new HttpClient(runtime, endpoint)
+    this.#endpoint = endpoint
+    this.#servers = new ServerOrder(urls)
   }
 
   /** Returns the checked JSON of the answer. */
@@ -96,7 +107,7 @@ export class ServiceClient {
     const { signal, isRepeatable = methodOf(request) === 'GET' } = request
     for (let attempt = 1; ; attempt += 1) {
       await pacer?.waitForTurn(signal)
-      const response = await this.#sendOnce(request)
+      const response = await this.#sendToAny({ ...request, isRepeatable })
       const isThrottled = response.status === TOO_MANY_REQUESTS
       if (!isThrottled) pacer?.recordAccepted()
       if (response.isOk || request.expectedStatuses?.includes(response.status)) return response
@@ -118,7 +129,9 @@ export class ServiceClient {
   /** Returns the lines of an answer that may never end, so there is no timeout and no retry. */
   async *readLines(request: ServiceRequest & { readonly signal: AbortSignal }): AsyncGenerator<string> {
     try {
-      const { status, lines } = await this.#http.openLines(this.#toHttp(request, request.signal))
+      const { status, lines } = await this.#httpFor(this.#endpoint.url).openLines(
+        this.#toHttp(request, request.signal),
+      )
       if (status === 200) return yield* lines
       let text = ''
       for await (const line of lines) if ((text += line).length > MAX_ERROR_CHARACTERS) break
@@ -147,20 +160,45 @@ export class ServiceClient {
     return this.#options.toError?.(error) ?? error
   }
 
-  async #sendOnce(request: ServiceRequest): Promise<HttpResponse> {
+  /** A write goes to the next server only if it has not reached this one. */
+  async #sendToAny(request: ServiceRequest): Promise<HttpResponse> {
+    const { urls } = this.#servers
+    for (let index = 0; ; index += 1) {
+      const url = urls[index] ?? ''
+      const result = await this.#sendOnce(url, request)
+      const isError = result instanceof ServiceError
+      if (!isError && (result.status === TOO_MANY_REQUESTS || !isTemporaryStatus(result.status)))
+        return result
+      this.#servers.recordFailure(url)
+      const isUnsent =
+        isError && result.cause instanceof NetworkError && UNSENT_CODES.includes(result.cause.code)
+      if (index + 1 < urls.length && (request.isRepeatable || isUnsent)) continue
+      if (isError) throw this.toError(result)
+      return result
+    }
+  }
+
+  async #sendOnce(url: string, request: ServiceRequest): Promise<HttpResponse | ServiceError> {
     const { signal, timeoutMs = this.#options.timeoutMs ?? DEFAULT_TIMEOUT_MS } = request
     const timeout = AbortSignal.timeout(timeoutMs)
     try {
-      return await this.#http.send(
+      return await this.#httpFor(url).send(
         this.#toHttp(request, signal ? AbortSignal.any([signal, timeout]) : timeout),
       )
     } catch (cause) {
       signal?.throwIfAborted()
-      if (!timeout.aborted) throw this.toError(this.#unreachable(cause))
-      throw this.toError(
-        new ServiceError('timeout', `${this.label} gave no answer in ${timeoutMs / SECOND_MS} s.`, { cause }),
-      )
+      return timeout.aborted
+        ? new ServiceError('timeout', `${this.label} gave no answer in ${timeoutMs / SECOND_MS} s.`, {
+            cause,
+          })
+        : this.#unreachable(cause)
     }
+  }
+
+  #httpFor(url: string): HttpClient {
+    const http = this.#httpByUrl.get(url) ?? new HttpClient(this.#runtime, { ...this.#endpoint, url })
+    this.#httpByUrl.set(url, http)
+    return http
   }
 
   #toHttp(request: ServiceRequest, signal: AbortSignal): OutgoingRequest {

@@ -11,7 +11,7 @@ import { toProxyOutage } from './proxy-outage.ts'
 import type { ResolvedSchema } from './registry-client.ts'
 
 const MAX_REFERENCES = 1_000
-const API_PATH = /\/apis\/(registry|ccompat)\/v\d+\/*$/
+const API_PATH = /\/apis\/(registry|ccompat)\/v\d+\/*(?=$|[\s,;])/g
 /** A plain NotFoundException is for a route that this version of Apicurio lacks. */
 const MISSING_CONTENT =
   /\b(Artifact|Content|Group|Version)NotFoundException\b|^No (artifact|content|version) /
@@ -21,7 +21,7 @@ const References = z.array(
 
 /** True for the URL of Apicurio's own API, or of its Confluent API. */
 export function isApicurioUrl(url: string): boolean {
-  return API_PATH.test(url)
+  return url.search(API_PATH) >= 0
 }
 
 /** Replaces Apicurio's own API by its Confluent API. Any other URL stays. */
@@ -38,7 +38,7 @@ export async function fetchApicurioSchema(
   const client = new ServiceClient(
     runtime,
     { ...endpoint, url: endpoint.url.replace(API_PATH, '/apis/registry') },
-    { name: 'Apicurio Registry', headers: { accept: '*/*' } },
+    { name: 'Apicurio Registry', failsOver: true, headers: { accept: '*/*' } },
   )
   const idPath = `ids/${kind}s/${id}`
   /** Returns the text, or the refusal for a 404. */

@@ -38,7 +38,7 @@ const Registration = z.object({ id: z.int(), version: z.int().nullish() })
 const VersionReply = SchemaReply.extend(Registration.shape)
 const ContextIds = z.array(z.object({ context: z.string(), id: z.int() }))
 
-/** How to reach a registry. */
+/** How to reach a registry. `url` can list several servers of one registry, with commas. */
 export interface RegistryEndpoint extends HttpEndpoint {
   /** True for the registry of the local cluster, which has no rate limit. */
   readonly isBuiltIn?: boolean
@@ -88,6 +88,7 @@ export class RegistryClient extends ServiceClient {
     super(runtime, endpoint, {
       ...options,
       name: 'The schema registry',
+      failsOver: true,
       headers: { accept: `${MEDIA_TYPE}, application/json`, 'content-type': MEDIA_TYPE },
       pacer: endpoint.isBuiltIn
         ? undefined

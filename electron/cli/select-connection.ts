@@ -9,7 +9,6 @@ import {
   type ConnectionProfile,
   GuardMode,
   NO_CONNECTION_SECURITY,
-  RegistryUrl,
   SecurityProtocol,
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
@@ -17,6 +16,7 @@ import { listServers } from '#contract/logic/list-servers'
 import { listLocalActions } from '#contract/logic/local-actions'
 import { findNearestName } from '#contract/logic/nearest-name'
 import { GOOGLE_LOGIN, toAzureLogin } from '#contract/logic/token-presets'
+import { RegistryUrlInput } from '#contract/registry-url'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../flags/options.ts'
 import type { LocalAddress } from '../platform/local-address.ts'
@@ -141,7 +141,7 @@ export async function readAddress(call: Call<typeof ADDRESS_FLAGS>): Promise<Add
   const bootstrap = call.flags.bootstrap?.replace(/\bPLAINTEXT:\/\//gi, '')
   if (
     registry !== undefined &&
-    ((bootstrap ?? file ?? call.flags.strimzi) === undefined || !RegistryUrl.safeParse(registry).success)
+    ((bootstrap ?? file ?? call.flags.strimzi) === undefined || !RegistryUrlInput.safeParse(registry).success)
   )
     throw new UsageError(
       '--schema-registry must be an HTTP URL, and requires --bootstrap or --command-config.',
@@ -194,7 +194,13 @@ export async function readAddress(call: Call<typeof ADDRESS_FLAGS>): Promise<Add
       security.connectOauth =
         tokenUrl === 'brokers' ? { source: tokenUrl } : { source: 'client', tokenUrl, scope }
   }
-  return addStrimziCredentials({ bootstrapServers, schemaRegistry, security, secrets })
+  return addStrimziCredentials({
+    bootstrapServers,
+    schemaRegistry,
+    security,
+    secrets,
+    isReadOnly: settings?.isReadOnly,
+  })
 }
 
 function toCommandLogin(command: string, bootstrapServers: string): Partial<Address['security']> {
@@ -207,8 +213,11 @@ function toCommandLogin(command: string, bootstrapServers: string): Partial<Addr
 
 async function readCommandConfig(file: string, { terminal, flags }: Call<typeof ADDRESS_FLAGS>) {
   const { readSettings } = await import('#contract/logic/client-config/read-settings')
+  const { createEmptySettings, NOT_NEEDED_REASON } = await import(
+    '#contract/logic/client-config/setting-readers'
+  )
   const settings = readSettings(await readUserFile(file, terminal))
-  if (settings === null) return { bootstrapServers: null, schemaRegistry: null, security: {}, secrets: {} }
+  if (settings === null) return createEmptySettings()
   if ('problem' in settings) throw new AppError('invalid-input', `${file}: ${settings.problem}`)
   if (settings.otherClusters.length > 0)
     throw new AppError(
@@ -220,7 +229,10 @@ async function readCommandConfig(file: string, { terminal, flags }: Call<typeof 
       `${file} wants to ${listLocalActions(settings.security).join(', and ')}. To allow that, add --accept-config.`,
     )
   for (const { name, reason } of settings.unused)
-    if (/sasl|ssl|https|tls|proxy|socks|security|bootstrap|auth/.test(name))
+    if (
+      /sasl|ssl|https|tls|proxy|socks|security|bootstrap|auth/.test(name) ||
+      (reason !== NOT_NEEDED_REASON && /registry|mask|read.?only/.test(name))
+    )
       terminal.note(`${file}: ${name} is not used (${reason}).`)
   return settings
 }

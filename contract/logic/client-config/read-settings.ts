@@ -7,7 +7,12 @@ import { clientSectionsFromBrokerConfigs } from './broker-entries.ts'
 import type { ConfigEntries, ConfigSection } from './config-entries.ts'
 import { isLoginSetting, readLogin } from './read-login.ts'
 import { readSections } from './read-sections.ts'
-import { applySetting, type CollectedSettings, clearPlaceholders } from './setting-readers.ts'
+import {
+  applySetting,
+  type CollectedSettings,
+  clearPlaceholders,
+  createEmptySettings,
+} from './setting-readers.ts'
 import { splitClusters } from './split-clusters.ts'
 
 const MAX_TEXT_CHARACTERS = 200_000
@@ -100,16 +105,13 @@ function selectDistinct(clusters: readonly PastedSettings[]): readonly PastedSet
   const groups = groupBy(usableClusters, ({ bootstrapServers, schemaRegistry, security, secrets }) =>
     JSON.stringify([bootstrapServers, schemaRegistry, security, secrets]),
   )
-  return [...groups.values()].flatMap((group) => group.slice(0, 1))
+  return [...groups.values()].flatMap(
+    (group) => group.find(({ isReadOnly }) => isReadOnly) ?? group.slice(0, 1),
+  )
 }
 
 function toSettings({ label, entries }: ConfigSection): PastedSettings {
-  const settings: CollectedSettings = {
-    bootstrapServers: null,
-    schemaRegistry: null,
-    security: {},
-    secrets: {},
-  }
+  const settings = createEmptySettings()
   // Loupe uses the same trust store and key store for Kafka and the schema registry. The registry settings are read
   // first, so that the Kafka client settings take precedence.
   const registryRank = ([name]: ConfigEntries[number]) => Number(name.includes('schema.registry.'))

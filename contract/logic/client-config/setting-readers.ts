@@ -1,4 +1,5 @@
 /** Maps the settings of Kafka clients to the fields of a connection. */
+import { splitUrls } from '#broker/base/split-urls'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
@@ -23,6 +24,13 @@ export interface CollectedSettings {
   schemaRegistry: string | null
   security: Partial<ConnectionSecurity>
   secrets: ConnectionSecrets
+  /** True if the tool that the settings come from may not change the cluster. */
+  isReadOnly?: boolean
+}
+
+/** The settings of a text that has none. */
+export function createEmptySettings(): CollectedSettings {
+  return { bootstrapServers: null, schemaRegistry: null, security: {}, secrets: {} }
 }
 
 /** Stores the value of one setting in `settings`. If Loupe cannot use the value, returns the reason. */
@@ -31,14 +39,23 @@ type SettingReader = (value: string, settings: CollectedSettings) => string | un
 /** Matches a placeholder such as `{{ API_KEY }}` or `<password>`, even if it is quoted inside a longer value. */
 const PLACEHOLDER = /(?<=^|["':])(\{\{[\w .-]+\}\}|<[\w -]+>|@\w+[.-][\w.-]+@)(?=$|["':])/g
 
+/** The flag of a container, a volume or a database says nothing about Kafka. */
+const OTHER_READ_ONLY = /^read\.only$|volume|mount|datasource|hikari|jpa|claim|csi/
+
+/** The masking of Kafbat UI and AKHQ, and the data policies of Kpow. */
+const MASKING_SETTING = /(^|\.)(masking|data\.policy)\./
+
 /** Stores a setting in `settings`. Returns the reason if Loupe does not use it, or uses only a part of it. */
 export function applySetting(
   name: string,
   rawValue: string,
   settings: CollectedSettings,
 ): string | undefined {
+  if (MASKING_SETTING.test(name))
+    return 'Loupe does not take over masking rules. Add them under Mask sensitive data'
   const settingName = SETTING_NAMES.find((knownName) => name === knownName || name.endsWith(`.${knownName}`))
-  if (settingName === undefined) return unusedReasonFor(name)
+  if (settingName === undefined || (READERS[settingName] === readReadOnly && OTHER_READ_ONLY.test(name)))
+    return unusedReasonFor(name)
   const value = prepareValue(rawValue)
   const reason = READERS[settingName]?.(value, settings)
   return value.includes(UNRESOLVED) ? PLACEHOLDER_REASON : reason
@@ -107,20 +124,36 @@ const readClientKeyPem: SettingReader = (value, { secrets }) => {
   return undefined
 }
 
-/** .NET writes `SaslSsl` and `ScramSha512`. */
+/** .NET writes `SaslSsl` and `ScramSha512`, and kafkactl `scram-sha512`. */
 function findOption<Option extends string>(options: readonly Option[], value: string): Option | undefined {
-  return options.find((option) => [option, option.replaceAll(/[_-]/g, '')].includes(value.toUpperCase()))
+  const toLetters = (text: string) => text.replaceAll(/[_-]/g, '').toUpperCase()
+  return options.find((option) => toLetters(option) === toLetters(value))
 }
 
+/** The names that kafkactl uses. */
+const MECHANISM_ALIASES = new Map([
+  ['plaintext', 'PLAIN'],
+  ['oauth', 'OAUTHBEARER'],
+])
+
 const readSaslMechanism: SettingReader = (value, { security }) => {
-  const mechanism = findOption(SaslMechanism.options, value.split(',')[0] ?? '')
+  const mechanism = findOption(
+    SaslMechanism.options,
+    MECHANISM_ALIASES.get(value) ?? value.split(',')[0] ?? '',
+  )
   if (mechanism === undefined) return `Loupe does not support ${value}`
   security.mechanism = mechanism
   return undefined
 }
 
 const readRegistryUrl: SettingReader = (value, settings) => {
-  settings.schemaRegistry = value.split(',')[0] ?? null
+  settings.schemaRegistry = splitUrls(value).join(',') || null
+  return undefined
+}
+
+/** A value that Loupe cannot read, such as a variable, protects the cluster too. */
+const readReadOnly: SettingReader = (value, settings) => {
+  settings.isReadOnly = !/^(false|no|off|0|)$/i.test(value)
   return undefined
 }
 
@@ -145,6 +178,14 @@ const readRegistryTokenSource: SettingReader = (value, { security }) => {
   else if (!/^(OAUTHBEARER|STATIC_TOKEN|CUSTOM)$/i.test(value)) return 'only for Java'
   return undefined
 }
+
+/** Those of Redpanda Console, kafkactl, Kafbat UI and AKHQ. */
+const REGISTRY_LOGIN_PREFIXES = [
+  'schemaregistry.',
+  'schemaregistry.authentication.basic.',
+  'schemaregistryauth.',
+  'schema.registry.basic.auth.',
+]
 
 const READERS: Readonly<Record<string, SettingReader>> = {
   ...Object.fromEntries(BOOTSTRAP_NAMES.map((name) => [name, readBootstrapServers])),
@@ -206,7 +247,22 @@ const READERS: Readonly<Record<string, SettingReader>> = {
     return undefined
   },
   'schema.registry.url': readRegistryUrl,
+  'schema.registry.urls': readRegistryUrl,
+  'schema.registry': readRegistryUrl,
   schemaregistry: readRegistryUrl,
+  'schemaregistry.url': readRegistryUrl,
+  'schemaregistry.urls': readRegistryUrl,
+  schemaregistryurl: readRegistryUrl,
+  'apicurio.registry.url': readRegistryUrl,
+  ...Object.fromEntries(
+    REGISTRY_LOGIN_PREFIXES.flatMap((prefix) => [
+      [`${prefix}username`, securityFieldReader('registryUsername')],
+      [`${prefix}password`, secretReader('registryPassword')],
+    ]),
+  ),
+  'schemaregistry.bearertoken': secretReader('registryPassword'),
+  readonly: readReadOnly,
+  'read.only': readReadOnly,
   'basic.auth.user.info': readRegistryUserInfo,
 }
 
@@ -217,7 +273,8 @@ const SETTING_NAMES = Object.keys(READERS).sort((a, b) => b.length - a.length)
  * Prefixes of security and network settings. Loupe shows a warning if it ignores such a setting, because the connection
  * might not work without it.
  */
-const SECURITY_OR_NETWORK_SETTINGS = /(^|\.)(sasl|ssl|tls|https|bearer|security|socks|proxy)\./
+const SECURITY_OR_NETWORK_SETTINGS =
+  /(^|\.)(sasl|ssl|tls|https|bearer|security|socks|proxy|schemaregistryssl)\./
 
 /** Settings that need no warning, because Loupe detects their values automatically. */
 const AUTO_DETECTED_SETTINGS = /(store\.type|tls\.enabled|credentials\.source)$/

@@ -23,7 +23,7 @@ export function splitClusters(section: ConfigSection): readonly ConfigSection[] 
       scope.split('.').filter(Boolean),
     )
     if (scopes.length === 0) return [{ ...section, entries }]
-    const ownersByName = new Map(entries.map(([name]) => [name, ownersOf(name.split('.'), scopes)]))
+    const ownersByName = new Map(entries.map(([name]) => [name, ownersOf(toOwnedPath(name), scopes)]))
     return scopes.map((scope) => {
       // Inherited settings come first, so that the scope's own settings override them.
       const rank = ([name]: ConfigEntries[number]) => commonLength(name.split('.'), scope)
@@ -34,6 +34,11 @@ export function splitClusters(section: ConfigSection): readonly ConfigSection[] 
       return { label: [section.label, label].filter(Boolean).join(', '), entries: ownEntries }
     })
   })
+}
+
+/** The masking rules of a cluster are a list, but its items are no other clusters. */
+function toOwnedPath(name: string): string[] {
+  return name.replace(/(?<=\.masking)\..*/, '').split('.')
 }
 
 function scopeOf(name: string): string | undefined {

@@ -57,7 +57,7 @@ const add = backendCommand({
     ),
     environment: choiceFlag('the environment', Environment.options, 'development'),
     writes: choiceFlag(
-      'the write protection (default: type-name for production, else confirm)',
+      'the write protection (default: read-only if the settings say so, type-name for production, else confirm)',
       Object.values(GUARD_NAMES),
       undefined,
     ),
@@ -66,13 +66,17 @@ const add = backendCommand({
     yes: { ...CHANGE_FLAGS.yes, description: 'has no effect, because this command does not ask' },
   },
   run: async (call) => {
-    const { environment, writes = environment === 'production' ? 'type-name' : 'confirm' } = call.flags
     const [name = ''] = call.args
     const address = await readAddress(call)
     if (address === null) throw new UsageError('Pass --bootstrap or --command-config.')
+    const { environment } = call.flags
+    const usualWrites = environment === 'production' ? 'type-name' : 'confirm'
+    const { writes = address.isReadOnly ? 'read-only' : usualWrites } = call.flags
+    if (address.isReadOnly && writes !== 'read-only')
+      call.terminal.note(`The settings make the cluster read-only, but --writes ${writes} replaces that.`)
     if (!call.flags['dry-run'])
       await call.client.connections.save({ ...address, name, environment, guard: GUARDS[writes], color: 1 })
-    const schemaRegistry = address.schemaRegistry?.replace(/\/\/[^/]*@/, '//') ?? null
+    const schemaRegistry = address.schemaRegistry?.replaceAll(/\/\/[^/]*@/g, '//') ?? null
     const { bootstrapServers: bootstrap, security } = address
     await printRows(call, FIELDS, [
       { name, bootstrap, schemaRegistry, protocol: security.protocol, environment, writes },

@@ -1,6 +1,8 @@
 /** Helpers that are shared by the handlers for schema registry changes. */
 import { z } from 'zod'
+import { splitUrls } from '#broker/base/split-urls'
 import { nullIfNotFound } from '#broker/http/service-error'
+import { toConfluentUrl } from '#broker/registry-client/apicurio-client'
 import { subjectPath } from '#broker/registry-client/registry-client'
 import { AppError } from '#contract/errors'
 import { formatShellCommand } from '#contract/logic/shell-command'
@@ -77,7 +79,8 @@ export function curlCommand(
   { address }: ChangeContext,
   { method, path, body }: { readonly method: string; readonly path: string; readonly body?: unknown },
 ): string {
-  const url = `${(address.schemaRegistry?.url ?? '').replace(/\/+$/, '')}/${path}`
+  const [baseUrl = ''] = splitUrls(toConfluentUrl(address.schemaRegistry?.url ?? ''))
+  const url = `${baseUrl.replace(/\/+$/, '')}/${path}`
   const bodyOptions =
     body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)]
   return formatShellCommand(['curl', '-X', method, ...buildCurlSecurityOptions(address), ...bodyOptions, url])

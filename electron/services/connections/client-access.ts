@@ -4,6 +4,7 @@ import os from 'node:os'
 import type { ClientAccess, SaslLogin } from '#broker'
 import { parseKubernetesHost } from '#broker/base/kubernetes-host'
 import type { ProxyServer, TlsClientOptions } from '#broker/base/network'
+import { splitUrls } from '#broker/base/split-urls'
 import { MIB } from '#broker/base/units'
 import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
 import { toTokenSource } from '#broker/http/to-token-source'
@@ -64,7 +65,7 @@ function hasRegistryTls(
   { trustStore, keyStore }: ConnectionSecurity,
   { clientKey = '' }: ConnectionSecrets,
 ): boolean {
-  return /^https:/i.test(url) && [trustStore, keyStore, clientKey].some((source) => source !== '')
+  return /\bhttps:/i.test(url) && [trustStore, keyStore, clientKey].some((source) => source !== '')
 }
 
 /**
@@ -79,7 +80,10 @@ export function buildRegistryEndpoint(
   requireAcceptance(security)
   const { kubernetes, registryOauth } = security
   const isInKubernetes =
-    kubernetes && URL.canParse(url) && parseKubernetesHost(new URL(url).hostname, kubernetes.namespace)
+    kubernetes &&
+    splitUrls(url).some(
+      (each) => URL.canParse(each) && parseKubernetesHost(new URL(each).hostname, kubernetes.namespace),
+    )
   // A fixed token can come with the ids of Confluent Cloud, but without a client.
   const hasOauth =
     registryOauth &&

@@ -2,7 +2,9 @@
  * The file format for exported connections. Without a passphrase, the file is plain JSON and contains no secrets. With
  * a passphrase, it includes the secrets and is encrypted with JSON Web Encryption (RFC 7516).
  */
+
 import { z } from 'zod'
+import { splitUrls } from '#broker/base/split-urls'
 import { ConnectionInput, ConnectionSecrets, ConnectionSecurity } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { parseJsonFile } from '#contract/logic/text-file'
@@ -88,7 +90,7 @@ export function withoutSecrets({
   const removeUrlPassword = (url: string) => url.replace(/^(\w+:\/\/[^:/]*):[^/]*@/, '$1@')
   return {
     ...connection,
-    schemaRegistry: schemaRegistry && removeUrlPassword(schemaRegistry),
+    schemaRegistry: schemaRegistry && splitUrls(schemaRegistry).map(removeUrlPassword).join(','),
     security: {
       ...security,
       proxy: removeUrlPassword(security.proxy),

@@ -1,17 +1,29 @@
 import { unescape } from 'node:querystring'
+import { splitUrls } from '#broker/base/split-urls'
 import type { ConnectionInput } from '#contract/connections'
+import { AppError } from '#contract/errors'
 
 type Settings = Pick<ConnectionInput, 'schemaRegistry' | 'security' | 'secrets'>
 
 /**
  * Moves passwords that are embedded in URLs into `secrets`, so that they are not saved in plain text with the
- * connection.
+ * connection. @throws AppError with code `invalid-input`.
  */
 export function separateSecrets<Input extends Settings>(input: Input): Input {
   const security = { ...input.security }
   const secrets = { ...input.secrets }
-  const registry = extractCredentials(input.schemaRegistry ?? '')
-  if (registry !== null) {
+  const registryUrls = input.schemaRegistry === null ? [] : splitUrls(input.schemaRegistry)
+  const [registry, ...otherLogins] = registryUrls.flatMap((url) => extractCredentials(url) ?? [])
+  if (
+    otherLogins.some(
+      ({ username, password }) => username !== registry?.username || password !== registry.password,
+    )
+  )
+    throw new AppError(
+      'invalid-input',
+      'The URLs of the schema registry contain different logins. Loupe uses one login for all.',
+    )
+  if (registry !== undefined) {
     security.registryUsername = registry.username
     secrets.registryPassword = registry.password
   }
@@ -26,7 +38,8 @@ export function separateSecrets<Input extends Settings>(input: Input): Input {
     security.username = tokenEndpoint.username
     secrets.password = tokenEndpoint.password
   }
-  return { ...input, schemaRegistry: registry?.url ?? input.schemaRegistry, security, secrets }
+  const schemaRegistry = registryUrls.map((url) => extractCredentials(url)?.url ?? url).join(',') || null
+  return { ...input, schemaRegistry, security, secrets }
 }
 
 /** Splits `scheme://user:password@host` into URL and credentials. Returns null if the URL has no password. */

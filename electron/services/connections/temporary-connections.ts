@@ -36,7 +36,7 @@ export class TemporaryConnections {
    * strictest one, so that `--bootstrap` is no way around that protection. A shared Connect URL passes on only the protection.
    */
   attach(input: AttachInput, savedProfiles: readonly ConnectionProfile[]) {
-    const { secrets, isLocal, isScratch, ksqlUrl, ...settings } = separateSecrets(input)
+    const { secrets, isLocal, isScratch, isReadOnly, ksqlUrl, ...settings } = separateSecrets(input)
     const servers = listServers(settings.bootstrapServers)
     const strictest = isLocal
       ? savedProfiles.find(({ id }) => id === LOCAL_CONNECTION_ID)
@@ -66,7 +66,7 @@ export class TemporaryConnections {
       .replaceAll('#', '')
       .slice(0, MAX_LABEL_CHARACTERS)
     const hash = createHash('sha256')
-      .update(JSON.stringify([settings, isScratch, ksqlUrl]))
+      .update(JSON.stringify([settings, isScratch, ksqlUrl, ...(isReadOnly ? ['readOnly'] : [])]))
       .digest('hex')
       .slice(0, 8)
     const id = ConnectionId.parse(`${label}#${hash}`)
@@ -77,10 +77,11 @@ export class TemporaryConnections {
       kind: saved?.kind ?? 'remote',
       color: 0,
       environment: saved?.environment ?? 'development',
-      guard:
-        GuardMode.options.findLast((guard) =>
-          [strictest, ...workerOwners].some((each) => each?.guard === guard),
-        ) ?? 'open',
+      guard: isReadOnly
+        ? 'readOnly'
+        : (GuardMode.options.findLast((guard) =>
+            [strictest, ...workerOwners].some((each) => each?.guard === guard),
+          ) ?? 'open'),
       savedSecrets: [],
     }
     const haveSecretsChanged = JSON.stringify(this.get(id)?.secrets) !== JSON.stringify(secrets)

@@ -8,6 +8,7 @@ import { type ClientAccess, createSecuredNetwork, KafkaClient, KafkaError } from
 import { countOf } from '#broker/base/count-of'
 import { describeError } from '#broker/base/logger'
 import { NetworkError } from '#broker/base/network'
+import { splitUrls } from '#broker/base/split-urls'
 import { DAY_MS, MINUTE_MS } from '#broker/base/units'
 import { forgetAccessTokens } from '#broker/http/access-token'
 import { requestAccessToken } from '#broker/http/http-client'
@@ -82,7 +83,7 @@ export async function* testConnection(input: TestSettings & StepContext): AsyncG
   const reachableServers = (yield* testToken(context)) ? yield* testServers(context) : []
   if (reachableServers.length > 0 && !signal.aborted) yield* testCluster(context, reachableServers)
   if (settings.schemaRegistry !== null && !isGlueUrl(settings.schemaRegistry) && !signal.aborted)
-    yield await testRegistry(context)
+    for (const url of splitUrls(settings.schemaRegistry)) yield await testRegistry(context, url)
   for (const endpoint of buildConnectEndpoints(settings.security, settings.secrets))
     yield await runStep(context, { step: 'connectCluster', target: endpoint.url }, async () => {
       const rest = new ConnectClient(endpoint, signal)
@@ -297,9 +298,8 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
   }
 }
 
-function testRegistry(context: TestContext): Promise<TestStep> {
-  const { schemaRegistry, security, secrets } = context.settings
-  const url = schemaRegistry ?? ''
+function testRegistry(context: TestContext, url: string): Promise<TestStep> {
+  const { security, secrets } = context.settings
   return runStep(context, { step: 'registry', target: url }, async () => {
     const registry = openRegistry(buildRegistryEndpoint(url, security, secrets), {
       timeoutMs: STEP_TIMEOUT_MS,

@@ -99,6 +99,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
       ? { ...draft, bootstrapServers, schemaRegistry, security, secrets }
       : draft
     const newDraft = mergePastedSettings(baseDraft, settings)
+    if (settings.isReadOnly) setIsGuardChosen(true)
     setDraft(newDraft)
     startTest(newDraft)
   }

@@ -83,6 +83,7 @@ export function mergePastedSettings(draft: ConnectionDraft, pastedSettings: Past
     ...draft,
     bootstrapServers: pastedSettings.bootstrapServers ?? draft.bootstrapServers,
     schemaRegistry: pastedSettings.schemaRegistry ?? draft.schemaRegistry,
+    guard: pastedSettings.isReadOnly ? 'readOnly' : draft.guard,
     security: markForAcceptance({ ...draft.security, ...pastedSettings.security }),
     secrets: { ...draft.secrets, ...pastedSettings.secrets },
   }

@@ -23,7 +23,7 @@ export function NetworkFields(props: SecurityFieldsProps) {
         label="Schema registry (optional)"
         value={schemaRegistry ?? ''}
         onChange={(url) => onChange({ schemaRegistry: url.trim() === '' ? null : url })}
-        placeholder="http://registry.example.org:8081"
+        placeholder="http://registry-1:8081, http://registry-2:8081"
         error={problems.schemaRegistry}
         isData
       />

@@ -1,3 +1,4 @@
+import { splitUrls } from '#broker/base/split-urls'
 import type { PastedSettings } from '#contract/logic/client-config/read-settings'
 import { plural } from '#contract/logic/format-number'
 
@@ -10,8 +11,10 @@ export function recognizedSettingNames({
   schemaRegistry,
   security,
   secrets,
+  isReadOnly,
 }: PastedSettings): string[] {
   const serverCount = bootstrapServers?.split(',').length ?? 0
+  const registryCount = schemaRegistry ? splitUrls(schemaRegistry).length : 0
   return [
     serverCount > 0 && plural(serverCount, 'server'),
     security.protocol,
@@ -27,7 +30,8 @@ export function recognizedSettingNames({
     security.trustStore && 'trusted certificates',
     (security.keyStore || secrets.clientKey) && 'client certificate',
     security.checksHostName === false && 'no host name check',
-    schemaRegistry && 'schema registry',
+    registryCount > 0 && `schema registry${registryCount > 1 ? ` with ${registryCount} URLs` : ''}`,
     (secrets.registryPassword || security.registryOauth) && 'registry login',
+    isReadOnly && 'read-only',
   ].flatMap((name) => name || [])
 }

@@ -26,7 +26,7 @@ export function SecurityFields(props: SecurityFieldsProps) {
         onChange={(protocol) => updateSecurity({ protocol })}
       />
       {security.protocol.startsWith('SASL') && <SaslFields {...props} onSecurityChange={updateSecurity} />}
-      {(security.protocol.endsWith('SSL') || /^https:/i.test(props.draft.schemaRegistry ?? '')) && (
+      {(security.protocol.endsWith('SSL') || /\bhttps:/i.test(props.draft.schemaRegistry ?? '')) && (
         <TlsFields {...props} onSecurityChange={updateSecurity} />
       )}
     </>

@@ -19,10 +19,11 @@ async function startRegistry(respond: (url: URL, requestCount: number) => Reply)
     response.writeHead(status, headers).end(JSON.stringify(body))
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  onTestFinished(() => void server.close())
+  const close = () => new Promise((resolve) => server.close(resolve))
+  onTestFinished(() => void close())
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const client = openRegistry({ url, authorization: null }, { firstRetryDelayMs: 1 })
-  return { client, reader: new RegistryReader(client, Date.now), paths }
+  return { url, client, reader: new RegistryReader(client, Date.now), paths, close }
 }
 
 describe('retries', () => {
@@ -54,6 +55,33 @@ describe('retries', () => {
       message: expect.stringMatching(/limits the number of requests/),
       isRetriable: true,
     })
+  })
+})
+
+describe('a list of URLs', () => {
+  const open = (...urls: string[]) => openRegistry({ url: urls.join(', '), authorization: null })
+  const startWorking = () => startRegistry(() => [200, { schema: '"int"' }])
+
+  it('sends a write to the next server if the first refuses the connection', async () => {
+    const closed = await startRegistry(() => [200])
+    await closed.close()
+    const working = await startWorking()
+    await open(closed.url, working.url).send({ method: 'DELETE', path: 'subjects/a' })
+    expect(working.paths).toEqual(['/subjects/a'])
+  })
+
+  it('reads from the next server after an error, and the next client starts there', async () => {
+    const [broken, working] = [await startRegistry(() => [503]), await startWorking()]
+    for (const id of [1, 2]) expect((await open(broken.url, working.url).schema(id)).text).toBe('"int"')
+    expect([broken.paths.length, working.paths.length]).toEqual([1, 2])
+  })
+
+  it.each([404, 504])('does not send a write to another server after HTTP %i', async (status) => {
+    const [first, second] = [await startRegistry(() => [status]), await startWorking()]
+    await expect(open(first.url, second.url).send({ method: 'DELETE', path: 'config/a' })).rejects.toThrow(
+      `${status}`,
+    )
+    expect(second.paths).toEqual([])
   })
 })
 

@@ -60,9 +60,8 @@ export class SchemaIdCheck {
 
   #findRegistry(side: 'source' | 'target'): HttpEndpoint | null {
     const { settings, context } = this.#mirror
-    const [url] = settings.list(`${side}.cluster.schema.registry.url`)
-    if (url === undefined)
-      return this.#mirror[side].client === context.kafka.own ? context.schemaRegistry : null
+    const url = settings.list(`${side}.cluster.schema.registry.url`).join(',')
+    if (url === '') return this.#mirror[side].client === context.kafka.own ? context.schemaRegistry : null
     const [, username, password = ''] =
       /^([^:]*):(.*)$/s.exec(settings.text(`${side}.cluster.basic.auth.user.info`)) ?? []
     return { url, authorization: username === undefined ? null : basicAuthorization(username, password) }

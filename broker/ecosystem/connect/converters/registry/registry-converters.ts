@@ -201,13 +201,17 @@ class RegistryConverter implements Converter {
 }
 
 function findRegistry(settings: Settings, { schemaRegistry }: PluginContext): HttpEndpoint {
-  const [url] = settings.list(URL_SETTING)
+  const urls = settings.list(URL_SETTING)
+  const [url] = urls
   if (url === undefined) {
     if (schemaRegistry !== null) return schemaRegistry
     throw new ConfigError(URL_SETTING, `The converter needs the setting ${URL_SETTING}.`)
   }
   const [, user, password] = /^([^:]*):(.*)$/s.exec(settings.text('basic.auth.user.info')) ?? []
-  const endpoint = toEndpoint(URL_SETTING, url, user, password)
+  const endpoint = {
+    ...toEndpoint(URL_SETTING, url, user, password),
+    url: urls.map((each) => toEndpoint(URL_SETTING, each).url).join(','),
+  }
   const token = settings.text('bearer.auth.token')
   if (token !== '') return { ...endpoint, authorization: `Bearer ${token}` }
   const toOrigin = (text: string) => new URL(text).origin.replace('//localhost:', '//127.0.0.1:')
