@@ -7,27 +7,17 @@ import { ServiceError } from '../http/service-error.ts'
 import type { SchemaType } from '../serde/schema-source.ts'
 import { isJson } from '../serde/text-decoder.ts'
 import type { VendorFrame } from '../serde/vendor-frame.ts'
+import { toApicurioUrl } from './apicurio-url.ts'
 import { toProxyOutage } from './proxy-outage.ts'
 import type { ResolvedSchema } from './registry-client.ts'
 
 const MAX_REFERENCES = 1_000
-const API_PATH = /\/apis\/(registry|ccompat)\/v\d+\/*(?=$|[\s,;])/g
 /** A plain NotFoundException is for a route that this version of Apicurio lacks. */
 const MISSING_CONTENT =
   /\b(Artifact|Content|Group|Version)NotFoundException\b|^No (artifact|content|version) /
 const References = z.array(
   z.object({ name: z.string(), groupId: z.string().nullish(), artifactId: z.string(), version: z.string() }),
 )
-
-/** True for the URL of Apicurio's own API, or of its Confluent API. */
-export function isApicurioUrl(url: string): boolean {
-  return url.search(API_PATH) >= 0
-}
-
-/** Replaces Apicurio's own API by its Confluent API. Any other URL stays. */
-export function toConfluentUrl(url: string): string {
-  return url.replace(API_PATH, (path, api) => (api === 'registry' ? '/apis/ccompat/v7' : path))
-}
 
 /** Asks the API of Apicurio 2, and then that of Apicurio 3. @throws ServiceError, with the status 404 only if Apicurio says so. */
 export async function fetchApicurioSchema(
@@ -37,7 +27,7 @@ export async function fetchApicurioSchema(
 ): Promise<ResolvedSchema> {
   const client = new ServiceClient(
     runtime,
-    { ...endpoint, url: endpoint.url.replace(API_PATH, '/apis/registry') },
+    { ...endpoint, url: toApicurioUrl(endpoint.url) },
     { name: 'Apicurio Registry', failsOver: true, headers: { accept: '*/*' } },
   )
   const idPath = `ids/${kind}s/${id}`

@@ -7,8 +7,11 @@ import { ServiceClient, type ServiceOptions, type ServiceRuntime } from '../http
 import { nullIfNotFound, nullIfStatus, ServiceError } from '../http/service-error.ts'
 import type { SchemaText } from '../serde/schema-codec.ts'
 import type { SchemaIdOrGuid } from '../serde/schema-frame.ts'
+import { isApicurioUrl, toApicurioUrl } from './apicurio-url.ts'
+import type { OpenFields } from './open-fields.ts'
 import { toProxyOutage } from './proxy-outage.ts'
 import { qualifyReferences } from './subject-name.ts'
+import { SchemaReply, VersionReply, type WholeSchema } from './whole-schema.ts'
 
 const MAX_PACERS = 64
 const MAX_CACHED_SCHEMAS = 5_000
@@ -24,18 +27,9 @@ const SCHEMA_ROUTE = /^(schemas|subjects)\//
 const pacersByUrl = new BoundedCache<string, RequestPacer>(MAX_PACERS)
 
 const SubjectVersion = z.object({ subject: z.string(), version: z.int() })
-const Reference = SubjectVersion.extend({ name: z.string() })
-type Reference = Readonly<z.infer<typeof Reference>>
+type Reference = WholeSchema['references'][number]
 
-const SchemaReply = z.object({
-  schema: z.string(),
-  schemaType: z.enum(['AVRO', 'JSON', 'PROTOBUF']).nullish(),
-  references: z.array(Reference).nullish(),
-  metadata: z.unknown().optional(),
-  ruleSet: z.unknown().optional(),
-})
 const Registration = z.object({ id: z.int(), version: z.int().nullish() })
-const VersionReply = SchemaReply.extend(Registration.shape)
 const ContextIds = z.array(z.object({ context: z.string(), id: z.int() }))
 
 /** How to reach a registry. `url` can list several servers of one registry, with commas. */
@@ -50,6 +44,8 @@ interface Definition extends Omit<SchemaText, 'references'> {
   /** The names by which this schema refers to others. */
   readonly imports: string[]
   readonly metadata?: unknown
+  /** The fields of the registry that Loupe does not know. */
+  readonly unknownFields?: OpenFields | undefined
 }
 
 /** A schema with everything that a codec, or another registry, needs. */
@@ -78,6 +74,8 @@ export function subjectPath(subject: string): string {
 
 /** A schema or subject that does not exist is an error, which `nullIfNotFound` turns into null. */
 export class RegistryClient extends ServiceClient {
+  /** Apicurio's own API, which knows what its Confluent API leaves out. Null for any other registry. */
+  readonly apicurio: ServiceClient | null
   readonly #schemas = new BoundedCache<SchemaIdOrGuid, Promise<ResolvedSchema>>(MAX_CACHED_SCHEMAS)
 
   constructor(
@@ -94,6 +92,10 @@ export class RegistryClient extends ServiceClient {
         ? undefined
         : pacersByUrl.getOrCreate(endpoint.url, () => new RequestPacer(runtime.clock)),
     })
+    const ownApi = { ...endpoint, url: toApicurioUrl(endpoint.url) }
+    this.apicurio = isApicurioUrl(endpoint.url)
+      ? new ServiceClient(runtime, ownApi, { ...options, name: 'Apicurio Registry', failsOver: true })
+      : null
   }
 
   override describeRefusal(response: Pick<HttpResponse, 'status' | 'text'>, path = ''): ServiceError {
@@ -117,7 +119,7 @@ export class RegistryClient extends ServiceClient {
 
   async version(subject: string, version: number | 'latest'): Promise<SubjectSchema> {
     const reply = await this.request(VersionReply, { path: `${subjectPath(subject)}/versions/${version}` })
-    return { id: reply.id, version: reply.version ?? undefined, schema: await this.#resolve(reply, subject) }
+    return { id: reply.id, version: reply.version, schema: await this.#resolve(reply, subject) }
   }
 
   /** The result has the writer's own text, and the rules that the subject has given it. */
@@ -135,7 +137,11 @@ export class RegistryClient extends ServiceClient {
       [403, 404],
       this.request(SchemaReply, { path: `schemas/ids/${id}?subject=${encodeURIComponent(subject)}`, signal }),
     )
-    return { id, version: version ?? undefined, schema: await this.#resolve({ ...stored, ...body }, subject) }
+    return {
+      id,
+      version: version ?? undefined,
+      schema: await this.#resolve({ ...stored, type, text, references }, subject),
+    }
   }
 
   /** Returns the subject versions that use the schema with this id or GUID. */
@@ -165,33 +171,29 @@ export class RegistryClient extends ServiceClient {
       // With the 404, the referring schema would look absent, and a writer would go on without it.
       if (reply === null)
         throw unusable(`The registry has no version ${version} of the referenced subject ${subject}.`)
-      for (const nested of qualifyReferences(reply.references ?? [], subject)) await resolve(nested)
+      for (const nested of qualifyReferences(reply.references, subject)) await resolve(nested)
       resolved.push({ ...toDefinition(reply), name, subject })
     }
     for (const reference of references) await resolve(reference)
     return resolved
   }
 
-  async #resolve(reply: z.infer<typeof SchemaReply>, subject: string): Promise<ResolvedSchema> {
+  async #resolve(reply: WholeSchema, subject: string): Promise<ResolvedSchema> {
     return {
       ...toDefinition(reply),
-      references: await this.references(qualifyReferences(reply.references ?? [], subject)),
+      references: await this.references(qualifyReferences(reply.references, subject)),
     }
   }
 }
 
-function toDefinition({
-  schema,
-  schemaType,
-  references,
-  metadata,
-  ruleSet,
-}: z.infer<typeof SchemaReply>): Definition {
+function toDefinition({ type, text, references, attachments = {} }: WholeSchema): Definition {
+  const { metadata, ruleSet, ...unknownFields } = attachments
   return {
-    type: schemaType ?? 'AVRO',
-    text: schema,
-    imports: references?.map(({ name }) => name) ?? [],
+    type,
+    text,
+    imports: references.map(({ name }) => name),
     ...(metadata ? { metadata } : {}),
     ...(ruleSet ? { ruleSet } : {}),
+    ...(Object.keys(unknownFields).length > 0 && { unknownFields }),
   }
 }

@@ -233,7 +233,11 @@ export class Registry {
     this.#parser.parse({ ...input, subject })
     return checkCompatibility(this.#createComparator(config), toSchemaSource(input, subject), {
       level: config.compatibilityLevel,
-      versions,
+      versions: versionsInCompatibilityGroup(
+        versions,
+        withConfiguredMetadataAndRules(withRulesOf(versions.at(-1), input), config),
+        config.compatibilityGroup ?? null,
+      ),
     })
   }
 

@@ -4,6 +4,7 @@
  */
 
 import { z } from 'zod'
+import { toComparable } from '../../registry-client/open-fields.ts'
 import { RegistryError } from './registry-error.ts'
 import type { RegistryConfig, SchemaInput } from './registry-types.ts'
 import type { TagRequest } from './tags/schema-tags.ts'
@@ -122,29 +123,10 @@ export function hasRuleOfType(ruleSet: Section | null, type: string): boolean {
   return rules.some((rule) => isSection(rule) && rule['type'] === type)
 }
 
-/**
- * Returns a key that is equal for equal metadata and rules. Clients differ in the order of properties and of sets, and
- * in whether they write what is empty, null or false.
- */
+/** Returns a key that is equal for equal metadata and rules. */
 export function metadataAndRulesKey({
   metadata,
   ruleSet,
 }: Pick<SchemaInput, 'metadata' | 'ruleSet'>): string {
   return JSON.stringify(toComparable({ metadata, ruleSet }))
-}
-
-function toComparable(value: unknown): unknown {
-  if (Array.isArray(value)) {
-    if (value.length === 0) return null
-    // Tags and sensitive names are sets. Rules run in their order.
-    return value.every((item) => typeof item === 'string')
-      ? [...new Set(value)].sort()
-      : value.map(toComparable)
-  }
-  if (!isSection(value)) return value
-  const entries = Object.keys(value)
-    .sort()
-    .map((name) => [name, toComparable(value[name])] as const)
-    .filter(([name, item]) => item !== null && item !== undefined && !(name === 'disabled' && item === false))
-  return entries.length === 0 ? null : Object.fromEntries(entries)
 }

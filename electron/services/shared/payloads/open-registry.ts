@@ -2,7 +2,7 @@
 import { systemRuntime } from '#broker'
 import type { ServiceOptions } from '#broker/http/service-client'
 import type { ServiceError } from '#broker/http/service-error'
-import { toConfluentUrl } from '#broker/registry-client/apicurio-client'
+import { toConfluentUrl } from '#broker/registry-client/apicurio-url'
 import { RegistryClient, type RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { asSentence } from '../runtime/sentence.ts'
