@@ -243,7 +243,7 @@ export const mirror = {
     errors: CHANGE_ERRORS,
   }),
   copySchemas: mutation({
-    doc: 'Adds schemas of the source to the registry of this connection, with their ids, subjects and references. It refuses an id or a version that is taken.',
+    doc: 'Adds schemas of the source to the registry of this connection, with their ids, subjects, references, rules and settings. It refuses an id or a version that is taken.',
     effect: 'cluster-change',
     input: z.object({
       connectionId: ConnectionId,
@@ -252,7 +252,8 @@ export const mirror = {
       confirmation: Confirmation,
     }),
     label: (_input, objectName) => ({ action: 'copy the schemas', objectName }),
-    output: z.object({ versionCount: z.int() }),
+    /** `notes` say what the target lacks of the schemas and of their subjects. */
+    output: z.object({ versionCount: z.int(), notes: z.array(z.string()) }),
     errors: CHANGE_ERRORS,
   }),
   status: query({

@@ -24,8 +24,8 @@ it('copies schemas with their ids and references, and refuses an id that is take
   await expect(copySchemas([id, taken.id], { source, target })).rejects.toThrow(
     'with the id 1. Nothing was copied.',
   )
-  expect(await copySchemas([id], { source, target })).toBe(2)
+  expect(await copySchemas([id], { source, target })).toEqual({ versionCount: 2, notes: [] })
   expect(await target.fetchSchema(id)).toEqual(await source.fetchSchema(id))
-  expect(await copySchemas([id], { source, target })).toBe(0)
+  expect(await copySchemas([id], { source, target })).toEqual({ versionCount: 0, notes: [] })
   expect((await target.register('money', record('Money', 'double'))).id).toBeGreaterThan(id)
 })

@@ -128,16 +128,10 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
       }
       const log = {
         action: 'Copy schemas',
-        outcome: (count: number) => ({ after: plural(count, 'version') }),
+        outcome: ({ versionCount }: { versionCount: number }) => ({ after: plural(versionCount, 'version') }),
       }
       const run = () => copySchemas(ids, { source: open(sourceId), target: open(connectionId) })
-      return {
-        versionCount: await runLoggedChange(
-          access,
-          { connectionId, objectName: `ids ${ids.join(', ')}`, log },
-          run,
-        ),
-      }
+      return runLoggedChange(access, { connectionId, objectName: `ids ${ids.join(', ')}`, log }, run)
     },
     status: async (input, context) => {
       const { call, isLoupe, findings: ofConnectors } = await openMirror(dependencies, input, context)

@@ -1,10 +1,18 @@
 /** Collects the subjects that the topics and the records of a copy use, with all versions and references. */
 import { z } from 'zod'
+import { fieldsOf } from '#broker/base/objects'
 import { findServiceError, nullIfNotFound } from '#broker/http/service-error'
-import type { CopyManifest } from '#broker/node/copy-manifest'
-import { MAX_COPY_SCHEMAS } from '#broker/node/copy-manifest'
+import { CopyManifest, MAX_COPY_SCHEMAS } from '#broker/node/copy-manifest'
+import { withoutFields } from '#broker/registry-client/open-fields'
 import { type RegistryClient, subjectPath } from '#broker/registry-client/registry-client'
 import { qualifyReferences } from '#broker/registry-client/subject-name'
+import { NO_SETTINGS, readSubjectSettings, readUnusualMode } from '#broker/registry-client/subject-settings'
+import {
+  listUnknownFields,
+  SchemaReply,
+  VersionReply,
+  type WholeSchema,
+} from '#broker/registry-client/whole-schema'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { RecordView } from '#broker/wire/record'
 import { AppError } from '#contract/errors'
@@ -25,30 +33,7 @@ const MAX_LISTED_IDS = 10
 type Registry = CopyManifest['registry']
 type Schema = Registry['schemas'][number]
 
-const Section = z.record(z.string(), z.unknown()).nullable().default(null)
-const Definition = z.object({
-  schema: z.string(),
-  schemaType: z.enum(['AVRO', 'JSON', 'PROTOBUF']).nullish(),
-  references: z.array(z.object({ name: z.string(), subject: z.string(), version: z.int() })).nullish(),
-  metadata: Section,
-  ruleSet: Section,
-})
-const Version = Definition.extend({ id: z.int(), version: z.int(), guid: z.string().nullish() })
-const Config = z.object({
-  compatibilityLevel: z
-    .enum([
-      'NONE',
-      'BACKWARD',
-      'BACKWARD_TRANSITIVE',
-      'FORWARD',
-      'FORWARD_TRANSITIVE',
-      'FULL',
-      'FULL_TRANSITIVE',
-    ])
-    .optional(),
-  compatibilityGroup: z.string().nullish(),
-  normalize: z.boolean().nullish(),
-})
+const RegistryConfig = CopyManifest.shape.registry.shape.configs.element.shape.config
 
 export class CopiedSchemas {
   readonly #registry: RegistryClient | null
@@ -58,7 +43,7 @@ export class CopiedSchemas {
   #doubtfulCount = 0
   readonly #knownIds = new Set<SchemaIdOrGuid>()
   readonly #versionsBySubject = new Map<string, readonly Schema[]>()
-  readonly #configs = new Map<string | null, z.infer<typeof Config> | null>()
+  readonly #configs = new Map<string | null, Registry['configs'][number]['config'] | null>()
 
   constructor(registry: RegistryClient | null, notes: Set<string>) {
     this.#registry = registry
@@ -99,10 +84,7 @@ export class CopiedSchemas {
       await inParallel(
         names.filter((name) => !this.#configs.has(name)),
         MAX_PARALLEL_REQUESTS,
-        async (subject) => {
-          const path = subject === null ? 'config' : `config/${encodeURIComponent(subject)}`
-          this.#configs.set(subject, await this.#read(Config, { path, signal, what: 'compatibility levels' }))
-        },
+        (subject) => this.#addSettings(subject, signal),
       )
     }
     const missingIds = listUnknown().filter((id) => this.#seenIds.get(id) === false)
@@ -124,6 +106,32 @@ export class CopiedSchemas {
     }
   }
 
+  async #addSettings(subject: string | null, signal: AbortSignal): Promise<void> {
+    const registry = this.#registry
+    if (registry === null) return
+    const settings = await this.#orNull(
+      'compatibility levels',
+      readSubjectSettings(registry, { subject, signal }),
+    )
+    const { level, others } = settings ?? NO_SETTINGS
+    // The copy has the versions under the name of the alias, and can lack the subject that it points to.
+    const config = { ...withoutFields(others, ['alias']), ...(level && { compatibilityLevel: level }) }
+    const parsed = RegistryConfig.safeParse(config).data
+    if (parsed === undefined)
+      this.#notes.add(
+        `The copy lacks the settings of ${subject ?? 'the registry'}, which its registry does not accept.`,
+      )
+    if ('alias' in others) this.#notes.add(`${subject} is an alias. In the copy, it is a subject of its own.`)
+    const mode = subject === null ? null : await readUnusualMode(registry, { subject, signal })
+    if (mode !== null) this.#notes.add(`The copy lacks the mode ${mode} of ${subject}.`)
+    this.#configs.set(subject, parsed === undefined || Object.keys(config).length === 0 ? null : parsed)
+  }
+
+  #noteUnknownFields(schemas: readonly WholeSchema[]): void {
+    for (const name of schemas.flatMap(listUnknownFields))
+      this.#notes.add(`The copy lacks the field ${name} of schemas, which its registry does not know.`)
+  }
+
   async #addId(id: SchemaIdOrGuid, signal: AbortSignal): Promise<void> {
     const versions = await this.#orNull(
       'the subjects of a schema id',
@@ -133,7 +141,7 @@ export class CopiedSchemas {
     for (const subject of subjects) this.#versionsBySubject.delete(subject) // the version may be newer than the plan
     await this.#addSubjects(subjects, signal)
     if (this.#knownIds.has(id) || typeof id !== 'number') return
-    const definition = await this.#read(Definition, {
+    const definition = await this.#read(SchemaReply, {
       path: `schemas/ids/${id}`,
       signal,
       what: `schema ${id}`,
@@ -141,9 +149,8 @@ export class CopiedSchemas {
     if (definition === null) return
     // A deleted version is not listed, and still serves its id.
     const subject = `loupe-copy-schema-${id}`
-    this.#versionsBySubject.set(subject, [
-      toSchema({ ...definition, id, version: 1 }, { subject, deleted: true }),
-    ])
+    this.#versionsBySubject.set(subject, [toSchema(definition, { subject, id, version: 1, deleted: true })])
+    this.#noteUnknownFields([definition])
     this.#knownIds.add(id)
     this.#notes.add(`Schema ${id} has no subject that Loupe can read. The copy serves it by its id only.`)
   }
@@ -172,13 +179,21 @@ export class CopiedSchemas {
       if ([...this.#versionsBySubject.values()].flat().length + all.length > MAX_COPY_SCHEMAS)
         throw new AppError('unsupported', `A copy contains at most ${MAX_COPY_SCHEMAS} schema versions.`)
       const replies = await inParallel(all, MAX_PARALLEL_REQUESTS, (version) =>
-        this.#read(Version, { ...request, path: `${path}/${version}?deleted=true` }),
+        this.#read(VersionReply, { ...request, path: `${path}/${version}?deleted=true` }),
       )
       const versions = replies.filter((reply) => reply !== null)
+      this.#noteUnknownFields(versions)
       for (const { id, guid } of versions) this.#knownIds.add(id).add(guid ?? id)
       this.#versionsBySubject.set(
         subject,
-        versions.map((reply) => toSchema(reply, { subject, deleted: !live.includes(reply.version) })),
+        versions.map((reply) =>
+          toSchema(reply, {
+            subject,
+            id: reply.id,
+            version: reply.version,
+            deleted: !live.includes(reply.version),
+          }),
+        ),
       )
     })
   }
@@ -202,17 +217,16 @@ export class CopiedSchemas {
 }
 
 function toSchema(
-  { schema, schemaType, references, metadata, ruleSet, id, version }: z.infer<typeof Version>,
-  place: Pick<Schema, 'subject' | 'deleted'>,
+  { type, text, references, attachments }: z.output<typeof SchemaReply>,
+  place: Pick<Schema, 'subject' | 'version' | 'id' | 'deleted'>,
 ): Schema {
+  const toSection = (name: string) => (attachments[name] === undefined ? null : fieldsOf(attachments[name]))
   return {
     ...place,
-    version,
-    id,
-    schemaType: schemaType ?? 'AVRO',
-    references: references ?? [],
-    metadata,
-    ruleSet,
-    schema,
+    schemaType: type,
+    references,
+    metadata: toSection('metadata'),
+    ruleSet: toSection('ruleSet'),
+    schema: text,
   }
 }

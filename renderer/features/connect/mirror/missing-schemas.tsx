@@ -41,8 +41,8 @@ export function MissingSchemas({
   })
   if (copy.data)
     return (
-      <Notice tone="good" role="status">
-        Copied {plural(copy.data.versionCount, 'schema version')} to {objectName}.
+      <Notice tone={copy.data.notes.length === 0 ? 'good' : 'notice'} role="status">
+        Copied {plural(copy.data.versionCount, 'schema version')} to {objectName}. {copy.data.notes.join(' ')}
       </Notice>
     )
   return (
