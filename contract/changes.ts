@@ -11,7 +11,7 @@ import { mutation, query, stream } from './define.ts'
 import { MAX_RESET_PARTITIONS, OffsetsResult } from './offsets.ts'
 import { formatQuotaEntity, QuotaEntity, QuotaName } from './quotas.ts'
 import { RoleDefinition, RoleName } from './roles.ts'
-import { CompatibilityLevel, RegistryMode, SchemaText, SubjectName } from './schemas.ts'
+import { CompatibilityLevel, RegistryFields, RegistryMode, SchemaText, SubjectName } from './schemas.ts'
 import { ScramMechanism, UserName } from './users.ts'
 import { Confirmation, ConnectionId, GroupId, Identity, Int64, PartitionIndex, TopicName } from './values.ts'
 
@@ -101,7 +101,12 @@ export const ClusterChange = z.discriminatedUnion('type', [
     caveat: z.string().max(1_000).optional(),
   }),
   /** Adds a version to a subject of the schema registry. Creates the subject if it does not exist. */
-  Change.extend({ type: z.literal('registerSchema'), subject: SubjectName, schema: SchemaText }),
+  Change.extend({
+    type: z.literal('registerSchema'),
+    subject: SubjectName,
+    /** `attachments` has `metadata` and `ruleSet`. The registry can take an omitted one from the latest version. */
+    schema: SchemaText.extend({ attachments: RegistryFields.optional() }),
+  }),
   Change.extend({
     type: z.literal('deleteSchema'),
     subject: SubjectName,
@@ -120,9 +125,21 @@ export const ClusterChange = z.discriminatedUnion('type', [
     versions: z.array(z.number().int().min(1)).min(1).max(MAX_RESTORED_VERSIONS),
     /** The compatibility level that was deleted with the subject. */
     level: CompatibilityLevel.optional(),
+    /** The other settings that were deleted with the subject. */
+    settings: RegistryFields.optional(),
+  }),
+  /** Replaces the settings of a subject, such as its default rules. Its compatibility level stays. */
+  Change.extend({
+    type: z.literal('schemaSettings'),
+    subject: SubjectName,
+    settings: RegistryFields,
+    /** Set by Loupe before it sends the change: the level to write again, because a registry only removes all settings. */
+    keptLevel: CompatibilityLevel.nullable().optional(),
   }),
   Change.extend({
     type: z.literal('schemaCompatibility'),
+    /** Set by Loupe before it removes the level: the other settings, which it must write again. */
+    keptSettings: RegistryFields.optional(),
     /** Null changes the default of the registry. */
     subject: SubjectName.nullable(),
     /** Null removes the compatibility level, so that the default applies. */

@@ -58,6 +58,9 @@ export const SchemaText = z.object({
 })
 export type SchemaText = z.infer<typeof SchemaText>
 
+/** Fields of a registry's object by their names in its REST API, also those that Loupe does not know. */
+export const RegistryFields = z.record(z.string(), z.unknown())
+
 /** A row of the subject list. */
 export const SubjectDetails = z.object({
   subject: SubjectName,
@@ -163,6 +166,10 @@ export const DraftCheck = z.discriminatedUnion('type', [
   z.object({ type: z.literal('invalid'), message: z.string(), position: TextPosition.nullable() }),
   z.object({
     type: z.literal('valid'),
+    /** The effective compatibility level, or null if the user may not read it. */
+    level: CompatibilityLevel.nullable(),
+    /** The answer of the registry, which decides. `levels` only explains it. Null if the registry gives none. */
+    verdict: z.object({ isAccepted: z.boolean(), reasons: z.array(z.string()) }).nullable(),
     /** The registered version that is identical to the draft; null if there is none. */
     sameAsVersion: z.number().int().nullable(),
     /** One entry per level, in the order of `CompatibilityLevel`. */
@@ -225,6 +232,8 @@ export const schemas = {
     input: z.object({ connectionId: ConnectionId, withDeleted: z.boolean() }),
     output: z.object({
       subjects: z.array(SubjectName),
+      /** Why the list can lack subjects, or null. */
+      gap: z.string().nullable(),
       compatibility: CompatibilityLevel.nullable(),
       url: z.string(),
     }),
@@ -272,7 +281,7 @@ export const schemas = {
     errors: ['unsupported', 'not-found', 'not-connected', 'timeout', 'broker-error'],
   }),
   check: query({
-    doc: 'Checks a draft against all versions of the subject, at every compatibility level. Nothing is registered. A subject that does not exist is treated as having no versions.',
+    doc: 'Asks the registry whether it accepts a draft, and checks the draft against all versions of the subject, at every compatibility level. Nothing is registered. A subject that does not exist is treated as having no versions.',
     input: SubjectInput.extend({ draft: SchemaText }),
     output: DraftCheck,
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],

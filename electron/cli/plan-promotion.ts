@@ -20,7 +20,8 @@ export async function planPromotion(
   const removals = offered.filter(({ isRemoval }) => isRemoval)
   const isReplaced = ({ name, change }: ClusterDifference) =>
     choice.prunes &&
-    (change?.type === 'saveConnector' || change?.type === 'role') &&
+    change !== null &&
+    ['saveConnector', 'role', 'registerSchema', 'schemaSettings'].includes(change.type) &&
     removals.some((each) => each.name === name && each.change?.type === change.type)
   const selected = [
     ...offered.filter((each) => !each.isRemoval && !isReplaced(each)),

@@ -181,7 +181,7 @@ export function parseResetTarget(text: string): ResetStrategy {
 }
 
 export async function listSubjects({ client, connectionId, options }: ClusterContext) {
-  const { subjects } = await client.schemas.list({ connectionId, withDeleted: false }, options)
+  const { subjects, gap } = await client.schemas.list({ connectionId, withDeleted: false }, options)
   const details = await inBatches(subjects, MAX_DETAILS_SUBJECTS, (batch) =>
     client.schemas.details({ connectionId, subjects: batch }, options),
   )
@@ -191,7 +191,10 @@ export async function listSubjects({ client, connectionId, options }: ClusterCon
         ? { subject, type, version: latestVersion, id: latestId, compatibility }
         : { subject, type: null, version: null, id: null, compatibility: null },
     ),
-    warnings: details.flatMap(({ subject, error }) => (error === null ? [] : `${subject}: ${error}`)),
+    warnings: [
+      ...(gap === null ? [] : [gap]),
+      ...details.flatMap(({ subject, error }) => (error === null ? [] : `${subject}: ${error}`)),
+    ],
   }
 }
 
@@ -220,7 +223,7 @@ export function guessSchemaType(text: string): SchemaType {
   return /"\$schema"|"type"\s*:\s*"object"/.test(text) ? 'JSON' : 'AVRO'
 }
 
-/** Checks a draft at the compatibility level of its subject. Nothing is registered. */
+/** Asks the registry about a draft, and explains a refusal. Nothing is registered. */
 export async function checkSchema(
   { client, connectionId, options }: ClusterContext,
   { subject, schema }: Pick<Extract<ClusterChange, { type: 'registerSchema' }>, 'subject' | 'schema'>,
@@ -230,26 +233,28 @@ export async function checkSchema(
     const place = check.position === null ? '' : ` in line ${check.position.line}`
     throw new AppError('invalid-input', `The ${schema.type} schema is invalid${place}: ${check.message}`)
   }
-  const registry = await client.schemas.list({ connectionId, withDeleted: false }, options)
-  const [details] = registry.subjects.includes(subject)
-    ? await client.schemas.details({ connectionId, subjects: [subject] }, options)
-    : []
-  // Confluent's default stands in for a level that the user may not read.
-  const compatibility = details?.compatibility ?? registry.compatibility ?? 'BACKWARD'
-  const problems = check.levels.find(({ level }) => level === compatibility)?.problems ?? []
+  const { level, verdict, sameAsVersion } = check
+  const findings = verdict?.isAccepted
+    ? []
+    : (check.levels.find((each) => each.level === level)?.problems ?? [])
+  const reasons = findings.length === 0 ? (verdict?.reasons ?? []) : []
   return {
     facts: {
       subject,
-      compatibility,
-      isCompatible: problems.length === 0,
-      sameAsVersion: check.sameAsVersion,
+      compatibility: level,
+      isCompatible: verdict?.isAccepted ?? (level === null ? null : findings.length === 0),
+      decidedBy: verdict === null ? 'loupe' : 'registry',
+      sameAsVersion,
     },
-    problems: problems.map(({ version, position, message, fix }) => ({
-      version,
-      line: position?.line ?? null,
-      problem: message,
-      fix: fix?.label ?? null,
-    })),
+    problems: [
+      ...findings.map(({ version, position, message, fix }) => ({
+        version,
+        line: position?.line ?? null,
+        problem: message,
+        fix: fix?.label ?? null,
+      })),
+      ...reasons.map((problem) => ({ version: null, line: null, problem, fix: null })),
+    ],
     changes: check.changes,
   }
 }

@@ -54,10 +54,16 @@ const check = readCommand({
     const [subject = ''] = call.args
     const { facts, ...lists } = await checkSchema(call, { subject, schema: await readDraft(call) })
     await printObject(call, facts, lists)
-    return reportWarnings(
-      call,
-      facts.isCompatible ? [] : [`The schema is not ${facts.compatibility} compatible.`],
-    )
+    const { isCompatible, compatibility: level } = facts
+    if (isCompatible === null)
+      return reportWarnings(call, [
+        'The schema is not checked: the registry tells this login neither its verdict nor the compatibility level.',
+      ])
+    const refusal =
+      level === null || level === 'NONE'
+        ? 'The registry refuses the schema.'
+        : `The schema is not ${level} compatible.`
+    return reportWarnings(call, isCompatible ? [] : [refusal])
   },
 })
 

@@ -23,6 +23,7 @@ import { restoreSchema } from './restore-schema.ts'
 import { role } from './role.ts'
 import { schemaCompatibility } from './schema-compatibility.ts'
 import { schemaMode } from './schema-mode.ts'
+import { schemaSettings } from './schema-settings.ts'
 import { streamingSql } from './streaming-sql.ts'
 import { deleteUser, setPassword } from './user-changes.ts'
 
@@ -42,6 +43,7 @@ export const HANDLERS: Handlers = {
   restoreSchema,
   schemaCompatibility,
   schemaMode,
+  schemaSettings,
   createAcl,
   deleteAcl,
   quota,

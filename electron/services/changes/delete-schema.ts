@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { subjectPath } from '#broker/registry-client/registry-client'
+import { NO_SETTINGS, readSubjectSettings } from '#broker/registry-client/subject-settings'
 import { type ClusterChange, MAX_RESTORED_VERSIONS } from '#contract/changes'
 import { combineReadings } from '../shared/cluster/carry-out.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
@@ -12,7 +13,7 @@ import {
   createRegistryReader,
   curlCommand,
   describeRegistryChanges,
-  toVersionIdentity,
+  readVersionIdentity,
   toVersionState,
 } from './registry-change.ts'
 
@@ -54,7 +55,7 @@ export const deleteSchema: ChangeHandler<DeleteSchema> = {
       withDeleted: isPermanent,
       signal: context.signal,
     })
-    const current = toVersionIdentity(subject, await registry.versions(subject, numbers))
+    const current = await readVersionIdentity(registry, subject, numbers)
     return combineReadings(
       Object.entries(boundTo).map(([key, id]) => (current[key] === id ? 'unchanged' : 'applied')),
     )
@@ -89,10 +90,12 @@ async function describeVersions(
       : deletableVersions.filter((versionNumber) => versionNumber === version)
   const canRestore = !isPermanent && versions.length > 0 && versions.length <= MAX_RESTORED_VERSIONS
   const remainingVersions = activeVersions.filter((each) => !versions.includes(each))
-  // The registry deletes the level of a subject with its last version.
-  const level =
-    canRestore && remainingVersions.length === 0 ? await registry.explicitLevel(subject, signal) : null
-  const identity = toVersionIdentity(subject, await registry.versions(subject, versions))
+  // The registry deletes the settings of a subject with its last version.
+  const { level, others } =
+    canRestore && remainingVersions.length === 0
+      ? await readSubjectSettings(registry.client, { subject, signal })
+      : NO_SETTINGS
+  const identity = await readVersionIdentity(registry, subject, versions)
   return {
     identity,
     state: toVersionState(subject, { before: activeVersions, after: remainingVersions }),
@@ -104,6 +107,7 @@ async function describeVersions(
           versions: [...versions],
           boundTo: identity,
           ...(level && { level }),
+          ...(Object.keys(others).length > 0 && { settings: others }),
         }
       : null,
     problem:

@@ -1,29 +1,24 @@
 /** Adds a version to a subject of the schema registry. */
-
-import { z } from 'zod'
-import { nullIfNotFound } from '#broker/http/service-error'
+import { listLostFields, withoutFields } from '#broker/registry-client/open-fields'
 import { subjectPath } from '#broker/registry-client/registry-client'
+import { addVersion, findVersion, lookUp } from '#broker/registry-client/subject-versions'
+import { toSchemaBody } from '#broker/registry-client/whole-schema'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
-import { APPLIED } from '../shared/cluster/outcome.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import {
   createRegistryReader,
   curlCommand,
   describeRegistryChanges,
-  findVersion,
-  toSchemaRequestBody,
+  predictLoss,
+  toKeptOutcome,
   toVersionIdentity,
+  toVersionKey,
   toVersionState,
 } from './registry-change.ts'
 
 type RegisterSchema = Extract<ClusterChange, { type: 'registerSchema' }>
-
-const CompatibilityResponse = z.object({
-  is_compatible: z.boolean(),
-  messages: z.array(z.string()).nullish(),
-})
 
 export const registerSchema: ChangeHandler<RegisterSchema> = {
   targetOf: ({ subject }) => `registerSchema/${subject}`,
@@ -35,7 +30,7 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
         property: 'schema',
         before: null,
         after: 'next version',
-        consequence: 'Producers and consumers can use the new version.',
+        consequence: `Producers and consumers can use the new version.${describeAttachments(change)}`,
         isPermanent: false,
         command: curlCommand(context, buildRegisterRequest(change)),
         undo: null,
@@ -44,19 +39,25 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
       readCurrentValues: (change, registry) => describeVersions(change, registry, context),
     }),
   apply: async (change, context) => {
-    await createRegistryReader(context).client.request(z.unknown(), {
-      ...buildRegisterRequest(change),
+    const { lostFields } = await addVersion(createRegistryReader(context).client, {
+      ...change,
       signal: context.signal,
     })
-    return APPLIED
+    return toKeptOutcome(change.subject, lostFields)
   },
-  readBack: async (change, context) =>
-    (await findVersion(createRegistryReader(context), { ...change, signal: context.signal }))
+  readBack: async (change, context) => {
+    const { client } = createRegistryReader(context)
+    const found = await lookUp(client, { ...change, signal: context.signal })
+    // Without its rules, the schema can be an older version.
+    const isOlder = found !== null && toVersionKey(change.subject, found.version) in (change.boundTo ?? {})
+    if (found === null || isOlder) return 'unchanged'
+    return listLostFields(change.schema.attachments ?? {}, found.attachments).length === 0
       ? 'applied'
-      : 'unchanged',
+      : 'partial'
+  },
   // Looks up the actual version number, because another client might have added a version since the preview.
   completeUndo: async ({ subject, schema }, context) => {
-    const found = await findVersion(createRegistryReader(context), {
+    const found = await lookUp(createRegistryReader(context).client, {
       subject,
       schema,
       signal: context.signal,
@@ -75,11 +76,18 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
   },
 }
 
+function describeAttachments({ schema: { attachments = {} } }: RegisterSchema): string {
+  const keptFields = withoutFields(attachments)
+  return Object.keys(attachments)
+    .map((name) => (name in keptFields ? ` Sets its ${name}.` : ` It has no ${name}.`))
+    .join('')
+}
+
 function buildRegisterRequest({ subject, schema }: RegisterSchema) {
   return {
     method: 'POST',
     path: `${subjectPath(subject)}/versions`,
-    body: toSchemaRequestBody(schema),
+    body: toSchemaBody(schema),
   } as const
 }
 
@@ -101,7 +109,10 @@ async function describeVersions(
     after: `version ${nextVersion}`,
     undo: { type: 'deleteSchema', subject, version: nextVersion, isPermanent: false },
     problem:
-      latestVersion === undefined ? null : await validateRegistration(change, registry, { changes, signal }),
+      predictLoss(registry, change.schema.attachments) ??
+      (latestVersion === undefined
+        ? null
+        : await validateRegistration(change, registry, { changes, signal })),
   }
 }
 
@@ -118,19 +129,17 @@ async function validateRegistration(
     other.type === 'registerSchema' &&
     schema.references.some((reference) => reference.subject === other.subject)
   if (earlierChanges.some(registersReference)) return null
-  const request = { method: 'POST', body: toSchemaRequestBody(schema), signal } as const
-  const identicalVersion = await findVersion(registry, { subject, schema, signal })
+  const identicalVersion = await findVersion(registry.client, { subject, schema, signal })
   if (identicalVersion !== null) return `Version ${identicalVersion.version} already has this schema.`
   const isLevelChanged = earlierChanges.some(
-    (earlierChange) => earlierChange.type === 'schemaCompatibility' && earlierChange.subject === subject,
+    (earlierChange) =>
+      (earlierChange.type === 'schemaCompatibility' || earlierChange.type === 'schemaSettings') &&
+      earlierChange.subject === subject,
   )
   if (isLevelChanged) return null // skip the check, because the registry would use the current compatibility level, and an earlier change in this call replaces that level
-  // Some registries lack the compatibility endpoint. Such a registry checks the schema only when the change is applied.
-  const path = `compatibility/${subjectPath(subject)}/versions?verbose=true`
-  const compatibilityResponse = await nullIfNotFound(
-    registry.client.request(CompatibilityResponse, { ...request, path }),
-  )
-  if (compatibilityResponse === null || compatibilityResponse.is_compatible) return null
-  const [reason = 'the registry gives no reason'] = compatibilityResponse.messages ?? []
+  const { verdict } = await registry.judge(subject, schema, signal)
+  // Without a verdict, the registry checks the schema when the change is applied.
+  if (verdict === null || verdict.isAccepted) return null
+  const [reason = 'the registry gives no reason'] = verdict.reasons
   return `The schema violates the subject's compatibility level: ${reason}`
 }

@@ -1,12 +1,13 @@
 /** Helpers that are shared by the handlers for schema registry changes. */
-import { z } from 'zod'
+
 import { splitUrls } from '#broker/base/split-urls'
 import { nullIfNotFound } from '#broker/http/service-error'
-import { toConfluentUrl } from '#broker/registry-client/apicurio-client'
-import { subjectPath } from '#broker/registry-client/registry-client'
+import { toConfluentUrl } from '#broker/registry-client/apicurio-url'
+import { type OpenFields, withoutFields } from '#broker/registry-client/open-fields'
+import { listSettingsRequests } from '#broker/registry-client/subject-settings'
+import { describeLoss } from '#broker/registry-client/subject-versions'
 import { AppError } from '#contract/errors'
 import { formatShellCommand } from '#contract/logic/shell-command'
-import type { SchemaText } from '#contract/schemas'
 import type { Identity } from '#contract/values'
 import {
   type ChangeContext,
@@ -15,6 +16,7 @@ import {
 } from '../shared/cluster/change-handler.ts'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { buildCurlSecurityOptions } from '../shared/cluster/curl-options.ts'
+import { APPLIED, type Outcome } from '../shared/cluster/outcome.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
@@ -63,13 +65,22 @@ export function describeRegistryChanges<Change>(
   })
 }
 
-/** Returns the body of a registry request that sends a schema. */
-export function toSchemaRequestBody({
-  type,
-  text,
-  references,
-}: Pick<SchemaText, 'type' | 'text'> & { readonly references: Readonly<SchemaText['references']> }) {
-  return { schema: text, schemaType: type, references }
+/** Returns the outcome of requests that the registry has accepted. It can still have dropped these fields. */
+export function toKeptOutcome(subject: string | null, lostFields: readonly string[]): Outcome {
+  if (lostFields.length === 0) return APPLIED
+  return {
+    state: 'not-applied',
+    isPartial: true,
+    reason: describeLoss(subject ?? 'its defaults', lostFields),
+  }
+}
+
+/** Returns why the registry would drop these rules, metadata or settings, or null. */
+export function predictLoss({ client }: RegistryReader, fields: OpenFields = {}): string | null {
+  const names = Object.keys(withoutFields(fields))
+  return client.apicurio === null || names.length === 0
+    ? null
+    : `The Confluent API of Apicurio drops these fields: ${names.join(', ')}. Leave them out.`
 }
 
 /**
@@ -84,6 +95,16 @@ export function curlCommand(
   const bodyOptions =
     body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)]
   return formatShellCommand(['curl', '-X', method, ...buildCurlSecurityOptions(address), ...bodyOptions, url])
+}
+
+/** Returns the `curl` commands that turn the current settings into the wanted ones. */
+export function settingsCommand(
+  context: ChangeContext,
+  ...step: Parameters<typeof listSettingsRequests>
+): string {
+  return listSettingsRequests(...step)
+    .map((request) => curlCommand(context, request))
+    .join('\n')
 }
 
 /** Returns the state for a change of a subject's active versions. */
@@ -102,31 +123,22 @@ export function toVersionIdentity(
   subject: string,
   versions: readonly { readonly version: number; readonly id: number }[],
 ): Identity {
-  return Object.fromEntries(
-    versions.map(({ version, id }) => [`schema of ${subject} version ${version}`, String(id)]),
-  )
+  return Object.fromEntries(versions.map(({ version, id }) => [toVersionKey(subject, version), String(id)]))
 }
 
-/** Returns the active version of a subject that has this schema, or null. */
-export function findVersion(
-  { client }: RegistryReader,
-  {
-    subject,
-    schema,
-    signal,
-  }: {
-    readonly subject: string
-    readonly schema: Parameters<typeof toSchemaRequestBody>[0]
-    readonly signal: AbortSignal
-  },
-) {
-  const request = {
-    method: 'POST',
-    path: subjectPath(subject),
-    body: toSchemaRequestBody(schema),
-    signal,
-  } as const
-  return nullIfNotFound(
-    client.request(z.object({ version: z.number().int(), id: z.number().int() }), request),
-  )
+/** Like `toVersionIdentity`. Apicurio lists the versions of a deleted subject, but does not tell their ids. */
+export async function readVersionIdentity(
+  registry: RegistryReader,
+  subject: string,
+  versions: readonly number[],
+): Promise<Identity> {
+  const entries = await inParallel(versions, MAX_PARALLEL_CHANGES, async (version) => {
+    const found = await nullIfNotFound(registry.version(subject, version))
+    return [toVersionKey(subject, version), String(found?.id ?? 'hidden')] as const
+  })
+  return Object.fromEntries(entries)
+}
+
+export function toVersionKey(subject: string, version: number): string {
+  return `schema of ${subject} version ${version}`
 }

@@ -1,23 +1,40 @@
 /** Registers deleted versions of a subject again. The registry recognizes each schema and reuses its id. */
-
-import { z } from 'zod'
+import { nullIfNotFound } from '#broker/http/service-error'
+import { haveSameFields, withoutFields } from '#broker/registry-client/open-fields'
 import { subjectPath } from '#broker/registry-client/registry-client'
+import {
+  NO_SETTINGS,
+  readSubjectSettings,
+  type SubjectSettings,
+  writeSubjectSettings,
+} from '#broker/registry-client/subject-settings'
+import {
+  addVersion,
+  findVersion,
+  readSchemaById,
+  readVersion,
+} from '#broker/registry-client/subject-versions'
+import { toSchemaBody, withoutInheriting } from '#broker/registry-client/whole-schema'
 import type { ClusterChange } from '#contract/changes'
-import { combineReadings } from '../shared/cluster/carry-out.ts'
-import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
-import { APPLIED } from '../shared/cluster/outcome.ts'
+import { combineReadings, type Reading } from '../shared/cluster/carry-out.ts'
+import type { ChangeContext, ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
 import {
   createRegistryReader,
   curlCommand,
   describeRegistryChanges,
-  findVersion,
-  toSchemaRequestBody,
+  toKeptOutcome,
   toVersionIdentity,
+  toVersionKey,
   toVersionState,
 } from './registry-change.ts'
-import { buildConfigRequest } from './schema-compatibility.ts'
 
-export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restoreSchema' }>> = {
+type RestoreSchema = Extract<ClusterChange, { type: 'restoreSchema' }>
+
+const MAX_PARALLEL_REQUESTS = 8
+const MERGED_SETTINGS = ['defaultMetadata', 'overrideMetadata', 'defaultRuleSet', 'overrideRuleSet']
+
+export const restoreSchema: ChangeHandler<RestoreSchema> = {
   targetOf: ({ subject }) => `restoreSchema/${subject}`,
   describe: (changes, context) =>
     describeRegistryChanges(changes, context, {
@@ -33,7 +50,8 @@ export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restor
         undo: null,
         problem: null,
       }),
-      readCurrentValues: async ({ subject, versions }, registry) => {
+      readCurrentValues: async (change, registry) => {
+        const { subject, versions } = change
         const { signal } = context
         const allVersions = await registry.versionNumbers(subject, { withDeleted: true, signal })
         const missingVersions = versions.filter((version) => !allVersions.includes(version))
@@ -41,10 +59,10 @@ export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restor
           return {
             problem: `Permanently deleted versions cannot be restored: ${missingVersions.join(', ')}.`,
           }
-        const schemas = await registry.versions(subject, versions)
+        const schemas = await readDeletedVersions(change, context)
         const path = `${subjectPath(subject)}/versions`
         const commands = schemas.map((schema) =>
-          curlCommand(context, { method: 'POST', path, body: toSchemaRequestBody(schema) }),
+          curlCommand(context, { method: 'POST', path, body: toSchemaBody(schema) }),
         )
         const before = await registry.versionNumbers(subject, { withDeleted: false, signal })
         return {
@@ -54,31 +72,66 @@ export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restor
         }
       },
     }),
-  apply: async ({ subject, versions, level }, context) => {
-    const registry = createRegistryReader(context)
+  apply: async (change, context) => {
+    const { subject, level = null, settings } = change
+    const { client } = createRegistryReader(context)
     const { signal } = context
-    if (level !== undefined && (await registry.explicitLevel(subject, signal)) === null)
-      await registry.client.request(z.unknown(), {
-        ...buildConfigRequest({ type: 'schemaCompatibility', subject, level }),
-        signal,
-      })
-    for (const schema of await registry.versions(subject, versions))
-      await registry.client.request(z.unknown(), {
-        method: 'POST',
-        path: `${subjectPath(subject)}/versions`,
-        body: toSchemaRequestBody(schema),
-        signal,
-      })
-    return APPLIED
+    const schemas = await readDeletedVersions(change, context)
+    const hasSettings = level !== null || settings !== undefined
+    const current = hasSettings ? await readSubjectSettings(client, { subject, signal }) : NO_SETTINGS
+    const wanted = { level: current.level ?? level, others: { ...settings, ...current.others } }
+    // Default rules come last, because the registry would add them to older versions, which would then get other ids.
+    const first = {
+      ...wanted,
+      others: { ...withoutFields(wanted.others, MERGED_SETTINGS), ...current.others },
+    }
+    const lostFields: string[] = []
+    const write = async (step: Record<'current' | 'wanted', SubjectSettings>) => {
+      if (!haveSameFields(step.current, step.wanted))
+        lostFields.push(...(await writeSubjectSettings(client, { subject, ...step, signal })))
+    }
+    await write({ current, wanted: first })
+    let previous = (await nullIfNotFound(readVersion(client, { subject, version: 'latest', signal })))
+      ?.attachments
+    for (const version of schemas) {
+      const schema = { ...version, attachments: withoutInheriting(version.attachments, previous) }
+      lostFields.push(...(await addVersion(client, { subject, schema, signal })).lostFields)
+      previous = version.attachments
+    }
+    await write({ current: first, wanted })
+    return toKeptOutcome(subject, [...new Set(lostFields)])
   },
   isStepwise: true,
-  readBack: async ({ subject, versions }, context) => {
-    const registry = createRegistryReader(context)
-    const readings: ('applied' | 'unchanged')[] = []
-    for (const schema of await registry.versions(subject, versions))
+  readBack: async (change, context) => {
+    const { subject, settings = {} } = change
+    const { client } = createRegistryReader(context)
+    const { signal } = context
+    const readings: Reading[] = []
+    for (const schema of await readDeletedVersions(change, context))
       readings.push(
-        (await findVersion(registry, { subject, schema, signal: context.signal })) ? 'applied' : 'unchanged',
+        (await findVersion(client, { subject, schema, isExact: true, signal })) ? 'applied' : 'unchanged',
       )
-    return combineReadings(readings)
+    const reading = combineReadings(readings)
+    if (reading !== 'applied' || Object.keys(settings).length === 0) return reading
+    const { others } = await readSubjectSettings(client, { subject, signal })
+    return Object.keys(settings).every((name) => name in others) ? 'applied' : 'partial'
   },
+}
+
+/** Apicurio serves the schemas of a deleted subject only by their ids, which an undo knows. */
+function readDeletedVersions({ subject, versions, boundTo }: RestoreSchema, context: ChangeContext) {
+  const { client } = createRegistryReader(context)
+  const { signal } = context
+  return inParallel(versions, MAX_PARALLEL_REQUESTS, async (version) => {
+    const id = Number(boundTo?.[toVersionKey(subject, version)])
+    const request = readVersion(client, { subject, version, signal })
+    if (Number.isNaN(id)) return request
+    return (
+      (await nullIfNotFound(request)) ?? {
+        ...(await readSchemaById(client, { subject, id, signal })),
+        version,
+        id,
+      }
+    )
+  })
 }

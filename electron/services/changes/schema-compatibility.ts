@@ -1,15 +1,24 @@
 /** Sets or removes the compatibility level of a subject or of the schema registry. */
-
-import { z } from 'zod'
-import { nullIfNotFound } from '#broker/http/service-error'
+import { listSubjects } from '#broker/registry-client/list-subjects'
+import { listLostFields } from '#broker/registry-client/open-fields'
+import {
+  NO_SETTINGS,
+  readSubjectSettings,
+  type SubjectSettings,
+  writeSubjectSettings,
+} from '#broker/registry-client/subject-settings'
 import type { ClusterChange } from '#contract/changes'
 import { compareValue } from '../shared/cluster/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
-import { APPLIED } from '../shared/cluster/outcome.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
-import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
+import {
+  createRegistryReader,
+  describeRegistryChanges,
+  settingsCommand,
+  toKeptOutcome,
+} from './registry-change.ts'
 
 type SchemaCompatibility = Extract<ClusterChange, { type: 'schemaCompatibility' }>
 
@@ -28,22 +37,26 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
         after: change.level,
         consequence: 'Applies to new versions.',
         isPermanent: false,
-        command: curlCommand(context, buildConfigRequest(change)),
+        command: settingsCommand(context, change.subject, toLevelStep(change, NO_SETTINGS)),
         undo: null,
         problem: null,
       }),
-      readCurrentValues: async ({ subject, level, type }, registry) => {
+      readCurrentValues: async (change, registry) => {
+        const { subject, level, type } = change
         const { signal } = context
-        const [ownLevel, defaultLevel] = await Promise.all([
-          registry.explicitLevel(subject, signal),
+        const [current, defaultLevel] = await Promise.all([
+          readSubjectSettings(registry.client, { subject, signal }),
           registry.globalLevel(signal),
         ])
+        const ownLevel = current.level
         const formatLevel = (value: typeof ownLevel) =>
           value ??
           (subject === null ? 'BACKWARD' : `default${defaultLevel === null ? '' : `, ${defaultLevel}`}`)
         return {
           before: formatLevel(ownLevel),
           after: formatLevel(level),
+          command: settingsCommand(context, subject, toLevelStep(change, current)),
+          ...(level === null && { forcedChange: { ...change, keptSettings: current.others } }),
           state: toPropertyState(`subject/${subject ?? ''}`, 'compatibility', {
             before: ownLevel,
             after: level ?? (subject === null ? 'BACKWARD' : null),
@@ -55,30 +68,37 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
       },
     }),
   apply: async (change, context) => {
-    const request = createRegistryReader(context).client.request(z.unknown(), {
-      ...buildConfigRequest(change),
-      signal: context.signal,
-    })
-    // Ignore a 404 when removing the level: it means that the subject already uses the default level.
-    await (change.level === null ? nullIfNotFound(request) : request)
-    return APPLIED
+    const { subject } = change
+    const { client } = createRegistryReader(context)
+    const { signal } = context
+    const step = toLevelStep(change, await readSubjectSettings(client, { subject, signal }))
+    const lostFields = await writeSubjectSettings(client, { subject, ...step, signal })
+    return toKeptOutcome(subject, lostFields)
   },
-  readBack: async ({ subject, level }, context, before) =>
-    compareValue(await createRegistryReader(context).explicitLevel(subject, context.signal), {
+  isStepwise: true,
+  readBack: async ({ subject, level, keptSettings = {} }, context, before) => {
+    const { client } = createRegistryReader(context)
+    const current = await readSubjectSettings(client, { subject, signal: context.signal })
+    const reading = compareValue(current.level, {
       before: before['compatibility'] ?? null,
       after: level ?? (subject === null ? 'BACKWARD' : null),
-    }),
+    })
+    return reading === 'applied' && listLostFields(keptSettings, current.others).length > 0
+      ? 'partial'
+      : reading
+  },
 }
 
-export function buildConfigRequest({ subject, level }: SchemaCompatibility) {
-  const path = subject === null ? 'config' : `config/${encodeURIComponent(subject)}`
+/** Removing the level removes all settings, so the others are then written again. */
+function toLevelStep({ level, keptSettings }: SchemaCompatibility, current: SubjectSettings) {
   return level === null
-    ? ({ method: 'DELETE', path } as const)
-    : ({ method: 'PUT', path, body: { compatibility: level } } as const)
+    ? { current, wanted: { level, others: { ...keptSettings, ...current.others } } }
+    : { current: NO_SETTINGS, wanted: { ...NO_SETTINGS, level } }
 }
 
 async function describeFollowers(registry: RegistryReader, signal: AbortSignal): Promise<string> {
-  const subjects = await registry.subjects({ withDeleted: false, signal })
+  const { names: subjects, gap } = await listSubjects(registry.client, { withDeleted: false, signal })
+  if (gap !== null) return 'every subject without its own level'
   if (subjects.length > MAX_CHECKED_SUBJECTS)
     return `those of ${subjects.length} subjects without their own level`
   const levels = await inParallel(subjects, MAX_PARALLEL_REQUESTS, (subject) =>

@@ -1,4 +1,5 @@
 /** The configuration of a cluster, as files describe it or as the cluster reports it. */
+import type { OpenFields } from '#broker/registry-client/open-fields'
 import type { Acl } from '#contract/acls'
 import type { ObjectKind, ObjectScope } from '#contract/config-files'
 import type { ConnectorConfig } from '#contract/connect'
@@ -27,6 +28,10 @@ export interface SchemaState {
   }[]
   /** Null if the subject uses the default of the registry. */
   readonly compatibility: CompatibilityLevel | null
+  /** `metadata` and `ruleSet`. A file that omits one keeps it. */
+  readonly attachments: OpenFields
+  /** The subject's other settings. Null, in a file, keeps them. */
+  readonly settings: OpenFields | null
   /** Only a cluster knows it. */
   readonly version?: number
 }

@@ -1,4 +1,6 @@
 /** Finds the changes that turn one state into another. It does no I/O, and the wanted state can come from files or a cluster. */
+import { haveSameFields, withoutFields } from '#broker/registry-client/open-fields'
+import { withoutInheriting } from '#broker/registry-client/whole-schema'
 import { aclKey } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/config-files'
@@ -196,6 +198,9 @@ function diffSchema({ name: subject, wanted, actual }: Pair<SchemaState>): Findi
       path: ['compatibility'],
       change: { type: 'schemaCompatibility', subject, level: wanted.compatibility },
     })
+  const { settings, attachments } = wanted
+  if (settings !== null && !haveSameFields(settings, actual?.settings ?? {}))
+    findings.push({ path: ['settings'], change: { type: 'schemaSettings', subject, settings } })
   const toText = ({ type, text, references }: SchemaState) => ({
     type,
     text,
@@ -205,9 +210,11 @@ function diffSchema({ name: subject, wanted, actual }: Pair<SchemaState>): Findi
       version: each.version ?? 1,
     })),
   })
-  if (actual === undefined || JSON.stringify(toText(wanted)) !== JSON.stringify(toText(actual)))
-    findings.push({ path: ['schema'], change: { type: 'registerSchema', subject, schema: toText(wanted) } })
-  return findings
+  const isSameText = actual !== undefined && JSON.stringify(toText(wanted)) === JSON.stringify(toText(actual))
+  if (isSameText && haveSameFields(attachments, actual.attachments)) return findings
+  const exact = withoutInheriting(withoutFields(attachments), actual?.attachments)
+  const schema = { ...toText(wanted), ...(Object.keys(exact).length > 0 && { attachments: exact }) }
+  return [...findings, { path: ['schema'], change: { type: 'registerSchema', subject, schema } }]
 }
 
 function diffUser({ name: user, wanted, actual = NO_USER }: Pair<UserState>): Finding[] {

@@ -1,5 +1,6 @@
 /** Writes a state as YAML. The order is fixed, so that two exports can be compared. It contains no password. */
 import { stringify } from 'yaml'
+import { toComparable } from '#broker/registry-client/open-fields'
 import { type Acl, toKafkaCliName } from '#contract/acls'
 import { CONNECTOR_MASK, replaceSecrets, STORED_SECRET } from '#contract/logic/connector-secrets'
 import { groupBy } from '#contract/logic/group-by'
@@ -72,7 +73,7 @@ function toTopic(topicName: string, { partitionCount, replicationFactor, configs
 
 function toSchema(
   subject: string,
-  { type, text, references, compatibility }: SchemaState,
+  { type, text, references, compatibility, attachments, settings }: SchemaState,
   state: ClusterState,
 ) {
   // Another registry has other version numbers, so a reference to an exported version has none.
@@ -85,8 +86,16 @@ function toSchema(
     type,
     compatibility: compatibility ?? undefined,
     references: unlessEmpty(portableReferences),
+    settings: toJsonText(settings ?? {}),
+    metadata: toJsonText(attachments['metadata']),
+    ruleSet: toJsonText(attachments['ruleSet']),
     schema: text,
   })
+}
+
+/** These fields are text, because the reader of the files turns numbers and booleans into strings. */
+function toJsonText(value: unknown): string | undefined {
+  return toComparable(value) === null ? undefined : `${JSON.stringify(value, null, 2)}\n`
 }
 
 function toUser(name: string, { mechanisms, acls, quotas }: UserState) {

@@ -202,9 +202,13 @@ export class ConfigFiles {
       schema: text,
       references,
       compatibility = null,
+      settings = null,
+      metadata,
+      ruleSet,
     } = schema.spec
+    const attachments = { ...(metadata && { metadata }), ...(ruleSet && { ruleSet }) }
     this.#define('schema', subject, resource)
-    this.state.schema.set(subject, { type, text, references, compatibility })
+    this.state.schema.set(subject, { type, text, references, attachments, compatibility, settings })
   }
 
   #readMirrors(resource: Resource): void {

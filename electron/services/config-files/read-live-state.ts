@@ -23,6 +23,7 @@ import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
 import { listSqlObjects } from '../shared/sql-objects.ts'
 import { type ClusterState, createEmptyState, type ObjectFilter } from './cluster-state.ts'
+import { readLiveSchemas } from './read-live-schemas.ts'
 import { RESOURCE_TYPES } from './resource-kinds.ts'
 
 export const MAX_PARALLEL_REQUESTS = 8
@@ -63,6 +64,8 @@ export interface LiveState extends ClusterState {
   /** The topics that exist, but are not in `topic`, because the login may not read their configs. */
   readonly refusedTopics: Set<string>
   readonly warnings: string[]
+  /** Sentences about the parts of objects that this state lacks. A plan for files does not touch those parts. */
+  readonly leftOut: string[]
 }
 
 type UserPart = 'passwords' | 'quotas' | 'ACLs'
@@ -94,6 +97,7 @@ export async function readLiveState(
     hiddenTopics: null,
     refusedTopics: new Set(),
     warnings: [],
+    leftOut: [],
   }
   const readers = {
     topic: readTopics,
@@ -164,16 +168,12 @@ const readTopics: Reader = async ({ access, services, connectionId, context }, s
 }
 
 const readSchemas: Reader = async (cluster, state, isSelected) => {
-  const registry = openRegistry(cluster)
-  const { signal } = cluster.context
-  const subjects = (await registry.subjects({ withDeleted: false, signal })).filter(isSelected)
-  await inParallel(subjects, MAX_PARALLEL_REQUESTS, async (subject) => {
-    const version = (await registry.versionNumbers(subject, { withDeleted: false, signal })).at(-1)
-    if (version === undefined) return
-    const { type, text, references } = await registry.version(subject, version)
-    const compatibility = await registry.explicitLevel(subject, signal)
-    state.schema.set(subject, { type, text, references, version, compatibility })
+  const { schemas, leftOut } = await readLiveSchemas(openRegistry(cluster), {
+    isSelected,
+    signal: cluster.context.signal,
   })
+  for (const [subject, schema] of schemas) state.schema.set(subject, schema)
+  state.leftOut.push(...leftOut)
 }
 
 /** Returns null, with a warning, if the cluster does not offer this API to the connection. */

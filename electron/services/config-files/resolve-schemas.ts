@@ -1,14 +1,11 @@
 /** Asks the registry about the schemas of files, because only the registry knows whether two texts are the same schema. */
-import { z } from 'zod'
-import { nullIfNotFound } from '#broker/http/service-error'
-import { subjectPath } from '#broker/registry-client/registry-client'
+import { haveSameFields } from '#broker/registry-client/open-fields'
+import { findVersion } from '#broker/registry-client/subject-versions'
 import type { SchemaReference } from '#contract/schemas'
 import type { ClusterState } from './cluster-state.ts'
 import { sortByReferences } from './diff-states.ts'
 import type { ConfigFiles } from './read-files.ts'
 import { type LiveCluster, openRegistry } from './read-live-state.ts'
-
-const Lookup = z.object({ version: z.number() })
 
 /** Returns the schemas in the order of their references. One that is registered has the text of the latest version. */
 export async function resolveSchemas(cluster: LiveCluster, files: ConfigFiles, actual: ClusterState) {
@@ -45,13 +42,21 @@ export async function resolveSchemas(cluster: LiveCluster, files: ConfigFiles, a
         continue
       }
     }
-    const body = { schema: draft.text, schemaType: draft.type, references }
-    const match =
-      isChecked && current !== undefined
-        ? await nullIfNotFound(
-            registry.client.request(Lookup, { method: 'POST', path: subjectPath(subject), body, signal }),
-          )
-        : null
+    const attachments = { ...current?.attachments, ...schema.attachments }
+    const find = (fields: typeof attachments) =>
+      findVersion(registry.client, { subject, schema: { ...draft, attachments: fields }, signal })
+    const findMatch = async () => {
+      if (!isChecked || current?.version === undefined) return null
+      const isCurrent =
+        haveSameFields(attachments, current.attachments) &&
+        JSON.stringify(draft) ===
+          JSON.stringify({ type: current.type, text: current.text, references: current.references })
+      if (isCurrent) return { version: current.version }
+      // A file that names no rules also matches an older version, whichever rules that has.
+      const namesNoRules = Object.keys(schema.attachments).length === 0 && Object.keys(attachments).length > 0
+      return (await find(attachments)) ?? (namesNoRules ? find({}) : null)
+    }
+    const match = await findMatch()
     if (match !== null && match.version !== current?.version)
       warnings.push(
         `${place}: This is version ${match.version} of ${subject}, but the latest is ${current?.version}.`,
@@ -60,8 +65,10 @@ export async function resolveSchemas(cluster: LiveCluster, files: ConfigFiles, a
     versions.set(subject, { version, isPlanned: match === null })
     schemas.set(subject, {
       ...draft,
+      attachments,
       ...(match === null ? {} : current),
       compatibility: schema.compatibility,
+      settings: schema.settings,
     })
   }
   return { schemas, uncheckedSubjects, problems, warnings }

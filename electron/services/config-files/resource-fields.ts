@@ -21,6 +21,18 @@ export const Settings = z
   )
   .default({})
 
+const JSON_ADVICE = 'Expected a JSON object as text, after "|" or in quotes.'
+
+/** An object whose numbers and booleans must keep their types. */
+export const JsonObject = z.string({ error: JSON_ADVICE }).transform((text, context) => {
+  try {
+    return z.record(z.string(), z.unknown()).parse(JSON.parse(text))
+  } catch {
+    context.addIssue(JSON_ADVICE)
+    return z.NEVER
+  }
+})
+
 export function resource<Spec extends z.ZodType>(spec: Spec) {
   return fields({ apiVersion: Ignored, kind: Ignored, metadata: Metadata, spec, status: Ignored })
 }

@@ -4,7 +4,7 @@ import { Acl, CLUSTER_RESOURCE_NAME, toKafkaCliName, toPrincipal } from '#contra
 import type { RoleDefinition } from '#contract/roles'
 import { CompatibilityLevel, SchemaType } from '#contract/schemas'
 import type { ConnectorState } from './cluster-state.ts'
-import { choice, fields, Ignored, resource, Settings, wholeNumber } from './resource-fields.ts'
+import { choice, fields, Ignored, JsonObject, resource, Settings, wholeNumber } from './resource-fields.ts'
 
 export const STRIMZI_VERSIONS = ['kafka.strimzi.io/v1', 'kafka.strimzi.io/v1beta2'] as const
 export const LOUPE_VERSION = 'loupe/v1'
@@ -121,6 +121,9 @@ export const Schema = resource(
     references: z
       .array(fields({ name: z.string(), subject: z.string(), version: wholeNumber(MAX_INT32).optional() }))
       .default([]),
+    settings: JsonObject.optional(),
+    metadata: JsonObject.optional(),
+    ruleSet: JsonObject.optional(),
     schema: z.string({ error: 'Expected the text of the schema, after "schema: |".' }),
   }),
 )

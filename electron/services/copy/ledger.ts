@@ -118,7 +118,15 @@ export class Ledger<Output> {
       schemas: [
         ...new Map(schemas.map((schema) => [`${schema.sourceId} ${schema.targetSubject}`, schema])).values(),
       ],
-      notes: [...new Set([...previous.progress.notes, ...reader.notes, ...undecodedNotes, ...refusalNotes])],
+      notes: [
+        ...new Set([
+          ...previous.progress.notes,
+          ...reader.notes,
+          ...(writer.notes?.() ?? []),
+          ...undecodedNotes,
+          ...refusalNotes,
+        ]),
+      ],
     }
     const checkpoint = { ...previous, sequence: previous.sequence + 1, progress, rowCount, isComplete }
     this.#committed = await writer.commit(checkpoint, () => this.#save(checkpoint))

@@ -116,6 +116,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     schemas,
     warnings: [
       ...reader.notes,
+      ...(converter?.mapper?.notes ?? []),
       isExact &&
         emptyProblem === null &&
         sample.length === 0 &&

@@ -1,6 +1,6 @@
 /** A schema with everything that another registry needs to register it. */
 import { z } from 'zod'
-import { SchemaType } from '#contract/schemas'
+import { RegistryFields, SchemaType } from '#contract/schemas'
 
 const Definition = z.object({
   type: SchemaType,
@@ -10,6 +10,7 @@ const Definition = z.object({
   /** Readers need the data contract, for example to decrypt a field. */
   metadata: z.unknown().optional(),
   ruleSet: z.unknown().optional(),
+  unknownFields: RegistryFields.optional(),
 })
 export type Definition = z.infer<typeof Definition>
 

@@ -77,7 +77,12 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
   return {
     reader,
     payloads,
-    writer: { ...sink, convert: converter.convert, mappings: () => converter.mappings },
+    writer: {
+      ...sink,
+      convert: converter.convert,
+      mappings: () => converter.mappings,
+      notes: () => converter.mapper?.notes ?? [],
+    },
   }
 }
 

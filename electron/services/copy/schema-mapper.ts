@@ -1,22 +1,22 @@
 /** Finds the id of each source schema in the target's registry, and registers the schemas that it lacks. */
-import { z } from 'zod'
-import { nullIfNotFound, nullIfStatus } from '#broker/http/service-error'
+import { nullIfStatus } from '#broker/http/service-error'
 import { findSubject } from '#broker/registry-client/find-subject'
+import { listLostFields, withoutFields } from '#broker/registry-client/open-fields'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
-import { subjectPath } from '#broker/registry-client/registry-client'
+import { addVersion, lookUp, readVersion } from '#broker/registry-client/subject-versions'
+import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { SchemaMapping } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
+import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import type { Definition, PortableSchema } from './portable-schema.ts'
 import { BadRecordError, LoadNeeded } from './source-record.ts'
 import type { SourceSchemas } from './source-schemas.ts'
 
-const Version = z.object({ id: z.number().int(), version: z.number().int(), ruleSet: z.unknown().optional() })
-const Compatibility = z.object({ is_compatible: z.boolean(), messages: z.array(z.string()).nullish() })
 const MAX_REASON_CHARACTERS = 400
 
 interface SchemaMapperOptions {
@@ -33,6 +33,8 @@ interface SchemaMapperOptions {
 type Reference = { readonly name: string; readonly subject: string; readonly version: number }
 
 export class SchemaMapper {
+  /** What the target's registry drops of the schemas. */
+  readonly notes = new Set<string>()
   readonly #options: SchemaMapperOptions
   readonly #mappings = {
     key: new Map<SchemaIdOrGuid, SchemaMapping>(),
@@ -91,20 +93,20 @@ export class SchemaMapper {
   async #checkAddedRules(
     schema: Pick<Definition, 'ruleSet'>,
     subject: string,
-    found: z.infer<typeof Version> | null,
+    found: RegisteredVersion | null,
   ): Promise<void> {
     const { registry, ignoreRules } = this.#options
     // A new version gets the rules of the latest one, or would replace them.
     const target =
-      found ??
-      (await nullIfStatus(
-        [403, 404],
-        registry.request(Version, { path: `${subjectPath(subject)}/versions/latest` }),
-      ))
+      found ?? (await nullIfStatus([403, 404], readVersion(registry, { subject, version: 'latest' })))
     if (target !== null)
-      checkWriteRules(target, [...ignoreRules, ...listWriteRules(schema).map(({ name }) => name)], {
-        keepsBytes: true,
-      })
+      checkWriteRules(
+        target.attachments,
+        [...ignoreRules, ...listWriteRules(schema).map(({ name }) => name)],
+        {
+          keepsBytes: true,
+        },
+      )
   }
 
   /** A subject that is named after a record, and not after a topic, keeps its name. */
@@ -121,31 +123,47 @@ export class SchemaMapper {
 
   /** @throws AppError with code `invalid-input` if the subject does not accept the schema. */
   async #findOrRegister(
-    { type, text, imports, metadata, ruleSet }: Definition,
+    { type, text, imports, metadata, ruleSet, unknownFields }: Definition,
     { subject, references }: { readonly subject: string; readonly references: readonly Reference[] },
   ) {
     const { registry, isDryRun } = this.#options
-    const body = {
-      schemaType: type,
-      schema: text,
-      metadata,
-      ruleSet,
+    const attachments = withoutFields({ ...unknownFields, metadata, ruleSet })
+    const schema = {
+      type,
+      text,
+      attachments,
       references: references.filter(({ name }) => imports.includes(name)),
     }
-    const post = <Reply extends z.ZodType>(reply: Reply, path: string) =>
-      registry.request(reply, { path, body, isRepeatable: true })
-    const found = await nullIfNotFound(post(Version, subjectPath(subject)))
-    if (found !== null) return { found, isNew: false }
+    const toResult = (found: RegisteredVersion | null, isNew: boolean) => {
+      // Before a registration, only Apicurio is known to drop them.
+      const kept = found?.attachments ?? (registry.apicurio === null ? attachments : {})
+      const lostFields = listLostFields(attachments, kept)
+      if (lostFields.length > 0)
+        this.notes.add(
+          `The registry of the target does not keep these fields of the schemas in ${subject}: ${lostFields.join(', ')}.`,
+        )
+      return { found, isNew }
+    }
+    const found = await lookUp(registry, { subject, schema })
+    if (found !== null) return toResult(found, false)
     await this.#checkAddedRules({ ruleSet }, subject, null)
     if (!isDryRun) {
-      await post(z.object({}), `${subjectPath(subject)}/versions`)
-      return { found: await post(Version, subjectPath(subject)), isNew: true }
+      await addVersion(registry, { subject, schema, isRepeatable: true })
+      const added = await lookUp(registry, { subject, schema })
+      if (added === null)
+        throw new AppError(
+          'broker-error',
+          `The registry does not find the schema that it has just added to ${subject}.`,
+        )
+      return toResult(added, true)
     }
-    const check = await nullIfNotFound(
-      post(Compatibility, `compatibility/${subjectPath(subject)}/versions?verbose=true`),
+    const { verdict } = await new RegistryReader(registry, () => 0).judge(
+      subject,
+      schema,
+      new AbortController().signal,
     )
-    if (check?.is_compatible === false)
-      throw new AppError('invalid-input', check.messages?.[0] ?? 'It is not compatible')
-    return { found: null, isNew: true }
+    if (verdict?.isAccepted === false)
+      throw new AppError('invalid-input', verdict.reasons[0] ?? 'It is not compatible')
+    return toResult(null, true)
   }
 }

@@ -29,4 +29,6 @@ export interface Writer<Output> {
   finish(): Promise<void>
   close(): Promise<void>
   mappings(): SchemaMapping[]
+  /** What the target has dropped of the schemas. */
+  notes?(): Iterable<string>
 }

@@ -1,10 +1,11 @@
 /** Implements the `schemas` service in the `schema-reader` thread. */
 import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
+import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import type { RegisteredVersion, RegistryReader } from '../shared/payloads/registry-reader.ts'
+import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
 import { type CheckedVersion, checkCompatibilityLevels } from './check-draft.ts'
 import { ImpactCounter } from './draft-impact.ts'
@@ -82,7 +83,7 @@ async function readVersions(reader: RegistryReader, subject: string, signal: Abo
   if (allVersionNumbers.length === 0)
     throw new AppError('not-found', `The subject ${subject} does not exist.`)
   const versions = await reader.versions(subject, allVersionNumbers.toReversed())
-  return versions.map(({ references, guid: _guid, ...version }) => ({
+  return versions.map(({ references, guid: _guid, attachments: _attachments, ...version }) => ({
     ...version,
     references: [...references],
     isDeleted: !activeVersionNumbers.includes(version.version),
@@ -110,6 +111,7 @@ async function checkDraft(
   const latest = versions.at(-1)
   return {
     type: 'valid',
+    ...(await reader.judge(subject, source, signal)),
     sameAsVersion: identicalVersion?.version ?? null,
     levels: [...checkCompatibilityLevels(draft, versions)],
     changes: [...compareFields(latest === undefined ? [] : listFields(latest), listFields(draft))],

@@ -5,6 +5,7 @@
 
 import { ServiceError } from '#broker/http/service-error'
 import { findSubject } from '#broker/registry-client/find-subject'
+import { listSubjects } from '#broker/registry-client/list-subjects'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
@@ -30,11 +31,11 @@ export function createSchemasService(
     list: async ({ connectionId, withDeleted }, { signal }) => {
       const address = access.address(connectionId)
       const reader = readerFor(address)
-      const [subjects, compatibility] = await Promise.all([
-        reader.subjects({ withDeleted, signal }),
+      const [{ names: subjects, gap }, compatibility] = await Promise.all([
+        listSubjects(reader.client, { withDeleted, signal }),
         reader.globalLevel(signal),
       ])
-      return { subjects, compatibility, url: address.schemaRegistry?.url ?? '' }
+      return { subjects, gap, compatibility, url: address.schemaRegistry?.url ?? '' }
     },
     subjectOf: async ({ connectionId, ...topicPart }, { signal }) =>
       findSubject(readerFor(access.address(connectionId)).client, {

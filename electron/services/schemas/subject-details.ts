@@ -1,8 +1,9 @@
 /** Reads the rows of the subject list. If a subject cannot be read, its row contains the error. */
 import { describeError } from '#broker/base/logger'
+import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
 import { AppError } from '#contract/errors'
 import type { SubjectDetails } from '#contract/schemas'
-import type { RegisteredVersion, RegistryReader } from '../shared/payloads/registry-reader.ts'
+import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { parseSchema } from './parse-schema.ts'
 

@@ -58,16 +58,21 @@ export const subjectQueries = {
       refetchInterval: USAGE_REFRESH_INTERVAL_MS,
     }),
   /**
-   * Checks a draft for compatibility. The query key includes `latest`, the latest version number, so the check runs
-   * again after a new version is registered.
+   * Checks a draft for compatibility. The query key includes the latest version number and the level, so that the
+   * check runs again after either has changed.
    */
   check: (
     client: AppClient,
     id: ConnectionId,
-    { subject, draft, latest }: { subject: string; draft: SchemaText | null; latest: number | undefined },
+    {
+      subject,
+      draft,
+      latest,
+      level,
+    }: { subject: string; draft: SchemaText | null; latest: number | undefined; level: string | null },
   ) =>
     queryOptions({
-      queryKey: [...schemaQueries.all(id), 'check', subject, latest, draft],
+      queryKey: [...schemaQueries.all(id), 'check', subject, latest, level, draft],
       queryFn:
         draft === null
           ? skipToken

@@ -6,6 +6,7 @@ import { SchemaType } from '#contract/schemas'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { schemaQueries } from '../../domain/requests/queries.ts'
 import { useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -16,6 +17,7 @@ import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.
 import { useTablePreferences } from '../../ui/data-table/use-table-preferences.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { Page } from '../../ui/page.tsx'
 import { useInspector } from '../../ui/slots.tsx'
 import { subjectColumns } from './columns.tsx'
@@ -60,7 +62,7 @@ export function SchemasPage() {
   const actions = useSubjectActions()
   const { readOnlyReason } = useGuardedAction()
   const filter = { text: filterText, type }
-  const { rows, counts, stats, isSearching } = useSubjectRows({
+  const { rows, counts, stats, isSearching, searchError } = useSubjectRows({
     subjects,
     visibleNames,
     filter,
@@ -117,6 +119,10 @@ export function SchemasPage() {
               updatedAtMs={subjectsQuery.dataUpdatedAt}
               onRetry={() => void subjectsQuery.refetch()}
             />
+          )}
+          {registry?.gap && <Notice>{registry.gap}</Notice>}
+          {searchError !== null && (
+            <Notice>The filter finds only the names of subjects. {errorMessage(searchError)}</Notice>
           )}
           <SchemasToolbar
             rows={rows}

@@ -36,6 +36,8 @@ export interface SubjectRows {
   readonly stats: StatsView<SubjectDetails>
   /** True while the search for field names and schema ids is running. */
   readonly isSearching: boolean
+  /** Why only the names of the subjects were searched, or null. */
+  readonly searchError: Error | null
 }
 
 export function useSubjectRows(options: {
@@ -77,5 +79,11 @@ export function useSubjectRows(options: {
     [sortedRows, text, filter.type, matches],
   )
   const counts = useMemo(() => countSubjectsByType(allRows), [allRows])
-  return { rows, counts, stats, isSearching: text !== '' && matches === undefined && !searchQuery.isError }
+  return {
+    rows,
+    counts,
+    stats,
+    isSearching: text !== '' && matches === undefined && !searchQuery.isError,
+    searchError: searchQuery.error,
+  }
 }

@@ -1,7 +1,5 @@
 /** Compares two clusters, and adapts each change to the target. */
 import type { ClusterDifference, ObjectScope } from '#contract/config-files'
-import type { ClusterState } from '../cluster-state.ts'
-import { sortByReferences } from '../diff-states.ts'
 import { findKeptObjects, getPrunedTopic } from '../find-kept-objects.ts'
 import { findLockout } from '../find-lockout.ts'
 import { findOwnPrincipal } from '../own-principal.ts'
@@ -10,8 +8,8 @@ import type { LiveCluster } from '../read-live-state.ts'
 import { compareSettings } from './compare-settings.ts'
 import { listDifferences } from './list-differences.ts'
 import { readBoth, type Sides } from './read-both.ts'
-import { RegistryPair } from './registry-pair.ts'
 import { splitDifference } from './split-difference.ts'
+import { translateSchemas } from './translate-schemas.ts'
 
 export async function compareClusters(
   clusters: Sides<LiveCluster>,
@@ -21,7 +19,8 @@ export async function compareClusters(
   }: { readonly scopes: readonly ObjectScope[]; readonly ignoresRemovals?: boolean | undefined },
 ) {
   const { source, target, gaps, notes } = await readBoth(clusters, scopes)
-  const { schemas, obstacles } = await translateSchemas(clusters, { source, target })
+  const { schemas, obstacles, ...translation } = await translateSchemas(clusters, { source, target })
+  notes.push(...translation.notes)
   const rows = listDifferences({ source: { ...source, schema: schemas }, target }).flatMap((each) =>
     splitDifference(each, target),
   )
@@ -90,49 +89,3 @@ export async function compareClusters(
 
 /** Hosted clusters hide the default, and require three replicas. */
 const USUAL_REPLICA_COUNT = 3
-
-/** Returns the schemas of the source with the version numbers of the target, and why a subject cannot be promoted. */
-async function translateSchemas(clusters: Sides<LiveCluster>, { source, target }: Sides<ClusterState>) {
-  const schemas: ClusterState['schema'] = new Map()
-  const obstacles = new Map<string, string>()
-  if (source.schema.size === 0) return { schemas, obstacles }
-  const registries = new RegistryPair(clusters)
-  for (const [subject, schema] of sortByReferences(source.schema)) {
-    const current = target.schema.get(subject)
-    const isSameText =
-      current?.text === schema.text && current.type === schema.type && schema.references.length === 0
-    const found =
-      current === undefined
-        ? null
-        : isSameText
-          ? current.version
-          : await registries.find({ subject, version: schema.version ?? 1 })
-    if (current !== undefined && found === current.version) {
-      schemas.set(subject, { ...current, compatibility: schema.compatibility })
-      continue
-    }
-    if (found !== null)
-      obstacles.set(
-        subject,
-        `The target is ahead: this schema is its version ${found} of ${current?.version}.`,
-      )
-    const references = []
-    for (const { version = 1, ...reference } of schema.references) {
-      const existing = await registries.find({ ...reference, version })
-      if (
-        existing === null &&
-        (source.schema.get(reference.subject)?.version !== version || obstacles.has(reference.subject))
-      )
-        obstacles.set(
-          subject,
-          `It references version ${version} of ${reference.subject}, which the target lacks.`,
-        )
-      references.push({
-        ...reference,
-        version: existing ?? (await registries.nextVersion(reference.subject)),
-      })
-    }
-    schemas.set(subject, { ...schema, references })
-  }
-  return { schemas, obstacles }
-}

@@ -1,11 +1,15 @@
 /** Compares what applies to a whole cluster: the default compatibility level of its registry, and its broker configs. */
 import { describeError } from '#broker/base/logger'
 import { brokerConfigs } from '#broker/config/broker-configs'
+import { nullIfStatus } from '#broker/http/service-error'
+import type { OpenFields } from '#broker/registry-client/open-fields'
+import { readSubjectSettings } from '#broker/registry-client/subject-settings'
 import type { ClusterDifference } from '#contract/config-files'
 import { findBrokerValue, normalize } from '../../shared/cluster/config-values.ts'
 import { type BrokerConfigs, readBrokerConfigs } from '../read-broker-configs.ts'
 import { type LiveCluster, openRegistry } from '../read-live-state.ts'
 import { nameOf, type Sides } from './read-both.ts'
+import { formatFields } from './split-schema-difference.ts'
 
 interface Comparison {
   readonly differences: ClusterDifference[]
@@ -106,9 +110,10 @@ async function compareLevels(
     both.map(async (cluster) => {
       const prefix = `The default compatibility level is left out. ${nameOf(cluster)}:`
       try {
-        const level = await openRegistry(cluster).globalLevel(cluster.context.signal)
-        if (level === null) notes.push(`${prefix} The connection may not read it.`)
-        return level
+        const call = { subject: null, signal: cluster.context.signal }
+        const settings = await nullIfStatus([403], readSubjectSettings(openRegistry(cluster).client, call))
+        if (settings === null) notes.push(`${prefix} The connection may not read it.`)
+        return settings && { level: settings.level ?? 'BACKWARD', others: formatDefaults(settings.others) }
       } catch (error) {
         cluster.context.signal.throwIfAborted()
         gaps.push(`${prefix} ${describeError(error)}`)
@@ -116,15 +121,32 @@ async function compareLevels(
       }
     }),
   )
-  if (source && target && source !== target)
+  if (!source || !target) return
+  if (source.others !== target.others)
+    differences.push({
+      kind: 'registry',
+      name: 'schema registry',
+      property: 'default settings',
+      source: source.others,
+      target: target.others,
+      change: null,
+      isRemoval: false,
+      note: 'Change them with PUT /config of the registry.',
+    })
+  if (source.level !== target.level)
     differences.push({
       kind: 'registry',
       name: 'schema registry',
       property: 'default compatibility',
-      source,
-      target,
-      change: { type: 'schemaCompatibility', subject: null, level: source },
+      source: source.level,
+      target: target.level,
+      change: { type: 'schemaCompatibility', subject: null, level: source.level },
       isRemoval: false,
       note: 'The default compatibility applies to every subject without its own level.',
     })
+}
+
+/** Some registries list a default that is off, and others omit it. */
+function formatDefaults(settings: OpenFields): string | null {
+  return formatFields(Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== false)))
 }

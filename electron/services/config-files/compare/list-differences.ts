@@ -8,6 +8,7 @@ import { type Difference, diffStates } from '../diff-states.ts'
 import { toPortableConfig } from '../format-state.ts'
 import type { LiveState } from '../read-live-state.ts'
 import type { Sides } from './read-both.ts'
+import { formatFields, formatSchema } from './split-schema-difference.ts'
 
 type Value = string | number | null | undefined
 
@@ -125,6 +126,8 @@ function describe(
     return { property: 'replication factor', read: ({ topic }) => topic.get(name)?.replicationFactor }
   if (field === 'compatibility')
     return { property: field, read: ({ schema }) => schema.get(name)?.compatibility }
+  if (field === 'settings')
+    return { property: field, read: ({ schema }) => formatFields(schema.get(name)?.settings) }
   if (field === 'state') return { property: field, read: ({ connector }) => connector.get(name)?.state }
   return { property: 'definition', read: (state) => formatObject(state, { kind, name }) }
 }
@@ -153,8 +156,10 @@ function formatObject(state: LiveState, { kind, name }: Pick<Difference, 'kind' 
       const connector = state.connector.get(name)
       return connector && toLines(toPortableConfig(name, connector.config))
     }
-    case 'schema':
-      return state.schema.get(name)?.text
+    case 'schema': {
+      const schema = state.schema.get(name)
+      return schema && formatSchema(schema)
+    }
     case 'user':
       return state.user.get(name)?.mechanisms.join(', ') || null
     case 'sql':

@@ -86,7 +86,7 @@ async function copyCluster(run: Run): Promise<string> {
   }
   let registries: RegistryPair | undefined
   const subjectCount = await forEach('subjects', [...source.schema.keys()], async (subject) => {
-    registries ??= new RegistryPair(run)
+    registries ??= new RegistryPair(run, { isExact: true })
     await registries.copy(subject)
     return Number(!target.schema.has(subject))
   })
@@ -96,7 +96,7 @@ async function copyCluster(run: Run): Promise<string> {
   )
   const summary = [
     `New topics: ${newTopics.length}. New subjects: ${subjectCount}. ACLs, roles and quotas: ${applied.length - newTopics.length}. Masked records: ${recordCount}.`,
-    ...new Set(notes),
+    ...new Set([...notes, ...(registries?.notes ?? [])]),
   ]
   if (problems.length === 0) return summary.join('\n')
   const rest =

@@ -87,7 +87,9 @@ export async function readBoth(
     gaps.push(
       ...describeRefusedTopics(state).map((text) => `Topics are left out. ${nameOf(cluster)}: ${text}`),
     )
-    notes.push(...[...new Set(state.warnings)].map((text) => `${nameOf(cluster)}: ${text}`))
+    notes.push(
+      ...[...new Set([...state.warnings, ...state.leftOut])].map((text) => `${nameOf(cluster)}: ${text}`),
+    )
     if (state.warnings.includes(ROLES_DENIED)) failedKinds.add('role')
     if (!state.hasAuthorizer && source.hasAuthorizer !== target.hasAuthorizer)
       notes.push(`ACLs and roles are left out, because ${nameOf(cluster)} has no authorizer.`)

@@ -1,7 +1,8 @@
 /** Finds and copies schemas between two registries, which number the same schema differently. */
-import { z } from 'zod'
-import { nullIfNotFound } from '#broker/http/service-error'
-import { subjectPath } from '#broker/registry-client/registry-client'
+import type { OpenFields } from '#broker/registry-client/open-fields'
+import { readSubjectSettings, writeSubjectSettings } from '#broker/registry-client/subject-settings'
+import { addVersion, describeLoss, findVersion } from '#broker/registry-client/subject-versions'
+import { type WholeSchema, withoutInheriting } from '#broker/registry-client/whole-schema'
 import { AppError } from '#contract/errors'
 import type { SchemaReference } from '#contract/schemas'
 import type { RegistryReader } from '../../shared/payloads/registry-reader.ts'
@@ -10,33 +11,47 @@ import type { Sides } from './read-both.ts'
 
 const MAX_REFERENCE_DEPTH = 32
 
-type Version = Pick<SchemaReference, 'subject' | 'version'>
+/** Without default rules, which the target would add to each version. */
+const UNCHECKED = { level: 'NONE', others: {} } as const
+
+interface Version extends Pick<SchemaReference, 'subject' | 'version'> {
+  /** Replaces the rules and the metadata of the version. */
+  readonly attachments?: OpenFields | undefined
+}
+
+interface PairOptions {
+  /** If true, a version of the target with further rules or metadata is another version. */
+  readonly isExact?: boolean
+  /** True if the target drops rules and metadata. */
+  readonly keepsOnlyText?: boolean
+}
 
 export class RegistryPair {
+  /** What `copy` has left out. */
+  readonly notes: string[] = []
+  readonly #options: PairOptions
   readonly #source: RegistryReader
   readonly #target: RegistryReader
   readonly #signal: AbortSignal
   readonly #foundVersions = new Map<string, number>()
   readonly #visitedSubjects = new Set<string>()
 
-  constructor({ source, target }: Sides<LiveCluster>) {
+  constructor({ source, target }: Sides<LiveCluster>, options: PairOptions) {
+    this.#options = options
     this.#source = openRegistry(source)
     this.#target = openRegistry(target)
     this.#signal = target.context.signal
   }
 
   /** Returns the number that a version of the source has in the target, or null. */
-  async find({ subject, version }: Version, depth = 0): Promise<number | null> {
-    const key = `${version} ${subject}`
+  async find({ subject, version, attachments }: Version, depth = 0): Promise<number | null> {
+    const key = JSON.stringify([version, subject, attachments])
     const knownVersion = this.#foundVersions.get(key)
     if (knownVersion !== undefined) return knownVersion
-    const body = await this.#translate({ subject, version }, depth)
-    const request = { method: 'POST', path: subjectPath(subject), signal: this.#signal } as const
+    const schema = await this.#translate({ subject, version, attachments }, depth)
+    const { isExact = false } = this.#options
     const match =
-      body &&
-      (await nullIfNotFound(
-        this.#target.client.request(z.object({ version: z.number() }), { ...request, body }),
-      ))
+      schema && (await findVersion(this.#target.client, { subject, schema, isExact, signal: this.#signal }))
     if (match !== null) this.#foundVersions.set(key, match.version)
     return match?.version ?? null
   }
@@ -69,33 +84,36 @@ export class RegistryPair {
         'already-exists',
         `The local subject ${subject} has other versions, and stays as it is.`,
       )
-    const level = await (keptCount === 0 ? this.#source : this.#target).explicitLevel(subject, signal)
-    const path = `config/${encodeURIComponent(subject)}`
-    await client.request(z.unknown(), { method: 'PUT', path, body: { compatibility: 'NONE' } })
+    const current = await readSubjectSettings(client, { subject, signal })
+    const original = await readSubjectSettings(this.#source.client, { subject, signal })
+    const wanted =
+      keptCount === 0 ? { ...original, others: { ...original.others, ...current.others } } : current
+    await writeSubjectSettings(client, { subject, current, wanted: UNCHECKED })
+    const lostFields = new Set<string>()
     try {
+      const keptVersion = ownVersions.at(-1)
+      let previous = keptVersion === undefined ? undefined : await this.#target.version(subject, keptVersion)
       for (const version of missingVersions) {
-        for (const reference of (await this.#source.version(subject, version)).references)
+        const whole = await this.#source.version(subject, version)
+        for (const reference of whole.references)
           if ((await this.find(reference)) === null) await this.copy(reference.subject)
-        const body = await this.#translate({ subject, version }, 0)
-        if (body === null)
+        const attachments = withoutInheriting(whole.attachments, previous?.attachments)
+        const schema = await this.#translate({ subject, version, attachments }, 0)
+        if (schema === null)
           throw new AppError('not-found', `A reference of version ${version} cannot be copied.`)
-        await client.request(z.unknown(), {
-          method: 'POST',
-          path: `${subjectPath(subject)}/versions`,
-          body,
-          signal,
-        })
+        for (const name of (await addVersion(client, { subject, schema, signal })).lostFields)
+          lostFields.add(name)
+        previous = whole
       }
     } finally {
-      await client.request(
-        z.unknown(),
-        level === null ? { method: 'DELETE', path } : { method: 'PUT', path, body: { compatibility: level } },
-      )
+      for (const name of await writeSubjectSettings(client, { subject, current: UNCHECKED, wanted }))
+        lostFields.add(name)
     }
+    if (lostFields.size > 0) this.notes.push(describeLoss(subject, [...lostFields]))
   }
 
   /** Returns null if the target lacks a reference. */
-  async #translate({ subject, version }: Version, depth: number) {
+  async #translate({ subject, version, attachments }: Version, depth: number): Promise<WholeSchema | null> {
     if (depth > MAX_REFERENCE_DEPTH)
       throw new AppError(
         'unsupported',
@@ -108,6 +126,10 @@ export class RegistryPair {
       if (found === null) return null
       references.push({ ...reference, version: found })
     }
-    return { schema: schema.text, schemaType: schema.type, references }
+    return {
+      ...schema,
+      references,
+      attachments: this.#options.keepsOnlyText ? {} : (attachments ?? schema.attachments),
+    }
   }
 }

@@ -16,6 +16,7 @@ import {
 } from '#contract/roles'
 import type { ClusterState, ConnectorState } from '../cluster-state.ts'
 import { toPortableConfig } from '../format-state.ts'
+import { splitSchemaDifference } from './split-schema-difference.ts'
 
 /** Settings that say how a connector works. Any other may say where, because each plugin has its own names. */
 const BEHAVIOUR_SETTING =
@@ -33,6 +34,8 @@ export function splitDifference(difference: ClusterDifference, target: ClusterSt
       ? [difference]
       : splitRole({ ...difference, change }, { wanted: change.definition, current })
   }
+  const schema = difference.kind === 'schema' ? target.schema.get(name) : undefined
+  if (schema !== undefined) return splitSchemaDifference(difference, schema)
   const connector = target.connector.get(name)
   if (change?.type === 'connectorState')
     return change.state === 'RUNNING' || connector?.state === 'STOPPED'

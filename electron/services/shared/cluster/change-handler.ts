@@ -77,7 +77,7 @@ export function toPropertyState(
 export interface ChangeDescription
   extends Pick<ChangePreview, 'destroysData' | 'affects' | 'conflict' | 'use' | 'caveat' | 'identity'> {
   readonly state?: ObjectState
-  /** What is applied instead if the user overrides `conflict`. */
+  /** What is applied instead: the change that overrides `conflict`, or one with the state that a retry needs. */
   readonly forcedChange?: ClusterChange
   /** For example `Change config`. */
   readonly action: string

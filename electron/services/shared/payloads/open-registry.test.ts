@@ -5,6 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { z } from 'zod'
 import { ManualClock } from '#broker/base/clock'
 import { RequestPacer } from '#broker/http/request-pacer'
+import { listSubjects } from '#broker/registry-client/list-subjects'
 import { openRegistry } from './open-registry.ts'
 import { RegistryReader } from './registry-reader.ts'
 
@@ -126,8 +127,48 @@ describe('the list of subjects', () => {
     ['smaller pages than requested', pageOf(300)],
     ['all subjects, whatever the parameters', () => subjects],
   ])('is complete if the registry returns %s', async (_, page) => {
-    const { reader } = await startRegistry((url) => [200, page(url)])
-    expect(await reader.subjects({ withDeleted: false, signal })).toEqual(subjects)
+    const { client } = await startRegistry((url) => [200, page(url)])
+    expect(await listSubjects(client, { withDeleted: false, signal })).toEqual({ names: subjects, gap: null })
+  })
+
+  it('has a gap if the registry ends it at 1,000, whatever the parameters', async () => {
+    const { client } = await startRegistry(() => [200, subjects.slice(0, 1_000)])
+    expect((await listSubjects(client, { withDeleted: false, signal })).gap).toContain('exactly 1000')
+  })
+})
+
+describe('the verdict on a schema', () => {
+  const schema = { type: 'AVRO', text: '"int"', references: [] } as const
+  /** Like Karapace, it only compares with one version. */
+  const judge = async (level: string, check: (version: string) => Reply) => {
+    const { reader } = await startRegistry(({ pathname }) => {
+      if (pathname === '/config') return [200, { compatibilityLevel: level }]
+      if (pathname === '/subjects/a/versions') return [200, [1, 2]]
+      const version = /^\/compatibility.*\/(\d)$/.exec(pathname)?.[1]
+      return version === undefined ? [404] : check(version)
+    })
+    return (await reader.judge('a', schema, signal)).verdict
+  }
+
+  it.each([
+    ['BACKWARD', true],
+    ['BACKWARD_TRANSITIVE', false],
+  ])('comes from the versions that %s covers', async (level, isAccepted) => {
+    expect(await judge(level, (version) => [200, { is_compatible: version === '2' }])).toEqual({
+      isAccepted,
+      reasons: [],
+    })
+  })
+
+  it('is missing if the login may not ask', async () => {
+    expect(await judge('FULL', () => [403])).toBeNull()
+  })
+
+  it('is a refusal if the registry cannot read the schema', async () => {
+    expect(await judge('FULL', () => [422, { message: 'No.' }])).toEqual({
+      isAccepted: false,
+      reasons: ['No.'],
+    })
   })
 })
 

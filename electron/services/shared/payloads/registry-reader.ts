@@ -2,11 +2,16 @@
 
 import { z } from 'zod'
 import { nullIfNotFound, nullIfStatus } from '#broker/http/service-error'
+import { askVerdict } from '#broker/registry-client/ask-verdict'
+import { listSubjects } from '#broker/registry-client/list-subjects'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
 import { subjectPath } from '#broker/registry-client/registry-client'
 import { qualifyReferences } from '#broker/registry-client/subject-name'
+import { configPath, readSubjectSettings, SettingsReply } from '#broker/registry-client/subject-settings'
+import { readVersion } from '#broker/registry-client/subject-versions'
+import { type RegisteredVersion, VersionReply, type WholeSchema } from '#broker/registry-client/whole-schema'
 import { AppError } from '#contract/errors'
-import { CompatibilityLevel, type SchemaReference, SchemaType } from '#contract/schemas'
+import type { CompatibilityLevel } from '#contract/schemas'
 import { inParallel } from '../runtime/in-parallel.ts'
 
 /** Maximum number of parallel requests for the versions of a subject. */
@@ -21,52 +26,27 @@ const LATEST_VERSIONS_CACHE_TTL_MS = 30_000
 /** Confluent's registry returns at most this many schemas per response. */
 const PAGE_SIZE = 1_000
 
-const SUBJECTS_PAGE_SIZE = 10_000
-
 /** Maximum number of subjects that a search covers. */
 const MAX_SEARCHED_SUBJECTS = 50_000
 
-/** Maximum number of subjects of a registry. */
-const MAX_SUBJECTS = 500_000
+/** Maximum number of subjects that a search reads one by one, from a registry that has no list of schemas. */
+const MAX_SINGLY_READ_SUBJECTS = 2_000
 
 /** Maximum total length of the cached schema texts. */
 const MAX_CACHED_CHARACTERS = 64 * 1_024 * 1_024
 
-const VersionReply = z.object({
-  version: z.number().int(),
-  id: z.number().int(),
-  guid: z.string().nullish(),
-  schema: z.string(),
-  schemaType: SchemaType.default('AVRO'),
-  references: z
-    .array(z.object({ name: z.string(), subject: z.string(), version: z.number().int() }))
-    .nullish(),
-})
-
 const VersionNumbers = z.array(z.number().int())
-
-/** Most registries call the field `compatibilityLevel`; some call it `compatibility`. */
-const ConfigReply = z
-  .object({ compatibilityLevel: CompatibilityLevel.nullish(), compatibility: CompatibilityLevel.nullish() })
-  .transform(({ compatibilityLevel, compatibility }) => compatibilityLevel ?? compatibility ?? null)
-
-/** A version of a subject, with the text of its schema. */
-export interface RegisteredVersion {
-  readonly version: number
-  readonly id: number
-  /** Null if the registry has no GUIDs. */
-  readonly guid: string | null
-  readonly type: SchemaType
-  readonly text: string
-  readonly references: readonly SchemaReference[]
-}
 
 /** The latest version of a subject. */
 export interface LatestVersion extends RegisteredVersion {
   readonly subject: string
 }
 
-const LatestReply = z.array(VersionReply.extend({ subject: z.string() }))
+/** Apicurio 3 answers with schemas that name no subject. */
+const LatestReply = z
+  .array(z.intersection(z.object({ subject: z.string() }), VersionReply))
+  .nullable()
+  .catch(null)
 
 interface CachedVersion {
   readonly value: Promise<RegisteredVersion>
@@ -89,34 +69,12 @@ export class RegistryReader {
     this.#nowMs = nowMs
   }
 
-  /** The names of all subjects of all contexts, sorted. */
-  async subjects({
-    withDeleted,
-    signal,
-  }: {
-    readonly withDeleted: boolean
-    readonly signal: AbortSignal
-  }): Promise<string[]> {
-    const names = new Set<string>()
-    // A registry can return fewer names than requested, or ignore the parameters. Only a page without a new name
-    // shows that the list is complete.
-    for (let previousSize = -1; names.size > previousSize; ) {
-      if (names.size > MAX_SUBJECTS)
-        throw new AppError('unsupported', `The schema registry has more than ${MAX_SUBJECTS} subjects.`)
-      previousSize = names.size
-      const path = `subjects?${withDeleted ? 'deleted=true&' : ''}offset=${names.size}&limit=${SUBJECTS_PAGE_SIZE}`
-      for (const name of await this.client.request(z.array(z.string()), { path, signal })) names.add(name)
-    }
-    return [...names].filter((name) => name !== '').sort()
-  }
-
   /**
    * Returns the compatibility level that is set directly on a subject or context, or null if none is set. Pass null as
    * `subject` for the global level.
    */
   async explicitLevel(subject: string | null, signal: AbortSignal): Promise<CompatibilityLevel | null> {
-    const path = subject === null ? 'config' : `config/${encodeURIComponent(subject)}`
-    return nullIfNotFound(this.client.request(ConfigReply, { path, signal }))
+    return (await readSubjectSettings(this.client, { subject, signal })).level
   }
 
   /** Returns the global compatibility level of the registry, or null if the user may not read it. */
@@ -144,14 +102,25 @@ export class RegistryReader {
       const context = /^:\.[^:]*:/.exec(subject)?.[0]
       const contextLevel = context === undefined ? null : await this.explicitLevel(context, signal)
       // This request needs only a permission on the subject.
-      const path = `config/${encodeURIComponent(subject)}?defaultToGlobal=true`
+      const path = `${configPath(subject)}?defaultToGlobal=true`
       const level =
         contextLevel ??
         globalLevel ??
-        (await nullIfNotFound(this.client.request(ConfigReply, { path, signal })))
+        (await nullIfNotFound(this.client.request(SettingsReply, { path, signal })))?.level ??
+        null
       return { level, isInherited: true }
     }
     return (await nullIfStatus([403], read())) ?? { level: null, isInherited: true }
+  }
+
+  /** Asks whether the registry would accept a schema as the next version. `verdict` is null if it does not tell. */
+  async judge(subject: string, schema: WholeSchema, signal: AbortSignal) {
+    const [versions, globalLevel] = await Promise.all([
+      this.versionNumbers(subject, { withDeleted: false, signal }),
+      this.globalLevel(signal),
+    ])
+    const { level } = await this.level(subject, { globalLevel, signal })
+    return { level, verdict: await askVerdict(this.client, { subject, schema, level, versions, signal }) }
   }
 
   /**
@@ -198,10 +167,7 @@ export class RegistryReader {
     return inParallel(versionNumbers, MAX_PARALLEL_REQUESTS, (number) => this.version(subject, number))
   }
 
-  /**
-   * The latest version of each subject, for searches. Cached for 30 s. Empty if the registry lacks the `/schemas`
-   * endpoint.
-   */
+  /** The latest version of each subject, for searches. Cached for 30 s. */
   latestVersions(signal: AbortSignal): Promise<readonly LatestVersion[]> {
     const cacheEntry = this.#latestVersionsCache
     if (cacheEntry !== null && this.#nowMs() - cacheEntry.cachedAtMs < LATEST_VERSIONS_CACHE_TTL_MS)
@@ -218,22 +184,32 @@ export class RegistryReader {
     const latestBySubject = new Map<string, LatestVersion>()
     while (latestBySubject.size < MAX_SEARCHED_SUBJECTS) {
       const path = `schemas?latestOnly=true&offset=${latestBySubject.size}&limit=${PAGE_SIZE}`
-      const page = (await nullIfNotFound(this.client.request(LatestReply, { path, signal }))) ?? []
+      const page = await nullIfNotFound(this.client.request(LatestReply, { path, signal }))
+      if (page === null) return this.#loadLatestSingly(signal)
       const previousSize = latestBySubject.size
-      for (const reply of page)
-        latestBySubject.set(reply.subject, {
-          subject: reply.subject,
-          ...toRegisteredVersion(reply.subject, reply),
-        })
+      for (const reply of page) latestBySubject.set(reply.subject, withQualifiedReferences(reply))
       // Some registries ignore the `offset` parameter and always return all schemas.
       if (latestBySubject.size === previousSize) break
     }
     return [...latestBySubject.values()]
   }
 
-  async #load(subject: string, version: number): Promise<RegisteredVersion> {
-    const path = `${subjectPath(subject)}/versions/${version}?deleted=true`
-    return toRegisteredVersion(subject, await this.client.request(VersionReply, { path }))
+  async #loadLatestSingly(signal: AbortSignal): Promise<readonly LatestVersion[]> {
+    const { names } = await listSubjects(this.client, { withDeleted: false, signal })
+    if (names.length > MAX_SINGLY_READ_SUBJECTS)
+      throw new AppError(
+        'unsupported',
+        `This registry has no list of its schemas, and Loupe searches the fields of at most ${MAX_SINGLY_READ_SUBJECTS} subjects one by one.`,
+      )
+    // The reads outlast the search that has started them, because each typed letter starts another one.
+    const versions = await inParallel(names, MAX_PARALLEL_REQUESTS, (subject) =>
+      nullIfNotFound(this.#load(subject, 'latest')),
+    )
+    return versions.filter((version) => version !== null)
+  }
+
+  async #load(subject: string, version: number | 'latest'): Promise<LatestVersion> {
+    return withQualifiedReferences({ ...(await readVersion(this.client, { subject, version })), subject })
   }
 
   #addToCacheSize(key: string, entry: CachedVersion, characterCount: number): void {
@@ -252,16 +228,6 @@ export class RegistryReader {
   }
 }
 
-function toRegisteredVersion(
-  subject: string,
-  { version, id, guid, schema, schemaType, references }: z.output<typeof VersionReply>,
-): RegisteredVersion {
-  return {
-    version,
-    id,
-    guid: guid ?? null,
-    type: schemaType,
-    text: schema,
-    references: qualifyReferences(references ?? [], subject),
-  }
+function withQualifiedReferences(version: LatestVersion): LatestVersion {
+  return { ...version, references: [...qualifyReferences(version.references, version.subject)] }
 }

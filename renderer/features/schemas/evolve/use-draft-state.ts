@@ -76,6 +76,7 @@ export function useDraftState(options: {
       subject,
       draft: debouncedDraft,
       latest: latest?.version,
+      level,
     }),
     enabled: isCheckEnabled,
   })

@@ -30,8 +30,10 @@ const problem = (version: number, message: string): CompatibilityProblem => ({
 const validCheck = (
   problems: readonly CompatibilityProblem[],
   sameAsVersion: number | null = null,
-): DraftCheck => ({
+): Extract<DraftCheck, { type: 'valid' }> => ({
   type: 'valid',
+  level: 'BACKWARD',
+  verdict: { isAccepted: problems.length === 0, reasons: [] },
   sameAsVersion,
   changes: [],
   levels: CompatibilityLevel.options.map((level) => {
@@ -65,11 +67,19 @@ describe('getVerdict', () => {
       tone: 'bad',
       title: 'Version 3 breaks Backward',
     })
-    expect(getVerdict(createDraftState(validCheck([problem(2, 'No.')]), { level: 'FORWARD' }))).toMatchObject(
-      {
-        tone: 'good',
-      },
-    )
+    const accepted = { ...validCheck([problem(2, 'No.')]), verdict: { isAccepted: true, reasons: [] } }
+    expect(getVerdict(createDraftState(accepted, { level: 'FORWARD' })).tone).toBe('good')
+  })
+
+  it.each([
+    [[], { isAccepted: false, reasons: ['A rule says no.'] }, 'bad', 'A rule says no.'],
+    [[problem(2, 'No.')], { isAccepted: true, reasons: [] }, 'notice', 'The registry accepts it, but'],
+    [[], null, 'unknown', 'The registry decides when you register.'],
+  ])('follows the registry, and not its own findings: %j, %j', (problems, verdict, tone, text) => {
+    expect(getVerdict(createDraftState({ ...validCheck(problems), verdict }))).toMatchObject({
+      tone,
+      text: expect.stringContaining(text),
+    })
   })
 
   it('explains an invalid schema, an unchanged schema, and the first version of a subject', () => {

@@ -26,22 +26,39 @@ export function getVerdict(draftState: DraftState): Verdict {
       text: 'The registry would not add a version.',
     }
   }
+  const { verdict } = result
+  const version = `Version ${nextVersion}`
+  const problemCount = result.levels.find((levelCheck) => levelCheck.level === level)?.problemCount ?? 0
+  const isViolation = level !== null && problemCount > 0
+  if (verdict?.isAccepted === false && !isViolation) {
+    const text = verdict.reasons[0] ?? 'It gives no reason, and Loupe’s own check finds none.'
+    return { tone: 'bad', title: `The registry refuses version ${nextVersion}`, text }
+  }
   if (latestVersion === undefined) {
     const text = 'No registered version to compare with. Later versions are compared with this one.'
     return { tone: 'good', title: 'Valid schema', text }
   }
-  if (level === null) {
-    const text =
-      'You are not permitted to read the compatibility level. The registry decides when you register.'
-    return { tone: 'unknown', title: 'Valid schema', text }
+  if (verdict === null) {
+    const finding =
+      level === null
+        ? 'You are not permitted to read the compatibility level.'
+        : `By Loupe’s own check, the draft ${isViolation ? 'breaks' : 'keeps'} ${LEVEL_LABELS[level]}.`
+    return {
+      tone: isViolation ? 'notice' : 'unknown',
+      title: 'Valid schema',
+      text: `${finding} The registry decides when you register.`,
+    }
   }
-  const problemCount = result.levels.find((levelCheck) => levelCheck.level === level)?.problemCount ?? 0
-  const version = `Version ${nextVersion}`
-  if (problemCount > 0) {
+  if (isViolation && verdict.isAccepted) {
+    const text = `The registry accepts it, but by Loupe’s own check it breaks ${LEVEL_LABELS[level]}. ${violationText(level)}`
+    return { tone: 'notice', title: `${version} can be registered`, text }
+  }
+  if (isViolation) {
     const text = `${violationText(level)} The registry would reject this version.`
     return { tone: 'bad', title: `${version} breaks ${LEVEL_LABELS[level]}`, text }
   }
-  return { tone: 'good', title: `${version} can be registered`, text: LEVEL_EXPLANATIONS[level] }
+  const text = level === null ? 'The registry accepts it.' : LEVEL_EXPLANATIONS[level]
+  return { tone: 'good', title: `${version} can be registered`, text }
 }
 
 /** Returns the violations of the effective compatibility level. Omits duplicates with the same position and message. */

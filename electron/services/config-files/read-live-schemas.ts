@@ -1,0 +1,50 @@
+/** Reads the latest version and the settings of each subject, and names what files and promotions do not carry. */
+import { fieldsOf } from '#broker/base/objects'
+import { listSubjects } from '#broker/registry-client/list-subjects'
+import { type OpenFields, withoutFields } from '#broker/registry-client/open-fields'
+import { readSubjectSettings, readUnusualMode } from '#broker/registry-client/subject-settings'
+import { listUnknownFields } from '#broker/registry-client/whole-schema'
+import { AppError } from '#contract/errors'
+import { groupBy } from '#contract/logic/group-by'
+import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
+import { formatNames } from '../shared/runtime/sentence.ts'
+import type { SchemaState } from './cluster-state.ts'
+
+const MAX_PARALLEL_REQUESTS = 8
+
+/** @throws AppError if the list of subjects can be incomplete. */
+export async function readLiveSchemas(
+  registry: RegistryReader,
+  { isSelected, signal }: { readonly isSelected: (subject: string) => boolean; readonly signal: AbortSignal },
+) {
+  const { client } = registry
+  const { names, gap } = await listSubjects(client, { withDeleted: false, signal })
+  if (gap !== null) throw new AppError('broker-error', gap)
+  const schemas = new Map<string, SchemaState>()
+  const leftParts: { readonly part: string; readonly subject: string }[] = []
+  await inParallel(names.filter(isSelected), MAX_PARALLEL_REQUESTS, async (subject) => {
+    const version = (await registry.versionNumbers(subject, { withDeleted: false, signal })).at(-1)
+    if (version === undefined) return
+    const latest = await registry.version(subject, version)
+    const { level: compatibility, others: settings } = await readSubjectSettings(client, { subject, signal })
+    const { type, text, references } = latest
+    const attachments = toPortableContract(latest.attachments)
+    schemas.set(subject, { type, text, references, attachments, version, compatibility, settings })
+    for (const name of listUnknownFields(latest))
+      leftParts.push({ part: `The unknown field ${name}`, subject })
+    const mode = await readUnusualMode(client, { subject, signal })
+    if (mode !== null) leftParts.push({ part: `The mode ${mode}`, subject })
+  })
+  const leftOut = [...groupBy(leftParts, ({ part }) => part)].map(
+    ([part, group]) => `${part} of ${formatNames(group.map(({ subject }) => subject).sort())} is left out.`,
+  )
+  return { schemas, leftOut: leftOut.sort() }
+}
+
+/** Returns the rules and the metadata, without the version number that tagging stores. Another registry has its own. */
+function toPortableContract({ metadata, ruleSet }: OpenFields): OpenFields {
+  const { properties, ...sections } = fieldsOf(metadata)
+  const { 'confluent:version': _, ...otherProperties } = fieldsOf(properties)
+  return withoutFields({ metadata: withoutFields({ ...sections, properties: otherProperties }), ruleSet })
+}
