@@ -30,7 +30,8 @@ export const quotas = {
   list: query({
     doc: 'All entities with quotas. Requires the DescribeConfigs permission on the cluster.',
     input: z.object({ connectionId: ConnectionId }),
-    output: z.array(EntityQuotas),
+    /** `gap` names the quotas of a vendor's own types, which `entities` lacks. */
+    output: z.object({ entities: z.array(EntityQuotas), gap: z.string().nullable() }),
     errors: ['not-connected', 'timeout', 'broker-error'],
   }),
 } as const

@@ -276,8 +276,8 @@ it('sets the password of a user, replaces it and deletes the user', async () => 
 })
 
 it('sets a quota and undoes the change', async () => {
-  const listQuotas = () =>
-    createQuotasService(connections).list({ connectionId: adminConnectionId }, context())
+  const listQuotas = async () =>
+    (await createQuotasService(connections).list({ connectionId: adminConnectionId }, context())).entities
   const entity = { user: 'billing', 'client-id': null }
   const change = { type: 'quota', entity, quota: 'producer_byte_rate', value: 1_024 } as const
   const undo = { ...change, value: null }

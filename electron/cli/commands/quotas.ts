@@ -4,7 +4,7 @@ import { UsageError } from '../../flags/options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
 import { listFlag, pairsFlag, parseChoice, textFlag } from '../flags.ts'
-import { printRows } from '../output.ts'
+import { printRows, reportWarnings } from '../output.ts'
 
 export const quotas: CommandGroup = {
   usage: 'quotas',
@@ -16,7 +16,10 @@ export const quotas: CommandGroup = {
       examples: ['quotas list'],
       flags: {},
       run: async (call) => {
-        const entities = await call.client.quotas.list({ connectionId: call.connectionId }, call.options)
+        const { entities, gap } = await call.client.quotas.list(
+          { connectionId: call.connectionId },
+          call.options,
+        )
         await printRows(
           call,
           ['entity', 'quota', 'value'],
@@ -28,6 +31,7 @@ export const quotas: CommandGroup = {
             })),
           ),
         )
+        return reportWarnings(call, gap === null ? [] : [gap])
       },
     }),
     changeCommand({

@@ -25,7 +25,7 @@ export async function exportCluster(
     ...describeRefusedTopics(state),
   ].map((reason) => `This export can lack topics. ${reason}`)
   if (lacksUsers) gaps.push(`This export lacks users, ACLs and roles. ${ACLS_DENIED}`)
-  gaps.push(...state.leftOut)
+  gaps.push(...state.leftOut.toSorted())
   const warnings = [...gaps, ...new Set(state.warnings)]
   if (state.otherAcls.length > 0)
     warnings.push(`ACLs that a KafkaUser cannot express are left out: ${state.otherAcls.length}.`)

@@ -13,7 +13,7 @@ import type { EntityQuotas } from '#contract/quotas'
 import { countRoleDrift, type Role } from '#contract/roles'
 import type { ConnectionId } from '#contract/values'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
-import { toTopicOverrides } from '../shared/cluster/config-entries.ts'
+import { toConfigEntries, toTopicOverrides } from '../shared/cluster/config-entries.ts'
 import { isRefusal } from '../shared/cluster/refusals.ts'
 import { ROLES_DENIED } from '../shared/cluster/role-topic.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
@@ -163,6 +163,11 @@ const readTopics: Reader = async ({ access, services, connectionId, context }, s
         throw new AppError('broker-error', `The configs of ${name} cannot be read. ${formatItemError(error)}`)
       const { partitionCount = null, replicationFactor = null } = batch.get(name) ?? {}
       state.topic.set(name, { partitionCount, replicationFactor, configs: toTopicOverrides(configs) })
+      for (const config of toConfigEntries(configs))
+        if (config.source === 'topic' && config.value === null)
+          state.leftOut.push(
+            `The config ${config.name} of ${name} is left out, because the cluster hides its value.`,
+          )
     }
   }
 }
@@ -211,7 +216,10 @@ const readUsers: Reader = async (cluster, state, isSelected) => {
     unlessRefused(state, 'quotas', services.quotas.list({ connectionId }, context)),
   ])
   const users = listedUsers ?? []
-  const quotas = listedQuotas ?? []
+  const quotas = listedQuotas?.entities ?? []
+  if (listedQuotas?.gap) state.leftOut.push(listedQuotas.gap)
+  if (listing.state === 'listed' && listing.unknownCount > 0)
+    state.leftOut.push(`ACLs whose type Loupe does not know are left out: ${listing.unknownCount}.`)
   state.hasAuthorizer = listing.state === 'listed'
   state.acls = listing.state === 'listed' ? listing.acls : []
   const roles = state.hasAuthorizer ? await services.roles.list({ connectionId }, context) : []
@@ -279,6 +287,8 @@ const readConnectors: Reader = async ({ access, connectionId, connectUrl, contex
   await inParallel(names, MAX_PARALLEL_REQUESTS, async (name) => {
     const [values, status] = await Promise.all([rest.readConfig(name), rest.readStatus(name)])
     if (values === null) return
+    for (const setting of await rest.listNullSettings(name))
+      state.leftOut.push(`The setting ${setting} of ${name} is left out, because it is null.`)
     const { name: _, ...config } = values
     const reportedState = status?.connector.state
     await connect.loadTypes(rest, [config])

@@ -83,7 +83,7 @@ export function AclsPage() {
             {
               value: 'quotas',
               label: 'Quotas',
-              ...(quotasQuery.data ? { count: quotasQuery.data.length } : {}),
+              ...(quotasQuery.data ? { count: quotasQuery.data.entities.length } : {}),
             },
           ]}
         />

@@ -1,16 +1,31 @@
 import type { KafkaClient } from '#broker'
 import { EntityQuotas, QuotaName } from '#contract/quotas'
+import { formatNames } from '../runtime/sentence.ts'
 
-/** Returns all quotas. Skips vendor-specific entity types and quota names. */
+/** Returns the quotas of Apache Kafka's types, and a sentence about those of a vendor's own types, if there are any. */
+export async function listQuotas(
+  { admin }: { readonly admin: Pick<KafkaClient['admin'], 'listQuotas'> },
+  signal: AbortSignal,
+) {
+  const entities: EntityQuotas[] = []
+  const unknownNames = new Set<string>()
+  for (const { entity, values } of await admin.listQuotas({ signal })) {
+    const known = EntityQuotas.safeParse({
+      entity: Object.fromEntries(entity.map(({ entityType, entityName }) => [entityType, entityName])),
+      values: Object.fromEntries(
+        values.filter(({ key }) => key in QuotaName.enum).map(({ key, value }) => [key, value]),
+      ),
+    }).data
+    if (known !== undefined) entities.push(known)
+    const types = entity.map(({ entityType }) => entityType).join(' and ')
+    for (const { key } of values)
+      if (known === undefined || !(key in known.values)) unknownNames.add(`${key} of a ${types}`)
+  }
+  const gap = `Quotas that Loupe does not know are left out: ${formatNames([...unknownNames])}.`
+  return { entities, gap: unknownNames.size === 0 ? null : gap }
+}
+
+/** For a caller that looks for a known quota. */
 export async function readQuotas(client: KafkaClient, signal: AbortSignal): Promise<EntityQuotas[]> {
-  const entries = await client.admin.listQuotas({ signal })
-  return entries.flatMap(
-    ({ entity, values }) =>
-      EntityQuotas.safeParse({
-        entity: Object.fromEntries(entity.map(({ entityType, entityName }) => [entityType, entityName])),
-        values: Object.fromEntries(
-          values.filter(({ key }) => key in QuotaName.enum).map(({ key, value }) => [key, value]),
-        ),
-      }).data ?? [],
-  )
+  return (await listQuotas(client, signal)).entities
 }

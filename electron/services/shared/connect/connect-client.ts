@@ -97,6 +97,14 @@ export class ConnectClient {
     return { url: this.endpoint.url, version, isLoupe: commit === 'loupe' }
   }
 
+  /** Returns the settings that are explicitly null, which `readConfig` leaves out. */
+  async listNullSettings(name: string): Promise<string[]> {
+    const config = await this.request(ConfigReply.in, { path: connectorPath(name, '/config') }).catch(
+      nullIfMissing,
+    )
+    return Object.keys(config ?? {}).filter((setting) => config?.[setting] === null)
+  }
+
   /** Returns null if the connector does not exist. */
   readConfig(name: string): Promise<ConnectorConfig | null> {
     return this.request(ConfigReply, { path: connectorPath(name, '/config') }).catch(nullIfMissing)

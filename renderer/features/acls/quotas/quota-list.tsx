@@ -19,6 +19,7 @@ import type { Column } from '../../../ui/data-table/columns.ts'
 import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import type { MenuEntry } from '../../../ui/menu.tsx'
+import { Notice } from '../../../ui/notice.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'
 import { menuColumn } from '../menu-column.tsx'
 import { QuotaDialog } from './quota-dialog.tsx'
@@ -41,7 +42,7 @@ export function QuotaList({
   readonly onAddDialogClose: () => void
 }) {
   const quotasQuery = useQuery(aclQueries.quotas(useClient(), useConnectionId()))
-  const quotas = quotasQuery.data ?? NO_QUOTAS
+  const quotas = quotasQuery.data?.entities ?? NO_QUOTAS
   const resolveQuota = useMemo(() => createQuotaResolver(quotas), [quotas])
   const columns = useMemo(() => createColumns(resolveQuota), [resolveQuota])
   const [editedEntity, setEditedEntity] = useState<QuotaEntity | null>(null)
@@ -62,6 +63,7 @@ export function QuotaList({
   ]
   return (
     <>
+      {quotasQuery.data?.gap && <Notice>{quotasQuery.data.gap}</Notice>}
       {quotas.length > 0 && <ClientLimits quotas={quotas} resolveQuota={resolveQuota} />}
       <DataTable
         label="Quotas"
