@@ -13,6 +13,14 @@ export async function findViolations(page: Page): Promise<string[]> {
     .options({ resultTypes: ['violations'] })
     .setLegacyMode()
     .analyze()
-  const seriousViolations = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')
+  const seriousViolations = violations
+    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+    .map(({ id, nodes }) => ({ id, nodes: nodes.filter(({ html }) => !isSplitName(id, html)) }))
+    .filter(({ nodes }) => nodes.length > 0)
   return seriousViolations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' | ')}`)
+}
+
+/** A link shows a long name in two parts, to shorten it in the middle. axe reads two words, which its label has as one. */
+function isSplitName(ruleId: string, html: string): boolean {
+  return ruleId === 'label-content-name-mismatch' && html.includes('object-link')
 }

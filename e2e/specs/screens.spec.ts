@@ -1,135 +1,326 @@
 /**
- * Opens every route with live data, in two sizes and both themes, and looks for clipped controls and axe findings.
- * Set LOUPE_SCREENSHOTS to
- * take the screenshots for the README.
+ * Opens every route of the app's router, each of its views and the main dialogs, with the demo's data, long names and the
+ * inspector open: light in a small window, and dark in a usual one. It fails on a cut title or header, on overlapping or
+ * clipped controls, on lost focus, and on a serious finding of axe. No test depends on another.
  */
-import fs from 'node:fs'
 import path from 'node:path'
+import type { Locator, Page } from '@playwright/test'
+import { KafkaClient, systemRuntime } from '#broker'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { expect, test } from '../fixtures.ts'
+import { toResetInput } from '#contract/logic/single-change'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { expect, type LoupeApp, test } from '../fixtures.ts'
 import { findViolations } from '../screens/accessibility.ts'
 import { findClippedControls } from '../screens/clipping.ts'
+import { createTopic } from '../screens/kafka-client.ts'
+import { findCutHeadings, findLostFocus, findOverlaps, findSpills } from '../screens/layout.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { readRegistryUrl, registerSchema } from '../screens/schema-registry.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
-import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
-import { createConnector, mirrorToStandby, runSql } from '../screens/workloads.ts'
+import { goToRoute, openView, waitForLocalCluster } from '../screens/shell.ts'
+import { callLocal, createConnector, mirrorToStandby, runSql } from '../screens/workloads.ts'
 
-test.describe.configure({ mode: 'serial' })
-test.use({ brokerCount: 3, hasDemo: true, sampleSeconds: 2 })
+test.describe.configure({ mode: 'parallel' })
+test.use({ brokerCount: 3, hasDemo: true, sampleSeconds: 5 })
 
-/** Each entry contains the name of a screen, its route, and a text that appears when its data has loaded. */
-const SCREENS = [
-  ['overview', '#/c/local/overview', 'clicks'],
-  ['topics', '#/c/local/topics', 'orders.dead-letters'],
-  ['messages', '#/c/local/topics/orders?tab=messages', 'orderId'],
-  ['partitions', '#/c/local/topics/orders?tab=partitions', 'Leader'],
-  ['configuration', '#/c/local/topics/orders?tab=configuration', 'retention.ms'],
-  ['produce', '#/c/local/topics/orders?tab=messages&produce=true', 'Timestamp set on send'],
-  ['groups', '#/c/local/groups', 'click-analytics'],
-  ['group', '#/c/local/groups/click-analytics', 'clicks'],
-  ['clients', '#/c/local/clients', 'demo-payments'],
-  ['audit', '#/c/local/clients?view=audit', 'Account for every record'],
-  ['client', '#/c/local/clients/demo-payments', 'Records per batch'],
-  ['brokers', '#/c/local/brokers', '127.0.0.1'],
-  ['replica-map', '#/c/local/brokers?view=map', 'preferred'],
-  ['events', '#/c/local/brokers?view=events', 'Loupe checks the cluster'],
-  ['transactions', '#/c/local/brokers?view=transactions', 'Only open'],
-  ['quorum', '#/c/local/brokers?view=quorum', 'transaction.version'],
-  ['schemas', '#/c/local/schemas', 'shop.Money'],
-  ['schema', '#/c/local/schemas/shop.Money', 'cents'],
-  ['evolve', '#/c/local/schemas/shop.Money?tab=evolve', 'No changes yet'],
-  ['local-cluster', '#/local-cluster', 'Broker 1'],
-  ['activity', '#/activity', 'changes made with Loupe'],
-  ['settings', '#/settings', 'Theme'],
-  ['welcome', '#/welcome', 'Loupe'],
-  ['data-flow', '#/c/local/data-flow', 'BY_CUSTOMER'],
-  ['metrics', '#/c/local/metrics', 'Sampled at'],
-  ['alerts', '#/c/local/metrics?view=alerts', 'Tiered storage fails'],
-  ['statistics', '#/c/local/topics/orders?tab=statistics', 'records'],
-  ['dead-letters', '#/c/local/topics/orders.dead-letters/dead-letters', 'sent back'],
-  ['balancer', '#/c/local/brokers?view=balancer', 'Throttle'],
-  ['my-access', '#/c/local/my-access', 'This cluster allows everything'],
-  ['acls', '#/c/local/acls', 'Every client may'],
-  ['config-as-code', '#/c/local/configuration', 'No files are open'],
-  ['compare', '#/c/local/configuration?view=compare', 'Choose a source'],
-  ['copy', '#/c/local/copy/new', 'Choose the source topic'],
-  ['connect', '#/c/local/connect', 'orders-file'],
-  ['connector', '#/c/local/connect/orders-file', 'Running'],
-  ['new-connector', '#/c/local/new-connector', 'Postgre'],
-  ['mirror', '#/c/local/mirrors/local-cluster-to-standby-source', 'Group offsets'],
-  ['new-mirror', '#/c/local/new-mirror', 'Checks'],
-  ['streams', '#/c/local/streams', 'BY_CUSTOMER'],
-  ['query', '#/c/local/streams/CTAS_BY_CUSTOMER_1', 'Hold the rows'],
-  ['new-stream', '#/c/local/streams/new/clicks', 'KAFKA_TOPIC'],
-  ['dry-run', '#/c/local/dry-run/1', 'Dry run'],
-  ['sql', '#/c/local/sql', 'Run an example'],
-  ['sql-query', '#/c/local/sql/2', 'Run an example'],
-  ['sql-example', '#/c/local/sql-example', 'wallet'],
-  ['experiments', '#/experiments', 'acks'],
-  ['manual', '#/manual/guides.health', 'check_health'],
+const WINDOWS = [
+  { width: 1100, height: 700, colorScheme: 'light' },
+  { width: 1440, height: 900, colorScheme: 'dark' },
 ] as const
 
-const VIEWS = [
-  [1280, 720, 'light'],
-  [1280, 720, 'dark'],
-  [1440, 900, 'dark'],
-  [1440, 900, 'light'],
-] as const
+const TOPIC = 'eu-central-1.payments.settlement-reconciliation.card-authorisations.v12.dead-letters'
+const GROUP = 'settlement-reconciliation-service.card-authorisations.eu-central-1.blue'
+const CLIENT = 'settlement-reconciliation-service-card-authorisations-producer'
+const CONNECTOR = 'card-authorisations-to-the-settlement-archive-eu-central-sink'
+const TABLE = 'AUTHORISATIONS_BY_CUSTOMER_AND_SETTLEMENT_PERIOD'
 
-test('waits for demo data', async ({ loupe }) => {
-  test.slow()
-  await waitForLocalCluster(loupe.page)
-  const schema = '{"type":"record","name":"Money","fields":[{"name":"cents","type":"long"}]}'
-  await registerSchema(await readRegistryUrl(loupe.page), 'shop.Money', { schema })
-  await runSql(
-    loupe.page,
-    `CREATE STREAM orders (customer STRING) WITH (KAFKA_TOPIC = 'orders', VALUE_FORMAT = 'JSON');
-    CREATE TABLE by_customer AS SELECT customer, COUNT(*) AS n FROM orders WINDOW TUMBLING (SIZE 1 HOUR) GROUP BY customer;`,
+const MIRROR = 'local-cluster-to-standby-source'
+
+const TOPIC_PAGE = `/c/local/topics/${TOPIC}`
+const GROUP_PAGE = `/c/local/groups/${GROUP}`
+const QUERY = `CTAS_${TABLE}_1`
+
+/** Marks a second visit of a page, whose other views need not be opened again. */
+const ALREADY_SEEN = {}
+
+/** Each route, a text that appears when its data has loaded, and such texts for some of the page's other views. */
+const SCREENS: readonly (readonly [route: string, text: string, views?: Readonly<Record<string, string>>])[] =
+  [
+    ['/', 'clicks', ALREADY_SEEN],
+    ['/c/local/overview', 'clicks'],
+    ['/c/local/topics', 'orders.dead-letters'],
+    [TOPIC_PAGE, 'c-1', { Partitions: 'Leader', Configuration: 'retention.ms' }],
+    [`${TOPIC_PAGE}/dead-letters`, 'Send back'],
+    ['/c/local/topics/orders?tab=messages&produce=true', 'Timestamp set on send', ALREADY_SEEN],
+    ['/c/local/topics/orders?tab=statistics', 'records', ALREADY_SEEN],
+    ['/c/local/topics/orders.dead-letters/dead-letters', 'sent back'],
+    ['/c/local/groups', 'click-analytics'],
+    [GROUP_PAGE, TOPIC],
+    [`${GROUP_PAGE}?view=reset`, 'Earliest'],
+    ['/c/local/groups/click-analytics', 'clicks', ALREADY_SEEN],
+    ['/c/local/clients', 'demo-payments', { Audit: 'Account for every record' }],
+    [`/c/local/clients/${CLIENT}`, 'Records per batch'],
+    [
+      '/c/local/brokers',
+      '127.0.0.1',
+      {
+        'Replica map': 'preferred',
+        Balancer: 'Throttle',
+        Events: 'Loupe checks the cluster',
+        Transactions: 'Only open',
+        Quorum: 'transaction.version',
+      },
+    ],
+    ['/c/local/brokers/1', 'Broker 1', ALREADY_SEEN],
+    ['/c/local/schemas', TOPIC],
+    [`/c/local/schemas/${TOPIC}-value`, 'cents', { Evolve: 'No changes yet' }],
+    ['/local-cluster', 'Broker 1'],
+    ['/activity', 'changes made with Loupe'],
+    ['/settings', 'Theme'],
+    ['/welcome', 'Loupe'],
+    ['/c/local/data-flow', 'AUTHORISATIONS'],
+    ['/c/local/metrics', 'Sampled at', { Alerts: 'Tiered storage fails' }],
+    ['/c/local/my-access', 'This cluster allows everything'],
+    ['/c/local/acls', 'Every client may'],
+    ['/c/local/configuration', 'No files are open', { Compare: 'Choose a source' }],
+    ['/c/local/copy/new', 'Choose the source topic'],
+    ['/c/local/connect', CONNECTOR],
+    [`/c/local/connect/${CONNECTOR}`, 'Running'],
+    ['/c/local/new-connector', 'Postgre'],
+    [`/c/local/mirrors/${MIRROR}`, 'Group offsets'],
+    ['/c/local/new-mirror', 'Checks'],
+    ['/c/local/streams', TABLE],
+    [`/c/local/streams/${QUERY}`, 'Hold the rows'],
+    [`/c/local/streams/new/${TOPIC}`, 'KAFKA_TOPIC'],
+    ['/c/local/dry-run/1', 'Dry run'],
+    ['/c/local/sql', 'Run an example'],
+    ['/c/local/sql/2', 'Run an example'],
+    ['/c/local/sql-example', 'wallet'],
+    ['/experiments', 'acks'],
+    ['/manual/guides.health', 'check_health'],
+  ]
+
+/** The page, the button that opens the dialog, and the entry of that button's menu. */
+const DIALOGS: readonly (readonly [route: string, button: string | RegExp, menuItem?: string])[] = [
+  ['/c/local/topics', 'New topic'],
+  ['/c/local/topics', /^Connection/, 'Add connection'],
+  ['/c/local/topics', 'Help', 'Keyboard shortcuts'],
+  ['/c/local/topics', /^Go to/],
+  [TOPIC_PAGE, 'Topic actions', 'Add partitions'],
+  [TOPIC_PAGE, 'Topic actions', 'Delete all records'],
+  [TOPIC_PAGE, 'Topic actions', 'Delete topic'],
+  [`${TOPIC_PAGE}/dead-letters`, /^Send back/],
+  [`${TOPIC_PAGE}/dead-letters`, 'Headers…'],
+  ['/c/local/groups', 'New group'],
+  [GROUP_PAGE, 'Group actions', 'Clone'],
+  [GROUP_PAGE, 'Group actions', 'Delete group'],
+  [`/c/local/clients/${CLIENT}`, 'Derive ACLs'],
+  ['/c/local/schemas', 'New schema'],
+  [`/c/local/schemas/${TOPIC}-value`, 'Schema actions', 'Change compatibility'],
+  ['/c/local/metrics?view=alerts', 'New rule'],
+  ['/c/local/metrics?view=alerts', 'More actions', 'Metrics endpoints'],
+  ['/c/local/acls?view=quotas', 'New quota'],
+  ['/c/local/acls?view=users', 'New user'],
+  ['/local-cluster', 'New cluster'],
+  ['/local-cluster', 'Client settings'],
+]
+
+async function findProblems(page: Page): Promise<string[]> {
+  const problems = await Promise.all([
+    findCutHeadings(page),
+    findOverlaps(page),
+    findSpills(page),
+    findLostFocus(page),
+    findClippedControls(page).then((names) => names.map((name) => `clipped: ${name}`)),
+  ])
+  return problems.flat()
+}
+
+/** Checks both windows, beginning with the current one, because resizing is slow. So is axe, which sees the first `axeCount`. */
+async function checkWindows(page: Page, name: string, axeCount: number): Promise<void> {
+  const windows = page.viewportSize()?.width === WINDOWS[0].width ? WINDOWS : WINDOWS.toReversed()
+  for (const [index, { colorScheme, ...size }] of windows.entries()) {
+    await page.setViewportSize(size)
+    await page.emulateMedia({ colorScheme })
+    await expect(page.locator('html')).toHaveAttribute('data-mantine-color-scheme', colorScheme)
+    await waitForFrames(page)
+    await expect
+      .configure({ soft: true })
+      .poll(() => findProblems(page), { message: `${name} at ${size.width}`, timeout: scaleTimeout(1_000) })
+      .toEqual([])
+    if (index < axeCount) expect.soft(await findViolations(page), `${name}, ${colorScheme}`).toEqual([])
+    await saveScreenshot(page, `${name.replaceAll(TOPIC, 'topic').replaceAll(/\W+/g, '-')}-${size.width}`)
+  }
+}
+
+function waitForFrames(page: Page): Promise<unknown> {
+  return page.evaluate(
+    () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
   )
-  await createConnector(loupe.page, 'orders-file', {
+}
+
+async function waitForContent(page: Page): Promise<void> {
+  await waitForFrames(page)
+  await expect(page.locator('main h1')).toBeVisible()
+  await expect(page.locator('main .skeleton')).toHaveCount(0)
+}
+
+async function open(page: Page, route: string): Promise<void> {
+  await goToRoute(page, `#${route}`)
+  await waitForContent(page)
+}
+
+/** Shows the first row of the page's table in the inspector, if the page has these. */
+async function inspectFirstRow(page: Page): Promise<void> {
+  const grid = page.locator('main [data-grid]:has([role="gridcell"])').first()
+  if (!(await grid.isVisible()) || (await page.locator('.inspector').isVisible())) return
+  await grid.press('ArrowDown')
+  await waitForFrames(page)
+}
+
+async function listViews(page: Page): Promise<string[]> {
+  const tabs = await page
+    .locator('.page-tabs [role="tab"]')
+    .evaluateAll((all) => all.map((tab) => tab.firstChild?.textContent ?? ''))
+  const more = page.locator('.page-tabs-more')
+  if (!(await more.isVisible())) return tabs
+  await more.click()
+  await expect(page.getByRole('menuitem').first()).toBeFocused()
+  const entries = await page.getByRole('menuitem').allTextContents()
+  await page.keyboard.press('Escape')
+  await expect(more).toBeFocused()
+  return [...tabs, ...entries.map((entry) => entry.replace(/ \(.*/, ''))]
+}
+
+function findButton(page: Page, name: string | RegExp): Locator {
+  return page.getByRole('button', { name, exact: true }).first()
+}
+
+async function createResources({ page, dataDirectory }: LoupeApp): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await waitForLocalCluster(page)
+  const bootstrapServers = (await readBrokerAddress(page)).split(',')
+  const client = new KafkaClient({ bootstrapServers, clientId: CLIENT, runtime: systemRuntime })
+  const values = ['c-1', 'c-2'].map((customer) =>
+    Buffer.from(JSON.stringify({ customer, acquiringBankSettlementReference: 1 })),
+  )
+  await createTopic(client, { name: TOPIC, values })
+  await client.close()
+  const offsets = [{ topic: TOPIC, partition: 0, expectedOffset: null, offset: 1 }]
+  await callLocal(
+    page,
+    'changes.apply',
+    toResetInput({ connectionId: LOCAL_CONNECTION_ID, groupId: GROUP, offsets, reason: 'Test' }),
+  )
+  const schema = '{"type":"record","name":"Authorisation","fields":[{"name":"cents","type":"long"}]}'
+  await registerSchema(await readRegistryUrl(page), `${TOPIC}-value`, { schema })
+  await runSql(
+    page,
+    `CREATE STREAM orders (customer STRING) WITH (KAFKA_TOPIC = 'orders', VALUE_FORMAT = 'JSON');
+    CREATE TABLE ${TABLE} AS SELECT customer, COUNT(*) AS n FROM orders GROUP BY customer;`,
+  )
+  await createConnector(page, CONNECTOR, {
     'connector.class': 'FileStreamSink',
-    topics: 'orders',
-    file: path.join(loupe.dataDirectory, 'connect', 'files', 'out.txt'),
+    topics: TOPIC,
+    file: path.join(dataDirectory, 'connect', 'files', 'out.txt'),
     'key.converter': 'StringConverter',
     'value.converter': 'StringConverter',
   })
-  await mirrorToStandby(loupe.page)
+  await mirrorToStandby(page)
+  await open(page, TOPIC_PAGE)
+  await page.getByRole('gridcell').filter({ hasText: 'c-1' }).first().dblclick()
+  await expect(page.locator('.inspector')).toBeVisible() // it stays open on every page that fills it
+}
+
+const preparedApps = new WeakSet<LoupeApp>()
+
+test.beforeEach(async ({ loupe }) => {
+  test.setTimeout(scaleTimeout(180_000))
+  if (!preparedApps.has(loupe)) await createResources(loupe)
+  preparedApps.add(loupe)
 })
 
-test('has a screen for every route of the sources', () => {
-  const sources = fs
-    .globSync('renderer/{navigation,domain,features}/**/!(*.test).{ts,tsx}')
-    .map((file) => fs.readFileSync(file, 'utf8'))
-  const routes = Array.from(
-    sources.join().matchAll(/name: '\w+',\s+path: '(\/.*?)'/g),
-    ([, route = '']) => route,
-  )
-  const isOpened = (route: string) =>
-    SCREENS.some(([, url]) => new RegExp(`^#${route.replace(/\$\w+/g, '[^/]+')}($|\\?)`).test(url))
-  expect(routes).toContain('/settings')
-  expect(routes.filter((route) => !isOpened(route))).toEqual([])
-})
-
-test('no screen has a clipped control or a serious accessibility violation', async ({ loupe: { page } }) => {
-  test.setTimeout(SCREENS.length * scaleTimeout(15_000))
-  for (const [name, route, loadedText] of SCREENS) {
-    await goToRoute(page, route)
-    await expect.soft(page.getByText(loadedText).first(), name).toBeVisible()
-    await page.waitForTimeout(700) // some cell values load after their rows appear
-    for (const [index, [width, height, theme]] of VIEWS.entries()) {
-      await page.setViewportSize({ width, height })
-      await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' })
-      await expect(page.locator('html')).toHaveAttribute('data-mantine-color-scheme', theme)
-      await expect
-        .configure({ soft: true })
-        .poll(() => findClippedControls(page), {
-          message: `${name} at ${width}`,
-          timeout: scaleTimeout(2_000),
-        })
-        .toEqual([])
-      await saveScreenshot(page, `${name}-${theme}${width === 1440 ? '' : '-small'}`)
-      // axe is slow, so it sees each size and each theme once.
-      if (index % 2 === 0) expect.soft(await findViolations(page), `${name}, ${theme}`).toEqual([])
-    }
+test('notices a cut title, overlapping controls and lost focus', async ({ loupe: { page } }) => {
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await open(page, TOPIC_PAGE)
+  await expect.poll(() => findProblems(page)).toEqual([])
+  const faults = [
+    ['.page-title { width: 60px; overflow: hidden; white-space: nowrap }', `cut: ${TOPIC}`],
+    ['[role="columnheader"] { max-width: 12px; overflow: hidden }', 'cut: '],
+    ['.page-actions > :last-child { margin-left: -30px }', 'overlap: Produce and Topic actions'],
+    ['.page-actions { width: 20px }', 'Produce sticks out'],
+    ['.side-nav::after { content: ""; position: fixed; inset: 0; z-index: 99 }', 'overlap: Produce and '],
+  ] as const
+  for (const [content, problem] of faults) {
+    const style = await page.addStyleTag({ content })
+    expect((await findProblems(page)).join('\n')).toContain(problem)
+    await style.evaluate((element) => element.parentNode?.removeChild(element))
   }
+  await page.locator(':focus').blur()
+  expect(await findProblems(page)).toContain('focus: lost')
+  await page.locator('main').focus()
+})
+
+test('has a screen for every route', async ({ loupe: { page } }) => {
+  // TanStack Router publishes itself under this name.
+  const patterns = await page.evaluate<string[]>('Object.keys(__TSR_ROUTER__.routesByPath)')
+  const isOpened = (pattern: string) =>
+    SCREENS.some(([route]) => new RegExp(`^${pattern.replaceAll(/\$\w+/g, '[^/]+')}($|\\?)`).test(route))
+  expect(patterns).toContain('/c/$connectionId/topics/$topic')
+  expect(patterns.filter((pattern) => !isOpened(pattern))).toEqual([])
+})
+
+for (const [route, text, textsByView = {}] of SCREENS)
+  test(`shows ${route.replace(TOPIC, 'topic')}`, async ({ loupe: { page } }) => {
+    const check = async (name: string, loadedText: string | undefined) => {
+      await waitForContent(page)
+      if (loadedText !== undefined) await expect(page.getByText(loadedText).first(), name).toBeVisible()
+      await inspectFirstRow(page)
+      // The other views share most colours with the first, so one theme is enough for them.
+      await checkWindows(page, name, name === route ? WINDOWS.length : 1)
+    }
+    await goToRoute(page, `#${route}`)
+    await check(route, text)
+    const otherViews = textsByView === ALREADY_SEEN ? [] : (await listViews(page)).slice(1)
+    expect(otherViews).toEqual(expect.arrayContaining(Object.keys(textsByView)))
+    for (const view of otherViews) {
+      await openView(page, view)
+      await check(`${route} ${view}`, textsByView[view])
+    }
+  })
+
+test('lays out the main dialogs, and returns the focus from each', async ({ loupe: { page } }) => {
+  for (const [route, buttonName, menuItem] of DIALOGS) {
+    await open(page, route)
+    const button = findButton(page, buttonName)
+    await expect(button).toBeEnabled()
+    await button.press('Enter')
+    if (menuItem !== undefined) await page.getByRole('menuitem', { name: menuItem }).first().click()
+    await expect(page.getByRole('dialog')).toBeVisible()
+    await checkWindows(page, `dialog ${menuItem ?? buttonName}`, 0)
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('dialog')).toBeHidden()
+    await expect.soft(button, `after ${menuItem ?? buttonName}`).toBeFocused({ timeout: scaleTimeout(1_000) })
+  }
+})
+
+test('moves the focus to a needed field, and returns it after a save', async ({ loupe: { page } }) => {
+  await open(page, `${GROUP_PAGE}?view=reset`)
+  await page.getByRole('radio', { name: 'Offset' }).click()
+  await expect(page.getByRole('textbox', { name: 'Offset', exact: true })).toBeFocused()
+
+  await open(page, `${TOPIC_PAGE}?tab=configuration&config=retention`)
+  const value = page.getByRole('button', { name: /^Edit retention\.ms/ })
+  await expect(value).toBeFocused()
+  await page.keyboard.press('Enter')
+  await page.getByRole('textbox', { name: 'retention.ms' }).fill('30 d')
+  await page.keyboard.press('Enter')
+  await expect(value).toContainText('30 d')
+  await expect(value).toBeFocused()
+
+  await findButton(page, 'Topic actions').click()
+  await page.getByRole('menuitem', { name: 'Add partitions' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: /^Add/ }).click()
+  await expect(page.getByRole('dialog')).toBeHidden()
+  await expect(findButton(page, 'Topic actions')).toBeFocused()
 })

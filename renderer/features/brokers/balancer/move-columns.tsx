@@ -30,6 +30,7 @@ export const PARTITION_COLUMNS: readonly Column<Pick<Place, 'topic' | 'partition
     id: 'topic',
     header: 'Topic',
     width: 180,
+    minWidth: 110,
     isFlexible: true,
     cell: ({ topic }) => <TopicLink name={topic} />,
     sortBy: ({ topic }) => topic,
