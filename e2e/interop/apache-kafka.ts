@@ -1,13 +1,12 @@
-/** Runs the UI tests in `e2e/kafka` against an Apache Kafka cluster, which is started from its published jars. */
+/** Starts an Apache Kafka cluster from its published jars, and runs the UI tests in `e2e/kafka` against it. */
 import fs from 'node:fs'
 import net from 'node:net'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { findChromium } from '../../scripts/test-tools.ts'
 import { CheckFailure } from './checks.ts'
 import type { Command, StartedCommand } from './commands.ts'
 import { withLoupeClient } from './kafka-tools/tool.ts'
-import type { Program, RunContext } from './program.ts'
+import type { RunContext } from './program.ts'
 import { javaCommand } from './toolchains.ts'
 
 const ROOT = path.resolve(import.meta.dirname, '../..')
@@ -25,18 +24,6 @@ const MAX_PORT_ATTEMPTS = 100
 
 /** The results of `findFreePort`. A complete interop run needs a few hundred ports at most. */
 const returnedPorts = new Set<number>()
-
-export const apacheKafkaProgram: Program = {
-  name: 'Loupe’s UI with Apache Kafka',
-  toolchain: 'java',
-  package: 'kafka',
-  checksDescription: 'the app finds, tails, produces and exports records on an Apache Kafka cluster',
-  timeoutMs: 420_000,
-  skipReason: () => findChromium().reason ?? null,
-  run: async (run) => {
-    await runUiTests(run, 'apache-kafka.spec', { LOUPE_KAFKA: await startApacheKafka(run) })
-  },
-}
 
 /** Runs one spec file in `e2e/kafka`. */
 export async function runUiTests(

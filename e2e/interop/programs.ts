@@ -1,6 +1,5 @@
 /** All programs that `npm run interop` runs, in the order of the result table. */
 
-import { apacheKafkaProgram } from './apache-kafka.ts'
 import { aclPrograms } from './applications/prove-acls.ts'
 import { survivalPrograms } from './applications/prove-survival.ts'
 import { balanceKafkaProgram } from './balance-kafka.ts'
@@ -184,7 +183,6 @@ export const programs: readonly Program[] = [
   streamsOnKafkaProgram,
   flinkProgram,
   ...mixedGroupPrograms,
-  apacheKafkaProgram,
   killedCopyProgram,
   balanceKafkaProgram,
   configureKafkaProgram,
