@@ -28,7 +28,7 @@ export const FAST_FILES: Readonly<Record<string, readonly string[]>> = {
   masking: ['electron/integration/canary.integration.test.ts'],
   'write protection': ['electron/services/changes/changes-service.integration.test.ts'],
   'few rights': ['electron/integration/limited-rights.integration.test.ts'],
-  'exact values': ['e2e/wire/round-trips.test.ts'],
+  'exact values': ['e2e/wire/int64-fields.test.ts'],
 }
 
 const root = path.resolve(import.meta.dirname, '..')
