@@ -203,3 +203,22 @@ it('offers the editor functions, but not those behind collations', async () => {
   expect(names).toEqual(expect.arrayContaining(['sum', 'row_number', 'date_trunc']))
   expect(names.filter((name) => name.includes('collate'))).toEqual([])
 })
+
+it.each([
+  ["j->'a'->>'b' = '3'", 'true'],
+  ["j->'a'->>'b' || 'é' || (j->'l'->:last->>'$')", '3é2'],
+  ["'3' = j->'a'->>'b'", 'true'],
+  ["true AND NOT (j)::JSON->'a'->>'b' IS NULL AND j->'l'->0->>'$' IN ('1')", 'true'],
+  ["CASE j->'a'->>'b' = '3' WHEN false THEN 1 WHEN true THEN 2 END", '2'],
+  ["list_transform(['b'], x -> 'a' || x)", '["ab"]'],
+  ['list_transform([0], x -> (\'["p"]\'->>x))', '["p"]'],
+])('follows the JSON arrows in %s', async (expression, value) => {
+  const text = `SELECT ${expression} FROM (SELECT '{"a":{"b":3},"l":[1,2]}' AS j)`
+  expect((await app.run(text, { parameters: { last: '-1' } })).rows).toEqual([[value]])
+})
+
+it('refuses a chained call in which DuckDB would read another field', async () => {
+  const from = "FROM (SELECT {s: 'outer', y: {s: 'inner'}} AS o)"
+  await expect(app.run(`SELECT o.y.s.upper() ${from}`)).rejects.toThrow('(o.y.s).upper(…)')
+  expect((await app.run(`SELECT (o.y.s).upper(), o.s.upper() ${from}`)).rows).toEqual([['INNER', 'OUTER']])
+})

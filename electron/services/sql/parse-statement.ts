@@ -10,6 +10,7 @@ import {
 import type { SqlStatement } from '#contract/sql'
 import type { DuckDbSession } from './duckdb-session.ts'
 import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'
+import { parenthesizeJsonArrows } from './json-arrows.ts'
 import { errorAt, syntaxError } from './sql-errors.ts'
 import {
   allNodes,
@@ -57,6 +58,8 @@ export interface FileArgument extends SqlSpan {
 export interface ParsedStatement {
   readonly tables: readonly TableReference[]
   readonly files: readonly FileArgument[]
+  /** The text that DuckDB needs in addition, to give the right result. */
+  readonly insertions: readonly SqlSpan[]
 }
 
 const ONLY_QUERIES_MESSAGE =
@@ -188,7 +191,8 @@ export async function parseStatement(statement: EditedText, context: ParseContex
       }
     })
   })
-  return { tables, files }
+  const insertions = parenthesizeJsonArrows(root, text)
+  return { tables, files, insertions }
 }
 
 function argumentsOf(call: SyntaxNode | undefined): SyntaxNode[] {
@@ -240,6 +244,9 @@ const ALLOWED_TABLE_FUNCTIONS =
 /** Matches the nodes of statements that write, such as COPY and DELETE, which DuckDB allows in a WITH clause. */
 const WRITING_NODE = /^(?!(SELECT|SET_OPERATION|RECURSIVE_CTE|CTE)_NODE$)\w+_NODE$/
 
+/** In a longer chained call, such as `a.b.c.upper()`, DuckDB ignores the names in the middle, and reads `a.c`. */
+const MAX_CALL_NAME_PARTS = 3
+
 function rejectUnsupportedSources(root: SyntaxNode, statement: EditedText): void {
   for (const node of allNodes(root)) {
     const errorAtNode = (message: string) =>
@@ -249,6 +256,11 @@ function rejectUnsupportedSources(root: SyntaxNode, statement: EditedText): void
     if (node.type === 'TABLE_FUNCTION' && !ALLOWED_TABLE_FUNCTIONS.test(name))
       throw errorAtNode(`The table function ${name} is not available. Use a topic, a file, range or unnest.`)
     if (node.type === 'SHOW_REF' && !node.query) throw errorAtNode('To list the topics, run SHOW TABLES.')
+    const path = node.qualified_name?.path ?? []
+    if (node.function_name !== undefined && path.length > MAX_CALL_NAME_PARTS)
+      throw errorAtNode(
+        `Before a chained call, a name with several dots needs parentheses: (${path.slice(0, -1).join('.')}).${node.function_name}(…).`,
+      )
   }
 }
 

@@ -48,7 +48,7 @@ export async function resolveTables(
   // These paths need no check, because DuckDB enforces `allowed_directories`.
   const toPathLiteral = (file: string) =>
     quoteStringLiteral(file.includes('://') ? file : path.resolve(context.filesFolder, file))
-  const edits: SqlSpan[] = []
+  const edits = [...parsed.insertions]
   const notes: string[] = []
   const files = new Map<string, FileSource>()
   /** Returns the name of the view for a file that Loupe reads, or null if DuckDB reads the file. */

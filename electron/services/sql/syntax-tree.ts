@@ -36,6 +36,9 @@ export interface SyntaxNode {
   readonly children?: readonly SyntaxNode[]
   readonly left?: SyntaxNode
   readonly right?: SyntaxNode
+  /** The two sides of `->`. */
+  readonly lhs?: SyntaxNode
+  readonly expr?: SyntaxNode
   readonly input?: SyntaxNode
   readonly lower?: SyntaxNode
   readonly upper?: SyntaxNode

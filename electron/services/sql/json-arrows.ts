@@ -1,0 +1,51 @@
+/**
+ * DuckDB parses `->` like the arrow of a lambda, which binds less tightly than any operator. Without parentheses, it
+ * reads `j->'a'->>'b' = 'x'` as `j -> ('a'->>'b' = 'x')`, and `'x' = j->'a'->>'b'` as `('x' = j) -> 'a'->>'b'`.
+ */
+import { type SqlSpan, tokenizeSql } from '#contract/logic/sql-text'
+import { byteToCharOffset } from './edited-text.ts'
+import { allNodes, type SyntaxNode } from './syntax-tree.ts'
+
+/** A constant key or index before `->>`. A numeric parameter is in parentheses. */
+const KEY_BEFORE_ARROW = /^('([^']|'')*'|-?\d+|\(-?\d+\))->>$/
+/** The possible numbers of tokens of such a key. */
+const KEY_TOKEN_COUNTS = [1, 2, 3, 4]
+const ARROW_TOKEN_COUNT = 3
+
+/** Returns the edits that turn `j->'a'->>'b'` into `(j->'a')->>'b'`. */
+export function parenthesizeJsonArrows(root: SyntaxNode, text: string): SqlSpan[] {
+  const tokens = tokenizeSql(text)
+  // A node such as a cast has the position of its operator. An unknown position is 0.
+  const startOf = (node: SyntaxNode) =>
+    byteToCharOffset(
+      text,
+      allNodes(node).reduce((min, part) => Math.min(min, part.query_location || min), Infinity),
+    )
+  // The parser copies some expressions, such as the operand of CASE.
+  const startByEnd = new Map<number, number>()
+  for (const { class: nodeClass, lhs, expr } of allNodes(root)) {
+    if (nodeClass !== 'LAMBDA' || lhs === undefined || expr === undefined) continue
+    const keyStart = startOf(expr)
+    const keyIndex = tokens.findLastIndex((token) => token.start < keyStart && token.text !== '(') + 1
+    const tokenCount = KEY_TOKEN_COUNTS.find((count) => {
+      const keyAndArrow = tokens.slice(keyIndex, keyIndex + count + ARROW_TOKEN_COUNT)
+      return KEY_BEFORE_ARROW.test(keyAndArrow.map((token) => token.text).join(''))
+    })
+    const arrow = tokenCount === undefined ? undefined : tokens[keyIndex + tokenCount]
+    if (arrow !== undefined) startByEnd.set(arrow.start, startOf(findDocument(lhs)))
+  }
+  return [...startByEnd].flatMap(([end, start]) => [
+    { start, end: start, text: '(' },
+    { start: end, end, text: ')' },
+  ])
+}
+
+/** Returns the JSON value with which the chain of arrows at the end of `node` begins. */
+function findDocument(node: SyntaxNode): SyntaxNode {
+  const isCondition = ({ class: nodeClass, type }: SyntaxNode) =>
+    nodeClass === 'CONJUNCTION' || nodeClass === 'COMPARISON' || type === 'OPERATOR_NOT'
+  const { lhs, expr } = node
+  if (lhs !== undefined && expr !== undefined) return findDocument(isCondition(expr) ? expr : lhs)
+  const lastOperand = isCondition(node) ? (node.right ?? node.children?.at(-1)) : undefined
+  return lastOperand === undefined ? node : findDocument(lastOperand)
+}
