@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RunningCluster } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { CsvForm } from '#contract/logic/csv-text'
+import { createPyarrowParquet } from '../../testing/pyarrow-parquet.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 
 let cluster: RunningCluster
@@ -202,6 +203,42 @@ it('offers the editor functions, but not those behind collations', async () => {
   const names = (await app.services.sql.functions({}, CALL_CONTEXT)).map(({ name }) => name)
   expect(names).toEqual(expect.arrayContaining(['sum', 'row_number', 'date_trunc']))
   expect(names.filter((name) => name.includes('collate'))).toEqual([])
+})
+
+it.each(["'nan.parquet'", "'nan*.parquet'", "t: read_parquet(['nan.parquet'], filename = true)"])(
+  'finds a NaN that the statistics of %s leave out',
+  async (table) => {
+    const text = `SELECT count(*), (SELECT max(f) FROM ${table}) FROM ${table} WHERE isnan(f)`
+    expect((await query(createPyarrowParquet(), text, 'nan.parquet')).rows).toEqual([['1', 'nan']])
+  },
+)
+
+it.each(["'late.json'", "'late*.json'", "read_json('late.json')"])(
+  'chooses the types of %s from all rows',
+  async (table) => {
+    const lines = `${'{"n":1,"s":null}\n'.repeat(21_000)}{"n":1.5,"s":"x"}`
+    expect((await query(lines, `FROM ${table} OFFSET 21000`, 'late.json')).rows).toEqual([['1.5', 'x']])
+  },
+)
+
+it('leaves the sample size that a call sets', async () => {
+  const text = "FROM read_json('a.json', SAMPLE_SIZE := 1)"
+  expect((await query('{"n":1}\n{"n":1.5}', text, 'a.json')).columns).toEqual([{ name: 'n', type: 'BIGINT' }])
+})
+
+it('reads a file in the operand of CASE', async () => {
+  const text = "SELECT CASE (FROM read_json('a.json')) WHEN 1 THEN 'a' WHEN 2 THEN 'b' END"
+  expect((await query('{"n":2}', text, 'a.json')).rows).toEqual([['b']])
+})
+
+it.each([
+  ['2024-01-01T10:00:00.123456789+02:00', 'cut off the nanoseconds'],
+  ['2024-01-01T10:00:00.123456000Z', null],
+  ['infinity', 'as a wrong date'],
+  ['1-2-3', 'guesses the order'],
+])('says whether DuckDB can change the text %s of a JSON file', async (value, note) => {
+  const { notes } = await query(`{"epoch":"${value}"}`, "FROM 'a.json'", 'a.json')
+  expect(notes).toEqual(note === null ? [] : [expect.stringContaining(note)])
 })
 
 it.each([

@@ -9,6 +9,7 @@ import { isExactDouble } from './csv-column.ts'
 import type { FileSource } from './engine-contract.ts'
 import { loadCsv } from './load-csv.ts'
 import type { LoadedTable } from './load-topic.ts'
+import { buildReaderCall } from './reader-options.ts'
 
 /** Loupe reads a file into memory. DuckDB reads a larger file itself. */
 const MAX_FILE_MIB = 64
@@ -34,7 +35,7 @@ export async function loadFile(
   const bytes = await readContent(file, signal)
   if (bytes === null)
     return {
-      select: `FROM ${quoteStringLiteral(file)}`,
+      select: `FROM ${buildReaderCall(file) ?? quoteStringLiteral(file)}`,
       columnNames: [],
       files: [],
       notes: [
@@ -72,17 +73,23 @@ async function readContent(file: string, signal: AbortSignal): Promise<Buffer | 
 
 async function loadJson(text: string, copyFile: string, signal: AbortSignal): Promise<LoadedTable> {
   await fs.writeFile(copyFile, text, { signal })
-  const date = /[:[,]\s*"(\d\d?-\d\d?-\d\d(\d\d)?)( [\d:.]+( [AP]M)?)?"/.exec(text)?.[1]
+  const date = /[:[,]\s*"(\d\d?-\d\d?-\d\d?(\d\d)?)( [\d:.]+( [AP]M)?)?"/.exec(text)?.[1]
+  const dateWord = /[:[,]\s*"(-?infinity|epoch)"(?!\s*:)/i.exec(text)?.[1]
+  const longTime = /[:[,]\s*"(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\.\d{6}0{0,2}[1-9][\d:+Z-]{0,9})"/.exec(
+    text,
+  )?.[1]
   const longNumber = [...text.matchAll(/[:[,]\s*(-?\d[\d.]{16,})(?=\s*[,\]}])/g)]
     .map(([, number = '']) => number)
     .find((number) => !/^-?(\d{1,18}|[1-8]\d{18}|9[01]\d{17})$/.test(number) && !isExactDouble(number))
   const advice = "To keep it as text, pass columns = {name: 'VARCHAR', …} to read_json."
   return {
-    select: `FROM read_json(${quoteStringLiteral(copyFile)})`,
+    select: `FROM ${buildReaderCall(copyFile, '.json')}`,
     columnNames: [],
     files: [copyFile],
     notes: [
       date && `DuckDB guesses the order of day, month and year in “${date}”. ${advice}`,
+      dateWord && `DuckDB can read “${dateWord}” as a wrong date. ${advice}`,
+      longTime && `DuckDB can cut off the nanoseconds of “${longTime}”. ${advice}`,
       longNumber && `DuckDB can round the number ${longNumber.slice(0, 50)}. ${advice}`,
     ].flatMap((note) => note ?? []),
   }

@@ -11,12 +11,15 @@ import type { SqlStatement } from '#contract/sql'
 import type { DuckDbSession } from './duckdb-session.ts'
 import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'
 import { parenthesizeJsonArrows } from './json-arrows.ts'
+import { addReaderOptions } from './reader-options.ts'
 import { errorAt, syntaxError } from './sql-errors.ts'
 import {
   allNodes,
+  argumentsOf,
   type Condition,
   findPushdownConditions,
   findPushdownLimit,
+  optionNameOf,
   type SyntaxNode,
   tableNodes,
   usedValueFields,
@@ -173,9 +176,7 @@ export async function parseStatement(statement: EditedText, context: ParseContex
     if (firstArgument === undefined || !/^(read_|parquet_|sniff_csv|glob)/.test(functionName)) return []
     const isCsv = functionName.startsWith('read_csv')
     const setsTypes = (option: SyntaxNode) =>
-      /^(all_varchar|columns|(column_|d)?types|auto_type_candidates)$/i.test(
-        option.alias || (option.left?.column_names?.[0] ?? ''),
-      )
+      /^(all_varchar|columns|(column_|d)?types|auto_type_candidates)$/.test(optionNameOf(option))
     const paths = firstArgument.function_name === 'list_value' ? argumentsOf(firstArgument) : [firstArgument]
     return paths.flatMap((node) => {
       if (node.literal?.kind !== 'STRING') return []
@@ -191,12 +192,9 @@ export async function parseStatement(statement: EditedText, context: ParseContex
       }
     })
   })
-  const insertions = parenthesizeJsonArrows(root, text)
-  return { tables, files, insertions }
-}
-
-function argumentsOf(call: SyntaxNode | undefined): SyntaxNode[] {
-  return call?.arguments?.map(({ expression }) => expression) ?? []
+  const insertions = [...addReaderOptions(root, text), ...parenthesizeJsonArrows(root, text)]
+  // The parser copies the calls in the operand of CASE too.
+  return { tables, files: [...new Map(files.map((file) => [file.start, file])).values()], insertions }
 }
 
 async function analyzeScanRequirements(

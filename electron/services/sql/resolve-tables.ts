@@ -9,6 +9,7 @@ import type { FileSource } from './engine-contract.ts'
 import { KAFKA_TABLES, type KafkaTable, type TableContext } from './kafka-tables.ts'
 import { CSV_FILE_PATTERN, describeGuessedTypes } from './load-file.ts'
 import type { ParsedStatement, ScanRequirements, TableReference } from './parse-statement.ts'
+import { buildReaderCall } from './reader-options.ts'
 import { errorAt, suggestName } from './sql-errors.ts'
 
 export const DATA_FILE_PATTERN = /\.(parquet|csv|tsv|json|jsonl|ndjson)(\.(gz|zst))?$/i
@@ -46,8 +47,8 @@ export async function resolveTables(
   context: ResolveContext,
 ): Promise<ResolvedTables> {
   // These paths need no check, because DuckDB enforces `allowed_directories`.
-  const toPathLiteral = (file: string) =>
-    quoteStringLiteral(file.includes('://') ? file : path.resolve(context.filesFolder, file))
+  const toPath = (file: string) => (file.includes('://') ? file : path.resolve(context.filesFolder, file))
+  const toPathLiteral = (file: string) => quoteStringLiteral(toPath(file))
   const edits = [...parsed.insertions]
   const notes: string[] = []
   const files = new Map<string, FileSource>()
@@ -78,7 +79,8 @@ export async function resolveTables(
       const alias = tableReference.hasAlias
         ? ''
         : `AS ${quoteIdentifier(path.basename(name).split('.').find(Boolean) ?? name)} `
-      edits.push({ start, end, text: view === null ? toPathLiteral(name) : ` ${view} ${alias}` })
+      const source = view ?? buildReaderCall(toPath(name))
+      edits.push({ start, end, text: source === null ? toPathLiteral(name) : ` ${source} ${alias}` })
       if (view === null && CSV_FILE_PATTERN.test(name)) notes.push(describeGuessedTypes(name))
       continue
     }

@@ -78,6 +78,15 @@ export function allNodes(node: object): SyntaxNode[] {
   return [node, ...childrenOf(node).flatMap(allNodes)]
 }
 
+export function argumentsOf(call: SyntaxNode | undefined): SyntaxNode[] {
+  return call?.arguments?.map(({ expression }) => expression) ?? []
+}
+
+/** Returns the lower-case name of an argument such as `header = true` or `header := true`. */
+export function optionNameOf(argument: SyntaxNode): string {
+  return (argument.alias || (argument.left?.column_names?.[0] ?? '')).toLowerCase()
+}
+
 /** Returns the table references. References to CTEs (names defined in a WITH clause) are excluded. */
 export function tableNodes(node: SyntaxNode, cteNames: readonly string[] = []): SyntaxNode[] {
   if (node.type === 'BASE_TABLE')
