@@ -65,7 +65,7 @@ export function quoteStringLiteral(text: string): string {
 
 /** Classifies a DuckDB type. In query results, values of a `nested` type are JSON text. */
 export function classifySqlType(type: string): 'nested' | 'number' | 'boolean' | 'time' | 'text' {
-  if (/^(STRUCT|TUPLE|MAP|ARRAY|UNION|JSON)|\]$/.test(type)) return 'nested'
+  if (/^(STRUCT|TUPLE|MAP|ARRAY|UNION|JSON|VARIANT)|\]$/.test(type)) return 'nested'
   if (/^(U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|DECIMAL|DOUBLE|FLOAT)/.test(type)) return 'number'
   if (/^(TIMESTAMP|DATE)/.test(type)) return 'time'
   return type === 'BOOLEAN' ? 'boolean' : 'text'
@@ -94,7 +94,8 @@ export function createCsvFormatter(columns: readonly SqlColumn[], form: CsvForm)
   }
 }
 
-function formatValueAsJson(type: string, value: string | null): string {
+/** Formats one value of a row, as `formatRowAsJson` does. */
+export function formatValueAsJson(type: string, value: string | null): string {
   if (value === null) return 'null'
   const kind = classifySqlType(type)
   if (kind === 'boolean') return value

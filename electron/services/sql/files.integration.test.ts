@@ -259,3 +259,18 @@ it('refuses a chained call in which DuckDB would read another field', async () =
   await expect(app.run(`SELECT o.y.s.upper() ${from}`)).rejects.toThrow('(o.y.s).upper(…)')
   expect((await app.run(`SELECT (o.y.s).upper(), o.s.upper() ${from}`)).rows).toEqual([['INNER', 'OUTER']])
 })
+
+it('exports NaN and Infinity as valid JSON', async () => {
+  const { runId } = await app.run("SELECT 1 / 0 AS a, ['nan'::DOUBLE] AS b, 'NaN' AS c FROM range(3000)")
+  const { filePath } = await app.services.sql.export(
+    { runId, format: 'json', file: 'nan.json' },
+    CALL_CONTEXT,
+  )
+  expect(JSON.parse(fs.readFileSync(filePath, 'utf8'))).toEqual(
+    Array.from({ length: 3_000 }, () => ({ a: 'Infinity', b: ['NaN'], c: 'NaN' })),
+  )
+})
+
+it('shows a variant as JSON', async () => {
+  expect((await app.run("SELECT {a: 'x'}::VARIANT")).rows).toEqual([['{"a":"x"}']])
+})

@@ -6,6 +6,7 @@ import { AppError } from '#contract/errors'
 import {
   classifySqlType,
   createCsvFormatter,
+  formatValueAsJson,
   quoteIdentifier,
   quoteStringLiteral,
 } from '#contract/logic/sql-text'
@@ -15,11 +16,6 @@ import type { ExportCall, StoredResult } from './engine-contract.ts'
 
 const MAX_PAGE_ROWS = 10_000
 const MAX_PAGE_CHARACTERS = 8 * 1024 * 1024
-const COPY_OPTIONS = {
-  json: 'FORMAT json, ARRAY true',
-  ndjson: 'FORMAT json',
-  parquet: 'FORMAT parquet, COMPRESSION zstd',
-} as const
 
 export function readRows(
   result: StoredResult & { readonly offset: number },
@@ -55,14 +51,14 @@ export async function exportResult(result: ExportCall, signal: AbortSignal): Pro
   if (fs.existsSync(filePath))
     throw new AppError('already-exists', `${filePath} already exists. Enter another name.`)
   fs.mkdirSync(path.dirname(filePath), { recursive: true })
-  const columns = format === 'parquet' ? result.columns.map(parquetExpression).join(', ') : '*'
+  const formatLines = format === 'csv' ? formatCsv : formatJson
   try {
     await withResultConnection<unknown>(result, signal, (connection) =>
-      format === 'csv'
-        ? fs.promises.writeFile(filePath, formatCsv(connection, result), { signal })
-        : connection.run(
-            `COPY (SELECT ${columns} FROM result LIMIT ${result.rowCount}) TO ${quoteStringLiteral(filePath)} (${COPY_OPTIONS[format]})`,
-          ),
+      format === 'parquet'
+        ? connection.run(
+            `COPY (SELECT ${result.columns.map(parquetExpression).join(', ')} FROM result LIMIT ${result.rowCount}) TO ${quoteStringLiteral(filePath)} (FORMAT parquet, COMPRESSION zstd)`,
+          )
+        : fs.promises.writeFile(filePath, formatLines(connection, result), { signal }),
     )
     return null
   } catch (error) {
@@ -80,16 +76,36 @@ async function* formatCsv(
   const quoteSingleCell = (line: string) =>
     columns.length === 1 ? line.replace(/^[^"\n]*[;|\t].*/, '"$&"') : line
   yield quoteSingleCell(header)
-  const stream = await connection.stream(
-    `SELECT ${columns.map(textExpression).join(', ')} FROM result LIMIT ${rowCount}`,
-  )
+  for await (const rows of streamRows(connection, columns.map(textExpression).join(', '), rowCount))
+    yield rows.map((row) => quoteSingleCell(formatRow(row))).join('')
+}
+
+/** DuckDB's own export writes NaN and Infinity without quotes, which is not JSON. */
+async function* formatJson(
+  connection: DuckDBConnection,
+  { format, columns, rowCount }: ExportCall,
+): AsyncGenerator<string> {
+  const fields = columns.map(({ name }) => `${quoteIdentifier(name)}: ${quoteIdentifier(name)}`)
+  const isArray = format === 'json'
+  let separator = '\t'
+  if (isArray) yield '[\n'
+  for await (const rows of streamRows(connection, `to_json({${fields.join(', ')}})::VARCHAR`, rowCount)) {
+    const objects = rows.map(([json = null]) => formatValueAsJson('JSON', json))
+    yield isArray ? separator + objects.join(',\n\t') : `${objects.join('\n')}\n`
+    separator = ',\n\t'
+  }
+  if (isArray) yield '\n]\n'
+}
+
+async function* streamRows(
+  connection: DuckDBConnection,
+  selectList: string,
+  rowCount: number,
+): AsyncGenerator<SqlRow[]> {
   let writtenCount = 0
-  for await (const chunk of stream) {
+  for await (const chunk of await connection.stream(`SELECT ${selectList} FROM result LIMIT ${rowCount}`)) {
     writtenCount += chunk.rowCount
-    yield chunk
-      .getRows()
-      .map((values) => quoteSingleCell(formatRow(toSqlRow(values))))
-      .join('')
+    yield chunk.getRows().map(toSqlRow)
   }
   if (writtenCount < rowCount)
     throw new AppError('invalid-input', `The export stopped after ${writtenCount} rows. Run the query again.`)

@@ -234,6 +234,16 @@ it.each(['TIMESTAMP_NS', 'TIMESTAMPTZ_NS'])(
   },
 )
 
+it('writes valid JSON for the fractions, NaNs and variants of a Parquet file', async () => {
+  const file = path.join(folder, 'numbers.parquet')
+  const select = "SELECT -0.05::DECIMAL(2,2) AS d, ['nan'::DOUBLE] AS l, {a: 'x'}::VARIANT AS v"
+  const { connection, close } = await openDuckDb()
+  await connection.run(writeParquetSql(select, { file })).finally(close)
+  expect((await read('valid.parquet', fs.readFileSync(file))).values).toEqual([
+    '{"d":-0.05,"l":["NaN"],"v":{"a":"x"}}',
+  ])
+})
+
 describe('the layout', () => {
   it.each([
     ['a.csv', '1,Ann\n2,Bo\n', null, '{"column1":1,"column2":"Ann"}'],

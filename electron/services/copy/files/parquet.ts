@@ -4,6 +4,7 @@ import type { DuckDBConnection } from '@duckdb/node-api'
 import { describeError } from '#broker/base/logger'
 import { openDuckDb, quotePath, readJsonLinesSql, writeParquetSql } from '#broker/ecosystem/parquet'
 import { AppError } from '#contract/errors'
+import { classifySqlType, formatValueAsJson } from '#contract/logic/sql-text'
 import type { Cell, FileRow, FileRows } from './file-rows.ts'
 
 /** Maximum size of a record in the file that is converted. DuckDB allocates buffers of several times this size. */
@@ -90,10 +91,14 @@ function describeColumn(
       : `make_timestamp(epoch_us(${column}))`
     return { name, sql: `replace(${utcTime}::VARCHAR, ' ', 'T') || 'Z'`, toCell: (text) => ({ text }) }
   }
-  if (/^(STRUCT|MAP|JSON)|\]$/.test(type))
-    return { name, sql: `to_json(${column})::VARCHAR`, toCell: (text) => ({ text, json: text }) }
+  const toJsonCell = (text: string) => {
+    const json = formatValueAsJson(type, text)
+    return { text: json, json }
+  }
+  if (classifySqlType(type) === 'nested')
+    return { name, sql: `to_json(${column})::VARCHAR`, toCell: toJsonCell }
   const isLiteral = /INT(EGER)?$|^(BOOLEAN|FLOAT|DOUBLE|DECIMAL)/.test(type)
-  const toCell = (text: string) => (isLiteral && !/nan|inf/.test(text) ? { text, json: text } : { text })
+  const toCell = (text: string) => (isLiteral && !/nan|inf/.test(text) ? toJsonCell(text) : { text })
   return { name, sql: `${column}::VARCHAR`, toCell }
 }
 
