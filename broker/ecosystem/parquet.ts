@@ -49,6 +49,12 @@ export function writeParquetSql(
   return `COPY (${selectSql}) TO ${quote(file)} (FORMAT parquet, ${options.join(', ')})`
 }
 
+/** Returns the query for a warning about each decimal column that DuckDB reads as DOUBLE. `pathSql` is a literal. */
+export function warnOfRoundedColumnsSql(pathSql: string): string {
+  return `SELECT DISTINCT 'The decimal column ' || name || ' can have more than 38 digits, so it is rounded to about 15 digits.'
+    FROM parquet_schema(${pathSql}) WHERE precision > 38 ORDER BY 1`
+}
+
 /** Quotes the path of a file to read. DuckDB would take it for a pattern. */
 export function quotePath(file: string): string {
   return quote(file.replace(/[*?[]/g, '[$&]'))

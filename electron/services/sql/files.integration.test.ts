@@ -241,6 +241,14 @@ it.each([
   expect(notes).toEqual(note === null ? [] : [expect.stringContaining(note)])
 })
 
+it.each(["'wide.parquet'", "read_parquet('wide*.parquet')"])(
+  'says that a wide decimal of %s is rounded',
+  async (table) => {
+    const { notes } = await query(createPyarrowParquet(), `FROM ${table}`, 'wide.parquet')
+    expect(notes).toEqual([expect.stringContaining('The decimal column d can have more than 38 digits')])
+  },
+)
+
 it.each([
   ["j->'a'->>'b' = '3'", 'true'],
   ["j->'a'->>'b' || 'é' || (j->'l'->:last->>'$')", '3é2'],

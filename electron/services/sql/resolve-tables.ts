@@ -26,6 +26,7 @@ interface ResolvedTables {
   readonly tables: ReadonlyMap<string, Table>
   readonly files: ReadonlyMap<string, FileSource>
   readonly edits: readonly SqlSpan[]
+  readonly parquetFiles: readonly string[]
   /** Warnings about the files that DuckDB reads itself. */
   readonly notes: readonly string[]
 }
@@ -100,7 +101,11 @@ export async function resolveTables(
       text: tableReference.hasAlias ? ` ${view} ` : ` ${view} AS ${quoteIdentifier(name)} `,
     })
   }
-  return { tables, files, edits, notes }
+  const parquetFiles = [
+    ...parsed.files.map(({ text }) => text),
+    ...parsed.tables.flatMap(({ isSingleQuoted, names }) => (isSingleQuoted ? names : [])),
+  ].flatMap((name) => (/\.parquet$/i.test(name) ? toPath(name) : []))
+  return { tables, files, edits, parquetFiles, notes }
 }
 
 /**

@@ -3,6 +3,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { systemRuntime } from '#broker'
+import { warnOfRoundedColumnsSql } from '#broker/ecosystem/parquet'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
 import type { SqlResult, SqlRow } from '#contract/sql'
@@ -69,7 +70,10 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
       ...(await execute(call, tables, sharedOptions)),
       ...totals,
       snapshotAtMs: snapshotTimesMs.length === 0 ? null : Math.min(...snapshotTimesMs),
-      notes: [...tables.values()].flatMap(({ notes }) => notes),
+      notes: [
+        ...[...tables.values()].flatMap(({ notes }) => notes),
+        ...(await warnOfRoundedColumns(call.parquetFiles, sharedOptions)),
+      ],
     }
     return result
   } finally {
@@ -78,6 +82,22 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
     for (const file of [workFolder, ...unusedFiles]) fs.rmSync(file, { recursive: true, force: true })
     dependencies.snapshots.shrinkTo(limits.snapshotBytes)
   }
+}
+
+/** Call this function after `execute`, which restricts the file access of the session. */
+async function warnOfRoundedColumns(
+  files: readonly string[],
+  { session, signal }: Pick<LoadTopicOptions, 'session' | 'signal'>,
+): Promise<string[]> {
+  const warnings: string[] = []
+  for (const file of new Set(files)) {
+    const rows = await session
+      .queryAsStrings(warnOfRoundedColumnsSql(quoteStringLiteral(file)), signal)
+      .catch(() => []) // The statement has succeeded, so it did not read the columns of this file, as with `glob`.
+    warnings.push(...rows.map(([warning]) => `${path.basename(file)}: ${warning}`))
+  }
+  signal.throwIfAborted()
+  return warnings
 }
 
 function loadRows({ columns, rows, notes }: RowSource, file: string): LoadedTable {

@@ -360,6 +360,7 @@ export class SqlService {
       tables,
       files,
       edits,
+      parquetFiles,
       notes: fileNotes,
     } = await this.#resolveTables(statement, filesFolder, context)
     const sources: Record<string, TopicSource | RowSource | FileSource> = Object.fromEntries(files)
@@ -397,6 +398,7 @@ export class SqlService {
       scope,
       sources,
       edits,
+      parquetFiles,
       resultFile: this.#history.resultFilePath(id),
     }
     for await (const event of (await this.#getEngine()).run(call, context))

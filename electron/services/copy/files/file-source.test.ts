@@ -7,6 +7,7 @@ import { openDuckDb, writeParquetSql } from '#broker/ecosystem/parquet'
 import { listSeeds } from '#broker/testing/case-counts'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { FileSource } from '#contract/copy'
+import { createPyarrowParquet } from '../../../testing/pyarrow-parquet.ts'
 import { openFileReader } from './file-source.ts'
 
 const folder = createTemporaryFolder()
@@ -242,6 +243,11 @@ it('writes valid JSON for the fractions, NaNs and variants of a Parquet file', a
   expect((await read('valid.parquet', fs.readFileSync(file))).values).toEqual([
     '{"d":-0.05,"l":["NaN"],"v":{"a":"x"}}',
   ])
+})
+
+it('says that a wide decimal of a Parquet file is rounded', async () => {
+  const { notes } = await read('wide.parquet', createPyarrowParquet())
+  expect(notes).toContain('The decimal column d can have more than 38 digits')
 })
 
 describe('the layout', () => {

@@ -2,7 +2,13 @@
 import { rm } from 'node:fs/promises'
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { describeError } from '#broker/base/logger'
-import { openDuckDb, quotePath, readJsonLinesSql, writeParquetSql } from '#broker/ecosystem/parquet'
+import {
+  openDuckDb,
+  quotePath,
+  readJsonLinesSql,
+  warnOfRoundedColumnsSql,
+  writeParquetSql,
+} from '#broker/ecosystem/parquet'
 import { AppError } from '#contract/errors'
 import { classifySqlType, formatValueAsJson } from '#contract/logic/sql-text'
 import type { Cell, FileRow, FileRows } from './file-rows.ts'
@@ -37,6 +43,7 @@ export async function convertToParquet(sourcePath: string, targetPath: string): 
 export function readParquet(filePath: string): FileRows {
   let readCount = 0
   let totalCount = 1
+  const notes: string[] = []
   async function* readRows(connection: DuckDBConnection): AsyncGenerator<FileRow[]> {
     const table = `read_parquet(${quotePath(filePath)}, hive_partitioning=false)`
     const query = async (sql: string) => (await connection.runAndReadAll(sql)).getRows()
@@ -44,6 +51,8 @@ export function readParquet(filePath: string): FileRows {
     const columns = (await query(`DESCRIBE SELECT * FROM ${table}`)).map(([name, type]) =>
       describeColumn(String(name), String(type)),
     )
+    const warnings = await query(warnOfRoundedColumnsSql(quotePath(filePath)))
+    notes.splice(0, notes.length, ...warnings.map(String))
     // The driver drops a byte order mark at the start of a text, so each text gets a first character.
     const result = await connection.stream(
       `SELECT ${columns.map(({ sql }) => `'.' || ${sql}`).join(', ')} FROM ${table}`,
@@ -63,7 +72,7 @@ export function readParquet(filePath: string): FileRows {
       throw new AppError('invalid-input', `It is damaged after row ${readCount}.`)
   }
   return {
-    notes: [],
+    notes,
     fraction: () => readCount / totalCount,
     async *chunks() {
       const { connection, close } = await requireDuckDb()
