@@ -294,7 +294,14 @@ function toHandler<Change extends ConnectorChange>(definition: Definition<Change
   const read = async (change: Change, context: ChangeContext) => {
     const worker = await findConnector(change, context)
     const command = formatCurlCommand(worker.rest, definition.request(change, worker))
-    return { command, ...(await definition.read(change, worker)) }
+    const values = { command, ...(await definition.read(change, worker)) }
+    const rewritesConfig = change.type === 'saveConnector' || change.type === 'deleteConnector'
+    const nullNames =
+      rewritesConfig && worker.config !== null ? await worker.rest.listNullSettings(change.connector) : []
+    if (nullNames.length === 0) return values
+    const caveat = `Loupe cannot write null, so these settings lose that value, also in an undo: ${nullNames.join(', ')}.`
+    const { consequence } = { ...definition.outline(change), ...values }
+    return { ...values, caveat, consequence: `${consequence} ${caveat}` }
   }
   const describe = async (change: Change, context: ChangeContext): Promise<ChangeDescription> => {
     const values = await resultOrErrorMessage('Reading the connector', read(change, context), context.signal)
