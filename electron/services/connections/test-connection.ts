@@ -14,6 +14,7 @@ import { forgetAccessTokens } from '#broker/http/access-token'
 import { requestAccessToken } from '#broker/http/http-client'
 import type { TokenSource } from '#broker/http/token-source'
 import { describeAwsSource } from '#broker/net/aws-credentials'
+import { listSubjects } from '#broker/registry-client/list-subjects'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
@@ -304,10 +305,7 @@ function testRegistry(context: TestContext, url: string): Promise<TestStep> {
     const registry = openRegistry(buildRegistryEndpoint(url, security, secrets), {
       timeoutMs: STEP_TIMEOUT_MS,
     })
-    const subjects = await registry.request(z.array(z.string()), {
-      path: 'subjects',
-      signal: context.signal,
-    })
-    return countOf(subjects.length, 'subject')
+    const { names, gap } = await listSubjects(registry, { withDeleted: false, signal: context.signal })
+    return `${gap === null ? '' : 'At least '}${countOf(names.length, 'subject')}`
   })
 }

@@ -37,12 +37,12 @@ export function splitSchemaDifference(
   if (change?.type !== 'registerSchema') return [difference]
   const source = withoutFields(change.schema.attachments ?? {})
   const attachments = mergeFields({ source, target: current.attachments })
-  if (haveSameFields(attachments, source)) return [difference]
+  const isSameText = toKey(change.schema) === toKey(current)
+  if (haveSameFields(attachments, source))
+    return [isSameText ? { ...difference, property: 'rules and metadata' } : difference]
   const removal = { ...difference, property: 'extra rules and metadata', isRemoval: true }
   const schema = { ...change.schema, attachments }
-  const toKey = ({ type, text, references }: Pick<SchemaState, 'type' | 'text' | 'references'>) =>
-    JSON.stringify([type, text, references])
-  if (toKey(schema) === toKey(current) && haveSameFields(attachments, current.attachments)) return [removal]
+  if (isSameText && haveSameFields(attachments, current.attachments)) return [removal]
   return [
     {
       ...difference,
@@ -51,6 +51,10 @@ export function splitSchemaDifference(
     },
     removal,
   ]
+}
+
+function toKey({ type, text, references }: Pick<SchemaState, 'type' | 'text' | 'references'>): string {
+  return JSON.stringify([type, text, references])
 }
 
 /** Returns null if there are none. */

@@ -100,8 +100,13 @@ function effectOf({ change, isRemoval, target }: ClusterDifference): keyof typeo
   return isRemoval ? 'Remove' : target === null ? 'Add' : 'Change'
 }
 
-/** A registry returns a schema in one line. */
+/** A registry returns a schema in one line. Its rules and metadata follow as a second object. */
 function toLines(text: string | null): string {
-  const json = parseJson(text ?? '')
-  return 'root' in json ? formatJson(json.root) : (text ?? '')
+  const parts = (text ?? '').split(/\n(?=\{\n {2}"(?:metadata|ruleSet)")/)
+  return parts
+    .map((part) => {
+      const json = parseJson(part)
+      return 'root' in json ? formatJson(json.root) : part
+    })
+    .join('\n')
 }
