@@ -15,7 +15,8 @@ import {
 import { Writer } from './writer.ts'
 
 const SEED = pickSeed(20_260_801)
-const ROUND_TRIPS_PER_VERSION = caseCount(12)
+/** Fewer would leave out the tagged fields of some messages. */
+const ROUND_TRIPS_PER_VERSION = 12
 const MUTATIONS_PER_VERSION = caseCount(40)
 
 interface MessageType {

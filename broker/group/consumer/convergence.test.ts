@@ -8,7 +8,7 @@
 import assert from 'node:assert/strict'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
-import { caseCount, listSeeds } from '../../testing/case-counts.ts'
+import { listSeeds } from '../../testing/case-counts.ts'
 import { GroupFixture } from '../../testing/group-fixture.ts'
 import {
   ClassicProtocolClient,
@@ -175,7 +175,7 @@ async function runSimulation(seed: number, protocolMix: 'consumer' | 'mixed'): P
   expect(simulation.fixture.clock.pendingCount).toBe(0)
 }
 
-const SEEDS = listSeeds(caseCount(20))
+const SEEDS = listSeeds(20)
 
 describe('a consumer group under random changes', () => {
   it.each(SEEDS)('never assigns a partition to two members, and converges (seed %i)', (seed) =>

@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib'
 import { snappyCompress as rawSnappy } from '@platformatic/wasm-utils/bundled'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
-import { caseCount, pickSeed } from '../../testing/case-counts.ts'
+import { pickSeed } from '../../testing/case-counts.ts'
 import { KafkaError } from '../kafka-error.ts'
 import { COMPRESSION_NAMES, compress, compressionIdByName, compressionNameById, decompress } from './codec.ts'
 
@@ -64,7 +64,7 @@ describe('compression codecs', () => {
       it('handles corrupt input by throwing a KafkaError or by returning output within the size limit', () => {
         const random = new SeededRandom(pickSeed(7))
         const compressedData = compress(codec, randomCompressibleBytes(random, 3_000))
-        for (let round = 0; round < caseCount(2_000); round += 1) {
+        for (let round = 0; round < 2_000; round += 1) {
           const corruptData = Buffer.from(compressedData.subarray(0, 1 + random.below(compressedData.length)))
           for (let index = random.below(4); index >= 0; index -= 1)
             corruptData[random.below(corruptData.length)] = random.below(256)

@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
-import { caseCount, pickSeed } from '#broker/testing/case-counts'
+import { pickSeed } from '#broker/testing/case-counts'
 import { RecordView } from '#broker/wire/record'
 import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
 import type { FilterOperator, RecordFilter } from '#contract/messages'
@@ -126,7 +126,7 @@ describe('a filter gives the same result on the encoded payload and on its decod
           expectSameResult(createDecoder('AVRO', schema), bytes, random)
         },
       ),
-      { seed: pickSeed(), numRuns: caseCount(2_000) },
+      { seed: pickSeed(), numRuns: 2_000 },
     )
   })
 
@@ -161,7 +161,7 @@ describe('a filter gives the same result on the encoded payload and on its decod
         const payload = decoder.codec.encode(JSON.stringify(value))
         expectSameResult(decoder, payload.subarray(0, Math.max(0, payload.length - missingByteCount)), random)
       }),
-      { seed: pickSeed(), numRuns: caseCount(500) },
+      { seed: pickSeed(), numRuns: 500 },
     )
   })
 
@@ -175,7 +175,7 @@ describe('a filter gives the same result on the encoded payload and on its decod
           expectSameResult(decoder, Buffer.from(text), random)
         },
       ),
-      { seed: pickSeed(), numRuns: caseCount(300) },
+      { seed: pickSeed(), numRuns: 300 },
     )
   })
 })
