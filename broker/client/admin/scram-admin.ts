@@ -25,7 +25,8 @@ export function listScramUsers(core: ClientCore, scope: CallScope): Promise<Scra
       throwIfError(response.errorCode, response.errorMessage, 'Describe')
       return response.results.map(({ user, credentialInfos }) => ({
         name: user,
-        mechanisms: credentialInfos.flatMap(({ mechanism }) => scramNameById(mechanism) ?? []),
+        // The brokers of Apache Kafka each have their own order.
+        mechanisms: credentialInfos.flatMap(({ mechanism }) => scramNameById(mechanism) ?? []).sort(),
       }))
     },
     onFailure: () => core.invalidateMetadata(),

@@ -235,7 +235,9 @@ export class ActivityLog implements UnsettledLog {
     )
   }
 
+  /** Waits for queued entries, because an undo of the latest change must not find the one before it. */
   async #read(filter: ActivityFilter) {
+    await this.flush()
     const { where, values } = buildWhereClause(filter, this.#sender)
     const rows = await this.#database.run(
       `SELECT id::DOUBLE AS id, ${ENTRY_COLUMNS},
