@@ -56,6 +56,7 @@ export function ActivityPage() {
   const activityLog = useActivityLog({ search: debouncedSearch, show, connectionId, period })
   const entries = activityLog.latest?.entries ?? []
   const failedCount = activityLog.latest?.failedCount ?? 0
+  const failedLabel = activityLog.latest?.entries.some(({ doubt }) => doubt) ? 'Failed or unknown' : 'Failed'
   const activeEntry = entries.find(({ id }) => id === activeId)
   const getSelectEntryAction = (id: number) =>
     entries.some((entry) => entry.id === id) ? () => tableRef.current?.activate(String(id)) : null
@@ -77,7 +78,10 @@ export function ActivityPage() {
             { value: 'all', label: 'All' },
             { value: 'changes', label: 'Changes' },
             { value: 'jobs', label: 'Jobs' },
-            { value: 'failed', label: failedCount === 0 ? 'Failed' : `Failed ${formatInteger(failedCount)}` },
+            {
+              value: 'failed',
+              label: failedCount === 0 ? 'Failed' : `${failedLabel} ${formatInteger(failedCount)}`,
+            },
           ]}
         />
         <SelectField

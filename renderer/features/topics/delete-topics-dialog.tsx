@@ -19,8 +19,6 @@ export interface DeleteTopicsDialogProps {
   readonly onDeleted?: () => void
 }
 
-const RESULT_TONES = { done: 'good', failed: 'bad', skipped: 'bad', unknown: 'notice' } as const
-
 /** Lists the topics, asks for confirmation, and then shows the result for each topic. */
 export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDialogProps) {
   const connection = useConnection()
@@ -28,14 +26,18 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
   const deleteMutation = useDeleteTopics()
   const uses = useTopicUses(names)
   const notDeletedCount = names.length - [...outcomes.values()].filter(({ error }) => error === null).length
-  const isAnyUnknown = [...outcomes.values()].some(({ state }) => state === 'unknown')
+  const unknownCount = [...outcomes.values()].filter(({ state }) => state === 'unknown').length
   const isDone = deleteMutation.isSuccess || (deleteMutation.isError && outcomes.size > 0)
 
   if (isDone && notDeletedCount > 0) {
     return (
       <Dialog
         isOpen
-        title={`${notDeletedCount} of ${plural(names.length, 'topic')} ${isAnyUnknown ? 'may not be' : 'not'} deleted`}
+        title={
+          unknownCount > 0
+            ? `Outcome unknown for ${plural(unknownCount, 'topic')}`
+            : `${notDeletedCount} of ${plural(names.length, 'topic')} not deleted`
+        }
         onClose={onClose}
         footer={<DialogFooter confirmLabel="Close" onCancel={onClose} onConfirm={onClose} />}
       >
@@ -123,9 +125,8 @@ function TopicList({
               <StateDot tone="notice" label={`Belongs to ${owners.get(name)}`} />
             )}
             {outcome === undefined && uses?.has(name) && <span className="plan-use">{uses.get(name)}</span>}
-            {outcome !== undefined && (
-              <StateDot tone={RESULT_TONES[outcome.state]} label={outcome.error ?? 'Deleted'} />
-            )}
+            {outcome?.error === null && <StateDot tone="good" label="Deleted" />}
+            {outcome?.error && <span className="plan-use">{outcome.error}</span>}
           </li>
         )
       })}
