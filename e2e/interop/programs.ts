@@ -26,6 +26,7 @@ import { mixedGroupPrograms } from './mixed-group.ts'
 import { newKafkaPrograms } from './new-kafka/new-kafka-programs.ts'
 import { offsetResetProgram } from './offset-resets.ts'
 import { oldKafkaProgram } from './old-kafka.ts'
+import { outcomesOnKafkaProgram } from './outcomes-on-kafka.ts'
 import { plansOnKafkaProgram } from './plans-on-kafka.ts'
 import type { Program, RunContext } from './program.ts'
 import { reproduceKafkaProgram } from './reproduce-kafka.ts'
@@ -188,6 +189,7 @@ export const programs: readonly Program[] = [
   configureKafkaProgram,
   reproduceKafkaProgram,
   plansOnKafkaProgram,
+  outcomesOnKafkaProgram,
   oldKafkaProgram,
   ...metricsPrograms,
   ...metricsAgentPrograms,

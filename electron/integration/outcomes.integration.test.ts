@@ -1,0 +1,27 @@
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { listSeeds } from '#broker/testing/case-counts'
+import { startOutcomeChecks } from '../testing/outcomes/check-outcomes.ts'
+import { findUncovered } from '../testing/outcomes/scenarios.ts'
+import { type Listeners, startLoupeListeners } from '../testing/rights/shared-cluster.ts'
+
+let listeners: Listeners
+let checks: Awaited<ReturnType<typeof startOutcomeChecks>>
+
+beforeAll(async () => {
+  listeners = await startLoupeListeners()
+  checks = await startOutcomeChecks(listeners)
+}, 120_000)
+afterAll(async () => {
+  await checks.stop()
+  await listeners.stop()
+})
+
+it('has a scenario or a reason for every mutation that reaches a cluster', () => {
+  expect(findUncovered()).toEqual([])
+})
+
+it('applies and undoes every mutation without a fault', () => checks.checkWithoutFaults())
+
+it.each(listSeeds(3))('reports the true outcome of every mutation and its undo, with seed %i', (seed) =>
+  checks.checkSeed(seed),
+)
