@@ -279,6 +279,29 @@ it('exports NaN and Infinity as valid JSON', async () => {
   )
 })
 
+it('compares timestamps with the instant of a text that has an offset or a zone', async () => {
+  await app.createTopic('zoned')
+  await app.produce(
+    'zoned',
+    [0, 1, 2].map((hour) => ({
+      timestampMs: Date.UTC(2024, 0, 1, hour),
+      value: Buffer.from(
+        `{"nanos":"2024-01-01T0${hour}:00:00.000000001Z","line":"2024-01-01 0${hour}:00:00 ERROR"}`,
+      ),
+    })),
+  )
+  for (const condition of [
+    "_timestamp = '2024-01-01T03:00:00+02:00'",
+    "_timestamp BETWEEN :since AND ('2024-01-01 02:30:00 Europe/Paris')",
+    "'2024-01-01 06:30:00.000000001+05:30' = zoned.nanos",
+    "line IN ('é', '2024-01-01 01:00:00 ERROR')",
+  ]) {
+    const parameters = { since: '2023-12-31T20:00:00-05:00' }
+    const { rows } = await app.run(`SELECT _offset FROM zoned WHERE ${condition}`, { parameters })
+    expect(rows, condition).toEqual([['1']])
+  }
+})
+
 it('shows a variant as JSON', async () => {
   expect((await app.run("SELECT {a: 'x'}::VARIANT")).rows).toEqual([['{"a":"x"}']])
 })

@@ -24,6 +24,7 @@ import {
   tableNodes,
   usedValueFields,
 } from './syntax-tree.ts'
+import { convertZonedTimes } from './zoned-times.ts'
 
 /** A table reference. `start` and `end` are positions in the text that `bindParameters` returns. */
 export interface TableReference {
@@ -192,7 +193,9 @@ export async function parseStatement(statement: EditedText, context: ParseContex
       }
     })
   })
-  const insertions = [...addReaderOptions(root, text), ...parenthesizeJsonArrows(root, text)]
+  const insertions = [addReaderOptions, parenthesizeJsonArrows, convertZonedTimes].flatMap((listEdits) =>
+    listEdits(root, text),
+  )
   // The parser copies the calls in the operand of CASE too.
   return { tables, files: [...new Map(files.map((file) => [file.start, file])).values()], insertions }
 }
@@ -280,7 +283,7 @@ const OPERAND_CAST_BY_COLUMN: Readonly<Record<string, string>> = {
   _key: "CASE WHEN typeof(v) = 'VARCHAR' THEN v END",
   _partition: 'CASE WHEN v::DOUBLE = v::BIGINT THEN v::BIGINT END',
   _offset: 'CASE WHEN v::DOUBLE = v::BIGINT THEN v::BIGINT END',
-  _timestamp: 'epoch_ms(v::TIMESTAMP)',
+  _timestamp: 'epoch_ms(v::TIMESTAMPTZ)',
 }
 
 /** Evaluates operands such as `now() - INTERVAL 1 HOUR`. Returns an empty list if the evaluation fails. */

@@ -7,6 +7,7 @@ export interface SyntaxNode {
   readonly class?: string
   readonly alias?: string
   readonly query_location?: number
+  readonly query_location_length?: number
   /** The parts of a table or function name. In a chained call such as `o.city.upper()`, the first parts name a column. */
   readonly qualified_name?: { readonly path?: readonly string[] }
   readonly schema_name?: string
