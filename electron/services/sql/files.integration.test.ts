@@ -302,6 +302,18 @@ it('compares timestamps with the instant of a text that has an offset or a zone'
   }
 })
 
+it('keeps the values and columns of Parquet files whose types differ from the first file', async () => {
+  for (const [index, select] of ['SELECT 1 AS n', "SELECT 1.25 AS n, 'x' AS s"].entries()) {
+    const { runId } = await app.run(select)
+    await app.services.sql.export({ runId, format: 'parquet', file: `part${index}.parquet` }, CALL_CONTEXT)
+  }
+  for (const table of ["'part*.parquet'", "read_parquet(['part0.parquet', 'part1.parquet'])"])
+    expect((await app.run(`FROM ${table}`)).rows).toEqual([
+      ['1.00', null],
+      ['1.25', 'x'],
+    ])
+})
+
 it('shows a variant as JSON', async () => {
   expect((await app.run("SELECT {a: 'x'}::VARIANT")).rows).toEqual([['{"a":"x"}']])
 })

@@ -10,6 +10,8 @@ const READERS = [
     filePattern: /\.parquet(\.(gz|zst))?$/i,
     // Most writers leave NaN out of the statistics of a column, from which DuckDB answers conditions and `max`.
     options: { can_have_nan: 'true' },
+    // DuckDB would round the values of later files to the types of the first file, and drop their other columns.
+    multiFileOptions: { union_by_name: 'true' },
   },
   {
     name: 'read_json',
@@ -18,6 +20,7 @@ const READERS = [
     // After its sample, DuckDB rounds the fractions of a field that had only integers, and drops the values of a field
     // that was always null.
     options: { sample_size: '-1', maximum_sample_files: '-1' },
+    multiFileOptions: {},
   },
 ] as const
 
@@ -26,7 +29,7 @@ export function buildReaderCall(file: string, name = file): string | null {
   const reader = READERS.find(({ filePattern }) => filePattern.test(name))
   return reader === undefined
     ? null
-    : `${reader.name}(${quoteStringLiteral(file)}${formatOptions(reader.options, [])})`
+    : `${reader.name}(${quoteStringLiteral(file)}${formatOptions(reader, name, [])})`
 }
 
 /** Returns the edits that add the options to the calls in a statement. An option that a call sets keeps its value. */
@@ -39,14 +42,24 @@ export function addReaderOptions(root: SyntaxNode, text: string): SqlSpan[] {
     if (reader === undefined || argumentsOf(call).length === 0) continue
     const offset = byteToCharOffset(text, location)
     const start = findEndOfFirstArgument(tokens.filter(({ end }) => end > offset))
-    const options = formatOptions(reader.options, argumentsOf(call).map(optionNameOf))
+    const options = formatOptions(
+      reader,
+      argumentsOf(call)[0]?.literal?.text,
+      argumentsOf(call).map(optionNameOf),
+    )
     if (start !== null) editByStart.set(start, { start, end: start, text: options })
   }
   return [...editByStart.values()]
 }
 
-function formatOptions(options: Readonly<Record<string, string>>, givenNames: readonly string[]): string {
-  return Object.entries(options)
+/** `file` is undefined for an expression, such as a list of files. */
+function formatOptions(
+  reader: (typeof READERS)[number],
+  file: string | undefined,
+  givenNames: readonly string[],
+): string {
+  const needsUnion = (file === undefined || /[*?[]/.test(file)) && !givenNames.includes('schema')
+  return Object.entries({ ...reader.options, ...(needsUnion ? reader.multiFileOptions : {}) })
     .filter(([name]) => !givenNames.includes(name))
     .map(([name, value]) => `, ${name} = ${value}`)
     .join('')
