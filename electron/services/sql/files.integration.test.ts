@@ -253,6 +253,8 @@ it.each([
   ["j->'a'->>'b' = '3'", 'true'],
   ["j->'a'->>'b' || 'é' || (j->'l'->:last->>'$')", '3é2'],
   ["'3' = j->'a'->>'b'", 'true'],
+  ["'3' = j->'a'->'b'", 'true'],
+  ["'3' LIKE j->'a'->>'b'", 'true'],
   ["true AND NOT (j)::JSON->'a'->>'b' IS NULL AND j->'l'->0->>'$' IN ('1')", 'true'],
   ["CASE j->'a'->>'b' = '3' WHEN false THEN 1 WHEN true THEN 2 END", '2'],
   ["list_transform(['b'], x -> 'a' || x)", '["ab"]'],

@@ -4,17 +4,22 @@
  */
 import { type SqlSpan, tokenizeSql } from '#contract/logic/sql-text'
 import { byteToCharOffset } from './edited-text.ts'
-import { allNodes, type SyntaxNode } from './syntax-tree.ts'
+import { allNodes, argumentsOf, type SyntaxNode } from './syntax-tree.ts'
 
-/** A constant key or index before `->>`. A numeric parameter is in parentheses. */
-const KEY_BEFORE_ARROW = /^('([^']|'')*'|-?\d+|\(-?\d+\))->>$/
+/** A constant key or index. A numeric parameter is in parentheses. */
+const KEY = /^('([^']|'')*'|-?\d+|\(-?\d+\))$/
 /** The possible numbers of tokens of such a key. */
 const KEY_TOKEN_COUNTS = [1, 2, 3, 4]
 const ARROW_TOKEN_COUNT = 3
 
-/** Returns the edits that turn `j->'a'->>'b'` into `(j->'a')->>'b'`. */
+/** Returns the edits that turn `j->'a'->>'b'` into `(j->'a')->>'b'`, and `n = j->'a'` into `n = (j->'a')`. */
 export function parenthesizeJsonArrows(root: SyntaxNode, text: string): SqlSpan[] {
   const tokens = tokenizeSql(text)
+  const joinTokens = (index: number, count: number) =>
+    tokens
+      .slice(index, index + count)
+      .map((token) => token.text)
+      .join('')
   // A node such as a cast has the position of its operator. An unknown position is 0.
   const startOf = (node: SyntaxNode) =>
     byteToCharOffset(
@@ -27,12 +32,13 @@ export function parenthesizeJsonArrows(root: SyntaxNode, text: string): SqlSpan[
     if (nodeClass !== 'LAMBDA' || lhs === undefined || expr === undefined) continue
     const keyStart = startOf(expr)
     const keyIndex = tokens.findLastIndex((token) => token.start < keyStart && token.text !== '(') + 1
-    const tokenCount = KEY_TOKEN_COUNTS.find((count) => {
-      const keyAndArrow = tokens.slice(keyIndex, keyIndex + count + ARROW_TOKEN_COUNT)
-      return KEY_BEFORE_ARROW.test(keyAndArrow.map((token) => token.text).join(''))
-    })
-    const arrow = tokenCount === undefined ? undefined : tokens[keyIndex + tokenCount]
-    if (arrow !== undefined) startByEnd.set(arrow.start, startOf(findDocument(lhs)))
+    const keyCount = KEY_TOKEN_COUNTS.find((count) => KEY.test(joinTokens(keyIndex, count)))
+    if (keyCount === undefined) continue
+    const isBeforeTextArrow = joinTokens(keyIndex + keyCount, ARROW_TOKEN_COUNT) === '->>'
+    const start = startOf(findDocument(lhs))
+    // A lambda begins with its parameters, never with a condition.
+    if (isBeforeTextArrow || followsCondition(lhs))
+      startByEnd.set(tokens[keyIndex + keyCount - 1]?.end ?? start, start)
   }
   return [...startByEnd].flatMap(([end, start]) => [
     { start, end: start, text: '(' },
@@ -42,10 +48,28 @@ export function parenthesizeJsonArrows(root: SyntaxNode, text: string): SqlSpan[
 
 /** Returns the JSON value with which the chain of arrows at the end of `node` begins. */
 function findDocument(node: SyntaxNode): SyntaxNode {
-  const isCondition = ({ class: nodeClass, type }: SyntaxNode) =>
-    nodeClass === 'CONJUNCTION' || nodeClass === 'COMPARISON' || type === 'OPERATOR_NOT'
   const { lhs, expr } = node
   if (lhs !== undefined && expr !== undefined) return findDocument(isCondition(expr) ? expr : lhs)
-  const lastOperand = isCondition(node) ? (node.right ?? node.children?.at(-1)) : undefined
+  const lastOperand = isCondition(node)
+    ? (node.right ?? (node.children ?? argumentsOf(node)).at(-1))
+    : undefined
   return lastOperand === undefined ? node : findDocument(lastOperand)
+}
+
+/** True if the chain of arrows at the end of `node` is the last operand of a condition. */
+function followsCondition(node: SyntaxNode): boolean {
+  const { lhs, expr } = node
+  return lhs !== undefined && expr !== undefined
+    ? isCondition(expr) || followsCondition(lhs)
+    : isCondition(node)
+}
+
+/** LIKE and ILIKE are functions with names such as `~~` and `!~~*`. */
+function isCondition({ class: nodeClass, type, function_name: name }: SyntaxNode): boolean {
+  return (
+    nodeClass === 'CONJUNCTION' ||
+    nodeClass === 'COMPARISON' ||
+    type === 'OPERATOR_NOT' ||
+    /^!?~~/.test(name ?? '')
+  )
 }
