@@ -316,6 +316,12 @@ it('keeps the values and columns of Parquet files whose types differ from the fi
     ])
 })
 
+it('exports an array that is NULL as one Parquet value', async () => {
+  const { runId } = await app.run('SELECT NULL::INT[3] AS a')
+  await app.services.sql.export({ runId, format: 'parquet', file: 'array.parquet' }, CALL_CONTEXT)
+  expect((await app.run("SELECT num_values FROM parquet_metadata('array.parquet')")).rows).toEqual([['1']])
+})
+
 it('shows a variant as JSON', async () => {
   expect((await app.run("SELECT {a: 'x'}::VARIANT")).rows).toEqual([['{"a":"x"}']])
 })

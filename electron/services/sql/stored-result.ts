@@ -125,11 +125,14 @@ function textExpression({ name, type }: SqlColumn): string {
 
 /**
  * Casts HUGEINT columns, such as sums of integers, to DECIMAL. Without the cast, DuckDB writes them to Parquet as
- * DOUBLE and loses precision.
+ * DOUBLE and loses precision. Also casts arrays of a fixed size to lists, because pyarrow cannot read the file if such
+ * an array is NULL.
  */
 function parquetExpression({ name, type }: SqlColumn): string {
   const column = quoteIdentifier(name)
-  const exactType = type.replace(/\bU?HUGEINT(?=$|[,)[])/g, 'DECIMAL(38,0)')
+  const exactType = type
+    .replace(/\bU?HUGEINT(?=$|[,)[])/g, 'DECIMAL(38,0)')
+    .replace(/\[\d+\](?=$|[,)[])/g, '[]')
   return exactType === type ? column : `CAST(${column} AS ${exactType}) AS ${column}`
 }
 
