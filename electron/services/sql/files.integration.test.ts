@@ -316,6 +316,15 @@ it('keeps the values and columns of Parquet files whose types differ from the fi
     ])
 })
 
+it.each([
+  ["'2024-01-01T03:00:00+02:00' BETWEEN day AND at_two", 'true'],
+  ["'2024-01-01T05:00:00+02:00' BETWEEN day AND at_two", 'false'],
+  ["day BETWEEN '2024-01-01T03:00:00+02:00' AND now()", 'false'],
+])('keeps the time of day in %s', async (condition, value) => {
+  const from = "FROM (SELECT DATE '2024-01-01' AS day, TIMESTAMP '2024-01-01 02:00:00' AS at_two)"
+  expect(await app.run(`SELECT ${condition} ${from}`)).toMatchObject({ rows: [[value]], notes: [] })
+})
+
 it('exports an array that is NULL as one Parquet value', async () => {
   const { runId } = await app.run('SELECT NULL::INT[3] AS a')
   await app.services.sql.export({ runId, format: 'parquet', file: 'array.parquet' }, CALL_CONTEXT)

@@ -16,22 +16,26 @@ export function convertZonedTimes(root: SyntaxNode, text: string): SqlSpan[] {
   for (const node of allNodes(root)) {
     if (!String(node.type).startsWith('COMPARE_')) continue
     const operands = node.children ?? [node.left, node.right, node.input, node.lower, node.upper]
-    const names = operands.find((operand) => operand?.column_names !== undefined)?.column_names
-    if (names === undefined) continue
+    // All operands of BETWEEN and IN get one type, so the type of one column is not enough.
+    const typedOperands = operands.filter((operand) => operand !== undefined && operand.literal === undefined)
+    const columns = typedOperands.flatMap(
+      (operand) => operand?.column_names?.map(quoteIdentifier).join('.') ?? [],
+    )
+    if (columns.length === 0 || columns.length < typedOperands.length) continue
+    const column = `coalesce(${columns.join(', ')})`
     for (const operand of operands) {
       const { literal, query_location: location = 0, query_location_length: length = 0 } = operand ?? {}
       if (literal?.kind !== 'STRING' || !ZONED_TIME.test(literal.text ?? '')) continue
       const start = byteToCharOffset(text, location)
       const end = byteToCharOffset(text, location + length)
-      editByStart.set(start, { start, end, text: buildConversion(literal.text ?? '', names) })
+      editByStart.set(start, { start, end, text: buildConversion(literal.text ?? '', column) })
     }
   }
   return [...editByStart.values()]
 }
 
 /** The type of the column is unknown until DuckDB binds the statement, and a text column needs the original text. */
-function buildConversion(time: string, columnNames: readonly string[]): string {
-  const column = columnNames.map(quoteIdentifier).join('.')
+function buildConversion(time: string, column: string): string {
   const literal = quoteStringLiteral(time)
   // TIMESTAMPTZ_NS ends with the year 2262.
   const type = /\.\d{7}/.test(time) ? 'TIMESTAMPTZ_NS' : 'TIMESTAMPTZ'
