@@ -325,6 +325,23 @@ it.each([
   expect(await app.run(`SELECT ${condition} ${from}`)).toMatchObject({ rows: [[value]], notes: [] })
 })
 
+it.each([
+  ['zoned::TIMESTAMP', true],
+  ['try(zoned::TIMESTAMP)', true],
+  ['TRY_CAST(to_json(zoned) AS TIMESTAMP_NS)', true],
+  ["TIMESTAMP '2024-01-01 03:00:00 CET'", true],
+  ["max(seen) > '2024-01-01T03:00:00+02:00'", true],
+  ["max(seen::TIMESTAMP_NS) > '2024-01-01T03:00:00+02:00'", true],
+  ["utc::TIMESTAMP, zoned::TIMESTAMPTZ::TIMESTAMP, TIMESTAMP '2024-01-01 03:00:00+00'", false],
+  ["max(zoned) > '2024-01-01T03:00:00+02:00', now() > '2024-01-01T03:00:00+02:00'", false],
+  ["seen > '2024-01-01T03:00:00+02:00'", false],
+])('says whether %s ignores a zone', async (expression, isIgnored) => {
+  const { notes } = await app.run(
+    `SELECT ${expression} FROM (SELECT '2024-01-01T03:00:00+02:00' AS zoned, '2024-01-01T03:00:00Z' AS utc, now()::TIMESTAMP AS seen)`,
+  )
+  expect(notes).toEqual(isIgnored ? [expect.stringContaining('ignored the offset or the zone')] : [])
+})
+
 it('exports an array that is NULL as one Parquet value', async () => {
   const { runId } = await app.run('SELECT NULL::INT[3] AS a')
   await app.services.sql.export({ runId, format: 'parquet', file: 'array.parquet' }, CALL_CONTEXT)

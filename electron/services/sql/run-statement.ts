@@ -10,6 +10,7 @@ import type { SqlResult, SqlRow } from '#contract/sql'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import { editText } from './edited-text.ts'
 import type { RowSource, RunCall, TopicSource } from './engine-contract.ts'
+import { warnOfIgnoredZones } from './ignored-zones.ts'
 import { loadFile } from './load-file.ts'
 import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } from './load-topic.ts'
 import { bindParameters } from './parse-statement.ts'
@@ -66,12 +67,14 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
     dependencies.onLoaded(totals.readRecords, clock.monotonicMs() - startMs)
     dependencies.report({ step: 'Running the query', doneRecords: 0, totalRecords: 0 })
     const snapshotTimesMs = [...tables.values()].flatMap(({ snapshotAtMs }) => snapshotAtMs ?? [])
+    const execution = await execute(call, tables, sharedOptions)
     result = {
-      ...(await execute(call, tables, sharedOptions)),
+      ...execution,
       ...totals,
       snapshotAtMs: snapshotTimesMs.length === 0 ? null : Math.min(...snapshotTimesMs),
       notes: [
         ...[...tables.values()].flatMap(({ notes }) => notes),
+        ...execution.notes,
         ...(await warnOfRoundedColumns(call.parquetFiles, sharedOptions)),
       ],
     }
@@ -122,7 +125,7 @@ async function execute(
   call: RunCall,
   tables: ReadonlyMap<string, LoadedTable>,
   { session, signal, onFirstRows }: RunDependencies & Pick<LoadTopicOptions, 'session'>,
-): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'isTruncated'>> {
+): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'isTruncated' | 'notes'>> {
   const { resultRows, timeoutMs, diskBytes } = call.limits
   const { clock } = systemRuntime
   const userStatement = editText(bindParameters(call.statement), call.edits)
@@ -161,7 +164,12 @@ async function execute(
           .map(([name, type]) => ({ name: String(name), type: String(type) }))
         const rowCount = Math.min(storedRowCount, resultRows)
         onFirstRows(await selectRows(connection, { columns, rowCount, offset: 0 }))
-        return { columns, rowCount, isTruncated: storedRowCount > resultRows }
+        const query = `FROM (${userStatement.text}\n) LIMIT ${resultRows}`
+        const notes = await warnOfIgnoredZones(connection, query).catch((error: unknown) => {
+          if (!limitController.signal.aborted) throw error
+          return ['The time limit ended before Loupe could check whether DuckDB ignored the zone of a time.']
+        })
+        return { columns, rowCount, isTruncated: storedRowCount > resultRows, notes }
       },
     )
   } catch (error) {

@@ -43,6 +43,10 @@ export interface SyntaxNode {
   readonly input?: SyntaxNode
   readonly lower?: SyntaxNode
   readonly upper?: SyntaxNode
+  /** The parts of a cast. */
+  readonly try_cast?: boolean
+  readonly child?: SyntaxNode
+  readonly type_expr?: { readonly type_name?: string }
   readonly literal?: { readonly kind: string; readonly text?: string }
 }
 

@@ -7,7 +7,8 @@ import { byteToCharOffset } from './edited-text.ts'
 import { allNodes, type SyntaxNode } from './syntax-tree.ts'
 
 /** A time that is followed by an offset other than zero, or by the name of a zone other than UTC. */
-const ZONED_TIME = /^\s*\d{4}[-/]\d\d?[-/]\d\d?[T ]+\d\d?:[\d:.]+(\s*[+-][0:]*[1-9]|\s+(?!UTC\s*$)[a-z])/i
+export const ZONED_TIME =
+  /^\s*\d{4}[-/]\d\d?[-/]\d\d?[T ]+\d\d?:[\d:.]+(\s*[+-][0:]*[1-9]|\s+(?!UTC\s*$)[a-z])/i
 
 /** Returns the edits that convert such a text to UTC, if the statement compares it with a column of timestamps. */
 export function convertZonedTimes(root: SyntaxNode, text: string): SqlSpan[] {
