@@ -20,6 +20,7 @@ export const CALL_CONTEXT = { signal: new AbortController().signal }
 interface RunOptions {
   readonly scope?: SqlScope
   readonly parameters?: Record<string, string>
+  readonly filesFolder?: string
   readonly signal?: AbortSignal
   readonly onProgress?: (progress: SqlProgress) => void
 }
@@ -80,8 +81,11 @@ export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOpt
         ),
       ),
     run: async (text: string, options: RunOptions = {}) => {
-      const { scope = 'all', parameters = {}, signal = CALL_CONTEXT.signal } = options
-      for await (const event of services.sql.run({ connectionId, text, scope, parameters }, { signal })) {
+      const { scope = 'all', parameters = {}, filesFolder, signal = CALL_CONTEXT.signal } = options
+      for await (const event of services.sql.run(
+        { connectionId, text, scope, parameters, filesFolder },
+        { signal },
+      )) {
         if ('step' in event) options.onProgress?.(event)
         else if (event.result !== null)
           return {

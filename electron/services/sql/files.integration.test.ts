@@ -309,7 +309,14 @@ it('keeps the values and columns of Parquet files whose types differ from the fi
     const { runId } = await app.run(select)
     await app.services.sql.export({ runId, format: 'parquet', file: `part${index}.parquet` }, CALL_CONTEXT)
   }
-  for (const table of ["'part*.parquet'", "read_parquet(['part0.parquet', 'part1.parquet'])"])
+  fs.mkdirSync(path.join(filesFolder, 'spark.parquet'))
+  for (const name of ['part0.parquet', 'part1.parquet'])
+    fs.copyFileSync(path.join(filesFolder, name), path.join(filesFolder, 'spark.parquet', name))
+  for (const table of [
+    "'part*.parquet'",
+    "'spark.parquet'",
+    "read_parquet(['part0.parquet', 'part1.parquet'])",
+  ])
     expect((await app.run(`FROM ${table}`)).rows).toEqual([
       ['1.00', null],
       ['1.25', 'x'],
@@ -340,6 +347,53 @@ it.each([
     `SELECT ${expression} FROM (SELECT '2024-01-01T03:00:00+02:00' AS zoned, '2024-01-01T03:00:00Z' AS utc, now()::TIMESTAMP AS seen)`,
   )
   expect(notes).toEqual(isIgnored ? [expect.stringContaining('ignored the offset or the zone')] : [])
+})
+
+it.each([
+  ['9007199254740993', 'DOUBLE', true],
+  ['12345678901234567.89', 'DOUBLE', true],
+  ['16777217', 'FLOAT', true],
+  ['16777217::BIGINT', 'DOUBLE', false],
+])('says whether %s is rounded by a Parquet file with a %s', async (number, type, isRounded) => {
+  const names = ['a', 'b'].map((suffix) => `mixed${suffix}.parquet`)
+  for (const [index, file] of names.entries()) {
+    const { runId } = await app.run(`SELECT ${index === 0 ? number : `1.5::${type}`} AS n`)
+    await app.services.sql.export({ runId, format: 'parquet', file }, CALL_CONTEXT)
+  }
+  for (const files of [`'mixed?.parquet'`, `['${names.join("', '")}']`]) {
+    const { notes } = await app.run(`FROM read_parquet(${files})`)
+    expect(notes).toEqual(isRounded ? [expect.stringContaining(`The column n is ${type}`)] : [])
+  }
+  for (const name of names) fs.rmSync(path.join(filesFolder, name))
+})
+
+it.each([
+  ['{"n":9007199254740993}\n{"n":1.5}', true],
+  ['{"n":9007199254740993,"s":"1.5","price":1.5}', false],
+])('says whether a fraction rounds the integer in %j', async (content, isRounded) => {
+  const { notes } = await query(content, "FROM 'a.json'", 'a.json')
+  expect(notes).toEqual(isRounded ? [expect.stringContaining('can round the number 9007199254740993')] : [])
+})
+
+it('takes partitions only from the folders that the statement names', async () => {
+  const folder = path.join(filesFolder, 'city=Lima')
+  fs.mkdirSync(path.join(folder, 'year=2024'), { recursive: true })
+  const { runId } = await app.run("SELECT 'Oslo' AS city")
+  for (const format of ['parquet', 'csv', 'json'] as const)
+    await app.services.sql.export({ runId, format, file: path.join(folder, `a.${format}`) }, CALL_CONTEXT)
+  fs.copyFileSync(path.join(folder, 'a.parquet'), path.join(folder, 'year=2024', 'a.parquet'))
+  for (const table of [
+    "'a.parquet'",
+    "read_parquet(['a.parquet'])",
+    "'*.json'",
+    "'*.csv'",
+    "read_csv('a.csv', header = true)",
+  ])
+    expect((await app.run(`FROM ${table}`, { filesFolder: folder })).rows, table).toEqual([['Oslo']])
+  expect(await app.run("SELECT year FROM '*/a.parquet'", { filesFolder: folder })).toMatchObject({
+    rows: [['2024']],
+    notes: [expect.stringContaining('the folder name city=Lima')],
+  })
 })
 
 it('exports an array that is NULL as one Parquet value', async () => {

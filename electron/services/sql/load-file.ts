@@ -9,7 +9,7 @@ import { isExactDouble } from './csv-column.ts'
 import type { FileSource } from './engine-contract.ts'
 import { loadCsv } from './load-csv.ts'
 import type { LoadedTable } from './load-topic.ts'
-import { buildReaderCall } from './reader-options.ts'
+import { buildReaderCall, NO_PARTITIONS } from './reader-options.ts'
 
 /** Loupe reads a file into memory. DuckDB reads a larger file itself. */
 const MAX_FILE_MIB = 64
@@ -35,7 +35,7 @@ export async function loadFile(
   const bytes = await readContent(file, signal)
   if (bytes === null)
     return {
-      select: `FROM ${buildReaderCall(file) ?? quoteStringLiteral(file)}`,
+      select: `FROM ${buildReaderCall(file, name, name.includes('=') ? '' : NO_PARTITIONS) ?? quoteStringLiteral(file)}`,
       columnNames: [],
       files: [],
       notes: [
@@ -78,12 +78,14 @@ async function loadJson(text: string, copyFile: string, signal: AbortSignal): Pr
   const longTime = /[:[,]\s*"(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\.\d{6}0{0,2}[1-9][\d:+Z-]{0,9})"/.exec(
     text,
   )?.[1]
-  const longNumber = [...text.matchAll(/[:[,]\s*(-?\d[\d.]{16,})(?=\s*[,\]}])/g)]
-    .map(([, number = '']) => number)
-    .find((number) => !/^-?(\d{1,18}|[1-8]\d{18}|9[01]\d{17})$/.test(number) && !isExactDouble(number))
+  const longNumber =
+    [...text.matchAll(/[:[,]\s*(-?\d[\d.]{16,})(?=\s*[,\]}])/g)]
+      .map(([, number = '']) => number)
+      .find((number) => !/^-?(\d{1,18}|[1-8]\d{18}|9[01]\d{17})$/.test(number) && !isExactDouble(number)) ??
+    findIntegerAmongFractions(text)
   const advice = "To keep it as text, pass columns = {name: 'VARCHAR', …} to read_json."
   return {
-    select: `FROM ${buildReaderCall(copyFile, '.json')}`,
+    select: `FROM ${buildReaderCall(copyFile, '.json', NO_PARTITIONS)}`,
     columnNames: [],
     files: [copyFile],
     notes: [
@@ -93,4 +95,21 @@ async function loadJson(text: string, copyFile: string, signal: AbortSignal): Pr
       longNumber && `DuckDB can round the number ${longNumber.slice(0, 50)}. ${advice}`,
     ].flatMap((note) => note ?? []),
   }
+}
+
+/** Returns an integer that a DOUBLE would round, if a field of the same name has a fraction or an exponent. */
+function findIntegerAmongFractions(json: string): string | undefined {
+  if (!/[:[,]\s*-?\d{16}/.test(json)) return undefined
+  const integerByField = new Map<string, string>()
+  const doubleFields = new Set<string>()
+  let field = ''
+  for (const [, text, colon, number] of json.matchAll(
+    /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|(-?\d[\d.eE+-]*)/g,
+  )) {
+    if (text !== undefined && colon !== undefined) field = text
+    if (number === undefined) continue
+    if (!/^-?\d+$/.test(number)) doubleFields.add(field)
+    else if (!Number.isSafeInteger(Number(number))) integerByField.set(field, number)
+  }
+  return [...integerByField].find(([name]) => doubleFields.has(name))?.[1]
 }

@@ -11,7 +11,7 @@ import type { SqlStatement } from '#contract/sql'
 import type { DuckDbSession } from './duckdb-session.ts'
 import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'
 import { parenthesizeJsonArrows } from './json-arrows.ts'
-import { addReaderOptions } from './reader-options.ts'
+import { addReaderOptions, findOptionsStart } from './reader-options.ts'
 import { errorAt, syntaxError } from './sql-errors.ts'
 import {
   allNodes,
@@ -53,6 +53,8 @@ export interface ScanRequirements {
 
 /** A path in a call such as `read_csv('a.csv')`. */
 export interface FileArgument extends SqlSpan {
+  /** The position at which the call can get more options, or null if it is no reader of tables. */
+  readonly optionsStart: number | null
   /** The whole call if it is `read_csv` without options, otherwise null. */
   readonly plainCsvCall: Omit<SqlSpan, 'text'> | null
   /** True if the call is `read_csv`, and its options leave the column types to DuckDB. */
@@ -171,10 +173,12 @@ export async function parseStatement(statement: EditedText, context: ParseContex
     const hasAlias = Boolean(node.alias)
     tables.push({ names, ...span, hasAlias, isSingleQuoted: text[span.start] === "'", requirements })
   }
-  const files = allNodes(root).flatMap(({ function: call }): FileArgument[] => {
+  const files = allNodes(root).flatMap((source): FileArgument[] => {
+    const call = source.function
     const [firstArgument, ...options] = argumentsOf(call)
     const functionName = call?.function_name ?? ''
     if (firstArgument === undefined || !/^(read_|parquet_|sniff_csv|glob)/.test(functionName)) return []
+    const optionsStart = findOptionsStart(source, text)
     const isCsv = functionName.startsWith('read_csv')
     const setsTypes = (option: SyntaxNode) =>
       /^(all_varchar|columns|(column_|d)?types|auto_type_candidates)$/.test(optionNameOf(option))
@@ -188,6 +192,7 @@ export async function parseStatement(statement: EditedText, context: ParseContex
       return {
         ...span,
         text: node.literal.text ?? '',
+        optionsStart,
         plainCsvCall: isPlain ? { start: nameToken.start, end: closingToken.end } : null,
         guessesCsvTypes: isCsv && !options.some(setsTypes),
       }

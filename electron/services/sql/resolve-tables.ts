@@ -5,7 +5,8 @@ import type { CallContext } from '#contract/define'
 import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql-text'
 import { ConnectionId, fromAssistantId } from '#contract/values'
 import type { EditedText } from './edited-text.ts'
-import type { FileSource } from './engine-contract.ts'
+import type { FileSource, RunCall } from './engine-contract.ts'
+import { avoidOuterPartitions } from './folder-partitions.ts'
 import { KAFKA_TABLES, type KafkaTable, type TableContext } from './kafka-tables.ts'
 import { CSV_FILE_PATTERN, describeGuessedTypes } from './load-file.ts'
 import type { ParsedStatement, ScanRequirements, TableReference } from './parse-statement.ts'
@@ -26,7 +27,7 @@ interface ResolvedTables {
   readonly tables: ReadonlyMap<string, Table>
   readonly files: ReadonlyMap<string, FileSource>
   readonly edits: readonly SqlSpan[]
-  readonly parquetFiles: readonly string[]
+  readonly parquetFiles: RunCall['parquetFiles']
   /** Warnings about the files that DuckDB reads itself. */
   readonly notes: readonly string[]
 }
@@ -61,7 +62,17 @@ export async function resolveTables(
     files.set(view, { file, name })
     return view
   }
-  for (const { start, end, text: name, plainCsvCall, guessesCsvTypes } of parsed.files) {
+  const parquetFiles: string[][] = []
+  /** Returns the options for a table whose files DuckDB reads. */
+  const addReader = async (names: readonly string[]) => {
+    // A name without an extension can be a folder of Parquet files.
+    if (names.some((name) => /^(\.parquet)?$/i.test(path.extname(name)))) parquetFiles.push(names.map(toPath))
+    const partitions = await avoidOuterPartitions(names, context)
+    notes.push(...partitions.notes)
+    return partitions.options
+  }
+  const namesByOptionsStart = new Map<number, string[]>()
+  for (const { start, end, text: name, optionsStart, plainCsvCall, guessesCsvTypes } of parsed.files) {
     const view = plainCsvCall !== null && CSV_FILE_PATTERN.test(name) ? await addFileView(name) : null
     edits.push(
       view === null
@@ -69,7 +80,11 @@ export async function resolveTables(
         : { start, end, ...plainCsvCall, text: ` ${view} ` },
     )
     if (view === null && guessesCsvTypes) notes.push(describeGuessedTypes(name))
+    if (view === null && optionsStart !== null)
+      namesByOptionsStart.set(optionsStart, [...(namesByOptionsStart.get(optionsStart) ?? []), name])
   }
+  for (const [start, names] of namesByOptionsStart)
+    edits.push({ start, end: start, text: await addReader(names) })
   const tables = new Map<string, Table>()
   for (const tableReference of parsed.tables) {
     const { start, end } = tableReference
@@ -80,7 +95,7 @@ export async function resolveTables(
       const alias = tableReference.hasAlias
         ? ''
         : `AS ${quoteIdentifier(path.basename(name).split('.').find(Boolean) ?? name)} `
-      const source = view ?? buildReaderCall(toPath(name))
+      const source = view ?? buildReaderCall(toPath(name), name, await addReader([name]))
       edits.push({ start, end, text: source === null ? toPathLiteral(name) : ` ${source} ${alias}` })
       if (view === null && CSV_FILE_PATTERN.test(name)) notes.push(describeGuessedTypes(name))
       continue
@@ -101,10 +116,6 @@ export async function resolveTables(
       text: tableReference.hasAlias ? ` ${view} ` : ` ${view} AS ${quoteIdentifier(name)} `,
     })
   }
-  const parquetFiles = [
-    ...parsed.files.map(({ text }) => text),
-    ...parsed.tables.flatMap(({ isSingleQuoted, names }) => (isSingleQuoted ? names : [])),
-  ].flatMap((name) => (/\.parquet$/i.test(name) ? toPath(name) : []))
   return { tables, files, edits, parquetFiles, notes }
 }
 
