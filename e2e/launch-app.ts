@@ -92,7 +92,8 @@ async function openElectronLauncher(executablePath: string): Promise<AppLauncher
     launch: async ({ flags, onPageError }) => {
       const app = await _electron.launch({
         executablePath,
-        args: [...SANDBOX_FLAGS, root, '--', ...flags],
+        // A virtual display has no GPU, and imitating one costs CPU time.
+        args: [...SANDBOX_FLAGS, '--disable-gpu', root, '--', ...flags],
         env: { ...process.env, ...display.env } as Record<string, string>, // the values of process.env are strings
       })
       const page = await app.firstWindow()

@@ -5,6 +5,9 @@ import type { TestProjectInlineConfiguration } from 'vitest/config'
 import { root } from './steps.ts'
 import { listTestFiles } from './test-tiers.ts'
 
+/** The round trips go through the code of the Produce panel. */
+const IMPORTS_UI = /^renderer[/]|^e2e[/]wire[/].*round-trips[.]/
+
 /** It measures the memory of its thread. */
 const MEMORY_TEST = 'broker/node/fetch-memory.test.ts'
 
@@ -28,5 +31,5 @@ export function listProjects(kind: 'unit' | 'cluster'): TestProjectInlineConfigu
 function chooseProject(file: string): 'shared' | 'ui' | 'isolated' {
   const hasMock = /^vi[.]mock[(]/m.test(fs.readFileSync(path.join(root, file), 'utf8'))
   if (hasMock || file === MEMORY_TEST) return 'isolated'
-  return file.startsWith('renderer/') ? 'ui' : 'shared'
+  return IMPORTS_UI.test(file) ? 'ui' : 'shared'
 }

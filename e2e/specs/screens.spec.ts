@@ -46,8 +46,7 @@ const ALREADY_SEEN = {}
 /** Each route, a text that appears when its data has loaded, and such texts for some of the page's other views. */
 const SCREENS: readonly (readonly [route: string, text: string, views?: Readonly<Record<string, string>>])[] =
   [
-    ['/', 'clicks', ALREADY_SEEN],
-    ['/c/local/overview', 'clicks'],
+      ['/c/local/overview', 'clicks'],
     ['/c/local/topics', 'orders.dead-letters'],
     [TOPIC_PAGE, 'c-1', { Partitions: 'Leader', Configuration: 'retention.ms' }],
     [`${TOPIC_PAGE}/dead-letters`, 'Send back'],
@@ -267,7 +266,8 @@ test('has a screen for every route', async ({ loupe: { page } }) => {
   const isOpened = (pattern: string) =>
     SCREENS.some(([route]) => new RegExp(`^${pattern.replaceAll(/\$\w+/g, '[^/]+')}($|\\?)`).test(route))
   expect(patterns).toContain('/c/$connectionId/topics/$topic')
-  expect(patterns.filter((pattern) => !isOpened(pattern))).toEqual([])
+  // The root only redirects.
+  expect(patterns.filter((pattern) => !isOpened(pattern))).toEqual(['/'])
 })
 
 for (const [route, text, textsByView = {}] of SCREENS)

@@ -125,7 +125,7 @@ describe('a cluster with feature levels', () => {
       )
       return { text: stdout, status }
     }
-    expect(runFeaturesTool('describe').text).toMatch(/metadata\.version.*FinalizedVersionLevel: 4\.2/)
+    expect(runFeaturesTool('describe').text).toMatch(/metadata\.version.*FinalizedVersionLevel: 4\.4/)
     expect(runFeaturesTool('downgrade', '--feature', 'transaction.version=1').status).toBe(0)
     expect(runFeaturesTool('describe').text).toMatch(/transaction\.version.*FinalizedVersionLevel: 1/)
     expect(runFeaturesTool('upgrade', '--feature', 'transaction.version=2').status).toBe(0)
