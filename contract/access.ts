@@ -48,7 +48,7 @@ export type AccessReport = z.infer<typeof AccessReport>
 
 const Cluster = z.object({ connectionId: ConnectionId })
 
-/** The `access` service. It changes nothing in a cluster, and relies on what it has learnt for ten minutes. */
+/** The `access` service. It changes nothing in a cluster, and relies on a missing right for ten minutes. */
 export const access = {
   gaps: query({
     doc: 'A gap for each of these lists from which Kafka may omit entries, and for the sizes if the login may not read them.',

@@ -161,7 +161,11 @@ const labelOffsetChange = ({ groupId }: { readonly groupId: string }) => ({
 export const offsets = {
   plan: query({
     doc: 'Previews an offset reset: computes the new offset of each partition and the equivalent CLI command. Does not change the group. The group does not have to exist.',
-    input: z.object(PlanInput),
+    input: z.object({
+      ...PlanInput,
+      /** True if a page keeps its plan up to date. Loupe then does not ask again for what was refused. */
+      isPoll: z.boolean().optional(),
+    }),
     output: z.object({
       partitions: z.array(PlannedOffset),
       /** The equivalent Kafka CLI command. Null if Kafka's tools cannot make this change. */

@@ -4,11 +4,16 @@ import type { KafkaClient } from '#broker'
 import type { AppClient } from '#contract'
 import type { ConnectionId } from '#contract/values'
 import { openBackend } from '../cli/backend.ts'
+import type { Backend } from '../cli/call.ts'
+import { READ_TOOLS } from '../cli/mcp/read-tools.ts'
+import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
+import type { App } from '../compose/compose.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { type CountingProxy, startCountingProxy } from '../testing/counting-proxy.ts'
 import {
   fillCluster,
   grant,
+  type Rule,
   saveConnection,
   startLoupeListeners,
   TEAM_RULES,
@@ -16,6 +21,8 @@ import {
 
 const resources = new AsyncDisposableStack()
 let loupe: ReturnType<typeof createCommandFixture>
+let app: App
+let backend: Backend
 let client: AppClient
 let owner: KafkaClient
 let proxy: CountingProxy
@@ -28,8 +35,8 @@ beforeAll(async () => {
     each.close(),
   )
   loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
-  resources.adopt(await loupe.startApp(), (each) => each.dispose())
-  const backend = resources.adopt(
+  app = resources.adopt(await loupe.startApp(), (each) => each.dispose())
+  backend = resources.adopt(
     await openBackend(loupe.dataDirectory, 'read'),
     async (each) => void (await each.close()),
   )
@@ -68,6 +75,88 @@ it('notices in a plan that the login no longer sees all groups', async () => {
   ])
   expect(await readUse()).toContain('Not all groups can be read')
   await client.connections.disconnect(input)
+})
+
+/** Returns the connection of a new user who sees everything. */
+async function connectObserver(user: string) {
+  await grant(owner, user, [
+    ['ALLOW', 'DESCRIBE', 'CLUSTER', 'kafka-cluster'],
+    ['ALLOW', 'DESCRIBE', 'TOPIC', '*'],
+    ['ALLOW', 'DESCRIBE', 'GROUP', '*'],
+    ['ALLOW', 'DESCRIBE', 'TRANSACTIONAL_ID', '*'],
+  ])
+  return { connectionId: await saveConnection(client, user, proxy, user) }
+}
+
+const PARTIAL_TOPICS = [{ subject: 'topics', extent: 'partial' }]
+const HIDE_PAYMENTS: Rule = ['DENY', 'DESCRIBE', 'TOPIC', 'other.payments']
+
+it.each([
+  ['has shown', 'team.reports'],
+  ['has not shown', 'team.billing'],
+])('marks a lag at once when a topic is hidden from a group that it %s', async (_, firstGroupId) => {
+  const input = await connectObserver(`after-${firstGroupId}`)
+  const readFirstGroup = () => client.groups.get({ ...input, groupId: firstGroupId })
+  expect((await readFirstGroup()).gaps).toEqual([])
+  proxy.take()
+  await readFirstGroup()
+  expect(proxy.take().map(({ api }) => api)).not.toContain('DescribeAcls')
+  await grant(owner, `after-${firstGroupId}`, [HIDE_PAYMENTS])
+  expect(await client.groups.get({ ...input, groupId: 'team.reports' })).toMatchObject({
+    lagRecords: 3,
+    gaps: PARTIAL_TOPICS,
+  })
+  await client.connections.disconnect(input)
+})
+
+it('marks the groups and the transactions at once when one of them is hidden', async () => {
+  const input = await connectObserver('lister')
+  const readSubjects = async () =>
+    [await client.groups.list(input), await client.transactions.overview(input)]
+      .flatMap(({ gaps }) => gaps)
+      .flatMap(({ subject, reason }) => (reason.startsWith('You see only') ? subject : []))
+  expect(await readSubjects()).toEqual([])
+  await grant(owner, 'lister', [['DENY', 'DESCRIBE', 'TRANSACTIONAL_ID', 'other.']])
+  expect(await readSubjects()).toEqual(['transactions'])
+  await grant(owner, 'lister', [
+    ['DENY', 'DESCRIBE', 'CLUSTER', 'kafka-cluster'],
+    ['DENY', 'DESCRIBE', 'GROUP', 'other.'],
+  ])
+  expect(await readSubjects()).toContain('groups')
+  await client.connections.disconnect(input)
+})
+
+it('plans a reset with the rights of this moment', async () => {
+  await grant(owner, 'planner', [
+    ['ALLOW', 'DESCRIBE', 'CLUSTER', 'kafka-cluster'],
+    ['ALLOW', 'READ', 'TOPIC', '*'],
+  ])
+  const input = { connectionId: await saveConnection(client, 'Planner', proxy, 'planner') }
+  const reset = { groupId: 'team.reports', topics: [], selected: null, moved: [] }
+  const plan = (isPoll = false) =>
+    client.offsets.plan({ ...input, ...reset, strategy: { type: 'earliest' }, isPoll })
+  await expect(plan()).rejects.toThrow(/authoriz/i)
+  await grant(owner, 'planner', [['ALLOW', 'READ', 'GROUP', 'team.']])
+  await expect(plan(true)).rejects.toThrow(/authoriz/i)
+  expect((await plan()).gaps).toEqual([])
+  await grant(owner, 'planner', [HIDE_PAYMENTS])
+  expect((await plan(true)).gaps).toMatchObject(PARTIAL_TOPICS)
+  expect((await plan()).gaps).toMatchObject(PARTIAL_TOPICS)
+  await client.connections.disconnect(input)
+})
+
+it('answers each call of a tool with the rights of that moment', async () => {
+  await grant(owner, 'assisted', [['ALLOW', 'DESCRIBE', 'TOPIC', '*']])
+  const id = await saveConnection(client, 'Assisted', proxy, 'assisted')
+  const { signal } = new AbortController()
+  await app.services.settings.update({ assistantAccess: { [id]: 'read' } }, { signal })
+  const tool = READ_TOOLS.find(({ name }) => name === 'list_topics')
+  const context = { backend, clusters: new ScratchClusters(), signal }
+  const listTopics = () => tool?.run(tool.input.parse({ connection: 'Assisted' }), context)
+  expect(await listTopics()).toMatchObject({ gaps: PARTIAL_TOPICS })
+  await grant(owner, 'assisted', [['ALLOW', 'DESCRIBE', 'CLUSTER', 'kafka-cluster']])
+  expect(await listTopics()).toMatchObject({ gaps: [] })
+  await client.connections.disconnect({ connectionId: id })
 })
 
 it('exports what the login may read, and names the rest', async () => {

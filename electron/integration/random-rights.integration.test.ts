@@ -35,7 +35,7 @@ import {
 const methods = listMethodQuestions()
 /** Loupe repeats these after a refusal only when the user does, which is a request to try again. */
 const ASKED_BY_HAND =
-  /^(messages|recovery|sql)\.|^(offsets.firstRecords|balancer.\w+|changes.preview|configFiles.plan) /
+  /^(messages|recovery|sql)\.|^(offsets.(firstRecords|plan)|balancer.\w+|changes.preview|configFiles.(plan|compare|export)) /
 const polls = new Map([...methods].filter(([question]) => !ASKED_BY_HAND.test(question)))
 const questions: Questions = new Map([...methods, ...listToolQuestions(), ...listCommandQuestions()])
 

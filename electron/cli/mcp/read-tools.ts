@@ -172,13 +172,9 @@ export const READ_TOOLS: readonly Tool[] = [
       "Shows what the connection's login may do, and which rights are missing. Use it when a result has gaps: Kafka hides what a login may not describe.",
     effect: 'read',
     input: {
-      checkAgain: z
-        .boolean()
-        .default(false)
-        .describe('Ask again for what was refused in the last ten minutes'),
+      checkAgain: z.boolean().default(false).describe('Has no effect, because every call asks the cluster'),
     },
-    run: async ({ checkAgain }, { client, connectionId, options }) => {
-      if (checkAgain) await client.access.refresh({ connectionId }, options)
+    run: async (_input, { client, connectionId, options }) => {
       const { topics, groups, ...report } = await client.access.report({ connectionId }, options)
       const withCounts = (rows: typeof topics) =>
         rows.map(({ names, ...row }) => ({ ...row, count: names.length }))

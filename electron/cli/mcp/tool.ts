@@ -56,6 +56,8 @@ export function clusterTool<Shape extends z.ZodRawShape>(
       const target = await findTarget(input.connection, context)
       if (definition.effect !== 'read' && target.access === 'read')
         throw new AppError('read-only', `Assistants may only read ${target.name}. ${SETTINGS_HINT}`)
+      // Each call is a new question, so it must not get what the back end remembers.
+      await target.client.access.refresh({ connectionId: target.connectionId }, target.options)
       return definition.run(input, target)
     },
   }

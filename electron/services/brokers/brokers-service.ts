@@ -31,10 +31,8 @@ export function createBrokersService(
         const client = access.client(connectionId)
         const { admin } = client
         const nodes = watches.getNodes(connectionId)
-        const [cluster, gaps] = await Promise.all([
-          readPlacement(admin, { nodes, signal }),
-          client.findGaps(['topics'], signal),
-        ])
+        const cluster = await readPlacement(admin, { nodes, signal })
+        const gaps = await client.findGaps(['topics'], signal)
         const whenController = readController(admin, signal)
         const frozenIds = new Set(nodes.filter(({ state }) => state === 'frozen').map(({ id }) => id))
         const logDirs = await admin.describeLogDirs(

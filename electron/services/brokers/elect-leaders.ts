@@ -21,7 +21,7 @@ export async function electLeaders(
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
 ) {
   const client = access.client(connectionId)
-  client.prepareForPlan()
+  client.forget()
   const [identityOf, electableCount] = await Promise.all([
     readIdentities(client, [], signal),
     countElectable(client, signal),

@@ -96,7 +96,7 @@ export class Settler {
 
 async function readRequest(request: SentRequest, context: ChangeContext): Promise<Reading> {
   const { client, signal } = context
-  client.prepareForPlan()
+  client.forgetReads()
   if (CLUSTER_KEY in request.identity) {
     const identityOf = await readIdentities(client, [], signal)
     if (findReplacement(request.identity, identityOf()) !== null) return 'unclear'

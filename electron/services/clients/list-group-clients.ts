@@ -13,10 +13,8 @@ export async function listGroupClients(
   signal: AbortSignal,
 ): Promise<ClientList> {
   const { admin } = client
-  const [{ groups, failedBrokers }, hidden] = await Promise.all([
-    admin.listGroups({ signal }),
-    client.findGaps(['groups'], signal),
-  ])
+  const { groups, failedBrokers } = await admin.listGroups({ signal })
+  const hidden = await client.findGaps(['groups'], signal)
   const groupIds = groups.filter(({ state }) => state !== 'Empty').map(({ groupId }) => groupId)
   const descriptions = await admin.describeGroups(groupIds.slice(0, MAX_GROUPS), { signal })
   const unreadCount = groupIds.length - descriptions.filter(({ error }) => error === null).length

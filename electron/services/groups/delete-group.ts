@@ -22,7 +22,7 @@ export async function deleteGroup(
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
 ) {
   const client = access.client(connectionId)
-  client.prepareForPlan()
+  client.forget()
   const [state, gaps] = await Promise.all([
     readPositions(client, { groupId, additionalPartitions: [] }, signal).catch((error: unknown) => {
       // A user who may delete a group need not be allowed to read its offsets.

@@ -38,10 +38,11 @@ export async function readGroup(
   context: { readonly clock: Clock; readonly signal: AbortSignal },
 ): Promise<GroupDetail> {
   const { signal } = context
-  const [[groupWithOffsets], gaps] = await Promise.all([
-    readGroupsWithOffsets(client, [groupId], { signal, timeoutMs: COORDINATOR_TIMEOUT_MS }),
-    client.findGaps(['topics'], signal),
-  ])
+  const [groupWithOffsets] = await readGroupsWithOffsets(client, [groupId], {
+    signal,
+    timeoutMs: COORDINATOR_TIMEOUT_MS,
+  })
+  const gaps = await client.findGaps(['topics'], signal)
   if (groupWithOffsets === undefined) throw new AppError('not-found', `Group ${groupId} does not exist.`)
   const { group, error, offsets } = groupWithOffsets
   if (error !== null) throw error

@@ -28,10 +28,9 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
     list: ({ connectionId }, { signal }) =>
       withAppErrors('Listing groups', async () => {
         const client = access.client(connectionId)
-        const [{ groups, failedBrokers }, offsetsTopicMetadata, gaps] = await Promise.all([
+        const [{ groups, failedBrokers }, offsetsTopicMetadata] = await Promise.all([
           client.admin.listGroups({ signal }),
           client.metadata({ topics: [OFFSETS_TOPIC], fresh: true, signal }),
-          client.findGaps(['groups'], signal),
         ])
         const firstFailure = failedBrokers[0]
         if (groups.length === 0 && firstFailure !== undefined) throw firstFailure.error
@@ -48,7 +47,7 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
             failedBrokers.map(({ brokerId }) => brokerId),
             offsetsTopicMetadata,
           ),
-          gaps,
+          gaps: await client.findGaps(['groups'], signal),
         }
       }),
     summaries: ({ connectionId, groupIds }, { signal }) =>
@@ -89,10 +88,11 @@ async function readSummaries(
   signal: AbortSignal,
 ): Promise<GroupSummary[]> {
   if (groupIds.length === 0) return []
-  const [groupsWithOffsets, gaps] = await Promise.all([
-    readGroupsWithOffsets(client, groupIds, { signal, timeoutMs: COORDINATOR_TIMEOUT_MS }),
-    client.findGaps(['topics'], signal),
-  ])
+  const groupsWithOffsets = await readGroupsWithOffsets(client, groupIds, {
+    signal,
+    timeoutMs: COORDINATOR_TIMEOUT_MS,
+  })
+  const gaps = await client.findGaps(['topics'], signal)
   const groupsById = new Map(groupsWithOffsets.map((entry) => [entry.group.groupId, entry]))
   // Brokers report the lag of share groups. For other groups, the lag is computed from the end offsets.
   const committedOffsets = groupsWithOffsets

@@ -71,10 +71,8 @@ export function createOffsetsService(
   return {
     plan: (input, { signal }) =>
       withAppErrors(`Previewing the offset reset for ${input.groupId}`, async () => {
-        const [{ groupState, partitions, command, file }, hidden] = await Promise.all([
-          createPlan(context, input, signal),
-          access.client(input.connectionId).findGaps(['topics'], signal),
-        ])
+        const { groupState, partitions, command, file } = await createPlan(context, input, signal)
+        const hidden = await access.client(input.connectionId).findGaps(['topics'], signal)
         const gaps = hidden.map((gap) => ({
           ...gap,
           reason: `${gap.reason} The group keeps its offsets in the other topics.`,

@@ -18,7 +18,7 @@ export async function deleteRecords(
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
 ) {
   const client = access.client(connectionId)
-  client.prepareForPlan()
+  client.forget()
   const bounds = await readStartAndEndOffsets(
     client,
     partitions.map(({ partition }) => ({ topic, partition })),

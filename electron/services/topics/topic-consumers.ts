@@ -15,11 +15,10 @@ export async function readTopicConsumers(
   { name: topic, groupIds }: { readonly name: string; readonly groupIds?: readonly string[] | undefined },
   signal: AbortSignal,
 ): Promise<{ groups: TopicConsumer[]; gaps: Gap[] }> {
-  const [listing, hidden, { topics }] = await Promise.all([
+  const [listing, { topics }] = await Promise.all([
     groupIds === undefined
       ? client.admin.listGroups({ signal })
       : { groups: groupIds.map((groupId) => ({ groupId })), failedBrokers: [] },
-    client.findGaps(['groups'], signal),
     client.metadata({ topics: [topic], signal }),
   ])
   // Kafka would omit this topic from the offsets of every group.
@@ -57,5 +56,6 @@ export async function readTopicConsumers(
       ]
     })
     .sort((a, b) => (b.lagRecords ?? -1) - (a.lagRecords ?? -1))
+  const hidden = await client.findGaps(['groups'], signal)
   return { groups, gaps: [...hidden, ...listUnreadGroups(listing, groupsWithOffsets)] }
 }

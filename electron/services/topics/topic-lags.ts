@@ -24,10 +24,8 @@ export async function readTopicLags(
   client: ClusterView,
   signal: AbortSignal,
 ): Promise<{ readonly lags: TopicLag[]; readonly isPartial: boolean; readonly gaps: Gap[] }> {
-  const [listing, hidden] = await Promise.all([
-    client.admin.listGroups({ signal }),
-    client.findGaps(['groups'], signal),
-  ])
+  const listing = await client.admin.listGroups({ signal })
+  const hidden = await client.findGaps(['groups'], signal)
   const checkedGroups = listing.groups.slice(0, MAX_GROUPS)
   const filterGroupIds = (isShare: boolean) =>
     checkedGroups.filter(({ groupType }) => isShareType(groupType) === isShare).map(({ groupId }) => groupId)

@@ -31,10 +31,9 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
     overview: ({ connectionId }, { signal }) =>
       withAppErrors('Reading the transactions', async () => {
         const client = access.client(connectionId)
-        const [{ producers, unreadCount, refusedCount, missingApi }, gaps] = await Promise.all([
-          readProducers(client, signal),
-          client.findGaps(['topics', 'transactions'], signal),
-        ])
+        const { producers, unreadCount, refusedCount, missingApi } = await readProducers(client, signal)
+        const { transactions, failedBrokers } = await client.admin.listTransactions({ signal })
+        const gaps = await client.findGaps(['topics', 'transactions'], signal)
         const mayHideTransactions = gaps.some(({ subject }) => subject === 'transactions')
         if (refusedCount > 0)
           gaps.push({
@@ -42,7 +41,6 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
             extent: 'partial',
             reason: `The producers of ${plural(refusedCount, 'partition')} are unknown, because your user may not read their topics.`,
           })
-        const { transactions, failedBrokers } = await client.admin.listTransactions({ signal })
         for (const [items, error] of [
           ['transactions', failedBrokers.map(({ error }) => error).find(isMissingApi)],
           ['producers', missingApi],

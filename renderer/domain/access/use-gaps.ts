@@ -8,8 +8,8 @@ import { useConnectionId } from '../connection/connection-context.tsx'
 
 export type GapSubject = Parameters<AppClient['access']['gaps']>[0]['subjects'][number]
 
-/** The back end answers from memory, and asks the cluster only every ten minutes. */
-const REFRESH_MS = 30_000
+/** The back end answers from memory, unless a list has lost an entry or its check is old. */
+const REFRESH_MS = 5_000
 const NO_GAPS: readonly Gap[] = []
 
 /** Returns what Kafka hides from the login of the current connection. It is empty while it loads. */

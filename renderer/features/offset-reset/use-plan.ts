@@ -56,13 +56,23 @@ export function useResetPlan(groupId: string, draft: ResetDraft, isEnabled: bool
     [input, connectionId, groupId, draft.topics],
   )
   const throttledInput = useThrottled(requestedInput, MIN_REQUEST_INTERVAL_MS)
+  // Only the first plan of the page, and a refresh, ask again for what the cluster has refused.
+  const hasAsked = useRef(false)
   const { data, error, isPlaceholderData, refetch } = useQuery({
     ...planQuery(client, throttledInput),
+    queryFn: ({ signal }) => {
+      const isPoll = hasAsked.current
+      hasAsked.current = true
+      return client.offsets.plan({ ...throttledInput, isPoll }, { signal })
+    },
     enabled: isEnabled,
     placeholderData: keepPreviousData,
     refetchInterval: needsRecordScan(throttledInput.strategy) ? false : PLAN_REFRESH_INTERVAL_MS,
   })
-  const refresh = useCallback(() => void refetch(), [refetch])
+  const refresh = useCallback(() => {
+    hasAsked.current = false
+    void refetch()
+  }, [refetch])
   return {
     plan: data,
     error,

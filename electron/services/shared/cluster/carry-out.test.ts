@@ -23,7 +23,7 @@ async function run(
   const clock = new ManualClock()
   let [sendCount, readCount, isDone] = [0, 0, false]
   const whenDone = carryOut(['change'], {
-    client: { prepareForPlan: () => {} },
+    client: { forgetReads: () => {} },
     clock,
     signal: new AbortController().signal,
     isStepwise,

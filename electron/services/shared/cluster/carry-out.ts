@@ -30,7 +30,7 @@ const FAILOVER_PAUSE_MS = 500
 const MAX_PARALLEL_READS = 16
 
 export interface Delivery<Item> {
-  readonly client: Pick<ClusterView, 'prepareForPlan'>
+  readonly client: Pick<ClusterView, 'forgetReads'>
   readonly clock: Clock
   readonly signal: AbortSignal
   /** Returns one outcome for each item. An error that it throws counts for all. */
@@ -138,7 +138,7 @@ async function readAll<Item>(
     const pauseMs = READ_PAUSES_MS[round] ?? (isFailingOver ? FAILOVER_PAUSE_MS : null)
     if (pauseMs === null || clock.monotonicMs() > deadlineMs) break
     await delay(clock, pauseMs, signal).catch(() => {}) // the reads then fail, too
-    client.prepareForPlan()
+    client.forgetReads()
     const failures: unknown[] = []
     await inParallel(openItems, MAX_PARALLEL_READS, async (item) => {
       readings.delete(item)

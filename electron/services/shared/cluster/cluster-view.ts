@@ -21,6 +21,7 @@ import type { Gap, ListSubject } from '#contract/gaps'
 import { type ClusterSize, computeRoundMs, nextRoundAtMs } from '#contract/logic/refresh-pace'
 import { avoidRefusals, noteTopicRights, topicKey } from './avoid-refusals.ts'
 import type { Link } from './link.ts'
+import { noteAnswers } from './note-answers.ts'
 import { Refusals } from './refusals.ts'
 import { Rights } from './rights.ts'
 import { SharedRead } from './shared-read.ts'
@@ -72,7 +73,8 @@ export class ClusterView extends KafkaClient {
     this.#allTopics = new SharedRead(clock)
     this.#groups = new SharedRead(clock)
     this.#sizes = new SharedRead(clock)
-    if (link !== null) this.admin = this.#shareReads(avoidRefusals(this, this.#refusals))
+    if (link !== null)
+      this.admin = this.#shareReads(noteAnswers(avoidRefusals(this, this.#refusals), this.rights))
   }
 
   /** The time between two reads of the whole cluster. It is 0 for a local or a small cluster. */
@@ -85,7 +87,10 @@ export class ClusterView extends KafkaClient {
     return this.roundMs === 0 ? undefined : Math.floor(this.#clock.nowMs() / this.roundMs)
   }
 
-  /** Returns a gap for each of these lists that may lack entries. Loupe is the super user of a local cluster. */
+  /**
+   * Returns a gap for each of these lists that may lack entries. Call it after reading them, because their answers
+   * decide whether the rights are checked again. Loupe is the super user of a local cluster.
+   */
   async findGaps(subjects: readonly ListSubject[], signal?: AbortSignal): Promise<Gap[]> {
     return this.link === null ? [] : this.rights.findGaps(subjects, signal)
   }
@@ -107,14 +112,13 @@ export class ClusterView extends KafkaClient {
   forget(): void {
     this.rights.forget()
     this.#refusals.clear()
-    this.#forgetReads()
+    this.forgetReads()
     this.invalidateMetadata()
   }
 
-  /** Forgets the shared reads, and whether the list of groups is complete. The refusals stay. */
-  prepareForPlan(): void {
-    this.rights.forgetGroups()
-    this.#forgetReads()
+  /** Forgets the shared reads. The rights and the refusals stay. */
+  forgetReads(): void {
+    for (const read of [this.#allTopics, this.#groups, this.#sizes]) read.forget()
   }
 
   noteAclChange(): void {
@@ -127,10 +131,6 @@ export class ClusterView extends KafkaClient {
   override close(): Promise<void> {
     for (const cancel of this.#cancelTimers) cancel()
     return super.close()
-  }
-
-  #forgetReads(): void {
-    for (const read of [this.#allTopics, this.#groups, this.#sizes]) read.forget()
   }
 
   /** Without rounds, only reads that are under way are shared. */
@@ -146,6 +146,7 @@ export class ClusterView extends KafkaClient {
   #noteAllTopics(metadata: ClusterMetadata): ClusterMetadata {
     const topics = [...metadata.topics.values()]
     for (const topic of topics) noteTopicRights(this.#refusals, topic)
+    this.rights.noteAnswer('topics', 'all', metadata.topics.keys())
     const partitions = topics.flatMap((topic) => topic.partitions)
     this.#size = {
       ...this.#size,
@@ -182,14 +183,18 @@ export class ClusterView extends KafkaClient {
     const thenForget =
       <Args extends unknown[], Result>(
         change: (...args: Args) => Promise<Result>,
-        forget = () => this.#forgetReads(),
+        forget = () => this.forgetReads(),
       ) =>
       (...args: Args) =>
         change(...args).finally(forget)
     return {
       ...admin,
       describePlacement: async ({ broker, ...options }) => {
-        if (broker !== 'any' && this.roundMs === 0) return admin.describePlacement({ broker, ...options })
+        if (broker !== 'any' && this.roundMs === 0) {
+          const placement = await admin.describePlacement({ broker, ...options })
+          this.rights.noteAnswer('topics', 'placement', placement.topics.keys())
+          return placement
+        }
         const [metadata, { brokers }] = await Promise.all([
           this.metadata({ ...options, fresh: true }),
           admin.describeCluster(options),

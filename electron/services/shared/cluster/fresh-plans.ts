@@ -1,4 +1,4 @@
-/** Makes plans read the cluster when they are asked for. Pages share reads that can be a round old. */
+/** Makes plans read the cluster when they are asked for. Pages share reads and refusals that can be minutes old. */
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import type { ConnectionId } from '#contract/values'
@@ -7,14 +7,18 @@ import type { ClusterAccess } from './cluster-access.ts'
 interface PlanInput {
   readonly connectionId: ConnectionId
   readonly sourceId?: ConnectionId | undefined
+  /** A poll keeps the refusals, because the brokers would log them again. */
+  readonly isPoll?: boolean | undefined
 }
 
-/** Returns the given services. Their methods that decide about a change first discard the shared reads. */
+/** Returns the given services. Their methods that decide about a change first discard what the view remembers. */
 export function withFreshPlans(access: Pick<ClusterAccess, 'peek'>, services: AppServices): AppServices {
   const afresh =
     <Input extends PlanInput, Output>(method: (input: Input, context: CallContext) => Output) =>
     (input: Input, context: CallContext) => {
-      for (const id of [input.connectionId, input.sourceId ?? []].flat()) access.peek(id)?.prepareForPlan()
+      for (const id of [input.connectionId, input.sourceId ?? []].flat())
+        if (input.isPoll === true) access.peek(id)?.forgetReads()
+        else access.peek(id)?.forget()
       return method(input, context)
     }
   const { balancer, changes, configFiles, offsets } = services

@@ -3,8 +3,12 @@
  *
  * Kafka omits from its lists what the login may not describe. A list is known to be complete only if the login may read
  * the ACLs: then Loupe asks for one name under each pattern that could hide something, and for a name under none.
+ *
+ * That a list may lack entries is remembered, because the brokers log each check that they refuse. That it is complete
+ * holds only for the answers that Loupe has seen: it is checked again after an answer that is new or has lost an entry.
  */
 import { type KafkaClient, KafkaError } from '#broker'
+import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { ALL_OPERATIONS, OPERATION, PATTERN, PERMISSION, RESOURCE, WILDCARD } from '#broker/security/acl'
@@ -24,10 +28,25 @@ export const PROBE_NAME = 'loupe-access-check'
 /** The check ends after the first request with a refusal, so this limits the lines in the broker's log. */
 const PROBES_PER_REQUEST = 200
 const FIRST_METADATA_VERSION_WITHOUT_CREATION = 4
+/**
+ * No answer shows an entry that is hidden from its creation on, so a complete list is also checked again after this
+ * time. The check reads the ACLs, so many of them make it rarer.
+ */
+const COMPLETE_MAX_AGE_MS = 15_000
+const COMPLETE_MAX_AGE_MS_PER_ACL = 1_000
+/** The answers whose names are kept: one for each group, and one for each list. */
+const MAX_ANSWERS = 50_000
 const ANY = 1
 const ANY_BROKER = { broker: 'any' } as const
 
 const RESOURCES = { topics: 'TOPIC', groups: 'GROUP', transactions: 'TRANSACTIONAL_ID' } as const
+
+/** Without an authorizer, nothing can be hidden until the brokers restart. */
+type Verdict =
+  | { readonly type: 'partial' | 'no-authorizer' }
+  | { readonly type: 'complete'; readonly aclCount: number }
+
+const PARTIAL: Verdict = { type: 'partial' }
 
 /** Returns the operations in a bit field of KIP-430. */
 export function toOperations(bits: number): AclOperation[] {
@@ -38,14 +57,17 @@ export class Rights {
   readonly #client: Pick<KafkaClient, 'send'>
   readonly #clock: Clock
   readonly #clusterOperations: SharedRead<readonly AclOperation[] | null>
-  readonly #hiddenLists: Readonly<Record<ListSubject, SharedRead<boolean>>>
+  readonly #verdicts: Readonly<Record<ListSubject, SharedRead<Verdict>>>
+  readonly #namesByAnswer = new BoundedCache<string, ReadonlySet<string>>(MAX_ANSWERS)
+  /** When the latest answer arrived from which Kafka may have omitted something. */
+  readonly #doubtedAtMs: Record<ListSubject, number> = { topics: 0, groups: 0, transactions: 0 }
   #mayDescribeCluster = false
 
   constructor(client: Pick<KafkaClient, 'send'>, clock: Clock) {
     this.#client = client
     this.#clock = clock
     this.#clusterOperations = new SharedRead(clock)
-    this.#hiddenLists = {
+    this.#verdicts = {
       topics: new SharedRead(clock),
       groups: new SharedRead(clock),
       transactions: new SharedRead(clock),
@@ -68,9 +90,26 @@ export class Rights {
     })
   }
 
-  /** Returns true if this list may lack entries. Rejects if no broker answers. */
-  checkList(subject: ListSubject, signal?: AbortSignal): Promise<boolean> {
-    return this.#hiddenLists[subject].get(this.#recent(signal), () => this.#mayHide(subject))
+  /** Notes the names in an answer from which Kafka omits hidden ones. `question` tells it from other such answers. */
+  noteAnswer(subject: ListSubject, question: string, names: Iterable<string>): void {
+    const key = `${subject} ${question}`
+    const previousNames = this.#namesByAnswer.get(key)
+    const currentNames = new Set(names)
+    this.#namesByAnswer.set(key, currentNames)
+    if (previousNames === undefined || [...previousNames].some((name) => !currentNames.has(name)))
+      this.#doubtedAtMs[subject] = this.#clock.nowMs()
+  }
+
+  /** Returns true if this list may lack entries. Call it after the list has arrived. Rejects if no broker answers. */
+  async checkList(subject: ListSubject, signal?: AbortSignal): Promise<boolean> {
+    const doubtedAtMs = this.#doubtedAtMs[subject]
+    const askedAtMs = this.#clock.nowMs()
+    const judge = () => this.#judge(subject)
+    const verdict = await this.#verdicts[subject].get(this.#recent(signal), judge)
+    if (verdict.type !== 'complete') return verdict.type === 'partial'
+    const maxAgeMs = COMPLETE_MAX_AGE_MS + verdict.aclCount * COMPLETE_MAX_AGE_MS_PER_ACL
+    const sinceMs = Math.max(doubtedAtMs, askedAtMs - maxAgeMs)
+    return (await this.#verdicts[subject].get({ sinceMs, signal }, judge)).type === 'partial'
   }
 
   /** Returns a gap for each of these lists that may lack entries. Rejects only if `signal` is aborted. */
@@ -102,43 +141,38 @@ export class Rights {
   }
 
   forget(): void {
-    for (const read of [this.#clusterOperations, ...Object.values(this.#hiddenLists)]) read.forget()
-  }
-
-  /**
-   * Makes the next caller check again that it sees all groups. Without Describe on the cluster, the list counts as
-   * partial anyway, and the brokers would log the check.
-   */
-  forgetGroups(): void {
-    if (!this.#mayDescribeCluster) return
-    this.#clusterOperations.forget()
-    this.#hiddenLists.groups.forget()
+    for (const read of [this.#clusterOperations, ...Object.values(this.#verdicts)]) read.forget()
   }
 
   #recent(signal: AbortSignal | undefined) {
     return { sinceMs: this.#clock.nowMs() - RIGHTS_MAX_AGE_MS, signal }
   }
 
-  async #mayHide(subject: ListSubject): Promise<boolean> {
+  async #judge(subject: ListSubject): Promise<Verdict> {
+    // Only this right proves that the groups are complete. The brokers would log the question of a login without it.
+    if (subject === 'groups' && this.#mayDescribeCluster) this.#clusterOperations.forget()
     const operations = await this.readClusterOperations()
-    if (operations?.includes('DESCRIBE') === false) return true
+    if (operations?.includes('DESCRIBE') === false) return PARTIAL
     // With Describe on the cluster, ListGroups returns all groups.
-    if (subject === 'groups' && operations !== null) return false
+    if (subject === 'groups' && operations !== null) return { type: 'complete', aclCount: 0 }
     const acls = await this.#client
       .send(describeAcls, toAclFilter(subject), ANY_BROKER)
       .catch(nullIfUnsupported)
     const errorName = acls === null ? 'NONE' : errorNameOf(acls.errorCode)
-    if (errorName === 'SECURITY_DISABLED') return false
-    if (errorName === 'CLUSTER_AUTHORIZATION_FAILED') return true
+    if (errorName === 'SECURITY_DISABLED') return { type: 'no-authorizer' }
+    if (errorName === 'CLUSTER_AUTHORIZATION_FAILED') return PARTIAL
     if (errorName !== 'NONE') throw new KafkaError(errorName)
+    const patterns = acls?.resources ?? []
+    const complete: Verdict = { type: 'complete', aclCount: patterns.flatMap((each) => each.acls).length }
     // A service without ACLs has rights of its own, and only a topic can tell whether they are limited to some names.
-    if (subject === 'groups') return acls === null && this.#isAnyRefused('topics', [PROBE_NAME])
-    const names = listProbeNames(acls?.resources ?? [])
+    if (subject === 'groups')
+      return acls === null && (await this.#isAnyRefused('topics', [PROBE_NAME])) ? PARTIAL : complete
+    const names = listProbeNames(patterns)
     // The first name alone shows that a login has no right on all names, and costs only one line in the broker's log.
-    if (await this.#isAnyRefused(subject, [PROBE_NAME])) return true
+    if (await this.#isAnyRefused(subject, [PROBE_NAME])) return PARTIAL
     for (let start = 0; start < names.length; start += PROBES_PER_REQUEST)
-      if (await this.#isAnyRefused(subject, names.slice(start, start + PROBES_PER_REQUEST))) return true
-    return false
+      if (await this.#isAnyRefused(subject, names.slice(start, start + PROBES_PER_REQUEST))) return PARTIAL
+    return complete
   }
 
   async #isAnyRefused(subject: 'topics' | 'transactions', names: readonly string[]): Promise<boolean> {
