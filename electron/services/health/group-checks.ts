@@ -1,20 +1,29 @@
 /** Groups that have members and little lag, but do not work: Streams groups that wait, and share groups that drop dead letters. */
 
-import type { KafkaClient, KafkaError } from '#broker'
+import type { Admin, KafkaError } from '#broker'
 import type { AttentionItem } from '#contract/health'
 import { findStreamsProblem } from '#contract/logic/health/workload-problems'
 import { COORDINATOR_TIMEOUT_MS } from '../shared/cluster/group-offsets.ts'
 import { isRefusal } from '../shared/cluster/refusals.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
 import type { Findings } from './cluster-checks.ts'
 
 type Problem = Omit<AttentionItem, 'since'>
-type Resource = Parameters<KafkaClient['admin']['describeConfigs']>[0][number]
+type GroupReader = { readonly admin: Pick<Admin, 'listGroups' | 'describeGroups' | 'describeConfigs'> }
+type Resource = Parameters<Admin['describeConfigs']>[0][number]
 
-export async function findGroupProblems({ admin }: KafkaClient, signal: AbortSignal): Promise<Findings> {
+export async function findGroupProblems({ admin }: GroupReader, signal: AbortSignal): Promise<Findings> {
   const options = { signal, timeoutMs: COORDINATOR_TIMEOUT_MS }
-  // The check of the brokers reports those that do not answer.
-  const { groups } = await admin.listGroups(options).catch(() => ({ groups: [] }))
-  const gaps = new Set<string>()
+  // The check of the brokers reports a cluster that does not answer.
+  const { groups, failedBrokers } = await admin
+    .listGroups(options)
+    .catch(() => ({ groups: [], failedBrokers: [] }))
+  const gaps = new Set(
+    failedBrokers.map(
+      ({ brokerId, error }) =>
+        `The Streams and share groups of broker ${brokerId} were not checked: ${asSentence(error.message)}`,
+    ),
+  )
   const noteRefusal = (error: KafkaError) =>
     gaps.add(`Some Streams or share groups were not checked: ${error.message}`)
   const problems: Problem[] = []
