@@ -1,5 +1,6 @@
 /** Adds partitions to a topic. */
 
+import type { KafkaError } from '#broker'
 import type { ClusterChange } from '#contract/changes'
 import { compareValue, sentOnce } from '../shared/cluster/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
@@ -38,7 +39,9 @@ export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPar
           after: partitionCount,
         }),
         undo: null,
-        problem: validatePartitionCount(topic, currentCount, partitionCount),
+        problem:
+          explainUnreadTopic(topicMetadata?.error) ??
+          validatePartitionCount(topic, currentCount, partitionCount),
       }
     })
   },
@@ -54,6 +57,10 @@ export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPar
       after: partitionCount,
     })
   },
+}
+
+function explainUnreadTopic(error: KafkaError | null | undefined): string | null {
+  return error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION' ? null : (error?.message ?? null)
 }
 
 function validatePartitionCount(topic: string, currentCount: number | null, newCount: number): string | null {

@@ -1,10 +1,12 @@
 /** Reads the keys or values of the newest records of a topic. */
+
 import { type KafkaClient, type PartitionReader, planRanges, pollRanges, type RecordView } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
 import { MIB } from '#broker/base/units'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
+import { isRefusal } from '../shared/cluster/refusals.ts'
 import { findSchemaPayload, type PayloadPart } from '../shared/payloads/schema-payload.ts'
 
 /** The `maxWaitMs` of each fetch request. */
@@ -44,7 +46,8 @@ export async function* readNewestPayloads(
 ): AsyncGenerator<readonly RecordPayload[]> {
   const { client, runtime, topic, recordCount, signal } = options
   const { topics } = await client.metadata({ topics: [topic], fresh: true, signal })
-  const partitions = topics.get(topic)?.partitions ?? []
+  const { error, partitions = [] } = topics.get(topic) ?? {}
+  if (isRefusal(error)) throw error
   if (partitions.length === 0) throw new AppError('not-found', `The topic ${topic} does not exist.`)
   const plan = await planRanges(
     client,

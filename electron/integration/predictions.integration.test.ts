@@ -1,0 +1,57 @@
+/** A plan names the refusals that Loupe can know. Everyone may use a resource of this cluster until it has an ACL. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { KafkaClient, systemRuntime } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import type { AppClient } from '#contract'
+import type { ClusterChange } from '#contract/changes'
+import type { ConnectionId } from '#contract/values'
+import { openBackend } from '../cli/backend.ts'
+import { createCommandFixture } from '../testing/command-fixture.ts'
+import { grant, saveConnection } from '../testing/rights/shared-cluster.ts'
+
+const resources = new AsyncDisposableStack()
+let loupe: ReturnType<typeof createCommandFixture>
+let client: AppClient
+let owner: KafkaClient
+let connectionId: ConnectionId
+
+beforeAll(async () => {
+  const configs = {
+    'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+    'allow.everyone.if.no.acl.found': 'true',
+  }
+  const { bootstrap } = resources.adopt(await startTestCluster({ brokers: 1, configs }), (each) =>
+    each.stop(),
+  )
+  const options = { bootstrapServers: [bootstrap], clientId: 'owner', runtime: systemRuntime }
+  owner = resources.adopt(new KafkaClient(options), (each) => each.close())
+  loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
+  resources.adopt(await loupe.startApp(), (each) => each.dispose())
+  client = resources.adopt(
+    await openBackend(loupe.dataDirectory, 'read'),
+    async (each) => void (await each.close()),
+  ).client
+  connectionId = await saveConnection(client, 'Far', { bootstrap, addresses: {} })
+})
+
+afterAll(() => resources.disposeAsync())
+
+async function createTopic(name: string, cleanupPolicy = 'delete') {
+  const configs = new Map([['cleanup.policy', cleanupPolicy]])
+  await owner.admin.createTopics([{ name, partitionCount: 1, replicationFactor: 1, configs }])
+  await owner.producer().send({ topic: name, partition: 0, key: Buffer.from('k'), value: Buffer.from('v') })
+}
+
+async function preview(change: ClusterChange) {
+  const [first] = await client.changes.preview({ connectionId, changes: [change] })
+  return first
+}
+
+it('names the missing right for a hidden topic, and calls only a missing one missing', async () => {
+  await createTopic('hidden')
+  await grant(owner, 'finance', [['ALLOW', 'READ', 'TOPIC', 'hidden']])
+  const add = async (topic: string) =>
+    (await preview({ type: 'addPartitions', topic, partitionCount: 5 }))?.problem
+  expect(await add('hidden')).toMatch(/authoriz|Describe/)
+  expect(await add('missing')).toBe('Topic missing does not exist.')
+})
