@@ -46,6 +46,24 @@ export const AccessReport = z.object({
 })
 export type AccessReport = z.infer<typeof AccessReport>
 
+/** An operation that a change needs on a topic, on a group, or else on the cluster. */
+export const Permission = z.object({
+  operation: z.enum(['Read', 'Write', 'Delete', 'Alter', 'AlterConfigs']),
+  topic: z.string().optional(),
+  group: z.string().optional(),
+})
+export type Permission = z.infer<typeof Permission>
+
+const MAX_PERMISSIONS = 100_000
+
+/** Returns what a reset of a group's offsets in these topics needs. */
+export function listResetPermissions(group: string, topics: readonly string[]): Permission[] {
+  return [{ group }, ...[...new Set(topics)].map((topic) => ({ topic }))].map((resource) => ({
+    operation: 'Read',
+    ...resource,
+  }))
+}
+
 const Cluster = z.object({ connectionId: ConnectionId })
 
 /** The `access` service. It changes nothing in a cluster, and relies on a missing right for ten minutes. */
@@ -54,6 +72,12 @@ export const access = {
     doc: 'A gap for each of these lists from which Kafka may omit entries, and for the sizes if the login may not read them.',
     input: Cluster.extend({ subjects: z.array(z.enum([...ListSubject.options, 'sizes'])).max(10) }),
     output: Gaps,
+    errors: ['not-found', 'not-connected'],
+  }),
+  check: query({
+    doc: 'Asks the brokers which of these permissions the login lacks. `problem` is null if they report none as missing.',
+    input: Cluster.extend({ permissions: z.array(Permission).max(MAX_PERMISSIONS) }),
+    output: z.object({ problem: z.string().nullable() }),
     errors: ['not-found', 'not-connected'],
   }),
   report: query({

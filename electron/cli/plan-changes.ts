@@ -1,5 +1,6 @@
 /** Turns requests of commands and of assistants into changes. */
 
+import { listResetPermissions, type Permission } from '#contract/access'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { findNearestName } from '#contract/logic/nearest-name'
@@ -28,6 +29,15 @@ export function planTopicChanges(
   if (changes.length === 0)
     throw new AppError('invalid-input', 'Name a config or a number of partitions to change.')
   return changes
+}
+
+/** @throws AppError if the brokers report that the login lacks one of these permissions. */
+export async function requirePermissions(
+  { client, connectionId, options }: ClusterContext,
+  permissions: Permission[],
+): Promise<void> {
+  const { problem } = await client.access.check({ connectionId, permissions }, options)
+  if (problem !== null) throw new AppError('broker-error', `${problem} Nothing was changed.`)
 }
 
 interface ResetRequest {
@@ -90,6 +100,8 @@ export async function planReset({ client, connectionId, options }: ClusterContex
       'not-found',
       `Group ${groupId} has no offsets to reset${plan.gaps.length > 0 ? ' in the topics that you are authorized to describe' : ''}. To create offsets, name a topic and a position.`,
     )
+  const resetTopics = offsets.map(({ topic }) => topic)
+  await requirePermissions({ client, connectionId, options }, listResetPermissions(groupId, resetTopics))
   const isNew =
     plan.members.length === 0 && plan.partitions.every(({ committedOffset }) => committedOffset === null)
   return {

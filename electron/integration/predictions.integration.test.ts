@@ -55,3 +55,33 @@ it('names the missing right for a hidden topic, and calls only a missing one mis
   expect(await add('hidden')).toMatch(/authoriz|Describe/)
   expect(await add('missing')).toBe('Topic missing does not exist.')
 })
+
+const dryRun = (line: string) => loupe.run([...line.split(' '), '--connection', 'Far', '--dry-run'])
+
+it('refuses the dry runs of a login that may only describe, and no others', async () => {
+  await createTopic('rates')
+  await owner.admin.alterGroupOffsets('billing', [{ topic: 'rates', partition: 0, offset: 1 }])
+  await grant(owner, 'ANONYMOUS', [
+    ['ALLOW', 'DESCRIBE', 'TOPIC', 'rates'],
+    ['ALLOW', 'DESCRIBE', 'GROUP', 'billing'],
+  ])
+  const missingByLine = {
+    'groups reset billing --to earliest': /Read on the group billing.* Read on the topic rates/,
+    'groups delete billing': /Delete on the group billing/,
+    'topics delete-records rates': /Delete on the topic rates/,
+  }
+  for (const [line, missing] of Object.entries(missingByLine))
+    expect(await dryRun(line)).toMatchObject({ status: 1, stderr: expect.stringMatching(missing) })
+  const offsets = [{ topic: 'rates', partition: 0, offset: 0, metadata: '', expectedOffset: 1 }]
+  const reset = { type: 'groupOffsets', groupId: 'billing', offsets } as const
+  expect((await preview(reset))?.problem).toMatch(missingByLine['groups reset billing --to earliest'])
+
+  await grant(owner, 'ANONYMOUS', [
+    ['ALLOW', 'READ', 'TOPIC', 'rates'],
+    ['ALLOW', 'DELETE', 'TOPIC', 'rates'],
+    ['ALLOW', 'READ', 'GROUP', 'billing'],
+    ['ALLOW', 'DELETE', 'GROUP', 'billing'],
+  ])
+  expect((await preview(reset))?.problem).toBeNull()
+  for (const line of Object.keys(missingByLine)) expect(await dryRun(line)).toMatchObject({ status: 0 })
+})

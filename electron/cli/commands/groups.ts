@@ -19,7 +19,7 @@ import {
   reportWarnings,
   toGapList,
 } from '../output.ts'
-import { planReset } from '../plan-changes.ts'
+import { planReset, requirePermissions } from '../plan-changes.ts'
 import { describeGroup, listGroups, parseResetTarget } from '../read-cluster.ts'
 import { readUserFile } from '../read-input.ts'
 import type { Terminal } from '../terminal.ts'
@@ -136,6 +136,7 @@ const remove = changeCommand({
         'broker-error',
         `Group ${groupId} has ${countOf(members.length, 'member')}. Stop its consumers first.`,
       )
+    await requirePermissions(call, [{ operation: 'Delete', group: groupId }])
     const row = { action: 'Delete group', object: groupId, partitions: partitions.length }
     const notes = gaps.map(({ reason }) => `${reason} The group also loses its offsets in the other topics.`)
     const confirmation = await confirmPlan(call, { rows: [row], notes, objectName: groupId })

@@ -7,6 +7,7 @@ import { changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { integerFlag, listFlag } from '../flags.ts'
 import { printObject, printRows, reportWarnings } from '../output.ts'
+import { requirePermissions } from '../plan-changes.ts'
 import { runSql } from '../run-sql.ts'
 
 export const deleteRecords = changeCommand({
@@ -28,6 +29,7 @@ export const deleteRecords = changeCommand({
     const { client, connectionId, flags, terminal } = call
     const [name = ''] = call.args
     const { partitions, topicId } = await client.topics.get({ connectionId, name }, call.options)
+    await requirePermissions(call, [{ operation: 'Delete', topic: name }])
     const selected = flags.partition
       .flatMap((list) => list.split(','))
       .map((text) => parseIntegerOption(text, { name: 'partition', min: 0, max: partitions.length - 1 }))

@@ -6,6 +6,7 @@ import type { AccessReport } from '#contract/access'
 import { AclOperation } from '#contract/acls'
 import { type ClusterAccess, type ClusterAddress, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { findMissingPermissions } from '../shared/cluster/missing-permissions.ts'
 import { isRefusal } from '../shared/cluster/refusals.ts'
 import { toOperations } from '../shared/cluster/rights.ts'
 import { groupByPrefix } from './group-by-prefix.ts'
@@ -39,6 +40,14 @@ export function createAccessService({
       return operations?.includes('DESCRIBE') === false
         ? [...gaps, { subject: 'sizes', extent: 'unknown', reason }]
         : gaps
+    },
+    check: async ({ connectionId, permissions }, { signal }) => {
+      const [problem = null] = await findMissingPermissions(
+        access.client(connectionId),
+        [permissions],
+        signal,
+      )
+      return { problem }
     },
     report: ({ connectionId }, { signal }) =>
       withAppErrors('Checking your access', async () => {

@@ -4,9 +4,10 @@ import { type ChangePreview, type ClusterChange, isPermanentDeletion } from '#co
 import { type Identity } from '#contract/values'
 import type { ChangeContext, ChangeDescription } from '../shared/cluster/change-handler.ts'
 import { findReplacement, readIdentities } from '../shared/cluster/identity.ts'
+import { findMissingPermissions } from '../shared/cluster/missing-permissions.ts'
 import { getHandler, HANDLERS, targetOf } from './change-handlers.ts'
-import { checkPermissions } from './check-permissions.ts'
 import { findConflicts } from './find-conflicts.ts'
+import { listNeeds } from './list-needs.ts'
 
 export interface Step {
   readonly change: ClusterChange
@@ -40,7 +41,7 @@ export async function describeChanges(context: ChangeContext): Promise<Step[]> {
     assert(description !== undefined, 'every change has a description', { type: change.type })
     return { change, description }
   })
-  const refusals = await checkPermissions(context)
+  const refusals = await findMissingPermissions(context.client, changes.map(listNeeds), context.signal)
   const conflicts = findConflicts(steps, context)
   return steps.map(({ change, description }, index) => {
     const topics = listTopics(change)

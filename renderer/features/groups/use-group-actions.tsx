@@ -3,6 +3,7 @@ import { Copy, CopyPlus, FolderOpen, History, Laptop, Trash2 } from 'lucide-reac
 import { type ReactNode, useState } from 'react'
 import type { GroupListing } from '#contract/groups'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useMissingPermissions } from '../../domain/access/use-missing-permissions.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -136,6 +137,7 @@ function DeleteGroupDialog({ groupId, kind, onClose, onDeleted }: DeleteGroupDia
     retry: false,
     gcTime: 0,
   })
+  const refusal = useMissingPermissions([{ operation: 'Delete', group: groupId }])
   const deleteMutation = useMutation({
     mutationFn: () =>
       client.groups.delete({
@@ -158,7 +160,7 @@ function DeleteGroupDialog({ groupId, kind, onClose, onDeleted }: DeleteGroupDia
       isDanger
       {...(groupId === '' ? {} : { nameToType: groupId })}
       isBusy={deleteMutation.isPending}
-      problem={deleteMutation.isError ? errorMessage(deleteMutation.error) : null}
+      problem={deleteMutation.isError ? errorMessage(deleteMutation.error) : refusal}
       onCancel={onClose}
       onConfirm={() => deleteMutation.mutate()}
     >

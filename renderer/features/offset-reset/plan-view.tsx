@@ -5,8 +5,10 @@
 import { useMediaQuery } from '@mantine/hooks'
 import { useMemo } from 'react'
 import { z } from 'zod'
+import { listResetPermissions } from '#contract/access'
 import { formatInteger, plural } from '#contract/logic/format-number'
 import type { PlannedOffset } from '#contract/offsets'
+import { useMissingPermissions } from '../../domain/access/use-missing-permissions.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -79,6 +81,8 @@ export function PlanView(props: PlanViewProps) {
   const history = useResetHistory(props.groupId, axisWindow.window)
   const joinedClientsText = draft.strategy === 'time' ? clientsJoinedAt(history, draft.timestampMs) : null
   const selectedPartitions = partitions.filter(isSelected)
+  const selectedTopics = selectedPartitions.map(({ topic }) => topic)
+  const refusal = useMissingPermissions(listResetPermissions(props.groupId, selectedTopics))
   const activePartition =
     partitions.find((row) => partitionKey(row) === activeKey) ?? selectedPartitions[0] ?? partitions[0]
   const offset =
@@ -108,6 +112,7 @@ export function PlanView(props: PlanViewProps) {
         notices={
           problem === null
             ? [
+                ...(refusal === null ? [] : [refusal]),
                 ...planNotices(
                   partitions,
                   axisWindow.commonTimeMs !== null,

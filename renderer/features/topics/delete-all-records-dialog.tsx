@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { plural } from '#contract/logic/format-number'
+import { useMissingPermissions } from '../../domain/access/use-missing-permissions.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { useDeleteAllRecords } from './queries.ts'
@@ -19,6 +20,7 @@ export function DeleteAllRecordsDialog({
 }: DeleteAllRecordsDialogProps) {
   const deleteRecordsMutation = useDeleteAllRecords()
   const [partialFailure, setPartialFailure] = useState<string | null>(null)
+  const refusal = useMissingPermissions([{ operation: 'Delete', topic: name }])
   return (
     <ConfirmDialog
       title="Delete all records"
@@ -26,7 +28,11 @@ export function DeleteAllRecordsDialog({
       isDanger
       nameToType={name}
       isBusy={deleteRecordsMutation.isPending}
-      problem={deleteRecordsMutation.isError ? errorMessage(deleteRecordsMutation.error) : partialFailure}
+      problem={
+        deleteRecordsMutation.isError
+          ? errorMessage(deleteRecordsMutation.error)
+          : (partialFailure ?? refusal)
+      }
       onCancel={onClose}
       onConfirm={(confirmation) =>
         deleteRecordsMutation.mutate(
