@@ -85,3 +85,17 @@ it('refuses the dry runs of a login that may only describe, and no others', asyn
   expect((await preview(reset))?.problem).toBeNull()
   for (const line of Object.keys(missingByLine)) expect(await dryRun(line)).toMatchObject({ status: 0 })
 })
+
+it.each([
+  ['compact', 1, /cleanup.policy includes/],
+  ['compact,delete', 0, /dry run/],
+])('plans to delete records under the policy %s as the broker decides', async (policy, status, text) => {
+  const topic = policy.replace(',', '-')
+  await createTopic(topic, policy)
+  expect(await dryRun(`topics delete-records ${topic}`)).toMatchObject({
+    status,
+    stderr: expect.stringMatching(text),
+  })
+  const [result] = await owner.admin.deleteRecords(topic, [{ partition: 0, offset: 1 }])
+  expect(result?.error === null).toBe(status === 0)
+})

@@ -1,6 +1,7 @@
 /** `loupe topics delete-records` and `loupe topics statistics` */
 
 import { AppError } from '#contract/errors'
+import { findRecordDeletionProblem } from '#contract/logic/record-deletion'
 import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#contract/logic/topic-statistics'
 import { parseIntegerOption } from '../../flags/options.ts'
 import { changeCommand, readCommand } from '../command.ts'
@@ -28,8 +29,13 @@ export const deleteRecords = changeCommand({
   run: async (call) => {
     const { client, connectionId, flags, terminal } = call
     const [name = ''] = call.args
-    const { partitions, topicId } = await client.topics.get({ connectionId, name }, call.options)
+    const { partitions, topicId, cleanupPolicy } = await client.topics.get(
+      { connectionId, name },
+      call.options,
+    )
     await requirePermissions(call, [{ operation: 'Delete', topic: name }])
+    const problem = findRecordDeletionProblem(cleanupPolicy)
+    if (problem !== null) throw new AppError('invalid-input', `${problem} Nothing was changed.`)
     const selected = flags.partition
       .flatMap((list) => list.split(','))
       .map((text) => parseIntegerOption(text, { name: 'partition', min: 0, max: partitions.length - 1 }))

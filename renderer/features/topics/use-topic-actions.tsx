@@ -14,6 +14,7 @@ import {
   Workflow,
 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
+import { findRecordDeletionProblem } from '#contract/logic/record-deletion'
 import type { TopicSummary } from '#contract/topics'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -144,7 +145,7 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
         label: 'Delete all records…',
         icon: <Eraser size={14} />,
         isDanger: true,
-        disabledReason: internalTopicReason ?? deleteRecordsDisabledReason(cleanupPolicy),
+        disabledReason: internalTopicReason ?? findRecordDeletionProblem(cleanupPolicy),
         onSelect: createDialogOpener('empty'),
       },
       {
@@ -176,12 +177,6 @@ const TABS = [
   { tab: 'configuration', label: 'Configuration', icon: <Settings2 size={14} /> },
   { tab: 'consumers', label: 'Consumers', icon: <Users size={14} /> },
 ] as const
-
-function deleteRecordsDisabledReason(cleanupPolicy: string | null): string | null {
-  return cleanupPolicy !== null && !cleanupPolicy.includes('delete')
-    ? 'Records can be deleted only if cleanup.policy includes “delete”.'
-    : null
-}
 
 export function TopicDialogs({
   activeDialog,
