@@ -99,3 +99,13 @@ it.each([
   const [result] = await owner.admin.deleteRecords(topic, [{ partition: 0, offset: 1 }])
   expect(result?.error === null).toBe(status === 0)
 })
+
+it.each([
+  [{ user: 'ann' }, 'producer_byte_rate', 0, /greater than 0/],
+  [{ user: 'ann' }, 'consumer_byte_rate', 1.5, /fractional/],
+  [{ user: 'ann' }, 'connection_creation_rate', 5, /Invalid configuration key/],
+  [{ user: 'ann' }, 'request_percentage', 1.5, /^none$/],
+] as const)('asks the cluster about a quota, and sets none: %o %s=%d', async (entity, quota, value, text) => {
+  expect((await preview({ type: 'quota', entity, quota, value }))?.problem ?? 'none').toMatch(text)
+  expect(await owner.admin.listQuotas()).toEqual([])
+})

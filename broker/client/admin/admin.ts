@@ -106,7 +106,7 @@ export interface Admin {
   /** Returns the quotas of all entities. Rejects with UNSUPPORTED_VERSION before Kafka 2.6. */
   listQuotas(options?: CallOptions): Promise<readonly DescribeClientQuotasResponseEntry[]>
   /** Sets or removes one quota. */
-  alterQuota(change: QuotaChange, options?: CallOptions): Promise<void>
+  alterQuota(change: QuotaChange, options?: CallOptions & { readonly validateOnly?: boolean }): Promise<void>
   /** Returns the users with SCRAM credentials. Rejects with UNSUPPORTED_VERSION before Kafka 2.7. */
   listScramUsers(options?: CallOptions): Promise<readonly ScramUser[]>
   /** Sets a user's password for one SCRAM mechanism. Creates the user if it does not exist. */

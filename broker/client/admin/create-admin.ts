@@ -52,7 +52,8 @@ export function createAdmin(core: ClientCore): Admin {
     createAcls: (acls, options) => createAcls(core, acls, core.scope(options)),
     deleteAcls: (acls, options) => deleteAcls(core, acls, core.scope(options)),
     listQuotas: (options) => listQuotas(core, core.scope(options)),
-    alterQuota: (change, options) => alterQuota(core, change, core.scope(options)),
+    alterQuota: (change, options) =>
+      alterQuota(core, { ...change, validateOnly: options?.validateOnly ?? false }, core.scope(options)),
     listScramUsers: (options) => listScramUsers(core, core.scope(options)),
     setScramPassword: (credential, options) => setScramPassword(core, credential, core.scope(options)),
     deleteScramCredential: (credential, options) =>

@@ -25,12 +25,12 @@ export function listQuotas(core: ClientCore, scope: CallScope): ReturnType<Admin
 /** Sets or removes one quota. */
 export function alterQuota(
   core: ClientCore,
-  { entity, key, value }: QuotaChange,
+  { entity, key, value, validateOnly }: QuotaChange & { readonly validateOnly: boolean },
   scope: CallScope,
 ): Promise<void> {
   const request = {
     entries: [{ entity, ops: [{ key, value: value ?? 0, remove: value === null }] }],
-    validateOnly: false,
+    validateOnly,
   }
   return withRetries(core.runtime, scope, {
     attempt: async () => {

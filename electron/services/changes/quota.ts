@@ -1,26 +1,37 @@
 /** Sets or removes one client quota. */
 
+import { KafkaError } from '#broker'
 import type { ClusterChange } from '#contract/changes'
 import { entityKey, formatQuotaEntity, getEntityComponents } from '#contract/quotas'
 import { compareValue, sentOnce } from '../shared/cluster/carry-out.ts'
-import { type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
+import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { APPLIED } from '../shared/cluster/outcome.ts'
+import { STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
 import { readQuotas } from '../shared/cluster/read-quotas.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 type QuotaChange = Extract<ClusterChange, { type: 'quota' }>
 
+const MAX_PARALLEL_CHECKS = 16
+
 export const quota: ChangeHandler<QuotaChange> = {
   targetOf: (change) => `quota/${entityKey(change.entity)}/${change.quota}`,
-  describe: async (changes, { client, address, signal }) => {
+  describe: async (changes, context) => {
+    const { client, address, signal, isPreview } = context
     const quotasOrError = await resultOrErrorMessage('Reading the quotas', readQuotas(client, signal), signal)
     const quotasByEntity = new Map(
       typeof quotasOrError === 'string'
         ? []
         : quotasOrError.map(({ entity, values }) => [entityKey(entity), values]),
     )
-    return changes.map((change) => {
+    const problems =
+      isPreview && typeof quotasOrError !== 'string'
+        ? await inParallel(changes, MAX_PARALLEL_CHECKS, (change) => validate(change, context))
+        : []
+    return changes.map((change, index) => {
       const before = quotasByEntity.get(entityKey(change.entity))?.[change.quota] ?? null
       return {
         action: change.value === null ? 'Remove quota' : 'Set quota',
@@ -42,7 +53,7 @@ export const quota: ChangeHandler<QuotaChange> = {
           after: change.value,
         }),
         undo: { ...change, value: before },
-        problem: typeof quotasOrError === 'string' ? quotasOrError : null,
+        problem: typeof quotasOrError === 'string' ? quotasOrError : (problems[index] ?? null),
       }
     })
   },
@@ -56,6 +67,21 @@ export const quota: ChangeHandler<QuotaChange> = {
     )
     return compareValue(current?.values[name]?.toString(), { before: before[name], after: value?.toString() })
   },
+}
+
+/** The cluster decides, because the ranges differ between products. A check that fails for another reason blocks nothing. */
+async function validate(
+  { entity, quota: key, value }: QuotaChange,
+  { client, signal }: ChangeContext,
+): Promise<string | null> {
+  const options = { validateOnly: true, signal, timeoutMs: STATS_TIMEOUT_MS }
+  try {
+    await client.admin.alterQuota({ entity: getEntityComponents(entity), key, value }, options)
+    return null
+  } catch (error) {
+    const isInvalid = error instanceof KafkaError && error.errorName === 'INVALID_REQUEST'
+    return isInvalid ? asSentence(error.message) : null
+  }
 }
 
 const CLI_ENTITY_TYPES = { user: 'users', 'client-id': 'clients', ip: 'ips' } as const
