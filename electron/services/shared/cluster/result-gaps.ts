@@ -1,9 +1,10 @@
 /** Turns the errors in the results of the client into gaps. */
 import type { BrokerLogDirs, GroupListing, KafkaError } from '#broker'
 import type { Gap } from '#contract/gaps'
+import { formatInteger } from '#contract/logic/format-number'
 import { isRefusal } from './refusals.ts'
 
-/** Returns why the groups that were read are not all groups of the listing. */
+/** Returns why the groups that were read are not all groups of the listing. `results` can end at a limit of Loupe's. */
 export function listUnreadGroups(
   { groups, failedBrokers }: Pick<GroupListing, 'failedBrokers'> & { readonly groups: readonly unknown[] },
   results: readonly { readonly error: KafkaError | null }[],
@@ -13,10 +14,12 @@ export function listUnreadGroups(
     ({ error }) => error === null || error.errorName === 'GROUP_ID_NOT_FOUND',
   ).length
   const refusal = results.map(({ error }) => error).find(isRefusal)
-  const unreadText = `${groups.length - readCount} of ${groups.length} groups could not be read.`
+  const unreadText = `${results.length - readCount} of ${groups.length} groups could not be read.`
+  const limitText = `Loupe reads only the first ${formatInteger(results.length)} of the ${formatInteger(groups.length)} groups here.`
   return [
     ...failedBrokers.map(({ brokerId }) => `The groups of broker ${brokerId} could not be listed.`),
-    ...(readCount === groups.length ? [] : [refusal ? `${unreadText} ${refusal.message}` : unreadText]),
+    ...(readCount === results.length ? [] : [refusal ? `${unreadText} ${refusal.message}` : unreadText]),
+    ...(results.length < groups.length ? [limitText] : []),
   ].map((reason) => ({ subject: 'groups', extent: 'partial', reason }))
 }
 
