@@ -90,18 +90,19 @@ describe('a remote cluster', () => {
   const topic = { connection: 'Shop', topic: 'people' }
   let app: App
   let connectionId: ConnectionId
+  let lockedId: ConnectionId
   const allow = (access: 'read' | 'change') =>
     app.services.settings.update({ assistantAccess: { [connectionId]: access } }, CALL_CONTEXT)
   beforeAll(async () => {
     app = await loupe.startApp()
-    const save = (name: string) =>
+    const save = (name: string, guard: 'open' | 'readOnly' = 'open') =>
       app.services.connections.save(
         {
           ...PLAINTEXT_SETTINGS,
           name,
           bootstrapServers: cluster.bootstrap,
           schemaRegistry: null,
-          guard: 'open',
+          guard,
           color: 1,
           environment: 'staging',
           secrets: { password: 'hunter2' },
@@ -110,6 +111,7 @@ describe('a remote cluster', () => {
       )
     connectionId = ConnectionId.parse((await save('Shop')).id)
     await save('Hidden')
+    lockedId = ConnectionId.parse((await save('Locked', 'readOnly')).id)
     await loupe.run(['topics', 'create', 'people', '-c', 'Shop', '--yes'])
     const lines = Array.from({ length: 100 }, (_, id) =>
       JSON.stringify({ id, email: 'ann@example.org', bio: 'x '.repeat(900) }),
@@ -164,5 +166,12 @@ describe('a remote cluster', () => {
       [Symbol.asyncIterator]()
       .next()
     expect(value).toEqual([{ type: 'deleteTopic', topic: 'people' }])
+  })
+
+  it('names the write protection if that forbids a change which assistants may make', async () => {
+    await app.services.settings.update({ assistantAccess: { [lockedId]: 'change' } }, CALL_CONTEXT)
+    const { error } = await call('delete_topic', { ...topic, connection: 'Locked' })
+    expect(error).toContain('write protection')
+    expect(error).not.toContain('Coding assistants')
   })
 })

@@ -31,11 +31,15 @@ export type Access = 'read' | 'stage' | 'apply'
 export interface Target extends ClusterContext, ToolContext {
   readonly name: string
   readonly access: Access
+  /** True if the write protection of the connection forbids changes, whatever assistants may do. */
+  readonly isReadOnly: boolean
   /** The id with which changes are staged or applied. */
   readonly writableId: ConnectionId
 }
 
 export const SETTINGS_HINT = 'The user can allow it in Loupe, under Settings, Coding assistants.'
+const READ_ONLY_HINT =
+  'The connection is read-only for everyone. The user can change its write protection in the settings of the connection.'
 
 export function tool<Input>(definition: Tool<Input>): Tool {
   return definition
@@ -55,7 +59,10 @@ export function clusterTool<Shape extends z.ZodRawShape>(
     run: async (input: z.output<z.ZodObject<Shape>> & { readonly connection: string }, context) => {
       const target = await findTarget(input.connection, context)
       if (definition.effect !== 'read' && target.access === 'read')
-        throw new AppError('read-only', `Assistants may only read ${target.name}. ${SETTINGS_HINT}`)
+        throw new AppError(
+          'read-only',
+          `Assistants may only read ${target.name}. ${target.isReadOnly ? READ_ONLY_HINT : SETTINGS_HINT}`,
+        )
       // Each call is a new question, so it must not get what the back end remembers.
       await target.client.access.refresh({ connectionId: target.connectionId }, target.options)
       return definition.run(input, target)
@@ -83,7 +90,14 @@ async function findTarget(name: string, context: ToolContext): Promise<Target> {
   if (scratch !== undefined) {
     const address = { bootstrapServers: scratch.bootstrap, schemaRegistry: scratch.schemaRegistry ?? null }
     const { id } = await client.connections.attach({ ...address, isScratch: true })
-    return { ...base, name, access: 'apply', connectionId: toAssistantId(id), writableId: id }
+    return {
+      ...base,
+      name,
+      access: 'apply',
+      isReadOnly: false,
+      connectionId: toAssistantId(id),
+      writableId: id,
+    }
   }
   const allowed = (await listAllowedConnections(backend)).find(({ profile }) =>
     [profile.name, profile.id].includes(name),
@@ -103,6 +117,7 @@ async function findTarget(name: string, context: ToolContext): Promise<Target> {
     ...base,
     name: allowed.profile.name,
     access: allowed.access,
+    isReadOnly: allowed.profile.guard === 'readOnly',
     connectionId: toAssistantId(id),
     writableId: id,
   }
