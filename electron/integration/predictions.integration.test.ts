@@ -109,3 +109,21 @@ it.each([
   expect((await preview({ type: 'quota', entity, quota, value }))?.problem ?? 'none').toMatch(text)
   expect(await owner.admin.listQuotas()).toEqual([])
 })
+
+it('says that the first ACL of a topic locks others out, and that deleting it lets them in', async () => {
+  const acl = {
+    principal: 'User:finance',
+    host: '*',
+    permission: 'ALLOW',
+    operation: 'READ',
+    resourceType: 'TOPIC',
+    pattern: 'LITERAL',
+    resourceName: 'invoices',
+  } as const
+  const { stderr } = await dryRun('acls add --principal User:finance --operation Read --topic invoices')
+  expect(stderr).toContain('everyone may use the topic invoices now. The first ACL locks out')
+  await grant(owner, 'finance', [['ALLOW', 'READ', 'TOPIC', 'invoices']])
+  const second = await preview({ type: 'createAcl', acl: { ...acl, operation: 'WRITE' } })
+  expect(second?.consequence).toBe('Applies immediately.')
+  expect((await preview({ type: 'deleteAcl', acl }))?.consequence).toMatch(/^Because .* afterwards\.$/)
+})

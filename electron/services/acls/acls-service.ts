@@ -4,12 +4,10 @@ import type { AppServices } from '#contract'
 import { type Acl, type AclListing, aclKey, type ListedAcls } from '#contract/acls'
 import { AppError } from '#contract/errors'
 import { fromKafkaAcl } from '../shared/cluster/acl-values.ts'
+import { readAuthorizerSettings } from '../shared/cluster/authorizer-settings.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { computeAccessMatrix } from './access-matrix.ts'
 import { decideAccess } from './decide-access.ts'
-
-const SUPER_USERS_CONFIG = 'super.users'
-const ALLOW_EVERYONE_IF_NO_ACL_CONFIG = 'allow.everyone.if.no.acl.found'
 
 export function createAclsService(access: ClusterAccess): AppServices['acls'] {
   return {
@@ -60,46 +58,4 @@ function sortAcls(acls: readonly Acl[]): Acl[] {
     .map((acl) => ({ acl, key: aclKey(acl) }))
     .sort((a, b) => (a.key < b.key ? -1 : 1))
     .map(({ acl }) => acl)
-}
-
-/**
- * Reads the configs of the authorizer from one broker. Apache Kafka reports whether these configs are set, but hides
- * their values. A field of the result is null (unknown) if the broker hides the value, or if the user lacks the
- * DescribeConfigs permission on the cluster.
- */
-async function readAuthorizerSettings(
-  client: KafkaClient,
-  signal: AbortSignal,
-): Promise<Pick<ListedAcls, 'superUsers' | 'allowsWithoutAcl'>> {
-  const { brokers } = await client.metadata({ topics: [], signal })
-  const [broker] = brokers
-  const unknownSettings = { superUsers: null, allowsWithoutAcl: null }
-  if (broker === undefined) return unknownSettings
-  const [configResult] = await client.admin.describeConfigs(
-    [
-      {
-        type: 'broker',
-        name: String(broker.brokerId),
-        keys: [SUPER_USERS_CONFIG, ALLOW_EVERYONE_IF_NO_ACL_CONFIG],
-      },
-    ],
-    { signal },
-  )
-  if (configResult === undefined || configResult.error !== null) return unknownSettings
-  const configValue = (configName: string) => {
-    const config = configResult.configs.find(({ name }) => name === configName)
-    return config === undefined ? '' : config.value
-  }
-  const superUsers = configValue(SUPER_USERS_CONFIG)
-  const allowsWithoutAcl = configValue(ALLOW_EVERYONE_IF_NO_ACL_CONFIG)
-  return {
-    superUsers:
-      superUsers === null
-        ? null
-        : superUsers
-            .split(';')
-            .map((name) => name.trim())
-            .filter((name) => name !== ''),
-    allowsWithoutAcl: allowsWithoutAcl === null ? null : allowsWithoutAcl === 'true',
-  }
 }

@@ -2,11 +2,13 @@
 
 import { ACL_WILDCARD, type Acl, aclCommand, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
+import { type AclChanges, createLockoutCheck } from '#contract/logic/acl-lockout'
 import { fromKafkaAcl, toKafkaAcl } from '../shared/cluster/acl-values.ts'
 import { compareValue, sentOnce } from '../shared/cluster/carry-out.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { toOutcome } from '../shared/cluster/outcome.ts'
+import { readDefaultAccess } from './read-default-access.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 type AclChange = Extract<ClusterChange, { acl: Acl }>
@@ -43,13 +45,34 @@ async function describeAclChanges(
   changes: readonly AclChange[],
   context: ChangeContext,
 ): Promise<readonly ChangeDescription[]> {
-  const aclKeysOrError = await resultOrErrorMessage('Reading the ACLs', listAclKeys(context), context.signal)
-  return changes.map((change) => describeAclChange(change, aclKeysOrError, context))
+  const acls = await resultOrErrorMessage('Reading the ACLs', listAcls(context), context.signal)
+  if (typeof acls === 'string') return changes.map((change) => describeAclChange(change, acls, context))
+  const aclKeys = new Set(acls.map(aclKey))
+  const allowsWithoutAcl = await readDefaultAccess(context)
+  const checkLockout = createLockoutCheck({ acls, allowsWithoutAcl }, toAclChanges(context.changes))
+  return changes.map((change) => {
+    const description = describeAclChange(change, aclKeys, context)
+    const lockout = checkLockout(toAclChanges([change]))
+    if (lockout === null) return description
+    // If everyone is known to get in, nobody loses access.
+    const isOpening = change.type === 'deleteAcl' && allowsWithoutAcl === true
+    return { ...description, consequence: isOpening ? lockout : `${description.consequence} ${lockout}` }
+  })
 }
 
-async function listAclKeys({ client, signal }: ChangeContext): Promise<ReadonlySet<string>> {
-  const acls = await client.admin.describeAcls({ signal })
-  return new Set(acls.flatMap((acl) => fromKafkaAcl(acl) ?? []).map(aclKey))
+function toAclChanges(changes: readonly ClusterChange[]): AclChanges {
+  return {
+    created: changes.flatMap((change) => (change.type === 'createAcl' ? [change.acl] : [])),
+    deleted: changes.flatMap((change) => (change.type === 'deleteAcl' ? [change.acl] : [])),
+  }
+}
+
+export async function listAcls({ client, signal }: ChangeContext): Promise<Acl[]> {
+  return (await client.admin.describeAcls({ signal })).flatMap((acl) => fromKafkaAcl(acl) ?? [])
+}
+
+async function listAclKeys(context: ChangeContext): Promise<ReadonlySet<string>> {
+  return new Set((await listAcls(context)).map(aclKey))
 }
 
 function describeAclChange(

@@ -4,13 +4,16 @@ import { delay } from '#broker/base/clock'
 import { type Acl, aclCommand, aclKey } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
+import { createLockoutCheck } from '#contract/logic/acl-lockout'
 import { findRoleProblem, formatRole, planRole } from '#contract/roles'
-import { fromKafkaAcl, toKafkaAcl } from '../shared/cluster/acl-values.ts'
+import { toKafkaAcl } from '../shared/cluster/acl-values.ts'
 import { sentOnce } from '../shared/cluster/carry-out.ts'
 import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { APPLIED } from '../shared/cluster/outcome.ts'
 import { MAX_ROLES, ROLES_DENIED, readRoles, writeRole } from '../shared/cluster/role-topic.ts'
+import { listAcls } from './acl-changes.ts'
+import { readDefaultAccess } from './read-default-access.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 const MAX_POLLS = 30
@@ -25,12 +28,15 @@ export const role: ChangeHandler<Extract<ClusterChange, { type: 'role' }>> = {
       context.signal,
     )
     const cluster = typeof result === 'string' ? { roles: [], acls: [] } : result
+    const allowsWithoutAcl = typeof result === 'string' ? false : await readDefaultAccess(context)
     const toCommands = (action: '--add' | '--remove', acls: readonly Acl[]) =>
       acls.map((acl) => formatKafkaCommand(context.address, aclCommand(action, acl)))
     return changes.map((change) => {
       const { role: name, definition } = change
       const current = cluster.roles.find((each) => each.name === name)?.definition ?? null
-      const { created, deleted } = planRole(change, cluster)
+      const plan = planRole(change, cluster)
+      const { created, deleted } = plan
+      const lockout = createLockoutCheck({ acls: cluster.acls, allowsWithoutAcl }, plan)(plan)
       const problem =
         definition === null
           ? current === null
@@ -46,7 +52,7 @@ export const role: ChangeHandler<Extract<ClusterChange, { type: 'role' }>> = {
         property: 'role',
         before,
         after,
-        consequence: `Creates ${created.length} and deletes ${deleted.length} ACLs.`,
+        consequence: `Creates ${created.length} and deletes ${deleted.length} ACLs.${lockout === null ? '' : ` ${lockout}`}`,
         isPermanent: false,
         command: [...toCommands('--add', created), ...toCommands('--remove', deleted)].join('\n'),
         state: toPropertyState(`role/${name}`, 'the role', { before, after }),
@@ -99,13 +105,9 @@ export const role: ChangeHandler<Extract<ClusterChange, { type: 'role' }>> = {
 }
 
 async function readCluster(context: ChangeContext) {
-  const [roles, acls] = await Promise.all([readRoles(context.client, context.signal), readAcls(context)])
+  const [roles, acls] = await Promise.all([readRoles(context.client, context.signal), listAcls(context)])
   if (roles === null) throw new AppError('broker-error', ROLES_DENIED)
   return { roles, acls }
-}
-
-async function readAcls({ client, signal }: ChangeContext): Promise<Acl[]> {
-  return (await client.admin.describeAcls({ signal })).flatMap((acl) => fromKafkaAcl(acl) ?? [])
 }
 
 /** Brokers learn of ACLs after the controller has answered, and the next role may need the same ACL. */
@@ -114,7 +116,7 @@ async function waitForAcls(
   { created, deleted }: Record<'created' | 'deleted', readonly Acl[]>,
 ): Promise<void> {
   for (let pollCount = 0; pollCount < MAX_POLLS; pollCount += 1) {
-    const keys = new Set((await readAcls(context)).map(aclKey))
+    const keys = new Set((await listAcls(context)).map(aclKey))
     const exists = (acl: Acl) => keys.has(aclKey(acl))
     if (created.every(exists) && !deleted.some(exists)) return
     await delay(context.clock, POLL_MS, context.signal)

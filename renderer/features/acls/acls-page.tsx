@@ -136,7 +136,7 @@ export function AclsPage() {
         )}
       </TabPanel>
       {showsAcls && dialog === 'add' && aclListing !== undefined && (
-        <AddDialog existingAcls={aclListing.acls} principals={principals} onClose={closeDialog} />
+        <AddDialog listing={aclListing} principals={principals} onClose={closeDialog} />
       )}
     </Page>
   )

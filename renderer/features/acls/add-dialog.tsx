@@ -1,6 +1,15 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { ACL_WILDCARD, type Acl, aclKey, resourceText, toKafkaCliName, toPrincipal } from '#contract/acls'
+import {
+  ACL_WILDCARD,
+  type Acl,
+  aclKey,
+  type ListedAcls,
+  resourceText,
+  toKafkaCliName,
+  toPrincipal,
+} from '#contract/acls'
+import { createLockoutCheck } from '#contract/logic/acl-lockout'
 import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
@@ -13,7 +22,7 @@ import { EMPTY_RULE, type RuleDraft, SingleRuleFields, toRules } from './single-
 import { type AclRule, TEMPLATES, type Template } from './templates.ts'
 
 export interface AddDialogProps {
-  readonly existingAcls: readonly Acl[]
+  readonly listing: Pick<ListedAcls, 'acls' | 'allowsWithoutAcl'>
   readonly principals: readonly string[]
   readonly onClose: () => void
 }
@@ -24,7 +33,7 @@ const SINGLE_ACL = 'single'
  * A dialog that creates a single ACL or the ACLs of a template. A template lists all ACLs that one type of client
  * needs.
  */
-export function AddDialog({ existingAcls, principals, onClose }: AddDialogProps) {
+export function AddDialog({ listing, principals, onClose }: AddDialogProps) {
   const [templateId, setTemplateId] = useState<Template['id'] | typeof SINGLE_ACL>(TEMPLATES[0].id)
   const [principal, setPrincipal] = useState('')
   const [host, setHost] = useState('')
@@ -37,7 +46,7 @@ export function AddDialog({ existingAcls, principals, onClose }: AddDialogProps)
     ({ id, isRequired }) => isRequired && getFieldText(id).trim() === '',
   )
   const permission = template === undefined ? singleRule.permission : 'ALLOW'
-  const existingKeys = new Set(existingAcls.map(aclKey))
+  const existingKeys = new Set(listing.acls.map(aclKey))
   const acls = selectedRules.map(
     (rule): Acl => ({
       ...rule,
@@ -48,6 +57,8 @@ export function AddDialog({ existingAcls, principals, onClose }: AddDialogProps)
   )
   const newAcls = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
   const problem = validateForm({ principal, missingField: missingField?.label, acls, newAcls })
+  const plan = { created: newAcls, deleted: [] }
+  const lockout = createLockoutCheck(listing, plan)(plan)
   return (
     <ChangeDialog
       title="New ACLs"
@@ -90,6 +101,7 @@ export function AddDialog({ existingAcls, principals, onClose }: AddDialogProps)
         onChange={setHost}
       />
       <NewAclList acls={acls} existingKeys={existingKeys} />
+      {lockout !== null && <p className="secondary">{lockout}</p>}
     </ChangeDialog>
   )
 }
