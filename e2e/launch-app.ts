@@ -61,7 +61,8 @@ async function launchHeadless(browser: Browser, { flags, onPageError }: LaunchOp
   const whenExited = new Promise((resolve) => appProcess.once('exit', resolve))
   const [url, page] = await Promise.all([
     waitForUrl(appProcess, /Loupe is ready at (\S+)/),
-    browser.newPage({ viewport: { width: 1280, height: 800 } }),
+    // Without a GPU, each frame of a transition or a spinner costs CPU time.
+    browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' }),
   ])
   reportPageErrors(page, onPageError)
   await page.goto(url)
