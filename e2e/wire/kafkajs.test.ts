@@ -1,5 +1,5 @@
 /** Tests the cluster with kafkajs 2, a client from 2023 that uses older API versions. */
-import { CompressionCodecs, CompressionTypes, Kafka, logLevel } from 'kafkajs'
+import kafkajs, { CompressionTypes, Kafka, logLevel } from 'kafkajs'
 import { describe, expect, it } from 'vitest'
 import { type CompressionName, compress, decompress } from '#broker/wire/compression/codec'
 import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
@@ -13,7 +13,7 @@ for (const [type, name] of [
   [CompressionTypes.LZ4, 'lz4'],
   [CompressionTypes.ZSTD, 'zstd'],
 ] as const) {
-  CompressionCodecs[type] = () => ({
+  kafkajs.CompressionCodecs[type] = () => ({
     compress: async (encoder: { buffer: Buffer }) =>
       Buffer.from(compress(name satisfies CompressionName, encoder.buffer)),
     decompress: async (buffer: Buffer) => Buffer.from(decompress(name, buffer, MAX_BYTES)),

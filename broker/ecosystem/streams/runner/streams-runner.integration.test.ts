@@ -200,8 +200,10 @@ it('keeps closed windows closed after a restart', async () => {
 it.each([{}, { transient: {} }])('joins in the order of time, across partition counts (%o)', async (mode) => {
   const id = 'transient' in mode ? 'memory' : 'group'
   const [orders, customers, countries] = [`orders-${id}`, `customers-${id}`, `countries-${id}`] as const
-  await createTopics({ [orders]: 3, [customers]: 2, [countries]: 2 })
-  await send(orders, ['o1 ann 5', 'o2 bob 5'])
+  // With `orders` on both ways, its repartition would be part of the foreign-key join's cycle, which keeps no order.
+  const invoices = `invoices-${id}`
+  await createTopics({ [orders]: 3, [invoices]: 3, [customers]: 2, [countries]: 2 })
+  for (const topic of [orders, invoices]) await send(topic, ['o1 ann 5', 'o2 bob 5'])
   await send(customers, ['ann se 1', 'bob fi 1'])
   await send(countries, ['se Sweden', 'fi Finland'])
   const results = new Map<string, string | null>()
@@ -216,7 +218,7 @@ it.each([{}, { transient: {} }])('joins in the order of time, across partition c
       })
       .foreach((key, value) => void results.set(key, value))
     builder
-      .table(orders, TEXT)
+      .table(invoices, TEXT)
       .joinOnForeignKey(table, (_, country) => country, { foreignKey: (customer) => customer })
       .toStream()
       .foreach((key, value) => void results.set(key, value))
