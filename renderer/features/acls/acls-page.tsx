@@ -61,7 +61,7 @@ export function AclsPage() {
   const showsAcls = view === 'matrix' || view === 'acls'
   const canAdd = showsAcls
     ? aclListing !== undefined
-    : Array.isArray((view === 'roles' ? rolesQuery : activeQuery).data)
+    : Boolean((view === 'roles' ? rolesQuery : activeQuery).data)
   return (
     <Page
       title="ACLs"
