@@ -7,13 +7,16 @@ import os from 'node:os'
 /** Time limits grow by at most this factor. Under a higher load, tests might time out. */
 const MAX_SLOWDOWN_FACTOR = 10
 
+/** The first jobs of the queue start on an idle machine, and then share it with the others. */
+const MIN_SLOWDOWN_FACTOR = process.env['LOUPE_TEST_SLOT'] === undefined ? 1 : 4
+
 /**
- * The load average per CPU, as an estimate of how much slower tests run than on an idle machine. It is 1 if the system
- * does not report its load.
+ * The load average per CPU, as an estimate of how much slower tests run than on an idle machine.
+ * Some systems report no load.
  */
 const slowdownFactor = Math.min(
   MAX_SLOWDOWN_FACTOR,
-  Math.max(1, (os.loadavg()[0] ?? 0) / os.availableParallelism()),
+  Math.max(MIN_SLOWDOWN_FACTOR, (os.loadavg()[0] ?? 0) / os.availableParallelism()),
 )
 
 /** Scales a time limit by the system load at startup. */
