@@ -143,6 +143,9 @@ test('changes the config of a topic, and undoes that', async ({ loupe: { page } 
   await page.getByRole('button', { name: 'Activity' }).click()
   const entry = page.getByRole('row', { name: /Change config letters/ })
   await entry.getByRole('button', { name: 'Undo' }).click()
+  // A shorter retention can delete records.
+  await page.getByRole('textbox', { name: `Type ${TOPIC} to confirm` }).fill(TOPIC)
+  await page.getByRole('dialog').getByRole('button', { name: 'Undo', exact: true }).click()
   await expect(entry.filter({ hasText: 'Undone at' })).toBeVisible()
   expect(await readConfigs()).toContain(' retention.ms=86400000 ')
 })
