@@ -46,7 +46,7 @@ const ALREADY_SEEN = {}
 /** Each route, a text that appears when its data has loaded, and such texts for some of the page's other views. */
 const SCREENS: readonly (readonly [route: string, text: string, views?: Readonly<Record<string, string>>])[] =
   [
-      ['/c/local/overview', 'clicks'],
+    ['/c/local/overview', 'clicks'],
     ['/c/local/topics', 'orders.dead-letters'],
     [TOPIC_PAGE, 'c-1', { Partitions: 'Leader', Configuration: 'retention.ms' }],
     [`${TOPIC_PAGE}/dead-letters`, 'Send back'],

@@ -33,7 +33,10 @@ const inFolder = (name: string) => path.join(command.dataDirectory, name)
 const connections = createConnections(fs.mkdtempSync(inFolder('app')))
 const requests = new Map<string | undefined, { headers: http.IncomingHttpHeaders; form: URLSearchParams }>()
 const server = http.createServer(async (request, response) => {
-  requests.set(request.url?.split('?')[0], { headers: request.headers, form: new URLSearchParams(await text(request)) })
+  requests.set(request.url?.split('?')[0], {
+    headers: request.headers,
+    form: new URLSearchParams(await text(request)),
+  })
   const replies: Record<string, object> = {
     '/token': { access_token: TOKEN },
     '/own': { access_token: 'own' },
