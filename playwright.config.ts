@@ -12,6 +12,8 @@ export default defineConfig({
   workers: 2,
   timeout: scaleTimeout(90_000),
   expect: { timeout: WAIT_TIMEOUT_MS },
+  // Otherwise, a click on something that never appears waits for the whole time of its test.
+  use: { actionTimeout: 2 * WAIT_TIMEOUT_MS },
   reporter: [['list'], ['json']],
   projects: [
     { name: 'chromium' },

@@ -102,7 +102,7 @@ test('deletes a production topic only if its name is given as confirmation, even
 
 test('restores the tabs and the open page of each connection after a restart', async ({ loupe }) => {
   await loupe.page.getByRole('button', { name: /^Connection:/ }).click()
-  await loupe.page.getByRole('menuitem', { name: 'Shop staging Connected' }).click()
+  await loupe.page.getByRole('menuitem', { name: /^Shop staging/ }).click()
   await goTo(loupe.page, 'Brokers')
   await loupe.page.getByRole('button', { name: 'Brokers', exact: true }).dblclick() // keeps the tab open
   await goTo(loupe.page, 'Topics')
