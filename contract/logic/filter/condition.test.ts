@@ -36,6 +36,14 @@ describe('a condition entered as text', () => {
   )
 
   it.each([
+    '3f2b8c1e-7a4d-4e9b-b6c0-5d1e8f7a2c94',
+    '9b74c9897bac770ffc029102a200c5de4f1d6a0b83e2c7f5a1d4e8b06c3f9a27',
+    'com.example.billing.InvoiceNotFoundException: no invoice',
+  ])('parses the pasted id %s as a text search', (text) => {
+    expect(parseCondition(text)).toBeNull()
+  })
+
+  it.each([
     'totalCents ≥ 10000',
     'header source ≠ load-test',
     'voucher missing',

@@ -64,7 +64,8 @@ const COMPARISONS_BY_WORD: Readonly<Record<string, Operation>> = {
  */
 const RESERVED_NAMES = new Set(['key', 'value', 'partition', 'offset', 'time', 'header'])
 
-const TARGET_PATTERN = String.raw`(?:header\s+)?(?:"(?:[^"\\]|\\.)*"|[^\s"=!<>~\u2260\u2265\u2264:{}]+)+`
+/** A repetition takes one quoted name or one character, so a target can be split in only one way. */
+const TARGET_PATTERN = String.raw`(?:header\s+)?(?:"(?:[^"\\]|\\.)*"|[^\s"=!<>~\u2260\u2265\u2264:{}])+`
 const SYMBOL_COMPARISON_PATTERN = new RegExp(
   String.raw`^(${TARGET_PATTERN})\s*(!==?|<>|\u2260|>=|\u2265|<=|\u2264|!~|~|={1,3}|>|<)\s*([^]*)$`,
 )
