@@ -32,7 +32,7 @@ export function parseWord(text: string): Word | undefined {
 /** Calculates a text whose `$` are expanded. Returns null for a result that Loupe does not know. */
 export function calculate(shell: Shell, text: string): bigint | null {
   if (text.includes(UNKNOWN)) return null
-  if (/^\s*(-?[1-9]\d{0,17}|0)?\s*$/.test(text)) return BigInt(text)
+  if (/^(-?[1-9]\d{0,17}|0)?$/.test(text.trim())) return BigInt(text)
   const { commands, errors } = parse(`((${text}))`)
   const command = commands[0]?.command
   const result =

@@ -88,7 +88,7 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
         toItems(
           shell
             .readText(shell.stdin)
-            ?.match(/[^\n]*\n|[^\n]+/g)
+            ?.match(/[^\n]+\n?|\n/g)
             ?.map((line) => line.replace('\n', '')) ?? [],
         ),
       )

@@ -2,7 +2,7 @@
 import path from 'node:path'
 import type { TestExpression } from 'unbash'
 import { calculate, compare } from './arithmetic.ts'
-import { expandPattern, expandRegex, expandText } from './expand.ts'
+import { compileGlob, expandPattern, expandRegex, expandText } from './expand.ts'
 import { type Cell, type Doubt, type Shell, toCell, toItems, UNKNOWN } from './shell.ts'
 
 const COMPARISONS: Readonly<Record<string, string>> = {
@@ -93,8 +93,9 @@ export function testExpression(shell: Shell, node: TestExpression): boolean {
   const { operator, right } = node
   const left = expandText(shell, node.left)
   if (/^(==?|!=)$/.test(operator))
-    return new RegExp(`^${expandPattern(shell, right)}$`, 's').test(left) !== (operator === '!=')
+    return compileGlob(expandPattern(shell, right)).test(left) !== (operator === '!=')
   if (operator === '=~') {
+    // Pattern cost: `runScripts` has a time limit.
     const match = new RegExp(expandRegex(shell, right), 's').exec(left)
     shell.write('BASH_REMATCH', toItems([...(match ?? [])].map((text: string | undefined) => text ?? '')))
     return match !== null

@@ -38,7 +38,13 @@ export function expandPattern(shell: Shell, word: Word | undefined): string {
   return toPattern(toPieces(shell, word))
 }
 
-/** The same for the right side of `=~`. */
+/** Compiles the result of `expandPattern`, for whole texts. */
+export function compileGlob(source: string): RegExp {
+  // Pattern cost: only the last `*` backtracks (see `toPattern`).
+  return new RegExp(`^${source}$`, 's')
+}
+
+/** Like `expandPattern`, for the right side of `=~`. */
 export function expandRegex(shell: Shell, word: Word): string {
   return withClasses(
     join(
@@ -52,7 +58,8 @@ export function expandRegex(shell: Shell, word: Word): string {
 /** Returns the result of `$((text))`, or `UNKNOWN`. */
 export function expandArithmetic(shell: Shell, text: string): string {
   const word = parseWord(`"${text.replaceAll('"', '')}"`)
-  return String(calculate(shell, word ? expandText(shell, word) : shell.unknown('a calculation')) ?? UNKNOWN)
+  const expandedText = word ? shell.nest(() => expandText(shell, word)) : shell.unknown('a calculation')
+  return String(calculate(shell, expandedText) ?? UNKNOWN)
 }
 
 export function expandIndex(shell: Shell, name: string, index: string): string {
@@ -77,7 +84,8 @@ export function substitute(shell: Shell, script: ParsedScript | undefined): stri
 export function splitText(shell: Shell, text: string, maxCount = MAX_WORDS): string[] {
   const { blank, separator } = readSeparators(shell)
   const fields: string[] = []
-  let rest = text.replaceAll(new RegExp(`^${blank}+|${blank}+$`, 'g'), '')
+  // Pattern cost: each run of blanks is read once.
+  let rest = text.replaceAll(new RegExp(`^${blank}+|(?<!${blank})${blank}+$`, 'g'), '')
   while (rest !== '') {
     const match = separator.exec(rest)
     const after = match === null ? '' : rest.slice(match.index + match[0].length)
@@ -102,6 +110,7 @@ function readSeparators(shell: Shell) {
   const toClass = (removed: RegExp) =>
     `[${characters.replaceAll(removed, '').replaceAll(/[\\\]^-]/g, '\\$&')}]`
   const blank = toClass(/[^ \t\n]/g)
+  // Pattern cost: the second alternative takes the run of blanks on which the first has failed.
   return { blank, separator: new RegExp(`${blank}*${toClass(/[ \t\n]/g)}${blank}*|${blank}+`) }
 }
 
@@ -113,11 +122,19 @@ function toPattern(pieces: readonly Piece[]): string {
   const glob = pieces
     .map(({ text, kind }) => (kind === 'quoted' ? text.replaceAll(/[^\w]/g, '\\$&') : text))
     .join('')
-  return withClasses(glob).replaceAll(/\\(.)|\[[!^]?[^\]]+\]|\*+|./gs, (token, escaped?: string) => {
-    if (token.startsWith('*')) return '.*'
-    if (token.startsWith('[') && token.length > 1) return token.replace(/^\[!/, '[^')
-    return token === '?' ? '.' : escapeRegex(escaped ?? token)
-  })
+  const parts = ['']
+  for (const [token, escaped] of withClasses(glob).matchAll(/\\(.)|\[[^\]]{1,256}\]|\*+|./gs)) {
+    if (token.startsWith('*')) parts.push('')
+    else if (token.startsWith('[') && token.length > 1) parts.push(parts.pop() + token.replace(/^\[!/, '[^'))
+    else parts.push(parts.pop() + (token === '?' ? '.' : escapeRegex(escaped ?? token)))
+  }
+  // The earliest place of a part between two stars leaves the most room. A lookahead keeps it from trying others.
+  return parts
+    .map((part, index) => {
+      if (index === 0) return part
+      return index === parts.length - 1 ? `.*${part}` : `(?=(.*?${part}))(?:\\${index})`
+    })
+    .join('')
 }
 
 function expandBraces(shell: Shell, word: Word): Word[] {
@@ -156,7 +173,9 @@ function splitFields(shell: Shell, pieces: readonly Piece[]): Piece[][] {
     else if (piece.kind !== 'split') fields.at(-1)?.push(piece)
     else {
       const { blank, separator } = readSeparators(shell)
+      // Pattern cost: one class of characters, with anchors.
       const isBlank = new RegExp(`^${blank}+$`)
+      // Pattern cost: see `readSeparators`.
       for (const [index, text] of piece.text.split(new RegExp(`(${separator.source})`)).entries()) {
         const isSeparator = index % 2 === 1
         // A separator such as a comma also ends an empty field.
@@ -178,7 +197,7 @@ function expandFileNames(shell: Shell, pieces: readonly Piece[]): string[] {
     path.posix.resolve('/', shell.readText('PWD') ?? '', folder),
   )
   if (names === null) return [folder === '' ? text : shell.unknown('a pattern for files of the image')]
-  const pattern = new RegExp(`^${toPattern(pieces)}$`, 's')
+  const pattern = compileGlob(toPattern(pieces))
   const matches = names.filter((name) => !name.startsWith('.') && pattern.test(folder + name))
   return matches.length > 0 ? matches.map((name) => folder + name) : [text]
 }
@@ -209,7 +228,7 @@ function expandPart(shell: Shell, part: WordPart, isQuoted: boolean): Piece[] {
     case 'ParameterExpansion':
       return expandParameter(shell, part, isQuoted)
     case 'CommandExpansion':
-      return [{ text: substitute(shell, part.script).replace(/\n+$/, ''), kind }]
+      return [{ text: substitute(shell, part.script).replace(/(?<!\n)\n+$/, ''), kind }]
     case 'ArithmeticExpansion':
       return [{ text: expandArithmetic(shell, part.text.replace(/^\$(\(\(|\[)|(\)\)|\])$/g, '')), kind }]
     case 'ProcessSubstitution': {
@@ -309,7 +328,7 @@ function transform(
   if (value.includes(UNKNOWN)) return UNKNOWN
   const source = expandPattern(shell, replace?.pattern ?? operand)
   if (/^(##?|%%?)$/.test(operator)) {
-    const pattern = new RegExp(`^${source}$`, 's')
+    const pattern = compileGlob(source)
     const isPrefix = operator.startsWith('#')
     const cuts = countFrom(0, value.length, 1).map(Number)
     const fits = (cut: number) => pattern.test(isPrefix ? value.slice(0, cut) : value.slice(cut))
@@ -321,6 +340,7 @@ function transform(
     const pattern = `${operator === '/#' ? '^' : ''}(?=.)${source}${operator === '/%' ? '$' : ''}`
     const replacement = expandText(shell, replace.replacement)
     if (!replacement.includes('&'))
+      // Pattern cost: `runScripts` has a time limit.
       return value.replace(new RegExp(pattern, operator === '//' ? 'gs' : 's'), () => replacement)
   }
   if (/^(\^\^?|,,?)$/.test(operator) && source === '')

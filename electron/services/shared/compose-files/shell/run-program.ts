@@ -149,7 +149,8 @@ function runText(shell: Shell, text: string): Status {
   if (errors !== undefined) shell.giveUp('a syntax error')
   else if (shell.touched !== null) shell.giveUp(shell.touched)
   // The parser reads this like `for NAME`, which walks the arguments.
-  else if (/^[^#\n]*\bfor \w+ in\s*[;\n]\s*do\b/m.test(text)) shell.giveUp('a for loop without words')
+  else if (/^[^#\n\r\u2028\u2029]*\bfor \w+ in(?:\s*;|[^\S\n]*\n)\s*do\b/m.test(text))
+    shell.giveUp('a for loop without words')
   return shell.container.run(shell, commands)
 }
 

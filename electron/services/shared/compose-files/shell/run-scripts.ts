@@ -1,16 +1,18 @@
 /** Evaluates the commands of a service without running anything. `shell.ts` explains how doubts spread. */
 import type { ArithmeticFor, Case, Command, For, Node, Redirect, While } from 'unbash'
 import { assertNever } from '#broker/base/assert'
+import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import type { ComposeService } from '../compose-service.ts'
 import { assign, DECLARATION, declare } from './builtins.ts'
 import { openFile, resolveName, testExpression } from './conditions.ts'
-import { expandArithmetic, expandPattern, expandText, expandWords } from './expand.ts'
+import { compileGlob, expandArithmetic, expandPattern, expandText, expandWords } from './expand.ts'
 import { runProgram, withFrame } from './run-program.ts'
 import {
   type Cell,
   type Container,
   Jump,
   LimitError,
+  MAX_DEPTH,
   Shell,
   type Status,
   SUCCESS,
@@ -24,6 +26,10 @@ const MAX_IDLE_ROUNDS = 3
 const MAX_DOUBTFUL_ROUNDS = 100
 /** In each round, a doubt can reach one more variable. */
 const SPREAD_ROUNDS = 3
+/** Ends a regular expression of a script that backtracks, which no count of steps can do. */
+const MAX_SCRIPT_SECONDS = 10
+
+let limiter: TimeLimiter | undefined
 
 /** Passes each program to `answer`, in the order of the scripts. Returns what Loupe has not understood. */
 export function runScripts(service: ComposeService, answer: Container['answer']): string[] {
@@ -39,13 +45,21 @@ export function runScripts(service: ComposeService, answer: Container['answer'])
     depth: 0,
   }
   for (const words of [service.command, ...service.laterCommands]) {
+    // The time limit skips `finally` blocks.
+    container.depth = 0
     const shell = new Shell(container)
     for (const [name, value] of [...service.environment.all, ['PWD', service.workingFolder || '/'] as const])
       shell.frames[0]?.set(name, { ...toCell(value), isExported: true })
     try {
-      shell.until('exit', () => runProgram(shell, words))
+      limiter ??= new TimeLimiter()
+      limiter.run(MAX_SCRIPT_SECONDS * 1_000, () => shell.until('exit', () => runProgram(shell, words)))
     } catch (error) {
       if (error instanceof LimitError) container.gaps.add(error.message)
+      else if (error instanceof TimeLimitError)
+        container.gaps.add(`more than ${MAX_SCRIPT_SECONDS} seconds of work`)
+      // The parser of scripts has no limit for the nesting of a calculation.
+      else if (error instanceof RangeError && error.message.includes('call stack'))
+        container.gaps.add(`more than ${MAX_DEPTH} levels`)
       // JavaScript refuses some patterns that a shell takes.
       else if (error instanceof SyntaxError) container.gaps.add('a pattern')
       else throw error
@@ -306,7 +320,7 @@ function runCase(shell: Shell, { word, items }: Case): Status {
     const item = items[index]
     if (item === undefined) return SUCCESS
     const [isMatch, doubt] = shell.track(
-      () => item.pattern.some((each) => new RegExp(`^${expandPattern(shell, each)}$`, 's').test(text)),
+      () => item.pattern.some((each) => compileGlob(expandPattern(shell, each)).test(text)),
       touched,
     )
     return choose(shell, { code: Number(!isMatch), doubt }, [

@@ -10,7 +10,7 @@ import type { ComposeService } from '../compose-service.ts'
 export const UNKNOWN = '\0'
 
 const MAX_STEPS = 50_000
-const MAX_DEPTH = 100
+export const MAX_DEPTH = 100
 const MAX_TEXT_CHARACTERS = 1_000_000
 /** Variables that an image or the shell itself sets. */
 const IMAGE_VARIABLE =
@@ -156,6 +156,12 @@ export class Shell {
     const { container } = this
     container.stepCount += 1
     if (container.stepCount > MAX_STEPS) throw new LimitError(`more than ${MAX_STEPS} steps`)
+    return this.nest(body)
+  }
+
+  /** Limits the nesting. */
+  nest<Result>(body: () => Result): Result {
+    const { container } = this
     if (container.depth >= MAX_DEPTH) throw new LimitError(`more than ${MAX_DEPTH} levels`)
     container.depth += 1
     try {

@@ -71,6 +71,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
     )
     let source = flags.includes('F') ? escapeRegex(text) : withClasses(flags.includes('E') ? text : basic)
     if (flags.includes('w')) source = String.raw`(?<!\w)(?:${source})(?!\w)`
+    // Pattern cost: `runScripts` has a time limit.
     const pattern = new RegExp(
       flags.includes('x') ? `^(?:${source})$` : source,
       flags.includes('i') ? 'i' : '',
@@ -98,6 +99,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
     const [from = '', to = ''] = args.map(unescape)
     if (args.length !== 2) return null
     if (from === '-d')
+      // Pattern cost: `runScripts` has a time limit.
       return input().replaceAll(new RegExp(`[${withClasses(to).replace(/^\^/, '\\^')}]`, 'g'), '')
     if (/.-.|\[|^-./s.test(from) || /.-.|\[/s.test(to) || to === '') return null
     return input().replaceAll(/./gs, (each) =>
