@@ -58,7 +58,7 @@ export function describeRecipient(config: Config, setting: string): string {
     .map(([name, value]) => {
       const text = value.replaceAll(/\$\{(loupe:|env:LOUPE_SECRET_)[^}]*\}/g, CONNECTOR_MASK).trim()
       const hosts = text.includes('://')
-        ? text.match(/\w+:\/\/[^/?;\s]*|[?&;]\w*(host|server|port|proxy)\w*=[^&;]*/gi)
+        ? text.match(/\b\w+:\/\/[^/?;\s]*|[?&;](?=\w*(?:host|server|port|proxy))\w*=[^&;]*/gi)
         : null
       return `${name}=${hosts?.join() ?? text}`
     })

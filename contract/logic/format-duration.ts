@@ -54,7 +54,7 @@ const UNITS_MS: readonly (readonly [names: string, ms: number])[] = [
   ['w|weeks?', WEEK_MS],
 ]
 
-const AMOUNT_WITH_UNIT_PATTERN = String.raw`(\d+(?:\.\d+)?)\s*(${UNITS_MS.map(([names]) => names).join('|')})(?![a-z])`
+const AMOUNT_WITH_UNIT_PATTERN = String.raw`(?<!\d)(\d+(?:\.\d+)?)\s*(${UNITS_MS.map(([names]) => names).join('|')})(?![a-z])`
 const DURATION_PATTERN = new RegExp(String.raw`^(?:${AMOUNT_WITH_UNIT_PATTERN}\s*)+$`, 'i')
 
 /** Parses a duration such as `90 minutes` or `1 h 30 min`. Returns milliseconds, or null if the text is invalid. */
@@ -66,5 +66,6 @@ export function parseDuration(text: string): number | null {
 }
 
 function unitToMs(unit: string): number {
+  // Pattern cost: the names are those of `UNITS_MS`, which repeat nothing.
   return UNITS_MS.find(([names]) => new RegExp(`^(?:${names})$`, 'i').test(unit))?.[1] ?? 0
 }

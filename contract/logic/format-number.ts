@@ -4,6 +4,7 @@ export const THIN_SPACE = '\u202f'
 /** Formats `1204` as `1 204`. Pass integers above 2^53 as a string, so that all digits are kept. */
 export function formatInteger(value: number | string): string {
   const digits = typeof value === 'string' ? value.replace('-', '') : Math.trunc(Math.abs(value)).toString()
+  // Pattern cost: the widest integer, of 128 bits, has 39 digits.
   const groupedDigits = digits.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)
   return Number(value) < 0 ? `\u2212${groupedDigits}` : groupedDigits
 }
@@ -38,5 +39,5 @@ export function plural(count: number, noun: string, pluralNoun = `${noun}s`): st
 }
 
 function trimTrailingZeros(text: string): string {
-  return text.includes('.') ? text.replace(/\.?0+$/, '') : text
+  return text.includes('.') ? text.replace(/\.?(?<!0)0+$/, '') : text
 }

@@ -77,7 +77,7 @@ export function readReassignmentFile(text: string): Assignment[] {
     new AppError('invalid-input', `This is not a file of kafka-reassign-partitions. ${reason}`)
   let json: unknown
   try {
-    json = JSON.parse(text.replace(/^[^]*^Proposed partition reassignment configuration/m, '').trim())
+    json = JSON.parse(text.replace(/[^]*^Proposed partition reassignment configuration/my, '').trim())
   } catch (error) {
     throw refuse(error instanceof Error ? error.message : '')
   }

@@ -73,6 +73,7 @@ export function compileTextPredicate(
 
 function parsePattern(source: string, isCaseSensitive: boolean): RegExp {
   try {
+    // Pattern cost: only the services run it, under a time limit. The UI leaves `matches` to them.
     return new RegExp(source, isCaseSensitive ? 'u' : 'iu')
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message.replace(/^Invalid regular expression: /, '') : ''

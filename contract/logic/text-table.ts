@@ -140,7 +140,7 @@ function hasOnlyDecimalCommas(text: string): boolean {
   const [header, ...rows] = sampleRows(text, ',')
   return (
     header?.cells.length === 1 &&
-    /^[^;\t|]*\p{L}[^;\t|]*$/u.test(header.cells[0] ?? '') &&
+    /^(?=.*\p{L})[^;\t|]*$/su.test(header.cells[0] ?? '') &&
     rows[0]?.line === header.line + 1 &&
     rows.some(({ cells }) => cells.length === 2) &&
     rows.every(({ cells }) => /^-?(\d+|\d{1,3}(\.\d{3})+)(,\d+)?$/.test(cells.join()))

@@ -101,7 +101,7 @@ export function columnZoneLabel(zone: TimeZone, nowMs: number): string {
 
 /** Returns `New York` for `America/New_York`. */
 export function zoneCity(zone: TimeZone): string {
-  return zone.replace(/.*\//, '').replaceAll('_', ' ')
+  return zone.slice(zone.lastIndexOf('/') + 1).replaceAll('_', ' ')
 }
 
 function toDateParts(timestampMs: number, zone: TimeZone): DateParts {

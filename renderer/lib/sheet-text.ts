@@ -47,7 +47,7 @@ function formatHtmlCell(value: PlainValue): string {
     return `<td x:num="${text}" sdval="${text}" data-sheets-value="${escapeHtml(`{"1":3,"3":${text}}`)}">${text}</td>`
   const content = escapeHtml(text)
     .replace(/\r\n?|\n/g, '<br style="mso-data-placement:same-cell">')
-    .replace(/^ +| +$| {2,}/g, (spaces) => `<span style="mso-spacerun:yes">${spaces}</span>`)
+    .replace(/^ +| {2,}| $/g, (spaces) => `<span style="mso-spacerun:yes">${spaces}</span>`)
   const sheetsValue = escapeHtml(JSON.stringify({ 1: 2, 2: text }))
   return `<td style="mso-number-format:'\\@';white-space:pre-wrap" sdnum="1033;0;@" data-sheets-value="${sheetsValue}">${content}</td>`
 }
@@ -56,7 +56,7 @@ function isExactInSheet(text: string): boolean {
   const [, whole, fraction = ''] = /^-?(\d+)(?:\.(\d+))?(?:[eE][+-]?\d\d?)?$/.exec(text) ?? []
   return (
     whole !== undefined &&
-    (whole + fraction.replace(/0+$/, '')).replace(/^0+/, '').length <= MAX_NUMBER_DIGITS
+    (whole + fraction.replace(/(?<!0)0+$/, '')).replace(/^0+/, '').length <= MAX_NUMBER_DIGITS
   )
 }
 

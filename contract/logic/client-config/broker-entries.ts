@@ -22,7 +22,7 @@ export function clientSectionsFromBrokerConfigs(
   })
   if (brokers.length === 0)
     return sections.flatMap(({ label, entries }) => {
-      const port = /(\d+):9092\b/.exec(valuesOf(entries, 'ports').join())?.[1]
+      const port = /(?<!\d)(\d+):9092\b/.exec(valuesOf(entries, 'ports').join())?.[1]
       return port === undefined ? [] : [{ label, entries: [['bootstrap.servers', `localhost:${port}`]] }]
     })
   const clusters = groupBy(brokers, ({ label, entries }) => {
@@ -52,11 +52,12 @@ export function clientSectionsFromBrokerConfigs(
 /** Prefers a listener whose port the container publishes, and then a listener on `localhost`. */
 function selectListener(entries: ConfigEntries) {
   const publishedPorts = [
-    ...valuesOf(entries, 'ports').map((mapping) => /(\d+):\d+(\/tcp)?$/.exec(mapping)?.[1]),
+    ...valuesOf(entries, 'ports').map((mapping) => /(?<!\d)(\d+):\d+(\/tcp)?$/.exec(mapping)?.[1]),
     ...valuesOf(entries, 'published'),
   ]
   const redpandaListeners = entries.flatMap(
-    ([, value]) => /--advertise-kafka-addr[\s=,]+(\S+?)(?=,?--|\s|$)/.exec(value)?.[1]?.split(',') ?? [],
+    ([, value]) =>
+      /--advertise-kafka-addr[\s=,]+([^\s=,]\S*?)(?=,?--|\s|$)/.exec(value)?.[1]?.split(',') ?? [],
   )
   const listeners = [...valuesOf(entries, 'advertised.listeners'), ...redpandaListeners].map((listener) => {
     const [advertised = '', name = ''] = listener.split('://').reverse()
@@ -76,5 +77,5 @@ function selectListener(entries: ConfigEntries) {
 function valuesOf(entries: ConfigEntries, setting: string): readonly string[] {
   return entries
     .filter(([name]) => `.${name}`.endsWith(`.${setting}`))
-    .flatMap(([, value]) => value.split(/\s*,\s*/))
+    .flatMap(([, value]) => value.split(/(?:(?<!\s)\s+)?,\s*/))
 }

@@ -20,8 +20,8 @@ const LOGICAL_LINE = new RegExp(
 )
 /** Java also separates with a colon or a space. Loupe does so only after a Kafka name, because `host:9092` looks the same. */
 const PROPERTY =
-  /^(?:(%?[\w.-]+)\s*=|([\w.-]*\b(?:bootstrap.servers|security.protocol|(?:sasl|ssl|basic.auth|schema.registry)\.[\w.-]+))(?!:\d+(?<!password:\d+)(?:,|$))[\s:]+)\s*(.*)$/s
-const QUOTED_VALUE = new RegExp(String.raw`^(${QUOTED})\s*([,;)]*)\s*(#.*)?$`)
+  /^(?:(%?[\w.-]+)\s*=\s*(?!\s)|([\w.-]*\b(?:bootstrap.servers|security.protocol)|(?=[\w.-]*\b(?:sasl|ssl|basic[._-]auth|schema[._-]registry)\.[\w.-])[\w.-]+)(?!(?<!password):\d+(?:,|$))[\s:]+(?![\s:]))(.*)$/s
+const QUOTED_VALUE = new RegExp(String.raw`^(${QUOTED})\s*(?!\s)([,;)]*)\s*(#.*)?$`)
 /** Only librdkafka has these settings, and its files have no escapes. */
 const LIBRDKAFKA_NAME = /^(sasl\.(username|password|mechanisms)|ssl\.(ca|certificate|key)\.location)$/
 const SECRET_NAME = /password|secret|user\.info/i
@@ -69,7 +69,7 @@ function readDocument(text: string): ConfigEntries {
 /** Follows the rules of Compose for `.env` files. */
 function readEnvFileValue(value: string): string {
   const literal = QUOTED_VALUE.exec(value)?.[1]
-  if (literal === undefined) return resolveComposeVariables(value.replace(/\s+#.*/, ''))
+  if (literal === undefined) return resolveComposeVariables(value.replace(/(?<!\s)\s+#.*/, ''))
   if (literal.startsWith("'")) return literal.slice(1, -1).replaceAll("\\'", "'")
   return resolveComposeVariables(
     unquoteCodeString(literal.replaceAll(/\\./g, (escape) => (escape === '\\$' ? '$$' : escape))),

@@ -65,7 +65,7 @@ export function readSettings(text: string): PastedClusters | { readonly problem:
 function normalizeText(text: string): string {
   return unwrapText(text)
     .replaceAll(/\r\n?/g, '\n')
-    .replaceAll(/^[ \u00a0-]*([\w.-]+:[ \u00a0]+)?/gm, (start) => start.replaceAll('\u00a0', ' '))
+    .replaceAll(/^[ \u00a0-]*([\w.][\w.-]*:[ \u00a0]+)?/gm, (start) => start.replaceAll('\u00a0', ' '))
 }
 
 function readClusters(text: string): readonly PastedSettings[] {

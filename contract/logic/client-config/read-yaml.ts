@@ -16,7 +16,7 @@ import { resolveComposeVariables, resolveSpringVariables } from './escapes.ts'
 const MAX_DEPTH = 20
 
 /** Maven's `@name@` and Helm's `{{ name }}` are not valid at the start of a value until these tools replace them. */
-const BUILD_PLACEHOLDER = /(?<=(?::|^[ \t]*-)[ \t]+)(@[\w.-]+@|\{\{.*?\}\})/gm
+const BUILD_PLACEHOLDER = /(?=[@{])(?<=(?::|^[ \t]*-)[ \t]+)(@[\w.-]+@|\{\{.{0,500}?\}\})/gm
 
 /**
  * Returns one section for each Compose service, Spring profile or other document.
@@ -39,11 +39,11 @@ export function readYaml(text: string): readonly ConfigSection[] {
         resolveComposeVariables(value),
       ]),
     }))
+  const isKubernetes = /^(apiVersion|[ \t]*env):/m.test(text)
+  // Outside Kubernetes, a name in upper case comes from the environment of a Compose service.
+  const isCompose = (name: string) => !isKubernetes && /(^|\.)[A-Z][A-Z\d_]+$/.test(name)
   return applyProfiles(
     values.map((value) => {
-      // Outside Kubernetes, a name in upper case comes from the environment of a Compose service.
-      const isCompose = (name: string) =>
-        /(^|\.)[A-Z][A-Z\d_]+$/.test(name) && !/^(apiVersion|\s*env):/m.test(text)
       const entries: ConfigEntries = flatten(value, []).map(([name, rawValue]) => [
         name,
         isCompose(name) ? resolveComposeVariables(rawValue) : resolveSpringVariables(rawValue),

@@ -67,15 +67,16 @@ const RESERVED_NAMES = new Set(['key', 'value', 'partition', 'offset', 'time', '
 /** A repetition takes one quoted name or one character, so a target can be split in only one way. */
 const TARGET_PATTERN = String.raw`(?:header\s+)?(?:"(?:[^"\\]|\\.)*"|[^\s"=!<>~\u2260\u2265\u2264:{}])+`
 const SYMBOL_COMPARISON_PATTERN = new RegExp(
-  String.raw`^(${TARGET_PATTERN})\s*(!==?|<>|\u2260|>=|\u2265|<=|\u2264|!~|~|={1,3}|>|<)\s*([^]*)$`,
+  String.raw`^(${TARGET_PATTERN})\s*(!==?|<>|\u2260|>=|\u2265|<=|\u2264|!~|~|={1,3}|>|<)\s*(?!\s)([^]*)$`,
 )
 const WORD_COMPARISON_PATTERN = new RegExp(
-  String.raw`^(${TARGET_PATTERN})\s+(exists|missing|contains)(?:\s+([^]*))?$`,
+  String.raw`^(${TARGET_PATTERN})\s+(exists|missing|contains)(?:\s+(?!\s)([^]*))?$`,
   'i',
 )
 /** `key:c-1`, as in other tools. Any other text with a colon is more likely a URN or a time than a field. */
-const COLON_PATTERN = /^(key|value|partition|offset|headers?[\s.]+[^\s:=!<>~]+):(?![=/])\s*([^]*)$/i
-const TEXT_SEARCH_PATTERN = /^(!=|≠|!~|~)\s*([^]+)$/
+const COLON_PATTERN =
+  /^(key|value|partition|offset|headers?[\s.]+(?:[^\s.:=!<>~][^\s:=!<>~]*|\.)):(?![=/])\s*(?!\s)([^]*)$/i
+const TEXT_SEARCH_PATTERN = /^(!=|≠|!~|~)\s*(\S[^]*)$/
 
 /** A condition that the user is still typing. Its value may be empty. */
 export interface ConditionDraft extends Operation {
@@ -265,6 +266,7 @@ function describeInvalidTime(value: string): string {
 
 function validateRegex(source: string): string | null {
   try {
+    // Pattern cost: the pattern is only compiled.
     RegExp(source, 'u')
     return null
   } catch (error) {
@@ -274,7 +276,7 @@ function validateRegex(source: string): string | null {
 }
 
 function parseTarget(text: string): FilterTarget | null {
-  const [, header] = /^headers?[\s.]+([^]+)$/.exec(text) ?? []
+  const [, header] = /^headers?[\s.]+([^\s.][^]*|[\s.])$/.exec(text) ?? []
   if (header !== undefined) return { type: 'header', name: unquote(header) }
   switch (text) {
     case 'key':

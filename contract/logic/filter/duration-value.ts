@@ -20,7 +20,7 @@ const UNIT_NANOS: Readonly<Record<string, bigint>> = {
   h: 3_600n * SECOND_NANOS,
   d: 86_400n * SECOND_NANOS,
 }
-const PART = new RegExp(String.raw`(\d+)(?:\.(\d+))? ?(${Object.keys(UNIT_NANOS).join('|')}) ?`, 'g')
+const PART = new RegExp(String.raw`(?<!\d)(\d+)(?:\.(\d+))? ?(${Object.keys(UNIT_NANOS).join('|')}) ?`, 'g')
 const DURATION = new RegExp(`^-?(?:${PART.source})+$`)
 /** ISO 8601, as Java and Avro have it. Months have no fixed length. */
 const ISO_DURATION = /^P(?:0M)?(\d+D)?T([\d.HMS]+)$/

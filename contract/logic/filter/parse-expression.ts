@@ -12,7 +12,8 @@ const MAX_PARENTHESES_DEPTH = 8
 const OR = /\s+or\s+|\s*\|\|\s*/iy
 const AND = /\s+and\s+|\s*&&\s*/iy
 const COMMA = /,/y
-const IN_LIST = /^(.+?)\s+(not\s+)?in\s*[([](.+)[)\]]$/is
+const LIST_START = /(?<!\s)\s+(not\s+)?in\s*[([](?=..)/is
+const SPACES = /\s+/y
 
 /** A record must satisfy one comparison of each clause. */
 type Clauses = readonly (readonly Comparison[])[]
@@ -37,7 +38,7 @@ function parseOr(text: string, depth: number): Clauses | null {
   for (const part of split(text, OR)) {
     const partClauses = parseAnd(part, depth) ?? repeatComparison(clauses, part)
     // The word is part of a value, as in `note contains salt or pepper`.
-    if (partClauses === null) return parseAnd(text, depth)
+    if (partClauses === null) return part === text ? null : parseAnd(text, depth)
     // (a and b) or c = (a or c) and (b or c)
     clauses = clauses.flatMap((clause) => partClauses.map((partClause) => [...clause, ...partClause]))
     if (isTooLarge(clauses)) break
@@ -60,7 +61,7 @@ function parseAnd(text: string, depth: number): Clauses | null {
     const hasValueList = part !== text && split(part, OR).length > 1
     const partClauses = hasValueList ? parseOr(part, depth) : parseOperand(part, depth)
     if (partClauses === null) return part === text ? null : parseComparison(text)
-    clauses.push(...partClauses)
+    for (const clause of partClauses) clauses.push(clause)
   }
   return clauses
 }
@@ -68,10 +69,11 @@ function parseAnd(text: string, depth: number): Clauses | null {
 function parseOperand(text: string, depth: number): Clauses | null {
   if (text.startsWith('(') && text.endsWith(')'))
     return depth === MAX_PARENTHESES_DEPTH ? null : parseOr(text.slice(1, -1).trim(), depth + 1)
-  const [, targetText, notWord, listText = ''] = IN_LIST.exec(text) ?? []
-  const draft = targetText === undefined ? null : parseCondition(`${targetText} =`)
-  if (draft?.value !== '') return parseComparison(text)
-  const isNegated = notWord !== undefined
+  const listStart = /[)\]]$/.test(text) ? LIST_START.exec(text) : null
+  const draft = listStart && parseCondition(`${text.slice(0, listStart.index)} =`)
+  if (listStart === null || draft?.value !== '') return parseComparison(text)
+  const isNegated = listStart[1] !== undefined
+  const listText = text.slice(listStart.index + listStart[0].length, -1)
   const comparisons = split(listText, COMMA).map((value) => ({ ...draft, isNegated, value: unquote(value) }))
   return isNegated ? comparisons.map((comparison) => [comparison]) : [comparisons]
 }
@@ -97,12 +99,14 @@ function split(text: string, separator: RegExp): string[] {
   for (let position = 0; position < text.length; ) {
     quotedText.lastIndex = position
     separator.lastIndex = position
+    SPACES.lastIndex = position
     if (quotedText.test(text)) position = quotedText.lastIndex
     else if (depth === 0 && separator.test(text)) {
       parts.push(text.slice(start, position).trim())
       position = separator.lastIndex
       start = position
-    } else {
+    } else if (SPACES.test(text)) position = SPACES.lastIndex
+    else {
       const character = text.charAt(position)
       depth = Math.max(0, depth + Number('(['.includes(character)) - Number(')]'.includes(character)))
       position += 1

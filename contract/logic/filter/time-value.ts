@@ -18,10 +18,10 @@ const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 
 /** Other forms with one meaning. `03/02/2026` has two, and so has a zone such as `CST`. */
 const OTHER_FORMS = [
-  /^(?<year>\d{4})\/(?<month>\d\d)\/(?<day>\d\d)(?:[T ](?<time>[\d:.]+)(?<zone>.*))?$/,
-  /^(?<year>\d{4})(?<month>\d\d)(?<day>\d\d)T(?<time>\d{6}(?:\.\d+)?)(?<zone>.*)$/,
+  /^(?<year>\d{4})\/(?<month>\d\d)\/(?<day>\d\d)(?:[T ](?<time>[\d:.]+)(?![\d:.])(?<zone>.*))?$/,
+  /^(?<year>\d{4})(?<month>\d\d)(?<day>\d\d)T(?<time>\d{6}(?:\.\d+(?!\d))?)(?<zone>.*)$/,
   // HTTP and e-mail.
-  /^(?:\w{3}, )?(?<day>\d\d?) (?<month>\w{3}) (?<year>\d{4}) (?<time>[\d:.]+)(?<zone>.*)$/,
+  /^(?:\w{3}, )?(?<day>\d\d?) (?<month>\w{3}) (?<year>\d{4}) (?<time>[\d:.]+)(?![\d:.])(?<zone>.*)$/,
   // The `toString` of a `Date` in JavaScript, and in Java.
   /^\w{3} (?<month>\w{3}) (?<day>\d\d) (?<year>\d{4}) (?<time>[\d:]+) GMT(?<zone>[+-]\d{4})(?: \(.*\))?$/,
   /^\w{3} (?<month>\w{3}) (?<day>\d\d) (?<time>[\d:]+)(?<zone> \S+) (?<year>\d{4})$/,

@@ -106,7 +106,7 @@ function writeSetUp({ plan: { engine, replay, step } }: DryRun) {
     ),
     ...sources.map(declareSource),
     statement.kind === 'query'
-      ? `CREATE ${replay.plan.resultKind} ${sinkName} WITH (KEY_FORMAT = 'JSON', VALUE_FORMAT = 'JSON') AS\n${text.replace(/\s+LIMIT\s+\d+\s*;$/i, ';')}`
+      ? `CREATE ${replay.plan.resultKind} ${sinkName} WITH (KEY_FORMAT = 'JSON', VALUE_FORMAT = 'JSON') AS\n${text.replace(/(?<!\s)\s+LIMIT\s+\d+\s*;$/i, ';')}`
       : text,
   ]
   return { statements, sinkName, sources }

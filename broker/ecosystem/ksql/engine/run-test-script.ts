@@ -99,6 +99,7 @@ function judge(
 }
 
 function findDirectives(script: string, name: string): { value: string; start: number }[] {
+  // Pattern cost: the name is a constant word.
   const pattern = new RegExp(`^[\\uFEFF \\t]*--\\s?@${name.replace('.', '\\.')}:(.*)$`, 'gim')
   return [...script.matchAll(pattern)].map((match) => ({ value: match[1]?.trim() ?? '', start: match.index }))
 }

@@ -101,7 +101,7 @@ function extractField(json: string, path: string): string | null {
   let node: JsonNode | undefined = parse(text)
   for (const [, plain, quoted, bracketed] of path
     .slice(1)
-    .matchAll(/\.([^.["]+)|\[?"([^"]*)"\]?|\[([^\]]*)\]/g)) {
+    .matchAll(/\.([^.["]+)|\[?"([^"]*)"\]?|\[([^\]]*)\]?/g)) {
     const step = plain ?? quoted ?? bracketed ?? ''
     node = node?.kind === 'array' ? node.items[Number(step)] : node && getJsonProperty(node, step)
   }

@@ -8,6 +8,7 @@ import { cachePatterns } from './cache-patterns.ts'
 import { defineScalars, type ScalarVariant, strict } from './define.ts'
 import { compileLimitedRegex } from './limited-regex.ts'
 
+// Pattern cost: the path, the query and the fragment match any rest, so the host is read once.
 const URL_PARTS =
   /^(?:(?<protocol>[a-zA-Z][\w+.-]*):)?(?:\/\/(?:[^/?#@]*@)?(?<host>\[[^\]]*\]|[^/?#:]*)(?::(?<port>\d*))?)?(?<path>[^?#]*)(?:\?(?<query>[^#]*))?(?:#(?<fragment>.*))?$/s
 

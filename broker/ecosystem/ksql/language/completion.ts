@@ -40,7 +40,7 @@ export interface StreamingVocabulary {
 /** Returns the range of the word at the caret, and all that could stand there. */
 export function suggestStreaming(vocabulary: StreamingVocabulary, line: string, caret: number) {
   const before = line.slice(0, caret)
-  const [, qualifier, word = ''] = /(?:(\w+)\.)?(\w*)$/.exec(before) ?? []
+  const [, qualifier, word = ''] = /(?<!\w)(?:(\w+)\.)?(\w*)$/.exec(before) ?? []
   const suggestion = (label: string, detail: string) => ({ label, detail, insertText: label })
   const range = { start: caret - word.length, end: caret }
   // Enter would replace a new name with a suggestion.

@@ -126,7 +126,8 @@ export function describePlan(
 /** The answer to DESCRIBE FUNCTION. */
 export function describeFunction({ name, kind, description, variants }: SqlFunction) {
   const functions = variants.map(({ parameters, returns }) => ({
-    arguments: (parameters.match(/(?:<[^>]*>+|\([^)]*\)|[^,])+/g) ?? []).map((parameter) => {
+    // Pattern cost: a bracket without its end takes the rest of the text, so nothing is read twice.
+    arguments: (parameters.match(/(?:<[^>]*(?:>|$)|\([^)]*(?:\)|$)|[^,<(])+/g) ?? []).map((parameter) => {
       const [argumentName, ...type] = parameter.trim().split(' ')
       return {
         name: argumentName,

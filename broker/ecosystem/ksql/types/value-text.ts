@@ -43,7 +43,7 @@ export function parseBoolean(text: string): boolean | undefined {
 
 /** @throws KsqlError. */
 export function parseBase64(text: string): Buffer {
-  if (!/^[\w+/\r\n-]*={0,2}\s*$/.test(text)) throw new KsqlError(`${quoteValue(text)} is not base64.`)
+  if (!/^[\w+/\r\n-]*={0,2}$/.test(text.trimEnd())) throw new KsqlError(`${quoteValue(text)} is not base64.`)
   return Buffer.from(text, 'base64')
 }
 

@@ -49,7 +49,7 @@ export function readComposeFiles(paths: readonly string[], environment: Variable
     services,
     project,
     repeatedKeys: reader.repeatedKeys,
-    profiles: variables.get('COMPOSE_PROFILES')?.split(/\s*,\s*/) ?? [],
+    profiles: variables.get('COMPOSE_PROFILES')?.split(/(?:(?<!\s)\s+)?,\s*/) ?? [],
     /** What `docker compose up` without `-f` would read too. */
     unreadFiles: usual.filter((file) => !files.some((each) => path.resolve(each) === path.resolve(file))),
   }

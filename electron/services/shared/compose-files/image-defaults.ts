@@ -77,7 +77,7 @@ export function readImageServices(
   read: ReadVariable,
 ): Partial<Record<ServiceName, number[]>> {
   const portOf = (name: string, fallback: number) =>
-    [Number(/\d+$/.exec(read(name) ?? '')?.[0] ?? fallback)].filter(Boolean)
+    [Number(/(?<!\d)\d+$/.exec(read(name) ?? '')?.[0] ?? fallback)].filter(Boolean)
   if (image.includes('confluent-local')) return { restProxy: portOf('KAFKA_REST_LISTENERS', 8_082) }
   if (!image.includes('fast-data-dev')) return {}
   return {

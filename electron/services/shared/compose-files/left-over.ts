@@ -9,6 +9,7 @@ import { listFolder } from './local-files.ts'
 import type { Marked } from './marked.ts'
 import type { Notes } from './notes.ts'
 
+// Pattern cost: the patterns are the constants below, and they test names.
 const anyOf = (...patterns: readonly string[]) => new RegExp(`^(${patterns.join('|')})$`)
 
 /** What no client on this machine can notice. Add a name only if that is true for each of its values. */
@@ -81,7 +82,7 @@ export function reportLeftOver(
   const isElsewhere = (addresses: string) =>
     addresses
       .split(',')
-      .map((text) => text.replaceAll(/^[\s"']*(\w+:\/\/)?|[:/].*$/g, ''))
+      .map((text) => text.replaceAll(/^[\s"']*(\w+:\/\/)?|[:/].*/gs, ''))
       .every((host) => host !== '' && !ownHosts.includes(host))
   const unused = Object.entries({
     key: sort('key', service.keys),

@@ -44,7 +44,7 @@ export function readOptions(words: readonly string[], switches: RegExp) {
   const operands: string[] = []
   for (let index = 0; index < words.length; index += 1) {
     const word = words[index] ?? ''
-    const [, name, attached] = /^(--[\w.-]+|-[A-Za-z])(?:=?(.+)|=)?$/s.exec(word) ?? []
+    const [, name, attached] = /^(--[\w.-]+(?![\w.-])|-[A-Za-z])(?:=?(.+)|=)?$/s.exec(word) ?? []
     if (name === undefined) {
       operands.push(word)
       continue

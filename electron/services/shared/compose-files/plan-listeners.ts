@@ -238,7 +238,7 @@ function readEndpoints(broker: BrokerDefinition, notes: Notes): Endpoint[] {
 function parseListeners(text: string, place: string) {
   return text
     .split(',')
-    .map((item) => item.replaceAll(/^[\s"']+|[\s"']+$/g, ''))
+    .map((item) => item.replaceAll(/^[\s"']+|(?<![\s"'])[\s"']+$/g, ''))
     .filter(Boolean)
     .map((item) => {
       const [, name, host = '', port] = /^([\w.-]+):\/\/(.*):([^:]*)$/.exec(item) ?? []
@@ -257,7 +257,7 @@ function splitList(text = ''): string[] {
   return text
     .toUpperCase()
     .split(',')
-    .map((item) => item.replaceAll(/^[\s"']+|[\s"']+$/g, ''))
+    .map((item) => item.replaceAll(/^[\s"']+|(?<![\s"'])[\s"']+$/g, ''))
 }
 
 function formatAddress({ advertisedHost, advertisedPort }: Endpoint): string {

@@ -118,8 +118,10 @@ function planLogins(broker: BrokerDefinition, listener: string, notes: Notes): L
     .map(({ text }) => text)
     .join(' ')
   const sections = new Map(
-    [...withoutComments.matchAll(/([\w.-]+)\s*\{((?:"(?:\\.|[^"\\])*"|'[^']*'|[^"'}])*)\}/g)].map(
-      ([, name = '', body = '']) => [name.toLowerCase(), body],
+    [
+      ...withoutComments.matchAll(/(?<![\w.-])([\w.-]+)\s*\{((?:"(?:\\.|[^"\\])*"|'[^']*'|[^"'}])*)(\})?/g),
+    ].flatMap(([, name = '', body = '', end]) =>
+      end === undefined ? [] : [[name.toLowerCase(), body] as const],
     ),
   )
   const readJaas = (mechanism: string) =>

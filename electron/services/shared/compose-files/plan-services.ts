@@ -107,7 +107,7 @@ export function addService(
   if (plainAddresses.length === 0 && addresses.length > 0)
     notes.leaveOutOf(service.name, `Its https. Loupe serves the ${SERVICES[kind].name} over http.`)
   const toPorts = (texts: readonly string[]) =>
-    texts.map((text) => Number(/(\d+)\/?$/.exec(text)?.[1])).filter(Boolean)
+    texts.map((text) => Number(/(?<!\d)(\d+)\/?$/.exec(text)?.[1])).filter(Boolean)
   const listenerPorts = toPorts(plainAddresses.length > 0 ? plainAddresses : addresses)
   const containerPorts =
     listenerPorts.length > 0 ? listenerPorts : [...toPorts(Object.values(ports)), SERVICES[kind].defaultPort]

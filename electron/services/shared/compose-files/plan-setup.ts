@@ -169,7 +169,7 @@ export class ServiceSetup {
     ]
     const hosts = addresses
       .flatMap((text) => text.split(','))
-      .map((text) => text.replaceAll(/^\w+:\/\/|[:/].*$/g, '').trim())
+      .map((text) => text.replaceAll(/^\w+:\/\/|[:/].*/gs, '').trim())
     const { strangerNames, strangerAddresses = [] } = this.#cluster
     if (
       hosts.some((host) => strangerNames.includes(host)) ||
@@ -270,6 +270,7 @@ export class ServiceSetup {
     }
     // These two commands take a regular expression.
     if (name === undefined || /[^\w.\0-]/.test(name)) return null
+    // Pattern cost: the name contains no repetition.
     const pattern = new RegExp(`^${name}$`)
     if ([...this.#setup.topics.keys()].some((each) => each !== name && pattern.test(each))) return null
     if (has('--delete')) return this.#change(command, { name, mayLack }, () => null)
@@ -328,7 +329,7 @@ export class ServiceSetup {
     if (isFormat) list('-t', '--cluster-id', '-c', '--config')
     else if (options.use('--alter') === undefined) return null
     const pairs = list('--add-config', '--add-scram', '-S').flatMap(
-      (text) => text.match(/(?:\[[^\]]*\]|[^,])+/g) ?? [],
+      (text) => text.match(/(?:\[[^[\]]*\]|\[(?![^[\]]*\])|[^,[])+/g) ?? [],
     )
     const name = last('--entity-name', '--topic', '--user')
     const isTopic = /^topics?$/.test(last('--entity-type') ?? '') || options.all.has('--topic')

@@ -295,7 +295,7 @@ function listOuterAddresses({ service, broker }: Part): string[] {
     ...['localhost', '127.0.0.1', 'host.docker.internal'].flatMap((host) =>
       ports.map((port) => `${host}:${port}`),
     ),
-    ...(broker?.properties.all.get('zookeeper.connect')?.match(/[^,]+\/.+/) ?? []),
+    ...(broker?.properties.all.get('zookeeper.connect')?.match(/(?<![^,])[^,]+\/.+/) ?? []),
   ]
 }
 

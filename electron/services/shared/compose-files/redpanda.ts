@@ -39,7 +39,9 @@ export function readRedpandaService(service: ComposeService, calls: readonly Cal
     service.problems.add(`Doubtful, because of ${start.doubt}: the settings with which its broker starts.`)
   // One item of a command's list often holds a flag with its value.
   const words = (start?.words ?? []).flatMap((word) =>
-    /^(-|(redpanda )?start\s)/.test(word) ? word.split(/\s+(?=--)|(?<=(?:^|\s)--[\w-]+)\s+/) : word,
+    /^(-|(redpanda )?start\s)/.test(word)
+      ? word.split(/(?<!\s)\s+(?=--)|(?=\s)(?<=(?:^|\s)--[\w-]+)\s+/)
+      : word,
   )
   const { options, last, list: listWhole } = readOptions(words, /^--overprovisioned$/)
   service.options.push(['redpanda', options])
@@ -53,7 +55,7 @@ export function readRedpandaService(service: ComposeService, calls: readonly Cal
     ...(options.all.has('--node-id') && { node_id: last('--node-id') }),
   }
   for (const pair of listWhole('--set')) {
-    const [, name = '', value = ''] = /^(?:redpanda\.)?([^=]*)=?(.*)$/s.exec(pair) ?? []
+    const [, name = '', value = ''] = /^(?:redpanda\.)?([^=]*)(?:=(.*))?$/s.exec(pair) ?? []
     settings[name] = name.endsWith('api') || name.endsWith('tls') ? parseYaml(value, `--set ${name}`) : value
   }
   // Redpanda creates topics on demand only in this mode. `developer_mode` implies it, and the image's own file has that.

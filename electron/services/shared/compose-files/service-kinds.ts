@@ -90,6 +90,6 @@ function lastOfMajor(major: string): string {
 }
 
 function splitImage({ image }: ComposeService) {
-  const [, name = '', tag = ''] = /^(.*?)(?::([^:/@]*))?(?:@.*)?$/s.exec(image.trim().toLowerCase()) ?? []
+  const [, name = '', tag = ''] = /^([^@]*?)(?::([^:/@]*))?(?:@.*)?$/s.exec(image.trim().toLowerCase()) ?? []
   return { name, tag }
 }

@@ -4,7 +4,7 @@ export type Variables = ReadonlyMap<string, string>
 
 const MAX_NESTING = 20
 const ENV_LINE =
-  /^[^\S\n]*(?:export[ \t]+)?([\w.[\]-]+)[^\S\n]*(?:$|[=:][^\S\n]*(?:'((?:\\.|[^'\\])*)'|"((?:\\.|[^"\\])*)"|([^\n]*)))/gms
+  /^[^\S\n\r\u2028\u2029]*(?:export[ \t]+)?([\w.[\]-]+)[^\S\n]*(?:$|[=:][^\S\n]*(?:'((?:\\.|[^'\\])*)'|"((?:\\.|[^"\\])*)"|([^\n]*)))/gms
 /** What follows a backslash in double quotes. Interpolation turns `$$` into `$`. */
 const ESCAPES: Readonly<Record<string, string>> = {
   a: '\u0007',
@@ -20,13 +20,18 @@ const ESCAPES: Readonly<Record<string, string>> = {
 }
 
 /** `onUnset` receives each variable that has neither a value nor a default. It then counts as empty, as in Compose. */
-export function interpolate(text: string, variables: Variables, onUnset: (name: string) => void): string {
+export function interpolate(
+  text: string,
+  variables: Pick<Variables, 'get'>,
+  onUnset: (name: string) => void,
+): string {
   const expand = (source: string, depth: number): string => {
     let result = ''
     let index = 0
+    const closingBraces = findClosingBraces(source)
     for (let start = source.indexOf('$'); start >= 0; start = source.indexOf('$', index)) {
       result += source.slice(index, start)
-      const end = source[start + 1] === '{' ? findClosingBrace(source, start + 1) : -1
+      const end = closingBraces.get(start + 1) ?? -1
       const body = end < 0 ? /^[A-Za-z_]\w*/.exec(source.slice(start + 1))?.[0] : source.slice(start + 2, end)
       const [, name, operator = '', operand = ''] = /^(\w+)(?:(:?[-+?])(.*))?$/s.exec(body ?? '') ?? []
       if (name === undefined || depth === MAX_NESTING) {
@@ -50,9 +55,9 @@ export function interpolate(text: string, variables: Variables, onUnset: (name: 
 /** Returns `earlier` with the file's values. A value can refer to `outer` variables and to earlier ones. */
 export function parseEnvFile(text: string, outer: Variables, earlier: Variables): Map<string, string> {
   const values = new Map(earlier)
+  const expand = (value: string) =>
+    interpolate(value, { get: (name) => outer.get(name) ?? values.get(name) }, () => {})
   for (const [, name = '', literal, quoted, bare] of text.matchAll(ENV_LINE)) {
-    const expand = (value: string) =>
-      value.includes('$') ? interpolate(value, new Map([...values, ...outer]), () => {}) : value
     const unescaped = quoted?.replaceAll(/\\(.)/gs, (all, character: string) => ESCAPES[character] ?? all)
     const source = unescaped ?? bare?.replace(/ #.*/, '').trim()
     // A name alone takes the outer value.
@@ -62,12 +67,13 @@ export function parseEnvFile(text: string, outer: Variables, earlier: Variables)
   return values
 }
 
-function findClosingBrace(text: string, start: number): number {
-  let depth = 0
-  for (let index = start; index < text.length; index += 1) {
-    if (text[index] === '{') depth += 1
-    if (text[index] === '}') depth -= 1
-    if (depth === 0) return index
+/** Maps the index of each opening brace to that of its closing one. */
+function findClosingBraces(text: string): ReadonlyMap<number, number> {
+  const ends = new Map<number, number>()
+  const starts: number[] = []
+  for (const { 0: brace, index } of text.matchAll(/[{}]/g)) {
+    if (brace === '{') starts.push(index)
+    else ends.set(starts.pop() ?? -1, index)
   }
-  return -1
+  return ends
 }
