@@ -312,6 +312,7 @@ async function runCluster({ terminal, flags: given }: ExactCall, file: string): 
   const script = path.join(path.dirname(command), `cluster${path.extname(command)}`)
   const port = given.port ?? (await findPortRange('127.0.0.1', { firstPort: FIRST_PORT, count: 1 }))
   terminal.note('The cluster runs here until Ctrl-C, and is then deleted.')
+  terminal.allowSlowStop()
   const flags = ['--from', file, `--port=${port}`, '--control-port=0']
   return new Promise((resolve, reject) =>
     runProgram(process.execPath, [...LONG_RUNNING_NODE_FLAGS, script, ...flags], {

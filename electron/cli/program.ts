@@ -22,6 +22,9 @@ Examples:
 Exit codes: 0 done, 1 failed or incomplete, 2 invalid command line, 3 refused or not confirmed,
 4 differences found by plan --exit-code, 130 interrupted, 141 output closed.`
 
+/** These flags bring a user's patterns or code, which can keep the main thread busy from the start. */
+const USER_CODE_FLAG = /^--(filter|where|view|(key|value)-(decoder|schema))(=|$)/
+
 /** Returns the exit code. */
 export async function runCommandLine(args: readonly string[], terminal = new Terminal()): Promise<number> {
   let exitCode = 0
@@ -29,6 +32,7 @@ export async function runCommandLine(args: readonly string[], terminal = new Ter
     if (args[0] === '__complete') await terminal.print(await complete(await loadCommands(), args.slice(1)))
     else {
       const words = normalizeArguments(args)
+      if (words.some((word) => USER_CODE_FLAG.test(word))) terminal.deadline.watch()
       const parser = createParser(await loadCommands(words[0]), async (command, call) => {
         exitCode = (await command.run({ ...call, terminal })) ?? 0
       })

@@ -1,9 +1,14 @@
 /** The streams and signals of a command. Data goes to stdout; plans, progress, notes and errors go to stderr. */
 import readline from 'node:readline/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { onStopRequest } from '../platform/lifetime.ts'
+import { StopDeadline } from './stop-deadline.ts'
 
 /** One Ctrl-C arrives twice within this time, from the terminal and from npm. */
 const REPEATED_SIGNAL_MS = 1_000
+/** Calls in Node's thread pool that can block, such as opening a named pipe or resolving a host name. */
+const POOL_CALL = /^(FSReq|GetAddrInfo)/
+const POOL_CHECK_INTERVAL_MS = 10
 
 export const EXIT_CODES = {
   failed: 1,
@@ -17,6 +22,7 @@ export const EXIT_CODES = {
 export class Terminal {
   readonly #abortController = new AbortController()
   #stop: { readonly reason: 'interrupted' | 'closedPipe' | 'failed'; readonly atMs: number } | null = null
+  readonly deadline = new StopDeadline(() => this.#reportCutOff())
   #isChanging = false
   #hasProgressLine = false
   /** Set by a shell, which owns stdin. */
@@ -68,6 +74,9 @@ export class Terminal {
     this.#clearProgress()
     for (const stream of [process.stdout, process.stderr])
       if (stream.writableLength > 0) await new Promise((resolve) => stream.write('', resolve))
+    // `process.exit` would wait for these too, and the deadline cannot end it.
+    while (this.#stop !== null && process.getActiveResourcesInfo().some((name) => POOL_CALL.test(name)))
+      await sleep(POOL_CHECK_INTERVAL_MS)
   }
 
   printToStderr(text: string): void {
@@ -102,7 +111,7 @@ export class Terminal {
     }
   }
 
-  /** Lets a change finish after Ctrl-C, so that the command can say what it has changed. */
+  /** Lets a change finish after Ctrl-C, until the deadline, so that the command can say what it has changed. */
   async withoutInterruption<Result>(change: () => Promise<Result>): Promise<Result> {
     this.signal.throwIfAborted()
     this.#isChanging = true
@@ -113,15 +122,30 @@ export class Terminal {
     }
   }
 
+  /** From here on, a stop has no deadline, because a service saves its positions or deletes its data at its end. */
+  allowSlowStop(): void {
+    this.deadline.lift()
+    const note = () => this.note('Still stopping, so that nothing is lost. Press Ctrl-C again to quit.')
+    this.signal.addEventListener('abort', () => setTimeout(note, REPEATED_SIGNAL_MS * 2).unref())
+  }
+
   #interrupt(): void {
+    this.deadline.start()
     if (this.#stop === null) {
-      if (this.#isChanging) this.note('Finishing the change that has started. Press Ctrl-C again to quit.')
-      else this.note('Interrupted.')
+      this.note(this.#isChanging ? 'Finishing the change that has started.' : 'Interrupted.')
       this.#abort('interrupted')
     } else if (performance.now() - this.#stop.atMs > REPEATED_SIGNAL_MS) {
-      if (this.#isChanging) this.note('The change may be applied in part. Check the cluster.')
+      this.#reportCutOff()
       process.exit(EXIT_CODES.interrupted)
     }
+  }
+
+  #reportCutOff(): void {
+    this.note(
+      this.#isChanging
+        ? 'The change may be applied in part. Check the cluster.'
+        : 'Quit without finishing. The output may be incomplete.',
+    )
   }
 
   #abort(reason: 'interrupted' | 'closedPipe' | 'failed'): void {

@@ -1,11 +1,13 @@
 /** Detects when a command must stop: after a signal, or when its parent process has ended. */
 
+export const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+
 /**
  * Calls `stop` on every SIGINT, SIGTERM or SIGHUP, and when the parent process exits. `stop` can be called twice for
  * one Ctrl-C, because both the terminal and npm send a signal.
  */
 export function onStopRequest(stop: () => void): void {
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, stop)
+  for (const signal of STOP_SIGNALS) process.on(signal, stop)
   onParentExit(stop)
 }
 

@@ -4,6 +4,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { silentLogger } from '#broker/base/logger'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { createHeadlessPlatform } from '../platform/headless/headless-platform.ts'
 import { createApp } from '../wiring/create-app.ts'
 import { commandScript } from './command-script.ts'
@@ -17,7 +18,8 @@ export interface CommandResult {
 export function createCommandFixture(script = commandScript('loupe')) {
   // The space checks that no path is split.
   const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe command '))
-  const env = { ...process.env, LOUPE_HOME: dataDirectory }
+  // A busy machine must not cut off the clean end of an interrupted command.
+  const env = { ...process.env, LOUPE_HOME: dataDirectory, LOUPE_STOP_TIMEOUT_MS: String(WAIT_TIMEOUT_MS) }
   const start = (args: readonly string[]) => {
     const child = spawn(process.execPath, [script, ...args], { env, cwd: dataDirectory })
     const output = { stdout: '', stderr: '' }

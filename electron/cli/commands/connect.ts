@@ -60,6 +60,7 @@ export const connect = plainCommand({
       port: flags.port ?? null,
       connect: { ...options, properties, schemaRegistry },
     })
+    terminal.allowSlowStop()
     await terminal.print(`${JSON.stringify({ connect: worker.url })}\n`)
     if (!terminal.signal.aborted) await once(terminal.signal, 'abort')
     await worker.stop()

@@ -102,6 +102,7 @@ const serve = plainCommand({
       port: flags.port ?? null,
       ksql: { ...options, serviceId, schemaRegistry, isReadOnly },
     })
+    terminal.allowSlowStop()
     await terminal.print(`${JSON.stringify({ ksql: server.url })}\n`)
     if (!terminal.signal.aborted) await once(terminal.signal, 'abort')
     await server.stop()

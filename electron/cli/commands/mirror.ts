@@ -27,7 +27,10 @@ export const mirror = plainCommand({
     const copies = await runMirror(text, {
       targets: flags.clusters.flatMap((list) => list.split(',')),
       isDryRun: flags['dry-run'],
-      approveWrites: async (writes) => void (await approveService(call, writes)),
+      approveWrites: async (writes) => {
+        await approveService(call, writes)
+        terminal.allowSlowStop()
+      },
       signal: terminal.signal,
       report: (line) => terminal.note(line),
     })

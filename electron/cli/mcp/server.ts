@@ -54,7 +54,8 @@ export async function serveAssistant(dataDirectory: string, terminal: Terminal):
       const config = { description: tool.description, inputSchema: tool.input, annotations }
       server.registerTool(tool.name, config, async (input, { mcpReq: { signal } }) => {
         const run = () => callTool(tool, input, signal)
-        const result = tool.effect === 'read' ? run() : lastChange.then(run)
+        const result =
+          tool.effect === 'read' ? run() : lastChange.then(() => terminal.withoutInterruption(run))
         if (tool.effect !== 'read') lastChange = result.catch(() => null) // reported below
         try {
           return { content: [{ type: 'text', text: formatResult(await result) }] }
@@ -75,5 +76,6 @@ export async function serveAssistant(dataDirectory: string, terminal: Terminal):
   })
   await handle.close()
   await lastChange
+  if (clusters.list().length > 0) terminal.allowSlowStop()
   await clusters.stopAll()
 }
