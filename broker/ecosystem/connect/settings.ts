@@ -4,6 +4,7 @@ import { describeError } from '../../base/logger.ts'
 import { JavaRegex } from '../../serde/values/java-regex.ts'
 import { compileTimePattern, type TimePattern } from '../../serde/values/time-pattern.ts'
 import { ConfigError } from './errors.ts'
+import { limitSearches } from './limit-searches.ts'
 
 /** A config as it is stored: names and texts. */
 export type Config = Readonly<Record<string, string>>
@@ -145,7 +146,7 @@ export class Settings {
   /** Compiles a Java pattern whose groups are needed. @throws ConfigError. */
   regex(name: string, source = this.text(name), flags = ''): JavaRegex {
     try {
-      return new JavaRegex(source, flags)
+      return new JavaRegex(source, flags, limitSearches(name))
     } catch (cause) {
       throw new ConfigError(
         name,

@@ -2,18 +2,31 @@
 import { DataError } from '../model/data-error.ts'
 import { RegexTranslation } from './translate-regex.ts'
 
+/** Runs one search that may take long, and throws if it does. */
+export type SearchLimiter = <Result>(search: () => Result) => Result
+
+/** A search that may need more steps runs under the limiter, which costs too much for every search. */
+const MAX_UNLIMITED_STEPS = 1e7
+
 /** A compiled pattern. Read the groups of a match with `group` or `expand`. */
 export class JavaRegex {
   /** Matches a whole text, like `Matcher.matches`. */
   readonly whole: RegExp
   readonly #search: RegExp
   readonly #translation: RegexTranslation
+  readonly #run: Runner
 
-  /** `flags` has the letters of `(?i)`. @throws DataError whose message is only the reason, without the pattern. */
-  constructor(pattern: string, flags = '') {
+  /**
+   * `flags` has the letters of `(?i)`. Without `limit`, the caller must limit the time of each search.
+   * @throws DataError whose message is only the reason, without the pattern.
+   */
+  constructor(pattern: string, flags = '', limit?: SearchLimiter) {
     this.#translation = new RegexTranslation(pattern, flags)
+    const maxLength = this.maxLengthFor(MAX_UNLIMITED_STEPS)
+    this.#run = (text, search) => (limit === undefined || text.length < maxLength ? search() : limit(search))
     try {
-      this.whole = new RegExp(`^(?:${this.#translation.source})$`, 'v')
+      this.whole = new WholePattern(this.#translation.source, this.#run)
+      // Pattern cost: `limit` or the caller limits the time.
       this.#search = new RegExp(this.#translation.source, 'gv')
     } catch (cause) {
       throw new DataError(String(cause).split(': ').at(-1)?.toLowerCase(), { cause })
@@ -29,14 +42,14 @@ export class JavaRegex {
   /** Returns the first match. */
   find(text: string): RegExpExecArray | null {
     this.#search.lastIndex = 0
-    return this.#search.exec(text)
+    return this.#run(text, () => this.#search.exec(text))
   }
 
   /** @throws DataError if Java could find other matches. */
   findAll(text: string): RegExpExecArray[] {
     this.#checkGroup(0)
     this.#search.lastIndex = 0
-    return [...text.matchAll(this.#search)]
+    return this.#run(text, () => [...text.matchAll(this.#search)])
   }
 
   /** Returns null for a group that is not part of the match. @throws DataError if Java could give another text. */
@@ -84,5 +97,21 @@ export class JavaRegex {
       throw new DataError(
         `Loupe cannot read the group ${index} as Java does: it is in a look-around, or in a repetition that can skip it or be empty.`,
       )
+  }
+}
+
+type Runner = <Result>(text: string, search: () => Result) => Result
+
+/** `test` and `search` call `exec`, so they have its limit too. */
+class WholePattern extends RegExp {
+  readonly #run: Runner
+
+  constructor(source: string, run: Runner) {
+    super(`^(?:${source})$`, 'v')
+    this.#run = run
+  }
+
+  override exec(text: string): RegExpExecArray | null {
+    return this.#run(text, () => super.exec(text))
   }
 }

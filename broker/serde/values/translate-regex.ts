@@ -27,7 +27,7 @@ export class RegexTranslation {
   /** The groups in a repetition to which Java can give another text. With 0, the extent of the match can differ too. */
   readonly uncertainGroups = new Set<number>()
   groupCount = 0
-  /** The number of repetitions and of choices, which limit the steps of a search unless it `canExplode`. */
+  /** The number of repetitions and of two-way choices in a row, which limit the steps of a search unless it `canExplode`. */
   readonly cost = { repeatCount: 0, choiceCount: 0, canExplode: false }
   readonly #pattern: string
   #position = 0
@@ -62,8 +62,11 @@ export class RegexTranslation {
     if (depth > MAX_DEPTH) refuse(`more than ${MAX_DEPTH} nested groups`)
     const branches: Part[][] = []
     const setGroups: number[] = []
+    const { repeatCount, choiceCount } = this.cost
+    const highestCost = { repeatCount, choiceCount }
     do {
       const parts: Part[] = []
+      Object.assign(this.cost, { repeatCount, choiceCount })
       setGroups.length = 0
       while (this.#take(/(?=[|)]|$)/y) === undefined) {
         const part = this.#readRepetition([...knownGroups, ...setGroups], depth)
@@ -71,8 +74,12 @@ export class RegexTranslation {
         setGroups.push(...part.setGroups)
       }
       branches.push(parts)
+      highestCost.repeatCount = Math.max(highestCost.repeatCount, this.cost.repeatCount)
+      highestCost.choiceCount = Math.max(highestCost.choiceCount, this.cost.choiceCount)
     } while (this.#take(/\|/y))
-    this.cost.choiceCount += branches.length - 1
+    // The steps of the branches add up, so each branch counts as the most costly one.
+    this.cost.repeatCount = highestCost.repeatCount
+    this.cost.choiceCount = highestCost.choiceCount + Math.log2(branches.length)
     return {
       source: branches.map((parts) => parts.map(({ source }) => source).join('')).join('|'),
       canBeEmpty: branches.some((parts) => parts.every(({ canBeEmpty }) => canBeEmpty)),
