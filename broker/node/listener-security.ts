@@ -1,4 +1,5 @@
 /** Creates the security settings of listeners from the options and configs of a node. */
+
 import { assert } from '../base/assert.ts'
 import type { Clock } from '../base/clock.ts'
 import type { Logger } from '../base/logger.ts'
@@ -25,6 +26,7 @@ import { plainMechanism } from '../security/sasl/plain.ts'
 import { readPlainUsers } from '../security/sasl/plain-users.ts'
 import { type FindScramUser, SCRAM_MECHANISMS, scramMechanism } from '../security/sasl/scram.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
+import { limitNameRule } from './limit-name-rule.ts'
 import { followServiceKeys, readTlsIdentity, tokenKeysFrom } from './security-files.ts'
 
 interface SecurityContext {
@@ -81,7 +83,7 @@ export function createSessionSecurity(
   const plainUsers = listener.logins?.plainUsers ?? readPlainUsers(settings.jaasConfig)
   const users = new Map(acceptsOnlyNodes ? [] : Object.entries({ ...security.users, ...plainUsers }))
   if (acceptsNodes) users.set(username, password)
-  const mapPrincipal = parsePrincipalMapping((listener.tls ?? settings).principalMappingRules)
+  const mapPrincipal = limitNameRule(parsePrincipalMapping((listener.tls ?? settings).principalMappingRules))
   return {
     access,
     mapPrincipal: (name) => (acceptsNodes && name === `CN=${username}` ? username : mapPrincipal(name)),
@@ -146,7 +148,7 @@ function createSaslMechanisms(
         return gssapiMechanism({
           clock,
           readKeys: followServiceKeys(settings.jaasConfig),
-          toUsername: parseNameRules(settings.kerberos.nameRules),
+          toUsername: limitNameRule(parseNameRules(settings.kerberos.nameRules)),
         })
       case 'OAUTHBEARER':
         return oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth.jwksUrl) })

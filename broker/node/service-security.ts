@@ -1,4 +1,5 @@
 /** Authenticates clients of a service with the passwords, tokens and certificates that the brokers accept. */
+
 import tls from 'node:tls'
 import { describeError } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
@@ -14,6 +15,7 @@ import type { ClientAccess } from '../net/secured-network.ts'
 import { parsePrincipalMapping } from '../security/principal-mapping.ts'
 import { oauthBearerMechanism } from '../security/sasl/oauthbearer.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
+import { limitNameRule } from './limit-name-rule.ts'
 import { readTlsIdentity, tlsFilesFingerprint, tokenKeysFrom } from './security-files.ts'
 import { peerNameOf, secureContextOptions } from './system/tls-sockets.ts'
 
@@ -44,7 +46,7 @@ export function createServiceSecurity({
     dynamicDefault: new Map(),
     dynamic: new Map(),
   })
-  const mapPrincipal = parsePrincipalMapping(settings.principalMappingRules)
+  const mapPrincipal = limitNameRule(parsePrincipalMapping(settings.principalMappingRules))
   const createOAuthExchange = settings.saslMechanisms.includes('OAUTHBEARER')
     ? oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth.jwksUrl) })
     : null

@@ -49,6 +49,7 @@ function createRule(pattern: string, replacement: string, caseOption: string): R
   let template: string
   try {
     expression = new JavaRegex(pattern)
+    // Pattern cost: it runs only on the empty text, which its first choice matches.
     const emptyMatch = new RegExp(`|${expression.whole.source}`, 'v').exec('')
     assert(emptyMatch !== null, 'an empty choice matches')
     // As in Kafka, a reference to a missing capture group is kept as literal text.

@@ -31,6 +31,7 @@ function parseRule(text: string): NameRule {
   const [, count, format, filter = '.*', from, to = '', flags, letterCase] = RULE.exec(text) ?? []
   if (format === undefined) throw new SyntaxError('the rule has another form')
   const { whole } = new JavaRegex(filter)
+  // Pattern cost: the broker runs the rules with `limitNameRule`.
   const pattern = from === undefined ? null : new RegExp(from, flags)
   return (parts) => {
     const base = format.replaceAll(/\$(\d+)/g, (_, index) => parts[Number(index)] ?? '')
