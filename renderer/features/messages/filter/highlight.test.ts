@@ -30,6 +30,22 @@ describe('highlighted matches', () => {
     expect(highlightedTexts([condition('~ (a+)+$')], `${'a'.repeat(40)}!`)).toEqual([])
   })
 
+  it.each([
+    [String.raw`(\w|\d)*!`, '1'.repeat(60)],
+    [`${'a?'.repeat(40)}${'a'.repeat(40)}!`, 'a'.repeat(60)],
+    [`${'(a|.)'.repeat(40)}!`, 'a'.repeat(60)],
+    ['a.*!', 'a'.repeat(1_000_000)],
+  ])('keep the other conditions if %s would take too long for the text', (pattern, text) => {
+    expect(highlightedTexts([condition(`~ ${pattern}`), textCondition('end')], `${text} end`)).toEqual([
+      'end',
+    ])
+  })
+
+  it('include a pattern that is fast in a long text', () => {
+    const text = `${'x '.repeat(500_000)}2026-17`
+    expect(highlightedTexts([condition(String.raw`~ \d{4}-\d+`)], text)).toEqual(['2026-17'])
+  })
+
   it('do not include the text of a `!=` condition', () => {
     expect(highlightedTexts([condition('!= staff')], 'staff')).toEqual([])
   })

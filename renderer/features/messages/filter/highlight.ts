@@ -10,6 +10,14 @@ export interface Match {
 
 /** Maximum number of highlighted matches in one text. */
 const MAX_MATCHES = 50
+/** A user's regular expression runs in the UI only on texts for which it needs at most about this many steps. */
+const MAX_STEPS = 2e7
+
+interface HighlightPattern {
+  readonly source: string
+  /** The length of the longest text that the pattern may search. */
+  readonly maxLength: number
+}
 
 /** Returns the matches in a text, in order. */
 export type Highlighter = (text: string, part: 'key' | 'value') => readonly Match[]
@@ -19,12 +27,15 @@ export const NO_HIGHLIGHT: Highlighter = () => []
 /** Creates a highlighter from the free-text searches and from the conditions that target the record key or value. */
 export function createHighlighter(conditions: readonly Condition[], isCaseSensitive: boolean): Highlighter {
   const patterns = {
-    key: buildHighlightPattern(conditions, 'key', isCaseSensitive),
-    value: buildHighlightPattern(conditions, 'value', isCaseSensitive),
+    key: listPatterns(conditions, 'key', isCaseSensitive),
+    value: listPatterns(conditions, 'value', isCaseSensitive),
   }
-  if (patterns.key === null && patterns.value === null) return NO_HIGHLIGHT
+  if (patterns.key.length === 0 && patterns.value.length === 0) return NO_HIGHLIGHT
   return (text, part) => {
-    const pattern = patterns[part]
+    const sources = patterns[part]
+      .filter(({ maxLength }) => text.length <= maxLength)
+      .map(({ source }) => source)
+    const pattern = sources.length === 0 ? null : compile(sources.join('|'), isCaseSensitive)
     if (pattern === null) return []
     const matches: Match[] = []
     for (const { index, 0: matchedText } of text.matchAll(pattern)) {
@@ -35,36 +46,55 @@ export function createHighlighter(conditions: readonly Condition[], isCaseSensit
   }
 }
 
-function buildHighlightPattern(
+function listPatterns(
   conditions: readonly Condition[],
   part: 'key' | 'value',
   isCaseSensitive: boolean,
-): RegExp | null {
-  const sources = conditions
+): HighlightPattern[] {
+  return conditions
     .flatMap(alternativesOf)
     .filter(({ target, isNegated }) => !isNegated && (target.type === 'any' || target.type === part))
-    .flatMap((condition) => regexSourcesOf(condition, isCaseSensitive))
-  if (sources.length === 0) return null
+    .flatMap((condition) => patternsOf(condition, isCaseSensitive))
+    .filter(({ maxLength }) => maxLength >= 1)
+}
+
+function compile(source: string, isCaseSensitive: boolean): RegExp | null {
   try {
-    return new RegExp(sources.join('|'), isCaseSensitive ? 'gu' : 'giu')
+    // Pattern cost: `findMaxLength` limits the texts for a user's pattern, and the other sources are escaped.
+    return new RegExp(source, isCaseSensitive ? 'gu' : 'giu')
   } catch {
     return null // the scan reports invalid regular expressions to the user
   }
 }
 
-function regexSourcesOf({ operator, value }: Condition, isCaseSensitive: boolean): readonly string[] {
+function patternsOf({ operator, value }: Condition, isCaseSensitive: boolean): HighlightPattern[] {
   if (value === '') return []
-  if (operator === 'contains' || operator === 'equals')
-    return [buildEscapedTextPattern(value, isCaseSensitive) ?? escapePattern(value)]
-  return operator === 'matches' && isSafePattern(value) ? [`(?:${value})`] : []
+  if (operator === 'matches') return [{ source: `(?:${value})`, maxLength: findMaxLength(value) }]
+  if (operator !== 'contains' && operator !== 'equals') return []
+  const source = buildEscapedTextPattern(value, isCaseSensitive) ?? escapePattern(value)
+  return [{ source, maxLength: Number.POSITIVE_INFINITY }]
 }
 
 /**
- * Returns true if the pattern has at most one `*`, `+` or `{` quantifier. A pattern with more quantifiers can cause
- * catastrophic backtracking, which would freeze the UI.
+ * Returns the length of text up to which a search stays below `MAX_STEPS`. Each repetition multiplies the steps by the
+ * length, and each choice by its ways. A repeated group with a choice or a repetition can take exponential time.
  */
-function isSafePattern(pattern: string): boolean {
-  return (pattern.match(/[*+{]/g) ?? []).length <= 1
+function findMaxLength(pattern: string): number {
+  // What remains are the signs of the structure. A reference to a group costs as much as a repetition.
+  const signs = pattern
+    .replaceAll(/\\(?:[pPu]\{[\w=]*\}|[^])/g, (escape) => (/^\\[1-9k]/.test(escape) ? 'x*' : 'x'))
+    .replaceAll(/\[[^\]]*\]?/g, 'x')
+    .replaceAll(/(?<=[(*+?}])\?/g, '')
+  const count = (sign: RegExp) => signs.match(sign)?.length ?? 0
+  const optionalCount = count(/\?/g)
+  const barCount = count(/\|/g)
+  const repeatCount = count(/[*+{]/g)
+  if (/\)[*+{]/.test(signs) && (optionalCount + barCount + repeatCount > 1 || /\)\{\d{3}/.test(signs)))
+    return 0
+  const wayCount = 2 ** optionalCount * Math.min(2 ** barCount, (barCount + 1) ** (count(/\(/g) + 1))
+  // A short fixed count has one way, and the search never returns to a repetition at the end.
+  const openCount = repeatCount - count(/\{\d\d?\}|[*+]$/g)
+  return (MAX_STEPS / wayCount) ** (1 / (openCount + 1))
 }
 
 function escapePattern(text: string): string {
