@@ -1,7 +1,7 @@
 /** Validates and normalizes IP addresses. */
 
 const IPV4_PATTERN = /^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/
-const IPV6_PATTERN = /^[0-9a-f:.]*:[0-9a-f:.]*$/i
+const IPV6_PATTERN = /^[0-9a-f.]*:[0-9a-f:.]*$/i
 
 /** Returns true for an IPv4 or IPv6 address. */
 export function isIpAddress(text: string): boolean {

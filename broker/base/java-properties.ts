@@ -12,7 +12,7 @@ export function parseProperties(text: string): Record<string, string> {
     .split('\n')
   return Object.fromEntries(
     lines.flatMap((line) => {
-      const [, key, value = ''] = /^\s*((?:[^\s=:\\]|\\.)+)\s*[=:]?\s*(.*)$/.exec(line) ?? []
+      const [, key, value = ''] = /^\s*((?:[^\s=:\\]|\\.)+)\s*[=:]?\s*([^]*)/.exec(line) ?? []
       return key === undefined ? [] : [[unescapeProperty(key), unescapeProperty(value)]]
     }),
   )

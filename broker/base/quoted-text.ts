@@ -7,7 +7,7 @@ const MAX_VALUE_CHARACTERS = 60
 /** It has a no-break space, which no quoted text keeps. */
 const FIELD_SEPARATOR = ':\u00a0'
 /** A message that was cut short lacks the closing mark. */
-const QUOTE = /⟦([^⟧]*)(⟧|$)/g
+const QUOTE = /⟦([^⟧]*)(⟧?)/g
 
 const JAVA_FRAME = /^[ \t]+(?:at [\w.$/<>@-]+\(.*|\.\.\. \d+ (?:more|common frames omitted))$/m
 const JAVA_BLOCKS = new RegExp(`(${JAVA_FRAME.source}|^[ \\t]*(?:Caused by|Suppressed): )`, 'm')

@@ -184,7 +184,7 @@ export class HttpClient {
 
   #urlOf({ path }: OutgoingRequest): URL {
     const baseUrl = this.#endpoint.url
-    return new URL(path === undefined ? baseUrl : `${baseUrl.replace(/\/+$/, '')}/${path}`)
+    return new URL(path === undefined ? baseUrl : `${baseUrl.replace(/(?<!\/)\/+$/, '')}/${path}`)
   }
 
   async #getLoginHeaders(signal: AbortSignal): Promise<Record<string, string>> {

@@ -44,7 +44,7 @@ async function sendFrames(
   body: AsyncIterable<string | Uint8Array>,
 ): Promise<void> {
   for await (const chunk of body)
-    for (const line of typeof chunk === 'string' ? (chunk.match(/[^\n]*\n|[^\n]+/g) ?? []) : [chunk])
+    for (const line of typeof chunk === 'string' ? (chunk.match(/[^\n]+\n?|\n/g) ?? []) : [chunk])
       await new Promise<void>((resolve, reject) =>
         response.write(line, (error) => (error ? reject(error) : resolve())),
       )

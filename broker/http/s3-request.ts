@@ -37,7 +37,7 @@ export async function signS3Request(
   const path = [bucket.name, ...key.split('/')].map(encode).join('/') + (search && `?${search}`)
   const { headers } = await new AwsV4Signer({
     method,
-    url: `${bucket.url.replace(/\/+$/, '')}/${path}`,
+    url: `${bucket.url.replace(/(?<!\/)\/+$/, '')}/${path}`,
     headers: {
       'x-amz-content-sha256': createHash('sha256')
         .update(body ?? '')

@@ -50,8 +50,8 @@ export function parseSchemaChange(key: Buffer | null, value: Buffer | null): Sch
  */
 export function recordNameOf({ schema, schemaType }: Pick<StoredSchema, 'schema' | 'schemaType'>): string {
   if (schemaType === 'PROTOBUF') {
-    const packageName = /^\s*package\s+([\w.]+)\s*;/m.exec(schema)?.[1]
-    const messageName = /^\s*message\s+(\w+)/m.exec(schema)?.[1] ?? ''
+    const packageName = /^[^\S\n\r\u2028\u2029]*package\s+([\w.]+)\s*;/m.exec(schema)?.[1]
+    const messageName = /^[^\S\n\r\u2028\u2029]*message\s+(\w+)/m.exec(schema)?.[1] ?? ''
     return packageName === undefined ? messageName : `${packageName}.${messageName}`
   }
   const { name, namespace, title } = parseObject(Buffer.from(schema))

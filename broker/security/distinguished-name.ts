@@ -38,7 +38,10 @@ function formatAttribute({ content }: { readonly content: Buffer }): string {
   const keyword = KEYWORDS.get(oid)
   const text = keyword === undefined ? null : decodeString(value.tag, value.content)
   if (text === null) return `${keyword ?? oid}=#${encode(value.tag, value.content).toString('hex')}`
-  return `${keyword}=${text.replaceAll(/[,=+<>#;"\\]|(?<=^ *) | (?= *$)/g, '\\$&').replaceAll('\0', '\\00')}`
+  const escapedText = text
+    .replaceAll(/[,=+<>#;"\\]/g, '\\$&')
+    .replaceAll(/^ +|(?<! ) +$/g, (spaces) => '\\ '.repeat(spaces.length))
+  return `${keyword}=${escapedText.replaceAll('\0', '\\00')}`
 }
 
 function decodeString(tag: number, bytes: Buffer): string | null {

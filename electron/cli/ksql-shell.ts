@@ -69,7 +69,8 @@ class Shell {
         this.#prompt()
         continue
       }
-      const word = this.#pendingText === '' ? /^\s*(\w+)\s*;?\s*$/.exec(line)?.[1]?.toLowerCase() : undefined
+      const word =
+        this.#pendingText === '' ? /^\s*(\w+)\s*(?:;\s*)?$/.exec(line)?.[1]?.toLowerCase() : undefined
       if (word === 'exit' || word === 'quit') break
       if (word === 'help') terminal.note(HELP)
       else await this.#addLine(line)

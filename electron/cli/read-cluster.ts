@@ -227,7 +227,8 @@ export async function getSchema(
 
 /** Recognises the format of a schema by its text. */
 export function guessSchemaType(text: string): SchemaType {
-  if (/^\s*(syntax|edition|package|message|import)(\s[^:]|=)/m.test(text)) return 'PROTOBUF'
+  if (/^[^\S\n\r\u2028\u2029]*(syntax|edition|package|message|import)(\s[^:]|=)/m.test(text))
+    return 'PROTOBUF'
   return /"\$schema"|"type"\s*:\s*"object"/.test(text) ? 'JSON' : 'AVRO'
 }
 

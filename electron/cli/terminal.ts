@@ -85,7 +85,7 @@ export class Terminal {
   }
 
   note(line: string): void {
-    this.printToStderr(`loupe: ${toPrintableText(line.replace(/\s*\n\s*/g, ' '))}\n`)
+    this.printToStderr(`loupe: ${toPrintableText(line.replace(/(?<!\s)\s*\n\s*/g, ' '))}\n`)
   }
 
   /** Shows a line that the next output replaces. A log file gets no progress. */

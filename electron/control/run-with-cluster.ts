@@ -145,7 +145,7 @@ async function runCommand(
     await once(child, 'exit')
     return child.exitCode ?? 128 + os.constants.signals[child.signalCode ?? 'SIGTERM']
   } catch (error) {
-    note(`${program} cannot be started: ${describeError(error).replace(/.*ENOENT/, 'it was not found.')}`)
+    note(`${program} cannot be started: ${describeError(error).replace(/^.*ENOENT/m, 'it was not found.')}`)
     return NOT_FOUND_EXIT_CODE
   }
 }

@@ -38,7 +38,7 @@ export function parseOptions<T extends NonNullable<ParseArgsConfig['options']>>(
 
 /** Formats a usage error as a single line. Some messages from `parseArgs` have several lines. */
 export function formatUsageError({ message }: UsageError): string {
-  return `${asSentence(message.replace(/\s*\n\s*/g, ' '))} --help shows the flags.`
+  return `${asSentence(message.replace(/(?<!\s)\s*\n\s*/g, ' '))} --help shows the flags.`
 }
 
 /** Parses a whole number within a range. @throws UsageError. */

@@ -254,7 +254,8 @@ function toOpenError(cause: unknown, file: string): AppError {
   if (cause instanceof AppError) return cause
   const [reason = ''] = describeError(cause).split('\n')
   if (isLocked(cause)) {
-    const holder = /(?:held|open) in\s+(.+? \(PID \d+\))/.exec(describeError(cause))?.[1] ?? 'Another program'
+    const holder =
+      /(?:held|open) in\s+(\S.*? \(PID \d+\))/.exec(describeError(cause))?.[1] ?? 'Another program'
     return new AppError('unsupported', `${holder} has ${file} open. Close the file there.`, {
       cause,
       isRetriable: true,

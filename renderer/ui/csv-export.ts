@@ -22,7 +22,7 @@ export function readShownValue(cell: Element): ShownValue {
   }
   // Elements are separated by layout, which the text does not contain.
   const text = collect(cell)
-    .replace(/[ \0]*\0[ \0]*/g, ' ')
+    .replace(/(?<! ) *\0[ \0]*/g, ' ')
     .trim()
   const note = cell.querySelector('.skeleton')
     ? 'not loaded'

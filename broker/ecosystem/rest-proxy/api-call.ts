@@ -80,7 +80,7 @@ export function jsonCall<Body = undefined>(
 
 /** Returns the content type without its parameters. @throws HttpError 415 */
 export function checkContentType({ headers }: HttpRequest): string {
-  const type = (headers['content-type'] ?? JSON_TYPE).replace(/\s*;.*/s, '').toLowerCase()
+  const type = (headers['content-type'] ?? JSON_TYPE).replace(/(?<!\s)\s*;.*/s, '').toLowerCase()
   if (JSON_TYPES.test(type)) return type
   throw new HttpError(
     415,

@@ -43,7 +43,7 @@ export function parseNumber(node: NumberNode): number | bigint {
   const { text } = node
   const number = Number(text)
   if (isFloat(node)) {
-    const digits = text.replace(/e.*|[-.]/gi, '').replace(/^0+|0+$/g, '')
+    const digits = text.replace(/e.*|[-.]/gi, '').replace(/^0+|(?<!0)0+$/g, '')
     if (Number.isFinite(number) && digits.length <= MAX_DOUBLE_DIGITS) return number
     throw new PayloadError('The format stores this number as a double, which would round it.', node)
   }

@@ -27,6 +27,7 @@ extensionCodec.register({
   encode: () => null,
   decode: (data) => {
     const { sec, nsec } = decodeTimestampToTimeSpec(data)
+    // Pattern cost: the nanoseconds have at most 10 digits.
     const fraction = `.${String(nsec).padStart(9, '0')}`.replace(/\.?(?:000)+$/, '')
     return new Date(sec * 1_000).toISOString().replace('.000', fraction)
   },

@@ -51,6 +51,7 @@ function compileJavaScript(pattern: string): RegExp | null {
   const [, flags = '', source = ''] = /^(?:\(\?([ims]+)\))?(.*)$/s.exec(pattern) ?? []
   for (const mode of ['u', '']) {
     try {
+      // Pattern cost: values are checked under a time limit (`needsTimeLimit`), and schemas in their own threads.
       return new RegExp(source, flags + mode)
     } catch {
       // JavaScript does not support the expression with these flags.

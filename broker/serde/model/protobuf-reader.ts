@@ -100,6 +100,7 @@ function withName({ schema: plainSchema, read }: Reader, name: string | undefine
 
 /** Returns one of the `params` of `confluent.field_meta`. */
 function readParameter(field: protobuf.Field, key: string, valuePattern = '[\\w.]+'): string | undefined {
+  // Pattern cost: the callers pass a constant word and one repeated class.
   const pattern = new RegExp(
     `"value":"(${valuePattern})","key":"${key}"|"key":"${key}","value":"(${valuePattern})"`,
   )

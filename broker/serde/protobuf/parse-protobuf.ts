@@ -43,7 +43,9 @@ export function parseProtoFile(text: string, references: readonly ReferencedSche
     return {
       root,
       packageName,
-      isProto2: !/^\s*(syntax\s*=\s*["']proto3["']|edition\s*=)/m.test(blankComments(text)),
+      isProto2: !/^[^\S\n\r\u2028\u2029]*(syntax\s*=\s*["']proto3["']|edition\s*=)/m.test(
+        blankComments(text),
+      ),
       types,
     }
   })

@@ -80,6 +80,7 @@ export function compileTimePattern(
   const closeCount = tokens.filter(({ source }) => source === ')?').length
   if (closeCount > openCount || openCount > MAX_OPTIONAL_SECTIONS)
     throw new DataError(`The brackets in the pattern ${pattern} do not match, or are too many.`)
+  // Pattern cost: it is anchored and repeats no group, so its cost depends on the pattern, and hardly on the text.
   const parser = new RegExp(
     `^${tokens.map(({ source }) => source).join('')}${')?'.repeat(openCount - closeCount)}`,
     'i',

@@ -34,7 +34,7 @@ export const users: CommandGroup = {
       run: async (call) => {
         const { 'password-file': file, mechanism } = call.flags
         if (file === undefined) throw new UsageError('Pass --password-file.')
-        const password = (await readUserFile(file, call.terminal)).replace(/[\r\n]+$/, '')
+        const password = (await readUserFile(file, call.terminal)).replace(/(?<![\r\n])[\r\n]+$/, '')
         if (!/^.+$/.test(password)) throw new UsageError(`${file} must have one line, with the password.`)
         return applyChanges(call, [{ type: 'setPassword', user: call.args[0] ?? '', mechanism, password }])
       },

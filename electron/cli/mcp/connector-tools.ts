@@ -32,7 +32,7 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
     input: { connector: ConnectorName, connectUrl },
     run: async (input, target) => {
       const { facts, trace, ...lists } = await explainConnector(target, input)
-      return { ...facts, ...lists, trace: trace?.replaceAll(/^\s+at .*\n?/gm, '') ?? null }
+      return { ...facts, ...lists, trace: trace?.replaceAll(/^[ \t]+at .*\n?/gm, '') ?? null }
     },
   }),
   clusterTool({

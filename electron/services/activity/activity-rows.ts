@@ -137,7 +137,7 @@ function parseUndo({
   const undo = text === null ? null : (ClusterChange.safeParse(JSON.parse(text)).data ?? null)
   if (undo?.leftAs !== undefined || (undo?.type !== 'topicConfig' && undo?.type !== 'quota')) return undo
   if (action === 'Reset config' || action === 'Remove quota') return { ...undo, leftAs: {} }
-  const [, name, value = ''] = /^(.*?)=(.*)$/s.exec(after ?? '') ?? []
+  const [, name, value = ''] = /^([^=]*)=(.*)$/s.exec(after ?? '') ?? []
   return name === undefined ? undo : { ...undo, leftAs: normalizeAll({ [name]: value }) }
 }
 

@@ -77,7 +77,7 @@ export function listReadFields(expressions: readonly string[]): string[] {
 }
 
 function expandShortForm(text: string): Tokens {
-  const header = /^header\s*:\s*(.+)$/i.exec(text)?.[1]?.replace(/^'(.*)'$/, '$1')
+  const header = /^header\s*:\s*(\S.+|.)$/i.exec(text)?.[1]?.replace(/^'(.*)'$/, '$1')
   if (header === undefined && !/^([\p{L}\d_]+|"[^"]+")(\.([\p{L}\d_]+|"[^"]+"))*$/u.test(text))
     throw invalid(`"${text}" names neither in nor out. ${EXAMPLES}`)
   const column =

@@ -120,7 +120,7 @@ export function curlCommand(
   { method, path, body }: { readonly method: string; readonly path: string; readonly body?: unknown },
 ): string {
   const [baseUrl = ''] = splitUrls(toConfluentUrl(address.schemaRegistry?.url ?? ''))
-  const url = `${baseUrl.replace(/\/+$/, '')}/${path}`
+  const url = `${baseUrl.replace(/(?<!\/)\/+$/, '')}/${path}`
   const bodyOptions =
     body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)]
   return formatShellCommand(['curl', '-X', method, ...buildCurlSecurityOptions(address), ...bodyOptions, url])

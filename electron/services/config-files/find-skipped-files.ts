@@ -7,7 +7,8 @@ import { expandPath, readDiskFiles, walkFiles } from './disk-files.ts'
 const CANDIDATE_NAME = /\.(json|ya?ml(\.(j2|tpl|tmpl|gotmpl|template|txt))?)$/i
 const RESOURCE = /apiVersion\W+(kafka\.strimzi\.io|loupe)\//
 /** An item of a kustomization that lies outside its folder. */
-const OUTER_ITEM = /(?:^\s*-|[[,])\s*["']?((?:\.\.\/|https?:|git@|github\.com)[^\s"',\]]*)/gm
+const OUTER_ITEM =
+  /(?:^[^\S\n\r\u2028\u2029]*-|[[,])\s*["']?((?:\.\.\/|https?:|git@|github\.com)[^\s"',\]]*)/gm
 
 /** Returns one sentence for each. */
 export async function findSkippedFiles(paths: readonly string[]): Promise<string[]> {

@@ -82,7 +82,7 @@ function expandExponent(source: string): string {
   const point = whole.length + Number(exponent)
   const digits = '0'.repeat(Math.max(0, 1 - point)) + (whole + fraction).padEnd(point, '0')
   const text = `${digits.slice(0, Math.max(1, point))}.${digits.slice(Math.max(1, point))}`
-  return sign + text.replace(/^0+(?=\d)|\.?0*$/g, '')
+  return sign + text.replace(/^0+(?=\d)|\.?(?<!0)0*$/g, '')
 }
 
 function findOffset(document: Document, path: FieldPath): number {

@@ -264,7 +264,7 @@ export class ConfigFiles {
     const placeOf = (offset: number) =>
       resource
         .locate(['spec', 'sql'])
-        .replace(/\d+$/, (line) =>
+        .replace(/(?<!\d)\d+$/, (line) =>
           String(Number(line) + (sql.includes('\n') ? lineNumberAt(sql, offset) : 0)),
         )
     for (const span of splitStatements(sql))

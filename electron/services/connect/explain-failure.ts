@@ -166,7 +166,7 @@ function toSkipFix({ config, isSink }: Facts): ConfigFix {
 
 function splitCauses(trace: string): string[] {
   return trace
-    .replace(/^\s+(at |\.\.\. \d+ ).*\n?/gm, '')
+    .replace(/^[ \t]+(at |\.\.\. \d+ ).*\n?/gm, '')
     .split(/^Caused by: /m)
     .map((text) => text.trim())
 }

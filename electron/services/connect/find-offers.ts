@@ -7,7 +7,7 @@ const LOOKUP_TIMEOUT_MS = 2_000
 /** The name of a container has no dot. */
 const HOST = String.raw`(?:[a-z][\w-]*|host\.docker\.internal)(?=:\d+(?:$|[/?;,])|$|[/?;,])`
 const HOST_IN_URL = new RegExp(String.raw`(?<=://(?:[^/@\s]*@)?)${HOST}`, 'gi')
-const HOST_IN_LIST = new RegExp(String.raw`(?<=^|,\s*)${HOST}`, 'gi')
+const HOST_IN_LIST = new RegExp(String.raw`(?=[a-z])(?<=^|,\s*)${HOST}`, 'gi')
 const REFUSAL = /Loupe (does not support|has no (plugin|other drivers))|^In Loupe|is a Java plugin, which/
 
 /** Returns the settings with localhost in place of each container name that this machine cannot resolve. */

@@ -45,10 +45,19 @@ function readJson(text: string): ConnectorConfig {
   }
 }
 
+/** Returns the text of a here-document that ends the command. */
+function findHereDocument(command: string): string | null {
+  const lines = command.trimEnd().split('\n')
+  const endWord = lines.pop()?.trim()
+  const index = lines.findIndex((line) =>
+    [...line.matchAll(/<<-?\s*['"]?(\w+)/g)].some(([, word]) => word === endWord),
+  )
+  return index < 0 ? null : lines.slice(index + 1).join('\n')
+}
+
 function readCurlCommand(command: string): ConnectorConfig {
-  const hereDocument = /<<-?\s*['"]?(\w+)['"]?.*\n([^]*?)\n\s*\1\s*$/.exec(command)?.[2]
   const body =
-    hereDocument ??
+    findHereDocument(command) ??
     splitShellWords(command)
       .map((word) => word.replace(/^(-d|--[\w-]+=)/, '').trim())
       .find((word) => word.startsWith('{'))

@@ -44,7 +44,7 @@ export function separateSecrets<Input extends Settings>(input: Input): Input {
 
 /** Splits `scheme://user:password@host` into URL and credentials. Returns null if the URL has no password. */
 function extractCredentials(url: string) {
-  const match = /^(\w+:\/\/)([^:/]*):([^/]*)@(.*)$/.exec(url)
+  const match = /^(\w+:\/\/)([^:/]*):([^/]*)@([^/@]*(?:\/.*)?)$/.exec(url)
   if (match === null) return null
   const [, scheme = '', username = '', password = '', rest = ''] = match
   return { url: scheme + rest, username: unescape(username), password: unescape(password) }

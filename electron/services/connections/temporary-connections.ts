@@ -94,5 +94,5 @@ export class TemporaryConnections {
 }
 
 function listWorkers({ security }: Pick<ConnectionProfile, 'security'>): string[] {
-  return splitConnectUrls(security.connectUrls).flatMap((url) => listServers(url.replace(/\/+$/, '')))
+  return splitConnectUrls(security.connectUrls).flatMap((url) => listServers(url.replace(/(?<!\/)\/+$/, '')))
 }

@@ -18,7 +18,7 @@ const COPIED_CONFIGS = ['cleanup.policy', 'max.message.bytes', 'retention.ms']
 const DEFAULT_RETENTION_MS = 7 * 24 * 3_600_000
 /** Matches `key = `, `key += ` and `[key, value] = `, but neither `value.key = ` nor a new variable. */
 const KEY_ASSIGNMENT =
-  /(?<![\w$.]|\b(?:const|let|var) )key\s*(?:[-+*/%]|\?\?|\|\||&&)?=(?![=>])|(?:^|[;{])\s*\[[\w\s,]*\bkey\b[\w\s,]*\]\s*=(?!=)/m
+  /(?<![\w$.]|\b(?:const|let|var) )key\s*(?:[-+*/%]|\?\?|\|\||&&)?=(?![=>])|(?:^|[;{])[^\S\n\r\u2028\u2029]*\[(?=[\w\s,]*\bkey\b)[\w\s,]*\]\s*=(?!=)/m
 
 interface TargetContext {
   readonly client: KafkaClient

@@ -46,7 +46,7 @@ const QUERY_GROUP = /^_loupe-ksql-\w+-(.+)$|^_confluent-ksql-.*?query_(.+)$/
 /** The writes of these clients belong to connectors and queries. */
 const SERVICE_WITH_NODES = /^(connector-|ksql-server$)/
 /** Instances of one producer differ in a number or a UUID at the end of their transactional ids. */
-const INSTANCE_SUFFIX = /([._-]([\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,}|\d+))+$/
+const INSTANCE_SUFFIX = /$(?<=((?:[._-](?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,}|\d{1,15}))*))/
 
 export function buildMap(facts: FlowFacts): { nodes: FlowNode[]; edges: FlowEdge[] } {
   const graph = new Graph(facts)
@@ -266,7 +266,8 @@ function addProducer(
   { transactionalId, topics }: FlowProducer,
   connectors: readonly FlowConnector[],
 ): void {
-  const name = transactionalId.replace(INSTANCE_SUFFIX, '') || transactionalId
+  const [, suffix = ''] = INSTANCE_SUFFIX.exec(transactionalId) ?? []
+  const name = transactionalId.slice(0, transactionalId.length - suffix.length) || transactionalId
   const withoutTask = transactionalId.replace(/-\d+$/, '')
   const isOfSource = (connector: FlowConnector) =>
     !connector.isSink &&

@@ -35,8 +35,11 @@ export class TracedValue {
       String.raw`[:\[,]\s*${embedded}\s*[,\]}]`,
       String.raw`(?<=${ID_ENDING})\\"\s*:\s*${text}\s*[,}]`,
     ].join('|')
+    // Pattern cost: the value is escaped, and each repetition follows a mark of JSON.
     this.#nested = new RegExp(nested, 'u')
+    // Pattern cost: the value is escaped, and each repetition follows a mark of JSON.
     this.#whole = new RegExp(whole, 'u')
+    // Pattern cost: the value is escaped, and each repetition follows a mark of JSON.
     this.#field = new RegExp(field, 'u')
     const exact: RecordFilter = {
       ...createSearchFilter(`${whole}|${field}|${nested}`, true),

@@ -88,7 +88,7 @@ function personalServiceId(): string {
   const folder = os.homedir()
   const hash = createHash('sha256').update(folder).digest('hex').slice(0, 6)
   return `${folder
-    .replace(/.*[\\/]/, '')
+    .replace(/^.*[\\/]/m, '')
     .replaceAll(/\W/g, '')
     .slice(0, 30)}_${hash}`
 }

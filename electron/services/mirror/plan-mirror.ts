@@ -64,7 +64,7 @@ export function draftMirror(spec: MirrorSpec, surroundings: Surroundings) {
       warn(`A worker on another machine or in a container cannot reach ${name} at ${servers}.`)
     return { alias, properties }
   }
-  const toList = (text: string) => text.split(/\s*,\s*/).filter(Boolean)
+  const toList = (text: string) => text.split(/(?:(?<!\s)\s+)?,\s*/).filter(Boolean)
   const byRole = toMirrorConfigs({
     ...spec,
     source: toCluster('source'),

@@ -215,7 +215,7 @@ export class CsvColumn {
 
 /** True if the nearest DOUBLE prints with the same digits as `number`. */
 export function isExactDouble(number: string): boolean {
-  const digitsOf = (text: string) => text.replace(/e.*|\D/gi, '').replace(/^0+|0+$/g, '')
+  const digitsOf = (text: string) => text.replace(/e.*|\D/gi, '').replace(/^0+|(?<!0)0+$/g, '')
   return digitsOf(Number(number).toExponential()) === digitsOf(number)
 }
 

@@ -8,7 +8,7 @@ import { NO_PARTITIONS } from './reader-options.ts'
 
 const PARTITION_FOLDER = /^[^=]+=[^=]*$/
 /** Matches a path or a pattern that can lead through such a folder. */
-const PARTITIONED_PATH = /[=*?[].*[/\\]|\*\*/
+const PARTITIONED_PATH = /[=*?[][^=*?[]*[/\\]|\*\*/
 
 /** Returns the options for the reader of `names`. If the reader may need other partitions, returns a warning instead. */
 export async function avoidOuterPartitions(

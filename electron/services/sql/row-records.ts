@@ -178,6 +178,7 @@ function parseTimestamp(text: string): number {
 /** Converts DuckDB's timestamps, which are in UTC, to the ISO 8601 form that JSON and the schema formats use. */
 function withIsoTimestamps(text: string | null, type: string): string | null {
   if (text === null || !type.includes('TIMESTAMP')) return text
+  // Pattern cost: DuckDB writes a timestamp in fewer than 50 characters.
   if (classifySqlType(type) !== 'nested') return text.replace(' ', 'T').replace(/(?<=T[\d:.]+)(\+00)?$/, 'Z')
   return text.replaceAll(
     NESTED_TIMESTAMP,

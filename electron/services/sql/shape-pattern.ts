@@ -21,6 +21,7 @@ const TIME_PATTERN = String.raw`[T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,6
  */
 export function shapePattern(shape: Shape): RegExp | null {
   const source = objectPattern(shape)
+  // Pattern cost: the names are plain words, and each text matches in only one way.
   return shape.kinds & Kind.object && source.length <= MAX_PATTERN_LENGTH ? new RegExp(`^${source}$`) : null
 }
 

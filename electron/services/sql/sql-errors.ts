@@ -70,6 +70,7 @@ export function syntaxError(statement: EditedText, offset: number, message: stri
 
 /** Returns the whole topic name, with its dots and dashes, around the dash at `offset`. */
 function findDashedName(text: string, offset: number): string {
+  // Pattern cost: the slice has at most MAX_TOPIC_NAME_LENGTH characters.
   const start = /\w[\w.]*$/.exec(text.slice(Math.max(0, offset - MAX_TOPIC_NAME_LENGTH), offset))?.[0]
   const end = /^-[\w.-]*\w/.exec(text.slice(offset, offset + MAX_TOPIC_NAME_LENGTH))?.[0]
   return start === undefined || end === undefined ? 'dead-letters' : start + end

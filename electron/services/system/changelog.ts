@@ -9,9 +9,10 @@ export function parseChangelog(text: string): ChangelogEntry[] {
   const versions: ChangelogEntry[] = []
   let type = 'Changed'
   // The page shows plain text, so links and bold text lose their marks.
+  // Pattern cost: the text is Loupe's own changelog.
   const plainText = text.replace(/\[([^\]]+)\]\([^)]+\)/g, '$1').replaceAll('**', '')
   for (const line of plainText.split('\n')) {
-    const [, prefix, lineText] = /^(##|###|-)\s+(.+)$/.exec(line) ?? []
+    const [, prefix, lineText] = /^(##|###|-)\s+(\S.+|.)$/.exec(line) ?? []
     if (lineText === undefined) {
       const lastEntry = versions.at(-1)?.entries.at(-1)
       if (lastEntry !== undefined && /^ {2}\S/.test(line)) lastEntry.text += ` ${line.trim()}`

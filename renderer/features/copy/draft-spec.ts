@@ -96,7 +96,7 @@ export function toDraft(
     targetType: target.type,
     ...(target.type === 'topic'
       ? { topicTarget: target }
-      : { fileTarget: { ...target, path: target.path.replace(/[^\\/]*$/, '') } }),
+      : { fileTarget: { ...target, path: target.path.replace(/(?<![^\\/])[^\\/]*$/, '') } }),
     speed,
     maxSkipped,
   })

@@ -112,10 +112,13 @@ function cutExcerpt(text: string, words: readonly string[]): string {
 }
 
 function toPlainText(markdown: string): string {
-  return markdown
-    .replaceAll(/!\[.*?\]\(.*?\)|^\|[-|: ]+\|$/gm, '')
-    .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, '$1')
-    .replaceAll(/\*\*|`/g, '')
-    .replaceAll(/[\s|]+/g, ' ')
-    .trim()
+  return (
+    markdown
+      .replaceAll(/!\[.*?\]\(.*?\)|^\|[-|: ]+\|$/gm, '')
+      // Pattern cost: the text is Loupe's own manual.
+      .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, '$1')
+      .replaceAll(/\*\*|`/g, '')
+      .replaceAll(/[\s|]+/g, ' ')
+      .trim()
+  )
 }

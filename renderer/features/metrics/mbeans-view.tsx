@@ -165,7 +165,7 @@ function MBeanAttributes({
                   <tr key={attribute}>
                     <th scope="row">{attribute}</th>
                     <td className="mono" title={text}>
-                      {isNumber ? text.replace(/(\.0*\d{3})\d+$/, '$1') : text}
+                      {isNumber ? text.replace(/(\.(?=\d+$)0*\d{3})\d+/, '$1') : text}
                     </td>
                     <td className="metric-actions">
                       {isNumber && (

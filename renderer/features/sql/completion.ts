@@ -100,7 +100,7 @@ export function suggest(
       end: caret + Number(tableMatch[2] !== undefined && line[caret] === '"'),
       items: tableSuggestions,
     }
-  const [, qualifier, word = ''] = /(?:(\w+)\.)?(\w*)$/.exec(textBeforeCaret) ?? []
+  const [, qualifier, word = ''] = /(?<!\w)(?:(\w+)\.)?(\w*)$/.exec(textBeforeCaret) ?? []
   const tablesInScope = referencedTables.filter(
     ({ alias }) => qualifier === undefined || alias.toLowerCase() === qualifier.toLowerCase(),
   )

@@ -139,7 +139,7 @@ export function closeLinkedQueries(): void {
 }
 
 export function queryTabTitle(name: string | undefined): string {
-  return name?.replace(/^~/, 'Query ').replace(/.*\//, '') ?? 'SQL'
+  return name?.replace(/^~/, 'Query ').replace(/^.*\//m, '') ?? 'SQL'
 }
 
 function readClosedDrafts(): readonly ClosedDraft[] {

@@ -236,7 +236,7 @@ export class JavaConnector implements ManagedConnector {
 
   readonly #readLog = (line: string): void => {
     const [, level, name, task, text = ''] =
-      /^(\w+) \[(.*?)\|(?:task-(\d+)|worker)[^\]]*\] (.*)/s.exec(line) ?? []
+      /^(\w+) \[(.*?)\|(?:task-(\d+)(?!\d)|worker)[^\]]*\] (.*)/s.exec(line) ?? []
     if (name !== this.#name) return
     if (
       text.startsWith('Error encountered in task') &&

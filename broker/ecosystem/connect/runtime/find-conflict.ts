@@ -46,14 +46,14 @@ function listClaims(config: Config): Claim[] {
     ]
   const group = text('consumer.override.group.id', `connect-${text('name')}`)
   const place = [
-    text('store.url').replace(/.*[/@](?=.)/, ''),
+    text('store.url').replace(/^.*[/@](?=.)/m, ''),
     text('s3.bucket.name'),
     text('folder'),
     text('topics.dir', 'topics'),
   ]
     .filter(Boolean)
     .join('/')
-  const format = text('format.class', 'Json').replace(/.*\.|Format$/g, '')
+  const format = text('format.class', 'Json').replace(/(?<!.).*\.|Format$/g, '')
   // A transform or a partitioner can give the files other names.
   const hasKnownFiles =
     /(S3|Folder)Sink/.test(className) &&

@@ -56,6 +56,7 @@ export function listStoredSecrets(config: Config): string[] {
 /** Replaces each secret in a message or trace. One of letters alone, such as `postgres`, stays inside a longer name. */
 export function hideSecrets(text: string, secrets: readonly string[]): string {
   const toPattern = (secret: string) =>
+    // Pattern cost: the secret has only letters.
     /^[a-z]+$/i.test(secret) ? new RegExp(`(?<![a-zA-Z]\\.?)${secret}(?!\\.?[a-zA-Z])`, 'g') : secret
   return secrets
     .filter(({ length }) => length >= MIN_HIDDEN_CHARACTERS)

@@ -48,7 +48,7 @@ const extractField = forKeyAndValue(
     const path =
       settings.text('field.syntax.version') === 'V1'
         ? [text]
-        : [...text.matchAll(/`(.*?)`(?=\.|$)|[^.]+/g)].map(([part, quoted]) => quoted ?? part)
+        : [...text.matchAll(/`(.{0,1000}?)`(?=\.|$)|[^.]+/g)].map(([part, quoted]) => quoted ?? part)
     return (data) =>
       path.reduce((parent, name): Data => {
         if (parent.value !== null) return requireField(requireFields(parent), name, fillNull)

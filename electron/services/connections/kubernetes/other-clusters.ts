@@ -152,6 +152,7 @@ function describeService(
   const listenerName = /^\w+/.exec(configs.get('listeners') ?? '')?.[0] ?? ''
   const read = (setting: string) =>
     configs.get(`listener.name.${listenerName.toLowerCase()}.${setting}`) ?? configs.get(setting)
+  // Pattern cost: the name of the listener has only word characters.
   const protocol = new RegExp(`\\b${listenerName}:(\\w+)`).exec(
     configs.get('listener.security.protocol.map') ?? '',
   )?.[1]

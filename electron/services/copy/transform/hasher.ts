@@ -30,7 +30,7 @@ export class Hasher {
 
   /** Takes and returns a JSON number. A fraction keeps its number of digits. */
   hashNumber(text: string): string {
-    const [, sign = '', digits = '', rest = ''] = /^(-?)(\d+)(.*)$/.exec(text) ?? []
+    const [, sign = '', digits = '', rest = ''] = /^(-?)(\d+)(?!\d)(.*)$/.exec(text) ?? []
     if (rest === '' && Number(digits) < INT32_LIMIT) return `${sign}${this.#permute(Number(digits))}`
     const hash = this.hashBytes(text).readUIntBE(0, 6)
     if (rest === '') return `${sign}${LARGE_INTEGER_BASE + hash}`

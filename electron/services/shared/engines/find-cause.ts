@@ -10,13 +10,13 @@ const WRAPPERS =
 /** Returns the innermost messages. The last one alone often lacks the place or the subject. */
 export function findCause(trace: string): string {
   const messages = trace
-    .replace(/^<Exception on server side:\s*|\s*End of exception on server side>$/g, '')
-    .split(/^\s*Caused by: /m)
+    .replace(/^<Exception on server side:\s*|(?:(?<!\s)\s+)?End of exception on server side>$/g, '')
+    .split(/^[^\S\n\r\u2028\u2029]*Caused by: /m)
     .map((part) =>
-      (part.split(/^\s+(?:at |\.\.\. \d+ more)/m)[0] ?? '')
+      (part.split(/^[ \t]+(?:at |\.\.\. \d+ more)/m)[0] ?? '')
         .replace(/^(?:[\w$]+\.)+([\w$]+)\s*$/, '$1')
         .replace(/^(?:(?:[\w$]+\.)+[\w$]+: )+/, '')
-        .replace(/\s*Was expecting.*/s, '')
+        .replace(/(?<!\s)\s*Was expecting.*/s, '')
         .replaceAll(/\s+/g, ' ')
         .trim(),
     )

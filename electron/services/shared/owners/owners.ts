@@ -62,7 +62,7 @@ const DEFAULT_TOPICS: readonly (readonly [RegExp, Owner['kind'], string?])[] = [
 
 /** Kafka Streams puts the application id, which is also its group id, before these names. */
 export const STREAMS_TOPIC =
-  /.-.+-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$/i
+  /^.[^-]*-.+-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$/i
 /** A user's topic can have the same words, such as `stripe-connect-account-status`. */
 const POSSIBLE_WORKER_TOPIC = /(^|[._-])connect[._-].*[._-](configs?|offsets|status(es)?)$/
 const STATE_SETTING = /(storage|history(\.internal)?\.kafka|signal\.kafka|control)\.topic$/

@@ -51,7 +51,7 @@ export async function fetchGlueSchema(
   const body = JSON.stringify({ SchemaVersionId: id })
   const { headers } = await new AwsV4Signer({
     method: 'POST',
-    url: url.replace(/\/*$/, '/'),
+    url: url.replace(/(?<!\/)\/*$/, '/'),
     body,
     service: 'glue',
     region,

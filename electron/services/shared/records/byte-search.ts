@@ -21,6 +21,7 @@ export function compileByteSearch(text: string, isCaseSensitive: boolean): ByteS
   const search = compileLiteralSearch(text, isCaseSensitive)
   const patternSource = buildEscapedTextPattern(text, isCaseSensitive)
   if (patternSource === null) return search
+  // Pattern cost: the source lists the spellings of each character, and repeats nothing.
   const pattern = new RegExp(patternSource, isCaseSensitive ? 'u' : 'iu')
   return (bytes) => {
     const position = search(bytes)

@@ -19,7 +19,7 @@ function checkPrincipal({ principal }: Acl): string | null {
   const usualForm = principal.trim().replace(/^user\s*:\s*/i, 'User:')
   if (usualForm !== principal)
     return `“${principal}” does not match ${usualForm}, because Kafka compares case and spaces. Write ${usualForm}.`
-  return /:.+\*$/.test(principal)
+  return /^[^:]*:.+\*$/.test(principal)
     ? `“${principal}” is not a pattern: Kafka has no prefixes for principals. List each principal.`
     : null
 }

@@ -3,7 +3,7 @@ import type { Completions } from '#contract/config-files'
 import type { Suggestions } from '../../../ui/code-editor/code-editor-props.ts'
 
 /** The dash of a list counts as indentation. */
-const FIELD = /^([ -]*)(?:([\w.-]+):(?= |$))?/
+const FIELD = /^([ -]*)(?:([\w.][\w.-]*):(?= |$))?/
 
 export function suggestYaml(
   completions: Completions,

@@ -112,7 +112,7 @@ function PluginRow({ plugin, onChoose }: { readonly plugin: JavaPlugin; readonly
           <StateDot tone="bad" label="Cannot be loaded" />
         )}
         <div className="section-help">
-          {problem?.replace(/.*because it/, 'It') ?? `Used by ${plural(connectors.length, 'connector')}`}
+          {problem?.replace(/^.*because it/m, 'It') ?? `Used by ${plural(connectors.length, 'connector')}`}
         </div>
       </td>
       <td>

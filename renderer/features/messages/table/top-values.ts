@@ -156,7 +156,7 @@ function normalize(text: string, isCaseSensitive: boolean): string {
   const digits = (whole + fraction).replace(/^0+/, '')
   return digits === ''
     ? '0'
-    : `${sign}${digits.replace(/0+$/, '')}e${digits.length - fraction.length + Number(exponent)}`
+    : `${sign}${digits.replace(/(?<!0)0+$/, '')}e${digits.length - fraction.length + Number(exponent)}`
 }
 
 /** Divides numbers or times into ranges of about equal counts. Returns null for any other values. */

@@ -124,7 +124,9 @@ export function withGracePeriod(
   const clause = text.slice(span.start, span.end)
   const replaced = clause.replace(/GRACE\s+PERIOD\s+\d+\s+\w+/i, grace)
   const added =
-    kind === 'join' ? clause.replace(/\s+ON\s/i, ` ${grace}$&`) : clause.replace(/\s*\)$/, `, ${grace})`)
+    kind === 'join'
+      ? clause.replace(/(?<!\s)\s+ON\s/i, ` ${grace}$&`)
+      : clause.replace(/(?<!\s)\s*\)$/, `, ${grace})`)
   return (
     text.slice(0, span.start) + (/GRACE\s+PERIOD/i.test(clause) ? replaced : added) + text.slice(span.end)
   )

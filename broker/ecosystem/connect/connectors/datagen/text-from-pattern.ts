@@ -11,13 +11,16 @@ const PRINTABLE = Array.from({ length: 95 }, (_, index) => String.fromCharCode(3
 
 /** @throws DataError, or SyntaxError for an invalid pattern. */
 export function compileTextPattern(pattern: string): Generate {
+  // Pattern cost: the pattern is compiled to check its syntax, and never runs.
   if (pattern.length > MAX_PATTERN_CHARACTERS || /\(\?[^:]|\\[1-9bBpPux]/.test(new RegExp(pattern).source))
     throw new DataError(`Loupe does not support the pattern ${pattern.slice(0, 100)} for made-up texts.`)
+  // Pattern cost: the pattern has at most MAX_PATTERN_CHARACTERS characters.
   const tokens: string[] =
-    pattern.match(/\[(?:\\.|[^\]\\])*\]|\\.|\(\?:|(?:\{\d+,?\d*\}|[*+?])\??|./gsu) ?? []
+    pattern.match(/\[(?:\\.|[^\]\\])*\]|\\.|\(\?:|(?:\{\d+(?:,\d*)?\}|[*+?])\??|./gsu) ?? []
   const readAtom = (token: string): Generate => {
     if (token.startsWith('(')) return readGroup()
     if (!/^[[\\.]/.test(token)) return () => token.replace(/^[$^]$/, '')
+    // Pattern cost: one class or escape, which is tested against single characters.
     const matcher = new RegExp(token)
     const signs = [...new Set([...PRINTABLE, ...Array.from(token)])].filter((sign) => matcher.test(sign))
     if (signs.length === 0) throw new DataError(`No printable character matches ${token}.`)

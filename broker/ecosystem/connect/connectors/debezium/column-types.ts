@@ -59,7 +59,7 @@ export function decimalType(
       schema: VARIABLE_DECIMAL,
       parse: (text) => {
         if (SPECIAL_NUMBERS.has(text)) return null
-        const decimal = Decimal.parse(text.includes('.') ? text.replace(/\.?0*$/, '') : text)
+        const decimal = Decimal.parse(text.includes('.') ? text.replace(/\.?(?<!0)0*$/, '') : text)
         return new Struct(VARIABLE_DECIMAL, [decimal.scale, decimal.toBytes()])
       },
     }

@@ -249,7 +249,8 @@ const TYPE_ALIASES: Readonly<Record<string, string>> = {
 
 /** Splits a type such as `decimal(10,2) unsigned`. */
 function readType(type: string) {
-  const [, name = '', list = '', suffix = ''] =
-    /^(.*?)(?:\((.*)\))?((?: unsigned| zerofill| with(?:out)? time zone|\[\])*)$/s.exec(type) ?? []
+  const [, suffix = ''] = /$(?<=((?: unsigned| zerofill| with(?:out)? time zone|\[\])*))/.exec(type) ?? []
+  const start = type.slice(0, type.length - suffix.length)
+  const [, name = start, list = ''] = /^([^(]*)\((.*)\)$/s.exec(start) ?? []
   return { name: TYPE_ALIASES[name] ?? name, list, suffix }
 }

@@ -23,7 +23,8 @@ export interface RequestPart {
 
 /** `toPart` returns null for a record that is left out, and throws DataError. @throws ConfigError. */
 export function readRequestFormat(settings: Settings) {
-  const [, origin = '', template = ''] = /^(\w+:\/\/[^/?]*)\/?(.*)$/.exec(settings.text('http.api.url')) ?? []
+  const [, origin = '', template = ''] =
+    /^(\w+:\/\/[^/?]*)(?![^/?])\/?(.*)$/.exec(settings.text('http.api.url')) ?? []
   if (origin.includes('${'))
     throw new ConfigError('http.api.url', 'Loupe does not support placeholders in the host of http.api.url.')
   const isBasic = settings.text('auth.type') === 'BASIC'

@@ -136,7 +136,7 @@ function readDigits(text: string): Digits | null {
 }
 
 function findTimeLoss(text: string, { kind, type, isInstant, fractionDigits = 6 }: Column): string | null {
-  const [, clock = '', fraction = ''] = /(\d+:\d\d(?::\d\d)?)(?:\.(\d+))?/.exec(text) ?? []
+  const [, clock = '', fraction = ''] = /(?<!\d)(\d+:\d\d(?::\d\d)?)(?:\.(\d+))?/.exec(text) ?? []
   if (kind === 'date') return /[1-9]/.test(clock + fraction) ? 'the time of day' : null
   if (kind !== 'timestamp' && /^\d{4,}-\d\d-/.test(text)) return 'the date'
   if (

@@ -161,6 +161,7 @@ function formatAddress(bytes: Buffer): string {
   if (/^(0:){5}(ffff|0:[^0])/.test(text))
     return `::${bytes[10] === 0 ? '' : 'ffff:'}${bytes.subarray(12).join('.')}`
   const [zeros] = (text.match(/\b0(:0)*\b/g) ?? []).sort((a, b) => b.length - a.length)
+  // Pattern cost: `zeros` has only zeros and colons, which match themselves.
   return zeros === undefined ? text : text.replace(new RegExp(`(^|:)${zeros}(:|$)`), '::')
 }
 

@@ -22,9 +22,10 @@ const PLAIN_ATTRIBUTES = [
   String.raw`(CONSTRAINT (\S+ )?)?(CHECK \(\)|REFERENCES \S+( \. \S+)?( \(\))?)`,
   'ON (DELETE|UPDATE) (CASCADE|RESTRICT|SET NULL|NO ACTION)',
 ].join('|')
-const NEW_ATTRIBUTES = new RegExp(`^((${PLAIN_ATTRIBUTES}|DEFAULT NULL) )*$`)
-const CHANGED_ATTRIBUTES = new RegExp(
-  String.raw`^((${PLAIN_ATTRIBUTES}|NOT NULL|(DEFAULT|ON UPDATE) \S+( \. \d+| \?| \(\))?) )*$`,
+const NEW_ATTRIBUTE = new RegExp(`(${PLAIN_ATTRIBUTES}|DEFAULT NULL) `, 'gy')
+const CHANGED_ATTRIBUTE = new RegExp(
+  String.raw`(${PLAIN_ATTRIBUTES}|NOT NULL|(DEFAULT|ON UPDATE) \S+( \. \d+| \?| \(\))?) `,
+  'gy',
 )
 /** Without its strict mode, MySQL gives a number to each row with 0 when a column becomes a counter. */
 const COUNTER = 'AUTO_INCREMENT '
@@ -83,7 +84,7 @@ export function readAlteration(tokens: readonly string[], table: TableFacts, isM
     } else if (
       verb === 'ADD' &&
       definition.type !== 'serial' &&
-      NEW_ATTRIBUTES.test(attributes) &&
+      attributes.replaceAll(NEW_ATTRIBUTE, '') === '' &&
       !formerNames.some(isOwn)
     ) {
       if (old === undefined)
@@ -117,7 +118,7 @@ export function readAlteration(tokens: readonly string[], table: TableFacts, isM
 
 function isKept(old: ColumnFacts, column: Parameters<typeof keepsValues>[1], attributes: string): boolean {
   const others = old.isCounter === true ? attributes.replace(COUNTER, '') : attributes
-  return CHANGED_ATTRIBUTES.test(others) && keepsValues(old, column)
+  return others.replaceAll(CHANGED_ATTRIBUTE, '') === '' && keepsValues(old, column)
 }
 
 function toUtf8mb4(column: ColumnFacts): ColumnFacts {

@@ -225,7 +225,7 @@ function formatUtc(
 ): string {
   const fraction = String(micros % 1_000_000)
     .padStart(6, '0')
-    .replace(/0+$/, '')
+    .replace(/(?<!0)0+$/, '')
     .padEnd(minFractionDigits, '0')
   const { year, monthAndDay } = splitDate(days)
   const sign = year < 0 ? '-' : year > 9_999 ? '+' : ''

@@ -134,6 +134,6 @@ function toJson(schema: Schema, value: Value, columnName: string): unknown {
 function toText(schema: Schema, value: Value, name: string): SqlValue {
   const text = toSqlValue({ schema, value }, { name, kind: 'string' }, { dialect: 'postgres', zone: UTC })
   return typeof text === 'string' && CONNECT_TIME_TYPES.has(schema.name)
-    ? text.replace(/^(\S+)(.*) BC$/, '$1 (BC)$2')
+    ? text.replace(/^(\S+)(?!\S)(.*) BC$/, '$1 (BC)$2')
     : text
 }

@@ -101,7 +101,7 @@ export function createPartitioner(settings: Settings, { clock }: PluginContext) 
   const folderOf = (record: SinkRecord) => {
     const timeMs = timeOf(record)
     const localStartMs = Math.floor((timeMs + zone.offsetMsAt(timeMs)) / durationMs) * durationMs
-    return pattern.format(toInstantMs(localStartMs, zone), zone).replace(/^\/+|\/+$/g, '')
+    return pattern.format(toInstantMs(localStartMs, zone), zone).replace(/^\/+|(?<!\/)\/+$/g, '')
   }
   return { timeOf, folderOf }
 }

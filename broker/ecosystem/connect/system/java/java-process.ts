@@ -96,7 +96,7 @@ export function startJavaProcess({
     const readLine = (line: string) => {
       const text = line
         .replace(/(\\r)?\\n/g, '\n')
-        .replace(/\n\s+(at |\.\.\. \d).*/g, '')
+        .replace(/\n[ \t]+(at |\.\.\. \d).*/g, '')
         .trim()
       if (text === '' || text.startsWith('INFO 127.0.0.1 ')) return // the log of Loupe's own requests
       url ||= /REST server listening at (https:\/\/[\d.:]+)/.exec(text)?.[1] ?? ''

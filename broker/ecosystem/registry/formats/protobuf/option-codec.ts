@@ -87,7 +87,7 @@ export function toDecimal(word: string): string {
 
 /** Turns `(meta).unit = "kg"` into `[shop.meta]: { unit: "kg" }`. */
 function toTextFormat({ name, value }: ProtoOption, scope: protobuf.NamespaceBase): string {
-  const names = [...name.matchAll(/\((.*?)\)|\w+/g)].map(([word, extension]) =>
+  const names = [...name.matchAll(/\(([^()]*)\)|\w+/g)].map(([word, extension]) =>
     extension === undefined ? word : `[${findExtensionName(extension, scope)}]`,
   )
   return `${names.join(': { ')}: ${value}${' }'.repeat(names.length - 1)}`

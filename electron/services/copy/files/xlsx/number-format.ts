@@ -26,7 +26,7 @@ export function toNumberFormat(id: number, ownCode: string | undefined, startsIn
   const code = ownCode ?? BUILT_IN_FORMATS.find(([first, last]) => id >= first && id <= last)?.[2] ?? ''
   const digitFormat = toDigitFormat(code)
   if (digitFormat !== null) return digitFormat
-  const letters = code.replace(/"[^"]*"|[\\_*].|\[(?![hms]+\])[^\]]*\]/gi, '').toLowerCase()
+  const letters = code.replace(/"[^"]*"|[\\_*].|\[(?![hms]+\])[^\]]{0,255}\]/gi, '').toLowerCase()
   if (!/[ymdhs]/.test(letters) || /#|standard/.test(letters)) return () => null
   const hasTime = /[hs]/.test(letters)
   return (days) => {

@@ -24,7 +24,7 @@ const TYPES = {
 }
 const OPAQUE_TYPES = { timestamp: 7, date: 10, time: 11, dateTime: 12, decimal: 246 }
 const OPERATIONS = { insert: 1, remove: 2 }
-const PATH_STEP = /\[(last)?\s*-?\s*(\d*)\]|\.("(?:[^"\\]|\\.)*"|[^.[]+)/g
+const PATH_STEP = /\[(last)?\s*(?:-\s*)?(\d*)\]|\.("(?:[^"\\]|\\.)*"|[^.[]+)/g
 
 /** `diffs` are the changes that a session with `binlog_row_value_options=PARTIAL_JSON` logs. @throws DataError. */
 export function formatBinaryJson(bytes: Buffer, diffs?: Buffer): string {
