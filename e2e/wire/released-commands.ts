@@ -14,10 +14,11 @@ const PAYLOAD_FORMATS = words(`
   auto registry text hex int16 int32 int64 float32 float64 uuid messagepack cbor protobuf-raw gzip time-window
   session-window window-store consumer-offsets transaction-state mirror-heartbeat mirror-checkpoint
   mirror-offset-sync utf-16 utf-16le utf-16be iso-8859-1 iso-8859-2 iso-8859-15 windows-1250 windows-1251
-  windows-1252 shift_jis euc-kr gbk big5
+  windows-1252 shift_jis euc-kr gbk big5 avro-container
 `)
   .concat('')
   .flatMap((format) => [`key-format=${format}`, `value-format=${format}`])
+  .concat(words('key-schema= value-schema= key-avro-subject= value-avro-subject= key-type= value-type='))
 
 /** The flags of each `loupe` command. `name/x` is a short form, and `name=x` one of the choices. */
 export const COMMAND_FLAGS = {
@@ -50,7 +51,7 @@ export const COMMAND_FLAGS = {
     ...PAYLOAD_FORMATS,
     ...words(`
       from= to= partition= partition/p limit= limit/n last= follow follow/f filter= where= case-sensitive
-      read-uncommitted key-decoder= value-decoder= format=raw view=
+      read-uncommitted key-decoder= value-decoder= format=raw view= read-to-end
     `),
   ],
   produce: [
@@ -85,7 +86,7 @@ export const COMMAND_FLAGS = {
       partition/p read-uncommitted key-decoder= value-decoder= filter= where= case-sensitive mask= hash= remove=
       set= transform= rate= as-recorded max-skipped= ignore-rule= resume= partitioning= partitioning=auto
       partitioning=same partitioning=key partitions= timestamps= timestamps=keep timestamps=now schemas=
-      schemas=map schemas=keep schemas=json subject= no-transactions
+      schemas=map schemas=keep schemas=json subject= no-transactions read-to-end
     `),
   ],
   import: [
@@ -111,7 +112,7 @@ export const COMMAND_FLAGS = {
     ...words(`
       file-format= file-format=ndjson file-format=json file-format=csv file-format=parquet from= to= partition=
       partition/p read-uncommitted key-decoder= value-decoder= filter= where= case-sensitive mask= hash= remove=
-      set= transform= rate= as-recorded max-skipped= ignore-rule= resume=
+      set= transform= rate= as-recorded max-skipped= ignore-rule= resume= read-to-end
     `),
   ],
   'groups list': [...CLUSTER, ...LOGIN, ...FORMAT],
@@ -129,7 +130,7 @@ export const COMMAND_FLAGS = {
     ...FORMAT,
     ...CHANGE,
     ...AUDIT_RULE,
-    ...words('control-port= fault= timeout= command='),
+    ...words('control-port= fault= timeout= command= fail-on='),
   ],
   audit: [
     ...CLUSTER,
@@ -298,6 +299,7 @@ export const COMMAND_FLAGS = {
     ...words(`
       only= records= data-dir= exact to-file= overwrite group= record= since= until= before= after= topic= whole=
       partial= internal-topics rewind keep-undecodable no-masking schema-registry= port= start-again
+      mask-all except= mask-names
     `),
   ],
   'balancer balance': [
@@ -433,7 +435,7 @@ export const JSON_FIELDS = {
   'schemas list': words('[].subject [].type [].version [].id [].compatibility'),
   'schemas get lamps-value': words('subject version id type schema references'),
   'schemas check lamps-value order.avsc': words(
-    'subject compatibility isCompatible sameAsVersion problems changes',
+    'subject compatibility isCompatible sameAsVersion problems changes decidedBy warnings',
   ),
   'connectors plugins': words('[].type [].version [].class'),
   'connectors create beat.json --yes': words('[].action [].object [].property [].after [].result [].error'),
@@ -506,13 +508,15 @@ export const JSON_FIELDS = {
     verdict summary inputCount skippedCount counts counts.once counts.dead-letter counts.lost counts.twice
     counts.not-yet counts.unknown counts.out-of-order counts.without-input counts.unknown-output notes records
     records[].outcome records[].topic records[].partition records[].offset records[].timestampMs records[].key
-    records[].id records[].outputCount
+    records[].id records[].outputCount partitions partitions[].topic partitions[].partition partitions[].role
+    partitions[].startOffset partitions[].endOffset partitions[].parts partitions[].parts.once partitions[].parts.paired
   `),
   access: words(`
     principal allowsEverything rights rights[].type rights[].name rights[].count rights[].operations
     rights[].youMay limits
   `),
-  'local-copy local --exact --topic orders --to-file orders.loupe --yes': words(
-    'file fileBytes topics group recordCount schemaCount maskedCount undecodableCount',
-  ),
+  'local-copy local --exact --topic orders --to-file orders.loupe --yes': words(`
+    file fileBytes topics group recordCount schemaCount maskedCount undecodableCount maskedFields unmaskedFields
+    partlyMaskedFields keptNames
+  `),
 }

@@ -1,6 +1,6 @@
 /**
- * Opens a data directory that a released version wrote, and finds its content. LOUPE_RELEASES names the folder with the
- * archive. Each suite works on its own copy.
+ * Opens a data directory that a released version wrote, and finds its content. Each suite works on its own copy of an
+ * archive in `released-data/`. Never change an archive; add one with each release.
  */
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
@@ -8,7 +8,6 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type ConsumerRecord, KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
-import { skipUnless } from '#broker/testing/requirements'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { ConnectionId, GroupId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { startCluster as startFromFiles } from '../../electron/library.ts'
@@ -16,11 +15,7 @@ import { resolveClusterDirectory } from '../../electron/platform/data-directory.
 import { createHeadlessPlatform } from '../../electron/platform/headless/headless-platform.ts'
 import { type App, createApp } from '../../electron/wiring/create-app.ts'
 
-const RELEASES_FOLDER = process.env['LOUPE_RELEASES'] ?? ''
-const REQUIRES_RELEASES = skipUnless(
-  RELEASES_FOLDER !== '',
-  'LOUPE_RELEASES does not name a folder with the data of released versions',
-)
+const RELEASES_FOLDER = path.join(import.meta.dirname, 'released-data')
 const CLUSTER_ID = 'x_wjd9eaR265E3yPa8S0nw'
 const LATEST_TIMESTAMP = -1
 const CALL_CONTEXT = { signal: new AbortController().signal }
@@ -40,12 +35,14 @@ function useReleasedData(commit: string): () => string {
   let folder = ''
   beforeAll(() => {
     folder = createTemporaryFolder()
-    execFileSync('tar', ['-xzf', path.resolve(RELEASES_FOLDER, `data-${commit}.tar.gz`), '-C', folder])
+    // Through stdin, because the tar of Git for Windows takes `C:` in an archive's path for a host.
+    const input = fs.readFileSync(path.join(RELEASES_FOLDER, `data-${commit}.tar.gz`))
+    execFileSync('tar', ['-xzf', '-'], { cwd: folder, input })
   })
   return () => path.join(folder, 'data')
 }
 
-describe('the cluster of release 4e2c4201', REQUIRES_RELEASES, () => {
+describe('the cluster of release 4e2c4201', () => {
   const dataDirectory = useReleasedData('4e2c4201')
   let cluster: RunningCluster
   let client: KafkaClient
@@ -125,7 +122,7 @@ describe('the cluster of release 4e2c4201', REQUIRES_RELEASES, () => {
   })
 })
 
-describe('the app data of release 4e2c4201', REQUIRES_RELEASES, () => {
+describe('the app data of release 4e2c4201', () => {
   const dataDirectory = useReleasedData('4e2c4201')
   const connectionId = LOCAL_CONNECTION_ID
   let app: App
@@ -199,8 +196,15 @@ describe.each([
     entryCount: 22,
     queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
   },
-])('the data of release $commit', REQUIRES_RELEASES, ({ commit, clusterId, entryCount, queryIds }) => {
+  {
+    commit: '1289d5d8',
+    clusterId: 'l4iro_d0T0KkeLqdhcQjnA',
+    entryCount: 22,
+    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
+  },
+])('the data of release $commit', ({ commit, clusterId, entryCount, queryIds }) => {
   const dataDirectory = useReleasedData(commit)
+  const hasExactCopy = commit === '5259485f' || commit === '1289d5d8'
   let app: App
   let client: KafkaClient
   const readStatus = () => app.services.localCluster.status({}, CALL_CONTEXT)
@@ -235,7 +239,6 @@ describe.each([
     expect(entries.filter(({ connectionId }) => connectionId === LOCAL_CONNECTION_ID)).toHaveLength(
       entryCount,
     )
-    const hasExactCopy = commit === '5259485f'
     expect(entries.filter(({ connectionId }) => connectionId?.startsWith('local-'))).toHaveLength(
       hasExactCopy ? 5 : 4, // the other clusters
     )
@@ -305,7 +308,7 @@ describe.each([
     })
   }
 
-  if (commit === '5259485f') {
+  if (hasExactCopy) {
     it('continues the join of a stream with a table', async () => {
       expect(await readLines('located')).toEqual(['ann {"N":1,"CITY":"Gent"}'])
       await client

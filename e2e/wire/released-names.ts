@@ -1,7 +1,7 @@
 /**
  * The names that users' programs and scripts rely on, from the releases at the commits c451160c, 4e2c4201, 92823404,
- * c39e5ace and 5259485f. `released-commands.ts` and `released-routes.ts` continue the lists. Add the names of each new
- * release. Never remove or change a name: keep it working instead.
+ * c39e5ace, 5259485f and 1289d5d8. `released-commands.ts` and `released-routes.ts` continue the lists. Add the names of
+ * each new release. Never remove or change a name: keep it working instead.
  */
 
 export const words = (text: string) => text.trim().split(/\s+/)
@@ -181,7 +181,7 @@ export const MCP_TOOLS = {
   check_schema: words('connection! subject! schema! type references'),
   list_acls: words('connection! principal'),
   check_access: words('connection! principal! host operation! resourceType! resourceName!'),
-  search_records: words('connection! topic! filters from to partitions order limit readLimit'),
+  search_records: words('connection! topic! filters from to partitions order limit readLimit readToEnd'),
   get_record: words('connection! topic! partition! offset!'),
   trace_key: words('connection! value! topics from'),
   run_sql: words('connection! query! scope'),
