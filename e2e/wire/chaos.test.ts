@@ -39,8 +39,7 @@ describe('a cluster whose nodes are killed at random', () => {
   it('returns only the committed records while producers abort, time out and crash', {
     timeout: 180_000,
   }, async () => {
-    const seed = Date.now() % 1_000_000
-    process.stdout.write(`random transactions: --workload transactions --isolation thread --seed ${seed}\n`)
+    const { seed } = chaosPlan
     const outcome = await runTransactionWorkload({
       seconds: 8,
       killEveryMs: 2_000,
