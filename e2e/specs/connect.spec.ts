@@ -3,6 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
+import { releaseTest } from '../release-test.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
@@ -181,7 +182,7 @@ test('labels the form of a database sink, and offers the original for another dr
   await click(page, 'Start over')
 })
 
-test('adds a Java plugin, and opens its form', async ({ loupe: { page } }) => {
+releaseTest('adds a Java plugin, and opens its form', async ({ loupe: { page } }) => {
   test
     .info()
     .skip(

@@ -9,6 +9,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { createAuthority, createCertificate } from '#broker/security/certificates'
 import { expect, test } from '../fixtures.ts'
+import { releaseTest } from '../release-test.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { addConnection } from '../screens/connections.ts'
 import { callHost } from '../screens/host.ts'
@@ -105,7 +106,7 @@ test('deletes a production topic only if its name is given as confirmation, even
   await expect(row).toBeHidden()
 })
 
-test('restores the tabs and the open page of each connection after a restart', async ({ loupe }) => {
+releaseTest('restores the tabs and the open page of each connection after a restart', async ({ loupe }) => {
   await loupe.page.getByRole('button', { name: /^Connection:/ }).click()
   await loupe.page.getByRole('menuitem', { name: /^Shop staging/ }).click()
   await goTo(loupe.page, 'Brokers')
@@ -132,7 +133,7 @@ function readSavedRoute(dataDirectory: string): string {
   return JSON.parse(String(Reflect.get(Object(lastRouteEntry), 'value') ?? '""'))
 }
 
-test('shows the command of a pasted config instead of testing it', async ({ loupe: { page } }) => {
+releaseTest('shows the command of a pasted config instead of testing it', async ({ loupe: { page } }) => {
   await page.reload()
   await page.getByRole('button', { name: /^Connection:/ }).click()
   await page.getByRole('menuitem', { name: 'Add connection' }).click()
@@ -150,46 +151,47 @@ test('shows the command of a pasted config instead of testing it', async ({ loup
   )
 })
 
-test('offers an unknown certificate, and asks again when the server shows another', async ({
-  loupe: { page },
-}) => {
-  const authority = createAuthority('Company CA', Date.now())
-  const issue = (commonName: string) => {
-    const { key, certificate } = createCertificate(authority, {
-      commonName,
-      hosts: ['127.0.0.1'],
-      nowMs: Date.now(),
-    })
-    return { key, cert: certificate }
-  }
-  const server = https.createServer(issue('first-broker'))
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  try {
-    const address = `127.0.0.1:${(server.address() as AddressInfo).port}` // a TCP server has no path
-    await page.reload()
-    await page.getByRole('button', { name: /^Connection:/ }).click()
-    await page.getByRole('menuitem', { name: 'Add connection' }).click()
-    await page
-      .getByLabel('Paste any client configuration')
-      .fill(`bootstrap.servers=${address}\nsecurity.protocol=SSL`)
-    const offer = page.getByRole('group', { name: `Certificate of ${address}` })
-    await expect(offer).toContainText('first-broker')
-    await offer.getByRole('button', { name: 'Trust this certificate' }).click()
-    const result = page.getByRole('region', { name: 'Connection test' })
-    await expect(result).toContainText('Signed by Company CA')
-    await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Company')
-    await expect(result).not.toContainText('These settings are not tested')
-    server.setSecureContext(issue('second-broker'))
-    await page.getByRole('button', { name: 'Test again' }).click()
-    await expect(result).toContainText('shows another certificate than the one that you have trusted')
-    await expectAccessible(page)
-    const stopButton = page.getByRole('button', { name: /^Stop trusting/ })
-    await stopButton.scrollIntoViewIfNeeded()
-    await saveScreenshotVariants(page, 'connection-certificate')
-    await stopButton.click()
-    await expect(stopButton).toBeHidden()
-    await expect(result.getByRole('heading')).toHaveText('These settings are not tested')
-  } finally {
-    server.close().closeAllConnections()
-  }
-})
+releaseTest(
+  'offers an unknown certificate, and asks again when the server shows another',
+  async ({ loupe: { page } }) => {
+    const authority = createAuthority('Company CA', Date.now())
+    const issue = (commonName: string) => {
+      const { key, certificate } = createCertificate(authority, {
+        commonName,
+        hosts: ['127.0.0.1'],
+        nowMs: Date.now(),
+      })
+      return { key, cert: certificate }
+    }
+    const server = https.createServer(issue('first-broker'))
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    try {
+      const address = `127.0.0.1:${(server.address() as AddressInfo).port}` // a TCP server has no path
+      await page.reload()
+      await page.getByRole('button', { name: /^Connection:/ }).click()
+      await page.getByRole('menuitem', { name: 'Add connection' }).click()
+      await page
+        .getByLabel('Paste any client configuration')
+        .fill(`bootstrap.servers=${address}\nsecurity.protocol=SSL`)
+      const offer = page.getByRole('group', { name: `Certificate of ${address}` })
+      await expect(offer).toContainText('first-broker')
+      await offer.getByRole('button', { name: 'Trust this certificate' }).click()
+      const result = page.getByRole('region', { name: 'Connection test' })
+      await expect(result).toContainText('Signed by Company CA')
+      await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Company')
+      await expect(result).not.toContainText('These settings are not tested')
+      server.setSecureContext(issue('second-broker'))
+      await page.getByRole('button', { name: 'Test again' }).click()
+      await expect(result).toContainText('shows another certificate than the one that you have trusted')
+      await expectAccessible(page)
+      const stopButton = page.getByRole('button', { name: /^Stop trusting/ })
+      await stopButton.scrollIntoViewIfNeeded()
+      await saveScreenshotVariants(page, 'connection-certificate')
+      await stopButton.click()
+      await expect(stopButton).toBeHidden()
+      await expect(result.getByRole('heading')).toHaveText('These settings are not tested')
+    } finally {
+      server.close().closeAllConnections()
+    }
+  },
+)

@@ -5,6 +5,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
+import { releaseTest } from '../release-test.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress, selectAction } from '../screens/local-cluster.ts'
 import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts'
@@ -111,7 +112,7 @@ test('finds a query that has stopped, and names the owners of topics and groups'
   )
 })
 
-test('draws a mirror as one node, and finds it when its target stops', async ({ loupe: { page } }) => {
+releaseTest('draws a mirror as one node, and finds it when its target stops', async ({ loupe: { page } }) => {
   test.slow()
   await mirrorToStandby(page)
   await goTo(page, 'Data flow')
@@ -134,7 +135,7 @@ test('draws a mirror as one node, and finds it when its target stops', async ({ 
   await saveScreenshot(page, 'health-mirror')
 })
 
-test('finds a remote tier that fails', async ({ loupe: { page, dataDirectory } }) => {
+releaseTest('finds a remote tier that fails', async ({ loupe: { page, dataDirectory } }) => {
   await withKafkaClient(address, async (client) => {
     const configs = new Map([
       ['remote.storage.enable', 'true'],
@@ -167,7 +168,7 @@ test('finds a remote tier that fails', async ({ loupe: { page, dataDirectory } }
   await expectProblem(page, 'Tiered storage fails for archive')
 })
 
-test('finds a move that waits for a broker', async ({ loupe: { page } }) => {
+releaseTest('finds a move that waits for a broker', async ({ loupe: { page } }) => {
   await withKafkaClient(address, async (client) => {
     const assignments = [{ partition: 0, brokerIds: [1] }]
     await client.admin.createTopics([

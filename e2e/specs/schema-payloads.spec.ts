@@ -5,6 +5,7 @@
 import type { Page } from '@playwright/test'
 import samples from '../../electron/testing/plain-samples/samples.json' with { type: 'json' }
 import { expect, test } from '../fixtures.ts'
+import { releaseTest } from '../release-test.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
@@ -111,7 +112,7 @@ test('decodes and produces Protobuf with user-supplied .proto files', async ({ l
   await expect(grid).toContainText(/Lima/)
 })
 
-test('decodes Protobuf with a descriptor set', async ({ loupe: { page } }) => {
+releaseTest('decodes Protobuf with a descriptor set', async ({ loupe: { page } }) => {
   const values = [Buffer.from(samples.trip.hex, 'hex')]
   await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'journeys', values }))
   await goToRoute(page, '#/c/local/topics/journeys?tab=messages')
@@ -124,80 +125,81 @@ test('decodes Protobuf with a descriptor set', async ({ loupe: { page } }) => {
   await expect(page.getByRole('grid', { name: 'Records of journeys' })).toContainText('18446744073709551615')
 })
 
-test('registers a schema with a reference, and uses it for Avro without a schema id', async ({
-  loupe: { page },
-}) => {
-  const url = await readRegistryUrl(page)
-  await registerSchema(url, 'card', { schema: samples.schemas.card })
-  await registerSchema(url, 'order', { schema: '"int"' })
-  await fetch(`${url}/config/order`, {
-    method: 'PUT',
-    headers: { 'content-type': 'application/json' },
-    body: '{"compatibility":"NONE"}',
-  })
-  await goToRoute(page, '#/c/local/schemas/order?tab=evolve')
-  await page.getByRole('textbox', { name: 'Draft of the schema' }).focus()
-  await page.keyboard.press('ControlOrMeta+a')
-  await page.keyboard.press('Delete')
-  await page.keyboard.insertText(`${samples.schemas.order}\n`)
-  await expect(page.locator('.verdict')).toContainText('Card is not defined')
-  await page.getByRole('button', { name: 'Add references…' }).click()
-  await selectOption(page, 'Add a subject', 'card')
-  await expect(page.getByRole('textbox', { name: 'Name for card' })).toHaveValue('shop.Card')
-  await expect(page.getByRole('textbox', { name: 'Name for card' })).toBeFocused()
-  await saveScreenshotVariants(page, 'schema-references')
-  await expectAccessible(page)
-  await page.getByRole('button', { name: 'Apply' }).click()
-  await expect(page.locator('.verdict')).not.toContainText('not defined')
-  await page.getByRole('button', { name: /^Register/ }).click()
-  await page.getByRole('dialog').getByRole('button', { name: 'Register', exact: true }).click()
-  await expect(page).not.toHaveURL(/evolve/)
+releaseTest(
+  'registers a schema with a reference, and uses it for Avro without a schema id',
+  async ({ loupe: { page } }) => {
+    const url = await readRegistryUrl(page)
+    await registerSchema(url, 'card', { schema: samples.schemas.card })
+    await registerSchema(url, 'order', { schema: '"int"' })
+    await fetch(`${url}/config/order`, {
+      method: 'PUT',
+      headers: { 'content-type': 'application/json' },
+      body: '{"compatibility":"NONE"}',
+    })
+    await goToRoute(page, '#/c/local/schemas/order?tab=evolve')
+    await page.getByRole('textbox', { name: 'Draft of the schema' }).focus()
+    await page.keyboard.press('ControlOrMeta+a')
+    await page.keyboard.press('Delete')
+    await page.keyboard.insertText(`${samples.schemas.order}\n`)
+    await expect(page.locator('.verdict')).toContainText('Card is not defined')
+    await page.getByRole('button', { name: 'Add references…' }).click()
+    await selectOption(page, 'Add a subject', 'card')
+    await expect(page.getByRole('textbox', { name: 'Name for card' })).toHaveValue('shop.Card')
+    await expect(page.getByRole('textbox', { name: 'Name for card' })).toBeFocused()
+    await saveScreenshotVariants(page, 'schema-references')
+    await expectAccessible(page)
+    await page.getByRole('button', { name: 'Apply' }).click()
+    await expect(page.locator('.verdict')).not.toContainText('not defined')
+    await page.getByRole('button', { name: /^Register/ }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Register', exact: true }).click()
+    await expect(page).not.toHaveURL(/evolve/)
 
-  const values = [`${samples.orders[1]}00`, samples.orders[0] ?? ''].map((digits) =>
-    Buffer.from(digits, 'hex'),
-  )
-  await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'bare', values }))
-  await goToRoute(page, '#/c/local/topics/bare?tab=messages')
-  await page.getByRole('button', { name: 'Options' }).click()
-  await selectOption(page, 'Decode values as', 'Avro (.avsc, subject)')
-  const buffer = Buffer.from(samples.schemas.order)
-  await page.getByLabel('Avro files').setInputFiles({ name: 'order.avsc', mimeType: '', buffer })
-  await expect(page.getByRole('dialog')).toContainText('The type Card is not defined.')
-  await saveScreenshotVariants(page, 'avro-problem')
-  await selectOption(page, 'Or copy a subject', 'order')
-  await expect(page.getByRole('combobox', { name: 'Type' })).toHaveValue('shop.Order')
-  await saveScreenshotVariants(page, 'avro-subject')
-  await expectAccessible(page)
-  await page.getByRole('button', { name: 'Decode', exact: true }).click()
-  const rows = page
-    .getByRole('grid', { name: 'Records of bare' })
-    .getByRole('row', { name: /9223372036854775807/ })
-  await rows.click()
-  await page.getByRole('button', { name: 'Edit as new' }).click()
-  const panel = page.getByRole('region', { name: 'Produce to bare' })
-  await expect(panel.locator('.view-line').filter({ hasText: 'price' })).toHaveText(
-    /^\s+"price":\s123456789012345678.90,$/,
-  )
-  await panel.getByRole('button', { name: /^Send/ }).first().click()
-  await expect(rows).toHaveCount(2)
+    const values = [`${samples.orders[1]}00`, samples.orders[0] ?? ''].map((digits) =>
+      Buffer.from(digits, 'hex'),
+    )
+    await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'bare', values }))
+    await goToRoute(page, '#/c/local/topics/bare?tab=messages')
+    await page.getByRole('button', { name: 'Options' }).click()
+    await selectOption(page, 'Decode values as', 'Avro (.avsc, subject)')
+    const buffer = Buffer.from(samples.schemas.order)
+    await page.getByLabel('Avro files').setInputFiles({ name: 'order.avsc', mimeType: '', buffer })
+    await expect(page.getByRole('dialog')).toContainText('The type Card is not defined.')
+    await saveScreenshotVariants(page, 'avro-problem')
+    await selectOption(page, 'Or copy a subject', 'order')
+    await expect(page.getByRole('combobox', { name: 'Type' })).toHaveValue('shop.Order')
+    await saveScreenshotVariants(page, 'avro-subject')
+    await expectAccessible(page)
+    await page.getByRole('button', { name: 'Decode', exact: true }).click()
+    const rows = page
+      .getByRole('grid', { name: 'Records of bare' })
+      .getByRole('row', { name: /9223372036854775807/ })
+    await rows.click()
+    await page.getByRole('button', { name: 'Edit as new' }).click()
+    const panel = page.getByRole('region', { name: 'Produce to bare' })
+    await expect(panel.locator('.view-line').filter({ hasText: 'price' })).toHaveText(
+      /^\s+"price":\s123456789012345678.90,$/,
+    )
+    await panel.getByRole('button', { name: /^Send/ }).first().click()
+    await expect(rows).toHaveCount(2)
 
-  await panel.getByRole('button', { name: 'Keep with a name' }).click()
-  await page.keyboard.type('Large order')
-  await saveScreenshotVariants(page, 'name-record')
-  await page.keyboard.press('Enter')
-  await expect(panel.getByRole('region', { name: 'Named records' })).toContainText('Large order')
-  await panel.getByRole('button', { name: 'Clear' }).click()
-  await page.reload()
-  await panel.getByRole('button', { name: 'Send again: Large order' }).click()
-  await expect(rows).toHaveCount(3)
-  await saveScreenshotVariants(page, 'named-records')
-  await expectAccessible(page)
-  await panel.getByRole('button', { name: 'Remove Large order' }).click()
-  await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
-  await expect(panel.getByRole('region', { name: 'Named records' })).toBeHidden()
-})
+    await panel.getByRole('button', { name: 'Keep with a name' }).click()
+    await page.keyboard.type('Large order')
+    await saveScreenshotVariants(page, 'name-record')
+    await page.keyboard.press('Enter')
+    await expect(panel.getByRole('region', { name: 'Named records' })).toContainText('Large order')
+    await panel.getByRole('button', { name: 'Clear' }).click()
+    await page.reload()
+    await panel.getByRole('button', { name: 'Send again: Large order' }).click()
+    await expect(rows).toHaveCount(3)
+    await saveScreenshotVariants(page, 'named-records')
+    await expectAccessible(page)
+    await panel.getByRole('button', { name: 'Remove Large order' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
+    await expect(panel.getByRole('region', { name: 'Named records' })).toBeHidden()
+  },
+)
 
-test('produces a container with the schema of the newest record', async ({ loupe: { page } }) => {
+releaseTest('produces a container with the schema of the newest record', async ({ loupe: { page } }) => {
   const values = [Buffer.from(samples.containers.one, 'base64')]
   await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'boxes', values }))
   await goToRoute(page, '#/c/local/topics/boxes?tab=messages&produce=true')
@@ -212,42 +214,45 @@ test('produces a container with the schema of the newest record', async ({ loupe
   await expect(page.getByText('Avro object container,')).toBeVisible()
 })
 
-test('produces one and many records in the selected and the detected format', async ({ loupe: { page } }) => {
-  const values = [Buffer.from('82a371747903a3736b75a24142', 'hex')]
-  await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'stock', values }))
-  await goToRoute(page, '#/c/local/topics/stock?tab=messages&produce=true')
-  await page.getByRole('button', { name: 'Options' }).click()
-  await selectOption(page, 'Decode keys as', 'Long (64 bits)')
-  await saveScreenshotVariants(page, 'format-options')
-  await page.keyboard.press('Escape')
-  const panel = page.getByRole('region', { name: 'Produce to stock' })
-  const grid = page.getByRole('grid', { name: 'Records of stock' })
-  await expect(panel.getByRole('button', { name: 'MessagePack' })).toBeVisible()
-  await panel.locator('.view-lines').click()
-  await page.keyboard.type('{"n":7')
-  await panel.getByLabel('Key', { exact: true }).fill('x')
-  await panel.getByRole('button', { name: /^Send/ }).first().click()
-  await expect(panel.getByRole('alert')).toContainText('A Long is a whole number')
-  await saveScreenshotVariants(page, 'format-problem')
-  await panel.getByLabel('Key', { exact: true }).fill('42')
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(grid.getByRole('row', { name: / 42 .* 7( |$)/ })).toBeVisible()
-  await panel.getByText('Many', { exact: true }).click()
-  await panel.getByLabel('Total').fill('3')
-  await panel.getByLabel('Total').press('Enter')
-  await expectAccessible(page)
-  await saveScreenshotVariants(page, 'format-many')
-  await panel.getByRole('button', { name: /^Start/ }).click()
-  await expect(panel).toContainText('3 of 3 stored')
-  await expect(grid).not.toContainText(/binary|not decoded/i)
-  await grid
-    .getByRole('row', { name: / 7( |$)/ })
-    .first()
-    .click()
-  await expect(page.getByText('MessagePack, why')).toBeVisible()
-})
+releaseTest(
+  'produces one and many records in the selected and the detected format',
+  async ({ loupe: { page } }) => {
+    const values = [Buffer.from('82a371747903a3736b75a24142', 'hex')]
+    await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'stock', values }))
+    await goToRoute(page, '#/c/local/topics/stock?tab=messages&produce=true')
+    await page.getByRole('button', { name: 'Options' }).click()
+    await selectOption(page, 'Decode keys as', 'Long (64 bits)')
+    await saveScreenshotVariants(page, 'format-options')
+    await page.keyboard.press('Escape')
+    const panel = page.getByRole('region', { name: 'Produce to stock' })
+    const grid = page.getByRole('grid', { name: 'Records of stock' })
+    await expect(panel.getByRole('button', { name: 'MessagePack' })).toBeVisible()
+    await panel.locator('.view-lines').click()
+    await page.keyboard.type('{"n":7')
+    await panel.getByLabel('Key', { exact: true }).fill('x')
+    await panel.getByRole('button', { name: /^Send/ }).first().click()
+    await expect(panel.getByRole('alert')).toContainText('A Long is a whole number')
+    await saveScreenshotVariants(page, 'format-problem')
+    await panel.getByLabel('Key', { exact: true }).fill('42')
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await expect(grid.getByRole('row', { name: / 42 .* 7( |$)/ })).toBeVisible()
+    await panel.getByText('Many', { exact: true }).click()
+    await panel.getByLabel('Total').fill('3')
+    await panel.getByLabel('Total').press('Enter')
+    await expectAccessible(page)
+    await saveScreenshotVariants(page, 'format-many')
+    await panel.getByRole('button', { name: /^Start/ }).click()
+    await expect(panel).toContainText('3 of 3 stored')
+    await expect(grid).not.toContainText(/binary|not decoded/i)
+    await grid
+      .getByRole('row', { name: / 7( |$)/ })
+      .first()
+      .click()
+    await expect(page.getByText('MessagePack, why')).toBeVisible()
+  },
+)
 
-test('previews a decoder, and then decodes and produces with it', async ({ loupe: { page } }) => {
+releaseTest('previews a decoder, and then decodes and produces with it', async ({ loupe: { page } }) => {
   await withKafkaClient(bootstrap, (client) =>
     createTopic(client, { name: 'meters', values: [Buffer.of(2, 21), Buffer.of(7, 0)] }),
   )

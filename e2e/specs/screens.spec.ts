@@ -1,11 +1,12 @@
 /**
  * Opens every route of the app's router, each of its views and the main dialogs, with the demo's data, long names and the
- * inspector open: light in a small window, and dark in a usual one. It fails on a cut title or header, on overlapping or
+ * inspector open: light in a small window, and in a full run also dark in a usual one. It fails on a cut title or header, on overlapping or
  * clipped controls, on lost focus, and on a serious finding of axe. No test depends on another.
  */
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { KafkaClient, systemRuntime } from '#broker'
+import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { toResetInput } from '#contract/logic/single-change'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
@@ -23,10 +24,9 @@ import { callLocal, createConnector, mirrorToStandby, runSql } from '../screens/
 test.describe.configure({ mode: 'parallel' })
 test.use({ brokerCount: 3, hasDemo: true, sampleSeconds: 5 })
 
-const WINDOWS = [
-  { width: 1100, height: 700, colorScheme: 'light' },
-  { width: 1440, height: 900, colorScheme: 'dark' },
-] as const
+const SMALL_WINDOW = { width: 1100, height: 700, colorScheme: 'light' } as const
+const USUAL_WINDOW = { width: 1440, height: 900, colorScheme: 'dark' } as const
+const WINDOWS = IS_FULL_RUN ? [SMALL_WINDOW, USUAL_WINDOW] : [SMALL_WINDOW]
 
 const TOPIC = 'eu-central-1.payments.settlement-reconciliation.card-authorisations.v12.dead-letters'
 const GROUP = 'settlement-reconciliation-service.card-authorisations.eu-central-1.blue'
@@ -135,9 +135,9 @@ async function findProblems(page: Page): Promise<string[]> {
   return problems.flat()
 }
 
-/** Checks both windows, beginning with the current one, because resizing is slow. So is axe, which sees the first `axeCount`. */
+/** Checks each window, beginning with the current one, because resizing is slow. So is axe, which sees the first `axeCount`. */
 async function checkWindows(page: Page, name: string, axeCount: number): Promise<void> {
-  const windows = page.viewportSize()?.width === WINDOWS[0].width ? WINDOWS : WINDOWS.toReversed()
+  const windows = page.viewportSize()?.width === SMALL_WINDOW.width ? WINDOWS : WINDOWS.toReversed()
   for (const [index, { colorScheme, ...size }] of windows.entries()) {
     await page.setViewportSize(size)
     await page.emulateMedia({ colorScheme })

@@ -8,6 +8,7 @@ import { scaleTimeout } from '#broker/testing/time-limits'
 import { NO_CONNECTION_SECURITY } from '#contract/connections'
 import { createFileCipher } from '../../electron/platform/headless/file-cipher.ts'
 import { expect, test } from '../fixtures.ts'
+import { releaseTest } from '../release-test.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
@@ -128,7 +129,7 @@ test('imports ACLs, and shows them in the ACL matrix and on the topic and group 
   await saveScreenshot(page, 'security-group')
 })
 
-test('shows which quota applies to a client', async ({ loupe: { page } }) => {
+releaseTest('shows which quota applies to a client', async ({ loupe: { page } }) => {
   await goToRoute(page, '/c/local/acls?view=quotas')
   for (const [user, quotaFieldLabel] of [
     ['', 'Consume'],
@@ -149,7 +150,7 @@ test('shows which quota applies to a client', async ({ loupe: { page } }) => {
 
 const USER_PASSWORD = 'password-of-billing'
 
-test('adds a user as a staged change, and applies the change', async ({ loupe: { page } }) => {
+releaseTest('adds a user as a staged change, and applies the change', async ({ loupe: { page } }) => {
   await goToRoute(page, '/c/local/acls?view=users')
   await button(page, 'New user').click()
   await dialogField(page, 'Name').fill('billing')
@@ -165,96 +166,101 @@ test('adds a user as a staged change, and applies the change', async ({ loupe: {
   await page.keyboard.press('Escape')
 })
 
-test('imports a connection, duplicates it and exports both', async ({ loupe: { page, dataDirectory } }) => {
-  await goTo(page, 'Settings')
-  await button(page, 'Import…').click()
-  const connection = {
-    name: 'Shop',
-    bootstrapServers,
-    security: {
-      ...NO_CONNECTION_SECURITY,
-      protocol: 'SASL_SSL',
-      mechanism: 'SCRAM-SHA-512',
-      username: 'billing',
-      trustStore: path.join(dataDirectory, 'cluster/security/ca.pem'),
-    },
-    color: 1,
-    environment: 'staging',
-    guard: 'ask',
-    secrets: { password: USER_PASSWORD },
-  }
-  await page.locator('input[type=file]').setInputFiles({
-    name: 'shop.json',
-    mimeType: 'application/json',
-    buffer: Buffer.from(JSON.stringify({ loupeConnections: [connection] })),
-  })
-  await expect(page.getByRole('dialog')).toContainText(bootstrapServers)
-  await submitDialog(page, 'Add 1 connection')
-  await button(page, 'Duplicate Shop').click()
-  await expect(dialogField(page, 'Name')).toHaveValue('Shop (2)')
-  await button(page, 'Use a proxy or an SSH tunnel').click()
-  await dialogField(page, 'Proxy or SSH tunnel').fill('ssh://bastion')
-  await submitDialog(page, 'Save')
-  await goTo(page, 'Settings')
-  await button(page, 'Export…').click()
-  await dialogField(page, 'Folder').fill(dataDirectory)
-  await button(page, 'Export without passwords').click()
-  expect(fs.readFileSync(await dialogField(page, 'File').inputValue(), 'utf8')).toContain('ssh://bastion')
-  await page.keyboard.press('Escape')
-})
+releaseTest(
+  'imports a connection, duplicates it and exports both',
+  async ({ loupe: { page, dataDirectory } }) => {
+    await goTo(page, 'Settings')
+    await button(page, 'Import…').click()
+    const connection = {
+      name: 'Shop',
+      bootstrapServers,
+      security: {
+        ...NO_CONNECTION_SECURITY,
+        protocol: 'SASL_SSL',
+        mechanism: 'SCRAM-SHA-512',
+        username: 'billing',
+        trustStore: path.join(dataDirectory, 'cluster/security/ca.pem'),
+      },
+      color: 1,
+      environment: 'staging',
+      guard: 'ask',
+      secrets: { password: USER_PASSWORD },
+    }
+    await page.locator('input[type=file]').setInputFiles({
+      name: 'shop.json',
+      mimeType: 'application/json',
+      buffer: Buffer.from(JSON.stringify({ loupeConnections: [connection] })),
+    })
+    await expect(page.getByRole('dialog')).toContainText(bootstrapServers)
+    await submitDialog(page, 'Add 1 connection')
+    await button(page, 'Duplicate Shop').click()
+    await expect(dialogField(page, 'Name')).toHaveValue('Shop (2)')
+    await button(page, 'Use a proxy or an SSH tunnel').click()
+    await dialogField(page, 'Proxy or SSH tunnel').fill('ssh://bastion')
+    await submitDialog(page, 'Save')
+    await goTo(page, 'Settings')
+    await button(page, 'Export…').click()
+    await dialogField(page, 'Folder').fill(dataDirectory)
+    await button(page, 'Export without passwords').click()
+    expect(fs.readFileSync(await dialogField(page, 'File').inputValue(), 'utf8')).toContain('ssh://bastion')
+    await page.keyboard.press('Escape')
+  },
+)
 
-test('shows only the authorized resources to a restricted user, and names the missing permissions', async ({
-  loupe: { page },
-}) => {
-  await page.getByRole('button', { name: /^Connection:/ }).click()
-  await page.getByRole('menuitem', { name: /^Shop (?!\(2)/ }).click()
-  await expect(page).toHaveURL(/\/c\/[\da-f-]{36}/)
-  const connection = /\/c\/[\da-f-]{36}/.exec(page.url())?.[0]
-  const expectedTextByRoute = {
-    overview: 'clicks',
-    topics: 'customers',
-    brokers: '127.0.0.1',
-    groups: 'only the groups that your user is authorized to describe',
-    'topics/accounts': 'Read on the topic',
-    'topics/clicks?tab=configuration': 'DescribeConfigs on the topic',
-    'topics/orders': 'Describe on the topic',
-    'groups/click-analytics': 'Describe on the group',
-    'acls?view=quotas': 'DescribeConfigs on the cluster',
-  }
-  for (const [route, text] of Object.entries(expectedTextByRoute)) {
-    await goToRoute(page, `${connection}/${route}`)
-    await expect(page.getByRole('main')).toContainText(text)
-    await saveScreenshot(page, `security-restricted-${route.replace(/\W/g, '-')}`)
-  }
-  await goTo(page, 'Settings')
-})
+releaseTest(
+  'shows only the authorized resources to a restricted user, and names the missing permissions',
+  async ({ loupe: { page } }) => {
+    await page.getByRole('button', { name: /^Connection:/ }).click()
+    await page.getByRole('menuitem', { name: /^Shop (?!\(2)/ }).click()
+    await expect(page).toHaveURL(/\/c\/[\da-f-]{36}/)
+    const connection = /\/c\/[\da-f-]{36}/.exec(page.url())?.[0]
+    const expectedTextByRoute = {
+      overview: 'clicks',
+      topics: 'customers',
+      brokers: '127.0.0.1',
+      groups: 'only the groups that your user is authorized to describe',
+      'topics/accounts': 'Read on the topic',
+      'topics/clicks?tab=configuration': 'DescribeConfigs on the topic',
+      'topics/orders': 'Describe on the topic',
+      'groups/click-analytics': 'Describe on the group',
+      'acls?view=quotas': 'DescribeConfigs on the cluster',
+    }
+    for (const [route, text] of Object.entries(expectedTextByRoute)) {
+      await goToRoute(page, `${connection}/${route}`)
+      await expect(page.getByRole('main')).toContainText(text)
+      await saveScreenshot(page, `security-restricted-${route.replace(/\W/g, '-')}`)
+    }
+    await goTo(page, 'Settings')
+  },
+)
 
-test('stores no plaintext secret in the data directory or in the memory of the UI', async ({
-  loupe: { page, dataDirectory },
-}) => {
-  const files = fs
-    .readdirSync(dataDirectory, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.join(entry.parentPath, entry.name))
-  const encryptedPasswordMatches = fs
-    .readFileSync(path.join(dataDirectory, 'secrets.json'), 'utf8')
-    .matchAll(/"password":\s*"([^"]+)"/g)
-  const cipher = createFileCipher(dataDirectory)
-  const decryptedTexts = await Promise.all(
-    Array.from(encryptedPasswordMatches, ([, text = '']) => cipher.decrypt(text)),
-  )
-  const secrets = [...new Set(decryptedTexts.flatMap((text) => text.split('\n')))]
-  expect(secrets).toContain(USER_PASSWORD)
-  expect(secrets).toHaveLength(4) // the other three are the admin password, the internal user's password and the delegation token key
-  const hasSecret = (content: Buffer | string) => secrets.some((secret) => content.includes(secret))
-  expect(files.filter((file) => hasSecret(readIfPresent(file)))).toEqual([])
-  // Earlier tests typed passwords. Reloading removes them from the JavaScript heap. The back end must not send any
-  // password to the new page.
-  await page.reload()
-  await button(page, 'Edit Shop').click()
-  const heapSnapshot = await takeHeapSnapshot(page)
-  expect([heapSnapshot.includes('ssh://bastion'), hasSecret(heapSnapshot)]).toEqual([true, false])
-})
+releaseTest(
+  'stores no plaintext secret in the data directory or in the memory of the UI',
+  async ({ loupe: { page, dataDirectory } }) => {
+    const files = fs
+      .readdirSync(dataDirectory, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => path.join(entry.parentPath, entry.name))
+    const encryptedPasswordMatches = fs
+      .readFileSync(path.join(dataDirectory, 'secrets.json'), 'utf8')
+      .matchAll(/"password":\s*"([^"]+)"/g)
+    const cipher = createFileCipher(dataDirectory)
+    const decryptedTexts = await Promise.all(
+      Array.from(encryptedPasswordMatches, ([, text = '']) => cipher.decrypt(text)),
+    )
+    const secrets = [...new Set(decryptedTexts.flatMap((text) => text.split('\n')))]
+    expect(secrets).toContain(USER_PASSWORD)
+    expect(secrets).toHaveLength(4) // the other three are the admin password, the internal user's password and the delegation token key
+    const hasSecret = (content: Buffer | string) => secrets.some((secret) => content.includes(secret))
+    expect(files.filter((file) => hasSecret(readIfPresent(file)))).toEqual([])
+    // Earlier tests typed passwords. Reloading removes them from the JavaScript heap. The back end must not send any
+    // password to the new page.
+    await page.reload()
+    await button(page, 'Edit Shop').click()
+    const heapSnapshot = await takeHeapSnapshot(page)
+    expect([heapSnapshot.includes('ssh://bastion'), hasSecret(heapSnapshot)]).toEqual([true, false])
+  },
+)
 
 async function takeHeapSnapshot(page: Page): Promise<string> {
   const session = await page.context().newCDPSession(page)

@@ -18,15 +18,16 @@ const BRIDGE_HOST = '172.17.0.1'
 const TIMEOUT_MS = scaleTimeout(20_000)
 
 const succeeds = (program: string, ...args: string[]) => spawnSync(program, args).status === 0
+const hasTools = succeeds('kcat', '-V') && succeeds('curl', '-V') && succeeds('ip', '-V')
 const canRun =
-  succeeds('kcat', '-V') &&
-  succeeds('curl', '-V') &&
-  succeeds('ip', 'netns', 'add', MACHINE) &&
-  succeeds('ip', 'netns', 'delete', MACHINE)
+  hasTools && succeeds('ip', 'netns', 'add', MACHINE) && succeeds('ip', 'netns', 'delete', MACHINE)
 
 describe(
   'a container',
-  skipUnless(canRun, 'needs kcat, curl, iproute2 and the right to create network namespaces'),
+  skipUnless(
+    canRun,
+    hasTools ? 'it needs root to create network namespaces' : 'it needs Linux, kcat, curl and iproute2',
+  ),
   () => {
     let directory: string
     let cluster: ChildProcess | undefined

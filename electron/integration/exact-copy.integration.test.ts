@@ -12,6 +12,7 @@ import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { listSeeds } from '#broker/testing/case-counts'
+import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { skipUnless } from '#broker/testing/requirements'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { ExactCopySpec } from '#contract/exact-copy'
@@ -135,7 +136,7 @@ afterAll(async () => {
   loupe.remove()
 })
 
-for (const seed of listSeeds(3))
+for (const seed of listSeeds(IS_FULL_RUN ? 3 : 1))
   it(`gives a stock consumer what the source gives, with seed ${seed}`, {
     ...REQUIRES_KCAT,
     timeout: 120_000,

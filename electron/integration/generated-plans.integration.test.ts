@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, it } from 'vitest'
 import { listSeeds } from '#broker/testing/case-counts'
+import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { startPlanChecks } from '../testing/plans/check-plans.ts'
 
 let checks: Awaited<ReturnType<typeof startPlanChecks>>
@@ -9,7 +10,7 @@ beforeAll(async () => {
 }, 120_000)
 afterAll(() => checks.stop())
 
-it.each(listSeeds(12))(
+it.each(listSeeds(IS_FULL_RUN ? 12 : 2))(
   'applies, promotes and undoes exactly what it plans, with seed %i',
   (seed) => checks.checkSeed(seed),
   120_000,

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { listSeeds } from '#broker/testing/case-counts'
+import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { startOutcomeChecks } from '../testing/outcomes/check-outcomes.ts'
 import { findUncovered } from '../testing/outcomes/scenarios.ts'
 import { type Listeners, startLoupeListeners } from '../testing/rights/shared-cluster.ts'
@@ -22,6 +23,7 @@ it('has a scenario or a reason for every mutation that reaches a cluster', () =>
 
 it('applies and undoes every mutation without a fault', () => checks.checkWithoutFaults())
 
-it.each(listSeeds(3))('reports the true outcome of every mutation and its undo, with seed %i', (seed) =>
-  checks.checkSeed(seed),
+it.each(listSeeds(IS_FULL_RUN ? 3 : 1))(
+  'reports the true outcome of every mutation and its undo, with seed %i',
+  (seed) => checks.checkSeed(seed),
 )

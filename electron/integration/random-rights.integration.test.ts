@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { KafkaClient } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
+import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { openBackend } from '../cli/backend.ts'
 import type { Backend } from '../cli/call.ts'
@@ -81,7 +82,7 @@ function checkLogins(start: () => Promise<Listeners>): void {
 
   afterAll(() => resources.disposeAsync())
 
-  it.each([0, ...listSeeds(3)])(
+  it.each([0, ...listSeeds(IS_FULL_RUN ? 3 : 1)])(
     'tells the truth or says what it lacks, and repeats no refusal: seed %i',
     async (seed) => {
       const user = `user${seed}`
