@@ -23,6 +23,7 @@ const COMMANDS = {
   build: { needsBuild: true },
   dev: { script: 'scripts/dev.ts', needsBuild: true },
   test: { script: 'scripts/test.ts', needsBuild: true },
+  release: { script: 'scripts/test-release.ts', needsBuild: true },
   search: { script: 'scripts/test-search.ts', needsBuild: true },
   e2e: { script: 'scripts/e2e.ts', needsBuild: true },
   screenshots: { script: 'scripts/screenshots.ts', needsBuild: true },

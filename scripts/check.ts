@@ -5,7 +5,7 @@
 import { listFileJobs, listStaticJobs } from './test-jobs.ts'
 import { sortLongestFirst } from './test-queue.ts'
 import { runTests } from './test-run.ts'
-import { listTestFiles } from './test-tiers.ts'
+import { GATE_TIERS, listTestFiles } from './test-tiers.ts'
 
 const unitJobs = listFileJobs('unit', listTestFiles('unit'), { label: 'check', env: {} })
-await runTests(sortLongestFirst([...listStaticJobs(), ...unitJobs]))
+await runTests(sortLongestFirst([...GATE_TIERS.flatMap(listStaticJobs), ...unitJobs]))

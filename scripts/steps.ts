@@ -1,13 +1,11 @@
 /** Runs the programs behind the commands of this repository. */
 import { spawn } from 'node:child_process'
 import path from 'node:path'
+import { killProcessTree } from './process-tree.ts'
 
 export const root = path.resolve(import.meta.dirname, '..')
 
-/**
- * A command that takes longer is killed and counts as failed. The limit leaves room for the end-to-end tests on a slow
- * machine that other programs keep busy.
- */
+/** The limit of a command that has none of its own. It leaves room for all end-to-end tests on a slow, busy machine. */
 const STEP_TIMEOUT_MS = 60 * 60_000
 
 /** Exit code after SIGINT, as in shells. */
@@ -24,6 +22,15 @@ export interface StepResult {
   readonly isOk: boolean
 }
 
+interface CommandOptions {
+  /** A file descriptor, to which the program writes instead of to the terminal. */
+  readonly output?: number
+  /** After this time, the program and all that it has started are killed, and the command has failed. */
+  readonly timeoutMs?: number
+  /** Receives a line for each process that was killed. */
+  readonly onTimeout?: (processLines: readonly string[]) => void
+}
+
 /** Runs Node or a program from `node_modules/.bin` in the repository root. Prints the output of the program. */
 export async function runStep(
   name: string,
@@ -38,21 +45,22 @@ export async function runStep(
   return { name, isOk }
 }
 
-/**
- * Like `runStep`, but prints no heading or summary. Resolves with true when the program exits with 0. With `output`, a
- * file descriptor, the program writes there instead of to the terminal.
- */
+/** Like `runStep`, but prints no heading or summary. Resolves with true when the program exits with 0. */
 export function runCommand(
   [program, ...args]: readonly [string, ...string[]],
   env: Readonly<Record<string, string>> = {},
-  output: number | 'inherit' = 'inherit',
+  {
+    output,
+    timeoutMs = STEP_TIMEOUT_MS,
+    onTimeout = () => process.stdout.write(`-- killed after ${timeoutMs / 60_000} minutes\n`),
+  }: CommandOptions = {},
 ): Promise<boolean> {
   const binFolder = path.join(root, 'node_modules', '.bin')
   const isNode = program === 'node'
   // Other programs are found on the PATH below. On Windows, the shell would split a full path at its spaces.
   const child = spawn(isNode ? process.execPath : program, args, {
     cwd: root,
-    stdio: ['ignore', output, output],
+    stdio: ['ignore', output ?? 'inherit', output ?? 'inherit'],
     shell: process.platform === 'win32' && !isNode,
     detached: HAS_PROCESS_GROUPS,
     env: {
@@ -63,18 +71,14 @@ export function runCommand(
       ...env,
     },
   })
-  const killProcessGroup = (signal: NodeJS.Signals) => {
-    if (HAS_PROCESS_GROUPS && child.pid !== undefined) process.kill(-child.pid, signal)
-    else child.kill(signal)
-  }
   const interrupt = () => {
     child.once('exit', () => process.exit(INTERRUPTED_EXIT_CODE))
-    killProcessGroup('SIGINT')
+    if (HAS_PROCESS_GROUPS && child.pid !== undefined) process.kill(-child.pid, 'SIGINT')
+    else child.kill('SIGINT')
   }
   const timeoutTimer = setTimeout(() => {
-    process.stdout.write(`-- killed after ${STEP_TIMEOUT_MS / 60_000} minutes\n`)
-    killProcessGroup('SIGKILL')
-  }, STEP_TIMEOUT_MS)
+    if (child.pid !== undefined) onTimeout(killProcessTree(child.pid))
+  }, timeoutMs)
   process.on('SIGINT', interrupt)
   process.on('SIGTERM', interrupt)
   return new Promise((resolve) => {

@@ -1,15 +1,10 @@
 /** The jobs of a test run: the static checks, and the programs that run test files. */
-import fs from 'node:fs'
 import path from 'node:path'
-import { root, runCommand } from './steps.ts'
-import { findKeptSeconds, type Job, packFiles } from './test-queue.ts'
+import { type Command, type Environment, type JobRun, runJob, toResultPath } from './run-job.ts'
+import { root } from './steps.ts'
+import { computeCapSeconds, findKeptSeconds, type Job, packFiles } from './test-queue.ts'
 import { EMPTY_REPORT, readPlaywrightReport, readVitestReport, type TestReport } from './test-reports.ts'
-
-type Environment = Readonly<Record<string, string>>
-type Command = readonly [string, ...string[]]
-
-/** Keeps the output and the report of each job of the last run, and its times. */
-export const RESULT_FOLDER = path.join(root, 'test-results', 'run')
+import type { GateTier } from './test-tiers.ts'
 
 /** The linter needs the types of all files, so it also reports type errors and no separate `tsc` run is needed. */
 const STATIC_CHECKS: Readonly<Record<string, Command>> = {
@@ -21,143 +16,151 @@ const STATIC_CHECKS: Readonly<Record<string, Command>> = {
   'dead code': ['knip', '--cache'],
 }
 
+/** This check compiles the whole back end a second time, and rarely finds anything. */
+const SLOW_CHECKS = ['built-ins of Node 20']
+
 /**
  * `usualSeconds` is expected of a file without a kept time. A batch of `batchSeconds` is long beside the start of its
- * program, and short beside its tier.
+ * program, and short beside its tier. A kind without a Vitest `config` is a project of Playwright.
  */
 const RUNNERS = {
   unit: { config: 'vitest.config.ts', usualSeconds: 0.4, batchSeconds: 70 },
-  components: { config: 'vitest.components.config.ts', usualSeconds: 2, batchSeconds: 600 },
-  cluster: { config: 'vitest.wire.config.ts', usualSeconds: 10, batchSeconds: 120 },
-  chromium: { usualSeconds: 30, batchSeconds: 240 },
+  components: { config: 'vitest.components.config.ts', usualSeconds: 4, batchSeconds: 600 },
+  cluster: { config: 'vitest.wire.config.ts', usualSeconds: 20, batchSeconds: 120 },
+  chromium: { usualSeconds: 40, batchSeconds: 200 },
+  electron: { usualSeconds: 60, batchSeconds: 300 },
+  // One batch, because two cannot package the app at the same time.
+  packaged: { usualSeconds: 60, batchSeconds: Number.POSITIVE_INFINITY },
 } as const
 
-/** The output of a failed job is printed from its end. `RESULT_FOLDER` has all of it. */
-const MAX_PRINTED_CHARACTERS = 20_000
+export type RunnerKind = keyof typeof RUNNERS
 
-export function listStaticJobs(): Job[] {
-  return Object.entries(STATIC_CHECKS).map(([name, command]) => ({
-    name,
-    expectedSeconds: findKeptSeconds(name) ?? 1,
-    run: () => runStep(name, command, {}),
-  }))
+/** Added to the usual time of a batch for its cap, if one of its files has no kept time and may be long. */
+const UNTIMED_SPARE_SECONDS = 120
+
+const PACKAGE_STEP = 'package'
+/** An allowance, because most of this time is the download of electron-builder's tools. */
+const INSTALLERS_SECONDS = 600
+
+export function listStaticJobs(tier: GateTier): Job[] {
+  return Object.entries(STATIC_CHECKS)
+    .filter(([name]) => SLOW_CHECKS.includes(name) === (tier === 'slow'))
+    .map(([name, command]) => ({
+      name,
+      expectedSeconds: findKeptSeconds(name) ?? 1,
+      run: () => runStep(name, command, {}),
+    }))
 }
 
-interface FileJobOptions {
+export interface FileJobOptions {
   /** Tells the jobs apart from others of the same kind. */
   readonly label: string
   readonly env: Environment
+  /** Also runs the part of each file that the gate leaves out. */
+  readonly isFullRun?: boolean
+  /** How many times longer than usual the files take in this run. */
+  readonly timeFactor?: number
   /** Returns the command that repeats a failure of the file. */
   readonly describeRepeat?: (file: string) => string
 }
 
 /** Packs test files of one kind into jobs. */
 export function listFileJobs(
-  kind: keyof typeof RUNNERS,
+  kind: RunnerKind,
   files: readonly string[],
-  { label, env, describeRepeat }: FileJobOptions,
+  { label, env, isFullRun = false, timeFactor = 1, describeRepeat }: FileJobOptions,
 ): Job[] {
   const runner = RUNNERS[kind]
-  const secondsOf = (file: string) => findKeptSeconds(file) ?? runner.usualSeconds
+  // A file can run in two ways, and has a kept time for each.
+  const toTimeName = (file: string) =>
+    `${file}${kind === 'electron' ? ' in Electron' : ''}${isFullRun ? ' in full' : ''}`
+  const secondsOf = (file: string) => findKeptSeconds(toTimeName(file)) ?? runner.usualSeconds
   return packFiles(files, secondsOf, runner.batchSeconds).map((batch, index) => {
     const name = `${label} ${kind} ${index + 1}`
+    const isTimed =
+      kind === 'unit' || batch.files.every((file) => findKeptSeconds(toTimeName(file)) !== undefined)
+    const spareSeconds = isTimed ? 0 : UNTIMED_SPARE_SECONDS
     const run = async (slot: number) => {
-      const jobEnv = { ...env, LOUPE_TEST_SLOT: String(slot) }
+      const jobEnv = { ...env, LOUPE_TEST_SLOT: String(slot), LOUPE_FULL_RUN: isFullRun ? '1' : '' }
+      const setUp = kind === 'packaged' ? await packageApp(env) : EMPTY_REPORT
+      if (setUp.failures.length > 0) return setUp
+      const job = {
+        name,
+        env: jobEnv,
+        capSeconds: computeCapSeconds((batch.expectedSeconds + spareSeconds) * timeFactor),
+      }
       const report = await ('config' in runner
-        ? runVitest(name, [`--config=${runner.config}`, ...batch.files.map(toFullPath)], jobEnv)
-        : runPlaywright(name, ['--project=chromium', ...batch.files.map(toPattern)], jobEnv))
+        ? runVitest([`--config=${runner.config}`, ...batch.files.map(toFullPath)], job)
+        : runPlaywright([`--project=${kind}`, ...batch.files.map(toPattern)], job))
       // A file that its program has not reported would otherwise pass without having run.
       const missingFiles = batch.files.filter((file) => !(file in report.secondsByFile))
-      const failures = [...report.failures, ...missingFiles.map((file) => `${file}: did not run`)]
+      const failures = [...report.failures, ...missingFiles.map((file) => `${file}: has no result`)]
       const addRepeat = (failure: string) => {
         const file = batch.files.find((each) => failure.startsWith(each)) ?? batch.files.join(' ')
         return describeRepeat === undefined ? failure : `${failure}\nRepeat it: ${describeRepeat(file)}`
       }
-      return { ...report, failures: failures.map(addRepeat) }
+      const times = Object.entries(report.secondsByFile).map(([file, seconds]) => [toTimeName(file), seconds])
+      const secondsByFile = { ...setUp.secondsByFile, ...Object.fromEntries(times) }
+      return { ...report, failures: failures.map(addRepeat), secondsByFile }
     }
-    return { name, expectedSeconds: batch.expectedSeconds, run }
+    const setUpSeconds = kind === 'packaged' ? (findKeptSeconds(PACKAGE_STEP) ?? 0) : 0
+    return { name, expectedSeconds: setUpSeconds + batch.expectedSeconds, run }
   })
 }
 
-/** The main journeys in Electron, and the packaged app. Their times are kept by job, because Chromium runs the same files. */
-export function listElectronJobs(env: Environment): Job[] {
-  const runProject = (name: string, project: string, slot: number) =>
-    runPlaywright(name, [`--project=${project}`], { ...env, LOUPE_TEST_SLOT: String(slot) })
-  const runPackagedApp = async (name: string, slot: number) => {
-    if (process.platform !== 'linux') return skip(name, 'this test runs on Linux only')
-    const flags = process.env['LOUPE_TEST_INSTALLERS'] ? ['--installers'] : []
-    const report = await runStep('package', ['node', 'scripts/package.ts', ...flags], env)
-    return report.failures.length > 0 ? report : runProject(name, 'packaged', slot)
-  }
-  return [
-    createTimedJob('tests in Electron', (name, slot) => runProject(name, 'electron', slot)),
-    createTimedJob('the packaged app', runPackagedApp),
-  ]
-}
-
 export function createSkippedJob(name: string, reason: string): Job {
-  return { name, expectedSeconds: 0, run: async () => skip(name, reason) }
+  return { name, expectedSeconds: 0, run: async () => ({ ...EMPTY_REPORT, skips: [`${name}: ${reason}`] }) }
 }
 
-function skip(name: string, reason: string): TestReport {
-  return { ...EMPTY_REPORT, skips: [`${name}: ${reason}`] }
-}
-
-function createTimedJob(name: string, run: (name: string, slot: number) => Promise<TestReport>): Job {
-  return {
-    name,
-    expectedSeconds: findKeptSeconds(name) ?? RUNNERS.chromium.batchSeconds,
-    run: async (slot) => {
-      const startedAtMs = performance.now()
-      const report = await run(name, slot)
-      return { ...report, secondsByFile: { [name]: (performance.now() - startedAtMs) / 1_000 } }
-    },
-  }
+function packageApp(env: Environment): Promise<TestReport> {
+  const command = ['node', 'scripts/package.ts'] as const
+  return process.env['LOUPE_TEST_INSTALLERS']
+    ? runStep('installers', [...command, '--installers'], { env, usualSeconds: INSTALLERS_SECONDS })
+    : runStep(PACKAGE_STEP, command, { env })
 }
 
 /** Runs a command that counts as one test. */
-async function runStep(name: string, command: Command, env: Environment): Promise<TestReport> {
-  const { seconds, failures } = await runLogged(name, command, env)
+async function runStep(
+  name: string,
+  command: Command,
+  {
+    env = {},
+    usualSeconds = findKeptSeconds(name) ?? 1,
+  }: { readonly env?: Environment; readonly usualSeconds?: number },
+): Promise<TestReport> {
+  const { seconds, failures } = await runJob(command, {
+    name,
+    env,
+    capSeconds: computeCapSeconds(usualSeconds),
+  })
   return { ...EMPTY_REPORT, passedCount: 1 - failures.length, failures, secondsByFile: { [name]: seconds } }
 }
 
-async function runVitest(name: string, args: readonly string[], env: Environment): Promise<TestReport> {
-  const file = toResultPath(name, '.json')
+async function runVitest(args: readonly string[], job: JobRun): Promise<TestReport> {
+  const file = toResultPath(job.name, '.json')
   const flags = ['--maxWorkers=1', '--reporter=default', '--reporter=json', `--outputFile=${file}`]
   // Through Node, because the shell of Windows takes only 8,191 characters.
-  const command = ['node', 'node_modules/vitest/vitest.mjs', 'run', ...flags, ...args] as const
-  const { failures } = await runLogged(name, command, env)
-  return addFailedExit(readVitestReport(file), failures)
+  const exit = await runJob(['node', 'node_modules/vitest/vitest.mjs', 'run', ...flags, ...args], job)
+  return addFailedExit(readVitestReport(file), exit)
 }
 
-async function runPlaywright(name: string, args: readonly string[], env: Environment): Promise<TestReport> {
-  const file = toResultPath(name, '.json')
-  const flags = ['--workers=1', '--retries=1', `--output=${toResultPath(name, '')}`]
+async function runPlaywright(args: readonly string[], job: JobRun): Promise<TestReport> {
+  const file = toResultPath(job.name, '.json')
+  // The line reporter names each test when it starts, so the output of a job that hangs ends with that test.
+  const flags = [
+    '--workers=1',
+    '--retries=1',
+    '--reporter=line,json',
+    `--output=${toResultPath(job.name, '')}`,
+  ]
   const command = ['node', 'node_modules/@playwright/test/cli.js', 'test', ...flags, ...args] as const
-  const { failures } = await runLogged(name, command, { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: file })
-  return addFailedExit(readPlaywrightReport(file), failures)
+  const exit = await runJob(command, { ...job, env: { ...job.env, PLAYWRIGHT_JSON_OUTPUT_NAME: file } })
+  return addFailedExit(readPlaywrightReport(file), exit)
 }
 
 /** A program can fail without a failed test, for example after an unhandled error. This counts as one failure. */
-function addFailedExit(report: TestReport, exitFailures: readonly string[]): TestReport {
-  return report.failures.length > 0 ? report : { ...report, failures: exitFailures }
-}
-
-/** Prints one line when the command ends. Its output goes to a file, because several commands run at once. */
-async function runLogged(name: string, command: Command, env: Environment) {
-  const file = toResultPath(name, '.log')
-  fs.mkdirSync(RESULT_FOLDER, { recursive: true })
-  const output = fs.openSync(file, 'w')
-  const startedAtMs = performance.now()
-  const isOk = await runCommand(command, env, output).finally(() => fs.closeSync(output))
-  const seconds = (performance.now() - startedAtMs) / 1_000
-  const details = isOk ? '' : `${fs.readFileSync(file, 'utf8').slice(-MAX_PRINTED_CHARACTERS)}\n`
-  process.stdout.write(`${details}${name}: ${isOk ? 'ok' : 'FAILED'} (${seconds.toFixed(0)} s)\n`)
-  return { seconds, failures: isOk ? [] : [`${name}: see ${path.relative(root, file)}`] }
-}
-
-function toResultPath(jobName: string, extension: string): string {
-  return path.join(RESULT_FOLDER, `${jobName.replaceAll(' ', '-')}${extension}`)
+function addFailedExit(report: TestReport, exit: Awaited<ReturnType<typeof runJob>>): TestReport {
+  return report.failures.length > 0 && !exit.hasHitCap ? report : { ...report, failures: exit.failures }
 }
 
 /** Vitest runs every file that contains a relative path, but only the one file of a full path. */

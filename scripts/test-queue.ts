@@ -21,6 +21,13 @@ export const SLOT_COUNT = Math.min(MAX_SLOTS, os.availableParallelism() + 2)
 const MIN_IDLE_CORES = 0.3
 const IDLE_WINDOW_MS = 2_000
 
+/**
+ * A job is killed after this multiple of its usual time, so that one hang cannot use up the time of the whole run. The
+ * minimum lets a short job start its programs on a busy machine, and lets a wait in its tests fail with its own message.
+ */
+const CAP_FACTOR = 3
+const MIN_CAP_SECONDS = 240
+
 export interface Job {
   readonly name: string
   readonly expectedSeconds: number
@@ -37,6 +44,10 @@ export interface Batch {
 export function findKeptSeconds(name: string): number | undefined {
   const secondsByName: Readonly<Record<string, number>> = KEPT_SECONDS
   return secondsByName[name]
+}
+
+export function computeCapSeconds(expectedSeconds: number): number {
+  return Math.max(MIN_CAP_SECONDS, CAP_FACTOR * expectedSeconds)
 }
 
 /**

@@ -4,7 +4,13 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import { EMPTY_REPORT, formatSummary, readPlaywrightReport, readVitestReport } from './test-reports.ts'
+import {
+  EMPTY_REPORT,
+  failMissingTools,
+  formatSummary,
+  readPlaywrightReport,
+  readVitestReport,
+} from './test-reports.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
 
@@ -86,4 +92,12 @@ it('counts a missing report as one failure, and adds up the counts of all report
     passedReport,
   ]
   expect(formatSummary(reports)).toMatch(/\n6 passed, 2 failed\n$/)
+})
+
+it('fails a test that lacks a tool, but not one that lacks what no install can give', () => {
+  const skips = ['a.test.ts: a: kcat is not installed', 'b.test.ts: b: this machine has no IPv6']
+  expect(failMissingTools({ ...EMPTY_REPORT, skips, failures: ['earlier'] })).toMatchObject({
+    skips: [skips[1]],
+    failures: ['earlier', expect.stringContaining('kcat is not installed')],
+  })
 })

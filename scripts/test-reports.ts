@@ -26,6 +26,18 @@ export const EMPTY_REPORT: TestReport = {
 
 const SLOWEST_FILE_COUNT = 10
 
+/** The reasons to skip a test that no install can remove: the machine lacks something, or the data is not ours. */
+const UNAVOIDABLE_REASONS = [
+  'LOUPE_CONNECT_CASES',
+  'LOUPE_KSQL_CASES',
+  'LOUPE_TEST_INSTALLERS',
+  'cannot share a port',
+  'has no IPv6',
+  'Linux on x64',
+  'needs root',
+  'only root',
+]
+
 /** A test file that does not load, or whose hook fails, counts as one failure. So does a missing report. */
 export function readVitestReport(file: string): TestReport {
   const { testResults = [], startTime = 0 }: Partial<JsonTestResults> = readJson(file)
@@ -111,6 +123,15 @@ export function readPlaywrightReport(file: string): TestReport {
       ]),
     ),
   }
+}
+
+/** Counts each skipped test as failed, unless its reason is unavoidable. This is for a machine that should have every tool. */
+export function failMissingTools(report: TestReport): TestReport {
+  const { skips = [], failures = [] } = Object.groupBy(report.skips, (skip) =>
+    UNAVOIDABLE_REASONS.some((reason) => skip.includes(reason)) ? 'skips' : 'failures',
+  )
+  const notes = failures.map((skip) => `${skip}\nWith LOUPE_REQUIRE_TOOLS, this test must not be skipped.`)
+  return { ...report, skips, failures: [...report.failures, ...notes] }
 }
 
 /** Repeats the failures, because CI may keep only the end of the output. The last line contains the counts. */

@@ -1,18 +1,19 @@
 /** Runs jobs as one run, with a summary and an exit code. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { RESULT_FOLDER } from './test-jobs.ts'
+import { RESULT_FOLDER } from './run-job.ts'
 import { type Job, runQueue } from './test-queue.ts'
-import { formatSummary, type TestReport } from './test-reports.ts'
+import { failMissingTools, formatSummary, type TestReport } from './test-reports.ts'
 
 const MIN_KEPT_SECONDS = 2
 
-/** Beside `RESULT_FOLDER`, so that the runs of both tiers add up to one file in the format of `test-times.json`. */
+/** Beside `RESULT_FOLDER`, so that the runs of all tiers add up to one file in the format of `test-times.json`. */
 const TIMES_FILE = path.join(RESULT_FOLDER, '..', 'test-times.json')
 
 export async function runTests(jobs: Iterable<Job>): Promise<void> {
   fs.rmSync(RESULT_FOLDER, { recursive: true, force: true })
-  const reports = await runQueue(jobs)
+  const jobReports = await runQueue(jobs)
+  const reports = process.env['LOUPE_REQUIRE_TOOLS'] ? jobReports.map(failMissingTools) : jobReports
   keepTimes(reports)
   process.stdout.write(`\nThe run took ${(performance.now() / 60_000).toFixed(1)} minutes.\n`)
   process.stdout.write(formatSummary(reports))

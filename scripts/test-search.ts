@@ -18,6 +18,9 @@ const SEED_MODULE = 'broker/testing/case-counts.ts'
 const MIN_SEED = 1_000_000
 const MAX_SEED = 900_000_000
 
+/** A search runs up to ten times the cases of the gate. */
+const TIME_FACTOR = 10
+
 const COMMANDS = { unit: 'npm run unit --', cluster: 'npm run unit -- -c vitest.wire.config.ts' } as const
 
 const program = new Command('npm run test:search --')
@@ -50,6 +53,7 @@ function listRound(round: number): Job[] {
     listFileJobs(kind, listTestFiles(kind).filter(isChosen), {
       label: `round ${round}`,
       env,
+      timeFactor: TIME_FACTOR,
       describeRepeat: (file) => `LOUPE_FIRST_SEED=${seed} ${COMMANDS[kind]} ${file}`,
     }),
   )

@@ -1,12 +1,15 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { listSourceFiles } from './import-graph.ts'
+import { listSourceFiles, readImportGraph } from './import-graph.ts'
+import { findNeededSuites, listSuiteFiles, RELEASE_SUITES } from './release-suites.ts'
 import { root } from './steps.ts'
-import { FAST_FILES, listTestFiles, TEST_PATTERNS, type TestKind } from './test-tiers.ts'
+import { ELECTRON_FILES, FAST_FILES, listTestFiles, TEST_KINDS } from './test-tiers.ts'
 import KEPT_SECONDS from './test-times.json' with { type: 'json' }
 
-const files = Object.keys(TEST_PATTERNS).flatMap((kind) => listTestFiles(kind as TestKind))
+const files = TEST_KINDS.flatMap(listTestFiles)
+const suites = Object.values(RELEASE_SUITES)
+const imports = readImportGraph(root)
 
 it('gives each test file to exactly one program', () => {
   // `npm run interop` runs e2e/kafka.
@@ -17,7 +20,46 @@ it('gives each test file to exactly one program', () => {
 })
 
 it('names only files that exist', () => {
-  const timedFiles = Object.keys(KEPT_SECONDS).filter((name) => name.includes('/'))
-  const names = [...Object.values(FAST_FILES).flat(), ...timedFiles]
-  expect(names.filter((name) => !fs.existsSync(path.join(root, name)))).toEqual([])
+  const timedFiles = Object.keys(KEPT_SECONDS)
+    .filter((name) => name.includes('/'))
+    .map((name) => name.split(' ')[0])
+  const names = [
+    ...Object.values(FAST_FILES).flat(),
+    ...ELECTRON_FILES,
+    ...suites.flatMap(listSuiteFiles),
+    ...timedFiles,
+  ]
+  expect(names.filter((name) => !files.includes(name ?? ''))).toEqual([])
+})
+
+it('guards only code that exists', () => {
+  const starts = suites.flatMap(({ guards }) => guards)
+  expect(starts.filter((start) => fs.globSync(`${start}*`, { cwd: root }).length === 0)).toEqual([])
+})
+
+it('runs in the release tier what a file leaves out of the gate', () => {
+  const shortenedFiles = imports
+    .filter(({ to }) => to === 'broker/testing/full-run.ts' || to === 'e2e/release-test.ts')
+    .map(({ from }) => from)
+  expect(suites.flatMap(({ fullFiles = [] }) => fullFiles).toSorted()).toEqual(
+    shortenedFiles.filter((file) => files.includes(file)).toSorted(),
+  )
+})
+
+it('runs each tagged test in Electron, in the gate or in the release tier', () => {
+  const electronFiles = [...ELECTRON_FILES, ...suites.flatMap((suite) => suite.electronFiles ?? [])]
+  const taggedFiles = listTestFiles('chromium').filter((file) =>
+    /@electron|@desktop/.test(fs.readFileSync(path.join(root, file), 'utf8')),
+  )
+  expect(electronFiles).toEqual(expect.arrayContaining(taggedFiles))
+})
+
+it.each([
+  ['kits/python/loupe_kafka/cluster.py', ['kits']],
+  ['e2e/wire/kerberos.test.ts', ['networks']],
+  ['e2e/wire/wine-machine.ts', ['windows']],
+  ['broker/ecosystem/connect/connectors/mirror/a-new-file.ts', ['mirrors']],
+  ['README.md', []],
+])('names the release suites that a change of %s needs', (file, names) => {
+  expect([...findNeededSuites([file], imports)]).toEqual(names.map((name) => [name, file]))
 })

@@ -1,35 +1,43 @@
 /**
  * Says which program runs each test file, and in which tier. `npm test` runs the fast tier, and `npm run test:slow` the
- * slow one.
+ * slow one. Together they are the gate. `release-suites.ts` lists the files of the third tier.
  */
 import fs from 'node:fs'
 import path from 'node:path'
+import { RELEASE_SUITES } from './release-suites.ts'
+import { findKeptSeconds } from './test-queue.ts'
 
-export const TIERS = ['fast', 'slow'] as const
-export type Tier = (typeof TIERS)[number]
+export const GATE_TIERS = ['fast', 'slow'] as const
+export type GateTier = (typeof GATE_TIERS)[number]
 
-/** The files of each kind of test. */
-export const TEST_PATTERNS = {
+export const TEST_KINDS = ['unit', 'components', 'cluster', 'chromium', 'packaged'] as const
+type TestKind = (typeof TEST_KINDS)[number]
+
+const TEST_PATTERNS: Readonly<Record<TestKind, readonly string[]>> = {
   unit: ['{contract,broker,electron,scripts,renderer,resources}/**/!(*.integration).test.ts'],
   components: ['renderer/**/*.test.tsx'],
   cluster: ['{broker,electron}/**/*.integration.test.ts', 'e2e/wire/**/*.test.ts'],
   chromium: ['e2e/specs/*.spec.ts'],
   packaged: ['e2e/packaged/*.spec.ts'],
-} as const
+}
 
-export type TestKind = keyof typeof TEST_PATTERNS
+/** A file of unit tests that usually takes this long is slow. */
+const MIN_SLOW_UNIT_SECONDS = 10
 
-/** The fast tier has the unit tests and these files, which are listed under what they prove. All other files are slow. */
+/** The fast tier has the other unit tests and these files, which are listed under what they prove. */
 export const FAST_FILES: Readonly<Record<string, readonly string[]>> = {
   'released programs keep working': ['e2e/wire/released-names.test.ts'],
   'released data opens whole': ['e2e/wire/released-data.test.ts'],
   'the main journey works in a browser': ['e2e/specs/main-tasks.spec.ts'],
   'nothing is lost': ['e2e/wire/durability.test.ts'],
-  masking: ['electron/integration/canary.integration.test.ts'],
+  masking: ['electron/integration/masked-copy.integration.test.ts'],
   'write protection': ['electron/services/changes/changes-service.integration.test.ts'],
   'few rights': ['electron/integration/limited-rights.integration.test.ts'],
   'exact values': ['e2e/wire/int64-fields.test.ts'],
 }
+
+/** The gate runs these files in Electron too: what Chromium cannot show, and one journey. */
+export const ELECTRON_FILES = ['e2e/specs/main-tasks.spec.ts', 'e2e/specs/window.spec.ts']
 
 const root = path.resolve(import.meta.dirname, '..')
 
@@ -41,6 +49,8 @@ export function listTestFiles(kind: TestKind): string[] {
     .sort()
 }
 
-export function tierOf(kind: TestKind, file: string): Tier {
-  return kind === 'unit' || Object.values(FAST_FILES).flat().includes(file) ? 'fast' : 'slow'
+export function tierOf(kind: TestKind, file: string): GateTier | 'release' {
+  if (Object.values(RELEASE_SUITES).some(({ files }) => files?.includes(file))) return 'release'
+  if (kind === 'unit') return (findKeptSeconds(file) ?? 0) < MIN_SLOW_UNIT_SECONDS ? 'fast' : 'slow'
+  return Object.values(FAST_FILES).flat().includes(file) ? 'fast' : 'slow'
 }

@@ -2,8 +2,9 @@
  * Vitest runs this around each test file. Several files share a process. A
  * file fails if it leaves a server, a thread or a child process running, which would slow down or disturb the next one.
  */
+import fs from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { aroundAll, expect } from 'vitest'
+import { aroundAll, aroundEach, expect } from 'vitest'
 import { removeTemporaryFolders } from './temporary-folder.ts'
 import { WAIT_TIMEOUT_MS } from './time-limits.ts'
 
@@ -15,6 +16,23 @@ const countRunning = (kind: string) => process.getActiveResourcesInfo().filter((
 const countsBefore = RUNNING_KINDS.map(countRunning)
 const listLeftovers = () =>
   RUNNING_KINDS.filter((kind, index) => countRunning(kind) > (countsBefore[index] ?? 0))
+
+/**
+ * The queue prints this file if it has to kill the job. Vitest's own reports would not do: a test that blocks its thread
+ * never sends them.
+ */
+function noteProgress(step: string): void {
+  const file = process.env['LOUPE_PROGRESS_FILE']
+  if (file !== undefined) fs.writeFileSync(file, `${expect.getState().testPath}: ${step}`)
+}
+
+noteProgress('before its first test')
+
+aroundEach(async (runTest, { task }) => {
+  noteProgress(task.fullTestName)
+  await runTest()
+  noteProgress(`after ${task.fullTestName}`)
+})
 
 aroundAll(async (runFile) => {
   await runFile()

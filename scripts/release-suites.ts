@@ -1,0 +1,279 @@
+/**
+ * The release tier: tests that guard rarely changed code at a high price. The gate leaves them out, so each suite names
+ * the code that it guards. `npm run test:release -- --since main` runs the suites whose code a change touches.
+ */
+import type { Import } from './import-graph.ts'
+
+export interface ReleaseSuite {
+  /** These files run only in this tier. */
+  readonly files?: readonly string[]
+  /** The gate runs a part of each of these files, and this tier all of it (`IS_FULL_RUN`). */
+  readonly fullFiles?: readonly string[]
+  /** The gate runs these files in Chromium, and this tier repeats their tagged tests in Electron. */
+  readonly electronFiles?: readonly string[]
+  /** How the paths of the guarded code begin. The test files, and the fixtures that they import, need not be listed. */
+  readonly guards: readonly string[]
+}
+
+const wire = (...names: string[]) => names.map((name) => `e2e/wire/${name}.test.ts`)
+const specs = (...names: string[]) => names.map((name) => `e2e/specs/${name}.spec.ts`)
+const inFolder = (folder: string, ...names: string[]) =>
+  names.map((name) => `${folder}/${name}.integration.test.ts`)
+const app = (...names: string[]) => inFolder('electron/integration', ...names)
+const services = (...names: string[]) => names.map((name) => `electron/services/${name}/`)
+const features = (...names: string[]) => names.map((name) => `renderer/features/${name}/`)
+
+const FIXTURE_PATH = /^e2e[/]|[/]testing[/]/
+
+const CONNECT = 'broker/ecosystem/connect'
+const CONNECTORS = `${CONNECT}/connectors`
+const connectors = (...names: string[]) => names.map((name) => `${CONNECTORS}/${name}/`)
+const BUILD = ['scripts/build.ts', 'scripts/entries.ts', 'scripts/packaging/', 'vite.']
+
+export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
+  windows: {
+    files: wire('windows'),
+    guards: [
+      ...BUILD,
+      'broker/cluster/',
+      'electron/launcher/',
+      'electron/platform/',
+      'contract/logic/powershell',
+    ],
+  },
+  installs: {
+    files: ['e2e/packaged/release.spec.ts'],
+    fullFiles: wire('install'),
+    guards: [
+      ...BUILD,
+      'package.json',
+      'forge.config.ts',
+      'scripts/bootstrap.mjs',
+      'scripts/package.ts',
+      'electron/platform/electron/',
+      'docs/guides/test-with-loupe.md',
+    ],
+  },
+  kits: {
+    files: wire('test-kits', 'long-lived-clients'),
+    guards: [
+      'kits/',
+      'electron/control/',
+      'electron/standalone/',
+      'scripts/archives.ts',
+      'contract/logic/test-snippets.ts',
+    ],
+  },
+  electron: {
+    electronFiles: specs(
+      'copy',
+      'manual',
+      'messages',
+      'metrics',
+      'offset-reset',
+      'restored-state',
+      'security',
+      'sql',
+      'streaming-sql',
+    ),
+    guards: ['electron/window/', 'electron/host/', 'electron/platform/electron/', 'renderer/bridge/'],
+  },
+  themes: {
+    files: specs('dialogs'),
+    fullFiles: specs('screens'),
+    guards: ['renderer/styles/', 'renderer/ui/'],
+  },
+  java: {
+    files: inFolder(`${CONNECT}/java`, 'java-plugins', 'java-worker'),
+    fullFiles: specs('connect'),
+    guards: [
+      `${CONNECT}/java/`,
+      `${CONNECT}/system/java/`,
+      ...services('java-plugins'),
+      ...features('connect/java'),
+    ],
+  },
+  registries: {
+    files: [
+      ...app('apicurio', 'registry-clients', 'whole-schemas'),
+      ...inFolder('broker/ecosystem/registry/formats/json', 'large-json-schemas'),
+      ...wire('format-round-trips'),
+    ],
+    fullFiles: specs('schema-payloads'),
+    guards: [
+      'broker/ecosystem/registry/',
+      'broker/registry-client/',
+      'broker/serde/',
+      ...services('shared/payloads'),
+    ],
+  },
+  kubernetes: {
+    files: app('kubernetes'),
+    guards: [
+      'broker/node/tunnels/',
+      'electron/cli/kubernetes-flags.ts',
+      ...services('connections/kubernetes'),
+    ],
+  },
+  networks: {
+    files: wire('bad-input', 'containers', 'kerberos', 'security'),
+    guards: ['broker/net/', 'broker/ports/', 'broker/security/'],
+  },
+  access: {
+    files: specs('my-access'),
+    fullFiles: [...app('random-rights'), ...specs('connections', 'security')],
+    guards: [
+      ...services('access', 'connections', 'shared/rights'),
+      ...features('access', 'acls', 'connections'),
+    ],
+  },
+  compose: {
+    files: inFolder('electron/services/shared/compose-files', 'compose-file'),
+    guards: services('shared/compose-files'),
+  },
+  storage: {
+    files: [
+      ...inFolder(CONNECTORS, 'storage-servers', 'web-and-files'),
+      ...app('remote-tier'),
+      ...wire('tiered-storage'),
+      ...specs('tiered-storage'),
+    ],
+    guards: [
+      'broker/log/remote/',
+      'electron/services/local-cluster/remote-tier',
+      ...connectors('file', 'http', 'storage'),
+    ],
+  },
+  databases: {
+    files: [
+      ...inFolder(CONNECTORS, 'altered-tables', 'changing-copies', 'database-copies', 'database-problems'),
+      ...wire('connect-kills'),
+    ],
+    guards: [...connectors('debezium', 'jdbc', 'mysql', 'postgres'), `${CONNECT}/tasks/`],
+  },
+  mirrors: {
+    files: [
+      ...inFolder(`${CONNECTORS}/mirror`, 'mirror-copies'),
+      ...app('mirror-service'),
+      ...wire('mirror-command', 'mirror-kills'),
+      ...specs('mirror'),
+    ],
+    guards: [
+      ...connectors('mirror'),
+      'electron/cli/commands/mirror.ts',
+      ...services('mirror'),
+      ...features('connect/mirror'),
+    ],
+  },
+  streams: {
+    files: [
+      ...inFolder('broker/ecosystem/ksql', 'engine/batch-equality', 'server/notices'),
+      ...wire('streams-kills'),
+      ...specs('remote-engines', 'stream-debug', 'stream-notices'),
+    ],
+    guards: [
+      'broker/ecosystem/ksql/',
+      'broker/ecosystem/streams/',
+      ...services('ksql', 'stream-debug', 'shared/engines'),
+      ...features('sql/debug', 'sql/streaming'),
+    ],
+  },
+  'rest-proxy': {
+    files: wire('rest-proxy-fuzzing'),
+    guards: ['broker/ecosystem/rest-proxy/', 'broker/http/'],
+  },
+  brokers: {
+    files: wire(
+      'cluster-changes',
+      'consumer-groups',
+      'failover-clients',
+      'features',
+      'share-groups',
+      'supervisor',
+    ),
+    guards: ['cluster', 'controller', 'group', 'raft', 'replication', 'share'].map(
+      (name) => `broker/${name}/`,
+    ),
+  },
+  'local-clusters': {
+    files: [
+      ...app('experiments', 'local-clusters'),
+      ...inFolder('electron/services/local-cluster', 'cluster-host'),
+      ...specs('bad-input', 'cluster-changes', 'failure-lab', 'faults', 'killed-broker', 'outage'),
+    ],
+    guards: [
+      ...services('experiments', 'local-cluster'),
+      ...features('local-cluster'),
+      'renderer/domain/connection/',
+    ],
+  },
+  applications: {
+    files: [
+      ...app('client-mistakes'),
+      ...inFolder('electron/services/audit', 'audit-sums'),
+      ...wire('survival', 'survival-proof'),
+    ],
+    fullFiles: specs('clients'),
+    guards: [
+      'broker/applications/',
+      'electron/cli/commands/survive.ts',
+      ...services('audit', 'clients'),
+      ...features('clients'),
+    ],
+  },
+  health: {
+    fullFiles: specs('health'),
+    guards: ['contract/logic/health/', ...services('flow', 'health')],
+  },
+  plans: {
+    files: [
+      ...app('configuration'),
+      ...inFolder('electron/cli', 'config-commands'),
+      ...specs('configuration', 'outcomes'),
+    ],
+    fullFiles: app('generated-plans', 'outcomes'),
+    guards: [
+      'electron/cli/commands/config-files.ts',
+      ...services('changes', 'config-files', 'shared/changes'),
+      ...features('changes', 'configuration'),
+    ],
+  },
+  balancer: {
+    files: [...app('balancer', 'balancer-outcomes'), ...specs('balancer')],
+    guards: ['electron/cli/commands/balancer.ts', ...services('balancer'), ...features('brokers')],
+  },
+  copies: {
+    files: [...wire('app-round-trips'), ...app('outages', 'unattended-work'), ...specs('reproduce')],
+    fullFiles: app('exact-copy'),
+    guards: [...services('copy', 'producing'), 'electron/cli/commands/produce.ts', ...features('copy')],
+  },
+  demo: {
+    files: [...app('demo-services'), ...wire('tutorial'), ...specs('welcome')],
+    guards: ['resources/demo/', 'docs/tutorial.md', ...features('welcome')],
+  },
+}
+
+export function listSuiteFiles({ files = [], fullFiles = [], electronFiles = [] }: ReleaseSuite): string[] {
+  return [...files, ...fullFiles, ...electronFiles]
+}
+
+/** Returns the suites that a change of these files needs, each with the first file that asks for it. */
+export function findNeededSuites(
+  changedFiles: readonly string[],
+  imports: readonly Import[],
+): Map<string, string> {
+  const fixtureImports = Map.groupBy(
+    imports.filter(({ to }) => FIXTURE_PATH.test(to)),
+    ({ from }) => from,
+  )
+  const reasonsBySuite = new Map<string, string>()
+  for (const [name, suite] of Object.entries(RELEASE_SUITES)) {
+    const testFiles = new Set(listSuiteFiles(suite))
+    for (const file of testFiles) for (const { to } of fixtureImports.get(file) ?? []) testFiles.add(to)
+    const reason = changedFiles.find(
+      (file) => testFiles.has(file) || suite.guards.some((start) => file.startsWith(start)),
+    )
+    if (reason !== undefined) reasonsBySuite.set(name, reason)
+  }
+  return reasonsBySuite
+}

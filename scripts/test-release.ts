@@ -1,0 +1,60 @@
+/** `npm run test:release`: runs the suites of `release-suites.ts`, or names those that a change needs. */
+import { spawnSync } from 'node:child_process'
+import { Argument, Command } from 'commander'
+import { readImportGraph } from './import-graph.ts'
+import { findNeededSuites, RELEASE_SUITES, type ReleaseSuite } from './release-suites.ts'
+import { root } from './steps.ts'
+import { type Job, sortLongestFirst } from './test-queue.ts'
+import { runTests } from './test-run.ts'
+import { listTestFiles, TEST_KINDS } from './test-tiers.ts'
+import { listToolJobs } from './tool-jobs.ts'
+
+const program = new Command('npm run test:release --')
+  .description('Runs the tests that the gate leaves out. Without arguments, it runs all suites.')
+  .addArgument(new Argument('[suites...]', 'these suites').choices(Object.keys(RELEASE_SUITES)))
+  .option('--since <commit>', 'the suites that guard what has changed since this commit or branch')
+  .option('--list', 'only name the suites')
+  .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
+  .parse()
+const { since, list } = program.opts<{ since?: string; list?: true }>()
+
+const changesBySuite =
+  since === undefined ? null : findNeededSuites(listChanges(since), readImportGraph(root))
+const isEverySuite = since === undefined && program.args.length === 0
+const suites = Object.entries(RELEASE_SUITES).filter(
+  ([name]) => isEverySuite || program.args.includes(name) || changesBySuite?.has(name),
+)
+
+for (const [name] of suites) {
+  const change = changesBySuite?.get(name)
+  process.stdout.write(change === undefined ? `${name}\n` : `${name}, because of ${change}\n`)
+}
+if (suites.length === 0) process.stdout.write(`No release suite guards what has changed since ${since}.\n`)
+else if (!list) await runTests(sortLongestFirst(listJobs(suites.map(([, suite]) => suite))))
+
+function listJobs(suites: readonly ReleaseSuite[]): Job[] {
+  const collect = (part: keyof ReleaseSuite) => suites.flatMap((suite) => suite[part] ?? [])
+  const fileJobs = TEST_KINDS.flatMap((kind) => {
+    const filesOf = (part: keyof ReleaseSuite) =>
+      listTestFiles(kind).filter((file) => collect(part).includes(file))
+    return [
+      ...listToolJobs(kind, filesOf('files'), { label: 'release' }),
+      ...listToolJobs(kind, filesOf('fullFiles'), { label: 'full', isFullRun: true }),
+    ]
+  })
+  return [...fileJobs, ...listToolJobs('electron', collect('electronFiles'), { label: 'release' })]
+}
+
+/** Includes uncommitted and untracked files, and both names of a moved file. */
+function listChanges(commit: string): string[] {
+  return [
+    ...runGit('diff', '--name-only', '-z', '--no-renames', '--merge-base', '--end-of-options', commit, '--'),
+    ...runGit('ls-files', '-z', '--others', '--exclude-standard'),
+  ]
+}
+
+function runGit(...args: readonly string[]): string[] {
+  const { status, stdout, stderr, error } = spawnSync('git', args, { cwd: root, encoding: 'utf8' })
+  if (status !== 0) program.error(`git cannot list the changes: ${error?.message ?? stderr.trim()}`)
+  return stdout.split('\0').filter((file) => file !== '')
+}
