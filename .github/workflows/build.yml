@@ -5,6 +5,7 @@ on:
     branches: [main]
     tags: ['v*']
   pull_request:
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -24,7 +25,7 @@ jobs:
       matrix:
         os: [ubuntu-24.04, macos-15, windows-2025]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -34,19 +35,45 @@ jobs:
       - run: npm run build
       - run: npx --no-install playwright install --with-deps chromium
       - run: npm test
-      - name: Run the slow tier, with Electron and the installers
+      - name: Run the slow tier, with its servers and Electron
         if: runner.os == 'Linux'
+        env:
+          LOUPE_REQUIRE_TOOLS: '1'
+        run: |
+          sudo apt-get install -y xvfb
+          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+          node_modules/.bin/node node_modules/electron/install.js
+          eval "$(.ci/install gate)"
+          npm run test:slow
+
+  # A version and a run by hand get every suite. A pull request gets those that guard what it changes.
+  release-tests:
+    if: github.event_name != 'push' || github.ref_type == 'tag'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+          cache: npm
+      - uses: mamba-org/setup-micromamba@v2
+      - run: npm run build
+      - run: npx --no-install playwright install --with-deps chromium
+      - name: Run the release tier, with the installers
         env:
           LOUPE_TEST_INSTALLERS: '1'
         run: |
-          sudo apt-get install -y kcat xvfb
+          sudo apt-get install -y xvfb
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           node_modules/.bin/node node_modules/electron/install.js
-          npm run test:slow
+          .ci/run release ${GITHUB_BASE_REF:+--since "origin/$GITHUB_BASE_REF"}
 
   installers:
     if: github.ref_type == 'tag'
-    needs: test
+    needs: [test, release-tests]
     strategy:
       matrix:
         os: [ubuntu-24.04, macos-15, windows-2025]
@@ -108,7 +135,7 @@ jobs:
 
   archives:
     if: github.ref_type == 'tag'
-    needs: test
+    needs: [test, release-tests]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
