@@ -1,7 +1,8 @@
 /** Splits the text of a JAAS config. Source: java.io.StreamTokenizer, with which Kafka reads it. */
 
-/** A quoted string, a comment, a separator, or a word. */
-const TOKEN = /"((?:\\.|[^\\"])*)"|'((?:\\.|[^\\'])*)'|(\/\/[^\n]*|\/\*.*?\*\/)|[^\s"';=]+|\S/gs
+/** A quoted string, a comment, a separator, or a word. A comment without its end takes the rest. */
+const TOKEN =
+  /(?<!\\)(?:"((?:\\.|[^\\"])*)"|'((?:\\.|[^\\'])*)')|(\/\/[^\n]*|\/\*.*?(?:\*\/|$))|[^\s"';=]+|\S/gs
 const ESCAPE = /\\([0-3][0-7]{2}|[0-7]{1,2}|.)/gs
 const ESCAPE_LETTERS = 'abtnvfr'
 /** The character code of `\a`. The codes of the other letters follow it in order. */

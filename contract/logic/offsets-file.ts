@@ -91,14 +91,16 @@ function readTableOffsets(text: string): ParsedOffsets {
     (header === undefined ? table.titleRows.includes(row) : row.line < header.line) &&
     !/^\d+$/.test(cellText(row, partition))
   // The tools repeat their header for each group.
-  const dataRows = allRows.filter((row) => !isTitle(row) && row.cells.join() !== header?.cells.join())
+  const headerText = header?.cells.join()
+  const dataRows = allRows.filter((row) => !isTitle(row) && row.cells.join() !== headerText)
+  const columnCount = header === undefined ? columns.length : filledWidth(header)
   const totalRow = dataRows.slice(-1).find(isTotalRow)
   const entries = dataRows
     .filter((row) => row !== totalRow)
     .map((row) => {
       if (row.cells.length <= Math.max(...columns))
         throw invalid(`Line ${row.line} needs a topic, a partition and an offset.`)
-      checkRowWidth(row, header === undefined ? columns.length : filledWidth(header))
+      checkRowWidth(row, columnCount)
       return {
         place: `Line ${row.line}`,
         topic: cellText(row, topic),

@@ -41,7 +41,7 @@ export function parseAclCommands(text: string) {
     .split('\n')
     .filter((line) => !/^\s*(#|$)/.test(line))
   return lines.flatMap((line, index) => {
-    const options = parseOptions(split(line.trim()).slice(1), index + 1)
+    const options = parseOptions(splitWords(line, index + 1).slice(1), index + 1)
     const acls = resourceOperationsOf(options).flatMap((resource) =>
       principalsOf(options).map((principal) => ({ ...resource, ...principal })),
     )
@@ -50,15 +50,28 @@ export function parseAclCommands(text: string) {
   })
 }
 
+function splitWords(line: string, commandNumber: number): readonly string[] {
+  try {
+    return split(line.trim())
+  } catch (cause) {
+    throw new SyntaxError(
+      `Command ${commandNumber} has a quote that is not closed, or ends with a backslash.`,
+      { cause },
+    )
+  }
+}
+
 function parseOptions(words: readonly string[], commandNumber: number): CommandOptions {
-  const remainingArgs = words.flatMap((word) => /^(--[\w-]+)=(.*)$/.exec(word)?.slice(1) ?? word)
-  const options = new Map<string, readonly string[]>()
-  for (let name = remainingArgs.shift(); name !== undefined; name = remainingArgs.shift()) {
+  const args = words.flatMap((word) => /^(--[\w-]+)=(.*)$/.exec(word)?.slice(1) ?? word).values()
+  const options = new Map<string, string[]>()
+  for (const name of args) {
     if (OPTIONS_WITHOUT_VALUE.has(name))
       options.set(name, name === '--cluster' ? [CLUSTER_RESOURCE_NAME] : [])
-    else if (OPTIONS_WITH_VALUE.has(name))
-      options.set(name, [...(options.get(name) ?? []), remainingArgs.shift() ?? ''])
-    else throw new SyntaxError(`Command ${commandNumber} contains ${name}, which Loupe cannot import.`)
+    else if (OPTIONS_WITH_VALUE.has(name)) {
+      const values = options.get(name) ?? []
+      values.push(args.next().value ?? '')
+      options.set(name, values)
+    } else throw new SyntaxError(`Command ${commandNumber} contains ${name}, which Loupe cannot import.`)
   }
   return options
 }

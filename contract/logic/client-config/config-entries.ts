@@ -17,6 +17,15 @@ export interface ConfigSection {
 /** Stands in a value for a variable or placeholder whose value is not in the text. */
 export const UNRESOLVED = '\ufffc'
 
+/** Each profile or client inherits the common settings, so the work grows with the product of their numbers. */
+const MAX_HEIRS = 200
+
+/** @throws SyntaxError if a text has too many profiles, or clients with their own bootstrap servers. */
+export function checkHeirCount(count: number): void {
+  if (count > MAX_HEIRS)
+    throw new SyntaxError(`This text has more than ${MAX_HEIRS} profiles or clients. Paste only one of them.`)
+}
+
 /** The end of a security setting as .NET names it. */
 const CAMEL_CASE_SETTING =
   /(?<=^|[._:])(?:[Ss]asl|[Ss]sl|[Ss]ecurity|[Ee]nableS(?:sl|asl)|[Hh]ttps|[Bb]asicAuth|[Bb]earerAuth)[A-Z][A-Za-z]+$/
@@ -42,7 +51,9 @@ export function splitPair(text: string): ConfigEntries {
 export function applyProfiles(sections: readonly ConfigSection[]): readonly ConfigSection[] {
   if (sections.every(({ label }) => label === '')) return sections
   const defaults = sections.filter(({ label }) => label === '').flatMap(({ entries }) => entries)
-  return [...new Set(['', ...sections.map(({ label }) => label)])].map((profile) => {
+  const profiles = new Set(['', ...sections.map(({ label }) => label)])
+  checkHeirCount(profiles.size - 1)
+  return [...profiles].map((profile) => {
     const overrides = sections.filter(({ label }) => label === profile).flatMap(({ entries }) => entries)
     const valuesByName = new Map(
       [...defaults, ...overrides].map(([name, value]) => [normalizeName(name), value]),

@@ -1,7 +1,7 @@
 /** Reads the value of `sasl.jaas.config`. Source: Kafka's JaasConfig. */
 import { QUOTED, unescapeJaasString } from './escapes.ts'
 
-const TOKEN = new RegExp(String.raw`//.*|/\*[^]*?\*/|${QUOTED}|[=;"']|[^\s=;"']+`, 'g')
+const TOKEN = new RegExp(String.raw`//.*|/\*[^]*?(?:\*/|$)|(?<!\\)(?:${QUOTED})|[=;"']|[^\s=;"']+`, 'g')
 
 /** Returns the options of the first login module, or null if its quotes do not match. */
 export function readJaasOptions(config: string): ReadonlyMap<string, string> | null {

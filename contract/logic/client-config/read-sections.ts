@@ -23,8 +23,9 @@ export function readSections(text: string): readonly ConfigSection[] {
 }
 
 function readJaasFile(text: string): readonly ConfigSection[] {
-  const config = /^[ \t]*KafkaClient\s*\{(.*LoginModule.*)\}/ms.exec(text)?.[1]
-  return config === undefined ? [] : [{ label: '', entries: [['sasl.jaas.config', config]] }]
+  const rest = /^[ \t]*KafkaClient\s*\{(.*)/ms.exec(text)?.[1] ?? ''
+  const config = rest.slice(0, Math.max(0, rest.lastIndexOf('}')))
+  return config.includes('LoginModule') ? [{ label: '', entries: [['sasl.jaas.config', config]] }] : []
 }
 
 function readIfYaml(text: string): readonly ConfigSection[] {
@@ -49,7 +50,7 @@ function isJson(text: string): boolean {
 }
 
 /** One string or expression, or several that are joined with `+`. */
-const OPERAND = String.raw`[rf]?(?:${QUOTED})|[\w.]+(?:\([^()\n]*\)|\[[^\]\n]*\])?`
+const OPERAND = String.raw`[rf]?(?:${QUOTED})|[\w.]+(?:\([^()\n]*\)|\[[^\]\n]{0,200}\])?`
 const CODE_PAIR = new RegExp(
   String.raw`(["'])([\w.-]+)\1\]?\s*(?:=>|[:=])\s*((?:${OPERAND})(?:\s*\+\s*(?:${OPERAND}))*)`,
   'g',
@@ -57,9 +58,8 @@ const CODE_PAIR = new RegExp(
 
 /** Reads pairs such as `"bootstrap.servers": "a:9092"` in Python or JavaScript, Java's `put`, Spark's `option` and C#'s properties. */
 function readCode(text: string): readonly ConfigSection[] {
-  const code = (
-    /\bnew\b.*\bBootstrapServers *=/s.test(text) ? translateCSharp(text) : translateKeywordArguments(text)
-  )
+  const isCSharp = /\bBootstrapServers *=/.test(/\bnew\b.*/s.exec(text)?.[0] ?? '')
+  const code = (isCSharp ? translateCSharp(text) : translateKeywordArguments(text))
     .replaceAll(/^[ \t]*(#|\/\/).*/gm, '')
     .replaceAll(/\.option\(\s*(["'][\w.]+["']),/g, ' $1:')
     .replaceAll(
@@ -75,7 +75,7 @@ function readCode(text: string): readonly ConfigSection[] {
 
 /** A string, or the name of a keyword argument of kafka-python or aiokafka, with its list if it has one. */
 const KEYWORD_ARGUMENT = new RegExp(
-  String.raw`#.*|${QUOTED}|\b(bootstrap_servers|security_protocol|(?:sasl|ssl)_\w+) *=\s*(?:\[([^\]]*)\])?`,
+  String.raw`#.*|${QUOTED}|\b(bootstrap_servers|security_protocol|(?:sasl|ssl)_\w+) *=\s*(?:\[([^\]]*)\]?)?`,
   'g',
 )
 

@@ -1,6 +1,7 @@
 /** Extracts connection settings from a Kafka client configuration that the user has pasted. */
 
 import { groupBy } from '#broker/base/group-by'
+import { isStackOverflow } from '#broker/base/is-stack-overflow'
 import { SecurityProtocol } from '../../connections.ts'
 import { markForAcceptance } from '../local-actions.ts'
 import { unwrapText } from '../text-file.ts'
@@ -57,6 +58,8 @@ export function readSettings(text: string): PastedClusters | { readonly problem:
     return firstCluster === undefined ? null : { ...firstCluster, otherClusters }
   } catch (error) {
     if (error instanceof SyntaxError) return { problem: error.message }
+    if (isStackOverflow(error))
+      return { problem: 'This text is nested too deeply. Paste only the Kafka settings.' }
     throw error
   }
 }

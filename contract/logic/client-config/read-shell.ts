@@ -13,7 +13,7 @@ const COMMAND = /^\s*(\$\s*)?(\S*[/\\])?(kcat|kafkacat|rpk|kafka-[a-z-]+(\.sh|\.
 const SHELL_QUOTED = String.raw`\$'(?:[^'\\]|\\[^])*'|'[^']*'|"(?:[^"\\]|\\[^])*"`
 /** A line, with the further lines of its quoted strings and those after a backslash. */
 const LOGICAL_LINE = new RegExp(String.raw`^[ \t]*#.*|(?:${SHELL_QUOTED}|\\[^]|.)+`, 'gm')
-const EXPANSION = String.raw`${SHELL_VARIABLE}|\$\([^)]*\)`
+const EXPANSION = String.raw`${SHELL_VARIABLE}|\$\([^)]*\)?`
 
 /** Returns one section for each command. The list is empty if the text does not start with a known command. */
 export function readCommands(text: string): readonly ConfigSection[] {

@@ -1,5 +1,5 @@
 /** Separates the clusters of one section, so that the password of one cluster is never sent to another. */
-import type { ConfigEntries, ConfigSection } from './config-entries.ts'
+import { type ConfigEntries, type ConfigSection, checkHeirCount } from './config-entries.ts'
 
 /** The names of the setting that contains the bootstrap servers. */
 export const BOOTSTRAP_NAMES = [
@@ -13,6 +13,9 @@ export const BOOTSTRAP_NAMES = [
 /** The clients of one application inherit its common settings, as in `spring.kafka.consumer`. */
 const CLIENT_NAMES: readonly string[] = ['consumer', 'producer', 'admin', 'streams', 'properties']
 
+/** A list that is nested more deeply counts as a part of the list around it. */
+const MAX_NAME_PARTS = 100
+
 /** The parts of a name before the setting, such as `kafka.clusters.0`. */
 type Scope = readonly string[]
 
@@ -22,9 +25,11 @@ export function splitClusters(section: ConfigSection): readonly ConfigSection[] 
     const scopes = [...new Set(entries.flatMap(([name]) => scopeOf(name) ?? []))].map((scope) =>
       scope.split('.').filter(Boolean),
     )
+    checkHeirCount(scopes.length)
     if (scopes.length === 0) return [{ ...section, entries }]
     const ownersByName = new Map(entries.map(([name]) => [name, ownersOf(toOwnedPath(name), scopes)]))
     const unownedNames = [...ownersByName].flatMap(([name, owners]) => (owners.length === 0 ? [name] : []))
+    const listOwners = unownedNames.map((name) => listOwnersOf(name.split('.', MAX_NAME_PARTS), scopes))
     return scopes.map((scope) => {
       // Inherited settings come first, so that the scope's own settings override them.
       const rank = ([name]: ConfigEntries[number]) => commonLength(name.split('.'), scope)
@@ -32,7 +37,7 @@ export function splitClusters(section: ConfigSection): readonly ConfigSection[] 
         .filter(([name]) => ownersByName.get(name)?.includes(scope))
         .toSorted((a, b) => rank(a) - rank(b))
       const label = scopes.length === 1 ? '' : labelOf(scope, scopes, entries)
-      const nestedNames = unownedNames.filter((name) => listOwnersOf(name.split('.'), scopes).includes(scope))
+      const nestedNames = unownedNames.filter((_, index) => listOwners[index]?.includes(scope))
       return { label: [section.label, label].filter(Boolean).join(', '), entries: ownEntries, nestedNames }
     })
   })

@@ -1,13 +1,19 @@
 /** Replaces `${name}` with the value of a variable. A value becomes one name or one literal, so it cannot change a statement's structure. */
+import { KsqlError } from '../types/ksql-error.ts'
 import { SqlSyntaxError } from './token-reader.ts'
 import { type Token, tokenize } from './tokens.ts'
 
 /** The values of DEFINE, by name. Names match in any letter case. */
 export type Variables = Readonly<Record<string, string>>
 
-/** Returns the variables after DEFINE, or after UNDEFINE if the value is null. */
+/** Each statement gets its own copy of the variables. */
+const MAX_VARIABLES = 1_000
+
+/** Returns the variables after DEFINE, or after UNDEFINE if the value is null. @throws KsqlError */
 export function withVariable(variables: Variables, name: string, value: string | null): Variables {
   const others = Object.entries(variables).filter(([other]) => other.toUpperCase() !== name.toUpperCase())
+  if (value !== null && others.length >= MAX_VARIABLES)
+    throw new KsqlError(`At most ${MAX_VARIABLES} variables can be defined. Remove some with UNDEFINE.`)
   return Object.fromEntries(value === null ? others : [...others, [name, value]])
 }
 

@@ -49,11 +49,11 @@ export function* readScript(
     try {
       if (statement.kind === 'setProperty')
         properties = withSetting(properties, statement.name, statement.value)
+      if (statement.kind === 'defineVariable')
+        variables = withVariable(variables, statement.name, statement.value)
     } catch (error) {
       throw placeError(error, span)
     }
-    if (statement.kind === 'defineVariable')
-      variables = withVariable(variables, statement.name, statement.value)
     if (!isBefore) yield { ...parsed, span, properties, variables }
   }
 }

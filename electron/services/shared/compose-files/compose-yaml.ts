@@ -1,5 +1,6 @@
 /** Reads YAML as Compose does, which accepts more than the YAML standard. */
 import { type Document, isCollection, isNode, isScalar, Pair, parseAllDocuments, Scalar, visit } from 'yaml'
+import { isStackOverflow } from '#broker/base/is-stack-overflow'
 import { describeError } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import { type Fields, RESET_PREFIX } from './compose-merge.ts'
@@ -8,10 +9,20 @@ import { readText, refuse } from './local-files.ts'
 const MAX_ALIASES = 10_000
 const MAX_INDENTED_VALUES = 50
 /** A quoted text, a comment or a bracket. */
-const FLOW_TOKEN = /(?<!\w)(?:"(?:\\.|[^"\\])*"|'(?:''|[^'])*')|(?<=\s)#[^\n]*|[[\]{}]/gs
+const FLOW_TOKEN = /(?<![\w\\])(?:"(?:\\.|[^"\\])*"|'(?:''|[^'])*')|(?<=\s)#[^\n]*|[[\]{}]/gs
 
 /** Returns the file's documents. `onRepeatedKey` gets each key that a map has twice. @throws AppError with code `invalid-input`. */
 export function parseYaml(file: string, onRepeatedKey: (key: string) => void): Fields[] {
+  try {
+    return readDocuments(file, onRepeatedKey)
+  } catch (error) {
+    if (isStackOverflow(error))
+      refuse(`${file} is nested too deeply. Check its brackets and its indentation.`)
+    throw error
+  }
+}
+
+function readDocuments(file: string, onRepeatedKey: (key: string) => void): Fields[] {
   return parseLeniently(file).map((document) => {
     visit(document, {
       Scalar: (key, node) => {

@@ -1,6 +1,7 @@
 /** Runs record filter conditions that a user writes in JavaScript. */
 
 import type { RecordView } from '#broker'
+import { isStackOverflow } from '#broker/base/is-stack-overflow'
 import { quoteForeign } from '#broker/base/quoted-text'
 import { AppError } from '#contract/errors'
 import { readHeaderNumber } from '#contract/logic/header-number'
@@ -18,7 +19,7 @@ import { parseCondition } from './syntax-tree.ts'
  * @throws AppError with code `invalid-input` if the condition is not valid JavaScript.
  */
 export function compilePredicate(source: string): RecordTest {
-  const test = compileCondition(source)
+  const test = compileOrRefuse(source)
   const usedParts: UsedParts = {
     usesKey: /\bkey\b/.test(source),
     usesValue: /\bvalue\b/.test(source),
@@ -64,6 +65,19 @@ type ConditionArguments = readonly [
   offset: number,
   timestamp: number,
 ]
+
+function compileOrRefuse(source: string): ReturnType<typeof compileCondition> {
+  try {
+    return compileCondition(source)
+  } catch (cause) {
+    if (!isStackOverflow(cause)) throw cause
+    throw new AppError(
+      'invalid-input',
+      'The condition is nested too deeply. Simplify it, for example with a list and includes().',
+      { cause },
+    )
+  }
+}
 
 function compileCondition(source: string): (...args: ConditionArguments) => unknown {
   checkRunsAtOnce(source, 'condition')

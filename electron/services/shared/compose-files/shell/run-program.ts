@@ -3,8 +3,21 @@ import path from 'node:path'
 import { parse } from 'unbash'
 import { applyOptions, BUILTINS } from './builtins.ts'
 import { openFile, resolveName } from './conditions.ts'
-import { type Cell, Jump, type Shell, type Status, SUCCESS, toCell, toItems, UNKNOWN } from './shell.ts'
+import {
+  type Cell,
+  Jump,
+  LimitError,
+  type Shell,
+  type Status,
+  SUCCESS,
+  toCell,
+  toItems,
+  UNKNOWN,
+} from './shell.ts'
 import { runTextTool } from './text-tools.ts'
+
+/** Brackets in quotes count too, so this is well above the limit for levels. */
+const MAX_OPEN_BRACKETS = 300
 
 const SHELL = /^(ba|a|da)?sh$/
 /** These run the rest of their words. */
@@ -145,6 +158,7 @@ function runSource(shell: Shell, [name = '', ...args]: readonly string[]): Statu
 }
 
 function runText(shell: Shell, text: string): Status {
+  checkBrackets(text)
   const { commands, errors } = parse(text)
   if (errors !== undefined) shell.giveUp('a syntax error')
   else if (shell.touched !== null) shell.giveUp(shell.touched)
@@ -152,6 +166,17 @@ function runText(shell: Shell, text: string): Status {
   else if (/^[^#\n\r\u2028\u2029]*\bfor \w+ in(?:\s*;|[^\S\n]*\n)\s*do\b/m.test(text))
     shell.giveUp('a for loop without words')
   return shell.container.run(shell, commands)
+}
+
+/** For each open bracket, the parser reads the text again. */
+function checkBrackets(text: string): void {
+  for (const brackets of [/[()]/g, /[[\]]/g, /[{}]/g]) {
+    let depth = 0
+    for (const [bracket] of text.matchAll(brackets)) {
+      depth = Math.max(0, depth + ('([{'.includes(bracket) ? 1 : -1))
+      if (depth > MAX_OPEN_BRACKETS) throw new LimitError(`more than ${MAX_OPEN_BRACKETS} open brackets`)
+    }
+  }
 }
 
 function readScript(shell: Shell, name: string): string | null {

@@ -1,6 +1,7 @@
 /** Evaluates the commands of a service without running anything. `shell.ts` explains how doubts spread. */
 import type { ArithmeticFor, Case, Command, For, Node, Redirect, While } from 'unbash'
 import { assertNever } from '#broker/base/assert'
+import { isStackOverflow } from '#broker/base/is-stack-overflow'
 import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import type { ComposeService } from '../compose-service.ts'
 import { assign, DECLARATION, declare } from './builtins.ts'
@@ -58,8 +59,7 @@ export function runScripts(service: ComposeService, answer: Container['answer'])
       else if (error instanceof TimeLimitError)
         container.gaps.add(`more than ${MAX_SCRIPT_SECONDS} seconds of work`)
       // The parser of scripts has no limit for the nesting of a calculation.
-      else if (error instanceof RangeError && error.message.includes('call stack'))
-        container.gaps.add(`more than ${MAX_DEPTH} levels`)
+      else if (isStackOverflow(error)) container.gaps.add(`more than ${MAX_DEPTH} levels`)
       // JavaScript refuses some patterns that a shell takes.
       else if (error instanceof SyntaxError) container.gaps.add('a pattern')
       else throw error
