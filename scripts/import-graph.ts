@@ -54,7 +54,8 @@ export function parseImports(from: string, text: string): Import[] {
   })
 }
 
-function resolveSpecifier(from: string, specifier: string): string {
+/** Returns what `Import.to` holds for a specifier in the file `from`. */
+export function resolveSpecifier(from: string, specifier: string): string {
   const pathWithoutQuery = specifier.split('?')[0] ?? specifier
   if (pathWithoutQuery.startsWith('node:')) return pathWithoutQuery
   if (pathWithoutQuery.startsWith('.'))
