@@ -31,6 +31,7 @@ export const DIFFERENCES: readonly Difference[] = [
     text: 'For some invalid requests, Kafka returns UNKNOWN_SERVER_ERROR or closes the connection. Loupe returns an error that names the cause, or treats a negative size limit of a fetch as 0.',
     matchers: [
       { api: /^Fetch$/, request: /axBytes":-/, errors: /-1/ },
+      // Pattern cost: only the comparison with Apache Kafka runs it, on its own summaries.
       { errors: /(-1|closed).* \/ \d[\d,]*$/ },
     ],
   },

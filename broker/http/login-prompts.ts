@@ -133,7 +133,7 @@ function toPromptText(log: string): string {
     .replaceAll(/\b(bearer +|(?:token|secret|password)["']?(?:=|: ?["']))[^\s&]+/gi, '$1…')
     .replaceAll(/\bey[\w-]{8,}\.[\w-]+\.[\w-]*/g, '…')
     .replaceAll(/[^\P{C}\n]/gu, '')
-    .replaceAll(/\n\s*\n/g, '\n')
+    .replaceAll(/(?<!\n)\n\s*\n/g, '\n')
     .trim()
     .slice(-MAX_PROMPT_CHARACTERS)
 }

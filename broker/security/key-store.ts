@@ -96,7 +96,9 @@ function isJks({ bytes }: KeyStoreFile): boolean {
 function pemCertificates({ bytes }: KeyStoreFile): X509Certificate[] {
   const pemBlocks = bytes
     .toString('utf8')
-    .match(/-----BEGIN (TRUSTED )?CERTIFICATE-----[\s\S]+?-----END (TRUSTED )?CERTIFICATE-----/g)
+    .match(
+      /-----BEGIN (TRUSTED )?CERTIFICATE-----(?:(?!-----BEGIN)[\s\S])+?-----END (TRUSTED )?CERTIFICATE-----/g,
+    )
   return (pemBlocks ?? []).map((text) => parseCertificate(text))
 }
 

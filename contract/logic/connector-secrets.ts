@@ -56,7 +56,7 @@ export function describeRecipient(config: Config, setting: string): string {
         (SERVER_SETTING.test(name) || (value.includes('://') && !name.startsWith('transforms.'))),
     )
     .map(([name, value]) => {
-      const text = value.replaceAll(/\$\{(loupe:|env:LOUPE_SECRET_)[^}]*\}/g, CONNECTOR_MASK).trim()
+      const text = value.replaceAll(/\$\{(loupe:|env:LOUPE_SECRET_)[^}]{0,4096}\}/g, CONNECTOR_MASK).trim()
       const hosts = text.includes('://')
         ? text.match(/\b\w+:\/\/[^/?;\s]*|[?&;](?=\w*(?:host|server|port|proxy))\w*=[^&;]*/gi)
         : null

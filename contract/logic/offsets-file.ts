@@ -67,7 +67,7 @@ function invalid(message: string): AppError {
 function readJsonEntries(text: string): readonly OffsetEntry[] {
   parseJsonFile(text) // reports syntax errors at their position in the unchanged text
   // Long integers become strings, because `JSON.parse` would round them.
-  const exactText = text.replace(/"(?:[^"\\]|\\.)*"|(?<![\w.+-])-?\d{16,}(?![\w.])/g, (token) =>
+  const exactText = text.replace(/"(?:[^"\\]|\\.)*"?|(?<![\w.+-])-?\d{16,}(?![\w.])/g, (token) =>
     token.startsWith('"') ? token : `"${token}"`,
   )
   const entries = JsonOffsets.safeParse(parseJsonFile(exactText)).data

@@ -100,7 +100,7 @@ export function formatValueAsJson(type: string, value: string | null): string {
   const kind = classifySqlType(type)
   if (kind === 'boolean') return value
   if (kind === 'nested')
-    return value.replace(/"(?:[^"\\]|\\.)*"|NaN|-?Infinity/g, (token) =>
+    return value.replace(/"(?:[^"\\]|\\.)*"?|NaN|-?Infinity/g, (token) =>
       token.startsWith('"') ? token : `"${token}"`,
     )
   // DuckDB prints a DECIMAL(2,2) without the leading zero (`.50`), which is not valid JSON.

@@ -27,7 +27,7 @@ export async function withInputFile(
   const hasNoName = isStdin || OWN_DESCRIPTOR.test(file)
   const stats = await fs.promises.stat(file).catch(() => null) // the plan reports a missing file
   if (!hasNoName && (stats === null || stats.isFile() || stats.isDirectory())) return task(path.resolve(file))
-  const name = `input${hasNoName ? '' : (/(\.\w+)+$/.exec(file)?.[0] ?? '')}`
+  const name = `input${hasNoName ? '' : (/(\.\w+){1,8}$/.exec(file)?.[0] ?? '')}`
   if (isResumed) return task(path.resolve(name))
   if (isStdin && process.stdin.isTTY) call.terminal.note('Paste the records. End with Ctrl-D.')
   const uploadId = randomUUID()

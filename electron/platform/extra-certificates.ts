@@ -24,6 +24,7 @@ async function readVariable(environment: NodeJS.ProcessEnv): Promise<string | un
   if (process.platform === 'darwin') {
     // The variables are separated by spaces, which a path can contain too.
     const line = await run('/bin/ps', ['-Eww', '-o', 'command=', '-p', String(process.pid)])
+    // Pattern cost: the first start always matches, up to the end of its line at most.
     return new RegExp(` ${NAME}=(.*?)(?: \\w+=|$)`, 'm').exec(line)?.[1]
   }
   if (process.platform === 'win32') {

@@ -255,7 +255,7 @@ function toOpenError(cause: unknown, file: string): AppError {
   const [reason = ''] = describeError(cause).split('\n')
   if (isLocked(cause)) {
     const holder =
-      /(?:held|open) in\s+(\S.*? \(PID \d+\))/.exec(describeError(cause))?.[1] ?? 'Another program'
+      /(?:held|open) in\s+(\S.{0,4096}? \(PID \d+\))/.exec(describeError(cause))?.[1] ?? 'Another program'
     return new AppError('unsupported', `${holder} has ${file} open. Close the file there.`, {
       cause,
       isRetriable: true,

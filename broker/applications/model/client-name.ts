@@ -11,7 +11,7 @@ export const STREAMS_PART = /-(admin|global-consumer)$/
 const UUID = /[._-][\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g
 const STREAMS_SUFFIX = /-((Global)?StreamThread|StateUpdater)\b.*$/s
 const STREAMS_PROCESS_PART = new RegExp(UUID.source + STREAMS_PART.source)
-const INSTANCE_NUMBERS = /([._#-]\d+)+$/
+const INSTANCE_NUMBERS = /([._#-]\d+){1,20}$/
 
 /** The login of a listener without one. */
 export const ANONYMOUS_LOGIN = 'ANONYMOUS'

@@ -21,7 +21,7 @@ const MAX_CACHED_SCHEMAS = 200
 const CACHE_MS = 10 * SECOND_MS
 /** A pattern in a JSON Schema can take for ever on one value. */
 const ENCODE_LIMIT_MS = SECOND_MS
-const JSON_STRINGS = /"[^"\\]*(?:\\.[^"\\]*)*"/g
+const JSON_STRINGS = /(?<!\\)"[^"\\]*(?:\\.[^"\\]*)*"/g
 
 /** A schema that the registry has. */
 export interface FoundSchema {

@@ -19,7 +19,7 @@ export type JsonValue =
 export type JsonObject = { readonly [key: string]: JsonValue }
 
 /** Matches JSON strings, numbers and white space. */
-const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|\s+/g
+const TOKENS = /"(?:[^"\\]|\\.)*"?|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|\s+/g
 
 /** Every number that JavaScript rounds has this many digits, or an extreme exponent. */
 const LONG_NUMBER = /[\d.]{16}|[eE][+-]?\d{3,}\s*[,\]}]/
@@ -86,7 +86,7 @@ export function parseExactJson(source: string): JsonValue {
 }
 
 /** Matches JSON strings, comments, and a byte order mark at the start. An open comment extends to the end. */
-const STRINGS_AND_COMMENTS = /"(?:[^"\\]|\\.)*"|\/\/[^\r\n]*|\/\*[\s\S]*?(?:\*\/|$)|^\ufeff/g
+const STRINGS_AND_COMMENTS = /"(?:[^"\\]|\\.)*"?|\/\/[^\r\n]*|\/\*[\s\S]*?(?:\*\/|$)|^\ufeff/g
 
 /**
  * Replaces comments and a byte order mark with spaces, so that all positions stay the same. Avro's Java parser accepts

@@ -6,7 +6,7 @@ import { RE2JS } from 're2js'
 import { JavaRegex } from '../values/java-regex.ts'
 
 /** What RE2 accepts with another meaning: intersections, nested classes and `\v`. */
-const DIFFERS_IN_RE2 = /&&|\[[^\]]*(?<!\\)\[|\\v/
+const DIFFERS_IN_RE2 = /&&|\[[^\]]{0,1000}(?<!\\)\[|\\v/
 
 /** True when Loupe can match the expression. */
 export function isValidPattern(pattern: string): boolean {

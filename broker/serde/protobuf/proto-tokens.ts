@@ -1,5 +1,6 @@
 /** Matches one token of a `.proto` file: a comment, a string, a name, a number or any other single character. */
-const TOKENS = /\/\/[^\n]*|\/\*[\s\S]*?\*\/|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[\w.]+|[^\s]/g
+const TOKENS =
+  /\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$)|(?<!\\)"(?:[^"\\]|\\.)*"|(?<!\\)'(?:[^'\\]|\\.)*'|[\w.]+|[^\s]/g
 
 /** A token and the position of its first character. */
 export interface ProtoToken {

@@ -57,6 +57,7 @@ function selectListener(entries: ConfigEntries) {
   ]
   const redpandaListeners = entries.flatMap(
     ([, value]) =>
+      // Pattern cost: a second start ends the first match, because it begins with two dashes.
       /--advertise-kafka-addr[\s=,]+([^\s=,]\S*?)(?=,?--|\s|$)/.exec(value)?.[1]?.split(',') ?? [],
   )
   const listeners = [...valuesOf(entries, 'advertised.listeners'), ...redpandaListeners].map((listener) => {

@@ -16,7 +16,7 @@ const JAAS = 'sasl.jaas.config'
 
 /** The entries that `readLogin` takes. Strimzi's options also work as variables, such as OAUTH_CLIENT_ID. */
 const LOGIN_SETTING =
-  /(?:^|\.)(sasl\.jaas\.config|sasl\.(?:login|client)\.callback\.handler\.class|sasl\.oauthbearer\..+|https\.ca\.(?:location|pem))$|^(oauth\..+)$/
+  /(?:^|\.)(sasl\.jaas\.config|sasl\.(?:login|client)\.callback\.handler\.class|sasl\.oauthbearer\..{1,1000}|https\.ca\.(?:location|pem))$|^(oauth\..+)$/
 
 /** ScramLoginModule serves both SCRAM mechanisms. */
 const MECHANISM_BY_LOGIN_MODULE: readonly (readonly [RegExp, SaslMechanism])[] = [

@@ -37,7 +37,7 @@ function readIfYaml(text: string): readonly ConfigSection[] {
   if (!startsWithKey && !/^[\w.-]+: *\n +[\w.-]+:\s/m.test(content)) return []
   // A properties file can separate with colons too, but it has no nesting and no quoted values.
   const isCertainlyYaml = /^[ \t]*(- |[\w.-]+: *(\n\s|["'|>]))/m.test(content)
-  if (!isCertainlyYaml && /\\$|^[ \t]*[\w.-]+ *=|\.jaas\.config:.*: /m.test(content)) return []
+  if (!isCertainlyYaml && /\\$|^[ \t]*[\w.-]+ *=|\.jaas\.config:.{0,10000}: /m.test(content)) return []
   return readYaml(text)
 }
 
@@ -50,7 +50,7 @@ function isJson(text: string): boolean {
 }
 
 /** One string or expression, or several that are joined with `+`. */
-const OPERAND = String.raw`[rf]?(?:${QUOTED})|[\w.]+(?:\([^()\n]*\)|\[[^\]\n]{0,200}\])?`
+const OPERAND = String.raw`[rf]?(?<!\\)(?:${QUOTED})|[\w.]+(?:\([^()\n]*\)|\[[^\]\n]{0,200}\])?`
 const CODE_PAIR = new RegExp(
   String.raw`(["'])([\w.-]+)\1\]?\s*(?:=>|[:=])\s*((?:${OPERAND})(?:\s*\+\s*(?:${OPERAND}))*)`,
   'g',
@@ -75,7 +75,7 @@ function readCode(text: string): readonly ConfigSection[] {
 
 /** A string, or the name of a keyword argument of kafka-python or aiokafka, with its list if it has one. */
 const KEYWORD_ARGUMENT = new RegExp(
-  String.raw`#.*|${QUOTED}|\b(bootstrap_servers|security_protocol|(?:sasl|ssl)_\w+) *=\s*(?:\[([^\]]*)\]?)?`,
+  String.raw`#.*|(?<!\\)(?:${QUOTED})|\b(bootstrap_servers|security_protocol|(?:sasl|ssl)_\w+) *=\s*(?:\[([^\]]*)\]?)?`,
   'g',
 )
 

@@ -23,7 +23,7 @@ const MAX_TEXT_CHARACTERS = 200_000
 const MAX_CLUSTERS = 50
 
 const EVENT_HUB_CONNECTION_STRING =
-  /Endpoint=sb:\/\/([^/;\s"]+)\/?;SharedAccessKeyName=[^\s"'\\,]*[^\s"'\\,;]/g
+  /Endpoint=sb:\/\/([^/;\s"]+)\/?;SharedAccessKeyName=[^\s"'\\,]{0,1000}[^\s"'\\,;]/g
 
 /** The start of an address such as `SASL_SSL://host:9093`, as cloud consoles show it. */
 const SECURE_SCHEME = /\b(SASL_SSL|SASL_PLAINTEXT|SSL):\/\//g
@@ -169,7 +169,7 @@ function addCloudLogin({ bootstrapServers, security }: CollectedSettings): void 
     security.mechanism === 'OAUTHBEARER' &&
     security.tokenSource !== 'token' &&
     (security.tokenUrl === undefined || security.tokenUrl.startsWith('localhost:'))
-  if (security.tokenSource === 'google' || (lacksSource && /\.managedkafka\..*\.goog:/.test(servers)))
+  if (security.tokenSource === 'google' || (lacksSource && /\.managedkafka\..{0,253}\.goog:/.test(servers)))
     Object.assign(security, GOOGLE_LOGIN, { tokenUrl: '', username: '' })
   else if (lacksSource && servers.includes('.servicebus.')) Object.assign(security, toAzureLogin(servers))
 }

@@ -12,6 +12,7 @@ import { resolveShellVariable, SHELL_VARIABLE } from './escapes.ts'
 const COMMAND = /^\s*(\$\s*)?(\S*[/\\])?(kcat|kafkacat|rpk|kafka-[a-z-]+(\.sh|\.bat)?|docker run)\s+[-\w\\]/
 const SHELL_QUOTED = String.raw`\$'(?:[^'\\]|\\[^])*'|'[^']*'|"(?:[^"\\]|\\[^])*"`
 /** A line, with the further lines of its quoted strings and those after a backslash. */
+// Pattern cost: a quote that is not closed is the last of its kind, because an escape takes the next character.
 const LOGICAL_LINE = new RegExp(String.raw`^[ \t]*#.*|(?:${SHELL_QUOTED}|\\[^]|.)+`, 'gm')
 const EXPANSION = String.raw`${SHELL_VARIABLE}|\$\([^)]*\)?`
 
@@ -29,6 +30,7 @@ export function splitShellWords(command: string): readonly string[] {
     token.startsWith('$') ? expand(token) : token.replace(/^\\([$`])/, '$1')
   // shlex leaves variables and `\$` as they are, and would remove the backslashes of a Windows path.
   const pattern = String.raw`${SHELL_QUOTED}|(?<=ca(?:\.location)?=|location=)[A-Z]:\\[^\s"']*|\\[^]|${EXPANSION}`
+  // Pattern cost: a quote that is not closed is the last of its kind, because an escape takes the next character.
   const expandedCommand = command.replaceAll(new RegExp(pattern, 'g'), (token) => {
     if (token.startsWith('"'))
       return token.replaceAll(new RegExp(String.raw`\\[^]|${EXPANSION}`, 'g'), expandInQuotes)

@@ -297,7 +297,7 @@ function parseTarget(text: string): FilterTarget | null {
 function parsePath(text: string): string[] {
   const segments = text
     .replaceAll(/\[(\d+|\*?)\]/g, (_, index: string) => `.${index || ANY_CHILD}`)
-    .match(/(?:"(?:[^"\\]|\\.)*"|[^."])+|(?<=[.])(?=[.]|$)|^(?=[.])/g)
+    .match(/(?:(?<!\\)"(?:[^"\\]|\\.)*"|[^."])+|(?<=[.])(?=[.]|$)|^(?=[.])/g)
   return (segments ?? []).map(unquote)
 }
 

@@ -30,7 +30,7 @@ const OTHER_FORMS = [
 const TIME_OF_DAY = /^(\d\d?):(\d\d)(?::(\d\d)(?:\.(\d+))?)?$/
 /** A name that starts with a date, such as the key `2026-03-02-001`. */
 const DATED_NAME = /^\d{4}-\d\d-\d\d[^ T\d]/
-const TYPED_ZONE = / ?(?:Z|UTC|GMT|(?<=.{10})[+-]\d\d(?::?\d\d)?(?: [a-z]{3,5})?)(?:\[.*)?$/i
+const TYPED_ZONE = / ?(?:Z|UTC|GMT|(?<=.{10})[+-]\d\d(?::?\d\d)?(?: [a-z]{3,5})?)(?:\[.{0,100})?$/i
 
 /**
  * The nanoseconds in the unit of an epoch number, by its digits: seconds, milliseconds, microseconds and nanoseconds.

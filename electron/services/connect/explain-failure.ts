@@ -40,7 +40,7 @@ const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>]
     }),
   ],
   [
-    /dead letter queue.*InvalidReplicationFactor/s,
+    /dead letter queue.{0,10000}InvalidReplicationFactor/s,
     () => ({
       cause: 'The dead letter topic needs more replicas than the cluster has brokers.',
       advice: 'Lower its replication factor, or create the topic yourself.',
@@ -73,7 +73,7 @@ const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>]
   ],
   [/wal_level/, () => ({ advice: 'Run ALTER SYSTEM SET wal_level = logical, and restart PostgreSQL.' })],
   [
-    /replication slot .* is active/i,
+    /replication slot .{0,200} is active/i,
     () => ({ advice: 'Another connector uses this slot. Give each connector its own slot.name.' }),
   ],
   [

@@ -16,7 +16,7 @@ const Responses = z.array(z.object({ status: z.number(), value: z.unknown().opti
  * number.
  */
 // Pattern cost: linear, because the last choice takes all digits that the group gives up.
-const JSON_VALUES = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d{16,})(?![\d.eE])|[-\d.eE+]+/g
+const JSON_VALUES = /"[^"\\]*(?:\\.[^"\\]*)*"?|(-?\d{16,})(?![\d.eE])|[-\d.eE+]+/g
 
 /** Reads MBeans from a Jolokia agent, with one bulk request for each call. */
 export function createJolokiaReader(endpoint: Endpoint, signal: AbortSignal): EndpointReader {

@@ -90,7 +90,9 @@ function toTls({
   checksHostName,
 }: NonNullable<ClientAccess['tls']>): ConnectorConfig {
   const findBlocks = (type: string) =>
-    pem?.match(new RegExp(`-----BEGIN ${type}-----[^]*?-----END ${type}-----`, 'g'))?.join('\n') ?? ''
+    pem
+      ?.match(new RegExp(`-----BEGIN ${type}-----(?:(?!-----BEGIN)[^])*?-----END ${type}-----`, 'g'))
+      ?.join('\n') ?? ''
   const key = findBlocks('[A-Z ]*PRIVATE KEY')
   return {
     ...(trustedCertificates === undefined

@@ -104,7 +104,7 @@ function findIntegerAmongFractions(json: string): string | undefined {
   const doubleFields = new Set<string>()
   let field = ''
   for (const [, text, colon, number] of json.matchAll(
-    /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|(-?\d[\d.eE+-]*)/g,
+    /(?<!\\)("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|(-?\d[\d.eE+-]*)/g,
   )) {
     if (text !== undefined && colon !== undefined) field = text
     if (number === undefined) continue

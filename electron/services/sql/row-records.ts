@@ -13,6 +13,7 @@ import type { PartEncoder } from './part-encoder.ts'
 /** The columns that describe a record. A join repeats them with a suffix. */
 const RECORD_COLUMN = /^_(key|partition|offset|timestamp|headers|value|bytes)([_:]\d+)?$/i
 const SQL_TIMESTAMP = String.raw`(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d(?:\.\d+)?)(?:\+00)?`
+// Pattern cost: DuckDB's JSON closes each string, and the last choice takes it whole.
 const NESTED_TIMESTAMP = new RegExp(
   String.raw`(?:"((?:[^"\\]|\\.)*)":)?"${SQL_TIMESTAMP}"|"(?:[^"\\]|\\.)*"`,
   'g',

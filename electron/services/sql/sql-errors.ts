@@ -108,8 +108,8 @@ export function statementError(
     notes,
   }: { readonly filesFolder: string } & Readonly<Record<'columnNames' | 'notes', readonly string[]>>,
 ): unknown {
-  const json = /\{"exception_type".*\}$/s.exec(describeError(error))?.[0]
-  if (json === undefined) return error
+  const json = /\{"exception_type".*/s.exec(describeError(error))?.[0]
+  if (!json?.endsWith('}')) return error
   const { exception_type: type, position, name, candidates, ...parsed } = DuckDbError.parse(JSON.parse(json))
   let message = parsed.exception_message
     .replace(/Candidate bindings:[: ]*("[^"]*").*/s, 'Did you mean $1?')
@@ -118,7 +118,7 @@ export function statementError(
     .slice(0, MAX_MESSAGE_LENGTH)
   // DuckDB does not suggest similar column names if the view has an alias, so add a suggestion here.
   message = message.replace(
-    /^Values list "(.*)" does not have a column named "(.*)"$/,
+    /^Values list "(.{0,1000})" does not have a column named "(.*)"$/,
     (_, table: string, column: string) =>
       `The column ${table}.${column} does not exist.${suggestName(column, columnNames)}`,
   )

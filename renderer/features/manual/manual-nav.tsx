@@ -14,6 +14,7 @@ const SECTIONS = GUIDES.flatMap(splitSections)
 /** The table of contents is the manual's first page: its headings, each with its links. */
 const CHAPTERS = (GUIDES.find(({ id }) => id === 'README')?.text ?? '').split(/^## /m).map((part, index) => ({
   title: index === 0 ? 'Tutorial' : (part.split('\n', 1)[0] ?? ''),
+  // Pattern cost: the text is Loupe's own manual.
   guides: [...part.matchAll(/\]\((.*?)\)/g)].flatMap(
     ([, href = '']) => findLinkedGuide(href, 'README')?.guide ?? [],
   ),

@@ -114,6 +114,7 @@ function cutExcerpt(text: string, words: readonly string[]): string {
 function toPlainText(markdown: string): string {
   return (
     markdown
+      // Pattern cost: the text is Loupe's own manual.
       .replaceAll(/!\[.*?\]\(.*?\)|^\|[-|: ]+\|$/gm, '')
       // Pattern cost: the text is Loupe's own manual.
       .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, '$1')

@@ -25,7 +25,7 @@ export function buildMBeanTree(names: readonly string[]): TreeNode {
   for (const name of names) {
     const colonIndex = name.indexOf(':')
     const properties: readonly string[] =
-      name.slice(colonIndex + 1).match(/(?:"(?:[^"\\]|\\.)*"|[^,])+/g) ?? []
+      name.slice(colonIndex + 1).match(/(?:(?<!\\)"(?:[^"\\]|\\.)*"|[^,])+/g) ?? []
     const propertyValue = (key: string) =>
       properties.find((property) => property.startsWith(key))?.slice(key.length) ?? ''
     // Reversing the properties puts `topic` before `partition`, and `request` before `error`.

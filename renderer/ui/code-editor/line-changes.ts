@@ -20,7 +20,7 @@ export interface LineChanges {
 const MAX_LCS_TABLE_CELLS = 4_000_000
 
 /** A string in quotes, a word or a symbol. Commas are left out: appending a JSON element adds one to the previous line. */
-const TOKEN = /"(?:[^"\\]|\\.)*"|\w+|[^\s,]/g
+const TOKEN = /(?<!\\)"(?:[^"\\]|\\.)*"|\w+|[^\s,]/g
 
 /** A part of the current text that is compared with the lines of the old text. */
 interface Part {

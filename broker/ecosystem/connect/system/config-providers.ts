@@ -10,7 +10,7 @@ import type { ConnectOptions } from '../worker-options.ts'
 import { allowPath } from './allowed-paths.ts'
 
 /** Other placeholders, such as `${topic}`, belong to plugins. */
-const REFERENCE = /\$\{(file|directory|env|loupe):(?:([^}]*):)?([^}:]*)\}/g
+const REFERENCE = /\$\{(file|directory|env|loupe):(?=[^}]{0,4096}\})(?:([^}]*):)?([^}:]*)\}/g
 /** Hiding a shorter value would garble the message, and would not protect the value. */
 const MIN_HIDDEN_CHARACTERS = 3
 

@@ -10,7 +10,7 @@ const SETTING = 'filter.condition'
 const MAX_TOKENS = 1_000
 const PATH = String.raw`(?:\.[\p{L}\d_-]+|\['[^']*'\]|\[\d+\])*`
 const TOKEN = new RegExp(
-  String.raw`@${PATH}|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|/(?:\\.|[^/\\])*/i?|[\w.-]+|[=!<>]=|=~|&&|\|\||\S`,
+  String.raw`@${PATH}|(?<!\\)(?:'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|/(?:\\.|[^/\\])*/i?)|[\w.-]+|[=!<>]=|=~|&&|\|\||\S`,
   'gu',
 )
 const LITERALS = new Map<string, Value>([

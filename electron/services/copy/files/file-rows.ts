@@ -53,5 +53,5 @@ export function toCellJson(cell: Cell): string {
 
 /** Removes the white space outside the strings of JSON. */
 export function removeJsonLayout(json: string): string {
-  return json.replace(/("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g, '$1')
+  return json.replace(/("[^"\\]*(?:\\.[^"\\]*)*"?)|\s+/g, '$1')
 }

@@ -103,6 +103,7 @@ export function splitCommand(text: string): { words: string[]; rest: string } {
     end = word.lastIndex
     words.push(
       (match[1] ?? '').replaceAll(
+        // Pattern cost: the pattern `word` has matched, so each quote is closed.
         /'([^']*)'|"((?:\\.|[^"\\])*)"|\\./gs,
         (all, single?: string, double?: string) => single ?? unescape(double ?? all),
       ),

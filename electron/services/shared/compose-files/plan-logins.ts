@@ -146,7 +146,7 @@ function planLogins(broker: BrokerDefinition, listener: string, notes: Notes): L
     })
   const users = mechanisms.includes('PLAIN') ? { ...broker.users, ...readPlainUsers(readJaas('plain')) } : {}
   // Java fills in its system properties, and Kafka the values of its config providers.
-  const unknownNames = Object.keys(users).filter((name) => /\$\{.+\}/.test(users[name] ?? ''))
+  const unknownNames = Object.keys(users).filter((name) => /\$\{.{1,1000}\}/.test(users[name] ?? ''))
   for (const name of unknownNames)
     notes.leaveOut(
       `The PLAIN user ${name}: its password has a placeholder that only a running broker fills in.`,

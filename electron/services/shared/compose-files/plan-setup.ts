@@ -209,7 +209,7 @@ export class ServiceSetup {
       return `the address ${show(hosts.join())}, which is no broker for this container`
     const isMissing = /^(docker\.io\/)?apache\/kafka:/.test(`${image}:`)
       ? !name.endsWith('.sh') || !(name.includes('/') || environment.has('PATH'))
-      : (name.endsWith('.sh') ? /confluentinc\/cp-/ : /(bitnami\w*|wurstmeister)\/kafka/).test(image)
+      : (name.endsWith('.sh') ? /confluentinc\/cp-/ : /(bitnami\w{0,100}|wurstmeister)\/kafka/).test(image)
     return isMissing ? `the name ${show(name)}, which its image may not have` : null
   }
 

@@ -11,7 +11,7 @@ export type ServiceKind = ServiceName | 'kafka' | 'redpanda' | 'zookeeper' | 'ui
 const KINDS_BY_IMAGE: readonly (readonly [RegExp, ServiceKind])[] = [
   [/zookeeper(?!.*kafka)[^/]*$|zoonavigator/, 'zookeeper'],
   [
-    /(kafka-?ui|kafdrop|akhq|kafkahq|kowl|control-center|redpanda.*\/console|vectorized\/console|kafka-manager|cmak|kouncil|kafka-?magic|kpow|conduktor-(console|platform)|kafka-(map|eagle)|(topics|registry|connect)-ui)(?![a-z])/,
+    /(kafka-?ui|kafdrop|akhq|kafkahq|kowl|control-center|redpanda.{0,255}\/console|vectorized\/console|kafka-manager|cmak|kouncil|kafka-?magic|kpow|conduktor-(console|platform)|kafka-(map|eagle)|(topics|registry|connect)-ui)(?![a-z])/,
     'ui',
   ],
   [/(^|[/-])schema-registry$/, 'schemaRegistry'],
@@ -21,7 +21,7 @@ const KINDS_BY_IMAGE: readonly (readonly [RegExp, ServiceKind])[] = [
   [/ksql(db)?-cli$|(^|\/)(cp-)?(kcat|kafkacat)$/, 'tool'],
   [/(^|\/)redpanda(-nightly)?$/, 'redpanda'],
   [
-    /(^|[/-])(kafka(-native|-kraft|-docker|-zookeeper)?|cp-server|confluent-local|fast-data-dev|kafka_\d.*)$/,
+    /(^|[/-])(kafka(-native|-kraft|-docker|-zookeeper)?|cp-server|confluent-local|fast-data-dev|kafka_\d.{0,255})$/,
     'kafka',
   ],
 ]

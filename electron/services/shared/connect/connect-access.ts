@@ -180,7 +180,8 @@ export class ConnectAccess {
       describeRecipient(this.mask(config), setting) === describeRecipient(this.mask(current), setting)
     if (value.includes(CONNECTOR_MASK) && !hasSameRecipient()) return false
     // The runtime also accepts `${loupe:PATH:NAME}`.
-    return [...value.matchAll(/\$\{loupe:(?:[^}]*:)?([^}:]*)\}/g)].every(([, name = '']) => {
+    return [...value.matchAll(/\$\{loupe:([^}]*)/g)].every(([, path = '']) => {
+      const name = path.slice(path.lastIndexOf(':') + 1)
       const scope = readScope(name)
       if (scope === DRAFT_SCOPE || !this.#secrets().has(name)) return true
       if (scope !== undefined) return scope === this.#scopeOf(config, setting)

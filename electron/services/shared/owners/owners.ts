@@ -49,6 +49,7 @@ const DEFAULT_TOPICS: readonly (readonly [RegExp, Owner['kind'], string?])[] = [
   [/^_(loupe|confluent)-ksql-|ksql_processing_log$/, 'sql'],
   [/^mm2-.*\.internal$|\.checkpoints\.internal$|^mirrormaker2-cluster-(configs|offsets|status)$/, 'mirror'],
   [
+    // Pattern cost: the name of a topic has at most 249 characters.
     /(^|[._-])connect([._-](.*[._-])?(cluster|worker|storage))?[._-](configs?|offsets|status(es)?)$/,
     'connect',
   ],
@@ -64,6 +65,7 @@ const DEFAULT_TOPICS: readonly (readonly [RegExp, Owner['kind'], string?])[] = [
 export const STREAMS_TOPIC =
   /^.[^-]*-.+-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$/i
 /** A user's topic can have the same words, such as `stripe-connect-account-status`. */
+// Pattern cost: the name of a topic has at most 249 characters.
 const POSSIBLE_WORKER_TOPIC = /(^|[._-])connect[._-].*[._-](configs?|offsets|status(es)?)$/
 const STATE_SETTING = /(storage|history(\.internal)?\.kafka|signal\.kafka|control)\.topic$/
 const OUTPUT_SETTING = /(^|\.)topic(\.name)?$/
@@ -89,7 +91,7 @@ export function findTopicOwner(topic: string, facts: OwnerFacts): Owner | null {
 
   if (defaultOwner !== null) return defaultOwner
   for (const { name, config, writtenTopics } of facts.connectors) {
-    const isMirror = /Mirror\w+Connector$/.test(config['connector.class'] ?? '')
+    const isMirror = /Mirror\w{1,100}Connector$/.test(config['connector.class'] ?? '')
     const isInternal = isNamedIn(config, STATE_SETTING)
     if (
       isInternal ||

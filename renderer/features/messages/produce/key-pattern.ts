@@ -77,7 +77,7 @@ const PLACEHOLDER_BY_SAMPLE: ReadonlyMap<string, string> = new Map([
 /** Removes the white space, and replaces the first text, number or UUID of the sample. */
 function withPlaceholder(sample: string): string {
   let isReplaced = false
-  return sample.replace(/"(?:[^"\\]|\\.)*":?|[\w.+-]+|\s+/g, (token) => {
+  return sample.replace(/"(?:[^"\\]|\\.)*"?:?|[\w.+-]+|\s+/g, (token) => {
     const placeholder = isReplaced ? undefined : PLACEHOLDER_BY_SAMPLE.get(token)
     isReplaced ||= placeholder !== undefined
     return placeholder ?? token.trim()

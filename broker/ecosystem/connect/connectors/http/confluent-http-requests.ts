@@ -53,7 +53,7 @@ export function readRequestFormat(settings: Settings) {
     if (value === null && onNull === 'fail')
       throw new DataError('The record is a tombstone. Set behavior.on.null.values to ignore or delete.')
     if (value === null && onNull !== 'delete') return null
-    const path = template.replace(/\$\{([^}]+)\}/g, (_, name: string) =>
+    const path = template.replace(/\$\{([^}]{1,1000})\}/g, (_, name: string) =>
       encodeURIComponent(readPlaceholder(record, name)),
     )
     if (/(^|\/)\.\.?($|[/?])/.test(path))

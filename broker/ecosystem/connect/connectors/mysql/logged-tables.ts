@@ -85,7 +85,7 @@ export class LoggedTables {
     )
     const current = await describeMysqlTable(session, path)
     const currentTypes = new Map(current.columns.map(({ name, type }) => [name, type]))
-    const oldColumn = current.columns.find(({ type }) => /\(\d\).*mariadb-5\.3/.test(type))
+    const oldColumn = current.columns.find(({ type }) => /\(\d\).{0,100}mariadb-5\.3/.test(type))
     if (oldColumn !== undefined)
       throw new DataError(
         `The column ${oldColumn.name} has the time format of MariaDB 5.3. Convert it with ALTER TABLE … FORCE.`,

@@ -3,11 +3,12 @@ import type { TablePath } from './mysql-catalog.ts'
 
 /** The server runs the content of a comment that starts with `!`, so only its marks are passed over. */
 const TOKEN =
-  /\/\*M?!\d*|\*\/|\/\*.*?\*\/|(?:--\s|#)[^\n]*|((?:'[^'\\]*(?:\\.[^'\\]*)*')+|(?:`[^`]*`)+|(?:"[^"]*")+|[\w$\u0080-\uffff]+|[.,()])/gs
+  /\/\*M?!\d*|\*\/|\/\*.*?(?:\*\/|$)|(?:--\s|#)[^\n]*|((?:'[^'\\]*(?:\\.[^'\\]*)*'?)+|(?:`[^`]*`)+|(?:"[^"]*")+|[\w$\u0080-\uffff]+|[.,()])/gs
 /** The rest of a long statement is values. */
 const MAX_CHARACTERS = 200_000
 
 /** REORGANIZE deletes the rows whose value no new list has. New ranges must cover the old ones. */
+// Pattern cost: the server has accepted the statement, so it reorganizes partitions only once.
 const MOVES_ROWS =
   / ((DROP|TRUNCATE|EXCHANGE|CONVERT|IMPORT) (PARTITION|TABLESPACE|TABLE)|IGNORE TABLE|REORGANIZE PARTITION .* VALUES IN) /
 

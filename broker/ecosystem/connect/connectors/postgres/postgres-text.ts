@@ -8,8 +8,8 @@ const DAY_MS = 86_400_000
 /** The calendar repeats after 400 years, which extends `Date` to all of PostgreSQL's years. */
 const CYCLE = { years: 400, days: 146_097 }
 const DATE_TIME = /^(\d+)-(\d\d)-(\d\d)(?: ([\d:.]+))?(?:\+00)?( BC)?$/
-const TOKEN = /"([^"\\]*(?:\\.[^"\\]*)*)"|([^{},"=> ][^{},]*)/gs
-const ARRAY_ITEMS = { ',': /"([^"\\]*(?:\\.[^"\\]*)*)"|([^{},"]+)/gs, ';': /"([^"]*)"|([^{};"]+)/g }
+const TOKEN = /"([^"\\]*(?:\\.[^"\\]*)*)"?|([^{},"=> ][^{},]*)/gs
+const ARRAY_ITEMS = { ',': /"([^"\\]*(?:\\.[^"\\]*)*)"?|([^{},"]+)/gs, ';': /"([^"]*)"|([^{};"]+)/g }
 
 /** Returns the days since 1970 and the microseconds of the day. `text` is a finite date or a timestamp in UTC. */
 export function parseDateTime(text: string): { readonly days: number; readonly micros: number } {

@@ -74,8 +74,9 @@ export async function downloadJars(
   return new Promise((resolve, reject) =>
     execFile(file, args, options, (cause, stdout, stderr) => {
       if (cause === null) return resolve(path.join(cwd, 'jars'))
+      // Pattern cost: the first `[ERROR]` always matches, up to the end of its line.
       const reason =
-        /\[ERROR\] (?:.*loupe:download:jar:1: )?(.*?)(?: -> \[Help.*)?$/m.exec(stdout)?.[1] ??
+        /\[ERROR\] (?:.{0,1000}loupe:download:jar:1: )?(.*?)(?: -> \[Help.*)?$/m.exec(stdout)?.[1] ??
         (stderr.trim() || cause.message)
       const message =
         cause.code === 'ENOENT'

@@ -23,7 +23,8 @@ const BASE_TYPES = new Map<string, JavaClass['type']>([
   ['org/apache/kafka/connect/transforms/predicates/Predicate', 'predicate'],
 ])
 /** Reading every class of a large plugin would take many seconds. */
-const LIKELY_PLUGIN = /(Connector\w*|Converter|Source|Sink|\$Key|\$Value)$|(kafka|connect).*transform|\/smt\//
+const LIKELY_PLUGIN =
+  /(Connector\w{0,255}|Converter|Source|Sink|\$Key|\$Value)$|(kafka|connect).{0,1000}transform|\/smt\//
 const MAX_FULLY_READ_ENTRIES = 500
 /** The size of each kind of constant, by its tag (JVM specification, 4.4). */
 const CONSTANT_BYTES = [0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2]

@@ -64,7 +64,7 @@ export const jsonSchemaFormat: SchemaFormat<ParsedJsonSchema> = {
 
 function assertLimitedNesting(text: string): void {
   let depth = 0
-  for (const [token] of text.matchAll(/"(?:[^"\\]|\\.)*"|[[\]{}]/g)) {
+  for (const [token] of text.matchAll(/"(?:[^"\\]|\\.)*"?|[[\]{}]/g)) {
     if (token === '{' || token === '[') depth++
     else if (token === '}' || token === ']') depth--
     if (depth > MAX_NESTING)

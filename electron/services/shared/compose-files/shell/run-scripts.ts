@@ -227,7 +227,7 @@ function runCommand(shell: Shell, { name, prefix, suffix, redirects }: Command):
   shell.substitutionStatus = SUCCESS
   const [first, nameDoubt] = shell.track(() => expandWords(shell, name ? [name] : []))
   // Another value could be any command. The choice between two paths of a Kafka tool is common, and safe.
-  if (nameDoubt !== null && !/kafka-[\w.-]+$/.test(first[0] ?? '')) shell.giveUp(nameDoubt)
+  if (nameDoubt !== null && !/kafka-[\w.-]{1,255}$/.test(first[0] ?? '')) shell.giveUp(nameDoubt)
   shell.touched = nameDoubt
   const words = [...first, ...expandWords(shell, suffix)]
   if (words.length === 0) {
