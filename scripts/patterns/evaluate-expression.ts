@@ -17,13 +17,15 @@ interface Context {
   /** The arguments of the calls that are being evaluated, by parameter. */
   readonly bindings: ReadonlyMap<Node, Value>
   readonly depth: number
+  /** True inside the argument of a caller. The evaluation does not go on to that caller's callers. */
+  readonly isInCaller: boolean
 }
 
 const UNKNOWN: readonly Value[] = [UNKNOWN_TEXT]
 
 /** Returns one text for each outcome of the conditions in the expression. A regular expression gives its source. */
 export function evaluateExpression(node: Node, scope: Scope, load: LoadModule): string[] {
-  return evaluate(node, { scope, load, bindings: new Map(), depth: 0 }).map((value) =>
+  return evaluate(node, { scope, load, bindings: new Map(), depth: 0, isInCaller: false }).map((value) =>
     toText(readField(value, 'source') ?? value),
   )
 }
@@ -72,8 +74,11 @@ function evaluateName(name: string, context: Context): readonly Value[] {
   if (argument !== undefined) return [argument]
   // A parameter is its own declaration.
   const isParameter = declaration.node.type === 'Identifier' && declaration.node.name === name
-  const origins = isParameter ? findArguments(declaration) : [declaration]
-  return origins?.flatMap(({ node, scope }) => evaluate(node, { ...context, scope })) ?? UNKNOWN
+  if (!isParameter) return evaluate(declaration.node, { ...context, scope: declaration.scope })
+  const args = context.isInCaller ? null : findArguments(declaration)
+  return (
+    args?.flatMap(({ node, scope }) => evaluate(node, { ...context, scope, isInCaller: true })) ?? UNKNOWN
+  )
 }
 
 function evaluateObject(node: ESTree.ObjectExpression, context: Context): Value {

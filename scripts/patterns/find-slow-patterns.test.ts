@@ -40,6 +40,8 @@ describe('the check of regular expressions', () => {
   it.each([
     [String.raw`const a = /\s+$/`, 'takes polynomial time'],
     [String.raw`const a = /^\d+\.?\d*$/`, 'takes polynomial time'],
+    ['const a = /<!--.*?-->/g', 'takes polynomial time'],
+    [String.raw`const a = /"(?:[^"\\]|\\.)*"/g`, 'takes polynomial time'],
     ['export const f = (text: string) => new RegExp(text)', 'is known only at run time'],
     [
       "const text = 'a'\nexport function f({ text }) {\nreturn new RegExp(text) }",
@@ -57,6 +59,8 @@ describe('the check of regular expressions', () => {
     String.raw`const a = /(?<!\s)\s+$/`,
     String.raw`const a = /^"(?:[^"\\]|\\.)*"$/`,
     'const a = /^(?:[a-z]+(?:,|$))*$/',
+    'const a = /<!--.*?(?:-->|$)/gs',
+    "const a = /'(?:[^']|'')*'/g",
     String.raw`new RegExp(text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'), 'i')`,
   ])('accepts %j', (text) => {
     expect(check(text)).toBe('')

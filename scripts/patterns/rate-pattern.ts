@@ -1,7 +1,7 @@
 /** Rates how the time of a regular expression grows with its input. It runs no pattern, so load does not matter. */
 import { RegExpParser } from '@eslint-community/regexpp'
 import { analyse, type Report } from 'scslre'
-import { hasAmbiguousLoop } from './ambiguous-loop.ts'
+import { findRereadingLoop, hasAmbiguousLoop } from './ambiguous-loop.ts'
 
 export type Rating =
   | { readonly growth: 'linear' | 'invalid' }
@@ -17,7 +17,13 @@ export function ratePattern(source: string, flagText: string): Rating {
   if (report?.exponential) return { growth: 'exponential', cause: describe(report) }
   if (/\)[*+{]/.test(source) && hasAmbiguousLoop(parsed.pattern, parsed.flags))
     return { growth: 'exponential', cause: 'a repeated group can match the same text in two ways' }
-  return report === undefined ? { growth: 'linear' } : { growth: 'polynomial', cause: describe(report) }
+  if (report !== undefined) return { growth: 'polynomial', cause: describe(report) }
+  const loop = /[*+]|,\}/.test(source) ? findRereadingLoop(parsed.pattern, parsed.flags) : null
+  if (loop === null) return { growth: 'linear' }
+  return {
+    growth: 'polynomial',
+    cause: `the repetition of ${loop} reads the text again from each start without an end`,
+  }
 }
 
 function parse(source: string, flagText: string) {
