@@ -13,6 +13,7 @@ const STATIC_CHECKS: Readonly<Record<string, Command>> = {
   'types of the preload script': ['tsc', '-p', 'electron/tsconfig.preload.json'],
   'built-ins of Node 20': ['tsc', '-p', 'electron/tsconfig.node20.json'],
   'generated files': ['node', 'scripts/generate.ts', '--check'],
+  'regular expressions': ['node', 'scripts/check-patterns.ts'],
   'dead code': ['knip', '--cache'],
 }
 
