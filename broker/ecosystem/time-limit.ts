@@ -30,3 +30,28 @@ export class TimeLimiter {
     }
   }
 }
+
+/** After this many timeouts the code is not run again, so that it cannot block its thread for every record. */
+const MAX_TIMEOUTS = 3
+
+let sharedLimiter: TimeLimiter | undefined
+
+/** Returns a function that runs each call of a user's code for at most `limitMs`, and throws `toError` after a timeout. */
+export function limitCalls(
+  limitMs: number,
+  toError: (isStopped: boolean) => Error,
+): <Result>(task: () => Result) => Result {
+  let timeoutCount = 0
+  return <Result>(task: () => Result) => {
+    const results: Result[] = []
+    try {
+      sharedLimiter ??= new TimeLimiter()
+      if (timeoutCount < MAX_TIMEOUTS) sharedLimiter.run(limitMs, () => results.push(task()))
+    } catch (error) {
+      if (!(error instanceof TimeLimitError)) throw error
+      timeoutCount += 1
+    }
+    for (const result of results) return result
+    throw toError(timeoutCount >= MAX_TIMEOUTS)
+  }
+}
