@@ -90,6 +90,8 @@ export function ContextMenu({ at, entries, label, onClose }: ContextMenuProps) {
 
 const MENU_DEFAULTS = {
   withinPortal: true,
+  // A long menu can fit neither below nor above its anchor, and then covers it.
+  middlewares: { shift: { crossAxis: true } },
   shadow: 'none',
   trapFocus: true,
   returnFocus: true,
