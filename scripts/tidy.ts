@@ -58,8 +58,9 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   },
   {
     pattern: /\bnew Worker\(/,
-    // The thread of a decoder has no entry, and is called synchronously.
-    allowedPaths: /^broker\/cluster\/launch[.]ts$|\/decoder-thread[.]ts$|^(bench|renderer)\/|[.]test[.]ts$/,
+    // The thread of a decoder has no entry, and is called synchronously. A command's watchdog needs a flag of Node.
+    allowedPaths:
+      /^broker\/cluster\/launch[.]ts$|\/(decoder-thread|stop-deadline)[.]ts$|^(bench|renderer)\/|[.]test[.]ts$/,
     suggestion: 'use launchThread() or startWorker()',
   },
   {

@@ -43,7 +43,7 @@ const CASES: readonly Case[] = [
   {
     name: 'nobody reads the output',
     args: ['consume', 'lines', '--format', 'raw'],
-    preload: `const timer = setInterval(() => process.stdout.writableLength && (console.error('full'), clearInterval(timer)), 20)`,
+    preload: `const timer = setInterval(() => process.stdout.writableLength && (process.stderr.write('full'), clearInterval(timer)), 20)`,
     stuckAt: 'full',
     signal: 'SIGTERM',
     lastWords: CUT_OFF,
@@ -53,7 +53,7 @@ const CASES: readonly Case[] = [
     args: ['topics', 'list', '--command-config', 'pipe'],
     preload: `import fs from 'node:fs'
       const { open } = fs
-      fs.open = (file, ...rest) => (open(file, ...rest), file.endsWith('pipe') && console.error('opening'))`,
+      fs.open = (file, ...rest) => (open(file, ...rest), file.endsWith('pipe') && process.stderr.write('opening'))`,
     stuckAt: 'opening',
     signal: 'SIGINT',
     lastWords: CUT_OFF,
@@ -66,7 +66,7 @@ const CASES: readonly Case[] = [
       let hasPlan = false
       net.Socket.prototype.write = function (data, ...rest) {
         hasPlan ||= String(data).startsWith('Plan for')
-        return hasPlan && this.remotePort ? !console.error('dropped') : write.call(this, data, ...rest)
+        return hasPlan && this.remotePort ? process.stderr.write('dropped') : write.call(this, data, ...rest)
       }`,
     stuckAt: 'dropped',
     signal: 'SIGTERM',
