@@ -122,6 +122,7 @@ const PARSERS: Readonly<Record<string, FuzzedParser>> = {
     parse: parseJsonText,
     refusal: PayloadError,
     samples: ['{"type": ["null", {"a": -1.5e3}], /* c */ "doc": "\\u00e9\\""} // d'],
+    kept: [['/**/"', '\\"', '']],
   },
 }
 

@@ -143,6 +143,7 @@ const PARSERS: Readonly<Record<string, FuzzedParser>> = {
   templates: {
     parse: parseTemplate,
     samples: ['{"a\\"": "{{pick a "b c"}}", "n": {{number 1 100}}, "s": {{seq 1}}{{letters 8}}}'],
+    kept: [['["', '{{key}}', '"]']],
   },
   SQL: {
     parse: (text) => [splitSqlStatements(text), findSqlParameters(text)],

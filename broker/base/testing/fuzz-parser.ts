@@ -26,7 +26,7 @@ export interface FuzzedParser {
   ) => Error
   /** The length of the long texts, for a parser that has a lower limit or is slow for each character. */
   readonly length?: number
-  /** Repeats that have found a fault. */
+  /** Repeats that every run checks: they have found a fault, or reach a limit. */
   readonly kept?: readonly Repeat[]
 }
 

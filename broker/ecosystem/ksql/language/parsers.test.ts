@@ -21,13 +21,22 @@ const PARSERS: Readonly<Record<string, FuzzedParser>> = {
       "DEFINE v = '1'; SET 'auto.offset.reset' = 'earliest'; /* c */ INSERT INTO s (a, b) VALUES (${v}, '${v}');",
     ],
   },
-  columns: { parse: parseColumns, refusal: KsqlError, samples: [COLUMNS] },
+  columns: {
+    parse: parseColumns,
+    refusal: KsqlError,
+    samples: [COLUMNS],
+    kept: [['a ', 'ARRAY<', 'INT', '>', '']],
+  },
   expressions: {
     parse: compileSql,
     refusal: KsqlError,
     samples: [
       "CASE WHEN NOT a IN (1, 2) AND b BETWEEN 1.5 AND 2e3 THEN ABS(-a * (b + 1)) ELSE CAST('1' AS INT) END",
       "TRANSFORM(ARRAY[STRUCT(a := MAP('k' := 'v' || 'w'))], x => x->a['k'])[1] LIKE 'a%_' OR a IS NULL",
+    ],
+    kept: [
+      ['', '(', '1', ')', ''],
+      ['1', '+1', ''],
     ],
   },
   'lines to complete': {
