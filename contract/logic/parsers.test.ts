@@ -121,6 +121,7 @@ const PARSERS: Readonly<Record<string, FuzzedParser>> = {
       'services:\n  k:\n    ports:\n      - 9092:9092\n    environment:\n      - KAFKA_ADVERTISED_LISTENERS=A://${H}:9092\n',
       '{"clusters": [{"name": "a", "bootstrap.servers": "a:9092"}, {"brokers": ["b:9092"]}]}',
     ],
+    kept: [['---\n', '{  ', 'a', '}  ', ': b']],
   },
   'Java properties': { parse: parseProperties, samples: [PROPERTIES, 'a\\ b\\u00e9 c'] },
   JAAS: {
@@ -131,7 +132,12 @@ const PARSERS: Readonly<Record<string, FuzzedParser>> = {
       ['', ' /* c', ''],
     ],
   },
-  'shell commands': { parse: splitShellWords, refusal: SyntaxError, samples: [COMMAND] },
+  'shell commands': {
+    parse: splitShellWords,
+    refusal: SyntaxError,
+    samples: [COMMAND],
+    kept: [['', '"a"', '']],
+  },
   'commands for PowerShell': { parse: toPowerShell, samples: [COMMAND] },
   'ACL commands': {
     parse: parseAclCommands,

@@ -16,6 +16,9 @@ const SHELL_QUOTED = String.raw`\$'(?:[^'\\]|\\[^])*'|'[^']*'|"(?:[^"\\]|\\[^])*
 const LOGICAL_LINE = new RegExp(String.raw`^[ \t]*#.*|(?:${SHELL_QUOTED}|\\[^]|.)+`, 'gm')
 const EXPANSION = String.raw`${SHELL_VARIABLE}|\$\([^)]*\)?`
 
+/** After each part in double quotes, shlex reads the whole word again. */
+const MAX_QUOTED_PARTS = 500
+
 /** Returns one section for each command. The list is empty if the text does not start with a known command. */
 export function readCommands(text: string): readonly ConfigSection[] {
   const lines = (text.match(LOGICAL_LINE) ?? []).filter((line) => !/^\s*(#|$)/.test(line))
@@ -23,7 +26,7 @@ export function readCommands(text: string): readonly ConfigSection[] {
   return lines.map((line) => ({ label: '', entries: readOptions(splitShellWords(line)) }))
 }
 
-/** Splits a command into words as a POSIX shell does. @throws SyntaxError if a quote is not closed. */
+/** Splits a command into words as a POSIX shell does. @throws SyntaxError if a quote is not closed, or a word has too many. */
 export function splitShellWords(command: string): readonly string[] {
   const expand = (token: string) => (token.startsWith('$(') ? UNRESOLVED : resolveShellVariable(token))
   const expandInQuotes = (token: string) =>
@@ -37,10 +40,22 @@ export function splitShellWords(command: string): readonly string[] {
     if (/^[A-Z]/.test(token)) return `'${token}'`
     return /^\$[^']/.test(token) ? expand(token) : token
   })
+  checkQuotedParts(expandedCommand)
   try {
     return split(expandedCommand.replace(/\\$/, ''))
   } catch (cause) {
     throw new SyntaxError('The command has a quote that is not closed.', { cause })
+  }
+}
+
+function checkQuotedParts(command: string): void {
+  let count = 0
+  for (const [token] of command.matchAll(/'[^']*'?|"(?:[^"\\]|\\[^])*"?|\\[^]|\s/g)) {
+    count = token.trim() === '' ? 0 : count + Number(token.startsWith('"'))
+    if (count > MAX_QUOTED_PARTS)
+      throw new SyntaxError(
+        `A word of the command has more than ${MAX_QUOTED_PARTS} parts in double quotes. Put single quotes around it.`,
+      )
   }
 }
 

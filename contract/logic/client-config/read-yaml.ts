@@ -1,5 +1,5 @@
 /** Reads YAML and JSON, and flattens nested keys. */
-import { type Document, parseAllDocuments, visit } from 'yaml'
+import { type Document, isCollection, parseAllDocuments, visit } from 'yaml'
 import { fieldsOf } from '#broker/base/objects'
 import { lineNumberAt } from '../text-file.ts'
 import {
@@ -64,6 +64,8 @@ function toValue(document: Document, source: string): unknown {
     )
   }
   visit(document, {
+    // The library prints a key that is a map again for each map around it. A level is a map and a pair.
+    Pair: (_, { key }, path) => (isCollection(key) && path.length > 2 * MAX_DEPTH ? visit.REMOVE : undefined),
     Scalar: (_, scalar) => {
       // A tag such as `!vault` means that another tool provides the value.
       if (scalar.tag?.startsWith('!')) scalar.value = UNRESOLVED

@@ -7,6 +7,8 @@ import { type Fields, RESET_PREFIX } from './compose-merge.ts'
 import { readText, refuse } from './local-files.ts'
 
 const MAX_ALIASES = 10_000
+/** The library prints a key that is a map again for each map around it. */
+const MAX_KEY_DEPTH = 40
 const MAX_INDENTED_VALUES = 50
 /** A quoted text, a comment or a bracket. */
 const FLOW_TOKEN = /(?<![\w\\])(?:"(?:\\.|[^"\\])*"|'(?:''|[^'])*')|(?<=\s)#[^\n]*|[[\]{}]/gs
@@ -25,6 +27,10 @@ export function parseYaml(file: string, onRepeatedKey: (key: string) => void): F
 function readDocuments(file: string, onRepeatedKey: (key: string) => void): Fields[] {
   return parseLeniently(file).map((document) => {
     visit(document, {
+      Pair: (_, { key }, path) => {
+        if (isCollection(key) && path.length > MAX_KEY_DEPTH)
+          refuse(`${file} is nested too deeply in a key. Check its brackets.`)
+      },
       Scalar: (key, node) => {
         if (key !== 'key' && node.type === 'PLAIN' && node.tag === undefined)
           node.value = formatNumber(node.source ?? '') ?? node.value
