@@ -103,7 +103,8 @@ function checkGrowth(parser: FuzzedParser, repeat: Repeat, length: number): void
   for (let count = 0; count < MEASUREMENT_COUNT; count += 1) {
     const workMs = measure(1)
     if (workMs < MIN_WORK_MS) return
-    const shortMs = measure(0.1, 10)
+    const onceMs = measure(0.1)
+    const shortMs = onceMs < MIN_WORK_MS ? measure(0.1, 10) : onceMs
     if (workMs < shortMs * 10 ** MAX_EXPONENT) return
     const longMs = measure(4)
     if (longMs < workMs * 4 ** MAX_EXPONENT) return
