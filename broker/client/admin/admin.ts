@@ -24,6 +24,7 @@ import type {
   ThrottleSetting,
 } from './storage-types.ts'
 import { type StreamsTasks, type StreamsTopology } from './streams-types.ts'
+import type { HangingTransaction, PartitionProducers, TransactionListing } from './transaction-types.ts'
 
 /** The operations of the admin client. */
 export interface Admin {
@@ -76,8 +77,10 @@ export interface Admin {
   describeQuorum(options?: CallOptions): Promise<QuorumDescription>
   /** Removes the registration of a broker that has been shut down permanently. */
   unregisterBroker(brokerId: number, options?: CallOptions): Promise<void>
-  /** Lists the transactions of all coordinators. */
-  listTransactions(options?: CallOptions): Promise<TransactionListing>
+  /** Lists the transactions of all coordinators. With `producerIds`, it lists only those of these producers. */
+  listTransactions(
+    options?: CallOptions & { readonly producerIds?: readonly number[] },
+  ): Promise<TransactionListing>
   /**
    * Fences the current producers of transactional ids, and aborts their open transactions. Returns one result per id.
    */
@@ -303,57 +306,6 @@ export interface FeatureDescription {
   readonly level: number
   readonly minLevel: number
   readonly maxLevel: number
-}
-
-/**
- * The state of one transactional id. `state` uses Kafka's names, such as Ongoing, PrepareCommit or Empty.
- */
-export interface TransactionDescription {
-  readonly transactionalId: string
-  readonly state: string
-  readonly coordinatorId: number
-  readonly producerId: Int64
-  readonly producerEpoch: number
-  readonly timeoutMs: number
-  /** -1 if no transaction is open. */
-  readonly startedAtMs: number
-  readonly partitions: readonly TopicPartition[]
-}
-
-/** The transactions from all brokers that responded. `failedBrokers` lists the brokers whose request failed. */
-export interface TransactionListing {
-  readonly transactions: readonly TransactionDescription[]
-  readonly failedBrokers: readonly { readonly brokerId: number; readonly error: KafkaError }[]
-  /** @deprecated Use `failedBrokers`. */
-  readonly failed: TransactionListing['failedBrokers']
-}
-
-/** The idempotent and transactional producers of a partition, as reported by its leader. */
-export interface PartitionProducers extends TopicPartition {
-  readonly error: KafkaError | null
-  readonly producers: readonly PartitionProducer[]
-}
-
-/** The state of one producer in one partition. */
-export interface PartitionProducer {
-  readonly producerId: Int64
-  readonly producerEpoch: number
-  /** The sequence number of the producer's last record; -1 if the broker has no batch metadata for this producer. */
-  readonly lastSequence: number
-  /** The timestamp of the producer's last write; -1 if unknown. */
-  readonly lastTimestampMs: Int64
-  readonly coordinatorEpoch: number
-  /** First offset of the open transaction in this partition; -1 if no transaction is open. */
-  readonly transactionStartOffset: number
-  /** @deprecated Use `transactionStartOffset`. */
-  readonly openSinceOffset: number
-}
-
-/** A hanging transaction in one partition. `describeProducers` returns its producer id and epochs. */
-export interface HangingTransaction extends TopicPartition {
-  readonly producerId: Int64
-  readonly producerEpoch: number
-  readonly coordinatorEpoch: number
 }
 
 /**

@@ -45,7 +45,7 @@ export function createAdmin(core: ClientCore): Admin {
     findController: (options) => findController(core, core.scope(options)),
     describeQuorum: (options) => describeQuorum(core, core.scope(options)),
     unregisterBroker: (brokerId, options) => unregisterBroker(core, brokerId, core.scope(options)),
-    listTransactions: (options) => listTransactions(core, core.scope(options)),
+    listTransactions: (options) => listTransactions(core, options?.producerIds ?? [], core.scope(options)),
     describeProducers: (partitions, options) => describeProducers(core, partitions, core.scope(options)),
     abortTransaction: (transaction, options) => abortTransaction(core, transaction, core.scope(options)),
     describeAcls: (options) => describeAcls(core, core.scope(options)),

@@ -12,22 +12,28 @@ import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'
 import { groupByTopic, leaderHandlers, sendItems } from '../send-items.ts'
+import type { NamedOutcome, PartitionOutcome } from './admin.ts'
 import type {
   HangingTransaction,
-  NamedOutcome,
-  PartitionOutcome,
   PartitionProducers,
   TransactionDescription,
   TransactionListing,
-} from './admin.ts'
+} from './transaction-types.ts'
 
-/** Returns the transactions of all coordinators, and an error for each broker that failed. */
-export async function listTransactions(core: ClientCore, scope: CallScope): Promise<TransactionListing> {
+/** Returns the transactions of all coordinators, and an error for each broker that failed. No `producerIds` means all. */
+export async function listTransactions(
+  core: ClientCore,
+  producerIds: readonly number[],
+  scope: CallScope,
+): Promise<TransactionListing> {
   const { brokers } = await core.metadata({ topics: [], fresh: true }, scope)
   const listings = await Promise.all(
     brokers.map(async ({ brokerId }) => {
       try {
-        return { brokerId, transactions: await fetchTransactions(core, brokerId, scope) }
+        return {
+          brokerId,
+          transactions: await fetchTransactions(core, producerIds, { broker: brokerId, scope }),
+        }
       } catch (error) {
         scope.signal.throwIfAborted()
         if (!(error instanceof KafkaError)) throw error
@@ -47,13 +53,12 @@ export async function listTransactions(core: ClientCore, scope: CallScope): Prom
 
 async function fetchTransactions(
   core: ClientCore,
-  coordinatorId: number,
-  scope: CallScope,
+  producerIds: readonly number[],
+  options: { readonly broker: number; readonly scope: CallScope },
 ): Promise<TransactionDescription[]> {
-  const options = { broker: coordinatorId, scope }
   const listing = await core.request(
     listTransactionsApi,
-    () => ({ stateFilters: [], producerIdFilters: [] }),
+    () => ({ stateFilters: [], producerIdFilters: producerIds }),
     options,
   )
   throwIfError(listing.errorCode)
@@ -65,7 +70,7 @@ async function fetchTransactions(
     .map((state) => ({
       transactionalId: state.transactionalId,
       state: state.transactionState,
-      coordinatorId,
+      coordinatorId: options.broker,
       producerId: state.producerId,
       producerEpoch: state.producerEpoch,
       timeoutMs: state.transactionTimeoutMs,

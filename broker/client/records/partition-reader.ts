@@ -36,6 +36,8 @@ export class PartitionReader implements TopicPartition {
   seekCount = 0
   /** The latest high watermark, or last stable offset with `readCommitted`. Null before the first fetch. */
   readableEndOffset: number | null = null
+  /** The high watermark in the latest fetch response. Null before the first fetch. */
+  highWatermark: number | null = null
   #offset: number
   #endOffset: number
   #bufferedResponses: FetchedBatches[] = []
@@ -91,6 +93,7 @@ export class PartitionReader implements TopicPartition {
   seekInRecreatedTopic(position: ReadPosition): void {
     this.topicId = null
     this.readableEndOffset = null
+    this.highWatermark = null
     this.seek(position)
   }
 

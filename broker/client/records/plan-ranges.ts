@@ -28,6 +28,8 @@ export interface RangePlan {
   readonly ranges: readonly OffsetRange[]
   /** The end of the log, for each partition in `ranges`. */
   readonly logEndOffsets: ReadonlyMap<number, number>
+  /** The wanted offsets behind an open transaction, which a committed read does not get. `planRanges` always sets it. */
+  readonly heldRanges?: readonly OffsetRange[]
   readonly unreadable: readonly { readonly partition: number; readonly reason: string }[]
 }
 
@@ -46,32 +48,36 @@ export async function planRanges(
     readonly isolation: Isolation
   },
   options: CallOptions,
-): Promise<RangePlan> {
+): Promise<Required<RangePlan>> {
   const { topic, partitions, start, end, isolation } = query
   const partitionsWithLeader = partitions.filter(({ leaderId }) => leaderId >= 0)
-  const listOffsetsAt = (timestampMs: Int64) =>
+  const listOffsetsAt = (timestampMs: Int64, level = isolation) =>
     source.admin.listOffsets(
       partitionsWithLeader.map(({ partition }) => ({ topic, partition, timestampMs })),
-      { ...options, isolation },
+      { ...options, isolation: level },
     )
   const lookUpTimestamp = (position: RangeStart) =>
     position.type === 'timestamp' ? listOffsetsAt(position.timestampMs) : null
-  const [logStartResults, logEndResults, startsByTimestamp, endsByTimestamp] = await Promise.all([
-    listOffsetsAt(EARLIEST_TIMESTAMP),
-    listOffsetsAt(LATEST_TIMESTAMP),
-    lookUpTimestamp(start),
-    lookUpTimestamp(end),
-  ])
+  const [highWatermarks, logStartResults, logEndResults, startsByTimestamp, endsByTimestamp] =
+    await Promise.all([
+      // It comes first, so that a record that arrives between the requests does not look held back.
+      isolation === 'readCommitted' ? listOffsetsAt(LATEST_TIMESTAMP, 'readUncommitted') : null,
+      listOffsetsAt(EARLIEST_TIMESTAMP),
+      listOffsetsAt(LATEST_TIMESTAMP),
+      lookUpTimestamp(start),
+      lookUpTimestamp(end),
+    ])
   const unreadablePartitions = partitions
     .filter(({ leaderId }) => leaderId < 0)
     .map(({ partition }) => ({ partition, reason: 'The partition currently has no leader.' }))
   const ranges: OffsetRange[] = []
+  const heldRanges: OffsetRange[] = []
   const logEndOffsets = new Map<number, number>()
   for (const [index, { partition }] of partitionsWithLeader.entries()) {
     const offsetResults = [
       logStartResults[index],
       logEndResults[index],
-      ...[startsByTimestamp, endsByTimestamp].flatMap((timestampResults) => timestampResults?.[index] ?? []),
+      ...[highWatermarks, startsByTimestamp, endsByTimestamp].flatMap((results) => results?.[index] ?? []),
     ]
     const failedResult = offsetResults.find((result) => result === undefined || result.error !== null)
     const logBounds = { first: logStartResults[index]?.offset ?? -1, end: logEndResults[index]?.offset ?? -1 }
@@ -86,8 +92,15 @@ export async function planRanges(
     const to = resolveOffset(end, logBounds, endsByTimestamp?.[index]?.offset)
     ranges.push({ partition, from, to: Math.max(from, to) })
     logEndOffsets.set(partition, logBounds.end)
+    const heldBounds = { first: logBounds.end, end: highWatermarks?.[index]?.offset ?? logBounds.end }
+    if (to === logBounds.end && heldBounds.first < heldBounds.end) {
+      // A committed lookup finds no time in this part, so all of it can lie in a range of times.
+      const heldFrom = start.type === 'timestamp' ? heldBounds.first : resolveOffset(start, heldBounds)
+      const heldTo = resolveOffset(end, heldBounds)
+      if (heldFrom < heldTo) heldRanges.push({ partition, from: heldFrom, to: heldTo })
+    }
   }
-  return { ranges, logEndOffsets, unreadable: unreadablePartitions }
+  return { ranges, logEndOffsets, heldRanges, unreadable: unreadablePartitions }
 }
 
 /**

@@ -409,6 +409,7 @@ export class RecordReader {
   #bufferResponse(fetch: SentFetch, response: FetchedPartition, sentAtMs: number): void {
     const { partition, offset } = fetch
     partition.readableEndOffset = this.#readableEndOffset(response)
+    partition.highWatermark = response.highWatermark
     try {
       const isolation = this.#fetchIsolationFor(partition)
       const { markAbortedRecords = false } = this.#options
