@@ -1,6 +1,7 @@
 /** The data flow of a cluster: who writes and reads each topic, and where a key has been. */
 
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { query, stream } from './define.ts'
 import { Figure } from './figure.ts'
 import { Workload } from './health.ts'
@@ -104,6 +105,8 @@ export const TracedTopic = z.object({
   records: z.array(TracedRecord),
   /** Why the topic was not searched, or only in part. */
   gap: z.object({ isPartial: z.boolean(), reason: z.string() }).nullable(),
+  /** What a search without a failure could not see: records behind a transaction, and masked values. */
+  caveats: Caveats,
   /**
    * The groups that read the topic. `aheadCounts` has an entry for each record: null if the group has committed past it,
    * `unknown` without a committed offset, and otherwise the number of offsets that the group must read first.
@@ -124,7 +127,7 @@ export const TraceEvent = z.discriminatedUnion('type', [
     isTooLarge: z.boolean(),
   }),
   z.object({ type: z.literal('progress'), readCount: z.number() }),
-  /** Sent for each topic with a match or a gap. */
+  /** Sent for each topic with a match, a gap or a caveat. */
   TracedTopic.extend({ type: z.literal('topic') }),
 ])
 export type TraceEvent = z.infer<typeof TraceEvent>

@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { AvroSchema } from './avro-schema.ts'
+import { Caveats } from './caveat.ts'
 import { query, stream } from './define.ts'
 import { DecoderPlugin, DirectSchema } from './direct-schema.ts'
 import { ProtoSchema } from './proto-schema.ts'
@@ -284,6 +285,8 @@ export const ScanInput = z.object({
    */
   predicate: z.string().max(20_000),
   isolation: z.enum(['readCommitted', 'readUncommitted']),
+  /** If true, the scan neither waits for open transactions nor reports them. It is for samples and single records. */
+  ignoresTransactions: z.boolean().optional(),
   /** How keys and values are decoded for display and for filtering. The default is `AUTOMATIC_FORMATS`. */
   formats: PayloadFormats.optional(),
   /** If true, the scan waits while the registry is slow, busy or away. Otherwise it reports the records as undecoded. */
@@ -363,6 +366,8 @@ export const ScanEvent = z.discriminatedUnion('type', [
     waitingFor: z.string().optional(),
     /** Set if this many offsets after the end of a time range are not read. They can hold records of the range. */
     unreadTailOffsets: z.number().int().optional(),
+    /** What the scan has left out so far. The last event has all of them. */
+    caveats: Caveats,
     scannedBytes: SizeBytes,
     elapsedMs: z.number(),
     /** The ranges whose records were not returned yet. To continue a stopped scan, pass them as `ScanInput.ranges`. */

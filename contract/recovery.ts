@@ -1,5 +1,7 @@
 /** Help for a stuck consumer: dead letters, the record at which a group stops, and skipping that record. */
+
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query } from './define.ts'
 import { PayloadFormats, RecordPreview, ScanRange } from './messages.ts'
 import { OffsetsResult } from './offsets.ts'
@@ -57,7 +59,8 @@ export const recovery = {
       letters: z.array(DeadLetter),
       rest: z.array(ScanRange),
       formats: PayloadFormats,
-      /** What is missing from the result, such as a partition without a leader. */
+      caveats: Caveats,
+      /** Why `sent` is unknown. */
       notes: z.array(z.string()),
     }),
   }),

@@ -1,19 +1,18 @@
 /** Reads records with the ranges, filters and decoders of the message browser, for commands and for assistants. */
 
-import { countOf } from '#broker/base/count-of'
 import type { AppClient } from '#contract'
+import type { Caveat } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { textCondition, toRecordFilter } from '#contract/logic/filter/condition'
 import { parseExpression } from '#contract/logic/filter/parse-expression'
-import { describeUnreadableTime } from '#contract/logic/filter/time-value'
 import { findNearestName } from '#contract/logic/nearest-name'
 import { parseTime } from '#contract/logic/parse-time'
-import { describeUnreadTail } from '#contract/logic/records/range'
 import type { PayloadFormat, PayloadFormats, ReadEvent, ScanEnd, SeekPosition } from '#contract/messages'
 import type { RecordFilter } from '#contract/record-filter'
 import type { ConnectionId, Int64 } from '#contract/values'
 import { readTopicFormats } from '../services/shared/payloads/topic-formats.ts'
+import { EXIT_CODES, type Terminal } from './terminal.ts'
 
 export type ReadProgress = Extract<ReadEvent, { type: 'progress' }>
 
@@ -103,30 +102,17 @@ export async function withTopicSuggestion<Result>(
   }
 }
 
-/** Returns one sentence for each reason why records are missing. */
-export function describeGaps({ partitions }: ReadProgress): string[] {
-  return partitions.flatMap(({ partition, error, skipped }) => [
-    ...(error === null ? [] : [`Partition ${partition} was not read to its end: ${error}`]),
-    ...(skipped === null
-      ? []
-      : [
-          `Partition ${partition} has damaged batches (${skipped.batchCount}), which were skipped: ${skipped.reason}`,
-        ]),
-  ])
+/** Returns the sentence of a caveat, with the next step. `readToEnd` names the flag or argument that reads late records. */
+export function describeCaveat({ code, message }: Caveat, readToEnd = '--read-to-end'): string {
+  if (code === 'late') return `${message} ${readToEnd} reads them.`
+  return code === 'held-back' ? `${message} "loupe transactions list" shows the open transactions.` : message
 }
 
-export function describeUndecoded({ undecoded, unreadableTime }: ReadProgress): string[] {
-  const timeNotes = unreadableTime === undefined ? [] : [describeUnreadableTime(unreadableTime)]
-  if (undecoded === null) return timeNotes
-  return [
-    `${countOf(undecoded.count, 'record')} could not be decoded, so output and filters used the raw bytes. ${undecoded.reason}`,
-    ...timeNotes,
-  ]
-}
-
-/** `option` is the name of the flag or argument that reads everything. */
-export function describeTail({ unreadTailOffsets }: ReadProgress, option: string): string[] {
-  return unreadTailOffsets === undefined
-    ? []
-    : [`${describeUnreadTail(unreadTailOffsets)} ${option} reads them.`]
+/** Prints the caveats, and returns the exit code. Only records that cannot be read are a failure. */
+export function reportCaveats(
+  { terminal }: { readonly terminal: Terminal },
+  caveats: readonly Caveat[],
+): number {
+  for (const caveat of caveats) terminal.note(describeCaveat(caveat))
+  return caveats.some(({ code }) => code === 'unreadable' || code === 'damaged') ? EXIT_CODES.failed : 0
 }

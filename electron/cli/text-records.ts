@@ -2,6 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
+import { lacksNothing } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
 import type { ScanInput, WholeRecord } from '#contract/messages'
@@ -9,14 +10,7 @@ import type { PayloadInput } from '#contract/producing'
 import { asSentence } from '../services/shared/runtime/sentence.ts'
 import { findTopicEncoding, type TopicEncoding, toPayloadInput } from './encode-records.ts'
 import type { ClusterContext } from './read-cluster.ts'
-import {
-  chooseFormats,
-  describeGaps,
-  describeTail,
-  describeUndecoded,
-  type ReadProgress,
-  withTopicSuggestion,
-} from './read-records.ts'
+import { chooseFormats, describeCaveat, type ReadProgress, withTopicSuggestion } from './read-records.ts'
 
 export const RecordInput = z.strictObject({
   key: z.string().nullable().default(null),
@@ -92,17 +86,17 @@ export async function readRecords(
       else isAtEnd = event.reason === 'end' && event.rest.length === 0
     }
   })
-  const describe = (last: ReadProgress | null) => ({
-    examinedCount: last?.scannedRecords ?? 0,
-    warnings:
-      last === null
-        ? []
-        : [...describeGaps(last), ...describeUndecoded(last), ...describeTail(last, 'readToEnd')],
-    isComplete: isAtEnd && last?.unreadTailOffsets === undefined,
-  })
+  const describe = (last: ReadProgress | null) => {
+    const caveats = last?.caveats ?? []
+    return {
+      examinedCount: last?.scannedRecords ?? 0,
+      warnings: caveats.map((caveat) => describeCaveat(caveat, 'readToEnd')),
+      isComplete: isAtEnd && lacksNothing(caveats),
+    }
+  }
   const findUnknownFields = () =>
     describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch: records.length > 0 })
-  return { ...describe(progress), records, findUnknownFields }
+  return { ...describe(progress), isAtEnd, records, findUnknownFields }
 }
 
 export function toTextRecord(

@@ -1,4 +1,5 @@
 import { countOf } from '#broker/base/count-of'
+import { type Caveat, mergeCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { explainGaps } from '#contract/gaps'
 import { type ClusterContext, findGaps, listTopics } from './read-cluster.ts'
@@ -31,6 +32,7 @@ export async function traceValue(
   )
   const records = []
   const warnings: string[] = []
+  const caveats: Caveat[] = []
   for await (const event of client.flow.trace({ connectionId, ...request, topics: names, fromMs }, options)) {
     if (event.type === 'plan' && event.isTooLarge)
       throw new AppError(
@@ -39,6 +41,7 @@ export async function traceValue(
       )
     if (event.type !== 'topic') continue
     const { topic, gap, readers } = event
+    caveats.push(...event.caveats)
     // Hidden groups are among the gaps, and are no failure of a topic.
     const problem = gap?.reason.replace(explainGaps(gaps, 'groups') ?? '', '').trim()
     if (problem) warnings.push(`${topic}: ${problem}`)
@@ -58,6 +61,7 @@ export async function traceValue(
   return {
     warnings,
     gaps,
+    caveats: mergeCaveats(caveats),
     records: records.toSorted((a, b) => Number(a.timestampMs) - Number(b.timestampMs)),
   }
 }

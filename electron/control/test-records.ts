@@ -24,6 +24,8 @@ const WHOLE_TOPIC: Omit<Parameters<typeof readRecords>[1], 'topic'> = {
   filters: [],
   limit: MAX_RECORDS + 1,
   readLimit: null,
+  // Tests expect that an open transaction hides records, and a warning can fail them.
+  ignoresTransactions: true,
 }
 
 export const NewRecords = z.array(z.preprocess(toTextParts, RecordInput)).max(MAX_BATCH_RECORDS)
@@ -55,18 +57,15 @@ async function findRecords(
 ): Promise<FoundRecords> {
   if (filter) checkFilter(filter)
   const filters = parseFilters(filter ? [filter] : [], true)
-  const { records, isComplete, warnings, findUnknownFields } = await readRecords(
-    await test.reachApp(signal),
-    {
-      ...WHOLE_TOPIC,
-      topic,
-      filters,
-    },
-  )
+  const { records, isAtEnd, warnings, findUnknownFields } = await readRecords(await test.reachApp(signal), {
+    ...WHOLE_TOPIC,
+    topic,
+    filters,
+  })
   if (records.length > MAX_RECORDS)
     throw new AppError('invalid-input', `More than ${MAX_RECORDS} records of ${topic} match. Use a filter.`)
   // Without a filter, a record that cannot be decoded comes as its bytes, as a test of dead letters needs.
-  if (!isComplete || (filters.some(({ target }) => /field/i.test(target.type)) && warnings.length > 0))
+  if (!isAtEnd || (filters.some(({ target }) => /field/i.test(target.type)) && warnings.length > 0))
     throw new AppError('cluster-error', `The result would be incomplete. ${warnings.join(' ')}`)
   const notes = await findUnknownFields()
   return {
@@ -104,14 +103,14 @@ export async function hasRecordFrom(
   { topic, partition, offset }: TopicPartition & { readonly offset: number },
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { records, isComplete } = await readRecords(await test.reachApp(signal), {
+  const { records, isAtEnd } = await readRecords(await test.reachApp(signal), {
     ...WHOLE_TOPIC,
     topic,
     partitions: [partition],
     from: { type: 'offset', offset },
     limit: 1,
   })
-  return records.length > 0 || !isComplete
+  return records.length > 0 || !isAtEnd
 }
 
 export async function produce(

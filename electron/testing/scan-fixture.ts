@@ -37,6 +37,8 @@ export function createFakeClient(
       }) as never, // The cast is safe, because a scan reads only these fields.
     admin: {
       describeConfigs: async () => [],
+      describeProducers: async () => [],
+      listTransactions: async () => ({ transactions: [], failedBrokers: [], failed: [] }),
       listGroupOffsets: async () => [],
       listOffsets: async (queries) =>
         queries.map(({ topic, partition, timestampMs }) => {

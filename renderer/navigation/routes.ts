@@ -133,8 +133,10 @@ export const routes = {
       readonly q?: string
     } = {},
   ): Target => linkTo(pageRoutes.acls, { connectionId }, search),
-  brokers: (connectionId: string, search: { readonly broker?: number } = {}): Target =>
-    linkTo(pageRoutes.brokers, { connectionId }, search),
+  brokers: (
+    connectionId: string,
+    search: { readonly broker?: number; readonly view?: 'transactions' } = {},
+  ): Target => linkTo(pageRoutes.brokers, { connectionId }, search),
   metrics: (connectionId: string, search: { readonly view?: string } = {}): Target =>
     linkTo(pageRoutes.metrics, { connectionId }, search),
   localCluster: (search: { readonly dialog?: 'create' | 'compose' } = {}): Target =>

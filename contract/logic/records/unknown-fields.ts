@@ -56,6 +56,7 @@ export async function checkField(
       predicate: '',
       filters: [],
       readsWideValues: true,
+      ignoresTransactions: true,
       ...overrides,
     }
     for await (const event of scan(scanInput, options)) {

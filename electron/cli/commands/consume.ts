@@ -1,6 +1,7 @@
 /** `loupe consume` */
 
 import { countOf } from '#broker/base/count-of'
+import { type Caveat, lacksNothing } from '#contract/caveat'
 import { CSV_HEADER, recordAsCsv } from '#contract/logic/record-text'
 import { withLogEnd } from '#contract/logic/records/range'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
@@ -22,19 +23,18 @@ import {
 } from '../flags.ts'
 import { OWN_FORMAT_FLAGS, readFormatFlags } from '../format-flags.ts'
 import { createJsonFormatter } from '../json-lines.ts'
-import { createLineFormatter, reportWarnings } from '../output.ts'
+import { createLineFormatter } from '../output.ts'
 import { createViewFormatter, createViewSorter } from '../print-view.ts'
 import {
   chooseFormats,
-  describeGaps,
-  describeTail,
+  describeCaveat,
   describeTextSearches,
-  describeUndecoded,
   isReversedRange,
   parseEnd,
   parseFilters,
   parseStart,
   type ReadProgress,
+  reportCaveats,
   withTopicSuggestion,
 } from '../read-records.ts'
 import { applyView, findView } from '../read-view.ts'
@@ -172,21 +172,15 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
   await print(sorter?.sort() ?? newestRecords.reverse())
   terminal.progress('')
   if (progress === null) return 0
-  for (const note of [...describeUndecoded(progress), ...describeTail(progress, '--read-to-end')])
-    terminal.note(note)
-  const gaps = describeGaps(progress)
+  // A tail continues behind a transaction, and reports it for as long as it is open.
+  const caveats = progress.caveats.filter(({ code }) => !flags.follow || code !== 'held-back')
+  const exitCode = reportCaveats(call, caveats)
   // After an incomplete read, it is unknown whether the range is empty.
-  if (
-    progress.matchedRecords === 0 &&
-    gaps.length === 0 &&
-    !flags.follow &&
-    progress.unreadTailOffsets === undefined
-  )
+  if (progress.matchedRecords === 0 && lacksNothing(caveats) && !flags.follow)
     terminal.note(describeEmptyResult(flags, scan, progress))
   const hasMatch = progress.matchedRecords > 0
   const fieldNotes = await describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch })
   for (const note of [...fieldNotes, ...(viewFormatter?.listNotes() ?? [])]) terminal.note(note)
-  const exitCode = reportWarnings(call, gaps)
   if (!flags.follow || remainingCount === 0) return exitCode
   // The tail starts at the offsets where the scan has ended, so that no record is missed or repeated.
   const ranges = progress.partitions.map(({ partition, toOffset, position, error }) => ({
@@ -194,7 +188,7 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
     from: error === null ? toOffset : position,
     to: Number.MAX_SAFE_INTEGER,
   }))
-  let reportedNotes = ''
+  let reportedCaveats: string[] = []
   const filters = [...scan.filters, ...toTimeFilters(scan.from)]
   for await (const event of client.messages.read(
     { ...input, from: { type: 'live' }, ranges, filters },
@@ -204,9 +198,11 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
     if (remainingCount === 0) break
     if (event.type !== 'progress') continue
     reportWait(event.waitingFor)
-    const notes = [...describeGaps(event), event.undecoded?.reason ?? ''].join(' ').trim()
-    if (notes !== '' && notes !== reportedNotes) terminal.note(notes)
-    reportedNotes = notes
+    // A count that grows is no news.
+    const toKey = ({ code, message }: Caveat) => (code === 'unreadable' ? message : code)
+    for (const caveat of event.caveats)
+      if (!reportedCaveats.includes(toKey(caveat))) terminal.note(describeCaveat(caveat))
+    reportedCaveats = event.caveats.map(toKey)
   }
   return exitCode
 }

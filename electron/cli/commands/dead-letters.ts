@@ -1,6 +1,7 @@
 /** `loupe dead-letters` */
 
 import { countOf } from '#broker/base/count-of'
+import { type Caveat, mergeCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { PREVIEW_CHARACTERS, type ScanRange } from '#contract/messages'
 import { type DeadLetter, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
@@ -9,6 +10,7 @@ import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
 import { printObject, printRows, reportWarnings } from '../output.ts'
+import { describeCaveat, reportCaveats } from '../read-records.ts'
 
 const MAX_LETTERS = 100_000
 const SELECTION_FLAGS = {
@@ -26,7 +28,7 @@ export const deadLetters: CommandGroup = {
       examples: ['dead-letters list orders-dlt'],
       flags: SELECTION_FLAGS,
       run: async (call) => {
-        const { letters, gaps } = await readLetters(call)
+        const { letters, gaps, caveats } = await readLetters(call)
         await printRows(
           call,
           ['partition', 'offset', 'key', 'originalTopic', 'cause', 'message', 'sentTo'],
@@ -36,7 +38,7 @@ export const deadLetters: CommandGroup = {
             sentTo: letter.sent?.topic ?? null,
           })),
         )
-        return reportWarnings(call, gaps)
+        return Math.max(reportCaveats(call, caveats), reportWarnings(call, gaps))
       },
     }),
     changeCommand({
@@ -52,7 +54,7 @@ export const deadLetters: CommandGroup = {
       run: async (call) => {
         const { client, connectionId, flags, terminal } = call
         const [topic = ''] = call.args
-        const { letters, gaps } = await readLetters(call)
+        const { letters, gaps, caveats } = await readLetters(call)
         const records = letters
           .filter(({ sent }) => sent === null || flags.again)
           .toReversed()
@@ -74,7 +76,13 @@ export const deadLetters: CommandGroup = {
             `Left out, because sent back before: ${letters.length - records.length}. --again includes them.`,
           )
         const confirmation =
-          rows.length === 0 ? '' : await confirmPlan(call, { rows, notes: gaps, objectName: topic })
+          rows.length === 0
+            ? ''
+            : await confirmPlan(call, {
+                rows,
+                notes: [...caveats.map((caveat) => describeCaveat(caveat)), ...gaps],
+                objectName: topic,
+              })
         if (confirmation === null) return 0
         let sentCount = 0
         for (
@@ -100,7 +108,7 @@ export const deadLetters: CommandGroup = {
           if (result.storageProblem !== null) gaps.push(result.storageProblem)
         }
         await printObject(call, { sentCount }, {})
-        return reportWarnings(call, gaps)
+        return Math.max(reportCaveats(call, caveats), reportWarnings(call, gaps))
       },
     }),
   ],
@@ -115,6 +123,7 @@ async function readLetters({
 }: ClusterCall<typeof SELECTION_FLAGS>) {
   const letters: DeadLetter[] = []
   const gaps = new Set<string>()
+  const caveats: Caveat[] = []
   const placeOf = ({ partition, offset }: DeadLetter) => `${partition}:${offset}`
   let ranges: ScanRange[] | undefined
   let readCount = 0
@@ -132,6 +141,7 @@ async function readLetters({
         )
     }
     for (const note of page.notes) gaps.add(note)
+    caveats.push(...page.caveats)
     ranges = page.rest
     readCount += page.letters.length
     if (page.letters.length === 0) break
@@ -139,5 +149,5 @@ async function readLetters({
   if (ranges.length > 0) gaps.add(`Only the newest ${countOf(readCount, 'letter')} were read.`)
   const missing = flags.record.find((place) => !letters.some((letter) => placeOf(letter) === place))
   if (missing !== undefined) throw new AppError('not-found', `${topic} has no such letter at ${missing}.`)
-  return { letters, gaps: [...gaps] }
+  return { letters, gaps: [...gaps], caveats: mergeCaveats(caveats) }
 }

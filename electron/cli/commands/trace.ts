@@ -3,6 +3,7 @@
 import { readCommand } from '../command.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
 import { printRows, reportGaps } from '../output.ts'
+import { reportCaveats } from '../read-records.ts'
 import { traceValue } from '../trace-value.ts'
 
 export const trace = readCommand({
@@ -16,7 +17,7 @@ export const trace = readCommand({
   },
   run: async (call) => {
     const { topic: topics, from, 'allow-large': allowsLarge } = call.flags
-    const { records, ...omissions } = await traceValue(call, {
+    const { records, caveats, ...omissions } = await traceValue(call, {
       value: call.args[0] ?? '',
       topics,
       from,
@@ -27,6 +28,6 @@ export const trace = readCommand({
       ['timestampMs', 'topic', 'partition', 'offset', 'place', 'passedBy', 'awaitedBy', 'key', 'value'],
       records,
     )
-    return reportGaps(call, omissions)
+    return Math.max(reportCaveats(call, caveats), reportGaps(call, omissions))
   },
 })

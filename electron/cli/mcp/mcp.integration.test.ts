@@ -156,6 +156,7 @@ describe('a remote cluster', () => {
     const { records } = await call('search_records', { ...topic, filters: ['id = 7'] })
     expect(JSON.parse(records[0].value)).toMatchObject({ id: 7, email: expect.not.stringContaining('ann') })
     expect((await call('search_records', { ...topic, filters: ['emial exists'] })).warnings).toEqual([
+      expect.stringContaining('masked values'),
       'No record has the field emial. Did you mean email?',
     ])
     const query = (text: string) => call('run_sql', { connection: 'Shop', query: text })

@@ -74,19 +74,23 @@ export const RECORD_TOOLS: readonly Tool[] = [
           'invalid-input',
           `from (${from}) is after to (${to}). from is the older end, in either order.`,
         )
-      const { records, findUnknownFields, ...outcome } = await readRecords(target, {
-        topic,
-        ...range,
-        filters: parseFilters(filters, false),
-      })
+      const { records, findUnknownFields, examinedCount, isComplete, ...outcome } = await readRecords(
+        target,
+        {
+          topic,
+          ...range,
+          filters: parseFilters(filters, false),
+        },
+      )
       const warnings = [
         ...outcome.warnings,
         ...(await findUnknownFields()),
         ...(records.length === 0 ? describeTextSearches(filters) : []),
       ]
       return {
-        ...outcome,
+        examinedCount,
         warnings,
+        isComplete,
         records: records.map((record) => toTextRecord(record, LISTED_CHARACTERS)),
       }
     },

@@ -11,11 +11,11 @@ import type { TextPayload } from '#contract/logic/record-text'
 import { describeUnreadTail } from '#contract/logic/records/range'
 import { PREVIEW_CHARACTERS } from '#contract/messages'
 import { formatHex } from '../shared/payloads/payload-format.ts'
+import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
 import { createLineConverter, toTextRecord } from './files/export-line.ts'
 import { requireDuckDb } from './files/parquet.ts'
-import { planPastTransactions } from './held-records.ts'
 import { listReadableFields } from './list-readable-fields.ts'
 import { maskBeforeScripts } from './mask-before-scripts.ts'
 import { type Clients, describeRegistries, openSource } from './open-source.ts'
@@ -30,6 +30,8 @@ import { planSourceRanges, rangesOfSelection } from './topic-source.ts'
 import type { Decisions, PlanCall } from './worker-contract.ts'
 
 const SAMPLE_RECORDS = 10_000
+/** A copy waits longer than a read, because it does not come back for the records behind a transaction. */
+const TRANSACTION_WAIT_MS = 2_000
 const SAMPLE_BYTES = 16 * 1024 * 1024
 const PREVIEW_ROWS = 20
 const PREVIEW_HEADERS = 50
@@ -236,12 +238,14 @@ async function planSampleRanges(
     })
     return { ...widePlan, coreRanges: corePlan.ranges }
   }
-  const { ranges, tails, coreRanges, heldNotes } = await planPastTransactions(source, {
-    admin: client.admin,
-    plan,
-    clock: systemRuntime.clock,
-    signal,
-  })
+  const firstPlan = await plan()
+  const held = { admin: client.admin, topic: source.topic, clock: systemRuntime.clock, signal }
+  const heldRanges = await waitForTransactions(firstPlan.heldRanges, held, TRANSACTION_WAIT_MS)
+  // A second plan includes the records behind the transactions that have ended.
+  const { ranges, tails, coreRanges } = firstPlan.heldRanges.length === 0 ? firstPlan : await plan()
+  const heldNotes = (await describeHeldRanges(heldRanges, held)).map(
+    ({ message }) => `${message} Wait until the transaction ends, or read uncommitted records.`,
+  )
   const hasUnreadTail = tails.length > 0
   const rangeNotes = [...(hasUnreadTail ? [describeUnreadTail(countOffsets(tails))] : []), ...heldNotes]
   if (countOffsets(ranges) <= SAMPLE_RECORDS)

@@ -160,7 +160,9 @@ class TraceRun {
     const readers = await this.#readReaders({ topic, logStartOffsets }, records, reasons)
     const isPartial = records.length > 0 || (progress?.scannedRecords ?? 0) > 0
     const gap = reasons.length === 0 ? null : { isPartial, reason: reasons.join(' ') }
-    if (records.length > 0 || gap !== null) this.#emit({ type: 'topic', topic, records, gap, readers })
+    const caveats = progress?.caveats.filter(({ code }) => code === 'held-back' || code === 'masked') ?? []
+    if (records.length > 0 || gap !== null || caveats.length > 0)
+      this.#emit({ type: 'topic', topic, records, gap, caveats, readers })
   }
 
   async #readGroups(outage: Outage): Promise<Traffic> {
@@ -222,7 +224,7 @@ class TraceRun {
   }
 }
 
-function listSkips({ partitions, undecoded }: Extract<ReadEvent, { type: 'progress' }>): string[] {
+function listSkips({ partitions, undecoded, caveats }: Extract<ReadEvent, { type: 'progress' }>): string[] {
   const failed = partitions.filter(({ error }) => error !== null)
   const [first] = failed
   return [
@@ -231,6 +233,7 @@ function listSkips({ partitions, undecoded }: Extract<ReadEvent, { type: 'progre
           `${failed.length} of ${partitions.length} partitions could not be read: ${asSentence(first.error ?? '')}`,
         ]
       : []),
+    ...caveats.flatMap(({ code, message }) => (code === 'damaged' ? asSentence(message) : [])),
     ...(undecoded
       ? [`Some records (${undecoded.count}) could not be decoded: ${asSentence(undecoded.reason)}`]
       : []),
@@ -238,5 +241,5 @@ function listSkips({ partitions, undecoded }: Extract<ReadEvent, { type: 'progre
 }
 
 function toGapEvent(topic: string, reason: string): TraceEvent {
-  return { type: 'topic', topic, records: [], readers: [], gap: { isPartial: false, reason } }
+  return { type: 'topic', topic, records: [], readers: [], caveats: [], gap: { isPartial: false, reason } }
 }

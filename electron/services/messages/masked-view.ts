@@ -3,11 +3,17 @@ import { RecordView } from '#broker/wire/record'
 
 /** A record as the filters of an assistant see it. It contains no byte of a hidden value. */
 export class MaskedView extends RecordView {
+  /** True if masking has hidden something in this record. */
+  isChanged = false
   readonly #headers: ReturnType<RecordView['headers']>
 
   constructor(record: RecordView, masker: Masker) {
     super()
-    const mask = (bytes: Buffer | null) => bytes && masker.maskBytes(bytes)
+    const mask = (bytes: Buffer | null, isHidden = false) => {
+      const maskedBytes = isHidden ? Buffer.from(MASK) : bytes && masker.maskBytes(bytes)
+      this.isChanged ||= maskedBytes !== null && bytes?.equals(maskedBytes) !== true
+      return maskedBytes
+    }
     const key = mask(record.key())
     const value = mask(record.value())
     this.copyFrom(record)
@@ -20,7 +26,7 @@ export class MaskedView extends RecordView {
     this.end = this.bytes.length
     this.#headers = record.headers().map((header) => ({
       key: header.key,
-      value: masker.hidesHeader(header.key) ? Buffer.from(MASK) : mask(header.value),
+      value: mask(header.value, masker.hidesHeader(header.key)),
     }))
   }
 

@@ -28,6 +28,7 @@ import { MAX_CLUSTER_OUTAGE_MS, type OffsetSource, shouldWaitFor } from '../shar
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { type SchemaLoader, waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
+import type { TransactionAdmin } from '../shared/records/held-records.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { planRecoveredPartition, type ScanPlan } from '../shared/records/scan-ranges.ts'
 import { compileTimeRange, type MarginSource } from '../shared/records/time-range.ts'
@@ -86,7 +87,7 @@ const MAX_PAGE_ROWS = 5_000
 const OUTAGE_NOTE = `A broker does not answer. Waiting for it for up to ${MAX_CLUSTER_OUTAGE_MS / MINUTE_MS} minutes.`
 
 /** The methods of the Kafka client that a scan needs. */
-export type ScanSource = OffsetSource & MarginSource
+export type ScanSource = OffsetSource & MarginSource & { readonly admin: TransactionAdmin }
 
 export interface ScanRunOptions {
   readonly client: ScanSource
@@ -111,6 +112,8 @@ export class ScanRun {
   scannedBytes = 0
   /** Why the first undecodable record could not be decoded. */
   undecodedReason = ''
+  /** True if a record did not match after masking had changed it. */
+  hasMissedMaskedRecord = false
 
   readonly #input: ScanInput
   readonly #isBackward: boolean
@@ -370,7 +373,7 @@ export class ScanRun {
         this.#filterMasker === null
           ? (decodedRecord !== record || this.#matcher.canMatchRecord(record)) &&
             this.#matcher.matches(decodedRecord, cursor.partition)
-          : this.#matcher.matches(new MaskedView(decodedRecord, this.#filterMasker), cursor.partition)
+          : this.#matchesMasked(new MaskedView(decodedRecord, this.#filterMasker), cursor.partition)
       const undecodedReason =
         decodedRecord === record ? null : findDecodingFailure(this.#decodedRecord, isMatch)
       const isUndecoded = undecodedReason !== null
@@ -401,6 +404,12 @@ export class ScanRun {
       return false
     }
     cursor.reader.read(visit, this.#matcher.isFiltering && this.#filterMasker === null ? filter : undefined)
+  }
+
+  #matchesMasked(record: MaskedView, partition: number): boolean {
+    const isMatch = this.#matcher.matches(record, partition)
+    this.hasMissedMaskedRecord ||= !isMatch && record.isChanged
+    return isMatch
   }
 
   /**

@@ -11,6 +11,8 @@ import type { ScanEvent, ScanRange } from '#contract/messages'
 import { outlastOutage } from '../shared/cluster/outage.ts'
 import { countOffsets, planScan, type ScanPlan } from '../shared/records/scan-ranges.ts'
 import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
+import { HeldWatch } from './held-watch.ts'
+import { listScanCaveats, type ScanProgress } from './scan-caveats.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
 import { type MergeOptions, takeMergedRows } from './scan-merge.ts'
 import { isLongScan, isNewestFirst, ScanRun, type ScanRunOptions } from './scan-run.ts'
@@ -49,8 +51,16 @@ export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
   })
   const changeNotifier = new ChangeNotifier()
   const run = new ScanRun({ ...options, onChange: () => changeNotifier.notify() }, plan)
+  const closeController = new AbortController()
+  const heldWatch = new HeldWatch({
+    admin: client.admin,
+    topic: input.topic,
+    clock: options.clock,
+    signal: AbortSignal.any([signal, closeController.signal]),
+  })
+  if (input.ignoresTransactions !== true) heldWatch.start(plan.heldRanges)
   try {
-    yield* readRows(options, { run, plan, changeNotifier, startedAtMs })
+    yield* readRows(options, { run, plan, heldWatch, changeNotifier, startedAtMs })
     const unfinishedCursors = run.cursors.filter(({ remainingRange }) => remainingRange !== null)
     const isAtEnd =
       unfinishedCursors.every(({ hasFailed, rows }) => hasFailed && rows.length === 0) && !plan.isLimited
@@ -60,6 +70,7 @@ export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
       rest: remainingRanges(run, plan),
     }
   } finally {
+    closeController.abort()
     run.close()
   }
 }
@@ -89,6 +100,7 @@ function remainingRanges(run: ScanRun, plan: ScanPlan): ScanRange[] {
 interface ScanState {
   readonly run: ScanRun
   readonly plan: ScanPlan
+  readonly heldWatch: HeldWatch
   readonly changeNotifier: ChangeNotifier
   readonly startedAtMs: number
 }
@@ -96,7 +108,7 @@ interface ScanState {
 /** Yields rows and progress until all records have been read and yielded, or until the row limit is reached. */
 async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator<ScanEvent> {
   const { clock, signal, input } = options
-  const { run, changeNotifier } = state
+  const { run, heldWatch, changeNotifier } = state
   const mergeOptions = mergeOptionsFor(options)
   let remainingRows = input.from.type === 'live' ? Number.POSITIVE_INFINITY : input.limit
   // Only the UI, a search and a live tail gain from fewer events. Any other read would wait with full buffers.
@@ -123,6 +135,9 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
     }
     if (isDone || nowMs >= progressSentAtMs + PROGRESS_INTERVAL_MS) {
       progressSentAtMs = nowMs
+      // An oldest-first scan that stops at its limit does not get as far as the held records.
+      if (isDone && (remainingRows > 0 || isNewestFirst(input))) await heldWatch.whenChecked()
+      else if (input.from.type === 'live') heldWatch.follow(run.cursors.map(({ reader }) => reader))
       yield createProgressEvent(state, options)
     }
     if (isDone) return
@@ -150,10 +165,13 @@ function mergeOptionsFor({ input, clock }: ScanOptions): Omit<MergeOptions, 'max
   }
 }
 
-function createProgressEvent(
-  { run, plan, startedAtMs }: ScanState,
-  { clock, input }: ScanOptions,
-): ScanEvent {
+function createProgressEvent(state: ScanState, options: ScanOptions): ScanEvent {
+  const progress = measureProgress(state, options)
+  const caveats = listScanCaveats(options.input, progress, state.run.hasMissedMaskedRecord)
+  return { ...progress, caveats: [...caveats, ...state.heldWatch.caveats] }
+}
+
+function measureProgress({ run, plan, startedAtMs }: ScanState, { clock, input }: ScanOptions): ScanProgress {
   const isLive = input.from.type === 'live'
   const sumOf = (countOf: (cursor: PartitionCursor) => number) =>
     run.cursors.reduce((sum, cursor) => sum + countOf(cursor), 0)

@@ -226,6 +226,7 @@ export async function findFirstRecord(
     filters,
     predicate,
     isolation: 'readCommitted',
+    ignoresTransactions: true,
     formats: await readFormats(connectionId, topic),
     waitsForRegistry: isSearch,
   }

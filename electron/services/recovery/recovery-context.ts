@@ -43,6 +43,8 @@ export function scanRows(
     filters: [],
     predicate: '',
     isolation: 'readCommitted',
+    // Most reads of this service are for known records.
+    ignoresTransactions: true,
     ...(content === 'bytes' ? { formats: { key: 'hex', value: 'hex' } } : {}),
     ...selection,
   }
@@ -54,10 +56,12 @@ export async function collectRows(context: RecoveryContext, selection: RowSelect
   const events = []
   for await (const event of scanRows(context, selection, signal)) events.push(event)
   signal.throwIfAborted()
+  const progress = events.findLast((event) => event.type === 'progress')
   return {
     rows: events.flatMap((event) => (event.type === 'records' ? event.records : [])),
     rest: events.find((event) => event.type === 'done')?.rest ?? [],
-    problems: listProblems(events.findLast((event) => event.type === 'progress')),
+    problems: listProblems(progress),
+    caveats: progress?.caveats ?? [],
   }
 }
 

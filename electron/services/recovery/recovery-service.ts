@@ -35,12 +35,19 @@ export function createRecoveryService(context: RecoveryContext): AppServices['re
 async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLetters'>, signal: AbortSignal) {
   const { headerNames, hasLongMessages, ...source } = input
   const formats = await readTopicFormats(context.workspace, source)
-  const { rows, rest, problems } = await collectRows(
+  const { rows, rest, caveats } = await collectRows(
     context,
-    { ...source, formats, order: 'newest', limit: DEAD_LETTER_PAGE_RECORDS, content: 'preview' },
+    {
+      ...source,
+      formats,
+      order: 'newest',
+      limit: DEAD_LETTER_PAGE_RECORDS,
+      content: 'preview',
+      ignoresTransactions: false,
+    },
     signal,
   )
-  const notes = [...problems]
+  const notes: string[] = []
   const sent = await readSent(context.database, { ...source, topicId: rows[0]?.topicId ?? null }, rows).catch(
     (error: unknown) =>
       void notes.push(`It is unknown which records were sent back. ${describeError(error)}`),
@@ -66,7 +73,8 @@ async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLet
       sent: sent?.get(positionKey(row)) ?? null,
     }
   })
-  return { letters, rest, formats, notes }
+  // Many letters are dead because they cannot be decoded, so that is no news.
+  return { letters, rest, formats, notes, caveats: caveats.filter(({ code }) => code !== 'undecoded') }
 }
 
 async function explainPosition(

@@ -2,12 +2,14 @@
  * Loads the records of a topic into Parquet files for a SQL query. The records come from the topic's snapshot (a local
  * copy), from Kafka, or from both.
  */
+
 import { type OffsetRange, systemRuntime } from '#broker'
 import type { Masker } from '#broker/serde/masker'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql-text'
 import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
+import { checkHeldRanges } from '../shared/records/held-records.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
 import { ParquetWriter } from './parquet-writer.ts'
@@ -77,6 +79,23 @@ async function loadTable(options: LoadTopicOptions): Promise<TableWithContent> {
   if (scope === 'snapshot' && snapshot !== null)
     return { ...tableFromSnapshot(topic, snapshot), snapshotAtMs: snapshot.takenAtMs }
   const plan = await planScan(options, source.requirements)
+  const table = await loadPlannedTable(options, plan, snapshot)
+  const { client, signal } = options
+  const caveats = await checkHeldRanges(plan.heldRanges, {
+    admin: client.admin,
+    topic,
+    clock: systemRuntime.clock,
+    signal,
+  })
+  return { ...table, notes: [...caveats.map(({ message }) => message), ...table.notes] }
+}
+
+async function loadPlannedTable(
+  options: LoadTopicOptions,
+  plan: ScanPlan,
+  snapshot: Snapshot | null,
+): Promise<TableWithContent> {
+  const { source, topic, scope } = options
   const isLimitedToNewest = scope === 'newest' && countOffsets(plan.ranges) > NEWEST_RECORD_COUNT
   const { reusedSnapshot, recordCount } = chooseReadStrategy(source, plan, snapshot)
   const needsValues = source.requirements.fields?.length !== 0

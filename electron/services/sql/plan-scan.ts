@@ -38,6 +38,8 @@ export interface ScanPlan {
   /** The full offset range of each partition. */
   readonly logRanges: readonly OffsetRange[]
   readonly ranges: readonly OffsetRange[]
+  /** The wanted offsets behind an open transaction. */
+  readonly heldRanges: readonly OffsetRange[]
   readonly keys: readonly string[] | null
   /** Assumptions that the plan makes. If there are none, the plan covers all matching records. */
   readonly notes: readonly string[]
@@ -53,29 +55,38 @@ export async function planScan(
 ): Promise<ScanPlan> {
   const conditionsForColumn = (column: string) =>
     conditions.filter((condition) => condition.column === column)
-  const logRanges = await listOffsetRanges(context, { type: 'earliest' })
+  const { ranges: logRanges, heldRanges } = await listOffsetRanges(context, { type: 'earliest' })
   const timestampBounds = computeBounds(conditionsForColumn('_timestamp'))
   const timestampMs = timestampBounds.from - 1
   const offsetBounds = computeBounds(conditionsForColumn('_offset'))
   const partitionBounds = computeBounds(conditionsForColumn('_partition'))
-  const ranges = (
-    timestampMs > 0 ? await listOffsetRanges(context, { type: 'timestamp', timestampMs }) : logRanges
+  const applyConditions = (ranges: readonly OffsetRange[]) =>
+    ranges
+      .filter(({ partition }) => partition >= partitionBounds.from && partition < partitionBounds.to)
+      .filter(({ partition }) =>
+        conditionsForColumn('_partition').every(
+          ({ operator, values }) => operator !== 'in' || values.includes(String(partition)),
+        ),
+      )
+      .map(({ partition, from, to }) => ({
+        partition,
+        from: Math.max(from, offsetBounds.from),
+        to: Math.min(to, offsetBounds.to),
+      }))
+  const ranges = applyConditions(
+    timestampMs > 0
+      ? (await listOffsetRanges(context, { type: 'timestamp', timestampMs })).ranges
+      : logRanges,
   )
-    .filter(({ partition }) => partition >= partitionBounds.from && partition < partitionBounds.to)
-    .filter(({ partition }) =>
-      conditionsForColumn('_partition').every(
-        ({ operator, values }) => operator !== 'in' || values.includes(String(partition)),
-      ),
-    )
-    .map(({ partition, from, to }) => ({
-      partition,
-      from: Math.max(from, offsetBounds.from),
-      to: Math.min(to, offsetBounds.to),
-    }))
+  const wantedHeldRanges = applyConditions(heldRanges).filter(({ from, to }) => from < to)
   const keys = conditionsForColumn('_key').find(({ operator }) => operator === 'in')?.values ?? null
   return skipPartitionsWithoutKeys(
     context,
-    await skipNewerRecords(context, { logRanges, ranges, keys, notes: [] }, timestampBounds.to),
+    await skipNewerRecords(
+      context,
+      { logRanges, ranges, heldRanges: wantedHeldRanges, keys, notes: [] },
+      timestampBounds.to,
+    ),
   )
 }
 
@@ -91,7 +102,7 @@ async function skipNewerRecords(
 ): Promise<ScanPlan> {
   if (!Number.isSafeInteger(untilMs) || countOffsets(plan.ranges) < MIN_RECORDS_FOR_SAMPLES) return plan
   const timestampMs = Math.max(0, untilMs) + MAX_LATE_MINUTES * 60_000
-  const newerRanges = await listOffsetRanges(context, { type: 'timestamp', timestampMs })
+  const { ranges: newerRanges } = await listOffsetRanges(context, { type: 'timestamp', timestampMs })
   const cutoffOffsetOf = ({ partition, from, to }: OffsetRange) =>
     Math.min(to, Math.max(from, newerRanges[partition]?.from ?? to))
   const skippedRanges = plan.ranges.map((range) => ({ ...range, from: cutoffOffsetOf(range) }))
@@ -158,7 +169,7 @@ function computeBounds(conditions: readonly Condition<string>[]): {
 async function listOffsetRanges(
   { client, topic, signal }: TopicReadContext,
   start: RangeStart,
-): Promise<readonly OffsetRange[]> {
+): Promise<Pick<ScanPlan, 'ranges' | 'heldRanges'>> {
   const options = { signal, timeoutMs: MAX_FAILURE_MS }
   const source = outlastOutage(client, { signal })
   const topicMetadata = (await source.metadata({ topics: [topic], fresh: true, ...options })).topics.get(
@@ -166,7 +177,7 @@ async function listOffsetRanges(
   )
   if (topicMetadata?.error !== null)
     throw topicMetadata?.error ?? new AppError('not-found', `The topic ${topic} does not exist.`)
-  const { ranges, unreadable } = await planRanges(
+  const { ranges, heldRanges, unreadable } = await planRanges(
     source,
     {
       topic,
@@ -178,7 +189,7 @@ async function listOffsetRanges(
     options,
   )
   const [failedPartition] = unreadable
-  if (failedPartition === undefined) return ranges
+  if (failedPartition === undefined) return { ranges, heldRanges }
   throw new AppError(
     'broker-error',
     `Partition ${failedPartition.partition} of ${topic} cannot be read, so the result would be incomplete. ${failedPartition.reason}`,

@@ -20,6 +20,7 @@ const REMARKS = new Set([
   'problems',
   'warnings',
   'notes',
+  'caveats',
   'stderr',
   'rest',
 ])

@@ -171,7 +171,7 @@ function summarize({ state, plan, readCount, topics, error }: Trace, steps: read
   const foundCount = topics.filter(({ records }) => records.length > 0).length
   const pendingCount = new Set(steps.filter((step) => step.state === 'pending').map(({ nodeId }) => nodeId))
     .size
-  const gapCount = topics.filter(({ gap }) => gap !== null).length
+  const gapCount = steps.filter(({ state }) => state === 'gap').length
   return [
     state === 'stopped' && 'Stopped, so the result is incomplete.',
     state === 'failed' && `Incomplete. ${error}`,

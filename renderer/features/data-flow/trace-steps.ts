@@ -49,12 +49,13 @@ export function listTraceSteps(
   const nodes = new Map<string, NodeMark>()
   for (const { nodeId, state, number } of steps)
     if (!nodes.has(nodeId) && state !== 'gap') nodes.set(nodeId, { state, step: number })
-  const gaps = topics.flatMap(({ topic, gap }): TraceStep[] => {
-    if (gap === null) return []
+  const gaps = topics.flatMap(({ topic, gap, caveats }): TraceStep[] => {
+    const reasons = [...(gap === null ? [] : [gap.reason]), ...caveats.map(({ message }) => message)]
+    if (reasons.length === 0) return []
     const nodeId = toNodeId('topic', topic)
-    const note = gap.isPartial ? 'Searched in part' : 'Not searched'
+    const note = gap?.isPartial === false ? 'Not searched' : 'Searched in part'
     nodes.set(nodeId, { ...nodes.get(nodeId), note })
-    const text = `${note}. ${gap.reason}`
+    const text = `${note}. ${reasons.join(' ')}`
     return [
       {
         key: `gap ${topic}`,

@@ -4,6 +4,7 @@ import { formatInteger, plural } from '#contract/logic/format-number'
 import type { DeadLetter } from '#contract/recovery'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { CaveatNotes } from '../../domain/records/caveat-notes.tsx'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { PageLink, useCurrentPage } from '../../navigation/navigation.tsx'
@@ -98,7 +99,9 @@ function DeadLetters({ topic }: { readonly topic: string }) {
       {query.isError && query.data === undefined ? (
         <LoadFailure what="The dead letters" error={query.error} onRetry={() => void query.refetch()} />
       ) : query.isSuccess && letters.length === 0 ? (
-        <EmptyState title="No dead letters">
+        <EmptyState
+          title={state.caveats.length === 0 ? 'No dead letters' : 'No dead letters in the part that was read'}
+        >
           Records that a consumer writes to {topic} appear here, grouped by cause.
         </EmptyState>
       ) : (
@@ -172,6 +175,7 @@ function Notices({
     query.isError && query.data !== undefined ? [`Out of date: ${errorMessage(query.error)}`] : []
   return (
     <>
+      <CaveatNotes caveats={state.caveats} />
       {[...refreshErrors, ...notes].map((note) => (
         <Notice key={note} role="alert">
           {note}

@@ -2,6 +2,7 @@ import { useInfiniteQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { z } from 'zod'
 import { groupBy } from '#broker/base/group-by'
+import { mergeCaveats } from '#contract/caveat'
 import { AUTOMATIC_FORMATS, type ScanRange } from '#contract/messages'
 import { type DeadLetter, DeadLetterHeaders } from '#contract/recovery'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -53,6 +54,7 @@ export function useDeadLetters(topic: string) {
     letters,
     causes: useMemo(() => groupByCause(letters), [letters]),
     notes: [...new Set(pages?.flatMap(({ notes }) => notes))],
+    caveats: mergeCaveats(pages?.flatMap(({ caveats }) => caveats) ?? []),
     formats: pages?.[0]?.formats ?? AUTOMATIC_FORMATS,
     canLoadMore: (pages?.length ?? 0) < MAX_PAGES,
     headerNames,

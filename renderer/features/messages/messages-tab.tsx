@@ -7,6 +7,7 @@ import type { RecordPreview } from '#contract/messages'
 import { RUN_HEADER } from '#contract/producing'
 import { DEFAULT_VIEW, isFiltered, MAX_CONDITIONS, type MessagesView } from '#contract/views'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { CaveatNotes } from '../../domain/records/caveat-notes.tsx'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import type { MessagesTabProps } from '../../navigation/feature.ts'
 import { useSearchState } from '../../navigation/navigation.tsx'
@@ -239,6 +240,7 @@ function RecordsPane({
           )}
         </span>
       </ScanStatusBar>
+      {scan.model.heldBack && <CaveatNotes caveats={[scan.model.heldBack]} />}
       <UnreadTailNote scan={scan} onReadAll={messages.readToLogEnd} />
       <FieldNotes messages={messages} table={table} />
       <UnknownFieldNotes

@@ -3,7 +3,7 @@ import { formatInteger, plural } from '#contract/logic/format-number'
 import { RefusalState } from '../../domain/access/refusal-state.tsx'
 import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
-import { failedPartitions, getSkippedPartitions } from './scan/scan-model.ts'
+import { failedPartitions, getSkippedPartitions, hasOmissions } from './scan/scan-model.ts'
 import type { Scan } from './scan/use-scan.ts'
 
 export interface NoRecordsProps {
@@ -80,6 +80,8 @@ export function NoRecords(props: NoRecordsProps) {
         The part of the log that was read has none of this time.
       </EmptyState>
     )
+  if (model.heldBack !== undefined)
+    return <EmptyState title="No records found">The part before the open transaction has none.</EmptyState>
   return <EmptyRange {...props} />
 }
 
@@ -127,12 +129,14 @@ function NoMatch({
   )
 }
 
-function explainNoMatch({ undecoded, unreadableTime, end, unreadTailOffsets }: Scan['model']): string {
+function explainNoMatch(model: Scan['model']): string {
+  const { undecoded, unreadableTime, end, heldBack } = model
+  if (heldBack !== undefined) return 'The records behind the open transaction were not searched.'
   if (undecoded !== null)
     return `${plural(undecoded.count, 'record')} could not be decoded, so the answer is incomplete.`
   if (unreadableTime !== undefined)
     return 'Some values could not be read as times, so the answer is incomplete.'
-  return end === 'end' && unreadTailOffsets === undefined
+  return end === 'end' && !hasOmissions(model)
     ? 'The selected range was read completely.'
     : 'Only part of the range was read. Search the rest, or choose another range.'
 }

@@ -19,6 +19,7 @@ export async function readNewestRecords(
       filters: [],
       predicate: '',
       isolation: 'readCommitted',
+      ignoresTransactions: true,
     },
     { signal },
   )

@@ -187,6 +187,7 @@ async function readNewestRecords(context: TargetContext): Promise<readonly Recor
       filters: [],
       predicate: '',
       isolation: 'readCommitted',
+      ignoresTransactions: true,
     },
     context,
   )

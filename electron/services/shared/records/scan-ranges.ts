@@ -36,6 +36,8 @@ export interface ScanPlan {
   readonly isLimited: boolean
   /** The rest of each log after the end of a time range, where late records can be. See `time-range.ts`. */
   readonly tails: readonly OffsetRange[]
+  /** The wanted offsets behind an open transaction. See `held-records.ts`. */
+  readonly heldRanges: readonly OffsetRange[]
 }
 
 /** Number of existing records that a live tail shows when it starts. */
@@ -48,7 +50,7 @@ export async function planScan(
   signal: AbortSignal,
 ): Promise<ScanPlan> {
   if (input.ranges?.length === 0)
-    return { ranges: [], unreadable: [], deferredRanges: [], isLimited: false, tails: [] }
+    return { ranges: [], unreadable: [], deferredRanges: [], isLimited: false, tails: [], heldRanges: [] }
   const topic = await fetchTopicMetadata(client, input.topic, { signal, isFresh: true })
   // A resumed live tail also retries partitions that were unreadable, so it is not limited to `input.ranges`.
   const requestedRanges = input.from.type === 'live' ? undefined : input.ranges
@@ -83,6 +85,7 @@ export async function planScan(
       deferredRanges,
       isLimited: false,
       tails: [],
+      heldRanges: [],
     }
   }
   const clampedRanges = plan.ranges.map((range) =>
@@ -107,7 +110,18 @@ export async function planScan(
     deferredRanges: [...deferredRanges, ...rest],
     isLimited: rest.length > 0,
     tails: toRangeEnd(input).type === 'timestamp' ? tails.filter(({ from, to }) => from < to) : [],
+    heldRanges: plan.heldRanges
+      .map((range) => clampHeldRange(range, input, requestedRangeByPartition.get(range.partition)))
+      .map((range) => clampRange(range, { from: committedOffsets.get(range.partition) }))
+      .filter(({ from, to }) => from < to),
   }
+}
+
+/** The rest of an oldest-first scan ends at the last stable offset, although the scan wants the later records too. */
+function clampHeldRange(range: OffsetRange, { order, to }: ScanInput, requested?: ScanRange): OffsetRange {
+  if (requested === undefined) return range
+  const isContinued = order === 'oldest' && requested.to === range.from
+  return clampRange(range, isContinued ? { to: to.type === 'offset' ? to.offset : undefined } : requested)
 }
 
 /** Returns the number of offsets in the ranges. */

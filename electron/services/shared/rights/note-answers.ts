@@ -31,7 +31,7 @@ export function noteAnswers(admin: Admin, rights: Pick<Rights, 'noteAnswer'>): A
     listTransactions: async (options) => {
       const listing = await admin.listTransactions(options)
       const transactionalIds = listing.transactions.map(({ transactionalId }) => transactionalId)
-      rights.noteAnswer('transactions', 'all', transactionalIds)
+      if (options?.producerIds === undefined) rights.noteAnswer('transactions', 'all', transactionalIds)
       return listing
     },
   }

@@ -18,7 +18,7 @@ import { liveBars, recentRate } from '../scan/live-series.ts'
 import {
   calculateLag,
   failedPartitions,
-  getSkippedPartitions,
+  hasOmissions,
   hasReadNothing,
   type ScanModel,
 } from '../scan/scan-model.ts'
@@ -204,8 +204,7 @@ function ReadProgress({ scan, isFiltered, histogram, newerRecordCount }: ScanSta
     if (failedCount > 0)
       return `${readCountText} read, ${partitionCount - failedCount} of ${plural(partitionCount, 'partition')}`
     if (model.scannedRecords === 0) return ''
-    if (model.unreadTailOffsets !== undefined || getSkippedPartitions(model).length > 0)
-      return `${readCountText} read`
+    if (hasOmissions(model)) return `${readCountText} read`
     return newerRecordCount === 0
       ? `All ${readCountText} read`
       : `${readCountText} read · up to ${formatInteger(newerRecordCount)} newer not read`

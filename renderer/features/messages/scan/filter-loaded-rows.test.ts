@@ -96,6 +96,7 @@ const modelAfterScan = (
         scannedRecords,
         matchedRecords: 3,
         restScannedRecords: 0,
+        caveats: [],
         undecoded: null,
         scannedBytes: 9,
         elapsedMs: 5,

@@ -2,6 +2,7 @@
  * The state of a scan: rows, progress and result. `scan-session.ts` applies the events from the back end to this state.
  * A scan consists of several runs if the user resumes it.
  */
+import type { Caveat } from '#contract/caveat'
 import type {
   PartitionProgress,
   RecordPlace,
@@ -58,6 +59,8 @@ export interface ScanModel {
   readonly waitingFor?: string | undefined
   /** The offsets after a time range that were not searched for late records. */
   readonly unreadTailOffsets?: number | undefined
+  /** Set if an open transaction holds back records of the range. */
+  readonly heldBack?: Caveat | undefined
   /** The highest end offset of each partition in all runs. */
   readonly endOffsets: ReadonlyMap<number, number>
   readonly previousTotals: Totals
@@ -119,6 +122,10 @@ export function applyEvents(
         unreadableTime: nextModel.unreadableTime ?? event.unreadableTime,
         // Only the first run plans the range.
         unreadTailOffsets: event.unreadTailOffsets ?? nextModel.unreadTailOffsets,
+        // A further run reads older ranges, and does not see the transaction again. A live tail sees it end.
+        heldBack:
+          event.caveats.find(({ code }) => code === 'held-back') ??
+          (input.from.type === 'live' ? undefined : nextModel.heldBack),
         confirmedRowCount: rowCount,
         restScannedRecords: event.restScannedRecords,
         undecoded:
@@ -197,6 +204,12 @@ export function getSkippedPartitions({ partitions, previousTotals }: ScanModel):
 /** Returns the partitions that could not be read completely. */
 export function failedPartitions({ partitions }: ScanModel): readonly PartitionProgress[] {
   return partitions.filter(({ error }) => error !== null).sort((a, b) => a.partition - b.partition)
+}
+
+/** True if the scan has left out records of its range that a further run would not read. */
+export function hasOmissions(model: ScanModel): boolean {
+  const hasFailures = failedPartitions(model).length > 0 || getSkippedPartitions(model).length > 0
+  return hasFailures || model.unreadTailOffsets !== undefined || model.heldBack !== undefined
 }
 
 /** True if every partition failed before it delivered a record, so that the scan says nothing about the topic. */

@@ -45,7 +45,8 @@ export function countRange(
   const restCount = model.rest.reduce((sum, { from, to }) => sum + to - from, 0)
   const hasTime = input.from.type === 'timestamp' || input.to.type === 'timestamp'
   const timeReason = hasTime ? 'These are offsets, whose records can lie outside the time range.' : null
-  const tailReason = model.unreadTailOffsets === undefined ? null : 'Late records can be missing.'
+  const tailReason =
+    model.unreadTailOffsets === undefined ? (model.heldBack?.message ?? null) : 'Late records can be missing.'
   const offsets = exactFigure(model.rows.length + restCount, nowMs() - model.elapsedMs)
   return withDoubt(withDoubt(offsets, 'atMost', timeReason ?? offsetGapReason), 'atLeast', tailReason)
 }

@@ -16,7 +16,7 @@ import { nowMs } from '../../../lib/now.ts'
 import { type Column, isColumnVisible } from '../../../ui/data-table/columns.ts'
 import { hasRecordsFromOtherDays } from '../columns.tsx'
 import type { Highlighter } from '../filter/highlight.ts'
-import { failedPartitions, getSkippedPartitions } from '../scan/scan-model.ts'
+import { hasOmissions } from '../scan/scan-model.ts'
 import type { Scan } from '../scan/use-scan.ts'
 import type { MessageBrowserState } from '../use-messages.ts'
 import { addFields, orderColumns } from './arrange-columns.ts'
@@ -145,11 +145,7 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
 }
 
 function isComplete({ model, state, input }: Scan): boolean {
-  const hasGaps =
-    failedPartitions(model).length > 0 ||
-    getSkippedPartitions(model).length > 0 ||
-    model.unreadTailOffsets !== undefined
-  return state === 'ended' && model.end === 'end' && input?.from.type !== 'live' && !hasGaps
+  return state === 'ended' && model.end === 'end' && input?.from.type !== 'live' && !hasOmissions(model)
 }
 
 /** Without its schema, a column has the type of its values. */
