@@ -35,6 +35,18 @@ it('changes broker configs, users and quotas', async () => {
   ])
 })
 
+it('warns that the old password stays valid for another mechanism', async () => {
+  const setPassword = (flags: string) =>
+    run(`users set-password billing --password-file - --dry-run${flags}`, 'new')
+  expect((await setPassword(' --mechanism SCRAM-SHA-256')).stderr).toContain(
+    'old password still works with SCRAM-SHA-512',
+  )
+  expect(await setPassword('')).toMatchObject({
+    status: 0,
+    stderr: expect.not.stringContaining('still works'),
+  })
+})
+
 it('takes offsets from a file, names a mistyped group, and traces a key', async () => {
   await runJson('groups reset billing --from-file - --yes', '\ufeffTopic;Partition;Offset\r\norders;0;1\r\n')
   expect((await run('groups reset billing --from-file - --yes', 'orders,7,1')).stderr).toContain(
