@@ -75,6 +75,17 @@ test('produces an Avro record with logical types and unions from the generated f
   await expect(page.locator('.suggest-widget .focused')).toContainText('amount')
 })
 
+test('produces with the schema of the newest record, if the topic has no subject', async ({
+  loupe: { page },
+}) => {
+  const schema = '{"type":"record","name":"Created","fields":[{"name":"id","type":"string"}]}'
+  const id = await registerSchema(await readRegistryUrl(page), 'events-Created', { schema })
+  const values = [Buffer.from([0, 0, 0, 0, id, 2, 'a'.charCodeAt(0)])]
+  await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'events', values }))
+  await goToRoute(page, '#/c/local/topics/events?tab=messages&produce=true')
+  await expect(page.getByRole('region', { name: 'Produce to events' })).toContainText('events-Created v1')
+})
+
 test('decodes and produces Protobuf with user-supplied .proto files', async ({ loupe: { page } }) => {
   const values = [Buffer.from([0x0a, 6, 0x0a, 4, ...Buffer.from('Oslo')]), Buffer.from([0x0a, 0xff])]
   await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'trips', values }))

@@ -219,7 +219,7 @@ function indentValue(draft: PayloadDraft, { schema: registered }: Payload): Payl
 }
 
 /** Returns null if the payload has no schema, or if its schema cannot be selected in the Produce panel. */
-function draftSchemaOf({ schema, directSchema }: Payload): DraftSchema | null {
+export function draftSchemaOf({ schema, directSchema }: Payload): DraftSchema | null {
   if (directSchema !== undefined) return directSchema
   if (schema === undefined || schema.isInHeader || typeof schema.key !== 'number') return null
   const { key, subject, version, message } = schema

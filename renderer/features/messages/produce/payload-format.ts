@@ -59,7 +59,7 @@ export function detectedFormatsQuery(client: AppClient, connectionId: Connection
         AbortSignal.timeout(DETECTION_TIMEOUT_MS),
       ).catch(() => [])
       return {
-        directRecords: { key: findDirectRecord(records, 'key'), value: findDirectRecord(records, 'value') },
+        schemaRecords: { key: findSchemaRecord(records, 'key'), value: findSchemaRecord(records, 'value') },
         key: findFormat(records, 'key'),
         value: findFormat(records, 'value'),
       }
@@ -67,16 +67,18 @@ export function detectedFormatsQuery(client: AppClient, connectionId: Connection
   }
 }
 
-/** Returns the position of the newest record with a schema, if that is in a container, or one of AWS Glue or Apicurio. */
-function findDirectRecord(records: readonly RecordPreview[], part: 'key' | 'value') {
+/** Returns the newest record with a schema. `isDirect` is true for a container, and for a schema of AWS Glue or Apicurio. */
+function findSchemaRecord(records: readonly RecordPreview[], part: 'key' | 'value') {
   const isContainer = ({ [part]: { format, kind } }: RecordPreview) =>
     format === 'avro-container' && kind === 'json'
   const record = records.find(
     (candidate) => candidate[part].schemaKey !== undefined || isContainer(candidate),
   )
-  if (record === undefined || !(isContainer(record) || String(record[part].schemaKey).includes(':')))
-    return null
-  return { topicId: record.topicId, partition: record.partition, offset: record.offset }
+  if (record === undefined) return null
+  const { topicId, partition, offset } = record
+  const isDirect = isContainer(record) || String(record[part].schemaKey).includes(':')
+  const isNewest = record === records.find((each) => !['null', 'empty'].includes(each[part].kind))
+  return isDirect || isNewest ? { position: { topicId, partition, offset }, isDirect } : null
 }
 
 function findFormat(records: readonly RecordPreview[], part: 'key' | 'value'): FormatName | undefined {

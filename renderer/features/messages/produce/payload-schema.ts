@@ -12,7 +12,7 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { schemaQueries } from '../../../domain/requests/queries.ts'
 import { useFilterActions } from '../filter-actions.ts'
 import { isWindowFormat } from '../payload-formats.ts'
-import type { DraftEncoding, DraftSchema, PayloadDraft } from './draft.ts'
+import { type DraftEncoding, type DraftSchema, draftSchemaOf, type PayloadDraft } from './draft.ts'
 import { detectedFormatsQuery, usePayloadFormat } from './payload-format.ts'
 
 export type SchemaPart = 'key' | 'value'
@@ -42,7 +42,7 @@ export function useDirectSchema(part: SchemaPart): DirectSchema | undefined {
 
 /**
  * Returns the selected format and schema. If the user has selected no schema and the format needs none, falls back to
- * the topic's schema files, and then to the latest version of the default subject.
+ * the topic's schema files, then to the latest version of the default subject, and then to the schema of the newest record.
  */
 export function usePayloadEncoding(
   topic: string,
@@ -54,7 +54,7 @@ export function usePayloadEncoding(
   const queryClient = useQueryClient()
   const directSchema = useDirectSchema(part)
   const { format, loadFormat } = usePayloadFormat(topic, part, payload.format)
-  /** Undefined stands for the latest version of the default subject, or the schema of the newest container. */
+  /** Undefined stands for the latest version of the default subject, or the schema of the newest record. */
   const selectSchema = (selectedFormat: FormatName | undefined) => {
     if (payload.mode !== 'text') return null
     if (payload.schema !== undefined) return payload.schema
@@ -94,33 +94,32 @@ function latestSchemaQuery(
   queryClient: QueryClient,
   { topic, part }: { readonly topic: string; readonly part: SchemaPart },
 ) {
+  const findLatestVersion = async (): Promise<DraftSchema | null> => {
+    const { subjects } = await queryClient
+      .fetchQuery({ ...schemaQueries.list(client, connectionId), staleTime: CACHE_TTL_MS, retry: false })
+      .catch((error: unknown) => {
+        if (error instanceof AppError && error.code === 'unsupported') return { subjects: Array.of<string>() }
+        throw error
+      })
+    if (subjects.length === 0) return null
+    const subject = await client.schemas.subjectOf({ connectionId, topic, part })
+    if (!subjects.includes(subject)) return null
+    const versions = await queryClient.fetchQuery(schemaQueries.versions(client, connectionId, subject))
+    const latest = versions.find(({ isDeleted }) => !isDeleted)
+    return latest === undefined ? null : { subject, version: latest.version, id: latest.id, message: null }
+  }
   return {
     queryKey: [...schemaQueries.all(connectionId), 'latest', topic, part],
     staleTime: CACHE_TTL_MS,
     retry: false,
     queryFn: async (): Promise<DraftSchema | null> => {
-      const position = (await queryClient.ensureQueryData(detectedFormatsQuery(client, connectionId, topic)))
-        .directRecords[part]
-      if (position !== null) {
-        const { schema, directSchema = null } = (
-          await client.messages.get({ connectionId, topic, ...position })
-        )[part]
-        if (schema?.isInHeader) throw new AppError('unsupported', HEADER_ID_REFUSAL)
-        return directSchema
-      }
-      const { subjects } = await queryClient
-        .fetchQuery({ ...schemaQueries.list(client, connectionId), staleTime: CACHE_TTL_MS, retry: false })
-        .catch((error: unknown) => {
-          if (error instanceof AppError && error.code === 'unsupported')
-            return { subjects: Array.of<string>() }
-          throw error
-        })
-      if (subjects.length === 0) return null
-      const subject = await client.schemas.subjectOf({ connectionId, topic, part })
-      if (!subjects.includes(subject)) return null
-      const versions = await queryClient.fetchQuery(schemaQueries.versions(client, connectionId, subject))
-      const latest = versions.find(({ isDeleted }) => !isDeleted)
-      return latest === undefined ? null : { subject, version: latest.version, id: latest.id, message: null }
+      const formats = await queryClient.ensureQueryData(detectedFormatsQuery(client, connectionId, topic))
+      const record = formats.schemaRecords[part]
+      const latest = record?.isDirect ? null : await findLatestVersion()
+      if (latest !== null || record === null) return latest
+      const payload = (await client.messages.get({ connectionId, topic, ...record.position }))[part]
+      if (record.isDirect && payload.schema?.isInHeader) throw new AppError('unsupported', HEADER_ID_REFUSAL)
+      return draftSchemaOf(payload)
     },
   }
 }
