@@ -30,7 +30,7 @@ export const FAST_FILES: Readonly<Record<string, readonly string[]>> = {
   'released data opens whole': ['e2e/wire/released-data.test.ts'],
   'the main journey works in a browser': ['e2e/specs/main-tasks.spec.ts'],
   'nothing is lost': ['e2e/wire/durability.test.ts'],
-  masking: ['electron/integration/masked-copy.integration.test.ts'],
+  masking: ['electron/cli/mcp/mcp.integration.test.ts'],
   'write protection': ['electron/services/changes/changes-service.integration.test.ts'],
   'few rights': ['electron/integration/limited-rights.integration.test.ts'],
   'exact values': ['e2e/wire/int64-fields.test.ts'],
