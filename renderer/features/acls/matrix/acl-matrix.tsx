@@ -90,6 +90,7 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
     placeholderData: keepPreviousData,
   })
   const noun = resourceNoun(type)
+  const isCut = names.length > MAX_COLUMNS || principals.length > MAX_ROWS
   return (
     <div className="acl-table">
       <div className="list-head">
@@ -114,7 +115,7 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
           />
         </div>
       </div>
-      {(names.length > MAX_COLUMNS || principals.length > MAX_ROWS) && (
+      {isCut && (
         <Notice>
           The matrix shows {Math.min(MAX_ROWS, principals.length)} of {plural(principals.length, 'principal')}{' '}
           and {Math.min(MAX_COLUMNS, names.length)} of {plural(names.length, noun)}. Use the filter to see the
@@ -136,7 +137,12 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
       ) : names.length === 0 ? (
         <EmptyState title={filter === '' ? `No ${noun}s` : `No principal or ${noun} matches this filter`} />
       ) : (
-        <MatrixGrid {...matrixQuery.data} draft={draft} onCheck={onCheck} />
+        <MatrixGrid
+          {...matrixQuery.data}
+          isIncomplete={isCut || listing.gaps.length > 0}
+          draft={draft}
+          onCheck={onCheck}
+        />
       )}
       <FindingList findings={findings} onDelete={onDelete} />
     </div>

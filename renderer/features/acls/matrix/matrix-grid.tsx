@@ -27,6 +27,8 @@ const STEP_BY_ARROW_KEY: Readonly<Record<string, readonly [number, number]>> = {
 export interface MatrixGridProps {
   readonly question: MatrixRequest
   readonly rows: readonly MatrixRow[]
+  /** True if the matrix lacks principals or resources. */
+  readonly isIncomplete: boolean
   readonly draft: PermissionCheckForm
   readonly onCheck: (draft: PermissionCheckForm) => void
 }
@@ -35,7 +37,13 @@ export interface MatrixGridProps {
  * The permission matrix, with one row per principal and one column per resource. The arrow keys move the focus between
  * cells.
  */
-export function MatrixGrid({ question: { names, resourceType }, rows, draft, onCheck }: MatrixGridProps) {
+export function MatrixGrid({
+  question: { names, resourceType },
+  rows,
+  isIncomplete,
+  draft,
+  onCheck,
+}: MatrixGridProps) {
   const [focusedCell, setFocusedCell] = useState({ row: 0, column: 0 })
   const letterOperations = OPERATIONS_WITH_LETTER.filter((operation) =>
     OPERATIONS_BY_RESOURCE_TYPE[resourceType].includes(operation),
@@ -55,7 +63,7 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onC
   return (
     <>
       <div className="acl-matrix" tabIndex={0} role="group" aria-label="Matrix">
-        <PlainTable>
+        <PlainTable label="Permissions" isIncomplete={isIncomplete}>
           <thead>
             <tr>
               <th scope="col">Principal</th>
