@@ -55,7 +55,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   kits: {
-    files: wire('test-kits', 'long-lived-clients'),
+    files: wire('commands', 'test-kits', 'long-lived-clients'),
     guards: [
       'kits/',
       'electron/control/',
@@ -168,6 +168,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   streams: {
     files: [
       ...inFolder('broker/ecosystem/ksql', 'engine/batch-equality', 'server/notices'),
+      ...inFolder('broker/ecosystem/streams/runner', 'streams-runner'),
       ...wire('streams-kills'),
       ...specs('remote-engines', 'stream-debug', 'stream-notices'),
     ],
@@ -186,9 +187,11 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     files: wire(
       'cluster-changes',
       'consumer-groups',
+      'failover',
       'failover-clients',
       'features',
       'share-groups',
+      'sleep',
       'supervisor',
     ),
     guards: ['cluster', 'controller', 'group', 'raft', 'replication', 'share'].map(
@@ -210,7 +213,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   applications: {
     files: [
       ...app('client-mistakes'),
-      ...inFolder('electron/services/audit', 'audit-sums'),
+      ...inFolder('electron/services/audit', 'audit', 'audit-sums'),
       ...wire('survival', 'survival-proof'),
     ],
     fullFiles: specs('clients'),
@@ -222,14 +225,20 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   health: {
+    files: specs('data-flow'),
     fullFiles: specs('health'),
-    guards: ['contract/logic/health/', ...services('flow', 'health')],
+    guards: ['contract/logic/health/', ...services('flow', 'health'), ...features('data-flow')],
+  },
+  'full-reads': {
+    files: specs('full-read'),
+    fullFiles: app('full-read'),
+    guards: ['contract/figure.ts', 'renderer/ui/csv-export.ts', ...services('messages', 'shared/records')],
   },
   plans: {
     files: [
       ...app('configuration'),
       ...inFolder('electron/cli', 'config-commands'),
-      ...specs('configuration', 'outcomes'),
+      ...specs('configuration', 'outcomes', 'staged-changes'),
     ],
     fullFiles: app('generated-plans', 'outcomes'),
     guards: [

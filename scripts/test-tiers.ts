@@ -22,7 +22,7 @@ const TEST_PATTERNS: Readonly<Record<TestKind, readonly string[]>> = {
 }
 
 /** A file of unit tests that usually takes this long is slow. */
-const MIN_SLOW_UNIT_SECONDS = 10
+const MIN_SLOW_UNIT_SECONDS = 4
 
 /** The fast tier has the other unit tests and these files, which are listed under what they prove. */
 export const FAST_FILES: Readonly<Record<string, readonly string[]>> = {

@@ -2,12 +2,14 @@
  * Asks the table's calls, the command, an export, SQL, MCP and the reset the same questions about odd topics. Each
  * answer equals what a stock consumer reads, or says that it may not.
  */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import kafkajs from 'kafkajs'
 import { afterAll, assert, beforeAll, expect, it } from 'vitest'
 import { type Random, SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
+import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import type { Figure } from '#contract/figure'
@@ -321,7 +323,7 @@ async function checkGroup(
   }
 }
 
-it.each(listSeeds(6))(
+it.each(listSeeds(IS_FULL_RUN ? 6 : 3))(
   'gives the records of a full read, or marks its answer (seed %i)',
   { timeout: scaleTimeout(120_000) },
   async (seed) => {

@@ -41,7 +41,7 @@ const polls = new Map([...methods].filter(([question]) => !ASKED_BY_HAND.test(qu
 const questions: Questions = new Map([...methods, ...listToolQuestions(), ...listCommandQuestions()])
 
 describe('with Loupe’s broker', () => checkLogins(startLoupeListeners))
-describe('with Apache Kafka', REQUIRES_APACHE_KAFKA, () => checkLogins(startApacheListeners))
+if (IS_FULL_RUN) describe('with Apache Kafka', REQUIRES_APACHE_KAFKA, () => checkLogins(startApacheListeners))
 
 function checkLogins(start: () => Promise<Listeners>): void {
   const resources = new AsyncDisposableStack()
