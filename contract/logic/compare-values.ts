@@ -9,36 +9,42 @@ export const JSON_NUMBER_PATTERN = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?
 /** Maximum number of digits that a JavaScript number always stores without rounding. */
 const SAFE_DIGITS = 15
 
-/** Numbers with a larger exponent are compared as JavaScript numbers, with rounding. */
-const MAX_EXPONENT = 400
+/** Closer to zero, a JavaScript number has fewer digits. */
+const MIN_PRECISE_NUMBER = 1e-300
 
 /** Returns a negative number, 0 or a positive number, as `Array.sort` expects. */
 export function compareValues(left: string, right: string): number {
   if (!JSON_NUMBER_PATTERN.test(left) || !JSON_NUMBER_PATTERN.test(right))
     return comparePrimitives(left, right)
-  if (left.length <= SAFE_DIGITS && right.length <= SAFE_DIGITS)
-    return comparePrimitives(Number(left), Number(right))
+  const [leftNumber, rightNumber] = [Number(left), Number(right)]
+  if (leftNumber !== rightNumber) return comparePrimitives(leftNumber, rightNumber)
+  // A hex id such as `12e4567` has the form of a number, and rounds to infinity like many others.
+  const isInRange = Number.isFinite(leftNumber) && Math.abs(leftNumber) > MIN_PRECISE_NUMBER
+  if (isInRange && left.length <= SAFE_DIGITS && right.length <= SAFE_DIGITS) return 0
   const [a, b] = [parseDecimal(left), parseDecimal(right)]
-  if (Math.abs(a.exponent) > MAX_EXPONENT || Math.abs(b.exponent) > MAX_EXPONENT) {
-    return comparePrimitives(Number(left), Number(right))
-  }
-  const minExponent = Math.min(a.exponent, b.exponent)
-  const scaleDigits = (value: Decimal) => value.digits * 10n ** BigInt(value.exponent - minExponent)
-  return comparePrimitives(scaleDigits(a), scaleDigits(b))
+  if (a.sign !== b.sign || a.sign === 0) return comparePrimitives(a.sign, b.sign)
+  const order = comparePrimitives(a.exponent, b.exponent) || comparePrimitives(a.digits, b.digits)
+  return order === 0 ? 0 : a.sign * order
 }
 
 function comparePrimitives<T extends string | number | bigint>(left: T, right: T): number {
   return left < right ? -1 : left > right ? 1 : 0
 }
 
-/** The value is `digits` × 10^`exponent`. */
+/** The value is `sign` × 0.`digits` × 10^`exponent`. The digits have no zero at either end. */
 interface Decimal {
-  readonly digits: bigint
-  readonly exponent: number
+  readonly sign: number
+  readonly digits: string
+  readonly exponent: bigint
 }
 
 function parseDecimal(text: string): Decimal {
   const [mantissa = '', exponent = '0'] = text.toLowerCase().split('e')
-  const [whole = '', fraction = ''] = mantissa.split('.')
-  return { digits: BigInt(whole + fraction), exponent: Number(exponent) - fraction.length }
+  const [whole = '', fraction = ''] = mantissa.replace('-', '').split('.')
+  const digits = (whole + fraction).replace(/^0+/, '')
+  return {
+    sign: digits === '' ? 0 : text.startsWith('-') ? -1 : 1,
+    digits: digits.replace(/(?<!0)0+$/, ''),
+    exponent: BigInt(exponent) + BigInt(digits.length - fraction.length),
+  }
 }
