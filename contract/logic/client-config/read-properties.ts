@@ -21,6 +21,8 @@ const LOGICAL_LINE = new RegExp(
 /** Java also separates with a colon or a space. Loupe does so only after a Kafka name, because `host:9092` looks the same. */
 const PROPERTY =
   /^(?:(%?[\w.-]+)\s*=\s*(?!\s)|([\w.-]*\b(?:bootstrap.servers|security.protocol)|(?=[\w.-]*\b(?:sasl|ssl|basic[._-]auth|schema[._-]registry)\.[\w.-])[\w.-]+)(?!(?<!password):\d+(?:,|$))[\s:]+(?![\s:]))(.*)$/s
+/** Spring's form of a name with dots, as in `spring.kafka.properties[sasl.mechanism]`. */
+const SPRING_MAP_KEY = /^([\w.-]*[\w-])\.?\[([a-z][\w.-]*)\]/
 const QUOTED_VALUE = new RegExp(String.raw`^(${QUOTED})\s*(?!\s)([,;)]*)\s*(#.*)?$`)
 /** Only librdkafka has these settings, and its files have no escapes. */
 const LIBRDKAFKA_NAME = /^(sasl\.(username|password|mechanisms)|ssl\.(ca|certificate|key)\.location)$/
@@ -42,7 +44,8 @@ export function readProperties(text: string): readonly ConfigSection[] {
 function readDocument(text: string): ConfigEntries {
   const lines = (text.match(LOGICAL_LINE) ?? []).map((line) => line.trimStart())
   const properties = lines.map((line) => {
-    const [, name, nameBeforeColon, value = ''] = PROPERTY.exec(line.replaceAll(/\\\n\s*/g, '')) ?? []
+    const [, name, nameBeforeColon, value = ''] =
+      PROPERTY.exec(line.replaceAll(/\\\n\s*/g, '').replace(SPRING_MAP_KEY, '$1.$2')) ?? []
     return { line, name: name ?? nameBeforeColon ?? '', value }
   })
   const hasEscapes =

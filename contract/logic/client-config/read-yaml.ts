@@ -14,6 +14,8 @@ import { resolveComposeVariables, resolveSpringVariables } from './escapes.ts'
 
 /** The maximum nesting depth of a YAML document. Values that are nested deeper are ignored. */
 const MAX_DEPTH = 20
+/** Spring's form of a key with dots, as in `"[sasl.mechanism]"`. */
+const SPRING_MAP_KEY = /^\[([\w.-]+)\]$/
 
 /** Maven's `@name@` and Helm's `{{ name }}` are not valid at the start of a value until these tools replace them. */
 const BUILD_PLACEHOLDER = /(?=[@{])(?<=(?::|^[ \t]*-)[ \t]+)(@[\w.-]+@|\{\{.{0,500}?\}\})/gm
@@ -91,7 +93,9 @@ function flatten(value: unknown, path: readonly string[]): ConfigEntries {
   if (!Array.isArray(value)) {
     // In an rpk config, `tls: {}` enables TLS.
     if (path.at(-1) === 'tls' && Object.keys(value).length === 0) return [[`${name}.enabled`, 'true']]
-    return Object.entries(value).flatMap(([key, child]) => flatten(child, [...path, key]))
+    return Object.entries(value).flatMap(([key, child]) =>
+      flatten(child, [...path, key.replace(SPRING_MAP_KEY, '$1')]),
+    )
   }
   const items: readonly unknown[] = value
   const plainValues = items.filter((item) => typeof item === 'string' && splitPair(item).length === 0)

@@ -70,6 +70,15 @@ describe('readSettings', () => {
     )
   })
 
+  it.each([
+    'spring.kafka.bootstrap-servers=a:9092\nspring.kafka.properties[security.protocol]=SASL_SSL\nspring.kafka.properties.[sasl.mechanism]=SCRAM-SHA-256',
+    'spring:\n  kafka:\n    bootstrap-servers: a:9092\n    properties:\n      "[security.protocol]": SASL_SSL\n      "[sasl.mechanism]": SCRAM-SHA-256',
+  ])('reads Spring’s names in brackets in %j', (text) => {
+    expect(read(text)).toEqual(
+      read('bootstrap.servers=a:9092\nsecurity.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA-256'),
+    )
+  })
+
   it('reads a Spring application.yml', () => {
     const settings = read(`
 spring:
