@@ -143,7 +143,13 @@ export const flow = {
     doc: 'Finds the committed records whose key, header value or field equals `value`, and the groups that have passed them.',
     input: z.object({
       connectionId: ConnectionId,
-      value: z.string().min(1).max(MAX_TRACE_CHARACTERS),
+      value: z
+        .string()
+        .min(1)
+        .max(
+          MAX_TRACE_CHARACTERS,
+          `A trace takes at most ${MAX_TRACE_CHARACTERS} characters. Search a topic for a longer value.`,
+        ),
       topics: z.array(z.string()).max(MAX_TRACE_TOPICS),
       /** Null searches whole topics. */
       fromMs: TimestampMs.min(0).nullable(),

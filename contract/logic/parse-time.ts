@@ -47,7 +47,10 @@ export function parseTime(text: string, context: TimeContext): Int64 | null {
   if (/^\d+$/.test(trimmedText)) return parseEpoch(trimmedText)
   const [, day, timeText, zone] =
     /^(?:(\d{4}-\d\d-\d\d|today|yesterday)[ T]?)?(\d{1,2}:\d\d(?::\d\d(?:\.\d{1,9})?)?)?(Z|[+-]\d\d:?\d\d)?$/.exec(
-      trimmedText.replace(/ ?(?:UTC|GMT)$/, 'Z').replace(/ (?=[+-]\d)/, ''),
+      trimmedText
+        .replace(/ ?(?:UTC|GMT)$/, 'Z')
+        .replace(/ (?=[+-]\d)/, '')
+        .replace(/(?<=:\d\d:\d\d),/, '.'), // Kafka's logs have a comma
     ) ?? []
   if (day === undefined && timeText === undefined) return null
   const timeOfDay = timeText ?? '00:00'

@@ -4,6 +4,9 @@ import { cx } from '../lib/cx.ts'
 import { IconButton } from './button.tsx'
 import './filter-field.css'
 
+/** A file that is pasted by mistake would freeze the list, because each word becomes a condition. */
+const MAX_FILTER_LENGTH = 10_000
+
 export interface FilterBoxProps {
   readonly value: string
   readonly onChange: (value: string) => void
@@ -47,6 +50,7 @@ export function FilterBox(props: FilterBoxProps) {
           aria-label={label}
           autoComplete="off"
           spellCheck={false}
+          maxLength={MAX_FILTER_LENGTH}
           placeholder={placeholder}
           value={value}
           onChange={(event) => onChange(event.currentTarget.value)}

@@ -18,11 +18,13 @@ import { ANY_CHILD, ORDERING_OPERATORS } from '../field-path.ts'
 import { parseTime, type TimeContext } from '../parse-time.ts'
 import { parseTimeValue } from './time-value.ts'
 
+const MAX_VALUE_LENGTH = 10_000
+
 const Comparison = z.object({
   target: FilterTarget,
   operator: FilterOperator,
   /** The value as the user entered it, but see `pinTime`. A time such as `2 h ago` is converted when the scan starts. */
-  value: z.string().max(10_000),
+  value: z.string().max(MAX_VALUE_LENGTH),
   isNegated: z.boolean(),
 })
 /** Compares one part of a record with a value. */
@@ -211,10 +213,20 @@ interface FilterContext extends TimeContext {
 /** Converts a condition to a record filter. Returns an error message if the condition is invalid. */
 export function toRecordFilter(condition: Condition, context: FilterContext): RecordFilter | string {
   const filter = toComparisonFilter(condition, context)
-  if (typeof filter === 'string' || condition.or === undefined) return filter
+  if (typeof filter === 'string') return filter
+  if (condition.or === undefined) return withJsonSpelling(filter)
   const alternatives = condition.or.map((comparison) => toComparisonFilter(comparison, context))
   const problem = alternatives.find((alternative) => typeof alternative === 'string')
   return problem ?? { ...filter, or: alternatives.filter((alternative) => typeof alternative !== 'string') }
+}
+
+/** A text search reads JSON as it is stored, where `App\Order` and `"paid"` have further backslashes. */
+function withJsonSpelling(filter: RecordFilter): RecordFilter {
+  if (filter.target.type !== 'any' || filter.operator !== 'contains' || filter.isNegated) return filter
+  const value = JSON.stringify(filter.value).slice(1, -1)
+  return value === filter.value || value.length > MAX_VALUE_LENGTH
+    ? filter
+    : { ...filter, or: [{ ...filter, value }] }
 }
 
 function toComparisonFilter(

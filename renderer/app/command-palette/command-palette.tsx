@@ -1,5 +1,6 @@
 import { Modal } from '@mantine/core'
 import { useEffect, useId, useRef } from 'react'
+import { MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { PaletteOption } from './palette-option.tsx'
 import { usePalette } from './use-palette.ts'
@@ -62,6 +63,8 @@ function PaletteContent({ onClose, shellActions }: Omit<CommandPaletteProps, 'is
           aria-activedescendant={rows.length > 0 ? `${listId}-${activeIndex}` : undefined}
           placeholder={command === null ? 'Go to topic, group or page; > for actions' : 'Type a name'}
           spellCheck={false}
+          // A link that is too long stays too long. A pasted file would freeze the search.
+          maxLength={MAX_LINK_CHARACTERS + 1}
           autoComplete="off"
           value={query}
           onChange={(event) => setQuery(event.currentTarget.value)}

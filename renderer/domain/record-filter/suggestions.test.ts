@@ -83,3 +83,22 @@ it.each([
 ])('finds the field that %s probably means', (text, path) => {
   expect(findNearestField(text.split('.'), samples)).toEqual(path)
 })
+
+describe('a pasted id', () => {
+  it.each(['XUFAKrxLKna5cZ2REBfFkg==', 'dGVzdC11c2VyLTE='])(
+    'is searched as text if it ends like %s',
+    (id) => {
+      expect(createSuggestionGroups(id, samples)[0]?.suggestions[0]).toMatchObject({
+        conditions: [{ target: { type: 'any' }, value: id }],
+      })
+    },
+  )
+
+  it('is searched as text if it starts with the name of its field', () => {
+    const [group] = createSuggestionGroups(
+      'arn:aws:s3:::b',
+      sampleFields([recordWithValue('{"arn":"arn:aws:s3:::a"}')]),
+    )
+    expect(group?.suggestions[0]).toMatchObject({ conditions: [{ target: { type: 'any' } }] })
+  })
+})

@@ -47,16 +47,24 @@ export function createSuggestionGroups(
   const draft = parseCondition(conditionsText)
   const scopes: readonly SearchScope[] = offersNewestSearch ? ['newest', 'all'] : ['all']
   const groups = [
-    ...searchGroups(inputText, conditionsText, scopes),
+    ...searchGroups(inputText, isBase64(inputText, samples) ? null : conditionsText, scopes),
     ...fieldGroups(inputText, draft, samples),
   ]
   return groups.filter(({ suggestions }) => suggestions.length > 0)
 }
 
-/** Turns `status:paid` into `status = paid` if the records have such a field. */
+/** The padding of Base64 looks like a condition without its value, but no record has such a field. */
+function isBase64(text: string, { fields }: FieldSamples): boolean {
+  const [, name] = /^([\w+/-]+)={1,2}$/.exec(text) ?? []
+  const names: readonly string[] = [...RECORD_ATTRIBUTES, ...fields.map(({ path }) => pathText(path))]
+  return name !== undefined && !names.includes(name)
+}
+
+/** Turns `status:paid` into `status = paid` if the records have such a field, unless its values begin like `arn:aws`. */
 function replaceFieldColon(text: string, { fields }: FieldSamples): string {
   const [, name = '', value] = /^([^\s:]+):(?!\/)([^]*)$/.exec(text) ?? []
-  const isField = fields.some(({ path }) => pathText(path).toLowerCase() === name.toLowerCase())
+  const field = fields.find(({ path }) => pathText(path).toLowerCase() === name.toLowerCase())
+  const isField = field?.values.every((sample) => !sample.text.startsWith(`${name}:`)) === true
   return isField ? `${name} = ${value}` : text
 }
 
@@ -71,7 +79,7 @@ function extractSearchText(inputText: string): string {
 
 function searchGroups(
   inputText: string,
-  conditionsText: string,
+  conditionsText: string | null,
   scopes: readonly SearchScope[],
 ): readonly SuggestionGroup[] {
   const searchSuggestions = (conditions: readonly Condition[]) =>
@@ -81,6 +89,7 @@ function searchGroups(
     title: `Text “${shorten(text)}” in key, value and headers`,
     suggestions: searchSuggestions([textCondition(text)]),
   }
+  if (conditionsText === null) return [textSearchGroup]
   const conditions = parseExpression(conditionsText)
   if (conditions === null) return parseCondition(conditionsText) === null ? [textSearchGroup] : []
   if (typeof conditions === 'string')

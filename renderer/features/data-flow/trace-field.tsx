@@ -1,6 +1,5 @@
 import { Route, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { MAX_TRACE_CHARACTERS } from '#contract/flow'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { IconButton } from '../../ui/button.tsx'
@@ -63,7 +62,6 @@ export function TraceField({
         ariaLabel="Trace a key or header value"
         placeholder="Trace a key or header value"
         isData
-        maxLength={MAX_TRACE_CHARACTERS}
         value={text}
         onChange={setText}
         leftSection={<Route size={13} aria-hidden="true" />}
