@@ -17,21 +17,61 @@ export const CaveatCode = z.enum([
   'unreadable-time',
   /** Conditions saw masked records. */
   'masked',
+  /** Retention or a user deleted records before the read reached them. */
+  'deleted',
+  /** The topic was deleted and created again during the read. */
+  'replaced',
+  /** The result was cut at a limit. */
+  'limited',
+  /** A part is not known: the login may not see it, a server did not answer, or there are no samples yet. */
+  'unknown',
+  /** The input did not say which of several meanings is right, so Loupe chose one. */
+  'assumed',
+  /** A part of the input has no effect. */
+  'ignored',
+  /** A value was converted, and is no longer the same. */
+  'converted',
+  /** The same input has another result on another system. */
+  'differs',
+  /** A change is valid, but can do harm. */
+  'risk',
+  /** A server has sent this warning. */
+  'reported',
+  /** A fact that explains the result, or the next step. */
+  'hint',
 ])
 export type CaveatCode = z.infer<typeof CaveatCode>
 
 /** One way in which a result can differ from the truth. */
 export const Caveat = z.object({
   code: CaveatCode,
-  /** `incomplete`: something can be missing. `approximate`: what is there can differ from the truth. */
-  effect: z.enum(['incomplete', 'approximate']),
+  /**
+   * `incomplete`: something can be missing. `approximate`: what is there can differ from the truth, or from what the user
+   * meant. `advice`: the result is right, so this is shown quietly and never fails a command.
+   */
+  effect: z.enum(['incomplete', 'approximate', 'advice']),
   /** One or more sentences. */
   message: z.string(),
 })
 export type Caveat = z.infer<typeof Caveat>
 
-/** The caveats of a result. It is empty only if the result is known to be complete and exact. */
-export const Caveats = z.array(Caveat)
+/** The caveats of a result. Without any but advice, the result is known to be complete and exact. */
+export const Caveats = z.array(Caveat).readonly()
+
+/** Says that something can be missing from a result. */
+export function incomplete(code: CaveatCode, message: string): Caveat {
+  return { code, effect: 'incomplete', message }
+}
+
+/** Says that a result can differ from the truth, or from what the user meant. */
+export function approximate(code: CaveatCode, message: string): Caveat {
+  return { code, effect: 'approximate', message }
+}
+
+/** Says something useful about a result that is right. */
+export function advice(message: string, code: CaveatCode = 'hint'): Caveat {
+  return { code, effect: 'advice', message }
+}
 
 /** Returns the caveats in their order, with equal ones only once. */
 export function mergeCaveats(caveats: readonly Caveat[]): Caveat[] {
@@ -41,4 +81,9 @@ export function mergeCaveats(caveats: readonly Caveat[]): Caveat[] {
 /** True if nothing is known to be missing from the result. */
 export function lacksNothing(caveats: readonly Caveat[]): boolean {
   return caveats.every(({ effect }) => effect !== 'incomplete')
+}
+
+/** Returns the sentences, for released fields that are lists of text. */
+export function listMessages(caveats: readonly Caveat[]): string[] {
+  return mergeCaveats(caveats).map(({ message }) => message)
 }
