@@ -2,10 +2,12 @@
  * Changes to a cluster. The user can apply a change directly, or stage several changes in a plan, review the plan and
  * then apply it.
  */
+
 import { z } from 'zod'
 import { isSecretSetting } from '#broker/base/config-secrets'
 import { Acl } from './acls.ts'
 import { Reassignment } from './balancer.ts'
+import { Caveats } from './caveat.ts'
 import { ConnectorConfig, ConnectorName, ConnectorOffset, ConnectUrlChoice } from './connect.ts'
 import { mutation, query, stream } from './define.ts'
 import { MAX_RESET_PARTITIONS, OffsetsResult } from './offsets.ts'
@@ -280,6 +282,8 @@ export const ChangePreview = z.object({
   conflict: z.string().optional(),
   /** What the change may leave out. `consequence` repeats it. */
   caveat: z.string().optional(),
+  /** How the change can do harm, although Kafka accepts it. */
+  caveats: Caveats,
   /** The objects that the preview describes. */
   identity: Identity.optional(),
   command: z.string(),
@@ -333,6 +337,11 @@ export const changes = {
     doc: 'Reads the current values and describes each change, in the requested order.',
     input: z.object({ connectionId: ConnectionId, changes: Changes }),
     output: z.array(ChangePreview),
+  }),
+  risks: query({
+    doc: 'Only the caveats of a preview. It is cheap enough to ask while the user types.',
+    input: z.object({ connectionId: ConnectionId, changes: Changes }),
+    output: z.object({ caveats: Caveats }),
   }),
   apply: mutation({
     doc: 'Applies changes in the given order. Permanent deletions run last, and only if all other changes succeeded. Returns the results in the requested order and removes applied changes from the plan.',

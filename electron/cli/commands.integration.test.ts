@@ -132,12 +132,13 @@ describe('without the app', () => {
       decidedBy: 'no-authorizer',
     })
     const { stderr } = await run('acls add --principal user:a --operation Read,Write --topic a* --host web')
-    expect(stderr.match(/matches no \w+|No authorizer/g)).toEqual([
-      'matches no user',
-      'matches no client',
-      'matches no topic',
+    for (const text of [
+      'does not match User:a',
+      'is not an IP address',
+      'is not a wildcard',
       'No authorizer',
     ])
+      expect(stderr).toContain(text)
   })
 
   it('applies the write protection of a saved connection, also to its address', async () => {

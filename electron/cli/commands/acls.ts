@@ -1,5 +1,4 @@
 /** `loupe acls` */
-import { isIP } from 'node:net'
 import { Acl, AclOperation, aclText, CLUSTER_RESOURCE_NAME } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { UsageError } from '../../flags/options.ts'
@@ -80,12 +79,14 @@ function changeAcls(name: 'add' | 'remove', type: 'createAcl' | 'deleteAcl') {
     run: async (call) => {
       const permission = call.flags.deny ? 'DENY' : 'ALLOW'
       const accesses = parseAccess(call.flags)
-      if (type === 'createAcl') for (const note of describeMistakes(call.flags)) call.terminal.note(note)
       const changes = accesses.map((access): ClusterChange => {
         const pattern = call.flags.prefixed && access.resourceType !== 'CLUSTER' ? 'PREFIXED' : 'LITERAL'
         return { type, acl: { ...access, permission, pattern } }
       })
-      return applyChanges(call, type === 'createAcl' ? await withoutExisting(call, changes) : changes)
+      const newChanges = type === 'createAcl' ? await withoutExisting(call, changes) : changes
+      if (newChanges.length > 0) return applyChanges(call, newChanges)
+      await printRows(call, ['action', 'object', 'property', 'after', 'result', 'error'], [])
+      return 0
     },
   })
 }
@@ -96,37 +97,16 @@ export const acls: CommandGroup = {
   commands: [list, check, changeAcls('add', 'createAcl'), changeAcls('remove', 'deleteAcl')],
 }
 
-/** Leaves out the ACLs that exist, with a note. If all of them exist, the plan says so. */
+/** Leaves out the ACLs that exist, with a note, so that a script can run again. */
 async function withoutExisting(
   { client, connectionId, options, terminal }: ChangeCall,
   changes: ClusterChange[],
 ): Promise<ClusterChange[]> {
   const previews = await client.changes.preview({ connectionId, changes }, options)
   const newChanges = changes.filter((_, index) => previews[index]?.before === null)
-  if (newChanges.length === 0) return changes
   for (const { before, property } of previews)
     if (before !== null) terminal.note(`The ACL for ${property} exists already.`)
   return newChanges
-}
-
-/** Kafka stores these ACLs, but they match no request. */
-function describeMistakes({
-  principal = '',
-  host = '*',
-  topic = '',
-}: FlagValues<typeof ACCESS_FLAGS>): string[] {
-  const notes = []
-  if (/^user:/i.test(principal) && !principal.startsWith('User:'))
-    notes.push(
-      `${principal} matches no user, because letter case counts. Write User:${principal.slice('User:'.length)}.`,
-    )
-  if (host !== '*' && isIP(host.replace(/\/\d+$/, '')) === 0)
-    notes.push(`${host} matches no client, because brokers compare IP addresses.`)
-  if (topic !== '*' && topic.includes('*'))
-    notes.push(
-      `${topic} matches no topic, because * works only alone. For a prefix, omit it and pass --prefixed.`,
-    )
-  return notes
 }
 
 /** Returns each combination of operation and resource. @throws UsageError. */

@@ -1,4 +1,5 @@
 /** `loupe quotas` */
+import { parseQuota } from '#contract/logic/parse-quota'
 import { formatQuotaEntity, QuotaEntityType, QuotaName } from '#contract/quotas'
 import { UsageError } from '../../flags/options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
@@ -68,14 +69,10 @@ export const quotas: CommandGroup = {
         return applyChanges(
           call,
           pairs.map(([name, text]) => {
-            if (text !== null && !/^\d{1,15}(\.\d+)?$/.test(text))
-              throw new UsageError(`${name} must be a number, not "${text}".`)
-            return {
-              type: 'quota',
-              entity,
-              quota: parseChoice(name, QuotaName.options, 'A quota'),
-              value: text === null ? null : Number(text),
-            }
+            const quota = parseChoice(name, QuotaName.options, 'A quota')
+            const value = text === null ? null : (parseQuota(quota, text) ?? Number.NaN)
+            if (Number.isNaN(value)) throw new UsageError(`${name} must be a number above 0, not "${text}".`)
+            return { type: 'quota', entity, quota, value }
           }),
         )
       },

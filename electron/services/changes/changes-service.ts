@@ -7,8 +7,10 @@ import { isDeepStrictEqual } from 'node:util'
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
+import { mergeCaveats } from '#contract/caveat'
 import { type ClusterChange, MAX_CHANGES } from '#contract/changes'
 import { AppError } from '#contract/errors'
+import { toRawConfigValue } from '#contract/logic/config-units'
 import type { ConnectionId } from '#contract/values'
 import type { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import type { ChangeContext, ChangeRunners } from '../shared/changes/change-handler.ts'
@@ -19,6 +21,7 @@ import { watchValue } from '../shared/runtime/watch.ts'
 import { applyChanges } from './apply-changes.ts'
 import { targetOf } from './change-handlers.ts'
 import { describeChanges, toPreview } from './describe-changes.ts'
+import { findRisks } from './find-risks.ts'
 import { Settler } from './settler.ts'
 import { StagedPasswords } from './staged-passwords.ts'
 import { storeSecrets } from './undo-changes.ts'
@@ -57,7 +60,7 @@ export function createChangesService(
     client: access.client(connectionId),
     address: access.address(connectionId),
     connect: access.connect(connectionId),
-    changes: changes.map((change) => passwords.withStoredPassword(connectionId, change)),
+    changes: changes.map((change) => passwords.withStoredPassword(connectionId, withRawValues(change))),
     isPreview: false,
     clock,
     signal,
@@ -79,7 +82,7 @@ export function createChangesService(
         signal,
       ),
     stage: async ({ connectionId, changes: typedChanges }) => {
-      const changes = await storeSecrets(access.connect(connectionId), typedChanges)
+      const changes = await storeSecrets(access.connect(connectionId), typedChanges.map(withRawValues))
       const changesByTarget = new Map(plans.get(connectionId).map((change) => [targetOf(change), change]))
       const replaced = changes
         .filter((change) => !isDeepStrictEqual(changesByTarget.get(targetOf(change)) ?? change, change))
@@ -102,12 +105,14 @@ export function createChangesService(
     },
     preview: ({ connectionId, changes }, { signal }) =>
       withAppErrors('Reading the current values', async () => {
-        const steps = await describeChanges({
-          ...createContext(connectionId, changes, signal),
-          isPreview: true,
-        })
-        return steps.map(toPreview)
+        const context = { ...createContext(connectionId, changes, signal), isPreview: true }
+        const [steps, risks] = await Promise.all([describeChanges(context), findRisks(context)])
+        return steps.map((step, index) => toPreview(step, risks[index] ?? []))
       }),
+    risks: ({ connectionId, changes }, { signal }) =>
+      withAppErrors('Checking the changes', async () => ({
+        caveats: mergeCaveats((await findRisks(createContext(connectionId, changes, signal))).flat()),
+      })),
     apply: (input, { signal }) =>
       withAppErrors('Applying the changes', async () => {
         const { connectionId } = input
@@ -136,4 +141,15 @@ export function createChangesService(
       return {}
     },
   }
+}
+
+/** Converts config values with a unit, such as `1d` or `1MiB`, to the numbers that Kafka expects. */
+function withRawValues(change: ClusterChange): ClusterChange {
+  if (change.type === 'createTopic') {
+    const configs = Object.entries(change.configs).map(([name, text]) => [name, toRawConfigValue(name, text)])
+    return { ...change, configs: Object.fromEntries(configs) }
+  }
+  return (change.type === 'topicConfig' || change.type === 'brokerConfig') && change.value !== null
+    ? { ...change, value: toRawConfigValue(change.config, change.value) }
+    : change
 }

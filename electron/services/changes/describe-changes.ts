@@ -1,5 +1,7 @@
 /** Reads what changes would do to the cluster as it is. */
+
 import { assert } from '#broker/base/assert'
+import type { Caveat } from '#contract/caveat'
 import { type ChangePreview, type ClusterChange, isPermanentDeletion } from '#contract/changes'
 import { type Identity } from '#contract/values'
 import type { ChangeContext, ChangeDescription } from '../shared/changes/change-handler.ts'
@@ -64,9 +66,9 @@ export async function describeChanges(context: ChangeContext): Promise<Step[]> {
   })
 }
 
-export function toPreview({ change, description }: Step): ChangePreview {
+export function toPreview({ change, description }: Step, caveats: readonly Caveat[]): ChangePreview {
   const { undo: _undo, state: _state, forcedChange: _forcedChange, ...fields } = description
-  return { target: targetOf(change), ...fields, problem: fields.problem ?? fields.conflict ?? null }
+  return { target: targetOf(change), ...fields, caveats, problem: fields.problem ?? fields.conflict ?? null }
 }
 
 /** Null for a change of a registry or of Connect, which must also work while no broker answers. */

@@ -22,20 +22,13 @@ export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassw
     const { getMechanisms, problem } = await readUsers(context)
     return changes.map(({ user, mechanism, password }) => {
       const exists = getMechanisms(user).length > 0
-      const keptMechanism = getMechanisms(user).find(
-        (other) => !changes.some((change) => change.user === user && change.mechanism === other),
-      )
-      const keptWarning =
-        keptMechanism === undefined
-          ? ''
-          : ` The old password still works with ${keptMechanism}, until you change it for that mechanism too.`
       return {
         action: exists ? 'Change password' : 'Add user',
         objectName: user,
         property: mechanism,
         before: getMechanisms(user).includes(mechanism) ? 'old' : null,
         after: 'new password',
-        consequence: `${exists ? `${NO_UNDO_WARNING} ` : ''}Clients need this password the next time they connect.${keptWarning}${describeOwnLogin({ user, mechanism }, context)}`,
+        consequence: `${exists ? `${NO_UNDO_WARNING} ` : ''}Clients need this password the next time they connect.${describeOwnLogin({ user, mechanism }, context)}`,
         isPermanent: exists,
         command: buildUserConfigCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),
         state: toPropertyState(`user/${user}`, 'mechanisms', {

@@ -38,9 +38,9 @@ export async function exportCluster(
   if (state.otherQuotas.length > 0)
     warnings.push(`Quotas of client ids, addresses and defaults are left out: ${state.otherQuotas.length}.`)
   for (const [name, { mechanisms }] of state.user)
-    if (mechanisms.length > 0 && !mechanisms.includes('SCRAM-SHA-512'))
+    if (mechanisms.includes('SCRAM-SHA-256'))
       warnings.push(
-        `${name} has no authentication in the export, because a KafkaUser cannot express SCRAM-SHA-256.`,
+        `${name} has ${mechanisms.length > 1 ? 'only SCRAM-SHA-512' : 'no authentication'} in the export, because a KafkaUser cannot express SCRAM-SHA-256.`,
       )
   const text = formatState(state)
   // The file outlives the warning.

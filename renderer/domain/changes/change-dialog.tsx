@@ -4,6 +4,7 @@ import { toStagedChange } from '#contract/logic/change-batches'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { useConnection } from '../connection/connection-context.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
+import { ChangeRisks } from './change-risks.tsx'
 import { useGuardedAction } from './guarded-action.tsx'
 import { StageButton } from './stage-button.tsx'
 import { useApplyChanges } from './use-apply-changes.ts'
@@ -76,6 +77,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
       onConfirm={submit}
     >
       {children}
+      <ChangeRisks changes={changes} />
     </ConfirmDialog>
   )
 }

@@ -1,6 +1,11 @@
+import { listMessages } from '#contract/caveat'
 import type { ChangePreview } from '#contract/changes'
 
-/** Returns the consequence of a change, and what a cluster-wide change affects. */
-export function describeEffect({ consequence, affects }: ChangePreview): string {
-  return affects === undefined ? consequence : `${consequence} It affects ${affects}.`
+/** Returns the consequence of a change, what a cluster-wide change affects, and its risks. */
+export function describeEffect({ consequence, affects, caveats }: ChangePreview): string {
+  return [
+    consequence,
+    ...(affects === undefined ? [] : [`It affects ${affects}.`]),
+    ...listMessages(caveats),
+  ].join(' ')
 }

@@ -38,6 +38,7 @@ export function useReviewedChanges(id?: ConnectionId) {
       ...(hasConflict && { confirmLabel: `${request.confirmLabel} anyway` }),
       ...((hasConflict ||
         previews.length > 1 ||
+        previews.some(({ caveats }) => caveats.length > 0) ||
         (previews[0]?.affects ?? previews[0]?.caveat) !== undefined) && {
         alwaysNeedsConfirmation: true,
       }),

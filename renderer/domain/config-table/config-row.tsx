@@ -1,11 +1,11 @@
 import { RotateCcw } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { ConfigEntry, ConfigSource } from '#contract/brokers'
+import { conversionHint, readableConfigValue, toRawConfigValue } from '#contract/logic/config-units'
 import { Badge, type Tone } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
-import { conversionHint, readableConfigValue, toRawConfigValue } from './config-text.ts'
 
 const SOURCE_BADGES: Readonly<Record<ConfigSource, readonly [word: string, tone: Tone]>> = {
   topic: ['Topic', 'accent'],

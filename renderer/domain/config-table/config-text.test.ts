@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { configCategory, conversionHint, readableConfigValue, toRawConfigValue } from './config-text.ts'
+import { conversionHint, readableConfigValue, toRawConfigValue } from '#contract/logic/config-units'
+import { configCategory } from './config-text.ts'
 
 describe('readableConfigValue', () => {
   it.each([

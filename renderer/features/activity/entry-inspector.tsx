@@ -1,7 +1,7 @@
 import { Undo2 } from 'lucide-react'
 import { type ActivityEntry, listEntriesInEffect } from '#contract/activity'
+import { readableConfigValue } from '#contract/logic/config-units'
 import { useUndo } from '../../domain/changes/use-undo.ts'
-import { readableConfigValue } from '../../domain/config-table/config-text.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { forOwnShell } from '../../domain/values/shell-text.ts'

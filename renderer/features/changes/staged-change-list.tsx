@@ -44,7 +44,13 @@ export function StagedChangeList({ lines, readyLines, onCheckedChange }: StagedC
               )
             }
             note={problem ?? describeEffect(preview)}
-            tone={problem !== null ? 'bad' : preview.isPermanent || preview.affects ? 'notice' : null}
+            tone={
+              problem !== null
+                ? 'bad'
+                : preview.isPermanent || preview.affects || preview.caveats.length > 0
+                  ? 'notice'
+                  : null
+            }
           >
             {editableValue(change) !== null && !isBeingEdited && (
               <Button

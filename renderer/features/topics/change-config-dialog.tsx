@@ -1,10 +1,10 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { MAX_CHANGES } from '#contract/changes'
+import { conversionHint } from '#contract/logic/config-units'
 import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
-import { conversionHint, toRawConfigValue } from '../../domain/config-table/config-text.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
@@ -39,7 +39,7 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
           type: 'topicConfig',
           topic,
           config: configName,
-          value: action === 'reset' ? null : toRawConfigValue(configName, value),
+          value: action === 'reset' ? null : value,
         })),
       ),
     onSuccess: onClose,

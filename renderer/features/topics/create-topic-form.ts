@@ -1,7 +1,7 @@
+import { toRawConfigValue } from '#contract/logic/config-units'
 import { plural } from '#contract/logic/format-number'
 import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell-command'
-import { toRawConfigValue } from '../../domain/config-table/config-text.ts'
-import { checkTopicName } from './topic-name.ts'
+import { checkTopicName } from '#contract/logic/topic-name'
 
 /** The form values of the “Create topic” dialog, and their validation. */
 export interface TopicDraft {

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { getClientConfigFolder } from '#contract/connections'
+import { checkTopicName } from '#contract/logic/topic-name'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { brokerQueries, topicQueries } from '../../domain/requests/queries.ts'
@@ -13,7 +14,6 @@ import {
   validateTopicDraft,
 } from './create-topic-form.ts'
 import { useCreateTopic } from './queries.ts'
-import { checkTopicName } from './topic-name.ts'
 
 /** An existing topic whose settings are copied to the new topic. */
 export interface TopicTemplate {

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { parseQuota } from '#contract/logic/parse-quota'
 import {
   type EntityQuotas,
   entityKey,
@@ -9,7 +10,7 @@ import {
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
-import { formatQuotaForInput, parseQuota, QUOTA_TEXTS, quotaAppliesToEntity } from './quota-values.ts'
+import { formatQuotaForInput, QUOTA_TEXTS, quotaAppliesToEntity } from './quota-values.ts'
 
 const ENTITY_TYPES_BY_KIND = {
   user: ['user'],

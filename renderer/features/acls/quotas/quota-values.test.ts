@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
+import { parseQuota } from '#contract/logic/parse-quota'
 import type { QuotaEntity } from '#contract/quotas'
-import { createQuotaResolver, formatQuotaForInput, parseQuota } from './quota-values.ts'
+import { createQuotaResolver, formatQuotaForInput } from './quota-values.ts'
 
 const RATE = 'producer_byte_rate'
 

@@ -28,14 +28,6 @@ export function formatQuotaForInput(name: QuotaName, value: number | undefined):
   return isByteRate(name) && parseBytes(formatBytes(value)) === value ? formatBytes(value) : String(value)
 }
 
-/** Returns null for an empty string, and NaN for an invalid one. */
-export function parseQuota(name: QuotaName, text: string): number | null {
-  if (text.trim() === '') return null
-  const amount = text.trim().replace(/(\/s|%)$/, '')
-  const value = isByteRate(name) ? (parseBytes(amount) ?? Number.NaN) : Number(amount)
-  return Number.isFinite(value) && value > 0 ? value : Number.NaN
-}
-
 /**
  * Returns the entities whose quotas can apply to a client, most specific first. Source: Kafka's DefaultQuotaCallback.
  */

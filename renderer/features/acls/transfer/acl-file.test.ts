@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { type Acl, aclText } from '#contract/acls'
 import { CsvForm } from '#contract/logic/csv-text'
 import { formatAcls, parseAcls } from './acl-file.ts'
-import { listAclWarnings } from './acl-warnings.ts'
 
 const HEADER = 'principal,resourceType,pattern,resourceName,operation,permission,host'
 
@@ -100,20 +99,4 @@ it('reads a trailing * as a prefix only if the entry has no pattern', () => {
   expect(parseAcls(`${header},pattern\nUser:a,Topic,orders*,Read,Allow,Literal`).acls).toMatchObject([
     { pattern: 'LITERAL', resourceName: 'orders*' },
   ])
-})
-
-it.each<readonly [Partial<Acl>, string | null]>([
-  [{}, null],
-  [{ principal: 'User:*', pattern: 'LITERAL', resourceName: '*', host: '0:0:0:0:0:0:0:1' }, null],
-  [{ principal: 'user:eve' }, 'Write User:eve.'],
-  [{ principal: 'User: eve' }, 'Write User:eve.'],
-  [{ principal: 'User:app-*' }, 'no prefixes for principals'],
-  [{ pattern: 'LITERAL', resourceName: 'orders*' }, 'write “orders” with the pattern PREFIXED'],
-  [{ resourceName: '*' }, 'Use the pattern LITERAL'],
-  [{ resourceType: 'TOPIC', resourceName: ' salaries' }, 'matches no topic'],
-  [{ resourceType: 'CLUSTER', pattern: 'LITERAL', resourceName: 'prod' }, 'Write kafka-cluster'],
-  [{ host: 'localhost' }, 'not an IP address'],
-])('warns once if an ACL with %j does not match as meant', (fields, warning) => {
-  const acl = { ...ACL, ...fields }
-  expect(listAclWarnings([acl, acl])).toEqual(warning === null ? [] : [expect.stringContaining(warning)])
 })

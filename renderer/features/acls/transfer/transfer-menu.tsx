@@ -14,7 +14,6 @@ import { TextArea } from '../../../ui/text-field.tsx'
 import { AclPreview } from '../acl-preview.tsx'
 import { type LockoutListing, LockoutWarning } from '../lockout-warning.tsx'
 import { type AclFormat, formatAcls, parseAcls } from './acl-file.ts'
-import { listAclWarnings } from './acl-warnings.ts'
 
 /** Imports and exports ACLs. */
 export function TransferMenu({ listing }: { readonly listing: LockoutListing }) {
@@ -65,7 +64,6 @@ function ImportDialog({
   const existingKeys = new Set(listing.acls.map(aclKey))
   const missingAcls = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
   const aclsToAdd = missingAcls.slice(0, MAX_CHANGES)
-  const warnings = listAclWarnings(aclsToAdd)
   return (
     <ChangeDialog
       title="Import ACLs"
@@ -93,13 +91,6 @@ function ImportDialog({
         </p>
       )}
       {note !== undefined && <p className="secondary">{note}</p>}
-      {warnings.length > 0 && (
-        <ul className="acl-warnings" aria-label="Warnings" aria-live="polite">
-          {warnings.map((warning) => (
-            <li key={warning}>{warning}</li>
-          ))}
-        </ul>
-      )}
       {aclsToAdd.length > 0 && <AclPreview label="ACLs to add" acls={aclsToAdd} />}
       <LockoutWarning listing={listing} created={aclsToAdd} />
     </ChangeDialog>

@@ -3,16 +3,8 @@ import { isHostRange } from '#broker/base/host-ranges'
 import { ACL_WILDCARD, type Acl, CLUSTER_RESOURCE_NAME } from '#contract/acls'
 import { TopicName } from '#contract/values'
 
-const MAX_WARNINGS = 5
-
-/** Returns one sentence for each doubtful principal, resource and host. */
-export function listAclWarnings(acls: readonly Acl[]): readonly string[] {
-  const warnings = [
-    ...new Set(acls.flatMap((acl) => [checkPrincipal(acl), checkResource(acl), checkHost(acl)])),
-  ].filter((warning) => warning !== null)
-  return warnings.length > MAX_WARNINGS
-    ? [...warnings.slice(0, MAX_WARNINGS), `Warnings that are not shown: ${warnings.length - MAX_WARNINGS}.`]
-    : warnings
+export function listAclMistakes(acl: Acl): string[] {
+  return [checkPrincipal(acl), checkResource(acl), checkHost(acl)].filter((mistake) => mistake !== null)
 }
 
 function checkPrincipal({ principal }: Acl): string | null {

@@ -1,5 +1,6 @@
-import { TopicName } from '#contract/values'
+import { TopicName } from '../values.ts'
 
+/** What Kafka would say about the name of a new topic. */
 export interface NameCheck {
   /** The reason why Kafka would reject the name, or null if the name is valid. */
   readonly problem: string | null
