@@ -106,11 +106,11 @@ export class Connections implements ClusterAccess {
   get service(): Omit<AppServices['connections'], 'uses'> {
     return {
       list: async () => this.profiles(),
-      save: (input) => this.#writer.save(input),
+      save: (input) => this.#save(input),
       ...createConnectionTransfer({
         profiles: () => this.profiles(),
         getSecrets: (id) => this.#options.secrets.get(id),
-        save: (input) => this.#writer.save(input),
+        save: (input) => this.#save(input),
       }),
       attach: async (input) => {
         const { profile, haveSecretsChanged } = this.#temporaryConnections.attach(input, this.profiles())
@@ -160,6 +160,13 @@ export class Connections implements ClusterAccess {
       traffic: ({ connectionId }, { signal }) => this.#watchTraffic(connectionId, signal),
       watch: (_input, { signal }) => this.#states.watch(this.profiles(), signal),
     }
+  }
+
+  /** A window learns of a connection that a command has added from its first state. */
+  async #save(input: Parameters<AppServices['connections']['save']>[0]): Promise<ConnectionProfile> {
+    const profile = await this.#writer.save(input)
+    this.#states.set(this.#states.get(profile.id))
+    return profile
   }
 
   client(id: ConnectionId): ClusterView {

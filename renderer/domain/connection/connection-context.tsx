@@ -59,9 +59,11 @@ export function ConnectionsProvider({
   ].join()
   // Reload the profiles when the state of a local cluster changes, because its profile has an address only while the
   // cluster is running.
+  // A command can add a connection too.
+  const connectionCount = new Set(items.map(({ id }) => id)).size
   useEffect(() => {
-    if (localStates !== '') void queryClient.invalidateQueries({ queryKey: connectionQueries.all })
-  }, [queryClient, localStates])
+    if (connectionCount > 0) void queryClient.invalidateQueries({ queryKey: connectionQueries.all })
+  }, [queryClient, localStates, connectionCount])
   const value = useMemo((): Connections => {
     const profiles = data ?? []
     const states = new Map(items.map((state) => [state.id, state]))
