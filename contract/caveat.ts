@@ -35,7 +35,7 @@ export const CaveatCode = z.enum([
   'differs',
   /** A change is valid, but can do harm. */
   'risk',
-  /** A server has sent this warning. */
+  /** A server has sent this warning, or an earlier release has stored it. */
   'reported',
   /** A fact that explains the result, or the next step. */
   'hint',
@@ -86,4 +86,10 @@ export function lacksNothing(caveats: readonly Caveat[]): boolean {
 /** Returns the sentences, for released fields that are lists of text. */
 export function listMessages(caveats: readonly Caveat[]): string[] {
   return mergeCaveats(caveats).map(({ message }) => message)
+}
+
+/** Names the file, table or topic that a caveat is about, unless its sentence does. */
+export function withSubject(subject: string, caveat: Caveat): Caveat {
+  const isNamed = ['held-back', 'deleted', 'replaced', 'masked'].includes(caveat.code)
+  return isNamed ? caveat : { ...caveat, message: `${subject}: ${caveat.message}` }
 }

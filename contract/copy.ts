@@ -1,6 +1,7 @@
 /** Moving records: one pipeline from a topic, a file or a SQL result, through filters and rules, to a topic or a file. */
 
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { Figure } from './figure.ts'
 import { CsvForm } from './logic/csv-text.ts'
@@ -233,8 +234,6 @@ export type CopyCounts = z.infer<typeof CopyCounts>
 export const CopyPlan = z.object({
   /** This and the other figures are estimates, unless the sample is the whole source. */
   sourceRecordCount: Figure,
-  /** True if late records of the time range can be missing. `warnings` says so too. */
-  hasUnreadTail: z.boolean().optional(),
   /** The number and the uncompressed size of the records to write. */
   recordCount: Figure,
   sizeBytes: Figure,
@@ -258,8 +257,7 @@ export const CopyPlan = z.object({
     })
     .nullable(),
   schemas: z.array(SchemaMapping),
-  /** Sentences that the user should read before the start. */
-  warnings: z.array(z.string()),
+  caveats: Caveats,
   /** Why the copy cannot start, or null. */
   problem: z.string().nullable(),
 })
@@ -273,8 +271,8 @@ export const CopyProgress = z.object({
   /** For a topic: `position` is the next offset to read. */
   partitions: z.array(z.object({ partition: PartitionIndex, from: Offset, position: Offset, to: Offset })),
   schemas: z.array(SchemaMapping),
-  /** Sentences about what makes the result incomplete, apart from skipped records. */
-  notes: z.array(z.string()),
+  /** Skipped records are not among them. */
+  caveats: Caveats,
 })
 export type CopyProgress = z.infer<typeof CopyProgress>
 

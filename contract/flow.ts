@@ -103,9 +103,8 @@ export type TracedRecord = z.infer<typeof TracedRecord>
 export const TracedTopic = z.object({
   topic: z.string(),
   records: z.array(TracedRecord),
-  /** Why the topic was not searched, or only in part. */
-  gap: z.object({ isPartial: z.boolean(), reason: z.string() }).nullable(),
-  /** What a search without a failure could not see: records behind a transaction, and masked values. */
+  /** False if no record was read. */
+  wasSearched: z.boolean(),
   caveats: Caveats,
   /**
    * The groups that read the topic. `aheadCounts` has an entry for each record: null if the group has committed past it,

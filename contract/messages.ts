@@ -270,6 +270,8 @@ export const ScanInput = z.object({
    * `ScanEvent`) and leave the other fields unchanged.
    */
   ranges: z.array(ScanRange).max(10_000).optional(),
+  /** The topic that `ranges` belong to, as the earlier scan has reported it. */
+  topicId: z.string().nullish(),
   /** Maximum number of matching records to return, in total for all partitions. Not used for a live tail. */
   limit: z.number().int().min(1).max(MAX_SCAN_RECORDS),
   /**
@@ -351,6 +353,7 @@ export const ScanEvent = z.discriminatedUnion('type', [
   z.object({ type: z.literal('records'), records: z.array(RecordPreview) }),
   z.object({
     type: z.literal('progress'),
+    topicId: z.string().nullish(),
     partitions: z.array(PartitionProgress),
     scannedRecords: z.number().int(),
     matchedRecords: z.number().int(),

@@ -52,6 +52,7 @@ export const recovery = {
       ...TopicFields,
       headerNames: DeadLetterHeaders.nullable(),
       ranges: z.array(ScanRange).max(10_000).optional(),
+      topicId: z.string().nullish(),
       /** Cuts causes and messages at `PREVIEW_CHARACTERS`, instead of the length that a list can show. */
       hasLongMessages: z.boolean().optional(),
     }),
@@ -60,8 +61,6 @@ export const recovery = {
       rest: z.array(ScanRange),
       formats: PayloadFormats,
       caveats: Caveats,
-      /** Why `sent` is unknown. */
-      notes: z.array(z.string()),
     }),
   }),
   findOrigin: query({

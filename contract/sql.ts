@@ -1,7 +1,9 @@
 /**
  * SQL over topics. DuckDB runs the queries on this machine. Result values are strings, so numbers lose no precision.
  */
+
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { CsvForm } from './logic/csv-text.ts'
 import { Confirmation, ConnectionId, IgnoredRules, TimestampMs, TopicName } from './values.ts'
@@ -76,8 +78,7 @@ export const SqlResult = z.object({
   readBytes: z.number(),
   /** Creation time of the oldest topic snapshot that the query used without refreshing it. */
   snapshotAtMs: TimestampMs.nullable(),
-  /** Warnings about missing records, invalid values and fields with several types. */
-  notes: z.array(z.string()),
+  caveats: Caveats,
 })
 export type SqlResult = z.infer<typeof SqlResult>
 
@@ -151,7 +152,7 @@ export const SqlProducePlan = z.object({
   emptyRowCount: z.number(),
   /** Number of rows to which `writesHexAsBytes` applies. */
   hexRowCount: z.number(),
-  notes: z.array(z.string()),
+  caveats: Caveats,
   /** Why a row cannot be written, or null if all rows fit. The counts include only the rows up to this row. */
   problem: z.string().nullable(),
 })

@@ -32,6 +32,7 @@ export interface Call<F extends Flags> {
 
 export interface BackendCall<F extends Flags> extends Call<F & typeof DATA_DIRECTORY_FLAGS> {
   readonly backend: Backend
+  /** The caveats of its results are printed when the command ends. Those of `backend.client` are not. */
   readonly client: AppClient
   /** The options of a contract call that Ctrl-C cancels. */
   readonly options: { readonly signal: AbortSignal }

@@ -1,11 +1,14 @@
 /** Defines a command, and gives it what it needs to run: its flags, the terminal and a client of the contract. */
+
 import { parseDataDirectoryOption } from '../flags/options.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
 import { openBackend } from './backend.ts'
 import type { BackendCall, BackendUse, Call, ChangeCall, ClusterCall } from './call.ts'
 import { CHANGE_FLAGS, CONNECTION_FLAGS, DATA_DIRECTORY_FLAGS, type Flags, FORMAT_FLAGS } from './flags.ts'
+import { reportCaveats } from './output.ts'
 import { printLoginPrompts } from './print-login-prompts.ts'
 import { addStartHint, selectConnection } from './select-connection.ts'
+import { watchCaveats } from './watch-caveats.ts'
 
 interface Description {
   /** The name and the arguments, for example `describe <topic>`. */
@@ -54,9 +57,12 @@ export function backendCommand<F extends Flags>(
       const use = Reflect.get(flags, 'dry-run') === true ? 'read' : (definition.use ?? 'read')
       const backend = await openBackend(dataDirectory, use)
       try {
-        const { client } = backend
-        void printLoginPrompts(client, call.terminal)
-        return await definition.run({ ...call, backend, client, options: { signal: call.terminal.signal } })
+        void printLoginPrompts(backend.client, call.terminal)
+        const { client, listCaveats } = watchCaveats(backend.client)
+        const options = { signal: call.terminal.signal }
+        const exitCode = await definition.run({ ...call, backend, client, options })
+        const readExitCode = reportCaveats(call, listCaveats())
+        return exitCode || readExitCode
       } finally {
         const warning = await backend.close()
         if (warning !== null) call.terminal.note(warning)

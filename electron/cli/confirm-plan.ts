@@ -1,5 +1,6 @@
 /** The steps of every change: show the plan, get the user's consent, apply it, and report each result. */
 
+import { advice, type Caveat } from '#contract/caveat'
 import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange } from '#contract/logic/change-batches'
@@ -13,6 +14,7 @@ export interface Plan {
   readonly rows: readonly Row[]
   /** Consequences that the user should read before answering. */
   readonly notes?: readonly string[]
+  readonly caveats?: readonly Caveat[]
   /** What the user types if the connection requires it. It must equal the `objectName` of the mutation's label. */
   readonly objectName: string
   /** True if a person at a terminal is not asked, unless the connection is protected. */
@@ -52,12 +54,15 @@ export async function confirmPlan(call: PlanCall, plan: Plan): Promise<string | 
 }
 
 /** In a dry run, the plan is the result and goes to stdout. */
-async function showPlan(call: PlanCall, { rows, notes = [] }: Omit<Plan, 'objectName'>): Promise<void> {
+async function showPlan(
+  call: PlanCall,
+  { rows, notes = [], caveats = [] }: Omit<Plan, 'objectName'>,
+): Promise<void> {
   const { flags, terminal, connection } = call
   const fields = Object.keys(rows[0] ?? {})
   if (flags['dry-run']) await printRows(call, fields, rows)
   else terminal.printToStderr(`Plan for ${connection.name}:\n${formatTable(fields, rows)}`)
-  for (const note of new Set(notes)) terminal.note(note)
+  terminal.report([...notes.map((note) => advice(note)), ...caveats])
   if (flags['dry-run']) terminal.note('This is a dry run. Nothing was changed.')
 }
 
@@ -73,13 +78,20 @@ export async function applyChanges(
     isForced && conflict !== undefined ? [] : (problem ?? []),
   )
   const conflicts = previews.flatMap(({ conflict }) => conflict ?? [])
-  const advice = isUndo && !isForced && conflicts.length > 0 ? ' To undo it anyway, pass --force.' : ''
-  if (problems.length > 0)
-    throw new AppError('invalid-input', `${[...new Set(problems)].join(' ')} Nothing was changed.${advice}`)
+  const forceHint = isUndo && !isForced && conflicts.length > 0 ? ' To undo it anyway, pass --force.' : ''
+  const caveats = previews.flatMap((preview) => preview.caveats)
+  if (problems.length > 0) {
+    terminal.report(caveats.filter(({ effect }) => effect !== 'advice'))
+    throw new AppError(
+      'invalid-input',
+      `${[...new Set(problems)].join(' ')} Nothing was changed.${forceHint}`,
+    )
+  }
   const { rows, notes } = toPlan(previews)
   const confirmation = await confirmPlan(call, {
     rows,
     notes: [...conflicts, ...notes],
+    caveats,
     objectName: getConfirmationText(changes, call.connection.name),
   })
   if (confirmation === null) return 0

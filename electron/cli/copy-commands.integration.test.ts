@@ -41,6 +41,7 @@ it('imports, copies and exports, and resumes after a bad line and after a kill',
       () => 0,
     )
   await expect.poll(countCopied, { timeout: WAIT_TIMEOUT_MS }).toBeGreaterThan(0)
+  await expect.poll(() => killed.output.stderr, { timeout: WAIT_TIMEOUT_MS }).toContain('--resume')
   killed.child.kill('SIGKILL')
   const id = resumeIdOf((await killed.result).stderr)
   expect(await run(`copy people people.copy --yes --resume ${id}`)).toMatchObject({ status: 0 })

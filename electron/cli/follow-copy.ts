@@ -6,16 +6,23 @@ import type { ClusterCall } from './call.ts'
 import { printRows } from './output.ts'
 import { EXIT_CODES } from './terminal.ts'
 
+/** A copy that ends sooner needs no hint. */
+const RESUME_HINT_MS = 1_000
+
 /** Returns the exit code. It is 1 if a record was skipped. */
 export async function followCopy(call: ClusterCall, id: string): Promise<number> {
   const { client, terminal } = call
-  terminal.note(`If this command is interrupted, repeat it with --resume ${id}`)
+  const hintTimer = setTimeout(
+    () => terminal.note(`If this command is interrupted, repeat it with --resume ${id}`),
+    RESUME_HINT_MS,
+  ).unref()
   const pause = () => void client.copy.control({ id, action: 'pause' }).catch(() => {}) // the stream reports a lost app
   terminal.signal.addEventListener('abort', pause, { once: true })
   if (terminal.signal.aborted) pause()
   const { state, message, progress } = await (terminal.signal.aborted
     ? waitForEnd(call, id)
     : terminal.withoutInterruption(() => waitForEnd(call, id)))
+  clearTimeout(hintTimer)
   const { skipped } = await client.copy.get({ id })
   for (const record of skipped) terminal.note(`Skipped. ${describeSkipped(record)}`)
   await printRows(

@@ -1,11 +1,13 @@
 /** Prints results as a table, as JSON or as CSV. The field names of JSON and CSV are part of the released interface. */
 
+import { type Caveat, incomplete } from '#contract/caveat'
 import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'
 import type { Gap } from '#contract/gaps'
 import { formatCsvText } from '#contract/logic/csv-text'
 import type { Call } from './call.ts'
 import type { FORMAT_FLAGS } from './flags.ts'
 import { EXIT_CODES, toPrintableText } from './terminal.ts'
+import { hasFailedRead } from './watch-caveats.ts'
 
 /** A longer value is printed in full, but does not widen its column. */
 const MAX_COLUMN_WIDTH = 60
@@ -96,7 +98,7 @@ export function reportWarnings(
   { terminal }: Pick<OutputCall, 'terminal'>,
   warnings: readonly string[],
 ): number {
-  for (const warning of warnings) terminal.note(warning)
+  terminal.report(warnings.map((message) => incomplete('unreadable', message)))
   return warnings.length === 0 ? 0 : EXIT_CODES.failed
 }
 
@@ -109,8 +111,8 @@ export function reportGaps(
   { warnings = [], gaps = [] }: { readonly warnings?: readonly string[]; readonly gaps?: readonly Gap[] },
 ): number {
   const isOptional = (warning: string) => /\((\w+_AUTHORIZATION_FAILED|UNSUPPORTED_VERSION)\)$/.test(warning)
-  for (const note of new Set([...gaps.map(({ reason }) => reason), ...warnings.filter(isOptional)]))
-    call.terminal.note(note)
+  const reasons = [...gaps.map(({ reason }) => reason), ...warnings.filter(isOptional)]
+  call.terminal.report(reasons.map((reason) => incomplete('unknown', reason)))
   return reportWarnings(
     call,
     warnings.filter((warning) => !isOptional(warning)),
@@ -137,4 +139,13 @@ export function listJsonFields<Field extends string>({ flags }: OutputCall, ...f
 /** Returns the field `gaps` for `printObject`, if the format is JSON and the result has gaps. */
 export function toGapList({ flags }: OutputCall, gaps: readonly Gap[]): Record<string, readonly Gap[]> {
   return flags.format === 'json' && gaps.length > 0 ? { gaps } : {}
+}
+
+/** Prints caveats that no result of the contract has, and returns the exit code. */
+export function reportCaveats(
+  { terminal }: Pick<OutputCall, 'terminal'>,
+  caveats: readonly Caveat[],
+): number {
+  terminal.report(caveats)
+  return hasFailedRead(caveats) ? EXIT_CODES.failed : 0
 }

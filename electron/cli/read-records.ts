@@ -1,7 +1,6 @@
 /** Reads records with the ranges, filters and decoders of the message browser, for commands and for assistants. */
 
 import type { AppClient } from '#contract'
-import type { Caveat } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { textCondition, toRecordFilter } from '#contract/logic/filter/condition'
@@ -12,7 +11,6 @@ import type { PayloadFormat, PayloadFormats, ReadEvent, ScanEnd, SeekPosition } 
 import type { RecordFilter } from '#contract/record-filter'
 import type { ConnectionId, Int64 } from '#contract/values'
 import { readTopicFormats } from '../services/shared/payloads/topic-formats.ts'
-import { EXIT_CODES, type Terminal } from './terminal.ts'
 
 export type ReadProgress = Extract<ReadEvent, { type: 'progress' }>
 
@@ -100,19 +98,4 @@ export async function withTopicSuggestion<Result>(
     const suggestion = nearestName === null ? '' : ` Did you mean ${nearestName}?`
     throw new AppError('not-found', `The topic ${topic} does not exist.${suggestion}`, { cause: error })
   }
-}
-
-/** Returns the sentence of a caveat, with the next step. `readToEnd` names the flag or argument that reads late records. */
-export function describeCaveat({ code, message }: Caveat, readToEnd = '--read-to-end'): string {
-  if (code === 'late') return `${message} ${readToEnd} reads them.`
-  return code === 'held-back' ? `${message} "loupe transactions list" shows the open transactions.` : message
-}
-
-/** Prints the caveats, and returns the exit code. Only records that cannot be read are a failure. */
-export function reportCaveats(
-  { terminal }: { readonly terminal: Terminal },
-  caveats: readonly Caveat[],
-): number {
-  for (const caveat of caveats) terminal.note(describeCaveat(caveat))
-  return caveats.some(({ code }) => code === 'unreadable' || code === 'damaged') ? EXIT_CODES.failed : 0
 }

@@ -1,8 +1,11 @@
 /** The streams and signals of a command. Data goes to stdout; plans, progress, notes and errors go to stderr. */
+
 import readline from 'node:readline/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Caveat } from '#contract/caveat'
 import { onStopRequest } from '../platform/lifetime.ts'
 import { StopDeadline } from './stop-deadline.ts'
+import { describeCaveat } from './watch-caveats.ts'
 
 /** One Ctrl-C arrives twice within this time, from the terminal and from npm. */
 const REPEATED_SIGNAL_MS = 1_000
@@ -25,6 +28,7 @@ export class Terminal {
   readonly deadline = new StopDeadline(() => this.#reportCutOff())
   #isChanging = false
   #hasProgressLine = false
+  readonly #reportedMessages = new Set<string>()
   /** Set by a shell, which owns stdin. */
   readAnswer: ((question: string) => Promise<string>) | null = null
 
@@ -71,6 +75,7 @@ export class Terminal {
 
   /** Waits for pending output, which `process.exit` would cut off in a pipe. */
   async flush(): Promise<void> {
+    this.#reportedMessages.clear()
     this.#clearProgress()
     for (const stream of [process.stdout, process.stderr])
       if (stream.writableLength > 0) await new Promise((resolve) => stream.write('', resolve))
@@ -86,6 +91,14 @@ export class Terminal {
 
   note(line: string): void {
     this.printToStderr(`loupe: ${toPrintableText(line.replace(/(?<!\s)\s*\n\s*/g, ' '))}\n`)
+  }
+
+  /** Prints the caveats that it has not printed yet, each with the next step. */
+  report(caveats: readonly Caveat[]): void {
+    for (const caveat of caveats) {
+      if (!this.#reportedMessages.has(caveat.message)) this.note(describeCaveat(caveat))
+      this.#reportedMessages.add(caveat.message)
+    }
   }
 
   /** Shows a line that the next output replaces. A log file gets no progress. */

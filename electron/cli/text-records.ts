@@ -10,7 +10,8 @@ import type { PayloadInput } from '#contract/producing'
 import { asSentence } from '../services/shared/runtime/sentence.ts'
 import { findTopicEncoding, type TopicEncoding, toPayloadInput } from './encode-records.ts'
 import type { ClusterContext } from './read-cluster.ts'
-import { chooseFormats, describeCaveat, type ReadProgress, withTopicSuggestion } from './read-records.ts'
+import { chooseFormats, type ReadProgress, withTopicSuggestion } from './read-records.ts'
+import { describeCaveat } from './watch-caveats.ts'
 
 export const RecordInput = z.strictObject({
   key: z.string().nullable().default(null),

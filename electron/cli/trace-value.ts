@@ -1,7 +1,6 @@
 import { countOf } from '#broker/base/count-of'
-import { type Caveat, mergeCaveats } from '#contract/caveat'
+import { type Caveat, listMessages, withSubject } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { explainGaps } from '#contract/gaps'
 import { type ClusterContext, findGaps, listTopics } from './read-cluster.ts'
 import { parseTimeText } from './read-records.ts'
 
@@ -31,8 +30,7 @@ export async function traceValue(
     ...(topics.length > 0 ? [] : ['topics' as const]),
   )
   const records = []
-  const warnings: string[] = []
-  const caveats: Caveat[] = []
+  const failures: Caveat[] = []
   for await (const event of client.flow.trace({ connectionId, ...request, topics: names, fromMs }, options)) {
     if (event.type === 'plan' && event.isTooLarge)
       throw new AppError(
@@ -40,11 +38,11 @@ export async function traceValue(
         `The trace would read ${countOf(event.recordCount, 'record')}. Name topics or a start time.`,
       )
     if (event.type !== 'topic') continue
-    const { topic, gap, readers } = event
-    caveats.push(...event.caveats)
+    const { topic, caveats, readers } = event
     // Hidden groups are among the gaps, and are no failure of a topic.
-    const problem = gap?.reason.replace(explainGaps(gaps, 'groups') ?? '', '').trim()
-    if (problem) warnings.push(`${topic}: ${problem}`)
+    const isFailure = ({ code, message }: Caveat) =>
+      !['held-back', 'deleted', 'masked'].includes(code) && !gaps.some(({ reason }) => reason === message)
+    failures.push(...caveats.filter(isFailure).map((caveat) => withSubject(topic, caveat)))
     for (const [index, record] of event.records.entries()) {
       const groupsWith = (test: (aheadCount: unknown) => boolean) =>
         readers.filter(({ aheadCounts }) => test(aheadCounts[index])).map(({ groupId }) => groupId)
@@ -59,9 +57,9 @@ export async function traceValue(
     }
   }
   return {
-    warnings,
+    warnings: listMessages(failures),
+    caveats: failures,
     gaps,
-    caveats: mergeCaveats(caveats),
     records: records.toSorted((a, b) => Number(a.timestampMs) - Number(b.timestampMs)),
   }
 }

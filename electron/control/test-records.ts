@@ -1,13 +1,17 @@
 import { z } from 'zod'
+import { planRanges } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import type { TopicPartition } from '#broker/client/index'
 import type { RecordQuery, TestRecord, WaitOptions } from '#broker/launch/test-control'
+import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { plural } from '#contract/logic/format-number'
 import { MAX_BATCH_RECORDS } from '#contract/producing'
 import { parseFilters } from '../cli/read-records.ts'
 import { produceTextRecords, RecordInput, readRecords, toTextRecord } from '../cli/text-records.ts'
+import { describeHeldRanges } from '../services/shared/records/held-records.ts'
+import { fetchTopicMetadata } from '../services/shared/records/scan-ranges.ts'
 import { checkFilter } from './check-filter.ts'
 import { findPendingWrite } from './pending-writes.ts'
 import { type TestCluster, waitFor } from './test-cluster.ts'
@@ -24,7 +28,7 @@ const WHOLE_TOPIC: Omit<Parameters<typeof readRecords>[1], 'topic'> = {
   filters: [],
   limit: MAX_RECORDS + 1,
   readLimit: null,
-  // Tests expect that an open transaction hides records, and a warning can fail them.
+  // Tests expect that an open transaction hides records, and a warning can fail them. A wait that fails names it.
   ignoresTransactions: true,
 }
 
@@ -90,12 +94,20 @@ export async function waitForRecords(
       const {
         records: [newest],
       } = await readRecords(await test.reachApp(signal), { ...WHOLE_TOPIC, topic, order: 'newest', limit: 1 })
-      if (newest === undefined) return 'The topic has no committed record.'
+      const held = await describeTransactions(test, topic, signal)
+      if (newest === undefined) return ['The topic has no committed record.', ...held].join(' ')
       const { key, value } = toTextRecord(newest, SAMPLE_CHARACTERS)
-      return `Found ${matches.records.length}. ${[...(matches.warnings ?? []), ''].join(' ')}The newest record of the topic has the key ${key} and the value ${value}`
+      return `Found ${matches.records.length}. ${[...held, ...(matches.warnings ?? []), ''].join(' ')}The newest record of the topic has the key ${key} and the value ${value}`
     },
   )
   return matches
+}
+
+async function describeTransactions({ kafka }: TestCluster, topic: string, signal: AbortSignal) {
+  const { partitions } = await fetchTopicMetadata(kafka, topic, { signal })
+  const range = { start: { type: 'earliest' }, end: { type: 'latest' }, isolation: 'readCommitted' } as const
+  const { heldRanges } = await planRanges(kafka, { ...range, topic, partitions }, { signal })
+  return listMessages(await describeHeldRanges(heldRanges, { admin: kafka.admin, signal }))
 }
 
 export async function hasRecordFrom(

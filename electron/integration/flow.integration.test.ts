@@ -134,14 +134,14 @@ it('traces a key and an id field, and says which groups have passed them', async
   expect(await trace('7', ['orders', 'payments'])).toMatchObject([
     {
       topic: 'orders',
-      gap: null,
+      caveats: [],
       records: [{ offset: 1, place: 'In the field orderId', key: 'c-2' }],
       readers: expect.arrayContaining([
         { groupId: 'fast', aheadCounts: [null] },
         { groupId: 'slow', aheadCounts: [1] },
       ]),
     },
-    { topic: 'payments', gap: null, records: [{ offset: 0, place: 'As the key', key: null }] },
+    { topic: 'payments', caveats: [], records: [{ offset: 0, place: 'As the key', key: null }] },
   ])
   expect(await trace('a.b', ['orders'])).toMatchObject([
     { records: [{ offset: 2, place: 'In the header trace' }] },
@@ -152,8 +152,14 @@ it('traces a key and an id field, and says which groups have passed them', async
 it('says where a trace is incomplete', async () => {
   const [busy, gone] = await trace('7', ['busy', 'gone'])
   expect(busy?.records).toHaveLength(100)
-  expect(busy?.gap).toEqual({ isPartial: true, reason: 'Only the newest 100 matches are shown.' })
-  expect(gone?.gap).toEqual({ isPartial: false, reason: expect.stringContaining('does not exist') })
+  expect(busy).toMatchObject({
+    wasSearched: true,
+    caveats: [{ message: 'Only the newest 100 matches are shown.' }],
+  })
+  expect(gone).toMatchObject({
+    wasSearched: false,
+    caveats: [{ message: expect.stringContaining('does not exist') }],
+  })
 })
 
 it('searches no further topic after a trace is stopped', async () => {
@@ -207,9 +213,13 @@ it('names the topics that the user may not read or describe, and traces the othe
     .poll(async () => (await readMap(id)).nodes.filter(({ kind }) => kind === 'topic'), POLL)
     .toMatchObject([{ name: 'listed' }, { name: 'open' }])
   expect(await trace('7', topics, { connectionId: id })).toMatchObject([
-    { records: [], gap: { isPartial: false, reason: expect.stringContaining('may not describe') } },
-    { records: [], gap: { isPartial: false, reason: expect.stringContaining('needs the operation Read') } },
-    { records: [{ offset: 0 }], gap: { reason: expect.stringContaining('only the groups') } },
+    { records: [], wasSearched: false, caveats: [{ message: expect.stringContaining('may not describe') }] },
+    {
+      records: [],
+      wasSearched: false,
+      caveats: [{ message: expect.stringContaining('needs the operation Read') }],
+    },
+    { records: [{ offset: 0 }], caveats: [{ message: expect.stringContaining('only the groups') }] },
   ])
 })
 

@@ -1,4 +1,5 @@
 /** Each canary that a masked copy or export still contains must be in a place that its result lists as readable. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import zlib from 'node:zlib'
@@ -7,6 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type Random, SeededRandom } from '#broker/base/random'
 import type { RunningCluster } from '#broker/package-types'
 import { listSeeds } from '#broker/testing/case-counts'
+import { listMessages } from '#contract/caveat'
 import { CopySpec } from '#contract/copy'
 import { ExactCopySpec, type MaskingChoices } from '#contract/exact-copy'
 import { parseRuleTarget } from '#contract/logic/rule-target'
@@ -205,7 +207,7 @@ it.each(listSeeds(2))(
         rules: seed % 2 === 0 ? [] : [{ action: 'maskingRules' }],
         target: { type: 'file', path: path.join(app.dataDirectory, `${topic}.ndjson`), format: 'ndjson' },
       })
-      const listed = (await app.services.copy.plan(spec, CALL_CONTEXT)).warnings.flatMap(
+      const listed = listMessages((await app.services.copy.plan(spec, CALL_CONTEXT)).caveats).flatMap(
         (warning) => new RegExp(`: (.*) in ${topic}\\.$`).exec(warning)?.[1]?.split(', ') ?? [],
       )
       if (spec.target.type !== 'file') continue
@@ -230,7 +232,7 @@ it('calls a changed value replaced only if a rule names its place', async () => 
       rules: [{ action, target: parseRuleTarget(part) }],
       target: { type: 'file', path: '', format: 'ndjson' },
     })
-    const { warnings } = await app.services.copy.plan(spec, CALL_CONTEXT)
+    const warnings = listMessages((await app.services.copy.plan(spec, CALL_CONTEXT)).caveats)
     return warnings.flatMap((warning) => /^(?:No rule|These).*: (.*) in \w+\.$/.exec(warning)?.[1] ?? [])
   }
   for (const topic of ['described', 'deep', 'lines']) await app.createTopic(topic)

@@ -415,7 +415,7 @@ it('accounts for replaced topics, skipped topics, and records behind an open tra
     readLast(app.services.mirror.verify(x, context)),
     readLast(app.services.mirror.drill(x, context)),
   ])
-  const held = expect.stringContaining('holds back the offsets 3 to 10 of x.held-0')
+  const held = expect.stringContaining('in x.held-0 holds back up to 8 records')
   expect(report).toMatchObject({ topics: topics.map((topic) => ({ topic })), omissions: [] })
   expect(report?.topics[2]).toMatchObject({ equal: 3, pending: 3 })
   expect(drill).toMatchObject({ topics: [3, 0, 3, 3].map((lostCount) => ({ lostCount })), omissions: [] })

@@ -76,7 +76,7 @@ async function trace(connectionId: ConnectionId) {
   const topic = events.find((event) => event.type === 'topic')
   return {
     count: topic?.records.length,
-    gap: topic?.gap,
+    caveats: topic?.caveats,
     readers: topic?.readers.map(({ groupId }) => groupId),
   }
 }
@@ -134,7 +134,7 @@ async function runWork(
 
 it.concurrent.for([
   ['a search', search, { count: 8 }],
-  ['a trace', trace, { count: 8, gap: null, readers: ['billing'] }],
+  ['a trace', trace, { count: 8, caveats: [], readers: ['billing'] }],
   ['a query', query, { rows: [['19900']] }],
   ['an export', exportTopic, { state: 'done', count: 200, distinctCount: 200 }],
 ] as const)('%s continues after an outage in each of its phases', async ([, work, expected], { expect }) => {

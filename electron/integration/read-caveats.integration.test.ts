@@ -1,4 +1,5 @@
 /** Every reader of generated topics gives all committed records, or names the transaction that holds some back. */
+
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { KafkaClient } from '#broker'
 import { SeededRandom } from '#broker/base/random'
@@ -9,6 +10,7 @@ import type { ConnectionId } from '#contract/values'
 import { openBackend } from '../cli/backend.ts'
 import type { Backend } from '../cli/call.ts'
 import { RECORD_TOOLS } from '../cli/mcp/record-tools.ts'
+import { runTool } from '../cli/mcp/run-tool.ts'
 import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { createTestClient } from '../testing/copy-fixture.ts'
@@ -47,10 +49,10 @@ async function runCommand(...args: string[]) {
   return { text: result.stdout, notes: result.stderr.replace(/^loupe: \d+ rows?.*\n/m, '') }
 }
 
-async function runTool(name: string, input: object) {
+async function callTool(name: string, input: object) {
   const tool = RECORD_TOOLS.find((each) => each.name === name) ?? expect.fail('no tool')
   const context = { backend, clusters: new ScratchClusters(), signal }
-  return (await tool.run(tool.input.parse({ connection: connectionId, ...input }), context)) as {
+  return (await runTool(tool, tool.input.parse({ connection: connectionId, ...input }), context)) as {
     records: object[]
     warnings: string[]
     caveats: { code: string; message: string }[]
@@ -81,7 +83,7 @@ const READERS: Record<string, (topic: string) => Promise<{ text: string; notes: 
   trace: (topic) => runCommand('trace', ORDER_ID, '--topic', topic),
   'dead letters': (topic) => runCommand('dead-letters', 'list', topic),
   assistant: async (topic) => {
-    const { records, warnings, isComplete } = await runTool('search_records', { topic, limit: 200 })
+    const { records, warnings, isComplete } = await callTool('search_records', { topic, limit: 200 })
     expect(isComplete).toBe(warnings.length === 0)
     return { text: JSON.stringify(records), notes: warnings.join() }
   },
@@ -178,7 +180,7 @@ it('tells an assistant that its search saw masked values, whether or not the val
   })
   await producer.send({ topic: 'lamps', key: null, value: Buffer.from('{"id":1}') })
   await producer.close()
-  const search = (topic: string, filter: string) => runTool('search_records', { topic, filters: [filter] })
+  const search = (topic: string, filter: string) => callTool('search_records', { topic, filters: [filter] })
   const answer = await search('signups', 'email = kim@example.org')
   expect(answer).toMatchObject({
     records: [],
@@ -186,7 +188,7 @@ it('tells an assistant that its search saw masked values, whether or not the val
     warnings: [expect.stringContaining('masked')],
   })
   expect(await search('signups', 'email = lee@example.org')).toEqual(answer)
-  expect(await runTool('trace_key', { topics: ['signups'], value: 'kim@example.org' })).toMatchObject({
+  expect(await callTool('trace_key', { topics: ['signups'], value: 'kim@example.org' })).toMatchObject({
     caveats: [{ code: 'masked' }],
   })
   expect(await search('signups', 'id = 1')).toMatchObject({ isComplete: true, warnings: [] })

@@ -48,8 +48,8 @@ async function read(topic: string, partition: number, offset: number) {
 
 async function list(topic: string, headerNames: DeadLetterHeaders | null = null) {
   const input = { connectionId: app.connectionId, topic, headerNames }
-  const { letters, notes } = await app.services.recovery.deadLetters(input, CALL_CONTEXT)
-  expect(notes).toEqual([])
+  const { letters, caveats } = await app.services.recovery.deadLetters(input, CALL_CONTEXT)
+  expect(caveats).toEqual([])
   return letters.toSorted((left, right) => left.offset - right.offset)
 }
 

@@ -41,7 +41,7 @@ export function createCommandFixture(script = commandScript('loupe')) {
       return result
     },
     /** Starts the services of the app, without its local cluster. */
-    startApp: async (logger = silentLogger) => {
+    startApp: async (logger = silentLogger, sampleIntervalMs?: number) => {
       const platform = createHeadlessPlatform({ dataDirectory, notice: null })
       const app = await createApp({
         platform,
@@ -50,6 +50,7 @@ export function createCommandFixture(script = commandScript('loupe')) {
         printNotice: () => {},
         brokerCount: 1,
         clusterPort: 0,
+        sampleIntervalMs,
       })
       await app.openCommandEndpoint()
       return app

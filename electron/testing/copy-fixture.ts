@@ -1,8 +1,10 @@
 /** A fixture for tests and benchmarks of copies. It starts the app's services and connects them to real clusters. */
+
 import { KafkaClient, pollRanges, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import type { KafkaRecord } from '#broker/wire/record'
+import { listMessages } from '#contract/caveat'
 import type { GuardMode } from '#contract/connections'
 import { type Copy, CopySpec, type CopySpecInput, type TopicSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
@@ -47,7 +49,10 @@ export async function openCopyFixture(dataDirectory: string) {
     start,
     waitFor,
     waitForEnd,
-    plan: (input: CopySpecInput) => services.copy.plan(CopySpec.parse(input), CALL_CONTEXT),
+    plan: async (input: CopySpecInput) => {
+      const plan = await services.copy.plan(CopySpec.parse(input), CALL_CONTEXT)
+      return { ...plan, warnings: listMessages(plan.caveats) }
+    },
     /** Runs a copy to its end. */
     run: async (input: CopySpecInput) => {
       const id = await start(input)

@@ -1,12 +1,20 @@
 /** Runs the `loupe` command in the test's own process, which saves the time of a start. */
+import type { Caveat } from '#contract/caveat'
 import { runCommandLine } from '../cli/program.ts'
 import { Terminal } from '../cli/terminal.ts'
 
 class RecordingTerminal extends Terminal {
-  output = { stdout: '', stderr: '' }
+  output = { stdout: '', stderr: '', caveats: new Array<Caveat>() }
 
   override async print(text: string): Promise<void> {
     this.output.stdout += text
+  }
+
+  override report(caveats: readonly Caveat[]): void {
+    for (const caveat of caveats)
+      if (!this.output.caveats.some(({ message }) => message === caveat.message))
+        this.output.caveats.push(caveat)
+    super.report(caveats)
   }
 
   override printToStderr(text: string): void {
@@ -19,7 +27,7 @@ let terminal: RecordingTerminal | undefined
 /** Only one command may run at a time. */
 export async function runInProcess(args: readonly string[]) {
   terminal ??= new RecordingTerminal(() => {})
-  terminal.output = { stdout: '', stderr: '' }
+  terminal.output = { stdout: '', stderr: '', caveats: new Array<Caveat>() }
   const exitCode = await runCommandLine([...args], terminal)
   return { exitCode, ...terminal.output }
 }

@@ -5,6 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { KafkaClient, type ProducerRecord, type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { listMessages } from '#contract/caveat'
 import type { GuardMode } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import type { SqlProgress, SqlScope } from '#contract/sql'
@@ -90,6 +91,7 @@ export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOpt
         else if (event.result !== null)
           return {
             ...event.result,
+            notes: listMessages(event.result.caveats),
             runId: event.id,
             rows: await services.sql.rows({ runId: event.id, offset: 0 }, CALL_CONTEXT),
           }

@@ -29,7 +29,7 @@ export interface RangePlan {
   /** The end of the log, for each partition in `ranges`. */
   readonly logEndOffsets: ReadonlyMap<number, number>
   /** The wanted offsets behind an open transaction, which a committed read does not get. `planRanges` always sets it. */
-  readonly heldRanges?: readonly OffsetRange[]
+  readonly heldRanges?: readonly (OffsetRange & { readonly topic: string })[]
   readonly unreadable: readonly { readonly partition: number; readonly reason: string }[]
 }
 
@@ -71,7 +71,7 @@ export async function planRanges(
     .filter(({ leaderId }) => leaderId < 0)
     .map(({ partition }) => ({ partition, reason: 'The partition currently has no leader.' }))
   const ranges: OffsetRange[] = []
-  const heldRanges: OffsetRange[] = []
+  const heldRanges: (OffsetRange & { topic: string })[] = []
   const logEndOffsets = new Map<number, number>()
   for (const [index, { partition }] of partitionsWithLeader.entries()) {
     const offsetResults = [
@@ -97,7 +97,7 @@ export async function planRanges(
       // A committed lookup finds no time in this part, so all of it can lie in a range of times.
       const heldFrom = start.type === 'timestamp' ? heldBounds.first : resolveOffset(start, heldBounds)
       const heldTo = resolveOffset(end, heldBounds)
-      if (heldFrom < heldTo) heldRanges.push({ partition, from: heldFrom, to: heldTo })
+      if (heldFrom < heldTo) heldRanges.push({ topic, partition, from: heldFrom, to: heldTo })
     }
   }
   return { ranges, logEndOffsets, heldRanges, unreadable: unreadablePartitions }

@@ -20,7 +20,14 @@ export interface PartitionRange extends TopicPartition {
 export interface PollRangesOptions
   extends Pick<
     RecordReaderOptions,
-    'runtime' | 'isolation' | 'markAbortedRecords' | 'maxWaitMs' | 'maxBytes' | 'sizeFetch' | 'outOfRange'
+    | 'runtime'
+    | 'isolation'
+    | 'markAbortedRecords'
+    | 'maxWaitMs'
+    | 'maxBytes'
+    | 'sizeFetch'
+    | 'outOfRange'
+    | 'onDeleted'
   > {
   /** The timeout of a fetch, and the time after which the failures of a partition count as permanent. */
   readonly maxFailureMs: number

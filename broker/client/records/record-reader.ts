@@ -113,6 +113,8 @@ export interface RecordReaderOptions {
    * the reader seeks to the nearest valid offset. With `report`, it passes OFFSET_OUT_OF_RANGE to `onFailure`.
    */
   readonly outOfRange: 'continue' | 'report'
+  /** With `continue`: called with the number of offsets that the reader has skipped, because they were deleted. */
+  readonly onDeleted?: ((offsetCount: number) => void) | undefined
   /**
    * Called when records have arrived or a fetch is due. The callback must call `sendFetches`, and then read the
    * buffered records.
@@ -395,6 +397,8 @@ export class RecordReader {
       const [earliestOffset = 0, latestOffset = 0] = results.map(({ offset }) => offset)
       const { endOffset } = fetch.partition
       const offset = Math.min(endOffset, Math.max(earliestOffset, Math.min(fetch.offset, latestOffset)))
+      // The seek also discards the buffered records.
+      if (offset > fetch.partition.offset) this.#options.onDeleted?.(offset - fetch.partition.offset)
       fetch.partition.seek({ offset, endOffset })
       fetch.partition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + OUT_OF_RANGE_PAUSE_MS
       this.#options.onChange()

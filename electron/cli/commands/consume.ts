@@ -23,23 +23,22 @@ import {
 } from '../flags.ts'
 import { OWN_FORMAT_FLAGS, readFormatFlags } from '../format-flags.ts'
 import { createJsonFormatter } from '../json-lines.ts'
-import { createLineFormatter } from '../output.ts'
+import { createLineFormatter, reportCaveats } from '../output.ts'
 import { createViewFormatter, createViewSorter } from '../print-view.ts'
 import {
   chooseFormats,
-  describeCaveat,
   describeTextSearches,
   isReversedRange,
   parseEnd,
   parseFilters,
   parseStart,
   type ReadProgress,
-  reportCaveats,
   withTopicSuggestion,
 } from '../read-records.ts'
 import { applyView, findView } from '../read-view.ts'
 import { toPrintableText } from '../terminal.ts'
 import { createWaitReporter } from '../wait-for-registry.ts'
+import { describeCaveat } from '../watch-caveats.ts'
 
 export const CONSUME_FLAGS = {
   from: textFlag(
@@ -129,7 +128,9 @@ export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string):
 }
 
 async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView | null): Promise<number> {
-  const { client, flags, terminal, options } = call
+  const { flags, terminal, options } = call
+  // A tail reports its caveats while they hold, and not at its end.
+  const { client } = flags.follow ? call.backend : call
   const sorter = view && createViewSorter(call, view)
   const limit = sorter === null ? scan.limit : (flags.last ?? Number.MAX_SAFE_INTEGER)
   const input = { ...scan, limit, includesBytes: flags.format === 'json' }
@@ -191,7 +192,7 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
   let reportedCaveats: string[] = []
   const filters = [...scan.filters, ...toTimeFilters(scan.from)]
   for await (const event of client.messages.read(
-    { ...input, from: { type: 'live' }, ranges, filters },
+    { ...input, from: { type: 'live' }, ranges, topicId: progress.topicId, filters },
     options,
   )) {
     if (event.type === 'records') await print(event.records)

@@ -2,7 +2,6 @@
 
 import path from 'node:path'
 import type { ConnectionProfile } from '#contract/connections'
-import type { CopyPlan } from '#contract/copy'
 import {
   ColumnType,
   type CopyRule,
@@ -242,10 +241,9 @@ export const exportRecords = clusterCommand({
     const { id } = await withTopicSuggestion({ ...call, ...options, topic }, async () => {
       // An export shows no plan, but a misspelled rule must not leave a field unmasked without a word.
       if (flags.resume === undefined)
-        for (const warning of listWarnings(
-          await waitForRegistry(call.terminal, () => client.copy.plan(input, options)),
-        ))
-          call.terminal.note(warning)
+        call.terminal.report(
+          (await waitForRegistry(call.terminal, () => client.copy.plan(input, options))).caveats,
+        )
       return client.copy.export(input)
     })
     return followCopy(call, id)
@@ -324,7 +322,6 @@ async function copyToTopic(
   ]
   const notes = [
     ...(plan?.file ? describeFile(plan.file) : []),
-    ...(plan === null ? [] : listWarnings(plan)),
     ...(plan?.topic?.encodingSubjects.map(
       (name) => `The text is encoded with the latest schema of ${name}.`,
     ) ?? []),
@@ -335,17 +332,13 @@ async function copyToTopic(
           `${plan.sample.skipped} of ${plan.sample.read} sampled records cannot be written. ${describeSkipped(first)}`,
       ) ?? []),
   ]
-  const confirmation = await confirmPlan({ ...call, connection }, { rows, notes, objectName: topic })
+  const confirmation = await confirmPlan(
+    { ...call, connection },
+    { rows, notes, caveats: plan?.caveats ?? [], objectName: topic },
+  )
   if (confirmation === null) return 0
   const { id } = await client.copy.start({ ...spec, connectionId, confirmation, resumes: flags.resume })
   return followCopy(call, id)
-}
-
-function listWarnings({ warnings, hasUnreadTail }: CopyPlan): string[] {
-  return [
-    ...warnings,
-    ...(hasUnreadTail ? ['--read-to-end searches the whole rest of the topic for late records.'] : []),
-  ]
 }
 
 /** Says how the file was understood, with the flags that change it. */

@@ -9,8 +9,9 @@ import type { ClusterCall } from '../call.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
-import { printObject, printRows, reportWarnings } from '../output.ts'
-import { describeCaveat, reportCaveats } from '../read-records.ts'
+import { printObject, printRows, reportCaveats, reportWarnings } from '../output.ts'
+
+type Page = Awaited<ReturnType<ClusterCall['client']['recovery']['deadLetters']>>
 
 const MAX_LETTERS = 100_000
 const SELECTION_FLAGS = {
@@ -80,7 +81,8 @@ export const deadLetters: CommandGroup = {
             ? ''
             : await confirmPlan(call, {
                 rows,
-                notes: [...caveats.map((caveat) => describeCaveat(caveat)), ...gaps],
+                caveats,
+                notes: gaps,
                 objectName: topic,
               })
         if (confirmation === null) return 0
@@ -126,10 +128,11 @@ async function readLetters({
   const caveats: Caveat[] = []
   const placeOf = ({ partition, offset }: DeadLetter) => `${partition}:${offset}`
   let ranges: ScanRange[] | undefined
+  let topicId: string | null = null
   let readCount = 0
   do {
-    const page = await client.recovery.deadLetters(
-      { connectionId, topic, headerNames: null, ranges, hasLongMessages: flags.cause !== undefined },
+    const page: Page = await client.recovery.deadLetters(
+      { connectionId, topic, headerNames: null, ranges, topicId, hasLongMessages: flags.cause !== undefined },
       options,
     )
     for (const letter of page.letters) {
@@ -140,9 +143,11 @@ async function readLetters({
           `--cause searched only the first ${countOf(PREVIEW_CHARACTERS, 'character')} of longer messages.`,
         )
     }
-    for (const note of page.notes) gaps.add(note)
+    // Without knowing what was sent back, a script could send a letter twice.
+    for (const { code, message } of page.caveats) if (code === 'unknown') gaps.add(message)
     caveats.push(...page.caveats)
     ranges = page.rest
+    topicId = page.letters[0]?.topicId ?? null
     readCount += page.letters.length
     if (page.letters.length === 0) break
   } while (ranges.length > 0 && readCount < MAX_LETTERS)

@@ -37,7 +37,7 @@ export const sql = readCommand({
     const { client, flags, terminal, options } = call
     const [text = ''] = call.args
     const reportWait = createWaitReporter(terminal)
-    const { runId, columns, rowCount, notes, isTruncated } = await runSql(call, {
+    const { runId, columns, rowCount } = await runSql(call, {
       text: text === '-' ? await readUserFile(text, terminal) : text,
       parameters: Object.fromEntries(flags.param.map(([name, value]) => [name.replace(/^:/, ''), value])),
       scope: flags.newest ? 'newest' : 'all',
@@ -63,8 +63,6 @@ export const sql = readCommand({
       rows = offset < rowCount ? await client.sql.rows({ runId, offset }, options) : []
     }
     await terminal.print(end)
-    for (const note of notes) terminal.note(note)
-    if (isTruncated) terminal.note(`The result was truncated at the limit of ${rowCount} rows.`)
   },
 })
 

@@ -1,14 +1,12 @@
 /** `loupe topics delete-records` and `loupe topics statistics` */
 
 import { AppError } from '#contract/errors'
-import { findRecordDeletionProblem } from '#contract/logic/record-deletion'
 import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#contract/logic/topic-statistics'
 import { parseIntegerOption } from '../../flags/options.ts'
 import { changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { integerFlag, listFlag } from '../flags.ts'
 import { printObject, printRows, reportWarnings } from '../output.ts'
-import { requirePermissions } from '../plan-changes.ts'
 import { runSql } from '../run-sql.ts'
 
 export const deleteRecords = changeCommand({
@@ -29,13 +27,7 @@ export const deleteRecords = changeCommand({
   run: async (call) => {
     const { client, connectionId, flags, terminal } = call
     const [name = ''] = call.args
-    const { partitions, topicId, cleanupPolicy } = await client.topics.get(
-      { connectionId, name },
-      call.options,
-    )
-    await requirePermissions(call, [{ operation: 'Delete', topic: name }])
-    const problem = findRecordDeletionProblem(cleanupPolicy)
-    if (problem !== null) throw new AppError('invalid-input', `${problem} Nothing was changed.`)
+    const { partitions, topicId } = await client.topics.get({ connectionId, name }, call.options)
     const selected = flags.partition
       .flatMap((list) => list.split(','))
       .map((text) => parseIntegerOption(text, { name: 'partition', min: 0, max: partitions.length - 1 }))
@@ -57,7 +49,17 @@ export const deleteRecords = changeCommand({
           deletedOffsets: Math.max(0, beforeOffset - startOffset),
         }
       })
-    const confirmation = await confirmPlan(call, { rows, notes: ['There is no undo.'], objectName: name })
+    // The rights, the cleanup policy and the readers are those of the topic, so one partition tells them.
+    const change = {
+      type: 'deleteRecords',
+      topic: name,
+      partition: rows[0]?.partition ?? null,
+      beforeOffset: null,
+    } as const
+    const [preview] = await client.changes.preview({ connectionId, changes: [change] }, call.options)
+    if (preview?.problem) throw new AppError('invalid-input', `${preview.problem} Nothing was changed.`)
+    const notes = [preview?.use ?? [], 'There is no undo.'].flat()
+    const confirmation = await confirmPlan(call, { rows, notes, objectName: name })
     if (confirmation === null) return 0
     const results = await terminal.withoutInterruption(() =>
       client.topics.deleteRecords({ connectionId, name, topicId, partitions: rows, confirmation }),
@@ -73,7 +75,7 @@ export const statistics = readCommand({
   examples: ['topics statistics orders'],
   flags: {},
   run: async (call) => {
-    const { runId, notes } = await runSql(call, {
+    const { runId } = await runSql(call, {
       text: buildStatisticsSql(call.args[0] ?? ''),
       parameters: {},
       scope: 'all',
@@ -107,6 +109,5 @@ export const statistics = readCommand({
         .filter(([field]) => !RECORD_COLUMN_PATTERN.test(field))
         .map(([field, type]) => ({ field, type, count: valueCounts[field] ?? 0 })),
     })
-    for (const note of notes) call.terminal.note(note)
   },
 })

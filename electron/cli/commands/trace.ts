@@ -3,7 +3,6 @@
 import { readCommand } from '../command.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
 import { printRows, reportGaps } from '../output.ts'
-import { reportCaveats } from '../read-records.ts'
 import { traceValue } from '../trace-value.ts'
 
 export const trace = readCommand({
@@ -28,6 +27,8 @@ export const trace = readCommand({
       ['timestampMs', 'topic', 'partition', 'offset', 'place', 'passedBy', 'awaitedBy', 'key', 'value'],
       records,
     )
-    return Math.max(reportCaveats(call, caveats), reportGaps(call, omissions))
+    if (records.length === 0) call.terminal.note(`No key, header or field equals ${call.args[0]}.`)
+    call.terminal.report(caveats)
+    return reportGaps(call, omissions)
   },
 })

@@ -132,7 +132,9 @@ export async function submitChanges(
   },
 ) {
   const previews = await client.changes.preview({ connectionId, changes }, options)
-  const plan = previews.map(({ command: _command, target: _target, ...preview }) => preview)
+  const plan = previews.map(
+    ({ command: _command, target: _target, caveats: _caveats, ...preview }) => preview,
+  )
   if (isDryRun) return { state: 'planned', plan }
   const problems = previews.flatMap(({ problem }) => problem ?? [])
   if (problems.length > 0 && !(access === 'stage' && isProblemTemporary))

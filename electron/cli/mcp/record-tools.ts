@@ -6,6 +6,7 @@ import path from 'node:path'
 import { z } from 'zod'
 import { describeOffsets } from '#broker/applications/model/describe-audit'
 import { AUDIT_FIELDS, AUDIT_RULE_FIELDS } from '#contract/audit'
+import { incomplete, listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { withLogEnd } from '#contract/logic/records/range'
 import {
@@ -168,9 +169,10 @@ export const RECORD_TOOLS: readonly Tool[] = [
         const limits = { resultRows: MAX_SQL_ROWS }
         const result = await runSql(target, { text: query, parameters: {}, scope, filesFolder, limits })
         const rows = await target.client.sql.rows({ runId: result.runId, offset: 0 }, target.options)
-        const isCut = result.isTruncated || rows.length < result.rowCount
-        const notes = [...result.notes, ...(isCut ? [`The result was cut after ${rows.length} rows.`] : [])]
-        return { columns: result.columns, readRecords: result.readRecords, scope, notes, rows }
+        const cut = incomplete('limited', `The result was cut after ${rows.length} rows.`)
+        const caveats = [...result.caveats, ...(rows.length < result.rowCount ? [cut] : [])]
+        const { columns, readRecords: readCount } = result
+        return { columns, readRecords: readCount, scope, caveats, notes: listMessages(caveats), rows }
       } finally {
         await fs.rm(filesFolder, { recursive: true, force: true })
       }

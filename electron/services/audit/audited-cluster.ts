@@ -1,11 +1,12 @@
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import type { Caveat } from '#contract/caveat'
 import type { SqlProgress, SqlRow } from '#contract/sql'
 
 export interface QueryResult {
   readonly columns: readonly { readonly name: string; readonly type: string }[]
   readonly rows: readonly SqlRow[]
-  readonly notes: readonly string[]
+  readonly caveats: readonly Caveat[]
 }
 
 /** One cluster, as an audit reaches it. */

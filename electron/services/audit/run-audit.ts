@@ -2,6 +2,7 @@
  * Runs an audit. An input is lost only if two things hold: the application had passed it `graceMs` before the outputs
  * were read, and no open transaction can hide its output. The statement runs again until Loupe knows both.
  */
+
 import type { AuditOptions, AuditReport } from '#broker/applications/model/audit'
 import { assert } from '#broker/base/assert'
 import { delay } from '#broker/base/clock'
@@ -9,6 +10,7 @@ import { SECOND_MS } from '#broker/base/units'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier } from '#contract/logic/sql-text'
 import type { SqlProgress } from '#contract/sql'
+import { describeHeldRanges } from '../shared/records/held-records.ts'
 import { type AuditRange, countDeleted, readAuditRanges } from './audit-ranges.ts'
 import { type AuditQuery, type AuditRows, buildAuditStatement, parseAuditRows } from './audit-statement.ts'
 import type { AuditedCluster } from './audited-cluster.ts'
@@ -97,7 +99,12 @@ export async function* runAudit(
     if (startMs >= endMs) {
       yield { step: 'Counting the offsets', doneRecords: 0, totalRecords: 0 }
       const sums = await sumOffsets({ ranges, query, rows }, cluster)
-      return toReport(rows, { options, query, sums, committed, notes: result.notes, isOutputHeld: isOverdue })
+      const heldRanges = ranges.map((range) => ({ ...range, from: range.stableEnd, to: range.end }))
+      const caveats = [
+        ...(await describeHeldRanges(heldRanges, { admin: cluster.client.admin, signal })),
+        ...result.caveats.filter(({ code }) => code !== 'held-back'),
+      ]
+      return toReport(rows, { options, query, sums, committed, caveats, isOutputHeld: isOverdue })
     }
     yield { step: 'Waiting for the application', doneRecords: 0, totalRecords: 0 }
     const nowMs = clock.monotonicMs()

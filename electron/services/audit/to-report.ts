@@ -14,6 +14,7 @@ import { countPart, summarizeAudit } from '#broker/applications/model/describe-a
 import { assert } from '#broker/base/assert'
 import { countOf } from '#broker/base/count-of'
 import { MINUTE_MS } from '#broker/base/units'
+import { type Caveat, listMessages } from '#contract/caveat'
 import { countDeleted, SINCE_MARGIN_MS } from './audit-ranges.ts'
 import { type AuditQuery, type AuditRows, RAW_OUTCOMES, type RawOutcome, UNNEST } from './audit-statement.ts'
 import { type Offsets, offsetOf } from './read-logs.ts'
@@ -46,8 +47,8 @@ interface Circumstances {
   readonly sums: readonly OffsetSum[]
   /** Null without a group. */
   readonly committed: Offsets | null
-  /** The notes of the SQL engine. */
-  readonly notes: readonly string[]
+  /** What the reads have left out. */
+  readonly caveats: readonly Caveat[]
   /** True if an open transaction can hide the outputs of inputs that the application has passed. */
   readonly isOutputHeld: boolean
 }
@@ -126,7 +127,7 @@ export function toReport(rows: AuditRows, circumstances: Circumstances): AuditRe
           `${countOf(countRaw(outcome), IN_DOUBT[outcome] === 'unknown-output' ? 'output' : 'input')} ${reason}`,
       ),
       ...listLimits(rows, { counts, partitions }, circumstances),
-      ...circumstances.notes,
+      ...listMessages(circumstances.caveats),
     ],
   }
 }

@@ -2,11 +2,13 @@
  * The saved position of a copy. Before a transaction commits, its checkpoint is saved as `pending`, and its number is
  * added to the transaction as the offset metadata of a group. After a crash, this number tells whether it committed.
  */
+
 import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
 import { CopyProgress, SkippedRecord } from '#contract/copy'
 import { JsonStore } from '../../store/json-store.ts'
+import { convertNotesToCaveats } from '../../store/notes-to-caveats.ts'
 
 const Checkpoint = z.object({
   /** Counts the commits. */
@@ -45,14 +47,14 @@ export function openCheckpoints(file: string, logger: Logger): CheckpointStore {
     file,
     schema: SavedCheckpoints.nullable(),
     initialValue: null,
-    migrations: [],
+    migrations: [convertNotesToCaveats],
     logger,
   })
 }
 
 export function createFirstCheckpoint(partitions: CopyProgress['partitions']): Checkpoint {
   const counts = { read: 0, written: 0, filtered: 0, skipped: 0 }
-  const progress = { counts, fraction: 0, partitions, schemas: [], notes: [] }
+  const progress = { counts, fraction: 0, partitions, schemas: [], caveats: [] }
   return {
     sequence: 0,
     lastTransaction: 0,

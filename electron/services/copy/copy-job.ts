@@ -6,6 +6,7 @@ import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import { MAX_OUTAGE_MS } from '#broker/http/wait-out-outage'
 import { systemRandom } from '#broker/node/system/system-random'
+import { listMessages } from '#contract/caveat'
 import type { Copy, CopyProgress, CopyState } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
@@ -235,10 +236,14 @@ export class CopyJob {
   }
 
   #describeResult(): string {
-    const { counts, notes } = this.#progress
+    const { counts, caveats } = this.#progress
     const { target } = this.stored.spec
     const result = `${formatCount(counts.written)} ${counts.written === 1 ? 'record' : 'records'} written to ${target.type === 'file' ? target.path : target.topic}.`
-    return [result, ...(counts.read > counts.written ? [this.#describeCounts()] : []), ...notes].join(' ')
+    return [
+      result,
+      ...(counts.read > counts.written ? [this.#describeCounts()] : []),
+      ...listMessages(caveats),
+    ].join(' ')
   }
 
   #end(state: CopyState, message: string): string {

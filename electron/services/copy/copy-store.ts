@@ -1,4 +1,5 @@
 /** Stores the copies, so that they continue after a restart. Each has one file, and one more for its position. */
+
 import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
@@ -9,6 +10,7 @@ import { Copy } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { MaskingRules } from '#contract/settings'
 import { JsonStore } from '../../store/json-store.ts'
+import { convertNotesToCaveats } from '../../store/notes-to-caveats.ts'
 import { checkpointPath, createFirstCheckpoint, openCheckpoints } from './checkpoint.ts'
 import { toFileError } from './files/file-error.ts'
 import { Decisions, ResolvedSpec } from './worker-contract.ts'
@@ -106,7 +108,7 @@ export class CopyStore {
       file,
       schema: StoredCopy.nullable(),
       initialValue: null,
-      migrations: [],
+      migrations: [convertNotesToCaveats],
       logger: this.#logger,
     })
   }

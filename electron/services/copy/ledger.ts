@@ -4,6 +4,7 @@
  */
 
 import { systemRuntime } from '#broker'
+import { approximate, incomplete, mergeCaveats } from '#contract/caveat'
 import type { SkippedRecord } from '#contract/copy'
 import { describeUnreadableTime } from '#contract/logic/filter/time-value'
 import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
@@ -16,6 +17,8 @@ import type { Writer } from './writer.ts'
 
 const { clock } = systemRuntime
 
+const UNDECODED_NOTE =
+  'Some records could not be decoded. The filter saw only their bytes, so matches may be missing.'
 const REPEATED_NOTE =
   'The broker refused a record, and the copy has no transactions, so records near it can have arrived twice.'
 
@@ -105,13 +108,7 @@ export class Ledger<Output> {
     const previous = this.#committed
     const { partitions, rowCount } = reader.position()
     const { undecodedReason, unreadableTime } = this.pipeline
-    const undecodedNotes =
-      undecodedReason === null
-        ? []
-        : [
-            `Some records could not be decoded. The filter saw only their bytes, so matches may be missing. ${undecodedReason}`,
-          ]
-    const refusalNotes = refusals.size === 0 || call.decisions.hasTransactions ? [] : [REPEATED_NOTE]
+    const isRepeated = refusals.size > 0 && !call.decisions.hasTransactions
     const schemas = [...writer.mappings(), ...previous.progress.schemas]
     const progress = {
       counts: { ...this.#counts },
@@ -120,17 +117,19 @@ export class Ledger<Output> {
       schemas: [
         ...new Map(schemas.map((schema) => [`${schema.sourceId} ${schema.targetSubject}`, schema])).values(),
       ],
-      notes: [
-        ...new Set([
-          ...(call.decisions.rangeNotes ?? []),
-          ...previous.progress.notes,
-          ...reader.notes,
-          ...(writer.notes?.() ?? []),
-          ...undecodedNotes,
-          ...(unreadableTime === null ? [] : [describeUnreadableTime(unreadableTime)]),
-          ...refusalNotes,
-        ]),
-      ],
+      caveats: mergeCaveats([
+        ...call.decisions.caveats,
+        ...previous.progress.caveats,
+        ...reader.caveats,
+        ...(writer.caveats?.() ?? []),
+        ...(undecodedReason === null
+          ? []
+          : [incomplete('undecoded', `${UNDECODED_NOTE} ${undecodedReason}`)]),
+        ...(unreadableTime === null
+          ? []
+          : [incomplete('unreadable-time', describeUnreadableTime(unreadableTime))]),
+        ...(isRepeated ? [approximate('risk', REPEATED_NOTE)] : []),
+      ]),
     }
     const checkpoint = { ...previous, sequence: previous.sequence + 1, progress, rowCount, isComplete }
     this.#committed = await writer.commit(checkpoint, () => this.#save(checkpoint))

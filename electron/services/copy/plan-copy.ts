@@ -2,6 +2,7 @@
 
 import { type OffsetRange, systemRuntime } from '#broker'
 import { Masker } from '#broker/serde/masker'
+import { approximate, incomplete, mergeCaveats } from '#contract/caveat'
 import type { CopyPlan, CopyRule, CopySpeed, FileLayout, SampleRecord } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { exactFigure, withDoubt } from '#contract/figure'
@@ -106,9 +107,34 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       'estimate',
       isExact ? null : 'Loupe has read only a sample.',
     )
+  const risks = [
+    call.leavesProduction === true && 'These records leave a production cluster.',
+    isExact &&
+      emptyProblem === null &&
+      sample.length === 0 &&
+      (spec.source.type === 'file'
+        ? 'The file contains no records.'
+        : 'The range contains no records. Check its start and its end.'),
+    target.type === 'topic' &&
+      topicPlan?.topic.configs['cleanup.policy']?.includes('compact') === true &&
+      hasMergedKeys(spec.rules, written) &&
+      `A rule makes different keys equal, and ${target.topic} is compacted, so it keeps only the last of their records. Hash the key instead.`,
+    ...((await converter?.listRuleWarnings()) ?? []),
+    ...spec.rules.flatMap((rule, index) =>
+      written.length === 0 || pipeline.appliedRules.has(index) ? [] : describeUnusedRule(rule),
+    ),
+    converter?.hasVendorIds === true &&
+      'Schema ids of AWS Glue and Apicurio stay as they are, so readers of the target need the registry of the source.',
+    converter?.hasUnmappedSchemas === true &&
+      'The target has no schema registry, so the schema ids stay as they are. You can write plain JSON instead.',
+    masker !== null &&
+      (converter === null
+        ? 'Masking is on, so the file is masked too.'
+        : 'Masking hides parts of this preview, but not of the copied records. Add a rule to mask them.'),
+    ...readable,
+  ].filter((warning) => warning !== false)
   const plan: CopyPlan = {
     sourceRecordCount: toFigure(sourceCount),
-    ...(source.hasUnreadTail && { hasUnreadTail: true }),
     recordCount: toFigure(recordCount),
     sizeBytes: toFigure(Math.round(written.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) * scale)),
     durationMs: estimateDuration(spec.speed, { recordCount, scale, sample }),
@@ -129,35 +155,13 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       encodingSubjects: converter?.encodingSubjects ?? [],
     },
     schemas,
-    warnings: [
-      ...source.rangeNotes,
-      call.leavesProduction === true && 'These records leave a production cluster.',
-      ...new Set([...reader.notes, ...(converter?.notes ?? [])]),
-      isExact &&
-        emptyProblem === null &&
-        sample.length === 0 &&
-        (spec.source.type === 'file'
-          ? 'The file contains no records.'
-          : 'The range contains no records. Check its start and its end.'),
-      ...(topicPlan?.warnings ?? []),
-      target.type === 'topic' &&
-        topicPlan?.topic.configs['cleanup.policy']?.includes('compact') === true &&
-        hasMergedKeys(spec.rules, written) &&
-        `A rule makes different keys equal, and ${target.topic} is compacted, so it keeps only the last of their records. Hash the key instead.`,
-      ...((await converter?.listRuleWarnings()) ?? []),
-      ...spec.rules.flatMap((rule, index) =>
-        written.length === 0 || pipeline.appliedRules.has(index) ? [] : describeUnusedRule(rule),
-      ),
-      converter?.hasVendorIds === true &&
-        'Schema ids of AWS Glue and Apicurio stay as they are, so readers of the target need the registry of the source.',
-      converter?.hasUnmappedSchemas === true &&
-        'The target has no schema registry, so the schema ids stay as they are. You can write plain JSON instead.',
-      masker !== null &&
-        (converter === null
-          ? 'Masking is on, so the file is masked too.'
-          : 'Masking hides parts of this preview, but not of the copied records. Add a rule to mask them.'),
-      ...readable,
-    ].filter((warning) => warning !== false),
+    caveats: mergeCaveats([
+      ...source.caveats,
+      ...reader.caveats,
+      ...(converter?.caveats ?? []),
+      ...(topicPlan?.caveats ?? []),
+      ...risks.map((message) => approximate('risk', message)),
+    ]),
     problem:
       refused === undefined
         ? emptyProblem
@@ -168,7 +172,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     partitions: toPositions(source.ranges),
     sourceId: 'fingerprint' in reader ? reader.fingerprint : (source.sourceTopic?.topicId ?? null),
     layoutVersion: 3,
-    rangeNotes: source.rangeNotes,
+    caveats: source.caveats,
     sourceClusterId: await context.clients.readClusterId(call.sourceAddress, context.signal),
     targetClusterId: await context.clients.readClusterId(call.targetAddress, context.signal),
     compression,
@@ -185,7 +189,7 @@ async function readSample(call: PlanCall, { clients, signal }: PlanContext) {
     source.type === 'topic' ? await describeTopic(clients.of(call.sourceAddress), source.topic, signal) : null
   if (source.type === 'topic' && sourceTopic === null)
     throw new AppError('not-found', `Topic ${source.topic} does not exist.`)
-  const { ranges, sampleRanges, sampledShare, rangeNotes, hasUnreadTail } = await planSampleRanges(call, {
+  const { ranges, sampleRanges, sampledShare, caveats } = await planSampleRanges(call, {
     clients,
     signal,
   })
@@ -215,7 +219,7 @@ async function readSample(call: PlanCall, { clients, signal }: PlanContext) {
   const selectedCount = source.type === 'topic' && isCut ? source.records?.length : undefined
   const sourceCount = selectedCount ?? Math.round(sample.length / (share || 1))
   const isWholeSource = !isCut && countOffsets(sampleRanges) === countOffsets(ranges)
-  return { ...opened, sample, ranges, rangeNotes, hasUnreadTail, sourceTopic, sourceCount, isWholeSource }
+  return { ...opened, sample, ranges, caveats, sourceTopic, sourceCount, isWholeSource }
 }
 
 /** Returns the offsets that the copy reads, and those of its sample. A file has none. */
@@ -225,7 +229,7 @@ async function planSampleRanges(
 ) {
   if (source.type === 'file' || source.records !== undefined) {
     const ranges = source.type === 'file' ? [] : rangesOfSelection(source.records ?? [])
-    return { ranges, sampleRanges: ranges, sampledShare: 1, rangeNotes: [], hasUnreadTail: false }
+    return { ranges, sampleRanges: ranges, sampledShare: 1, caveats: [] }
   }
   const client = clients.of(sourceAddress)
   const plan = async () => {
@@ -239,17 +243,16 @@ async function planSampleRanges(
     return { ...widePlan, coreRanges: corePlan.ranges }
   }
   const firstPlan = await plan()
-  const held = { admin: client.admin, topic: source.topic, clock: systemRuntime.clock, signal }
+  const held = { admin: client.admin, clock: systemRuntime.clock, signal }
   const heldRanges = await waitForTransactions(firstPlan.heldRanges, held, TRANSACTION_WAIT_MS)
   // A second plan includes the records behind the transactions that have ended.
   const { ranges, tails, coreRanges } = firstPlan.heldRanges.length === 0 ? firstPlan : await plan()
-  const heldNotes = (await describeHeldRanges(heldRanges, held)).map(
-    ({ message }) => `${message} Wait until the transaction ends, or read uncommitted records.`,
-  )
-  const hasUnreadTail = tails.length > 0
-  const rangeNotes = [...(hasUnreadTail ? [describeUnreadTail(countOffsets(tails))] : []), ...heldNotes]
+  const caveats = [
+    ...(tails.length > 0 ? [incomplete('late', describeUnreadTail(countOffsets(tails)))] : []),
+    ...(await describeHeldRanges(heldRanges, held)),
+  ]
   if (countOffsets(ranges) <= SAMPLE_RECORDS)
-    return { ranges, sampleRanges: ranges, sampledShare: 1, rangeNotes, hasUnreadTail }
+    return { ranges, sampleRanges: ranges, sampledShare: 1, caveats }
   // The margin after a time range has few records of the range, so it would make a poor sample.
   const sample = await planSourceRanges(client, source, {
     signal,
@@ -257,7 +260,7 @@ async function planSampleRanges(
     readLimit: SAMPLE_RECORDS,
   })
   const sampledShare = (countOffsets(sample.ranges) || 1) / (countOffsets(coreRanges) || 1)
-  return { ranges, sampleRanges: sample.ranges, sampledShare, rangeNotes, hasUnreadTail }
+  return { ranges, sampleRanges: sample.ranges, sampledShare, caveats }
 }
 
 function toPositions(ranges: readonly OffsetRange[]): Decisions['partitions'] {

@@ -1,6 +1,8 @@
 /** Decides how a copy writes to a topic, and finds what the user should know first. */
+
 import { type KafkaClient, partitionForKey, systemRuntime } from '#broker'
-import type { CopyPlan, CopyRule, TopicTarget } from '#contract/copy'
+import { approximate, type Caveat } from '#contract/caveat'
+import type { CopyRule, TopicTarget } from '#contract/copy'
 import type { SourceRecord } from './source-record.ts'
 import {
   describeTopic,
@@ -34,7 +36,7 @@ interface TargetContext {
 interface TargetPlan {
   readonly topic: Omit<TopicFacts, 'topicId'>
   readonly decisions: Pick<Decisions, 'partitioning' | 'hasTransactions' | 'newTopic'>
-  readonly warnings: CopyPlan['warnings']
+  readonly caveats: readonly Caveat[]
 }
 
 export async function planTopicTarget(target: TopicTarget, context: TargetContext): Promise<TargetPlan> {
@@ -105,7 +107,7 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
   const newTopic = existing === null ? { ...topic, isCountOpen } : null
   return {
     topic: { ...topic, configs },
-    warnings,
+    caveats: warnings.map((message) => approximate('risk', message)),
     decisions: { partitioning, hasTransactions: obstacle === null, newTopic },
   }
 }

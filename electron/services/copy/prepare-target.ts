@@ -81,7 +81,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
       ...sink,
       convert: converter.convert,
       mappings: () => converter.mappings,
-      notes: () => converter.notes,
+      caveats: () => converter.caveats,
     },
   }
 }

@@ -11,6 +11,7 @@ import { isVendorKey } from '#broker/serde/vendor-frame'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import type { RecordHeader } from '#broker/wire/record'
 import { encodeBatch } from '#broker/wire/record-batch-records'
+import { approximate, type Caveat } from '#contract/caveat'
 import type { SchemaMapping, TopicTarget } from '#contract/copy'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
@@ -112,13 +113,18 @@ export class RecordConverter {
   }
 
   /** Describes all converted records, so a run also reports what the sample of its plan did not show. */
-  get notes(): string[] {
-    const notes = [...(this.#mapper?.notes ?? []), ...this.#notes]
+  get caveats(): Caveat[] {
+    const caveats = [...(this.#mapper?.notes ?? []), ...this.#notes].map((note) =>
+      approximate('converted', note),
+    )
     if (this.#hasExpiredRecords)
-      notes.push(
-        `Some records are older than the retention of ${this.#options.target.topic}, so the broker can delete them at any time. Use the current time to keep them.`,
+      caveats.push(
+        approximate(
+          'risk',
+          `Some records are older than the retention of ${this.#options.target.topic}, so the broker can delete them at any time. Use the current time to keep them.`,
+        ),
       )
-    return notes
+    return caveats
   }
 
   get mappings(): SchemaMapping[] {

@@ -1,4 +1,5 @@
 /** The records that flow through a copy, and the interface of their sources. */
+
 import type { Int64 } from '#broker/base/int64'
 import {
   RecordCursor,
@@ -9,6 +10,7 @@ import {
   varintSize,
   writeRecord,
 } from '#broker/wire/record'
+import { type Caveat } from '#contract/caveat'
 import type { CopyProgress } from '#contract/copy'
 import type { Cell } from './files/file-rows.ts'
 
@@ -80,7 +82,7 @@ export interface Source {
   /** The part of the source before the position, from 0 to 1. */
   fraction(): number
   /** Sentences for the user about how the source was read. */
-  readonly notes: ReadonlySet<string>
+  readonly caveats: readonly Caveat[]
 }
 
 /** One record cannot be copied. The copy lists it with this message. */

@@ -11,9 +11,11 @@ import {
 } from '#broker'
 import { groupBy } from '#broker/base/group-by'
 import type { CompressionName } from '#broker/wire/compression/codec'
+import { type Caveat } from '#contract/caveat'
 import type { CopyProgress, SelectedRecord, TopicSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
+import { describeDeleted } from '../shared/records/omissions.ts'
 import { countOffsets, planScan, type ScanPlan } from '../shared/records/scan-ranges.ts'
 import { compileTimeRange } from '../shared/records/time-range.ts'
 import { type Source, type SourcePosition, SourceRecord } from './source-record.ts'
@@ -67,7 +69,7 @@ export function rangesOfSelection(records: readonly SelectedRecord[]): OffsetRan
 }
 
 export class TopicReader implements Source {
-  readonly notes = new Set<string>()
+  readonly caveats: Caveat[] = []
   /** The codec of the last batch that was read. */
   compression: CompressionName = 'none'
   readonly #options: TopicReaderOptions
@@ -104,13 +106,8 @@ export class TopicReader implements Source {
     )
     const { ranges } = await planSourceRanges(client, source, { signal, ranges: remaining })
     if (source.records !== undefined) return yield* this.#readSelection(source.records, ranges)
-    for (const { partition, from, to } of remaining) {
-      const range = ranges.find((candidate) => candidate.partition === partition)
-      if (range !== undefined && range.to - range.from < to - from)
-        this.notes.add(
-          `${to - from - (range.to - range.from)} offsets of partition ${partition} were deleted before the copy read them.`,
-        )
-    }
+    // A log can also lose its end, after an unclean election.
+    this.caveats.push(...describeDeleted(source.topic, countOffsets(remaining) - countOffsets(ranges)))
     yield* isMerged ? this.#readMerged(ranges) : this.#read(ranges)
   }
 

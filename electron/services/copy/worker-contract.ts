@@ -2,8 +2,10 @@
  * The methods of the thread that copies records. The caller and the thread come from the same build, so the inputs and
  * outputs are not validated.
  */
+
 import { z } from 'zod'
 import { COMPRESSION_NAMES } from '#broker/wire/compression/codec'
+import { Caveats } from '#contract/caveat'
 import {
   type CopyPlan,
   CopyProgress,
@@ -27,7 +29,7 @@ export type ResolvedSpec = z.infer<typeof ResolvedSpec>
 export const Decisions = z.object({
   partitions: CopyProgress.shape.partitions,
   /** What the ranges in `partitions` can lack. */
-  rangeNotes: z.array(z.string()).optional(),
+  caveats: Caveats.default([]),
   /** The id of the source topic, or the fingerprint of the file. */
   sourceId: z.string().nullable(),
   /** Another cluster can take over an address. Absent for a file. */

@@ -1,3 +1,4 @@
+import { type Caveat } from '#contract/caveat'
 import type { SchemaMapping } from '#contract/copy'
 import type { Checkpoint } from './checkpoint.ts'
 import type { SourceRecord } from './source-record.ts'
@@ -30,5 +31,5 @@ export interface Writer<Output> {
   close(): Promise<void>
   mappings(): SchemaMapping[]
   /** What the target drops, or can misread, of the records and their schemas. */
-  notes?(): Iterable<string>
+  caveats?(): readonly Caveat[]
 }

@@ -6,6 +6,7 @@ import { EARLIEST, LATEST, readOffsets } from '../shared/offsets/read-offsets.ts
 
 export interface PlannedTopic {
   readonly topic: string
+  readonly topicId: string | null
   /** Only partitions with records in the period. */
   readonly ranges: ScanRange[]
   /** By partition. */
@@ -26,7 +27,8 @@ export async function planTrace(
       const problem = metadata.topics.has(topic)
         ? null
         : 'The topic does not exist, or you may not describe it.'
-      return [topic, { topic, ranges: [], logStartOffsets: new Map(), recordCount: 0, problem }]
+      const topicId = metadata.topics.get(topic)?.topicId ?? null
+      return [topic, { topic, topicId, ranges: [], logStartOffsets: new Map(), recordCount: 0, problem }]
     }),
   )
   const partitions = [...plan.keys()].flatMap((topic) =>

@@ -7,6 +7,7 @@ import { groupBy } from '#broker/base/group-by'
 import { clampInt64 } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
+import { type Caveat, incomplete } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
 import type { PayloadFormats, ReadEvent } from '#contract/messages'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
@@ -52,7 +53,8 @@ export async function* trace(input: TraceInput, context: TraceContext): AsyncGen
   yield { type: 'plan', topicCount: plan.length, recordCount, isTooLarge }
   if (isTooLarge) return
   for (const { topic, ranges, problem } of plan)
-    if (ranges.length === 0 && problem !== null) yield toGapEvent(topic, problem)
+    if (ranges.length === 0 && problem !== null)
+      yield toTopicEvent(topic, [incomplete('unreadable', problem)])
   const controller = new AbortController()
   const signal = AbortSignal.any([context.signal, controller.signal])
   // There is at most one event per topic, and a slow caller gets only the latest progress.
@@ -107,12 +109,18 @@ class TraceRun {
     await inParallel(shares, TRACE_LIMITS.parallelTopics, async (topic) => {
       if (this.#context.signal.aborted) return
       if (this.#matchCount < TRACE_LIMITS.matches) await this.#searchTopic(topic)
-      else this.#emit(toGapEvent(topic.topic, `The trace stops after ${TRACE_LIMITS.matches} matches.`))
+      else
+        this.#emit(
+          toTopicEvent(topic.topic, [
+            incomplete('limited', `The trace stops after ${TRACE_LIMITS.matches} matches.`),
+          ]),
+        )
     })
   }
 
   async #searchTopic({
     topic,
+    topicId,
     ranges,
     logStartOffsets,
     recordCount,
@@ -121,7 +129,7 @@ class TraceRun {
   }: PlannedTopic & { readLimit: number }): Promise<void> {
     const { read, readFormats, signal } = this.#context
     const records: TracedRecord[] = []
-    const reasons = problem === null ? [] : [problem]
+    const caveats = problem === null ? [] : [incomplete('unreadable', problem)]
     let progress: Extract<ReadEvent, { type: 'progress' }> | undefined
     try {
       const scan = {
@@ -134,6 +142,7 @@ class TraceRun {
         predicate: '',
         filters: this.#value.filters,
         ranges,
+        topicId,
         limit: TRACE_LIMITS.matchesPerTopic,
         readLimit: readLimit < recordCount ? readLimit : null,
         formats: await readFormats(topic),
@@ -146,23 +155,24 @@ class TraceRun {
           progress = event
           if (event.scannedRecords > 0) this.#emit({ type: 'progress', readCount: this.#readCount })
         } else if (event.reason === 'limit' || scan.readLimit !== null)
-          reasons.push(
-            records.length >= TRACE_LIMITS.matchesPerTopic
-              ? `Only the newest ${records.length} matches are shown.`
-              : `Only the newest ${readLimit} of ${recordCount} records were read.`,
+          caveats.push(
+            incomplete(
+              'limited',
+              records.length >= TRACE_LIMITS.matchesPerTopic
+                ? `Only the newest ${records.length} matches are shown.`
+                : `Only the newest ${readLimit} of ${recordCount} records were read.`,
+            ),
           )
       }
     } catch (error) {
-      reasons.push(asSentence(describeError(error)))
+      caveats.push(incomplete('unreadable', describeError(error)))
     }
     this.#matchCount += records.length
-    if (progress !== undefined) reasons.push(...listSkips(progress))
-    const readers = await this.#readReaders({ topic, logStartOffsets }, records, reasons)
-    const isPartial = records.length > 0 || (progress?.scannedRecords ?? 0) > 0
-    const gap = reasons.length === 0 ? null : { isPartial, reason: reasons.join(' ') }
-    const caveats = progress?.caveats.filter(({ code }) => code === 'held-back' || code === 'masked') ?? []
-    if (records.length > 0 || gap !== null || caveats.length > 0)
-      this.#emit({ type: 'topic', topic, records, gap, caveats, readers })
+    caveats.push(...(progress?.caveats ?? []))
+    const readers = await this.#readReaders({ topic, logStartOffsets }, records, caveats)
+    const wasSearched = records.length > 0 || (progress?.scannedRecords ?? 0) > 0
+    if (records.length > 0 || caveats.length > 0)
+      this.#emit({ ...toTopicEvent(topic, caveats), records, readers, wasSearched })
   }
 
   async #readGroups(outage: Outage): Promise<Traffic> {
@@ -179,11 +189,11 @@ class TraceRun {
     return outage.outlast(() => readGroups(signal))
   }
 
-  /** Adds a sentence to `reasons` if readers are missing. */
+  /** Adds to `caveats` if readers are missing. */
   async #readReaders(
     { topic, logStartOffsets }: Pick<PlannedTopic, 'topic' | 'logStartOffsets'>,
     records: readonly TracedRecord[],
-    reasons: string[],
+    caveats: Caveat[],
   ): Promise<TracedTopic['readers']> {
     if (records.length === 0) return []
     const { client, signal } = this.#context
@@ -191,13 +201,13 @@ class TraceRun {
     try {
       this.#groups ??= this.#readGroups(outage)
       const traffic = await this.#groups
-      reasons.push(...(traffic.groupGaps ?? []))
+      caveats.push(...(traffic.groupGaps ?? []).map((reason) => incomplete('unknown', reason)))
       const groupIds = traffic.groups
         .filter(({ topics }) => topics.some((each) => each.topic === topic))
         .map(({ groupId }) => groupId)
       const { readersPerTopic } = TRACE_LIMITS
       if (groupIds.length > readersPerTopic)
-        reasons.push(`Only ${readersPerTopic} of ${groupIds.length} groups are shown.`)
+        caveats.push(incomplete('limited', `Only ${readersPerTopic} of ${groupIds.length} groups are shown.`))
       const options = { signal, timeoutMs: COORDINATOR_TIMEOUT_MS }
       const groups = await outage.outlast(
         () => readGroupsWithOffsets(client, groupIds.slice(0, readersPerTopic), options),
@@ -218,28 +228,13 @@ class TraceRun {
         return { groupId: group.groupId, aheadCounts: records.map(countAhead) }
       })
     } catch (error) {
-      reasons.push(`Its groups could not be read: ${asSentence(describeError(error))}`)
+      caveats.push(incomplete('unknown', `Its groups could not be read: ${describeError(error)}`))
       return []
     }
   }
 }
 
-function listSkips({ partitions, undecoded, caveats }: Extract<ReadEvent, { type: 'progress' }>): string[] {
-  const failed = partitions.filter(({ error }) => error !== null)
-  const [first] = failed
-  return [
-    ...(first
-      ? [
-          `${failed.length} of ${partitions.length} partitions could not be read: ${asSentence(first.error ?? '')}`,
-        ]
-      : []),
-    ...caveats.flatMap(({ code, message }) => (code === 'damaged' ? asSentence(message) : [])),
-    ...(undecoded
-      ? [`Some records (${undecoded.count}) could not be decoded: ${asSentence(undecoded.reason)}`]
-      : []),
-  ]
-}
-
-function toGapEvent(topic: string, reason: string): TraceEvent {
-  return { type: 'topic', topic, records: [], readers: [], caveats: [], gap: { isPartial: false, reason } }
+function toTopicEvent(topic: string, caveats: readonly Caveat[]): Extract<TraceEvent, { type: 'topic' }> {
+  const sentences = caveats.map((caveat) => ({ ...caveat, message: asSentence(caveat.message) }))
+  return { type: 'topic', topic, records: [], readers: [], caveats: sentences, wasSearched: false }
 }

@@ -1,7 +1,12 @@
 /** Finds out, while a scan reads, whether open transactions hold back some of its records. */
-import type { OffsetRange, PartitionReader } from '#broker'
+import type { PartitionReader } from '#broker'
 import type { Caveat } from '#contract/caveat'
-import { checkHeldRanges, describeHeldRanges, type HeldContext } from '../shared/records/held-records.ts'
+import {
+  checkHeldRanges,
+  describeHeldRanges,
+  type HeldContext,
+  type HeldRange,
+} from '../shared/records/held-records.ts'
 
 /** A live tail learns of the end of a transaction up to a second late, with its next fetch. */
 const TAIL_WAIT_MS = 2_500
@@ -14,7 +19,7 @@ export class HeldWatch {
   #check: Promise<void> = Promise.resolve()
   #failure: { readonly error: unknown } | null = null
   /** What a live tail saw held back when it began to wait. */
-  #watchedRanges: readonly OffsetRange[] = []
+  #watchedRanges: readonly HeldRange[] = []
   #nextCheckAtMs = 0
 
   constructor(context: HeldContext) {
@@ -22,7 +27,7 @@ export class HeldWatch {
   }
 
   /** Checks the held ranges of a plan. */
-  start(ranges: readonly OffsetRange[]): void {
+  start(ranges: readonly HeldRange[]): void {
     this.#keep(checkHeldRanges(ranges, this.#context))
   }
 
@@ -36,7 +41,8 @@ export class HeldWatch {
     if (this.#failure !== null) throw this.#failure.error
     const nowMs = this.#context.clock.monotonicMs()
     const ranges = readers
-      .map(({ partition, readableEndOffset, highWatermark }) => ({
+      .map(({ topic, partition, readableEndOffset, highWatermark }) => ({
+        topic,
         partition,
         from: readableEndOffset ?? 0,
         to: highWatermark ?? 0,

@@ -1,41 +1,45 @@
 /** Decides what a scan must say about its result. */
+import { TopicReplacedError } from '#broker'
 import { countOf } from '#broker/base/count-of'
-import type { Caveat } from '#contract/caveat'
+import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { describeUnreadableTime } from '#contract/logic/filter/time-value'
 import { describeUnreadTail } from '#contract/logic/records/range'
 import type { ScanEvent, ScanInput } from '#contract/messages'
+import { describeDeleted, describeReplaced, describeUnreadable } from '../shared/records/omissions.ts'
+import type { ScanRun } from './scan-run.ts'
 
 export type ScanProgress = Omit<Extract<ScanEvent, { type: 'progress' }>, 'caveats'>
 
 const MASKED_MESSAGE =
   'The conditions saw some records with masked values. They cannot match a value that masking hides.'
 
-/** `hasMissedMaskedRecord` is true if a record did not match after masking had changed it. */
 export function listScanCaveats(
-  { filters, predicate }: Pick<ScanInput, 'filters' | 'predicate'>,
+  { topic, filters, predicate }: Pick<ScanInput, 'topic' | 'filters' | 'predicate'>,
   { partitions, undecoded, unreadableTime, unreadTailOffsets, matchedRecords }: ScanProgress,
-  hasMissedMaskedRecord: boolean,
+  run: Pick<ScanRun, 'hasMissedMaskedRecord' | 'deletedCount' | 'isReplaced'>,
 ): Caveat[] {
-  const caveats: Caveat[] = []
-  const add = (code: Caveat['code'], message: string, effect: Caveat['effect'] = 'incomplete') =>
-    caveats.push({ code, effect, message })
-  for (const { partition, error, skipped } of partitions) {
-    if (error !== null) add('unreadable', `Partition ${partition} was not read to its end: ${error}`)
+  const replacedText = new TopicReplacedError(topic).message
+  const caveats = [
+    ...(run.isReplaced ? [describeReplaced(topic)] : []),
+    ...describeUnreadable(partitions.filter(({ error }) => error !== replacedText)),
+    ...describeDeleted(topic, run.deletedCount),
+  ]
+  for (const { partition, skipped } of partitions)
     if (skipped !== null)
-      add(
-        'damaged',
-        `Partition ${partition} has damaged batches (${skipped.batchCount}), which were skipped: ${skipped.reason}`,
+      caveats.push(
+        incomplete(
+          'damaged',
+          `Partition ${partition} has damaged batches (${skipped.batchCount}), which were skipped: ${skipped.reason}`,
+        ),
       )
+  if (undecoded !== null) {
+    const message = `${countOf(undecoded.count, 'record')} could not be decoded, so output and filters used the raw bytes. ${undecoded.reason}`
+    caveats.push((filters.length > 0 || predicate !== '' ? incomplete : approximate)('undecoded', message))
   }
-  if (undecoded !== null)
-    add(
-      'undecoded',
-      `${countOf(undecoded.count, 'record')} could not be decoded, so output and filters used the raw bytes. ${undecoded.reason}`,
-      filters.length > 0 || predicate !== '' ? 'incomplete' : 'approximate',
-    )
-  if (unreadableTime !== undefined) add('unreadable-time', describeUnreadableTime(unreadableTime))
-  if (unreadTailOffsets !== undefined) add('late', describeUnreadTail(unreadTailOffsets))
+  if (unreadableTime !== undefined)
+    caveats.push(incomplete('unreadable-time', describeUnreadableTime(unreadableTime)))
+  if (unreadTailOffsets !== undefined) caveats.push(incomplete('late', describeUnreadTail(unreadTailOffsets)))
   // This must not depend on the hidden values, or a search could guess them.
-  if (hasMissedMaskedRecord && matchedRecords === 0) add('masked', MASKED_MESSAGE)
+  if (run.hasMissedMaskedRecord && matchedRecords === 0) caveats.push(incomplete('masked', MASKED_MESSAGE))
   return caveats
 }

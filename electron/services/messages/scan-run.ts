@@ -114,6 +114,12 @@ export class ScanRun {
   undecodedReason = ''
   /** True if a record did not match after masking had changed it. */
   hasMissedMaskedRecord = false
+  /** The number of offsets that were deleted before the scan reached them. */
+  deletedCount: number
+  /** True once the scan has found another topic under the same name. */
+  isReplaced: boolean
+  /** The topic that the remaining offsets belong to. */
+  topicId: string | null
 
   readonly #input: ScanInput
   readonly #isBackward: boolean
@@ -152,6 +158,9 @@ export class ScanRun {
     const { input, clock, random } = options
     const isLive = input.from.type === 'live'
     this.#input = input
+    this.deletedCount = plan.deletedCount
+    this.isReplaced = plan.isReplaced
+    this.topicId = plan.topicId
     this.#isBackward = isNewestFirst(input)
     this.#clock = clock
     this.#client = options.client
@@ -209,6 +218,7 @@ export class ScanRun {
       fetchTimeoutMs: MAX_FAILING_MS,
       maxFailureMs: MAX_FAILING_MS,
       outOfRange: 'continue',
+      onDeleted: (offsetCount) => (this.deletedCount += offsetCount),
       decompressesAhead: this.#matcher.isFiltering && !isLive,
       sizeFetch: sizer?.sizeFetch.bind(sizer),
       onChange: options.onChange,
@@ -310,6 +320,7 @@ export class ScanRun {
       { topic: this.#input.topic, partition },
       isLive ? { offset: from } : { offset: from, endOffset: to },
     )
+    reader.topicId = this.topicId
     const cursor = new PartitionCursor(range, reader, { ...this.#cursorOptions, predecessor })
     this.#cursors.set(reader, cursor)
     return cursor
@@ -445,6 +456,7 @@ export class ScanRun {
     const { error, isPermanent } = failure
     const cursor = this.#cursors.get(reader)
     if (cursor === undefined) return
+    this.isReplaced ||= error instanceof TopicReplacedError
     if (this.#input.from.type === 'live') {
       if (error instanceof TopicReplacedError) cursor.restart()
       else if (isRefusal(error)) cursor.fail(error.message)
@@ -461,8 +473,9 @@ export class ScanRun {
    * Opens the partitions that were added during a live tail, and the partitions that had no leader when the tail
    * started. An added partition is read from offset 0, because all its records are new.
    */
-  #addPartitions({ error, partitions }: TopicMetadata): void {
+  #addPartitions({ error, partitions, topicId }: TopicMetadata): void {
     if (error !== null) return
+    this.topicId = topicId
     this.#partitionCount = partitions.length
     const openPartitions = new Set(this.cursors.map(({ partition }) => partition))
     for (const metadata of partitions) {

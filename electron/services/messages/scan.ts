@@ -54,7 +54,6 @@ export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
   const closeController = new AbortController()
   const heldWatch = new HeldWatch({
     admin: client.admin,
-    topic: input.topic,
     clock: options.clock,
     signal: AbortSignal.any([signal, closeController.signal]),
   })
@@ -167,7 +166,7 @@ function mergeOptionsFor({ input, clock }: ScanOptions): Omit<MergeOptions, 'max
 
 function createProgressEvent(state: ScanState, options: ScanOptions): ScanEvent {
   const progress = measureProgress(state, options)
-  const caveats = listScanCaveats(options.input, progress, state.run.hasMissedMaskedRecord)
+  const caveats = listScanCaveats(options.input, progress, state.run)
   return { ...progress, caveats: [...caveats, ...state.heldWatch.caveats] }
 }
 
@@ -178,6 +177,7 @@ function measureProgress({ run, plan, startedAtMs }: ScanState, { clock, input }
   const undecodedCount = sumOf(({ undecodedRecords }) => undecodedRecords)
   return {
     type: 'progress',
+    topicId: run.topicId,
     partitions: [
       ...run.cursors.map((cursor) => ({
         partition: cursor.partition,

@@ -1,17 +1,16 @@
 /** Finds the records that the position of a mirror does not account for. The page, Verify and the drill all report them. */
+
 import { systemRuntime, type TopicPartition } from '#broker'
-import { delay } from '#broker/base/clock'
 import { partitionKey } from '#broker/base/partition-key'
 import type { ServerFinding } from '#contract/connect'
 import { LATEST } from '../shared/offsets/read-offsets.ts'
+import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { onSide, REQUEST_TIMEOUT_MS, type SideTopics } from './read-sides.ts'
 import type { Bounds } from './worker-contract.ts'
 
 /** A transaction that ends sooner is ordinary traffic. */
 const OPEN_TRANSACTION_MS = 5_000
-const POLL_INTERVAL_MS = 250
-const MAX_NAMED_PARTITIONS = 5
 
 interface Source {
   readonly topics: SideTopics
@@ -76,44 +75,31 @@ export async function findOpenTransactions(
 ): Promise<{ partitions: TopicPartition[]; findings: ServerFinding[] }> {
   const { clock } = systemRuntime
   const { memory, signal } = view
-  const findStuck = async (partitions: readonly TopicPartition[]) => {
-    if (partitions.length === 0) return []
-    const queries = partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST }))
-    const lookUp = (isolation: 'readCommitted' | 'readUncommitted') =>
-      onSide(view, 'source', () =>
-        view
-          .client('source')
-          .admin.listOffsets(queries, { signal, timeoutMs: REQUEST_TIMEOUT_MS, isolation }),
-      )
-    // In this order, only a transaction can keep the stable offset below the high watermark.
-    const highWatermarks = await lookUp('readUncommitted')
-    return (await lookUp('readCommitted')).flatMap(({ topic, partition, error, offset }, index) => {
-      const key = partitionKey({ topic, partition })
-      const endOffset = highWatermarks[index]?.offset ?? -1
-      if (error !== null || offset !== bounds.get(key)?.end || offset >= endOffset) return []
-      const known = memory.openTransactions.get(key)
-      const sinceMs = known?.offset === offset ? known.sinceMs : clock.monotonicMs()
-      return [{ topic, partition, key, offset, endOffset, sinceMs }]
-    })
-  }
-  const isOld = ({ sinceMs }: { sinceMs: number }) => clock.monotonicMs() - sinceMs >= OPEN_TRANSACTION_MS
-  let stuck = await findStuck(topics.partitions.filter((partition) => bounds.has(partitionKey(partition))))
-  memory.openTransactions = new Map(stuck.map((row) => [row.key, row]))
-  const deadlineMs = clock.monotonicMs() + (waits ? OPEN_TRANSACTION_MS : 0)
-  while (!stuck.every(isOld) && clock.monotonicMs() < deadlineMs) {
-    await delay(clock, POLL_INTERVAL_MS, signal)
-    stuck = await findStuck(stuck)
-  }
-  const partitions = stuck.filter((row) => waits || isOld(row))
-  const ranges = partitions.map(
-    ({ topic, partition, offset, endOffset }) => `${offset} to ${endOffset - 1} of ${topic}-${partition}`,
-  )
-  if (ranges.length === 0) return { partitions, findings: [] }
-  const more =
-    ranges.length > MAX_NAMED_PARTITIONS
-      ? `, and others in ${ranges.length - MAX_NAMED_PARTITIONS} more partitions`
-      : ''
-  const text = `An open transaction on ${view.call.source.name} holds back the offsets ${ranges.slice(0, MAX_NAMED_PARTITIONS).join(', ')}${more}.`
-  const fix = 'Until it ends, they cannot be read as committed, even if other producers wrote them.'
-  return { partitions, findings: [{ level: 'warning', text, fix }] }
+  const queries = topics.partitions
+    .filter((partition) => bounds.has(partitionKey(partition)))
+    .map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST }))
+  if (queries.length === 0) return { partitions: [], findings: [] }
+  const { admin } = view.client('source')
+  const lookUp = (isolation: 'readCommitted' | 'readUncommitted') =>
+    onSide(view, 'source', () =>
+      admin.listOffsets(queries, { signal, timeoutMs: REQUEST_TIMEOUT_MS, isolation }),
+    )
+  // In this order, only a transaction can keep the stable offset below the high watermark.
+  const highWatermarks = await lookUp('readUncommitted')
+  const held = (await lookUp('readCommitted')).flatMap(({ topic, partition, error, offset }, index) => {
+    const key = partitionKey({ topic, partition })
+    const to = highWatermarks[index]?.offset ?? -1
+    if (error !== null || offset !== bounds.get(key)?.end || offset >= to) return []
+    const known = memory.openTransactions.get(key)
+    const sinceMs = known?.offset === offset ? known.sinceMs : clock.monotonicMs()
+    return [{ topic, partition, key, offset, from: offset, to, sinceMs }]
+  })
+  memory.openTransactions = new Map(held.map((row) => [row.key, row]))
+  const context = { admin, clock, signal }
+  const old = held.filter(({ sinceMs }) => clock.monotonicMs() - sinceMs >= OPEN_TRANSACTION_MS)
+  const young = waits ? held.filter((row) => !old.includes(row)) : []
+  const partitions = [...old, ...(await waitForTransactions(young, context, OPEN_TRANSACTION_MS))]
+  const fix = `Until it ends on ${view.call.source.name}, they cannot be read as committed, even if other producers wrote them.`
+  const caveats = await describeHeldRanges(partitions, context)
+  return { partitions, findings: caveats.map(({ message }) => ({ level: 'warning', text: message, fix })) }
 }

@@ -1,7 +1,9 @@
 /** The `recovery` service: dead letters, and the record at which a group is stuck. */
+
 import { describeError } from '#broker/base/logger'
 import { MASK } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
+import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { type PayloadPreview, PREVIEW_CHARACTERS, type RecordPreview } from '#contract/messages'
 import { DEAD_LETTER_PAGE_RECORDS, type DeadLetter } from '#contract/recovery'
@@ -35,7 +37,7 @@ export function createRecoveryService(context: RecoveryContext): AppServices['re
 async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLetters'>, signal: AbortSignal) {
   const { headerNames, hasLongMessages, ...source } = input
   const formats = await readTopicFormats(context.workspace, source)
-  const { rows, rest, caveats } = await collectRows(
+  const { rows, rest, ...read } = await collectRows(
     context,
     {
       ...source,
@@ -47,10 +49,13 @@ async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLet
     },
     signal,
   )
-  const notes: string[] = []
+  // Many letters are dead because they cannot be decoded, so that is no news.
+  const caveats = read.caveats.filter(({ code }) => code !== 'undecoded')
   const sent = await readSent(context.database, { ...source, topicId: rows[0]?.topicId ?? null }, rows).catch(
     (error: unknown) =>
-      void notes.push(`It is unknown which records were sent back. ${describeError(error)}`),
+      void caveats.push(
+        approximate('unknown', `It is unknown which records were sent back. ${describeError(error)}`),
+      ),
   )
   const letters = rows.map((row): DeadLetter => {
     const headers = row.headers.map(({ key, value }) => ({
@@ -73,8 +78,7 @@ async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLet
       sent: sent?.get(positionKey(row)) ?? null,
     }
   })
-  // Many letters are dead because they cannot be decoded, so that is no news.
-  return { letters, rest, formats, notes, caveats: caveats.filter(({ code }) => code !== 'undecoded') }
+  return { letters, rest, formats, caveats }
 }
 
 async function explainPosition(

@@ -2,7 +2,9 @@
  * The methods of the `sql-engine` thread. The app and the thread come from the same build, so the inputs and outputs
  * are not validated.
  */
+
 import { z } from 'zod'
+import { type Caveat } from '#contract/caveat'
 import { query, stream } from '#contract/define'
 import type { CsvForm } from '#contract/logic/csv-text'
 import type { SqlSpan } from '#contract/logic/sql-text'
@@ -48,6 +50,7 @@ export interface TopicSource {
   readonly key: string
   readonly address: ClusterAddress
   readonly topic: string
+  readonly topicId: string | null
   readonly formats: PayloadFormats
   readonly requirements: ScanRequirements
   readonly mayBeCompacted: boolean
@@ -60,7 +63,7 @@ export interface TopicSource {
 export interface RowSource {
   readonly columns: Readonly<Record<string, string>>
   readonly rows: readonly (readonly unknown[])[]
-  readonly notes: readonly string[]
+  readonly caveats: readonly Caveat[]
 }
 
 /** A CSV or JSON file. `name` is the path as the statement has it. */

@@ -333,20 +333,21 @@ it.each([
 })
 
 it.each([
-  ['zoned::TIMESTAMP', true],
-  ['try(zoned::TIMESTAMP)', true],
-  ['TRY_CAST(to_json(zoned) AS TIMESTAMP_NS)', true],
-  ["TIMESTAMP '2024-01-01 03:00:00 CET'", true],
-  ["max(seen) > '2024-01-01T03:00:00+02:00'", true],
-  ["max(seen::TIMESTAMP_NS) > '2024-01-01T03:00:00+02:00'", true],
-  ["utc::TIMESTAMP, zoned::TIMESTAMPTZ::TIMESTAMP, TIMESTAMP '2024-01-01 03:00:00+00'", false],
-  ["max(zoned) > '2024-01-01T03:00:00+02:00', now() > '2024-01-01T03:00:00+02:00'", false],
-  ["seen > '2024-01-01T03:00:00+02:00'", false],
-])('says whether %s ignores a zone', async (expression, isIgnored) => {
-  const { notes } = await app.run(
-    `SELECT ${expression} FROM (SELECT '2024-01-01T03:00:00+02:00' AS zoned, '2024-01-01T03:00:00Z' AS utc, now()::TIMESTAMP AS seen)`,
+  ['zoned::TIMESTAMP', 'advice'],
+  ['try(zoned::TIMESTAMP)', 'advice'],
+  ['TRY_CAST(to_json(zoned) AS TIMESTAMP_NS)', 'advice'],
+  ["TIMESTAMP '2024-01-01 03:00:00 CET'", 'approximate'],
+  ["max(seen) > '2024-01-01T03:00:00+02:00'", 'approximate'],
+  ["greatest(seen, '2024-01-01T03:00:00+02:00')", 'approximate'],
+  ["max(seen::TIMESTAMP_NS) > '2024-01-01T03:00:00+02:00'", 'approximate'],
+  ["seen::TIMESTAMP, zoned::TIMESTAMPTZ::TIMESTAMP, TIMESTAMP '2024-01-01 03:00:00+00'", null],
+  ["max(zoned) > '2024-01-01T03:00:00+02:00', now() > '2024-01-01T03:00:00+02:00'", null],
+  ["seen > '2024-01-01T03:00:00+02:00'", null],
+])('says whether %s ignores a zone', async (expression, effect) => {
+  const { caveats } = await app.run(
+    `SELECT ${expression} FROM (SELECT '2024-01-01T03:00:00+02:00' AS zoned, now()::TIMESTAMP AS seen)`,
   )
-  expect(notes).toEqual(isIgnored ? [expect.stringContaining('ignored the offset or the zone')] : [])
+  expect(caveats).toMatchObject(effect === null ? [] : [{ code: 'ignored', effect }])
 })
 
 it.each([

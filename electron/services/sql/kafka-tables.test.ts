@@ -4,11 +4,11 @@ import { KAFKA_TABLES } from './kafka-tables.ts'
 
 it.each(['acls', 'subjects'] as const)('warns if kafka.%s lacks entries', async (name) => {
   const list = async () => ({ state: 'listed', acls: [], subjects: [], gaps: gapsOfList(name, 'Cut.') })
-  const addWarning = vi.fn()
+  const addCaveat = vi.fn()
   const context = Object.assign(Object.create(null), {
     services: { acls: { list }, schemas: { list } },
-    addWarning,
+    addCaveat,
   })
   await KAFKA_TABLES.find((table) => table.name === name)?.readRows(context)
-  expect(addWarning.mock.calls).toEqual([['Cut.']])
+  expect(addCaveat.mock.calls).toMatchObject([[{ effect: 'incomplete', message: 'Cut.' }]])
 })

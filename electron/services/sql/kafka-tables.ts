@@ -1,12 +1,13 @@
 /** The `kafka.*` SQL tables, which expose the state of a cluster. To add a table, add an entry to `KAFKA_TABLES`. */
 
 import type { AppServices } from '#contract'
+import { advice, type Caveat, incomplete } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
 import type { ListSubject } from '#contract/gaps'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
-import type { ConnectionId } from '#contract/values'
+import { type ConnectionId, withoutVariant } from '#contract/values'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 
 export interface TableContext extends CallContext {
@@ -25,8 +26,7 @@ export interface TableContext extends CallContext {
   >
   readonly connectionId: ConnectionId
   readonly nowMs: number
-  /** Adds a warning to the query result, for example about missing rows. */
-  readonly addWarning: (text: string) => void
+  readonly addCaveat: (caveat: Caveat) => void
 }
 
 type Rows = readonly (readonly unknown[])[]
@@ -164,8 +164,10 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       leaders: 'INTEGER',
       size_bytes: 'BIGINT',
     },
-    readRows: async ({ services, connectionId, signal }) => {
-      const { brokers } = await services.brokers.summary({ connectionId }, { signal })
+    readRows: async ({ services, connectionId, signal, addCaveat }) => {
+      const { brokers, gaps } = await services.brokers.summary({ connectionId }, { signal })
+      for (const { subject, reason } of gaps)
+        if (subject === 'topics') addCaveat(incomplete('unknown', reason))
       return brokers.map((entry) => [
         entry.id,
         entry.host,
@@ -250,7 +252,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
         const { services, connectionId, nowMs } = context
         const { points } = await services.history.group(
           {
-            connectionId,
+            connectionId: withoutVariant(connectionId),
             groupId,
             partition: null,
             fromMs: nowMs - HISTORY_WINDOW_MS,
@@ -282,13 +284,13 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       value: 'DOUBLE',
       unit: 'VARCHAR',
     },
-    readRows: async ({ services, connectionId, nowMs, signal, addWarning }) => {
+    readRows: async ({ services, connectionId, nowMs, signal, addCaveat }) => {
       const { rows, stepMs } = await services.metrics.samples(
-        { connectionId, fromMs: nowMs - HISTORY_WINDOW_MS, toMs: nowMs },
+        { connectionId: withoutVariant(connectionId), fromMs: nowMs - HISTORY_WINDOW_MS, toMs: nowMs },
         { signal },
       )
       if (stepMs !== null)
-        addWarning(`Each row of kafka.metrics is an average over ${stepMs / 60_000} minutes.`)
+        addCaveat(advice(`Each row of kafka.metrics is an average over ${stepMs / 60_000} minutes.`))
       return rows.map(([timeMs, metric, node, item, value]) => [
         new Date(timeMs).toISOString(),
         metric,
@@ -311,10 +313,10 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       pattern: 'VARCHAR',
       resource: 'VARCHAR',
     },
-    readRows: async ({ services, connectionId, signal, addWarning }) => {
+    readRows: async ({ services, connectionId, signal, addCaveat }) => {
       const listing = await services.acls.list({ connectionId }, { signal })
       if (listing.state === 'listed') {
-        for (const { reason } of listing.gaps) addWarning(reason)
+        for (const { reason } of listing.gaps) addCaveat(incomplete('unknown', reason))
         return listing.acls.map((entry) => [
           entry.principal,
           entry.host,
@@ -325,10 +327,10 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
           entry.resourceName,
         ])
       }
-      addWarning(
+      addCaveat(
         listing.state === 'denied'
-          ? 'The user of this connection is not authorized to list ACLs.'
-          : 'The cluster has no authorizer.',
+          ? incomplete('unknown', 'The user of this connection is not authorized to list ACLs.')
+          : advice('The cluster has no authorizer.'),
       )
       return []
     },
@@ -345,9 +347,9 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       compatibility: 'VARCHAR',
       error: 'VARCHAR',
     },
-    readRows: async ({ services, connectionId, signal, addWarning }) => {
+    readRows: async ({ services, connectionId, signal, addCaveat }) => {
       const listing = await services.schemas.list({ connectionId, withDeleted: false }, { signal })
-      for (const { reason } of listing.gaps) addWarning(reason)
+      for (const { reason } of listing.gaps) addCaveat(incomplete('unknown', reason))
       return readRowsInBatches(listing.subjects, async (subjects) => {
         const details = await services.schemas.details({ connectionId, subjects }, { signal })
         return details.map((entry) => [
@@ -365,11 +367,11 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
 ]
 
 async function warnOfGaps(
-  { services, connectionId, signal, addWarning }: TableContext,
+  { services, connectionId, signal, addCaveat }: TableContext,
   subjects: ListSubject[],
 ) {
   for (const { reason } of await services.access.gaps({ connectionId, subjects }, { signal }))
-    addWarning(reason)
+    addCaveat(incomplete('unknown', reason))
 }
 
 async function listTopics(context: TableContext) {
@@ -395,8 +397,11 @@ async function readRowsPerGroup(
   )
   await warnOfGaps(context, ['groups', 'topics'])
   if (unreachable.length > 0)
-    context.addWarning(
-      `Groups may be missing, because these brokers do not respond: ${unreachable.join(', ')}.`,
+    context.addCaveat(
+      incomplete(
+        'unknown',
+        `Groups may be missing, because these brokers do not respond: ${unreachable.join(', ')}.`,
+      ),
     )
   return readRowsPerResource(
     context,
@@ -420,8 +425,11 @@ async function readRowsPerResource(
     }),
   )
   if (errorMessages.length > 0)
-    context.addWarning(
-      `The rows for ${errorMessages.length} of ${names.length} resources are missing. ${errorMessages[0]}`,
+    context.addCaveat(
+      incomplete(
+        'unknown',
+        `The rows for ${errorMessages.length} of ${names.length} resources are missing. ${errorMessages[0]}`,
+      ),
     )
   return rows.flat()
 }

@@ -2,7 +2,9 @@
  * Turns a CSV file into a table. DuckDB would guess the layout and the types from a sample, and can then round long ids
  * and swap day and month. So Loupe reads the file, and gives DuckDB a copy in one fixed layout, with explicit types.
  */
+
 import fs from 'node:fs/promises'
+import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { restoreCsvText } from '#contract/logic/csv-text'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
@@ -84,7 +86,7 @@ export async function loadCsv(
     select: `SELECT ${types.map(({ name, expression }) => `${expression} AS ${quoteIdentifier(name)}`).join(', ')} FROM ${source}`,
     columnNames,
     files: [copyFile],
-    notes: notes.flatMap((note) => note ?? []),
+    caveats: notes.flatMap((note) => (note ? approximate('assumed', note) : [])),
   }
 }
 

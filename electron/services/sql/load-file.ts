@@ -1,7 +1,9 @@
 /** Turns a CSV or JSON file of the user into a table. */
+
 import fs from 'node:fs/promises'
 import { decompress } from '#broker/wire/compression/codec'
 import { OutputTooLargeError } from '#broker/wire/compression/malformed'
+import { approximate, withSubject } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql-text'
 import { decodeTextFile } from '#contract/logic/text-file'
@@ -38,10 +40,10 @@ export async function loadFile(
       select: `FROM ${buildReaderCall(file, name, name.includes('=') ? '' : NO_PARTITIONS) ?? quoteStringLiteral(file)}`,
       columnNames: [],
       files: [],
-      notes: [
+      caveats: [
         `${name} is larger than ${MAX_FILE_MIB} MiB, so Loupe did not check its values.`,
         ...(isCsv ? [describeGuessedTypes(name)] : []),
-      ],
+      ].map((message) => approximate('assumed', message)),
     }
   const { text, note } = decodeTextFile(name, bytes)
   const loading = isCsv
@@ -54,7 +56,10 @@ export async function loadFile(
   })
   return {
     ...table,
-    notes: [...(note === null ? [] : [note]), ...table.notes.map((line) => `${name}: ${line}`)],
+    caveats: [
+      ...(note === null ? [] : [approximate('assumed', note)]),
+      ...table.caveats.map((caveat) => withSubject(name, caveat)),
+    ],
   }
 }
 
@@ -88,12 +93,12 @@ async function loadJson(text: string, copyFile: string, signal: AbortSignal): Pr
     select: `FROM ${buildReaderCall(copyFile, '.json', NO_PARTITIONS)}`,
     columnNames: [],
     files: [copyFile],
-    notes: [
+    caveats: [
       date && `DuckDB guesses the order of day, month and year in “${date}”. ${advice}`,
       dateWord && `DuckDB can read “${dateWord}” as a wrong date. ${advice}`,
       longTime && `DuckDB can cut off the nanoseconds of “${longTime}”. ${advice}`,
       longNumber && `DuckDB can round the number ${longNumber.slice(0, 50)}. ${advice}`,
-    ].flatMap((note) => note ?? []),
+    ].flatMap((note) => (note ? approximate('converted', note) : [])),
   }
 }
 

@@ -5,11 +5,14 @@
 
 import { type OffsetRange, systemRuntime } from '#broker'
 import type { Masker } from '#broker/serde/masker'
+import { approximate, type Caveat, incomplete, listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql-text'
 import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { checkHeldRanges } from '../shared/records/held-records.ts'
+import { describeDeleted } from '../shared/records/omissions.ts'
+import { formatNames } from '../shared/runtime/sentence.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
 import { ParquetWriter } from './parquet-writer.ts'
@@ -23,8 +26,8 @@ import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
 import {
   buildReadNdjsonSql,
   columnsOf,
-  contentWarnings,
   emptyContent,
+  listContentCaveats,
   type TopicContent,
 } from './topic-content.ts'
 
@@ -43,6 +46,7 @@ export interface TopicReader extends TopicReadContext {
 
 export interface LoadTopicOptions extends TopicReader {
   readonly scope: SqlScope
+  readonly statementText: string
   readonly session: DuckDbSession
   readonly snapshots: SnapshotStore
   readonly workFolder: string
@@ -56,7 +60,7 @@ export interface LoadedTable {
   readonly select: string
   readonly columnNames: readonly string[]
   readonly files: readonly string[]
-  readonly notes: readonly string[]
+  readonly caveats: readonly Caveat[]
   readonly snapshotAtMs?: number
 }
 
@@ -67,8 +71,26 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
   const needsOtherColumns = fields?.some((name) => !table.columnNames.includes(name)) === true
   // DuckDB would report that the column does not exist.
   if (content.wasRegistryFailing && content.shape.fields.length === 0 && needsOtherColumns)
-    throw new AppError('not-connected', table.notes.join(' '), { isRetriable: true })
-  return table
+    throw new AppError('not-connected', listMessages(table.caveats).join(' '), { isRetriable: true })
+  return { ...table, caveats: [...table.caveats, ...describeMasks(options, table.columnNames, content)] }
+}
+
+/** Names the masked columns that the statement uses. */
+function describeMasks(
+  { masker, topic, source, statementText }: LoadTopicOptions,
+  columnNames: readonly string[],
+  { maskedColumns = [...columnNames] }: TopicContent,
+): Caveat[] {
+  const { fields } = source.requirements
+  // `fields` has only the fields of the value.
+  const isUsed = (name: string) =>
+    fields?.includes(name) !== false || (name.startsWith('_') && statementText.toLowerCase().includes(name))
+  const names = columnNames.filter(
+    (name) => maskedColumns.includes(name.replace(/^value\./, '')) && isUsed(name.toLowerCase()),
+  )
+  if (masker === null || names.length === 0) return []
+  const message = `Masking hides values in ${formatNames(names)} of ${topic}. Conditions, joins and GROUP BY used the masked records.`
+  return [approximate('masked', message)]
 }
 
 type TableWithContent = LoadedTable & { readonly content: TopicContent }
@@ -79,19 +101,22 @@ async function loadTable(options: LoadTopicOptions): Promise<TableWithContent> {
   if (scope === 'snapshot' && snapshot !== null)
     return { ...tableFromSnapshot(topic, snapshot), snapshotAtMs: snapshot.takenAtMs }
   const plan = await planScan(options, source.requirements)
-  const table = await loadPlannedTable(options, plan, snapshot)
+  const omissions = { deletedCount: 0 }
+  const table = await loadPlannedTable({ ...options, omissions }, plan, snapshot)
   const { client, signal } = options
-  const caveats = await checkHeldRanges(plan.heldRanges, {
+  const held = await checkHeldRanges(plan.heldRanges, {
     admin: client.admin,
-    topic,
     clock: systemRuntime.clock,
     signal,
   })
-  return { ...table, notes: [...caveats.map(({ message }) => message), ...table.notes] }
+  return { ...table, caveats: [...held, ...describeDeleted(topic, omissions.deletedCount), ...table.caveats] }
 }
 
+/** Every read for the table adds to `omissions`. */
+type TableRead = LoadTopicOptions & { readonly omissions: { deletedCount: number } }
+
 async function loadPlannedTable(
-  options: LoadTopicOptions,
+  options: TableRead,
   plan: ScanPlan,
   snapshot: Snapshot | null,
 ): Promise<TableWithContent> {
@@ -116,9 +141,12 @@ async function loadPlannedTable(
     keys: plan.keys,
     sample,
   })
-  const truncationNotes = isLimitedToNewest
+  const truncation = isLimitedToNewest
     ? [
-        `Only the newest ${NEWEST_RECORD_COUNT.toLocaleString('en')} of ${countOffsets(plan.ranges).toLocaleString('en')} records of ${topic} were used.`,
+        incomplete(
+          'limited',
+          `Only the newest ${NEWEST_RECORD_COUNT.toLocaleString('en')} of ${countOffsets(plan.ranges).toLocaleString('en')} records of ${topic} were used.`,
+        ),
       ]
     : []
   return {
@@ -126,7 +154,7 @@ async function loadPlannedTable(
     files,
     content,
     columnNames: columnsOf(content).map(({ name }) => name),
-    notes: [...truncationNotes, ...plan.notes, ...contentWarnings(topic, content)],
+    caveats: [...truncation, ...plan.caveats, ...listContentCaveats(topic, content)],
   }
 }
 
@@ -208,7 +236,7 @@ export async function sampleContent(
 }
 
 async function refreshSnapshot(
-  options: LoadTopicOptions,
+  options: TableRead,
   logRanges: readonly OffsetRange[],
   reusedSnapshot: Snapshot | null,
 ): Promise<Snapshot> {
@@ -245,7 +273,7 @@ function tableFromSnapshot(topic: string, snapshot: Snapshot): TableWithContent 
     files,
     content: snapshot.content,
     columnNames: columnsOf(snapshot.content).map(({ name }) => name),
-    notes: contentWarnings(topic, snapshot.content),
+    caveats: listContentCaveats(topic, snapshot.content),
   }
 }
 
@@ -261,7 +289,7 @@ interface ReadToFilesOptions
   readonly sample?: TopicContent
 }
 
-async function readToFiles(options: LoadTopicOptions, readOptions: ReadToFilesOptions): Promise<string[]> {
+async function readToFiles(options: TableRead, readOptions: ReadToFilesOptions): Promise<string[]> {
   const { topic, totals } = options
   const { content, fields } = readOptions
   const report = createProgressReporter(
@@ -281,7 +309,7 @@ async function readToFiles(options: LoadTopicOptions, readOptions: ReadToFilesOp
   })
   let doneRecords = 0
   try {
-    await readRanges({
+    options.omissions.deletedCount += await readRanges({
       ...options,
       ranges: readOptions.ranges,
       maxRecords: readOptions.limit,

@@ -2,12 +2,15 @@
  * Decides which offsets of a topic a statement needs. DuckDB applies all conditions again, so a plan may safely include
  * extra records.
  */
+
 import { type KafkaClient, type OffsetRange, planRanges, type RangeStart } from '#broker'
 import { MASK } from '#broker/serde/masker'
+import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { PayloadFormats } from '#contract/messages'
 import { type KeySample, locateKey } from '../shared/cluster/key-partition.ts'
 import { outlastOutage } from '../shared/cluster/outage.ts'
+import type { HeldRange } from '../shared/records/held-records.ts'
 import type { ScanRequirements } from './parse-statement.ts'
 import { countOffsets, MAX_FAILURE_MS, readRanges } from './read-ranges.ts'
 import type { Condition } from './syntax-tree.ts'
@@ -30,6 +33,8 @@ const TIMESTAMP_SAMPLE_COUNT = 100
 export interface TopicReadContext {
   readonly client: KafkaClient
   readonly topic: string
+  /** Null accepts any topic with that name. */
+  readonly topicId: string | null
   readonly formats: PayloadFormats
   readonly signal: AbortSignal
 }
@@ -39,10 +44,10 @@ export interface ScanPlan {
   readonly logRanges: readonly OffsetRange[]
   readonly ranges: readonly OffsetRange[]
   /** The wanted offsets behind an open transaction. */
-  readonly heldRanges: readonly OffsetRange[]
+  readonly heldRanges: readonly HeldRange[]
   readonly keys: readonly string[] | null
   /** Assumptions that the plan makes. If there are none, the plan covers all matching records. */
-  readonly notes: readonly string[]
+  readonly caveats: readonly Caveat[]
 }
 
 /**
@@ -78,13 +83,15 @@ export async function planScan(
       ? (await listOffsetRanges(context, { type: 'timestamp', timestampMs })).ranges
       : logRanges,
   )
-  const wantedHeldRanges = applyConditions(heldRanges).filter(({ from, to }) => from < to)
+  const wantedHeldRanges = applyConditions(heldRanges).flatMap((range) =>
+    range.from < range.to ? { ...range, topic: context.topic } : [],
+  )
   const keys = conditionsForColumn('_key').find(({ operator }) => operator === 'in')?.values ?? null
   return skipPartitionsWithoutKeys(
     context,
     await skipNewerRecords(
       context,
-      { logRanges, ranges, heldRanges: wantedHeldRanges, keys, notes: [] },
+      { logRanges, ranges, heldRanges: wantedHeldRanges, keys, caveats: [] },
       timestampBounds.to,
     ),
   )
@@ -125,8 +132,11 @@ async function skipNewerRecords(
   return {
     ...plan,
     ranges: plan.ranges.map((range) => ({ ...range, to: cutoffOffsetOf(range) })),
-    notes: [
-      `The query read ${context.topic} only up to ${MAX_LATE_MINUTES} minutes past the time range, so it can miss records that arrived later. To include those records, use _timestamp::TIMESTAMP in the upper bound.`,
+    caveats: [
+      incomplete(
+        'assumed',
+        `The query read ${context.topic} only up to ${MAX_LATE_MINUTES} minutes past the time range, so it can miss records that arrived later. To include those records, use _timestamp::TIMESTAMP in the upper bound.`,
+      ),
     ],
   }
 }
@@ -145,9 +155,12 @@ async function skipPartitionsWithoutKeys(context: TopicReadContext, plan: ScanPl
     ranges: ranges.filter(({ partition }) =>
       keyLocations.some((location) => location.partition === partition),
     ),
-    notes: [
-      ...plan.notes,
-      `Only the partition of each key was read, because the oldest and newest keys of ${context.topic} match the partitioner ${partitioner}. Use _key LIKE to read all partitions.`,
+    caveats: [
+      ...plan.caveats,
+      approximate(
+        'assumed',
+        `Only the partition of each key was read, because the oldest and newest keys of ${context.topic} match the partitioner ${partitioner}. Use _key LIKE to read all partitions.`,
+      ),
     ],
   }
 }

@@ -1,5 +1,7 @@
 /** Checks and produces the rows of a stored result. Both run in the engine thread, because encoding takes CPU time. */
+
 import type { KafkaClient, ProducerRecord } from '#broker'
+import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { SqlProducePlan, SqlRow } from '#contract/sql'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
@@ -78,8 +80,13 @@ export async function planProduce(
     options,
     emptyRowCount: counts.withoutValues,
     hexRowCount: counts.withHex,
-    notes: notes.flatMap(([count, text]) =>
-      count === 0 ? [] : `${count === 1 ? '1 row has' : `${count.toLocaleString('en')} rows have`} ${text}.`,
+    caveats: notes.flatMap(([count, text]) =>
+      count === 0
+        ? []
+        : approximate(
+            'risk',
+            `${count === 1 ? '1 row has' : `${count.toLocaleString('en')} rows have`} ${text}.`,
+          ),
     ),
     problem,
   }

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RunningCluster } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { listMessages } from '#contract/caveat'
 import { getFormatsStorageKey, type PayloadFormats } from '#contract/messages'
 import type { SqlProduceOptions } from '#contract/sql'
 import { addTopic } from '../../testing/changes-fixture.ts'
@@ -154,11 +155,11 @@ it('warns if Long keys become text, until the target has the format', async () =
   await app.produce('longs', [{ key: Buffer.from('000000000000002a', 'hex'), value: Buffer.from('a') }])
   await selectFormats('longs', { key: 'int64', value: 'auto' })
   const input = await inputFor('SELECT _key, _value FROM longs', 'empty')
-  expect((await app.services.sql.planProduce(input, CALL_CONTEXT)).notes).toEqual([
+  expect(listMessages((await app.services.sql.planProduce(input, CALL_CONTEXT)).caveats)).toEqual([
     expect.stringContaining('The keys of longs are encoded as Long, but empty gets text.'),
   ])
   await selectFormats('empty', { key: 'int64', value: 'auto' })
-  expect(await app.services.sql.planProduce(input, CALL_CONTEXT)).toMatchObject({ key: 'Long', notes: [] })
+  expect(await app.services.sql.planProduce(input, CALL_CONTEXT)).toMatchObject({ key: 'Long', caveats: [] })
 })
 
 it('writes _bytes unchanged if they are valid in the format of the topic', async () => {
@@ -198,7 +199,7 @@ it('describes the records, and applies the rules of the topic before it writes',
     value: 'JSON',
     example: '{"n":1}',
     timestamp: 'column',
-    notes: [expect.stringContaining('older than the retention')],
+    caveats: [{ code: 'risk', message: expect.stringContaining('older than the retention') }],
     problem: null,
   })
   expect((await plan('SELECT 1 AS n')).problem).toContain('needs a key')

@@ -2,11 +2,20 @@
  * Reads ranges of offsets completely. A query must not run on partial data, so a permanent failure of any partition
  * aborts the read.
  */
+
 import { setImmediate } from 'node:timers/promises'
-import { type KafkaClient, type OffsetRange, pollRanges, type RecordView, systemRuntime } from '#broker'
+import {
+  type KafkaClient,
+  type OffsetRange,
+  pollRanges,
+  type RecordView,
+  systemRuntime,
+  TopicReplacedError,
+} from '#broker'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { shouldWaitFor } from '../shared/cluster/outage.ts'
+import { describeReplaced } from '../shared/records/omissions.ts'
 
 const FETCH_WAIT_MS = 100
 export const MAX_FAILURE_MS = 10_000
@@ -18,6 +27,7 @@ const MAX_OPEN_PARTITIONS = 32
 export interface ReadRangesOptions {
   readonly client: KafkaClient
   readonly topic: string
+  readonly topicId: string | null
   readonly ranges: readonly OffsetRange[]
   readonly maxRecords?: number | undefined
   readonly signal: AbortSignal
@@ -29,32 +39,38 @@ export interface ReadRangesOptions {
 }
 
 /**
- * Reads committed records. @throws AppError with code `not-found` (the topic was deleted), `not-connected` or
+ * Reads committed records, and returns the number of offsets that were deleted before the read reached them.
+ * @throws AppError with code `not-found` (the topic was deleted), `not-connected` or
  * `broker-error`.
  */
 export async function readRanges({
   client,
   topic,
+  topicId,
   ranges,
   maxRecords = Number.POSITIVE_INFINITY,
   signal,
   visit,
-}: ReadRangesOptions): Promise<void> {
-  if (maxRecords <= 0) return
+}: ReadRangesOptions): Promise<number> {
+  if (maxRecords <= 0) return 0
+  let deletedCount = 0
   const polls = pollRanges(
     client,
-    ranges.map((range) => ({ ...range, topic })),
+    ranges.map((range) => ({ ...range, topic, topicId })),
     {
       runtime: systemRuntime,
       signal,
       isolation: 'readCommitted',
       outOfRange: 'continue',
+      onDeleted: (offsetCount) => (deletedCount += offsetCount),
       maxWaitMs: FETCH_WAIT_MS,
       maxFailureMs: MAX_FAILURE_MS,
       maxOpenPartitions: MAX_OPEN_PARTITIONS,
       onFailure: ({ partition }, failure) => {
         const { error, isPermanent } = failure
         if (!isPermanent || shouldWaitFor(client, failure)) return 'retry'
+        if (error instanceof TopicReplacedError)
+          return new AppError('not-found', describeReplaced(topic).message)
         if (error.errorName.startsWith('UNKNOWN_TOPIC'))
           return new AppError('not-found', `The topic ${topic} was deleted while the query read it.`)
         const appError = toAppError(error, `Reading partition ${partition} of ${topic}`)
@@ -71,9 +87,10 @@ export async function readRanges({
       recordCount += 1
       return recordCount < maxRecords && recordCount % RECORDS_PER_YIELD !== 0
     })
-    if (recordCount >= maxRecords) return
+    if (recordCount >= maxRecords) break
     await (pendingVisit ?? setImmediate())
   }
+  return deletedCount
 }
 
 export function countOffsets(ranges: readonly OffsetRange[]): number {

@@ -2,6 +2,7 @@
 
 import { isUtf8 } from 'node:buffer'
 import type { RecordView } from '#broker'
+import { fieldsOf } from '#broker/base/objects'
 import { MASK, type Masker } from '#broker/serde/masker'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import { readSchemaFrame } from '#broker/serde/schema-frame'
@@ -20,6 +21,9 @@ const NO_SCHEMA_ID_FAILURE = {
     'The value is binary and has no schema id. Select the value format on the Messages tab of the topic.',
 }
 const NO_REGISTRY_FAILURE = { reason: 'The value is binary, and the connection has no schema registry.' }
+
+/** More than a table can have. */
+const MAX_MASKED_COLUMNS = 2_000
 
 export interface RecordLineWriterOptions {
   /** Collects the inferred types of the values. */
@@ -68,12 +72,17 @@ export class RecordLineWriter {
     const missingId = this.#decoder.prepare(record, needsValues)
     if (missingId !== null) return schemas?.load(missingId) ?? null
     const key = this.#decodeKey(record, partition)
+    if (masker !== null) this.#noteMasked('_key', key)
     if (keys !== null && (key === null || !keys.includes(key))) return null
     let linePrefix = `{"p":${partition},"o":${record.offset},"t":${record.timestampMs},"k":${JSON.stringify(key)}`
-    if (record.headerCount > 0) linePrefix += `,"h":${headersJson(record, masker)}`
+    if (record.headerCount > 0) {
+      const headers = headersJson(record, masker)
+      if (masker !== null) this.#noteMasked('_headers', headers)
+      linePrefix += `,"h":${headers}`
+    }
     let value = needsValues ? this.#decodeValue(record) : null
     if (content.hasSizes === true) linePrefix += this.#sizesJson(record)
-    if (masker !== null && Buffer.isBuffer(value)) value = Buffer.from(masker.mask(value.toString()))
+    if (masker !== null && Buffer.isBuffer(value)) value = this.#maskValue(value, masker)
     if (value === null) this.#append(linePrefix, null)
     else if ('reason' in value) {
       this.#countFailure('value', `Partition ${partition}, offset ${record.offset}: ${value.reason}`)
@@ -92,6 +101,21 @@ export class RecordLineWriter {
     this.#options.write(this.#buffer.subarray(0, this.#bufferedBytes), this.#lineCount)
     this.#lineCount = 0
     this.#bufferedBytes = 0
+  }
+
+  #maskValue(value: Buffer, masker: Masker): Buffer {
+    const text = masker.mask(value.toString())
+    if (text.includes(MASK)) {
+      this.#noteMasked('_value', text)
+      for (const [name, field] of listFields(text)) this.#noteMasked(name, JSON.stringify(field))
+    }
+    return Buffer.from(text)
+  }
+
+  #noteMasked(column: string, text: string | null): void {
+    const columns = this.#options.content.maskedColumns
+    const isNew = text?.includes(MASK) === true && columns?.includes(column) === false
+    if (isNew && columns.length < MAX_MASKED_COLUMNS) columns.push(column)
   }
 
   #sizesJson({ keyStart, keyEnd, valueStart, valueEnd }: RecordView): string {
@@ -181,6 +205,14 @@ export class RecordLineWriter {
 }
 
 /** A MAP has each key once. If a header name repeats, the last header has the name, and the others are `name#1`, … */
+function listFields(text: string): [string, unknown][] {
+  try {
+    return Object.entries(fieldsOf(JSON.parse(text)))
+  } catch {
+    return [] // other text goes to the column `_value`
+  }
+}
+
 function headersJson(record: RecordView, masker: Masker | null): string {
   const values = new Map<string, string | null>()
   const repeatCounts = new Map<string, number>()

@@ -1,6 +1,8 @@
 /** Resolves each table name in a statement to a topic, a `kafka.*` table or a file. */
+
 import fs from 'node:fs/promises'
 import path from 'node:path'
+import { approximate, type Caveat } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql-text'
 import { ConnectionId, fromAssistantId } from '#contract/values'
@@ -29,7 +31,7 @@ interface ResolvedTables {
   readonly edits: readonly SqlSpan[]
   readonly parquetFiles: RunCall['parquetFiles']
   /** Warnings about the files that DuckDB reads itself. */
-  readonly notes: readonly string[]
+  readonly caveats: readonly Caveat[]
 }
 
 interface ResolveContext extends CallContext, Pick<TableContext, 'services' | 'connectionId'> {
@@ -52,7 +54,7 @@ export async function resolveTables(
   const toPath = (file: string) => (file.includes('://') ? file : path.resolve(context.filesFolder, file))
   const toPathLiteral = (file: string) => quoteStringLiteral(toPath(file))
   const edits = [...parsed.insertions]
-  const notes: string[] = []
+  const caveats: Caveat[] = []
   const files = new Map<string, FileSource>()
   /** Returns the name of the view for a file that Loupe reads, or null if DuckDB reads the file. */
   const addFileView = async (name: string) => {
@@ -68,7 +70,7 @@ export async function resolveTables(
     // A name without an extension can be a folder of Parquet files.
     if (names.some((name) => /^(\.parquet)?$/i.test(path.extname(name)))) parquetFiles.push(names.map(toPath))
     const partitions = await avoidOuterPartitions(names, context)
-    notes.push(...partitions.notes)
+    caveats.push(...partitions.caveats)
     return partitions.options
   }
   const namesByOptionsStart = new Map<number, string[]>()
@@ -79,7 +81,7 @@ export async function resolveTables(
         ? { start, end, text: toPathLiteral(name) }
         : { start, end, ...plainCsvCall, text: ` ${view} ` },
     )
-    if (view === null && guessesCsvTypes) notes.push(describeGuessedTypes(name))
+    if (view === null && guessesCsvTypes) caveats.push(approximate('assumed', describeGuessedTypes(name)))
     if (view === null && optionsStart !== null)
       namesByOptionsStart.set(optionsStart, [...(namesByOptionsStart.get(optionsStart) ?? []), name])
   }
@@ -97,7 +99,8 @@ export async function resolveTables(
         : `AS ${quoteIdentifier(path.basename(name).split('.').find(Boolean) ?? name)} `
       const source = view ?? buildReaderCall(toPath(name), name, await addReader([name]))
       edits.push({ start, end, text: source === null ? toPathLiteral(name) : ` ${source} ${alias}` })
-      if (view === null && CSV_FILE_PATTERN.test(name)) notes.push(describeGuessedTypes(name))
+      if (view === null && CSV_FILE_PATTERN.test(name))
+        caveats.push(approximate('assumed', describeGuessedTypes(name)))
       continue
     }
     const table = await findTable(tableReference, context)
@@ -116,7 +119,7 @@ export async function resolveTables(
       text: tableReference.hasAlias ? ` ${view} ` : ` ${view} AS ${quoteIdentifier(name)} `,
     })
   }
-  return { tables, files, edits, parquetFiles, notes }
+  return { tables, files, edits, parquetFiles, caveats }
 }
 
 /**

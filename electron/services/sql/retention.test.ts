@@ -39,7 +39,7 @@ it('deletes old query results, and keeps pinned results even after a restart', (
     readRecords: 0,
     readBytes: 0,
     snapshotAtMs: null,
-    notes: [],
+    caveats: [],
   }
   const [pinnedRunId = '', oldRunId = ''] = Array.from({ length: 32 }, (_, index) => {
     const id = randomUUID()
@@ -62,4 +62,29 @@ it('deletes old query results, and keeps pinned results even after a restart', (
   const restartedHistory = new RunHistory(folder, silentLogger)
   expect(fs.existsSync(restartedHistory.getStoredResult(pinnedRunId).resultFile)).toBe(true)
   expect(() => restartedHistory.getStoredResult(oldRunId)).toThrow('no longer stored')
+})
+
+it('opens the notes in a history of version 0.4.0 as caveats', () => {
+  const result = {
+    columns: [],
+    rowCount: 0,
+    isTruncated: false,
+    readRecords: 0,
+    readBytes: 0,
+    snapshotAtMs: null,
+    notes: ['Cut.'],
+  }
+  const run = {
+    id: randomUUID(),
+    connectionId: 'local',
+    text: '',
+    parameters: { notes: 'mine' },
+    startedAtMs: 0,
+    elapsedMs: 0,
+  }
+  const data = [{ ...run, result, error: null, hasRows: false, isPinned: false }]
+  fs.writeFileSync(path.join(folder, 'history.json'), JSON.stringify({ version: 0, data }))
+  expect(new RunHistory(folder, silentLogger).runs).toMatchObject([
+    { ...run, result: { caveats: [{ message: 'Cut.' }] } },
+  ])
 })

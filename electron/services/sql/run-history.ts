@@ -1,4 +1,5 @@
 /** Stores the history of SQL query runs and manages their result files. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
@@ -6,6 +7,7 @@ import type { Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import { SqlRun } from '#contract/sql'
 import { JsonStore } from '../../store/json-store.ts'
+import { convertNotesToCaveats } from '../../store/notes-to-caveats.ts'
 import type { StoredResult } from './engine-contract.ts'
 
 const MAX_RUNS = 200
@@ -24,7 +26,7 @@ export class RunHistory {
       file: path.join(folder, 'history.json'),
       schema: z.array(SqlRun),
       initialValue: [],
-      migrations: [],
+      migrations: [convertNotesToCaveats],
       logger,
     })
     // Delete the files that a crashed run left behind.

@@ -1,9 +1,11 @@
 /** Runs one statement in its own DuckDB instance. The result is stored in the database file of that instance. */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { systemRuntime } from '#broker'
 import { warnOfRoundedColumnsSql } from '#broker/ecosystem/parquet'
+import { approximate, type Caveat, incomplete, listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
 import type { SqlResult, SqlRow } from '#contract/sql'
@@ -50,6 +52,7 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
     const sharedOptions = {
       ...dependencies,
       scope: call.scope,
+      statementText: call.statement.text,
       session,
       workFolder,
       totals,
@@ -72,9 +75,9 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
       ...execution,
       ...totals,
       snapshotAtMs: snapshotTimesMs.length === 0 ? null : Math.min(...snapshotTimesMs),
-      notes: [
-        ...[...tables.values()].flatMap(({ notes }) => notes),
-        ...execution.notes,
+      caveats: [
+        ...[...tables.values()].flatMap(({ caveats }) => caveats),
+        ...execution.caveats,
         ...(await warnOfRoundedColumns(call.parquetFiles, sharedOptions)),
       ],
     }
@@ -91,19 +94,19 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
 async function warnOfRoundedColumns(
   fileLists: RunCall['parquetFiles'],
   { session, signal }: Pick<LoadTopicOptions, 'session' | 'signal'>,
-): Promise<string[]> {
-  const warnings: string[] = []
+): Promise<Caveat[]> {
+  const caveats: Caveat[] = []
   for (const files of fileLists) {
     const filesSql = `[${files.map(quoteStringLiteral).join(', ')}]`
     const name = `${path.basename(files[0] ?? '')}${files.length > 1 ? ', …' : ''}`
     for (const buildQuery of [warnOfRoundedColumnsSql, warnOfMixedNumbersSql]) {
       // After an error, the statement did not read the columns of these files, as with `glob`, because it has succeeded.
       const rows = await session.queryAsStrings(buildQuery(filesSql), signal).catch(() => [])
-      warnings.push(...rows.map(([warning]) => `${name}: ${warning}`))
+      caveats.push(...rows.map(([warning]) => approximate('converted', `${name}: ${warning}`)))
     }
   }
   signal.throwIfAborted()
-  return [...new Set(warnings)]
+  return caveats
 }
 
 /**
@@ -123,7 +126,7 @@ function warnOfMixedNumbersSql(filesSql: string): string {
     ORDER BY 1`
 }
 
-function loadRows({ columns, rows, notes }: RowSource, file: string): LoadedTable {
+function loadRows({ columns, rows, caveats }: RowSource, file: string): LoadedTable {
   const columnTypes = Object.entries(columns)
   const lines = rows.map(
     (row) =>
@@ -137,7 +140,7 @@ function loadRows({ columns, rows, notes }: RowSource, file: string): LoadedTabl
     select: `FROM read_json(${quoteStringLiteral(file)}, format = 'newline_delimited', columns = {${struct}})`,
     files: [file],
     columnNames: Object.keys(columns),
-    notes,
+    caveats,
   }
 }
 
@@ -145,7 +148,7 @@ async function execute(
   call: RunCall,
   tables: ReadonlyMap<string, LoadedTable>,
   { session, signal, onFirstRows }: RunDependencies & Pick<LoadTopicOptions, 'session'>,
-): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'isTruncated' | 'notes'>> {
+): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'isTruncated' | 'caveats'>> {
   const { resultRows, timeoutMs, diskBytes } = call.limits
   const { clock } = systemRuntime
   const userStatement = editText(bindParameters(call.statement), call.edits)
@@ -185,18 +188,17 @@ async function execute(
         const rowCount = Math.min(storedRowCount, resultRows)
         onFirstRows(await selectRows(connection, { columns, rowCount, offset: 0 }))
         const query = `FROM (${userStatement.text}\n) LIMIT ${resultRows}`
-        const notes = await warnOfIgnoredZones(connection, query).catch((error: unknown) => {
-          if (!limitController.signal.aborted) throw error
-          return ['The time limit ended before Loupe could check whether DuckDB ignored the zone of a time.']
-        })
-        return { columns, rowCount, isTruncated: storedRowCount > resultRows, notes }
+        const isTruncated = storedRowCount > resultRows
+        const cut = incomplete('limited', `The result was truncated at the limit of ${rowCount} rows.`)
+        const caveats = [...(await warnOfIgnoredZones(connection, query)), ...(isTruncated ? [cut] : [])]
+        return { columns, rowCount, isTruncated, caveats }
       },
     )
   } catch (error) {
     throw statementError(error, statement, {
       ...call,
       columnNames: [...tables.values()].flatMap((table) => table.columnNames),
-      notes: [...tables.values()].flatMap((table) => table.notes),
+      notes: listMessages([...tables.values()].flatMap((table) => table.caveats)),
     })
   } finally {
     for (const cancel of timerCancellers) cancel()

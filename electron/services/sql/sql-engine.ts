@@ -167,7 +167,7 @@ export class SqlEngine {
       recordCount,
       skippedCount: Math.max(0, totalCount - chooseReadStrategy(source, plan, null).recordCount),
       textOffset: source.requirements.textOffset ?? null,
-      isExact: reusedSnapshot !== null || plan.notes.length === 0,
+      isExact: reusedSnapshot !== null || plan.caveats.length === 0,
       sizeBytes,
       durationMs:
         this.#msPerRecord === null
@@ -206,6 +206,7 @@ export class SqlEngine {
       source,
       signal,
       topic: source.topic,
+      topicId: source.topicId,
       formats: source.formats,
       masker: source.address.masking === undefined ? null : new Masker(source.address.masking),
       client: this.#clients.clientFor(source.address),

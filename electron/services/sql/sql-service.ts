@@ -9,6 +9,7 @@ import path from 'node:path'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
+import { approximate, type Caveat, mergeCaveats, withSubject } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
@@ -69,9 +70,6 @@ const SERVICE_QUERY_TIMEOUT_MS = 3_600_000
 
 /** Number of a statement's topics whose formats are compared with the topic to which its result is produced. */
 const MAX_COMPARED_TOPICS = 4
-
-const MASKING_NOTE =
-  'Masking was on: conditions, joins and GROUP BY used the masked records. Files are not masked.'
 
 /** Overrides for the default settings. */
 export interface SqlOptions {
@@ -198,12 +196,12 @@ export class SqlService {
           yield event
           continue
         }
-        const { columns, rowCount, notes } = event
+        const { columns, rowCount, caveats } = event
         const rows: SqlRow[] = []
         const engine = await this.#getEngine()
         while (rows.length < rowCount)
           rows.push(...(await engine.rows({ resultFile, columns, rowCount, offset: rows.length }, context)))
-        return { columns, rows, notes }
+        return { columns, rows, caveats }
       }
       throw new AppError('cancelled', 'The query was stopped.')
     } finally {
@@ -276,6 +274,7 @@ export class SqlService {
       formats,
       address,
       topic,
+      topicId,
       requirements,
       mayBeCompacted: true,
       sizeBytes: null,
@@ -363,24 +362,25 @@ export class SqlService {
       files,
       edits,
       parquetFiles,
-      notes: fileNotes,
+      caveats: fileCaveats,
     } = await this.#resolveTables(statement, filesFolder, context)
     const sources: Record<string, TopicSource | RowSource | FileSource> = Object.fromEntries(files)
     for (const [view, table] of tables) {
       if ('state' in table) {
-        const notes: string[] = []
-        const addWarning = (text: string) => void notes.push(`kafka.${table.state.name}: ${text}`)
+        const caveats: Caveat[] = []
+        const addCaveat = (caveat: Caveat) =>
+          void caveats.push(withSubject(`kafka.${table.state.name}`, caveat))
         const rows = await this.#createOutage(table.connectionId, context.signal).outlast(() => {
-          notes.length = 0
+          caveats.length = 0
           return table.state.readRows({
             ...context,
             services: services(),
             connectionId: table.connectionId,
             nowMs: clock.nowMs(),
-            addWarning,
+            addCaveat,
           })
         })
-        sources[view] = { columns: table.state.columns, rows, notes }
+        sources[view] = { columns: table.state.columns, rows, caveats }
       } else
         sources[view] = withSizes(
           scope === 'snapshot'
@@ -391,7 +391,6 @@ export class SqlService {
     }
     if (maskingId !== this.#currentMaskingId(statement.connectionId))
       throw new AppError('invalid-input', 'Masking was changed during the query. Run it again.')
-    const maskingNotes = maskingId === undefined ? [] : [MASKING_NOTE]
     const call = {
       folder: this.#settings.folder,
       filesFolder,
@@ -404,7 +403,9 @@ export class SqlService {
       resultFile: this.#history.resultFilePath(id),
     }
     for await (const event of (await this.#getEngine()).run(call, context))
-      yield 'columns' in event ? { ...event, notes: [...maskingNotes, ...fileNotes, ...event.notes] } : event
+      yield 'columns' in event
+        ? { ...event, caveats: mergeCaveats([...fileCaveats, ...event.caveats]) }
+        : event
   }
 
   async #createProduceCall(
@@ -450,7 +451,10 @@ export class SqlService {
     const notes = sources.flatMap((source) =>
       parts.flatMap((part) => describeLostEncoding(part, { source, target: call.target }) ?? []),
     )
-    return { ...plan, notes: [...new Set(notes), ...plan.notes] }
+    return {
+      ...plan,
+      caveats: mergeCaveats([...notes.map((note) => approximate('converted', note)), ...plan.caveats]),
+    }
   }
 
   async #findSourceEncodings(runId: string, context: CallContext): Promise<ProduceTarget[]> {

@@ -367,7 +367,7 @@ describe('reading topics', () => {
         ranges: [{ partition: 0, from: 0, to: 8 }],
         visit: () => (isDeleted ? null : recreateTopic()),
       }),
-    ).rejects.toThrow('was deleted while')
+    ).rejects.toThrow('deleted and created again')
   })
 
   it('exposes cluster metadata as tables', async () => {

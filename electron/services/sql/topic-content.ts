@@ -5,6 +5,7 @@
 
 import { countOf } from '#broker/base/count-of'
 import { emptyShape, type Shape } from '#broker/serde/json-text/shape'
+import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
 import type { SqlColumn } from '#contract/sql'
 import { MAX_DATE_MS } from '#contract/values'
@@ -24,6 +25,8 @@ export interface TopicContent {
   wasRegistryFailing: boolean
   /** True if the table has the `SIZE_COLUMNS`. */
   hasSizes?: boolean
+  /** The columns in which masking has hidden a value. Absent in a snapshot of version 0.4.0. */
+  readonly maskedColumns?: string[]
 }
 
 const MAX_TYPE_CONFLICT_WARNINGS = 10
@@ -59,6 +62,7 @@ export function emptyContent(): TopicContent {
   return {
     shape: emptyShape(),
     textCount: 0,
+    maskedColumns: [],
     undecoded: { key: { count: 0, first: null }, value: { count: 0, first: null } },
     wasRegistryFailing: false,
   }
@@ -109,23 +113,37 @@ export function buildReadNdjsonSql(
     v: ${quoteStringLiteral(valueType)}})`
 }
 
-export function contentWarnings(topic: string, { shape, textCount, undecoded }: TopicContent): string[] {
-  const warnings = typeConflictWarnings(shape, topic).slice(0, MAX_TYPE_CONFLICT_WARNINGS)
+export function listContentCaveats(topic: string, { shape, textCount, undecoded }: TopicContent): Caveat[] {
+  const caveats = typeConflictWarnings(shape, topic)
+    .slice(0, MAX_TYPE_CONFLICT_WARNINGS)
+    .map((message) => approximate('converted', message))
   if (undecoded.value.count > 0)
-    warnings.push(
-      `${countOf(undecoded.value.count, 'value')} of ${topic} cannot be decoded. For these records, the _bytes column contains the bytes, and the other value columns are NULL. ${undecoded.value.first}`,
+    caveats.push(
+      incomplete(
+        'undecoded',
+        `${countOf(undecoded.value.count, 'value')} of ${topic} cannot be decoded. For these records, the _bytes column contains the bytes, and the other value columns are NULL. ${undecoded.value.first}`,
+      ),
     )
   if (undecoded.key.count > 0)
-    warnings.push(
-      `${countOf(undecoded.key.count, 'key')} of ${topic} cannot be decoded. For these records, the _key column contains the bytes. ${undecoded.key.first}`,
+    caveats.push(
+      approximate(
+        'undecoded',
+        `${countOf(undecoded.key.count, 'key')} of ${topic} cannot be decoded. For these records, the _key column contains the bytes. ${undecoded.key.first}`,
+      ),
     )
   if (textCount > 0 && shape.fields.length > 0)
-    warnings.push(
-      `${countOf(textCount, 'value')} of ${topic} cannot be read as a JSON object. For these records, the _value column contains the text, and the other value columns are NULL.`,
+    caveats.push(
+      approximate(
+        'converted',
+        `${countOf(textCount, 'value')} of ${topic} cannot be read as a JSON object. For these records, the _value column contains the text, and the other value columns are NULL.`,
+      ),
     )
   if (shape.hasOtherFields)
-    warnings.push(
-      `Some fields of ${topic} have no column: there are too many fields, or some field names are empty or differ only in case. For records with such a field, the _value column contains the JSON text.`,
+    caveats.push(
+      incomplete(
+        'limited',
+        `Some fields of ${topic} have no column: there are too many fields, or some field names are empty or differ only in case. For records with such a field, the _value column contains the JSON text.`,
+      ),
     )
-  return warnings
+  return caveats
 }

@@ -8,6 +8,7 @@ import type { ConnectionId } from '#contract/values'
 import type { Backend } from '../../cli/call.ts'
 import { READ_TOOLS } from '../../cli/mcp/read-tools.ts'
 import { RECORD_TOOLS } from '../../cli/mcp/record-tools.ts'
+import { runTool } from '../../cli/mcp/run-tool.ts'
 import { ScratchClusters } from '../../cli/mcp/scratch-clusters.ts'
 import { runInProcess } from '../run-in-process.ts'
 import { sampleInput } from '../sample-input.ts'
@@ -137,7 +138,7 @@ export function listToolQuestions(): Questions {
       if (tool.name === 'explain_group_lag' && index !== 1) continue // it waits
       const options = tool.name === 'explain_group_lag' && { seconds: 1 }
       questions.set(`${tool.name} ${JSON.stringify(input)}`, ({ backend, connectionId }) =>
-        tool.run(tool.input.parse({ ...input, ...options, connection: connectionId }), {
+        runTool(tool, tool.input.parse({ ...input, ...options, connection: connectionId }), {
           backend,
           clusters,
           signal: new AbortController().signal,

@@ -65,7 +65,7 @@ export function PlanPane({ plan, spec, isOutdated, startProblem, missingText }: 
             {[layout.format, layout.header, layout.parts].filter(Boolean).join('. ')}.
           </p>
         )}
-        {missingText === null && <Notices problem={startProblem ?? plan.problem} warnings={plan.warnings} />}
+        {missingText === null && <Notices problem={startProblem ?? plan.problem} caveats={plan.caveats} />}
       </div>
       <Section
         title="Preview"

@@ -1,6 +1,8 @@
 /** The progress and the result of a copy that was started. */
+
 import { Download } from 'lucide-react'
 import { useMemo, useState } from 'react'
+import { incomplete } from '#contract/caveat'
 import type { Copy, CopyProgress, CopySpec, SkippedRecord } from '#contract/copy'
 import { formatCsvText } from '#contract/logic/csv-text'
 import { formatDuration } from '#contract/logic/format-duration'
@@ -73,7 +75,10 @@ export function ProgressPane({
         </p>
         <Notices
           problem={state === 'failed' ? message : null}
-          warnings={[...(state === 'waiting' ? [`${message} Loupe keeps trying.`] : []), ...progress.notes]}
+          caveats={[
+            ...(state === 'waiting' ? [incomplete('unreadable', `${message} Loupe keeps trying.`)] : []),
+            ...progress.caveats,
+          ]}
         />
       </div>
       {(isActive || samples.length > 2) && (

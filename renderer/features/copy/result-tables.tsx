@@ -1,7 +1,10 @@
 /** The lists that both the preview and a started copy show. */
+
 import type { ReactNode } from 'react'
+import type { Caveat } from '#contract/caveat'
 import type { CopySource, SchemaMapping, SkippedRecord } from '#contract/copy'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
@@ -12,10 +15,10 @@ const MAX_SHOWN_SKIPPED = 100
 
 export function Notices({
   problem,
-  warnings,
+  caveats,
 }: {
   readonly problem: string | null
-  readonly warnings: readonly string[]
+  readonly caveats: readonly Caveat[]
 }) {
   return (
     <>
@@ -24,11 +27,7 @@ export function Notices({
           <StateDot tone="bad" label="Problem" isLabelHidden /> {problem}
         </p>
       )}
-      {warnings.map((warning) => (
-        <p key={warning} className="copy-notice">
-          <StateDot tone="notice" label="Warning" isLabelHidden /> {warning}
-        </p>
-      ))}
+      <CaveatNotes caveats={caveats} />
     </>
   )
 }

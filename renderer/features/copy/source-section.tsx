@@ -104,7 +104,7 @@ function TopicSourceFields({ draft, plan, onChange }: SectionProps) {
           </Button>
         </div>
       )}
-      {(readsToLogEnd || plan?.hasUnreadTail === true) && (
+      {(readsToLogEnd || plan?.caveats.some(({ code }) => code === 'late')) && (
         <LateRecordsCheckbox
           isChecked={readsToLogEnd}
           onChange={(isChecked) => onChange({ readsToLogEnd: isChecked })}

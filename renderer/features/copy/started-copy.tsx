@@ -109,7 +109,7 @@ export function StartedCopy({ copy, copies }: { readonly copy: Copy; readonly co
     >
       {request.isError && (
         <div className="copy-summary">
-          <Notices problem={errorMessage(request.error)} warnings={[]} />
+          <Notices problem={errorMessage(request.error)} caveats={[]} />
         </div>
       )}
       <ProgressPane copy={copy} spec={spec} skipped={detail.data.skipped} />

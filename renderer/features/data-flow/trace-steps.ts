@@ -1,4 +1,5 @@
 /** Turns the results of a trace into the rows of its table and the marks on the map. */
+import { listMessages } from '#contract/caveat'
 import { type FlowNodeKind, type TracedRecord, type TracedTopic, toNodeId } from '#contract/flow'
 import { formatInteger, plural } from '#contract/logic/format-number'
 import { createWalker, edgeKey, type FlowGraph } from './flow-graph.ts'
@@ -49,11 +50,11 @@ export function listTraceSteps(
   const nodes = new Map<string, NodeMark>()
   for (const { nodeId, state, number } of steps)
     if (!nodes.has(nodeId) && state !== 'gap') nodes.set(nodeId, { state, step: number })
-  const gaps = topics.flatMap(({ topic, gap, caveats }): TraceStep[] => {
-    const reasons = [...(gap === null ? [] : [gap.reason]), ...caveats.map(({ message }) => message)]
+  const gaps = topics.flatMap(({ topic, wasSearched, caveats }): TraceStep[] => {
+    const reasons = listMessages(caveats)
     if (reasons.length === 0) return []
     const nodeId = toNodeId('topic', topic)
-    const note = gap?.isPartial === false ? 'Not searched' : 'Searched in part'
+    const note = wasSearched ? 'Searched in part' : 'Not searched'
     nodes.set(nodeId, { ...nodes.get(nodeId), note })
     const text = `${note}. ${reasons.join(' ')}`
     return [

@@ -170,13 +170,13 @@ function Notices({
   readonly state: DeadLettersState
   readonly onNameHeaders: () => void
 }) {
-  const { query, letters, notes, canLoadMore } = state
+  const { query, letters, canLoadMore } = state
   const refreshErrors =
     query.isError && query.data !== undefined ? [`Out of date: ${errorMessage(query.error)}`] : []
   return (
     <>
       <CaveatNotes caveats={state.caveats} />
-      {[...refreshErrors, ...notes].map((note) => (
+      {refreshErrors.map((note) => (
         <Notice key={note} role="alert">
           {note}
         </Notice>

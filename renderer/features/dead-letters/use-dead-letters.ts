@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react'
 import { z } from 'zod'
 import { groupBy } from '#broker/base/group-by'
 import { mergeCaveats } from '#contract/caveat'
-import { AUTOMATIC_FORMATS, type ScanRange } from '#contract/messages'
+import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
 import { type DeadLetter, DeadLetterHeaders } from '#contract/recovery'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
@@ -13,6 +13,8 @@ import { readStored, writeStored } from '../../lib/local-store.ts'
 
 /** Maximum number of responses that the page holds. */
 const MAX_PAGES = 20
+
+const FIRST_PAGE: Pick<ScanInput, 'ranges' | 'topicId'> = {}
 
 const StoredHeaders = z.object({ version: z.literal(1), names: DeadLetterHeaders })
 
@@ -37,12 +39,12 @@ export function useDeadLetters(topic: string) {
   const query = useInfiniteQuery({
     queryKey: [...connectionKey(connectionId), 'dead-letters', topic, headerNames],
     queryFn: ({ pageParam, signal }) =>
-      client.recovery.deadLetters(
-        { connectionId, topic, headerNames, ...(pageParam.length === 0 ? {} : { ranges: pageParam }) },
-        { signal },
-      ),
-    initialPageParam: new Array<ScanRange>(),
-    getNextPageParam: ({ rest, letters }) => (rest.length === 0 || letters.length === 0 ? null : rest),
+      client.recovery.deadLetters({ connectionId, topic, headerNames, ...pageParam }, { signal }),
+    initialPageParam: FIRST_PAGE,
+    getNextPageParam: ({ rest, letters }) =>
+      rest.length === 0 || letters.length === 0
+        ? null
+        : { ranges: rest, topicId: letters[0]?.topicId ?? null },
     retry: false,
     refetchOnWindowFocus: false,
     meta: HAS_RECORDS_META,
@@ -53,7 +55,6 @@ export function useDeadLetters(topic: string) {
     query,
     letters,
     causes: useMemo(() => groupByCause(letters), [letters]),
-    notes: [...new Set(pages?.flatMap(({ notes }) => notes))],
     caveats: mergeCaveats(pages?.flatMap(({ caveats }) => caveats) ?? []),
     formats: pages?.[0]?.formats ?? AUTOMATIC_FORMATS,
     canLoadMore: (pages?.length ?? 0) < MAX_PAGES,

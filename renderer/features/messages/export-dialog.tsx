@@ -1,5 +1,6 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { listMessages } from '#contract/caveat'
 import { type Copy, CopySpec, type CopySpecInput, MAX_SKIPPED_RECORDS } from '#contract/copy'
 import { formatInteger } from '#contract/logic/format-number'
 import { withLogEnd } from '#contract/logic/records/range'
@@ -113,7 +114,7 @@ function ReadableFields({ selection }: { readonly selection: Omit<CopySpecInput,
   if (error !== null)
     return <Notice>Loupe cannot list the fields that stay readable. {errorMessage(error)}</Notice>
   if (plan === undefined) return <p className="muted">Looking for the fields that stay readable…</p>
-  return <Notice>{plan.warnings.join(' ')}</Notice>
+  return <Notice>{listMessages(plan.caveats).join(' ')}</Notice>
 }
 
 /** Shows the progress of the export, or its result after it has finished. */

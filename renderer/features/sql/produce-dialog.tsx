@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { listMessages } from '#contract/caveat'
 import { plural } from '#contract/logic/format-number'
 import type { SqlProduceOptions, SqlProducePlan } from '#contract/sql'
 import { isPlumbing } from '#contract/topics'
@@ -138,8 +139,8 @@ function PlanSummary({ plan }: { readonly plan: SqlProducePlan }) {
       <dd>{TIMESTAMP_TEXTS[plan.timestamp]}</dd>
       <dt>Partition</dt>
       <dd>{plan.key === null ? 'Any' : 'By the hash of the key'}</dd>
-      {plan.notes.length > 0 && <dt>Note</dt>}
-      {plan.notes.map((note) => (
+      {plan.caveats.length > 0 && <dt>Note</dt>}
+      {listMessages(plan.caveats).map((note) => (
         <dd key={note} data-tone="notice">
           {note}
         </dd>

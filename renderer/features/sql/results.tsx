@@ -8,6 +8,7 @@ import { formatRowAsJson } from '#contract/logic/sql-text'
 import { SqlExportFormat, type SqlResult, type SqlRun } from '#contract/sql'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
@@ -15,7 +16,6 @@ import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { formatDateTime } from '../../lib/format-time.ts'
 import { asText } from '../../lib/local-store.ts'
 import { usePageState } from '../../navigation/page-state.ts'
-import { Badge } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { CodeEditor } from '../../ui/code-editor/code-editor.tsx'
 import { ErrorState } from '../../ui/empty-state.tsx'
@@ -28,7 +28,6 @@ import { sqlQueries } from './queries.ts'
 import { ResultChart } from './result-chart.tsx'
 import { ExportDialog, FORMAT_NAMES } from './result-dialogs.tsx'
 import { ResultGrid } from './result-grid.tsx'
-import { ResultNotes } from './result-notes.tsx'
 import { formatSnapshotTime } from './scan-text.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
 
@@ -125,7 +124,6 @@ function Result({
           {plural(rowCount, 'row')}
           {snapshotNote} in {formatDuration(run.elapsedMs)}
         </span>
-        {result.isTruncated && <Badge tone="notice">Truncated at the row limit</Badge>}
         <span className="sql-grow" />
         <Button
           variant="quiet"
@@ -161,7 +159,7 @@ function Result({
           </Button>
         </MenuButton>
       </div>
-      <ResultNotes notes={result.notes} />
+      <CaveatNotes caveats={result.caveats} />
       {(pinMutation.error !== null || message !== '') && (
         <p className="sql-bar" role="status">
           {pinMutation.error === null ? message : errorMessage(pinMutation.error)}

@@ -1,6 +1,8 @@
 /** "Make a local copy". It only adds, and fills only empty topics, so a second run continues the first. */
+
 import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
+import { listMessages } from '#contract/caveat'
 import { type ClusterChange, getChangedObjectName, getConfirmationText, MAX_CHANGES } from '#contract/changes'
 import { CopySpec, MAX_SKIPPED_RECORDS, TopicTarget } from '#contract/copy'
 import { AppError } from '#contract/errors'
@@ -204,7 +206,7 @@ async function copyRecords(
       const [skipped] = (await services.copy.get({ id }, context)).skipped
       if (copy.state !== 'done' || skipped !== undefined)
         problems.push(`${topic}: ${copy.message} ${skipped?.reason ?? ''}`.trim())
-      else notes.push(...copy.progress.notes)
+      else notes.push(...listMessages(copy.progress.caveats))
       return copy.progress.counts.written
     }
     throw new AppError('cancelled', 'The copy was stopped.')

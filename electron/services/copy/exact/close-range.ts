@@ -13,11 +13,10 @@ import type { Int64 } from '#broker/base/int64'
 import { decodeMarker, encodeMarkerBatch } from '#broker/wire/control-record'
 import { type BatchHeader, NO_TIMESTAMP, writeBaseOffset } from '#broker/wire/record-batch'
 import { AppError } from '#contract/errors'
+import { waitForTransactions } from '../../shared/records/held-records.ts'
 import { createEmptyBatch, type OffsetRange } from './edit-batch.ts'
 import type { Reading, SourceBatch, SourceLog } from './source-log.ts'
 
-/** A busy producer always has an open transaction. Most end within this time. */
-const TRANSACTION_WAIT_MS = 1_000
 const CHECK_INTERVAL_MS = 200
 const MAX_PROBES = 100
 /** No broker has given out this id. */
@@ -94,15 +93,23 @@ export class RangeEdges {
   async #waitForTransactions(reading: Reading): Promise<void> {
     const log = this.#log
     const { endOffset } = this.#range
-    for (
-      let waitedMs = 0;
-      log.lastStableOffset >= 0 && log.lastStableOffset < endOffset;
-      waitedMs += CHECK_INTERVAL_MS
-    ) {
-      if (waitedMs > TRANSACTION_WAIT_MS) return
-      if (waitedMs > 0) await delay(systemRuntime.clock, CHECK_INTERVAL_MS, reading.signal)
-      await log.fetch(reading, { offset: endOffset, maxBytes: 1, isolation: 'readCommitted' })
+    const isHeld = () => log.lastStableOffset >= 0 && log.lastStableOffset < endOffset
+    // The response has the last stable offset.
+    const refresh = () => log.fetch(reading, { offset: endOffset, maxBytes: 1, isolation: 'readCommitted' })
+    if (isHeld()) await refresh()
+    if (!isHeld()) return
+    const range = {
+      topic: log.topic.name,
+      partition: log.partition,
+      from: log.lastStableOffset,
+      to: endOffset,
     }
+    await waitForTransactions([range], {
+      ...reading,
+      admin: reading.client.admin,
+      clock: systemRuntime.clock,
+    })
+    await refresh()
   }
 
   /** The broker lists the aborted transactions of the batches that it sends. */

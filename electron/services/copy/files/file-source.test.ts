@@ -46,7 +46,8 @@ async function read(
   const values = rows.map(({ line, problem, value }) =>
     problem === undefined ? value : `${line}: ${problem}`,
   )
-  return { rows, values, notes: [...reader.notes].join(), mayBeEmpty: reader.mayBeEmpty, ...reader.layout }
+  const notes = reader.caveats.map(({ message }) => message).join()
+  return { rows, values, notes, mayBeEmpty: reader.mayBeEmpty, ...reader.layout }
 }
 
 const sample = (name: string) => fs.readFileSync(path.join(import.meta.dirname, 'samples', name))

@@ -1,5 +1,7 @@
 /** Reads the records of a file, and detects its format and columns. */
+
 import path from 'node:path'
+import { approximate } from '#contract/caveat'
 import type { ColumnMapping, FileLayout, FileSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { FORMAT_LABELS } from '#contract/logic/file-layout'
@@ -93,7 +95,9 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
       /^\s*\[\s*\]\s*$|^partition([,\t])offset\1timestamp\1/.test(input.head.toString()),
     schemas,
     fingerprint: input.fingerprint,
-    notes,
+    get caveats() {
+      return [...notes].map((note) => approximate('assumed', note))
+    },
     advance: () => {
       rowCount += 1
     },

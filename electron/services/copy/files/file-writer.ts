@@ -1,6 +1,8 @@
 /** Writes an export. The lines go to a `.part` file, so that an incomplete export never has the name of a complete one. */
+
 import { existsSync } from 'node:fs'
 import { open, rename, rm, truncate } from 'node:fs/promises'
+import { approximate } from '#contract/caveat'
 import type { FileTarget } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
@@ -55,14 +57,17 @@ export async function openFileWriter(
     },
     async commit(checkpoint) {
       await withFileErrors(file.datasync())
-      const notes = checkpoint.progress.notes.filter((note) => !note.endsWith(FORMULA_ADVICE))
+      const caveats = checkpoint.progress.caveats.filter(({ message }) => !message.endsWith(FORMULA_ADVICE))
       if (formulaCount > 0)
-        notes.push(
-          `A spreadsheet would run ${formulaCount.toLocaleString('en')} ${formulaCount === 1 ? 'cell as a formula' : 'cells as formulas'}. ${FORMULA_ADVICE}`,
+        caveats.push(
+          approximate(
+            'risk',
+            `A spreadsheet would run ${formulaCount.toLocaleString('en')} ${formulaCount === 1 ? 'cell as a formula' : 'cells as formulas'}. ${FORMULA_ADVICE}`,
+          ),
         )
       return {
         ...checkpoint,
-        progress: { ...checkpoint.progress, notes },
+        progress: { ...checkpoint.progress, caveats },
         fileSizeBytes: sizeBytes,
         formulaCount,
       }

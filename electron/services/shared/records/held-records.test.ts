@@ -20,9 +20,8 @@ it.each([
     return queries.map((query) => ({ ...query, offset, timestampMs: -1, leaderEpoch: 0, error: null }))
   }
   const startMs = clock.monotonicMs()
-  const result = checkHeldRanges([{ partition: 0, from: 2, to: 5 }], {
+  const result = checkHeldRanges([{ topic: 'orders', partition: 0, from: 2, to: 5 }], {
     admin: { listOffsets, describeProducers: refuse, listTransactions: refuse },
-    topic: 'orders',
     clock,
     signal: new AbortController().signal,
   })

@@ -8,7 +8,7 @@ import type { Clock } from '#broker/base/clock'
 import { countOf } from '#broker/base/count-of'
 import { waitUntil } from '#broker/base/wait-until'
 import { LATEST_TIMESTAMP } from '#broker/client/admin/offsets-admin'
-import type { Caveat } from '#contract/caveat'
+import { type Caveat, incomplete } from '#contract/caveat'
 import { formatNames } from '../runtime/sentence.ts'
 import { countOffsets } from './scan-ranges.ts'
 
@@ -22,22 +22,30 @@ export type TransactionAdmin = Pick<
   'listOffsets' | 'describeProducers' | 'listTransactions'
 >
 
+/** The offsets from the last stable offset of a partition on. It may be empty. */
+export interface HeldRange extends OffsetRange {
+  readonly topic: string
+}
+
 export interface HeldContext {
   readonly admin: TransactionAdmin
-  readonly topic: string
   readonly clock: Clock
   readonly signal: AbortSignal
 }
 
 /** Waits until the ranges are stable. Returns the parts that are still held back after `timeoutMs`. */
 export async function waitForTransactions(
-  heldRanges: readonly OffsetRange[],
-  { admin, topic, clock, signal }: HeldContext,
+  heldRanges: readonly HeldRange[],
+  { admin, clock, signal }: HeldContext,
   timeoutMs = SHORT_TRANSACTION_MS,
-): Promise<readonly OffsetRange[]> {
+): Promise<readonly HeldRange[]> {
   let ranges = heldRanges
   const areStable = async () => {
-    const queries = ranges.map(({ partition }) => ({ topic, partition, timestampMs: LATEST_TIMESTAMP }))
+    const queries = ranges.map(({ topic, partition }) => ({
+      topic,
+      partition,
+      timestampMs: LATEST_TIMESTAMP,
+    }))
     const options = { isolation: 'readCommitted', signal, timeoutMs: REQUEST_TIMEOUT_MS } as const
     const ends = await admin.listOffsets(queries, options).catch(toEmptyList)
     // A partition that fails has the offset -1, and stays held back.
@@ -53,15 +61,16 @@ export async function waitForTransactions(
 
 /** Returns one caveat that names the transactions as far as the login may see them, or none if nothing is held back. */
 export async function describeHeldRanges(
-  ranges: readonly OffsetRange[],
-  context: HeldContext,
+  heldRanges: readonly HeldRange[],
+  context: Omit<HeldContext, 'clock'>,
 ): Promise<Caveat[]> {
+  const ranges = heldRanges.filter(({ from, to }) => from < to)
   if (ranges.length === 0) return []
   const names = await findTransactionNames(ranges, context).catch(toEmptyList)
-  const place = formatNames(ranges.map(({ partition }) => `${context.topic}-${partition}`))
+  const place = formatNames(ranges.map(({ topic, partition }) => `${topic}-${partition}`))
   const owner = names.length === 0 ? '' : ` It belongs to ${formatNames(names)}.`
   const message = `An open transaction in ${place} holds back up to ${countOf(countOffsets(ranges), 'record')}, which Loupe leaves out.${owner}`
-  return [{ code: 'held-back', effect: 'incomplete', message }]
+  return [incomplete('held-back', message)]
 }
 
 /**
@@ -69,23 +78,23 @@ export async function describeHeldRanges(
  * The result then equals that of any committed consumer.
  */
 export async function checkHeldRanges(
-  heldRanges: readonly OffsetRange[],
+  heldRanges: readonly HeldRange[],
   context: HeldContext,
 ): Promise<Caveat[]> {
   const longRanges = await waitForTransactions(heldRanges, context)
   const ranges = heldRanges.filter((range) =>
-    longRanges.some(({ partition }) => partition === range.partition),
+    longRanges.some(({ topic, partition }) => topic === range.topic && partition === range.partition),
   )
   return describeHeldRanges(ranges, context)
 }
 
 async function findTransactionNames(
-  ranges: readonly OffsetRange[],
-  { admin, topic, signal }: HeldContext,
+  ranges: readonly HeldRange[],
+  { admin, signal }: Omit<HeldContext, 'clock'>,
 ): Promise<string[]> {
   const options = { signal, timeoutMs: REQUEST_TIMEOUT_MS }
   const partitions = await admin.describeProducers(
-    ranges.map(({ partition }) => ({ topic, partition })),
+    ranges.map(({ topic, partition }) => ({ topic, partition })),
     options,
   )
   const producerIds = partitions.flatMap(({ producers }, index) =>
@@ -95,7 +104,7 @@ async function findTransactionNames(
   )
   if (producerIds.length === 0) return []
   const { transactions } = await admin.listTransactions({ ...options, producerIds: producerIds.map(Number) })
-  return producerIds.map((id) => {
+  return [...new Set(producerIds)].map((id) => {
     const transaction = transactions.find(({ producerId }) => producerId === id)
     return transaction === undefined
       ? `producer ${id}`

@@ -27,6 +27,12 @@ export interface PlannedRange extends OffsetRange {
 }
 
 export interface ScanPlan {
+  /** The topic that the offsets belong to. Null if the cluster has no topic ids. */
+  readonly topicId: string | null
+  /** True if `input.topicId` is that of a deleted topic. Only a live tail then has ranges, in the new topic. */
+  readonly isReplaced: boolean
+  /** The number of offsets in `input.ranges` that no longer exist. */
+  readonly deletedCount: number
   /** The offset ranges to read. For a live tail, they are unbounded. */
   readonly ranges: readonly PlannedRange[]
   readonly unreadable: readonly UnreadablePartition[]
@@ -37,7 +43,19 @@ export interface ScanPlan {
   /** The rest of each log after the end of a time range, where late records can be. See `time-range.ts`. */
   readonly tails: readonly OffsetRange[]
   /** The wanted offsets behind an open transaction. See `held-records.ts`. */
-  readonly heldRanges: readonly OffsetRange[]
+  readonly heldRanges: readonly (OffsetRange & { readonly topic: string })[]
+}
+
+const EMPTY_PLAN: ScanPlan = {
+  topicId: null,
+  isReplaced: false,
+  deletedCount: 0,
+  ranges: [],
+  unreadable: [],
+  deferredRanges: [],
+  isLimited: false,
+  tails: [],
+  heldRanges: [],
 }
 
 /** Number of existing records that a live tail shows when it starts. */
@@ -49,9 +67,11 @@ export async function planScan(
   input: ScanInput,
   signal: AbortSignal,
 ): Promise<ScanPlan> {
-  if (input.ranges?.length === 0)
-    return { ranges: [], unreadable: [], deferredRanges: [], isLimited: false, tails: [], heldRanges: [] }
+  if (input.ranges?.length === 0) return EMPTY_PLAN
   const topic = await fetchTopicMetadata(client, input.topic, { signal, isFresh: true })
+  const { topicId } = topic
+  const isReplaced = topicId !== null && topicId !== (input.topicId ?? topicId)
+  if (isReplaced && input.from.type !== 'live') return { ...EMPTY_PLAN, isReplaced }
   // A resumed live tail also retries partitions that were unreadable, so it is not limited to `input.ranges`.
   const requestedRanges = input.from.type === 'live' ? undefined : input.ranges
   const requestedPartitions = requestedRanges?.map(({ partition }) => partition) ?? input.partitions
@@ -68,24 +88,33 @@ export async function planScan(
     options,
   )
   const committedOffsets = await fetchGroupOffsets(client, input, options)
-  const requestedRangeByPartition = new Map(input.ranges?.map((range) => [range.partition, range]))
-  const unreadablePartitions = plan.unreadable.map(({ partition, reason }) => ({ partition, error: reason }))
+  const requestedRangeByPartition = new Map(
+    input.ranges?.map((range) => [range.partition, isReplaced ? { ...range, from: 0 } : range]),
+  )
+  const deletedRanges = plan.ranges.flatMap(({ partition, from: logStart }) => {
+    const { from = logStart, to = logStart } = requestedRangeByPartition.get(partition) ?? {}
+    return from < logStart ? { from, to: Math.min(to, logStart) } : []
+  })
+  const omissions = {
+    topicId,
+    isReplaced,
+    deletedCount: countOffsets(deletedRanges),
+    unreadable: plan.unreadable.map(({ partition, reason }) => ({ partition, error: reason })),
+  }
   const deferredRanges = plan.unreadable.flatMap(
     ({ partition }) => requestedRangeByPartition.get(partition) ?? [],
   )
   if (input.from.type === 'live') {
     return {
+      ...EMPTY_PLAN,
+      ...omissions,
       ranges: plan.ranges.map((range) => {
         const requestedRange = requestedRangeByPartition.get(range.partition)
         return requestedRange === undefined
           ? liveRange(range, plan.ranges.length)
           : unboundedRange(clampRange(range, { from: requestedRange.from }))
       }),
-      unreadable: unreadablePartitions,
       deferredRanges,
-      isLimited: false,
-      tails: [],
-      heldRanges: [],
     }
   }
   const clampedRanges = plan.ranges.map((range) =>
@@ -106,14 +135,14 @@ export async function planScan(
   }))
   return {
     ranges: parts.flatMap((part) => part.ranges).sort((a, b) => a.partition - b.partition),
-    unreadable: unreadablePartitions,
+    ...omissions,
     deferredRanges: [...deferredRanges, ...rest],
     isLimited: rest.length > 0,
     tails: toRangeEnd(input).type === 'timestamp' ? tails.filter(({ from, to }) => from < to) : [],
     heldRanges: plan.heldRanges
       .map((range) => clampHeldRange(range, input, requestedRangeByPartition.get(range.partition)))
       .map((range) => clampRange(range, { from: committedOffsets.get(range.partition) }))
-      .filter(({ from, to }) => from < to),
+      .flatMap((range) => (range.from < range.to ? { ...range, topic: topic.name } : [])),
   }
 }
 

@@ -70,7 +70,7 @@ function Causes({ topic }: { readonly topic: string }) {
           <PageLink to={routes.deadLetters(connectionId, topic)}>Show or replay {topic}</PageLink>
         </td>
         <td data-numeric>
-          {data.rest.length + data.notes.length > 0 && '≥ '}
+          {data.rest.length + data.caveats.length > 0 && '≥ '}
           <Count value={data.letters.length} />
         </td>
       </tr>

@@ -15,6 +15,7 @@ import {
 } from '#contract/sql'
 import type { TopicDetail } from '#contract/topics'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
 import { LoadFailure } from '../../../domain/requests/describe-error.tsx'
@@ -26,7 +27,6 @@ import { Progress } from '../../../ui/progress.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { calculateTopicTotals } from '../topic-totals.ts'
 import './statistics.css'
-import { Notice } from '../../../ui/notice.tsx'
 
 /** A topic with at most this many records and bytes is read without asking. */
 const MAX_UNASKED_RECORDS = 200_000
@@ -129,7 +129,7 @@ export function TopicQuery({ detail, text, what, controls, children }: TopicQuer
         </EmptyState>
       ) : (
         <>
-          {query.data.notes.length > 0 && <Notice role="note">{query.data.notes.join(' ')}</Notice>}
+          <CaveatNotes caveats={query.data.caveats} />
           {children(query.data)}
         </>
       )}
