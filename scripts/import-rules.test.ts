@@ -22,6 +22,10 @@ const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
     'electron/services/topics/seed.ts',
     `import { x } from '../groups/groups-service.ts'`,
   ],
+  'command-decides-nothing': [
+    'electron/cli/commands/seed.ts',
+    `import { x } from '../../services/changes/find-risks.ts'`,
+  ],
   'shared-imports-no-service': [
     'electron/services/shared/runtime/seed.ts',
     `import { x } from '../../groups/groups-service.ts'`,

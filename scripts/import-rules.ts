@@ -142,6 +142,20 @@ export const importRules: readonly ImportRule[] = [
     },
   ),
   forbid(
+    'command-decides-nothing',
+    'The command and MCP collect input and show results. A decision belongs in a service, which they call through contract/.',
+    {
+      from: /^electron\/cli\//,
+      to: /^electron\/services\/|^broker\/(client|config|registry-client|serde|wire)\//,
+      // These start the services, or read what only the command has: its flags, its files and its standard input.
+      allowedSources: new RegExp(
+        `${TEST_FILE.source}|/(own-services|select-connection|kubernetes-flags|service-access|stage-input|line-batches|json-lines|encode-records|run-audit|commands/config-files)[.]ts$`,
+      ),
+      allowedTargets:
+        /\/(sentence|format-permissions|json-node|topic-formats|role-topic|with-fault-errors)[.]ts$/,
+    },
+  ),
+  forbid(
     'ecosystem-uses-the-cluster-as-a-client',
     'ecosystem/ reaches the brokers over TCP, like any client.',
     {

@@ -57,6 +57,13 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
     suggestion: 'use deferred() from broker/base, because Node 20 does not have Promise.withResolvers()',
   },
   {
+    pattern: /\b(notes|warnings|gaps|omissions): z\.array\(z\.string\(\)\)/,
+    // The pages and commands of these services show their own lists. No file may join them.
+    allowedPaths:
+      /^(?!contract\/)|^contract\/(balancer|config-files|connect|exact-copy|flow|health|ksql|mirror|stream-debug)[.]ts$/,
+    suggestion: 'use `caveats: Caveats`, which the command and MCP show by themselves',
+  },
+  {
     pattern: /\bnew Worker\(/,
     // The thread of a decoder has no entry, and is called synchronously. A command's watchdog needs a flag of Node.
     allowedPaths:

@@ -24,6 +24,8 @@ export interface Exchange {
 interface ProxyOptions {
   readonly delayMs?: number
   readonly findsRefusals?: boolean
+  /** A request waits for the result before it goes to the broker. */
+  readonly hold?: (api: string) => Promise<unknown> | undefined
   /** Returns the frame that the client gets instead of `response`, or null to close all sockets. */
   readonly intercept?: (exchange: { api: string; request: Buffer; response: Buffer }) => Buffer | null
 }
@@ -39,8 +41,8 @@ export async function startCountingProxy(bootstrap: string, options: ProxyOption
   const settings = { delayMs }
   /** Tasks keep their order, also when the delay changes. */
   const createQueue = () => {
-    let tail = Promise.resolve()
-    return (task: () => void) => {
+    let tail: Promise<unknown> = Promise.resolve()
+    return (task: () => unknown) => {
       const whenDue = settings.delayMs === 0 ? null : sleep(settings.delayMs)
       tail = tail.then(() => whenDue).then(task)
     }
@@ -58,6 +60,7 @@ export async function startCountingProxy(bootstrap: string, options: ProxyOption
       const exchange = { api, sizeBytes: request.length, depth, isAnswered: false, isRefused: false }
       exchanges.push(exchange)
       unanswered.set(request.readInt32BE(8), { request, exchange, period: exchanges })
+      if (options.hold !== undefined) toBroker(() => options.hold?.(api))
       toBroker(() => broker.write(request))
     })
     readFrames(broker, (response) => {
