@@ -98,7 +98,7 @@ async function runCopy(topic: string, target: object): Promise<Answer> {
       }))
   for await (const copies of app.client.copy.watch({})) {
     const { state = 'running', progress, message } = copies.find((each) => each.id === id) ?? {}
-    if (state === 'failed') throw new Error(String(message))
+    if (state === 'failed') expect.fail(String(message))
     if (state === 'done' && progress) return { count: progress.counts.written, caveats: progress.caveats }
   }
   return expect.fail('no copy')
