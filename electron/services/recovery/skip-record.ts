@@ -41,7 +41,13 @@ export async function skipRecord(context: RecoveryContext, input: Input, signal:
   )
   const [row] = rows
   if (problems[0] !== undefined) throw new AppError('broker-error', `${problems[0]} Nothing was skipped.`)
-  if (position?.committedOffset !== expectedOffset || row?.offset !== offset || row.topicId !== input.topicId)
+  // Without a commit, the next record is the first of the log.
+  const committedOffset = position?.committedOffset ?? null
+  if (
+    (committedOffset ?? position?.startOffset) !== expectedOffset ||
+    row?.offset !== offset ||
+    row.topicId !== input.topicId
+  )
     throw new AppError(
       'invalid-input',
       `${topic}-${partition}@${offset} is no longer the next record of ${groupId}. Nothing was skipped.`,
@@ -50,7 +56,14 @@ export async function skipRecord(context: RecoveryContext, input: Input, signal:
   const change = {
     connectionId,
     groupId,
-    offsets: [{ topic, partition, expectedOffset, offset: offset + 1 }],
+    offsets: [
+      {
+        topic,
+        partition,
+        expectedOffset: committedOffset === null ? null : expectedOffset,
+        offset: offset + 1,
+      },
+    ],
     reason: 'Skip one record',
     ...(input.topicId && { identity: { [toTopicKey(topic)]: input.topicId } }),
   }
