@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { COMPATIBILITY_LEVELS } from '#broker/base/compatibility-levels'
+import { Caveats } from './caveat.ts'
 import { query, stream } from './define.ts'
 import { Gaps } from './gaps.ts'
 import { ConnectionId, GroupId } from './values.ts'
@@ -104,7 +105,7 @@ export type SchemaField = z.infer<typeof SchemaField>
 /** A change to one field between two versions of a schema. */
 export const FieldChange = z.object({
   path: z.string(),
-  change: z.enum(['added', 'removed', 'renamed', 'type', 'default', 'doc']),
+  change: z.enum(['added', 'removed', 'renamed', 'number', 'type', 'default', 'doc']),
   before: z.string().nullable(),
   after: z.string().nullable(),
 })
@@ -175,6 +176,11 @@ export const DraftCheck = z.discriminatedUnion('type', [
     levels: z.array(CompatibilityLevelCheck),
     /** The fields in which the draft differs from the latest version. */
     changes: z.array(FieldChange),
+    /** Set if the subject has no version, so that nothing was compared. */
+    isNewSubject: z.boolean().optional(),
+    /** Set if the draft was checked with the references of a registered version. */
+    inheritedReferences: z.array(SchemaReference).optional(),
+    caveats: Caveats.optional(),
   }),
 ])
 export type DraftCheck = z.infer<typeof DraftCheck>
@@ -273,7 +279,11 @@ export const schemas = {
   }),
   check: query({
     doc: 'Asks the registry whether it accepts a draft, and checks the draft against all versions of the subject, at every compatibility level. Nothing is registered. A subject that does not exist is treated as having no versions.',
-    input: SubjectInput.extend({ draft: SchemaText }),
+    input: SubjectInput.extend({
+      draft: SchemaText,
+      /** True for a bare text. If it needs references, it gets those of the latest version that fit. */
+      mayInheritReferences: z.boolean().optional(),
+    }),
     output: DraftCheck,
   }),
   impact: stream({

@@ -53,7 +53,9 @@ const check = readCommand({
   run: async (call) => {
     const [subject = ''] = call.args
     const { facts, warnings, ...lists } = await checkSchema(call, { subject, schema: await readDraft(call) })
-    await printObject(call, call.flags.format === 'json' ? { ...facts, warnings } : facts, lists)
+    const { isNewSubject, ...columns } = facts
+    const table = isNewSubject ? { ...columns, isCompatible: 'new subject' } : columns
+    await printObject(call, { json: { ...facts, warnings }, table, csv: columns }[call.flags.format], lists)
     noteWarnings(call, warnings)
     const { isCompatible, compatibility: level } = facts
     if (isCompatible === null)
@@ -82,10 +84,11 @@ const register = changeCommand({
       subject: call.args[0] ?? '',
       schema: await readDraft(call),
     } as const
-    const { facts, warnings } = await checkSchema(call, change)
+    const { facts, warnings, references = change.schema.references } = await checkSchema(call, change)
     const { sameAsVersion } = facts
     noteWarnings(call, warnings)
-    if (sameAsVersion === null) return applyChanges(call, [change])
+    if (sameAsVersion === null)
+      return applyChanges(call, [{ ...change, schema: { ...change.schema, references } }])
     return call.terminal.note(`Nothing to do: the schema is version ${sameAsVersion} of ${change.subject}.`)
   },
 })

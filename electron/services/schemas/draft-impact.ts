@@ -2,14 +2,15 @@
  * Decodes existing records with a draft (a schema that the user is editing), and reports the fields that are dropped,
  * filled with a default, missing or misread.
  */
-import { parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
+
+import { type JsonValue, parseExactJson, stringifyExactly } from '#broker/serde/json-text/exact-json'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { DraftImpact, FieldChange } from '#contract/schemas'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import { compareFields, listFields } from './fields/compare-fields.ts'
+import { type ChangedField, changesValue } from './fields/changes-value.ts'
+import { compareFields, listFields, pairFields } from './fields/compare-fields.ts'
 import type { ListedField } from './fields/field-list.ts'
 import { findFieldValue } from './fields/find-field-value.ts'
 import type { RecordPayload } from './newest-payloads.ts'
@@ -26,9 +27,9 @@ type FieldEffect = DraftImpact['fields'][number]
 interface Comparison {
   readonly decode: (bytes: Buffer) => string
   /** Decodes a payload with the draft as the reader schema.  @throws PayloadError. */
-  readonly readWithDraft: (bytes: Buffer) => unknown
+  readonly readWithDraft: (bytes: Buffer) => string
   /** Fields that exist only in the writer schema. */
-  readonly lostPaths: readonly string[]
+  readonly lostFields: readonly ListedField[]
   /** Fields that exist only in the draft. */
   readonly addedFields: readonly ListedField[]
   /**
@@ -36,14 +37,16 @@ interface Comparison {
    * wrong values.
    */
   readonly misreadFields?: readonly FieldChange[]
+  /** Fields with another type or number. The decoded values tell whether that matters. */
+  readonly changedFields?: readonly ChangedField[]
 }
 
 export class ImpactCounter {
   readonly #draft: SchemaText
   readonly #draftFields: readonly ListedField[]
   readonly #decoders: Pick<SchemaDecoders, 'load'>
-  /** Keyed by writer schema id. A string value is the reason why records with that schema cannot be read. */
-  readonly #comparisons = new Map<SchemaIdOrGuid | null, Comparison | string>()
+  /** Keyed by writer schema id and Protobuf message. A string value is the reason why records with that schema cannot be read. */
+  readonly #comparisons = new Map<string, Comparison | string>()
   readonly #fieldEffects = new Map<string, FieldEffect>()
   #readCount = 0
   #failedCount = 0
@@ -56,16 +59,18 @@ export class ImpactCounter {
   }
 
   async add({ schemaIdOrGuid, bytes }: RecordPayload): Promise<void> {
-    const comparison = this.#comparisons.get(schemaIdOrGuid) ?? (await this.#compare(schemaIdOrGuid))
-    this.#comparisons.set(schemaIdOrGuid, comparison)
+    const decoder = schemaIdOrGuid === null ? null : await this.#decoders.load(schemaIdOrGuid)
     this.#readCount += 1
-    if (typeof comparison === 'string') {
-      this.#countFailure(comparison)
-      return
-    }
+    if (decoder !== null && 'reason' in decoder) return this.#countFailure(decoder.reason)
     try {
-      this.#countFields(comparison, comparison.decode(bytes))
-      comparison.readWithDraft(bytes)
+      const messageName = decoder?.codec.messageNameOf?.(bytes)
+      const key = `${schemaIdOrGuid} ${messageName}`
+      const comparison = this.#comparisons.get(key) ?? this.#compare(decoder, messageName)
+      this.#comparisons.set(key, comparison)
+      if (typeof comparison === 'string') return this.#countFailure(comparison)
+      const text = comparison.decode(bytes)
+      this.#countFields(comparison, text)
+      this.#compareValues(comparison, { text, draftText: comparison.readWithDraft(bytes) })
     } catch (error) {
       if (!(error instanceof PayloadError)) throw error
       this.#countFailure(error.message)
@@ -95,53 +100,90 @@ export class ImpactCounter {
    * Compares a writer schema with the draft. Returns an error message if the draft cannot read any record with that
    * writer schema.
    */
-  async #compare(key: SchemaIdOrGuid | null): Promise<Comparison | string> {
+  #compare(
+    decoder: { readonly schema: SchemaText; readonly codec: SchemaCodec } | null,
+    messageName: string | undefined,
+  ): Comparison | string {
     const draft = this.#draft
-    if (key === null)
+    if (decoder === null)
       return draft.type === 'JSON'
-        ? createJsonComparison(openSchemaCodec(draft), { lostPaths: [], addedFields: this.#draftFields })
+        ? createJsonComparison(openSchemaCodec(draft), { lostFields: [], addedFields: this.#draftFields })
         : 'The records do not contain a schema id.'
-    const decoder = await this.#decoders.load(key)
-    if ('reason' in decoder) return decoder.reason
     const { schema, codec } = decoder
     if (schema.type !== draft.type)
       return `The schema type of the records is ${schema.type}, but the type of the draft is ${draft.type}.`
-    const changes = compareFields(listFields(schema), this.#draftFields)
+    const oldFields = listFields(schema, messageName)
+    const draftFields = messageName === undefined ? this.#draftFields : listFields(draft, messageName)
+    const changes = compareFields(oldFields, draftFields)
     const pathsWithChange = (changeType: string) =>
       withoutNestedPaths(changes.filter(({ change }) => change === changeType).map(({ path }) => path))
     const addedPaths = new Set(pathsWithChange('added'))
+    const lostPaths = new Set(pathsWithChange('removed'))
     const fields = {
-      lostPaths: pathsWithChange('removed'),
-      addedFields: this.#draftFields.filter(({ path }) => addedPaths.has(path)),
+      lostFields: oldFields.filter(({ path }) => lostPaths.has(path)),
+      addedFields: draftFields.filter(({ path }) => addedPaths.has(path)),
     }
+    const misreadFields = changes.filter(isUnitChange)
+    const draftNumbers = new Set(draftFields.map(({ wire }) => wire?.path))
+    const changedFields = [...pairFields(oldFields, draftFields)]
+      .filter(
+        ([after, before]) =>
+          before.signature !== after.signature || before.wire?.number !== after.wire?.number,
+      )
+      .filter(([after]) => misreadFields.every(({ path }) => path !== after.path))
+      .map(([after, before]) => ({ before, after, isRead: draftNumbers.has(before.wire?.path) }))
     if (draft.type === 'JSON') return createJsonComparison(openSchemaCodec(draft), fields)
     const draftCodec = openSchemaCodec(schema, { reader: draft })
     return {
       decode: (bytes) => codec.decode(bytes),
       readWithDraft: (bytes) => draftCodec.decode(bytes),
-      misreadFields: changes.filter(isUnitChange),
+      misreadFields,
+      changedFields,
       ...fields,
     }
   }
 
-  #countFields({ lostPaths, addedFields, misreadFields = [] }: Comparison, text: string): void {
-    if (lostPaths.length + addedFields.length + misreadFields.length === 0) return
+  #countFields({ lostFields, addedFields, misreadFields = [] }: Comparison, text: string): void {
+    if (lostFields.length + addedFields.length + misreadFields.length === 0) return
     const value = parseExactJson(text)
     for (const { path, before, after } of misreadFields)
       if ((findFieldValue(value, path) ?? null) !== null)
         this.#countFieldEffect({ path, effect: 'misread', example: `${before} → ${after}` })
-    for (const path of lostPaths) {
-      const before = findFieldValue(value, path)
+    for (const { path, wire } of lostFields) {
+      const before = findFieldValue(value, wire?.jsonPath ?? path)
       if (before !== undefined && before !== null)
         this.#countFieldEffect({ path, effect: 'lost', example: stringifyExactly(before) })
     }
-    for (const { path, defaultValue, isRequired } of addedFields) {
+    for (const { path, wire, defaultValue, isRequired } of addedFields) {
+      const place = wire?.jsonPath ?? path
       const hasParentObject =
-        !path.includes('.') || isObject(findFieldValue(value, path.slice(0, path.lastIndexOf('.'))))
-      if (!hasParentObject || findFieldValue(value, path) !== undefined) continue
+        !place.includes('.') || isObject(findFieldValue(value, place.slice(0, place.lastIndexOf('.'))))
+      if (!hasParentObject || findFieldValue(value, place) !== undefined) continue
       if (isRequired) this.#countFieldEffect({ path, effect: 'missingWithoutDefault', example: null })
       else if (defaultValue !== null)
         this.#countFieldEffect({ path, effect: 'defaulted', example: defaultValue })
+    }
+  }
+
+  #compareValues(
+    { changedFields = [] }: Comparison,
+    { text, draftText }: Record<'text' | 'draftText', string>,
+  ): void {
+    if (changedFields.length === 0) return
+    const [value, draftValue] = [parseExactJson(text), parseExactJson(draftText)]
+    const find = (root: JsonValue, { path, wire }: ListedField) =>
+      findFieldValue(root, wire?.jsonPath ?? path) ?? null
+    for (const field of changedFields) {
+      const [before, after] = [find(value, field.before), find(draftValue, field.after)]
+      if (!changesValue(field, before, after)) continue
+      const { path } = field.after
+      if (field.isRead)
+        this.#countFieldEffect({
+          path,
+          effect: 'misread',
+          example: `${stringifyExactly(before)} → ${stringifyExactly(after)}`,
+        })
+      else this.#countFieldEffect({ path, effect: 'lost', example: stringifyExactly(before) })
     }
   }
 
@@ -168,10 +210,15 @@ function isUnitChange({ change, before, after }: FieldChange): boolean {
 /** JSON payloads need no writer schema. They are validated against the draft. */
 function createJsonComparison(
   draftCodec: SchemaCodec,
-  fields: Pick<Comparison, 'lostPaths' | 'addedFields'>,
+  fields: Pick<Comparison, 'lostFields' | 'addedFields'>,
 ): Comparison {
   const decode = (bytes: Buffer) => draftCodec.decode(bytes)
-  return { decode, readWithDraft: (bytes) => draftCodec.encode(decode(bytes)), ...fields }
+  const readWithDraft = (bytes: Buffer) => {
+    const text = decode(bytes)
+    draftCodec.encode(text)
+    return text
+  }
+  return { decode, readWithDraft, ...fields }
 }
 
 /** Removes the paths that are nested inside another path of the list. */

@@ -1,10 +1,15 @@
 /** Implements the `schemas` service in the `schema-reader` thread. */
+
 import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
+import { editDistance } from '#broker/base/edit-distance'
+import { listSubjects } from '#broker/registry-client/list-subjects'
 import { DEFAULT_CONTEXT, parseSubject, qualifyReferences } from '#broker/registry-client/subject-name'
 import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
+import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
+import { findNearestName } from '#contract/logic/nearest-name'
 import type { SchemaText } from '#contract/schemas'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
@@ -25,6 +30,9 @@ import { readUsage } from './subject-usage.ts'
 
 type SchemaReader = ImplementsArea<typeof schemasContract.schemas>
 type DraftCheckResult = Awaited<ReturnType<SchemaReader['check']>>
+
+const MAX_TRIED_VERSIONS = 5
+const MAX_TYPO_CHARACTERS = 2
 
 export function createSchemaReader(clientFor: (address: ClusterAddress) => KafkaClient): SchemaReader {
   const readerFor = createReaderCache()
@@ -91,14 +99,18 @@ async function readVersions(reader: RegistryReader, subject: string, signal: Abo
   const versions = await reader.versions(subject, allVersionNumbers.toReversed())
   return versions.map(({ references, guid: _guid, attachments: _attachments, ...version }) => ({
     ...version,
-    // A draft starts with these references. Without `:.:`, it would look for them in the context of its subject.
-    references: references.map((reference) =>
-      hasContext(subject) && !hasContext(reference.subject)
-        ? { ...reference, subject: `:.:${reference.subject}` }
-        : reference,
-    ),
+    references: toDraftReferences(subject, references),
     isDeleted: !activeVersionNumbers.includes(version.version),
   }))
+}
+
+/** Without `:.:`, a draft would look for a reference in the context of its subject. */
+function toDraftReferences(subject: string, references: Readonly<SchemaText['references']>) {
+  return references.map((reference) =>
+    hasContext(subject) && !hasContext(reference.subject)
+      ? { ...reference, subject: `:.:${reference.subject}` }
+      : reference,
+  )
 }
 
 function hasContext(subject: string): boolean {
@@ -107,13 +119,21 @@ function hasContext(subject: string): boolean {
 
 async function checkDraft(
   reader: RegistryReader,
-  { subject, draft: source }: SchemaCall<'check'>['input'],
+  { subject, draft: given, mayInheritReferences = false }: SchemaCall<'check'>['input'],
   signal: AbortSignal,
 ): Promise<DraftCheckResult> {
   const versionNumbers = await reader.versionNumbers(subject, { withDeleted: false, signal })
   await reader.revalidate(subject, versionNumbers)
   const registeredVersions = await reader.versions(subject, versionNumbers)
   const versions = await parseVersions(reader, registeredVersions)
+  const inherited =
+    mayInheritReferences && given.references.length === 0
+      ? await findReferences(reader, given, registeredVersions)
+      : undefined
+  const source =
+    inherited === undefined
+      ? given
+      : { ...given, references: toDraftReferences(subject, inherited.references) }
   const qualifiedSource = inContextOf(subject, source)
   let draft: ResolvedSchema
   try {
@@ -137,7 +157,54 @@ async function checkDraft(
     sameAsVersion: identicalVersion?.version ?? null,
     levels: [...checkCompatibilityLevels(draft, versions)],
     changes: [...compareFields(latest === undefined ? [] : listFields(latest), listFields(draft))],
+    ...(latest === undefined && { isNewSubject: true }),
+    ...(inherited && { inheritedReferences: source.references }),
+    caveats: [
+      ...(latest === undefined ? [await describeNewSubject(reader, subject, signal)] : []),
+      ...(inherited
+        ? [advice(`The schema gets the references of version ${inherited.version}.`, 'assumed')]
+        : []),
+    ],
   }
+}
+
+/** Returns the version whose references make a draft valid, or undefined if it needs none, or none fit. */
+async function findReferences(
+  reader: RegistryReader,
+  draft: SchemaText,
+  versions: readonly RegisteredVersion[],
+) {
+  const candidates = versions.filter(({ references }) => references.length > 0).toReversed()
+  // The text of an earlier version keeps that version's references.
+  const isSame = ({ text }: RegisteredVersion) => Number(text.trim() === draft.text.trim())
+  const likeliest = candidates.sort((a, b) => isSame(b) - isSame(a)).slice(0, MAX_TRIED_VERSIONS)
+  for (const version of likeliest.length === 0 ? [] : [undefined, ...likeliest]) {
+    try {
+      await parseSchema(reader, { ...draft, references: version?.references ?? [] })
+      return version
+    } catch (error) {
+      if (!isInvalidSchemaError(error)) throw error
+    }
+  }
+  return undefined
+}
+
+async function describeNewSubject(
+  reader: RegistryReader,
+  subject: string,
+  signal: AbortSignal,
+): Promise<Caveat> {
+  // A login can check a subject without the right to list them.
+  const { names } = await listSubjects(reader.client, { withDeleted: false, signal }).catch(() => ({
+    names: [],
+  }))
+  // Most names end in -value, which must not make them similar.
+  const nearest = findNearestName(subject, names)
+  const isTypo =
+    nearest !== null && editDistance(subject.toLowerCase(), nearest.toLowerCase()) <= MAX_TYPO_CHARACTERS
+  const meant = names.find((name) => name === `${subject}-value`) ?? (isTypo ? nearest : null)
+  const message = `The subject ${subject} is new, so the schema was compared with nothing.`
+  return meant === null ? advice(message) : approximate('assumed', `${message} Did you mean ${meant}?`)
 }
 
 /** The registry looks for a reference in the context of the subject that uses it. */

@@ -14,3 +14,9 @@ it('`buildFieldRows` returns the fields with their changes, and then the removed
   ])
   expect(rows.map(({ changes }) => changes)).toEqual([[], [addition], [removal]])
 })
+
+it('puts the one changed field of a wide schema first', () => {
+  const fields = Array.from({ length: 80 }, (_, index) => field(`f${index}`, 'long'))
+  const rows = buildFieldRows(fields, [{ path: 'f70', change: 'type', before: 'int', after: 'long' }])
+  expect(rows.slice(0, 3).map(({ path }) => path)).toEqual(['f70', 'f0', 'f1'])
+})

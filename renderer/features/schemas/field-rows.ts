@@ -11,14 +11,17 @@ export interface FieldRow {
   readonly changes: readonly FieldChange[]
 }
 
-/** Returns one row per field, followed by one row per removed field. */
+/** More rows may not fit on the screen. */
+const MAX_ROWS_IN_ORDER = 12
+
+/** Returns one row per field, followed by one row per removed field. In a long list, the changed fields come first. */
 export function buildFieldRows(
   fields: readonly SchemaField[],
   changes: readonly FieldChange[],
 ): readonly FieldRow[] {
   const changesByPath = Map.groupBy(changes, ({ path }) => path)
   const removals = changes.filter(({ change }) => change === 'removed')
-  return [
+  const rows = [
     ...fields.map((field) => ({
       ...field,
       isRemoved: false,
@@ -33,4 +36,7 @@ export function buildFieldRows(
       changes: [change],
     })),
   ]
+  return rows.length <= MAX_ROWS_IN_ORDER
+    ? rows
+    : rows.sort((a, b) => Math.sign(b.changes.length) - Math.sign(a.changes.length))
 }

@@ -64,6 +64,7 @@ const CHANGE_WORDS = [
   ['added', 'field', 'added'],
   ['removed', 'field', 'removed'],
   ['renamed', 'field', 'renamed'],
+  ['number', 'field', 'renumbered'],
   ['type', 'type', 'changed'],
   ['default', 'default', 'changed'],
   ['doc', 'description', 'changed'],
@@ -91,6 +92,8 @@ export function changeLabel({ change, before }: FieldChange): string {
     case 'renamed':
     case 'type':
       return `was ${before ?? 'unknown'}`
+    case 'number':
+      return `was number ${before}`
     case 'default':
       return before === null ? 'default added' : `default was ${before}`
     case 'doc':

@@ -12,12 +12,12 @@ const FIELD_LISTER_BY_TYPE = {
   PROTOBUF: listProtobufFields,
 } as const
 
-export function listFields({
-  type,
-  text,
-  references,
-}: Pick<ResolvedSchema, 'type' | 'text' | 'references'>): readonly ListedField[] {
-  return FIELD_LISTER_BY_TYPE[type](text, references)
+/** For Protobuf, `messageName` selects one message. */
+export function listFields(
+  { type, text, references }: Pick<ResolvedSchema, 'type' | 'text' | 'references'>,
+  messageName?: string,
+): readonly ListedField[] {
+  return FIELD_LISTER_BY_TYPE[type](text, references, messageName)
 }
 
 /** Returns the changes in the order of the fields. Removed fields come last. */
@@ -25,52 +25,57 @@ export function compareFields(
   oldFields: readonly ListedField[],
   newFields: readonly ListedField[],
 ): readonly FieldChange[] {
-  const before = new Map(oldFields.map((field) => [field.path, field]))
-  const newPaths = new Set(newFields.map(({ path }) => path))
-  const oldFieldByAlias = new Map(
-    oldFields.flatMap((field) => field.aliases.map((alias) => [alias, field] as const)),
-  )
-  const matchedPaths = new Set<string>()
+  const pairs = pairFields(oldFields, newFields)
   const changes = newFields.flatMap((field): readonly FieldChange[] => {
-    const fieldWithSamePath = before.get(field.path)
-    const renamedField =
-      fieldWithSamePath === undefined
-        ? findRenamedField(field, { before, oldFieldByAlias, newPaths })
-        : undefined
-    const oldField = fieldWithSamePath ?? renamedField
+    const oldField = pairs.get(field)
     const { path, type } = field
-    if (oldField === undefined) return [{ path, change: 'added', before: null, after: type }]
-    matchedPaths.add(oldField.path)
-    return [
-      ...(renamedField === undefined
-        ? []
-        : [{ path, change: 'renamed' as const, before: renamedField.path, after: path }]),
-      ...compareFieldPair(oldField, field),
-    ]
+    return oldField === undefined
+      ? [{ path, change: 'added', before: null, after: type }]
+      : compareFieldPair(oldField, field)
   })
+  const matchedPaths = new Set([...pairs.values()].map(({ path }) => path))
   const removals = oldFields
     .filter(({ path }) => !matchedPaths.has(path))
     .map(({ path, type }): FieldChange => ({ path, change: 'removed', before: type, after: null }))
   return [...changes, ...removals]
 }
 
-/** Finds a renamed field by its alias or, in Protobuf, by its field number. */
-function findRenamedField(
-  { aliases }: ListedField,
-  fieldIndex: {
-    readonly before: ReadonlyMap<string, ListedField>
-    readonly oldFieldByAlias: ReadonlyMap<string, ListedField>
-    readonly newPaths: ReadonlySet<string>
-  },
-): ListedField | undefined {
-  return aliases
-    .map((alias) => fieldIndex.before.get(alias) ?? fieldIndex.oldFieldByAlias.get(alias))
-    .find((field) => field !== undefined && !fieldIndex.newPaths.has(field.path))
+/**
+ * Returns the old field that each new one continues: that with its name, or else one whose name is gone, by an Avro alias
+ * or by its Protobuf number. A field follows its renamed parent.
+ */
+export function pairFields(
+  oldFields: readonly ListedField[],
+  newFields: readonly ListedField[],
+): ReadonlyMap<ListedField, ListedField> {
+  const oldByPath = new Map(oldFields.map((field) => [field.path, field]))
+  const oldByNumbers = new Map(oldFields.map((field) => [field.wire?.path, field]))
+  const newPaths = new Set(newFields.map(({ path }) => path))
+  const oldPaths = new Map<string, string>()
+  const findOld = (path: string) => {
+    const end = path.lastIndexOf('.')
+    const parent = end < 0 ? undefined : oldPaths.get(path.slice(0, end))
+    return oldByPath.get(parent === undefined ? path : parent + path.slice(end))
+  }
+  const pairs = new Map<ListedField, ListedField>()
+  for (const field of newFields) {
+    const candidates = [...field.aliases.map(findOld), field.wire && oldByNumbers.get(field.wire.path)]
+    const oldField =
+      findOld(field.path) ?? candidates.find((each) => each !== undefined && !newPaths.has(each.path))
+    if (oldField === undefined) continue
+    pairs.set(field, oldField)
+    oldPaths.set(field.path, oldField.path)
+  }
+  return pairs
 }
 
 function compareFieldPair(oldField: ListedField, newField: ListedField): readonly FieldChange[] {
   const { path } = newField
   const changes: FieldChange[] = []
+  if (oldField.path !== path) changes.push({ path, change: 'renamed', before: oldField.path, after: path })
+  const [oldNumber, number] = [oldField.wire?.number, newField.wire?.number]
+  if (oldNumber !== undefined && number !== undefined && oldNumber !== number)
+    changes.push({ path, change: 'number', before: String(oldNumber), after: String(number) })
   if (oldField.signature !== newField.signature) {
     const hasDifferentTypeName = oldField.type !== newField.type
     changes.push({

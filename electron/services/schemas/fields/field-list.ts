@@ -11,11 +11,10 @@ export const MAX_FIELD_DEPTH = 20
 export interface ListedField extends SchemaField {
   /** The full type, for example with all symbols of an enum. Two types with the same signature are equal. */
   readonly signature: string
-  /**
-   * Alternative paths that identify the field after a rename: its Avro aliases, or its path written with Protobuf field
-   * numbers.
-   */
+  /** The paths that Avro's aliases give the field. */
   readonly aliases: readonly string[]
+  /** For Protobuf: the field's number, its path written with numbers, and its path in the decoded JSON. */
+  readonly wire?: { readonly number: number; readonly path: string; readonly jsonPath: string }
   /** True if a record must contain the field to be valid for the schema. */
   readonly isRequired: boolean
 }

@@ -1,25 +1,39 @@
 /** Lists the fields of a `.proto` file. Assumes that the file is valid. */
+
 import protobuf from 'protobufjs'
+import { allMessages } from '#broker/serde/protobuf/message-indexes'
 import { parseProtoFile } from '#broker/serde/protobuf/parse-protobuf'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
 
 /**
  * The field paths of the first message have no prefix, because it is usually the message type of the records. Any other
- * top-level message is listed with its name as the prefix, unless an earlier message references it.
+ * top-level message is listed with its name as the prefix, unless an earlier message references it. With `messageName`,
+ * only that message is listed.
  */
 export function listProtobufFields(
   text: string,
   references: readonly ReferencedSchema[],
+  messageName?: string,
 ): readonly ListedField[] {
   const { types } = parseProtoFile(text, references)
-  const messages = types.filter((type) => type instanceof protobuf.Type)
+  const messages =
+    messageName === undefined
+      ? types.filter((type) => type instanceof protobuf.Type)
+      : allMessages(types).filter(({ fullName }) => fullName === `.${messageName}`)
   const fields: ListedField[] = []
   const visitedMessages = new Set<protobuf.Type>()
   for (const [index, message] of messages.entries()) {
     if (visitedMessages.has(message)) continue
     const prefix = index === 0 ? '' : `${message.name}.`
-    addFields(message, { prefix, numberPrefix: prefix, ancestors: [], fields, visitedMessages })
+    addFields(message, {
+      prefix,
+      numberPrefix: prefix,
+      jsonPrefix: '',
+      ancestors: [],
+      fields,
+      visitedMessages,
+    })
   }
   return fields
 }
@@ -28,13 +42,14 @@ interface FieldContext {
   readonly prefix: string
   /** The same path as `prefix`, but with field numbers instead of field names. */
   readonly numberPrefix: string
+  readonly jsonPrefix: string
   readonly ancestors: readonly protobuf.Type[]
   readonly fields: ListedField[]
   readonly visitedMessages: Set<protobuf.Type>
 }
 
 function addFields(message: protobuf.Type, context: FieldContext): void {
-  const { prefix, numberPrefix, ancestors, fields, visitedMessages } = context
+  const { prefix, numberPrefix, jsonPrefix, ancestors, fields, visitedMessages } = context
   if (ancestors.includes(message) || ancestors.length >= MAX_FIELD_DEPTH) return
   visitedMessages.add(message)
   for (const field of message.fieldsArray) {
@@ -47,7 +62,8 @@ function addFields(message: protobuf.Type, context: FieldContext): void {
       signature,
       doc: field.comment,
       defaultValue: defaultValue === undefined ? null : JSON.stringify(defaultValue),
-      aliases: [`${numberPrefix}${field.id}`],
+      aliases: [],
+      wire: { number: field.id, path: `${numberPrefix}${field.id}`, jsonPath: jsonPrefix + field.jsonName },
       isRequired: field.required,
     })
     if (field.resolvedType instanceof protobuf.Type)
@@ -55,6 +71,7 @@ function addFields(message: protobuf.Type, context: FieldContext): void {
         ...context,
         prefix: `${prefix}${field.name}.`,
         numberPrefix: `${numberPrefix}${field.id}.`,
+        jsonPrefix: `${jsonPrefix}${field.jsonName}.`,
         ancestors: [...ancestors, message],
       })
   }
@@ -62,7 +79,12 @@ function addFields(message: protobuf.Type, context: FieldContext): void {
 
 function describeType(field: protobuf.Field): { readonly text: string; readonly signature: string } {
   const { resolvedType } = field
-  const symbols = resolvedType instanceof protobuf.Enum ? Object.keys(resolvedType.values) : null
+  const symbols =
+    resolvedType instanceof protobuf.Enum
+      ? Object.entries(resolvedType.values).map(([symbol, id], index) =>
+          id === index ? symbol : `${symbol} = ${id}`,
+        )
+      : null
   const name = symbols === null ? (resolvedType?.name ?? field.type) : `enum of ${symbols.length}`
   const withCardinality = (type: string) => {
     if (field instanceof protobuf.MapField) return `map of ${type}`

@@ -3,6 +3,9 @@ import { type AvroType, nameOfType } from '../../../../serde/avro/avro-type.ts'
 import { type Incompatibility, RISK } from '../schema-format.ts'
 import { findReadProblems, findWriterField } from './avro-compatibility.ts'
 
+const MAX_LISTED_SYMBOLS = 10
+const ROUNDING_PROMOTIONS = ['int float', 'long float', 'long double']
+
 interface Place {
   readonly path: string
   /** Starts a message, such as `The field price`. */
@@ -38,13 +41,44 @@ export function findAvroRisks(readerRoot: AvroType, writerRoot: AvroType): reado
       visitedRecords.set(reader, writers.add(writer))
       for (const [index, field] of reader.fields.entries()) {
         const writerField = findWriterField(writer, field)
+        const note = (text: string) =>
+          risks.push({
+            type: RISK,
+            path: `${path}/fields/${index}`,
+            message: `The field ${field.name} ${text}.`,
+          })
+        // Java applies aliases before it compares names, and other libraries after.
+        const aliased = writer.fields.find(({ name }) => name !== field.name && field.aliases.includes(name))
+        if (aliased !== undefined && aliased !== writerField)
+          note(`has the alias ${aliased.name}, so some readers give it the value of that field`)
+        const replaced = writerField === undefined ? writer.fields[index] : undefined
+        if (
+          replaced !== undefined &&
+          field.defaultValue !== undefined &&
+          reader.fields.every((each) => findWriterField(writer, each) !== replaced) &&
+          findReadProblems(field.type, replaced.type).length === 0
+        )
+          note(
+            `stands in place of ${replaced.name}, but gets its default and not that value. A renamed field needs an alias`,
+          )
         if (writerField === undefined) continue
         visit(field.type, writerField.type, {
           label: `The field ${field.name}`,
           path: `${path}/fields/${index}/type`,
         })
       }
-    } else if (changesMeaning(reader, writer) && findReadProblems(reader, writer).length === 0)
+    } else if (reader.kind === 'enum' && writer.kind === 'enum') {
+      const lostSymbols = writer.symbols.filter((symbol) => !reader.symbols.includes(symbol))
+      if (lostSymbols.length > 0 && findReadProblems(reader, writer).length === 0)
+        report(
+          `is written as ${lostSymbols.slice(0, MAX_LISTED_SYMBOLS).join(' or ')} and read as the default of its enum`,
+        )
+    } else if (
+      ROUNDING_PROMOTIONS.includes(`${writer.kind} ${reader.kind}`) &&
+      !changesMeaning(reader, writer)
+    )
+      report(`is written as ${writer.kind} and read as ${reader.kind}, which rounds large numbers`)
+    else if (changesMeaning(reader, writer) && findReadProblems(reader, writer).length === 0)
       report(
         `is written as ${meaningOf(writer) ?? writer.kind} and can be misread as ${meaningOf(reader) ?? reader.kind}`,
       )

@@ -2,10 +2,12 @@
  * Rules for `oneOf`, `anyOf` and `allOf`. Sum types (`oneOf`, `anyOf`) may gain members. Product types (`allOf`) may
  * lose members. The members can be in any order.
  */
+
 import { sortedJson } from '../../../../serde/json-text/exact-json.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import { maximumMatchingSize } from './maximum-matching.ts'
 import type { CombinedShape, SchemaNode } from './schema-node.ts'
+import { describeForbiddenValues } from './value-rules.ts'
 
 /** Caches the members of each union. Serializing the members is slow, and many comparisons use the same union. */
 const distinctMembersByShape = new WeakMap<CombinedShape, ReadonlyMap<string, SchemaNode>>()
@@ -41,7 +43,9 @@ export function compareCombined(
     context.accepts(from, to),
   )
   if (matchedCount < Math.min(previousMembers.size, nextMembers.size)) {
-    const message = `Only ${matchedCount} of the ${previousMembers.size} schemas in ${previousShape.criterion} have a compatible schema in the new version.`
+    const message =
+      describeRemovedValues(previousShape, nextShape) ??
+      `Only ${matchedCount} of the ${previousMembers.size} schemas in ${previousShape.criterion} have a compatible schema in the new version.`
     context.report('COMBINED_TYPE_SUBSCHEMAS_CHANGED', pointer, message)
   }
 }
@@ -76,4 +80,15 @@ function distinctMembers(shape: CombinedShape): ReadonlyMap<string, SchemaNode> 
   )
   distinctMembersByShape.set(shape, members)
   return members
+}
+
+/** `type` beside `enum` counts as an `allOf`, which its author has never written. The values explain more. */
+function describeRemovedValues(previous: CombinedShape, next: CombinedShape): string | null {
+  const listValues = (shape: SchemaNode['shape']): string[] => {
+    if (shape.kind === 'combined') return shape.members.flatMap((member) => listValues(member.shape))
+    return shape.kind === 'enum' ? [...shape.values] : []
+  }
+  const nextValues = new Set(listValues(next))
+  const removedValues = listValues(previous).filter((value) => !nextValues.has(value))
+  return nextValues.size === 0 || removedValues.length === 0 ? null : describeForbiddenValues(removedValues)
 }

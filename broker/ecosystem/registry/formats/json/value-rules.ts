@@ -53,10 +53,15 @@ export function compareEnums(
   const removedValues = [...previous].filter((value) => !next.has(value))
   if (removedValues.length === 0) return
   const type = [...next].every((value) => previous.has(value)) ? 'ENUM_ARRAY_NARROWED' : 'ENUM_ARRAY_CHANGED'
+  context.report(type, pointer, describeForbiddenValues(removedValues))
+}
+
+/** Names the values, as JSON text, that an `enum` has lost. */
+export function describeForbiddenValues(removedValues: readonly string[]): string {
   const overflowText =
     removedValues.length > MAX_LISTED_VALUES ? ` and ${removedValues.length - MAX_LISTED_VALUES} more` : ''
   const valueListText = `${removedValues.slice(0, MAX_LISTED_VALUES).join(', ')}${overflowText}`
-  context.report(type, pointer, `The new schema does not allow ${valueListText}.`)
+  return `The new schema does not allow ${valueListText}.`
 }
 
 function isInteger({ shape }: SchemaNode): boolean {

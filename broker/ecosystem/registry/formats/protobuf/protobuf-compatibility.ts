@@ -128,7 +128,12 @@ class Comparison {
           `Old data does not have the required field ${name}.`,
         ),
       )
-    return [...compareOneofs(previous, next, path), ...existingFieldProblems, ...addedFieldProblems]
+    return [
+      ...compareOneofs(previous, next, path),
+      ...existingFieldProblems,
+      ...addedFieldProblems,
+      ...findMovedFields(previous, next, path),
+    ]
   }
 
   #compareField(previous: protobuf.Field, next: protobuf.Field, path: string): readonly Incompatibility[] {
@@ -204,7 +209,32 @@ class Comparison {
   }
 }
 
+/** Records contain numbers, not names. So a field with another number gets the data of that number. */
+function findMovedFields(previous: protobuf.Type, next: protobuf.Type, path: string): Incompatibility[] {
+  return next.fieldsArray.flatMap(({ name, id }) => {
+    const previousId = Object.hasOwn(previous.fields, name) ? previous.fields[name]?.id : undefined
+    if (previousId === undefined || previousId === id) return []
+    const source = previous.fieldsById[id]
+    const effect = source === undefined ? 'its value is lost' : `it gets the value of ${source.name}`
+    return incompatibility(
+      RISK,
+      `${path}/${id}`,
+      `The field ${name} is written as number ${previousId} and read as number ${id}, so ${effect}.`,
+    )
+  })
+}
+
 function* describeRisks(previous: protobuf.Field, next: protobuf.Field): Iterable<string> {
+  const [previousEnum, nextEnum] = [previous.resolvedType, next.resolvedType]
+  if (previousEnum instanceof protobuf.Enum && nextEnum instanceof protobuf.Enum)
+    for (const [name, id] of Object.entries(previousEnum.values)) {
+      const readName = nextEnum.valuesById[id]
+      // A number whose name is merely replaced keeps its meaning.
+      const isMoved =
+        Object.hasOwn(nextEnum.values, name) || Object.hasOwn(previousEnum.values, readName ?? '')
+      if (isMoved && nextEnum.values[name] !== id && previousEnum.values[readName ?? ''] !== id)
+        yield `is written as ${name} and read as ${readName ?? `the unknown number ${id}`}`
+    }
   if (previous.repeated && !next.repeated)
     yield 'is written as a list and read as one value, so readers lose values'
   if (next.required && !previous.required) yield 'is required by readers, but data can lack it'
