@@ -1,6 +1,7 @@
 /** Previews, applies and undoes offset resets of consumer groups. A plan is the preview of a reset. */
 
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { exactFigure, Figure, withDoubt } from './figure.ts'
 import { Gaps } from './gaps.ts'
@@ -76,17 +77,20 @@ export const PlannedOffset = z.object({
   newOffset: Offset.nullable(),
   /** The committed records that the group reads again, because its offset moves back. */
   readAgain: Figure,
-  /** The committed records that the group skips, because its offset moves forward. */
+  /** The committed records that the group skips, because its offset moves forward. A bound if it has no commit here. */
   skipped: Figure,
   /** The aborted records among those offsets, which only a `read_uncommitted` consumer gets. Absent if none is known. */
   abortedCount: z.number().int().optional(),
   /**
    * Explains why the requested position could not be used. `log-start` and `log-end` mean that the position is outside
    * the log, so the start or the end of the log is used. `no-match` means that no record matches. `no-commit` means
-   * that the strategy has no offset for this partition. `no-timestamps` means that the strategy is time-based, but the
+   * that there is no offset to shift, and `not-in-source` that the group, snapshot or file has none for this partition.
+   * `no-timestamps` means that the strategy is time-based, but the
    * records have no timestamps. `undecoded` means that the search has passed records that it could not test.
    */
-  note: z.enum(['log-start', 'log-end', 'no-match', 'no-commit', 'no-timestamps', 'undecoded']).nullable(),
+  note: z
+    .enum(['log-start', 'log-end', 'no-match', 'no-commit', 'not-in-source', 'no-timestamps', 'undecoded'])
+    .nullable(),
   /**
    * Number of records between the requested offset and the log start offset. The group cannot read them, because they
    * were deleted.
@@ -152,8 +156,8 @@ const PlanInput = {
   /** Adds the partitions of these topics to the plan, even if the group does not read them. */
   topics: z.array(z.string()).max(MAX_ADDED_TOPICS),
   /**
-   * The partitions to reset. Null selects all partitions that have a committed offset, are assigned to a member, or
-   * belong to one of `topics`.
+   * The partitions to reset. Null selects all partitions of the group's topics, of `topics`, and of the topics in the
+   * group, snapshot or file that the offsets come from.
    */
   selected: z.array(z.object(TopicPartitionFields)).max(MAX_RESET_PARTITIONS).nullable(),
   /** Offsets entered by the user. They override the offsets that the strategy computes. */
@@ -186,6 +190,8 @@ export const offsets = {
       members: z.array(z.object({ clientId: z.string(), host: z.string() })),
       /** Kafka omits the offsets of topics that the login may not describe, so the reset leaves them as they are. */
       gaps: Gaps,
+      /** Says if a consumer that is no member commits, or may commit, and would overwrite the reset. */
+      caveats: Caveats.optional(),
       /** The cluster and the topics, for the `boundTo` of the reset. */
       identity: Identity.optional(),
     }),

@@ -60,3 +60,27 @@ it.each([
 ])('rejects %j', (text, problem) => {
   expect(parseOffsetsFile(text)).toEqual({ problem: expect.stringContaining(problem) })
 })
+
+it.each([
+  'mailer,orders,0,7\nbilling,orders,0,1200\n',
+  '"a-group-with-a-rather-long-name",orders,0,7\nbilling,orders,0,1200\n',
+  "\nConsumer group 'billing' has no active members.\n\nGROUP   TOPIC  PARTITION CURRENT-OFFSET LAG\nbilling orders 0 1200 3\n\nConsumer group 'mailer' has no active members.\n\nGROUP TOPIC PARTITION CURRENT-OFFSET LAG\nmailer orders 0 7 3\n",
+])('takes one group from %j', (text) => {
+  expect(parseOffsetsFile(text, 'billing')).toEqual({
+    offsets: OFFSETS,
+    notes: [expect.stringContaining('2 groups')],
+  })
+  expect(parseOffsetsFile(text, 'other')).toEqual({ problem: expect.stringMatching(/2 groups .*billing/) })
+})
+
+it('gives the offsets of a single group to another one', () => {
+  expect(
+    parseOffsetsFile(
+      "Error: Assignments can only be reset if the group 'a' is inactive.\nblue,orders,0,1200",
+      'green',
+    ),
+  ).toEqual({
+    offsets: OFFSETS,
+    notes: ['These are the offsets of the group blue.', expect.stringContaining('can only be reset')],
+  })
+})

@@ -1,4 +1,4 @@
-/** Reads offsets from a file: a table with topic, partition and offset, or JSON with the same fields. */
+/** Reads offsets from a file: a table with topic, partition and offset, perhaps of several groups, or JSON. */
 import { z } from 'zod'
 import { AppError } from '../errors.ts'
 import { MAX_RESET_PARTITIONS, PartitionOffset } from '../offsets.ts'
@@ -38,6 +38,11 @@ const COLUMN_NAMES = [
   ['newoffset', 'offset', 'currentoffset', 'committedoffset'],
 ] as const
 
+const GROUP_COLUMN_NAMES = ['group', 'groupid', 'consumergroup']
+/** What Kafka's tools print among the offsets. */
+const TOOL_MESSAGE =
+  /^(?:(?:Warning: )?(?:Consumer|Share|Streams) group '|WARN: |Warn: |Warning: |Error: ).*/gm
+
 const FileOffset = PartitionOffset.extend({ topic: TopicName })
 const JsonValue = z.union([z.string(), z.number(), z.null()]).transform((value) => String(value ?? ''))
 const JsonEntries = z.array(z.object({ topic: z.string(), partition: JsonValue, offset: JsonValue }))
@@ -47,13 +52,15 @@ const JsonOffsets = z.union([
 ])
 
 const GROUPED_DIGITS = /^[1-9]\d{0,2}([,.'’\s])\d{3}(\1\d{3})*$/
-/** Number of offsets with thousands separators that a note names. */
+/** Number of offsets or groups that a message names. */
 const MAX_NAMED_OFFSETS = 3
 
-/** Returns the offsets, or why the text has none. */
-export function parseOffsetsFile(text: string): ParsedOffsets | { readonly problem: string } {
+/** Returns the offsets, or why the text has none. Of a file with several groups, it returns those of `groupId`. */
+export function parseOffsetsFile(text: string, groupId = ''): ParsedOffsets | { readonly problem: string } {
   try {
-    return /^\s*[[{]/.test(unwrapText(text)) ? toOffsets(readJsonEntries(text), []) : readTableOffsets(text)
+    return /^\s*[[{]/.test(unwrapText(text))
+      ? toOffsets(readJsonEntries(text), [])
+      : readTableOffsets(text, groupId)
   } catch (error) {
     if (error instanceof AppError) return { problem: error.message }
     throw error
@@ -76,13 +83,23 @@ function readJsonEntries(text: string): readonly OffsetEntry[] {
   return entries.map((entry, index) => ({ ...entry, place: `Entry ${index + 1}` }))
 }
 
-function readTableOffsets(text: string): ParsedOffsets {
-  const table = readTable(text, OFFSET_SEPARATORS)
+function readTableOffsets(text: string, groupId: string): ParsedOffsets {
+  const toolErrors = text.match(TOOL_MESSAGE)?.filter((line) => line.startsWith('Error')) ?? []
+  const table = readTable(text.replace(TOOL_MESSAGE, ''), OFFSET_SEPARATORS)
   const allRows = [...table.titleRows, ...table.rows()].filter(
     (row) => filledWidth(row) > 0 && !cellText(row, 0).startsWith('#'),
   )
   const header = allRows.find((row) => findColumns(row).filter((index) => index >= 0).length >= 2)
-  const columns = header === undefined ? [0, 1, 2] : findColumns(header)
+  // For several groups, Kafka's tools export the group first. A fourth cell can also be the rest of a number.
+  const startsWithGroup =
+    allRows.every((row) => filledWidth(row) === 4 || table.titleRows.includes(row)) &&
+    allRows.some(
+      (row) => filledWidth(row) === 4 && /\D/.test(cellText(row, 1)) && /^\d+$/.test(cellText(row, 2)),
+    )
+  const columns = header === undefined ? (startsWithGroup ? [1, 2, 3] : [0, 1, 2]) : findColumns(header)
+  const group =
+    header?.cells.findIndex((cell) => GROUP_COLUMN_NAMES.includes(normalizeColumnName(cell ?? ''))) ??
+    (startsWithGroup ? 0 : -1)
   const [topic = 0, partition = 0, offset = 0] = columns
   if (columns.includes(-1))
     throw invalid(`The header in line ${header?.line} needs the columns topic, partition and offset.`)
@@ -93,7 +110,7 @@ function readTableOffsets(text: string): ParsedOffsets {
   // The tools repeat their header for each group.
   const headerText = header?.cells.join()
   const dataRows = allRows.filter((row) => !isTitle(row) && row.cells.join() !== headerText)
-  const columnCount = header === undefined ? columns.length : filledWidth(header)
+  const columnCount = header === undefined ? offset + 1 : filledWidth(header)
   const totalRow = dataRows.slice(-1).find(isTotalRow)
   const entries = dataRows
     .filter((row) => row !== totalRow)
@@ -106,12 +123,29 @@ function readTableOffsets(text: string): ParsedOffsets {
         topic: cellText(row, topic),
         partition: cellText(row, partition),
         offset: cellText(row, offset),
+        group: cellText(row, group),
       }
     })
-  return toOffsets(entries, [
-    describeTitleRows(allRows.filter(isTitle)),
-    totalRow && `Line ${totalRow.line} was skipped as a total.`,
-  ])
+  const groupIds = [...new Set(entries.map((entry) => entry.group))].filter((id) => id !== '')
+  if (groupIds.length > 1 && !groupIds.includes(groupId))
+    throw invalid(
+      `The file has the offsets of ${plural(groupIds.length, 'group')} (${groupIds.slice(0, MAX_NAMED_OFFSETS).join(', ')}${groupIds.length > MAX_NAMED_OFFSETS ? ', …' : ''}), but none of ${groupId}. Keep only the lines of one group. ${toolErrors[0] ?? ''}`.trim(),
+    )
+  const usedId = groupIds.length > 1 ? groupId : groupIds[0]
+  return toOffsets(
+    entries.filter((entry) => [usedId, ''].includes(entry.group)),
+    [
+      groupIds.length > 1
+        ? `The file has ${groupIds.length} groups. Only the lines of ${groupId} are used.`
+        : null,
+      usedId === undefined || usedId === groupId || groupId === ''
+        ? null
+        : `These are the offsets of the group ${usedId}.`,
+      toolErrors[0] && `The file contains a message of Kafka's tool: “${toolErrors[0].slice(0, 200)}”`,
+      describeTitleRows(allRows.filter(isTitle)),
+      totalRow && `Line ${totalRow.line} was skipped as a total.`,
+    ],
+  )
 }
 
 /** Returns the index of the topic, the partition and the offset in a header; -1 for a missing column. */

@@ -53,6 +53,7 @@ const NOTES = {
   'log-end': 'the position is after the log end, which is used instead',
   'no-match': 'no record matches',
   'no-commit': 'there is no committed offset to start from',
+  'not-in-source': 'the source has no offset for this partition, so it does not change',
   'no-timestamps': 'the records have no timestamps',
   undecoded: 'some records could not be decoded, so a match can be missed',
 }
@@ -112,6 +113,7 @@ export async function planReset({ client, connectionId, options }: ClusterContex
       ...(isNew
         ? [await describeNewGroup({ client, connectionId, options }, groupId)]
         : warnOfRepartitions(rows)),
+      ...(plan.caveats ?? []).map(({ message }) => message),
       ...(selections.length === 0 ? plan.gaps.map(({ reason }) => reason) : []),
     ],
     offsets,
@@ -128,11 +130,21 @@ export async function planReset({ client, connectionId, options }: ClusterContex
   }
 }
 
-function describeRow({ note, readAgain, skipped, abortedCount }: PlannedOffset): string | null {
+function describeRow({
+  note,
+  committedOffset,
+  readAgain,
+  skipped,
+  abortedCount,
+}: PlannedOffset): string | null {
   const isBound = readAgain.kind !== 'exact' || skipped.kind !== 'exact'
   const notes = [
     ...(note === null ? [] : [NOTES[note]]),
-    ...(isBound ? ['at most this many records: these are offsets'] : []),
+    ...(isBound
+      ? [
+          `at most this many records: ${committedOffset === null ? 'there is no commit' : 'these are offsets'}`,
+        ]
+      : []),
     ...(abortedCount === undefined ? [] : [`${abortedCount} aborted records more with read_uncommitted`]),
   ]
   return notes.length === 0 ? null : notes.join('; ')

@@ -87,7 +87,7 @@ describe('an offset reset plan', () => {
     [{ type: 'time', timestampMs: FIRST_TIMESTAMP_MS + 2_500 }, [3, 3]],
     [{ type: 'time', timestampMs: FIRST_TIMESTAMP_MS + 3_600_000 }, ['10 log-end', '10 log-end']],
     [{ type: 'ago', durationMs: 1_000 }, ['10 log-end', '10 log-end']],
-    [{ type: 'file', offsets: [{ topic: 'orders', partition: 1, offset: 2 }] }, ['null no-commit', 2]],
+    [{ type: 'file', offsets: [{ topic: 'orders', partition: 1, offset: 2 }] }, ['null not-in-source', 2]],
     [{ type: 'match', filters: [createSearchFilter('VALUE 6')], predicate: '', fromMs: null }, [6, 6]],
     [{ type: 'match', filters: [], predicate: 'offset > 3 && value.endsWith("5")', fromMs: null }, [5, 5]],
     [

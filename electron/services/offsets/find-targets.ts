@@ -28,9 +28,21 @@ export interface TargetLookupContext {
   readonly clock: Clock
   readonly signal: AbortSignal
   /** Returns the offsets of a snapshot. @throws AppError with code `not-found`. */
-  readonly loadSnapshotOffsets: (
-    id: string,
-  ) => Promise<readonly (TopicPartition & { readonly offset: Int64 | null })[]>
+  readonly loadSnapshotOffsets: (id: string) => Promise<CopiedOffsets>
+}
+
+type CopiedOffsets = readonly (TopicPartition & { readonly offset: Int64 | null })[]
+
+/** Returns the offsets that a strategy copies from a group, a snapshot or a file. The reset covers all their topics. */
+export async function readCopiedOffsets(
+  source: TargetLookupContext,
+  strategy: ResetStrategy,
+): Promise<CopiedOffsets> {
+  if (strategy.type === 'file')
+    return strategy.offsets.map((row) => ({ ...row, offset: int64FromJson(row.offset) }))
+  if (strategy.type === 'group') return fetchCommittedOffsets(source, strategy.groupId)
+  const offsets = strategy.type === 'snapshot' ? await source.loadSnapshotOffsets(strategy.snapshotId) : []
+  return offsets.filter(({ offset }) => offset !== null)
 }
 
 /**
@@ -38,7 +50,7 @@ export interface TargetLookupContext {
  * `timeout`; KafkaError.
  */
 export async function findTargets(
-  source: TargetLookupContext,
+  source: TargetLookupContext & { readonly copiedOffsets: CopiedOffsets },
   strategy: ResetStrategy,
   positions: readonly GroupPosition[],
 ): Promise<ReadonlyMap<string, ResetTarget>> {
@@ -58,14 +70,9 @@ export async function findTargets(
     case 'ago':
       return targetsAtTime(source, source.clock.nowMs() - strategy.durationMs, positions)
     case 'group':
-      return targetsFromOffsets(positions, await fetchCommittedOffsets(source, strategy.groupId))
     case 'snapshot':
-      return targetsFromOffsets(positions, await source.loadSnapshotOffsets(strategy.snapshotId))
     case 'file':
-      return targetsFromOffsets(
-        positions,
-        strategy.offsets.map((row) => ({ ...row, offset: int64FromJson(row.offset) })),
-      )
+      return targetsFromOffsets(positions, source.copiedOffsets)
     case 'match':
       return targetsAtFirstMatch(source, strategy, positions)
   }
@@ -74,24 +81,22 @@ export async function findTargets(
 function toTargets(
   positions: readonly GroupPosition[],
   offsetOf: (position: GroupPosition) => Int64 | null,
+  note: 'no-commit' | 'not-in-source' = 'no-commit',
 ): ReadonlyMap<string, ResetTarget> {
   return new Map(
     positions.map((position) => {
       const offset = offsetOf(position)
-      return [
-        partitionKey(position),
-        offset === null ? { type: 'none', note: 'no-commit' } : { type: 'offset', offset },
-      ]
+      return [partitionKey(position), offset === null ? { type: 'none', note } : { type: 'offset', offset }]
     }),
   )
 }
 
 function targetsFromOffsets(
   positions: readonly GroupPosition[],
-  offsets: readonly (TopicPartition & { readonly offset: Int64 | null })[],
+  offsets: CopiedOffsets,
 ): ReadonlyMap<string, ResetTarget> {
   const offsetByKey = new Map(offsets.map((row) => [partitionKey(row), row.offset]))
-  return toTargets(positions, (position) => offsetByKey.get(partitionKey(position)) ?? null)
+  return toTargets(positions, (position) => offsetByKey.get(partitionKey(position)) ?? null, 'not-in-source')
 }
 
 async function targetsAtTime(
@@ -141,7 +146,7 @@ async function fetchCommittedOffsets({ client, signal }: TargetLookupContext, gr
   if (group?.error) throw group.error
   if (group === undefined || group.partitions.length === 0)
     throw new AppError('not-found', `Group ${groupId} has no committed offsets.`)
-  return group.partitions
+  return group.partitions.filter(({ offset }) => offset >= 0)
 }
 
 async function targetsAtFirstMatch(

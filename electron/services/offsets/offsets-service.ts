@@ -26,11 +26,12 @@ import {
 } from '../shared/offsets/change-offsets.ts'
 import { type GroupState, readPositions } from '../shared/offsets/group-positions.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
-import { findFirstRecord, findTargets, type TargetLookupContext } from './find-targets.ts'
+import { findFirstRecord, findTargets, readCopiedOffsets, type TargetLookupContext } from './find-targets.ts'
 import { OffsetChangeRunner } from './offset-change-runner.ts'
 import { PlanCounter } from './plan-counter.ts'
 import { planOffset } from './plan-offset.ts'
 import { buildResetCommand, groupToolName, OFFSETS_FILE, type ResetCommand } from './reset-command.ts'
+import { SilentCommits } from './silent-commits.ts'
 import type { SnapshotStore } from './snapshot-store.ts'
 import { readTimelines } from './timelines.ts'
 import { WaitingResetManager } from './waiting-resets.ts'
@@ -66,6 +67,7 @@ export function createOffsetsService(
   const { clock, scan, readFormats, snapshots } = dependencies
   const waitingResets = new WaitingResetManager(dependencies)
   const counter = new PlanCounter(clock)
+  const silentCommits = new SilentCommits(clock)
   const context = {
     ...dependencies,
     access,
@@ -94,7 +96,10 @@ export function createOffsetsService(
         const counted = isMoving
           ? partitions
           : await counter.count(client, partitions, { connectionId, isPoll, signal })
-        return { partitions: [...counted], members, command, file, gaps, identity: identityOf() }
+        // Only a page plans again and again, and a command should not open the database for this.
+        const saved = input.isPoll === undefined ? null : (await snapshots.list(input)).snapshots
+        const caveats = silentCommits.check(input, groupState, saved)
+        return { partitions: [...counted], members, command, file, gaps, caveats, identity: identityOf() }
       }),
     timelines: (input, { signal }) =>
       withAppErrors('Reading offsets by time', () =>
@@ -139,13 +144,6 @@ async function createPlan(
 ): Promise<Plan> {
   const { connectionId, groupId, strategy, topics, selected, moved: manualOffsets } = input
   const client = access.client(connectionId)
-  const fileOffsets = strategy.type === 'file' ? strategy.offsets : []
-  const additionalPartitions = [...(selected ?? []), ...manualOffsets, ...fileOffsets]
-  const groupState = await readPositions(client, { groupId, topics, additionalPartitions }, signal)
-  const selectedKeys = selected === null ? null : new Set(selected.map(partitionKey))
-  const selectedPositions = groupState.positions.filter(
-    (position) => selectedKeys === null || selectedKeys.has(partitionKey(position)),
-  )
   const lookupContext = {
     client,
     connectionId,
@@ -155,16 +153,33 @@ async function createPlan(
     signal,
     loadSnapshotOffsets: async (id: string) => (await snapshots.load({ connectionId, groupId }, id)).offsets,
   }
+  const copiedOffsets = await readCopiedOffsets(lookupContext, strategy)
+  const additionalPartitions = [...(selected ?? []), ...manualOffsets, ...copiedOffsets]
+  const groupState = await readPositions(client, { groupId, topics, additionalPartitions }, signal)
+  const selectedKeys = selected === null ? null : new Set(selected.map(partitionKey))
+  const selectedPositions = groupState.positions.filter(
+    (position) => selectedKeys === null || selectedKeys.has(partitionKey(position)),
+  )
   const manualOffsetByPartition = new Map(
     manualOffsets.map((row) => [partitionKey(row), int64FromJson(row.offset)]),
   )
-  const targets = new Map(await findTargets(lookupContext, strategy, selectedPositions))
+  const targets = new Map(await findTargets({ ...lookupContext, copiedOffsets }, strategy, selectedPositions))
   for (const position of selectedPositions) {
     const offset = manualOffsetByPartition.get(partitionKey(position))
     if (offset !== undefined) targets.set(partitionKey(position), { type: 'offset', offset })
   }
+  const ownTopics = new Set(
+    [
+      ...groupState.positions.filter(({ committedOffset }) => committedOffset !== null),
+      ...groupState.members.flatMap(({ assignment }) => assignment),
+    ].map(({ topic }) => topic),
+  )
   const partitions = groupState.positions.map((position) =>
-    planOffset(position, targets.get(partitionKey(position)), clock.nowMs()),
+    planOffset(
+      { ...position, isInGroup: ownTopics.has(position.topic) },
+      targets.get(partitionKey(position)),
+      clock.nowMs(),
+    ),
   )
   const { isShareGroup, isStreamsGroup = false } = groupState
   const hasManualOffsets = manualOffsets.length > 0 || partitions.some(({ note }) => note === 'no-timestamps')

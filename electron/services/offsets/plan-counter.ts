@@ -99,8 +99,8 @@ export class PlanCounter {
 }
 
 /** Returns the offsets between the committed and the new offset, if there are any. */
-function toMovedRange({ topic, partition, newOffset, readAgain, skipped }: PlannedOffset) {
-  if (newOffset === null) return []
+function toMovedRange({ topic, partition, committedOffset, newOffset, readAgain, skipped }: PlannedOffset) {
+  if (newOffset === null || committedOffset === null) return []
   const range = { from: newOffset - (numberOf(skipped) ?? 0), to: newOffset + (numberOf(readAgain) ?? 0) }
   return range.from < range.to ? [{ topic, partition, ...range }] : []
 }

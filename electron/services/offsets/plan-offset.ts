@@ -1,7 +1,7 @@
 /** Decides the new offset of one partition, with the rules of `kafka-consumer-groups --reset-offsets`. */
 
 import { clampInt64, type Int64, int64ToJson } from '#broker/base/int64'
-import { exactFigure } from '#contract/figure'
+import { exactFigure, withDoubt } from '#contract/figure'
 import { boundRereadAndSkipped, type PlannedOffset } from '#contract/offsets'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import type { GroupPosition } from '../shared/offsets/group-positions.ts'
@@ -18,10 +18,10 @@ export type ResetTarget =
 
 /**
  * Returns the plan for a partition. The target is clamped to the log's offset range. `target` is undefined if the
- * partition is not selected for the reset.
+ * partition is not selected for the reset. `isInGroup` is true if the group already reads the topic.
  */
 export function planOffset(
-  position: GroupPosition,
+  position: GroupPosition & { readonly isInGroup?: boolean },
   target: ResetTarget | undefined,
   readAtMs: number,
 ): PlannedOffset {
@@ -49,6 +49,14 @@ export function planOffset(
     ...unchangedPlan,
     newOffset,
     ...boundRereadAndSkipped({ from, to: newOffset }, { startOffset, endOffset, readAtMs }),
+    ...(from === null &&
+      position.isInGroup && {
+        skipped: withDoubt(
+          exactFigure(newOffset - startOffset, readAtMs),
+          'atMost',
+          'Without a commit, it is unknown how far the group has read.',
+        ),
+      }),
     note: chooseNote(target, { requestedOffset, startOffset, endOffset }),
     deletedCount: Math.max(0, startOffset - Math.max(0, requestedOffset)),
   }

@@ -1,11 +1,13 @@
 import { useMutation } from '@tanstack/react-query'
 import { TriangleAlert, Users } from 'lucide-react'
 import type { ReactNode } from 'react'
+import type { Caveat } from '#contract/caveat'
 import { isDemoClient } from '#contract/logic/demo-shop'
 import { plural } from '#contract/logic/format-number'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -20,10 +22,12 @@ export interface LiveBannerProps {
   readonly reset: Reset
   /** True if the group has no members and no committed offsets. */
   readonly isNewGroup: boolean
+  /** Those of the plan. Undefined while it loads. */
+  readonly caveats: readonly Caveat[] | undefined
 }
 
 /** Shows whether the group's offsets can be reset now. After a reset, shows its result instead. */
-export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
+export function LiveBanner({ members, reset, isNewGroup, caveats }: LiveBannerProps) {
   const { timeZone } = useSettings().settings
   const isLocal = isLocalId(useConnectionId())
   const { applied, membersToWaitFor, problem } = reset
@@ -80,6 +84,8 @@ export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
         Kafka rejects offset changes until the group is empty
       </Banner>
     )
+  if (caveats === undefined) return <Notice tone="neutral">Reading the group…</Notice>
+  if (caveats.length > 0) return <CaveatNotes caveats={caveats} />
   return isNewGroup ? (
     <Banner tone="good" title="The group has no offsets yet:">
       click Apply to create them

@@ -69,6 +69,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
       <LiveBanner
         members={members}
         reset={reset}
+        caveats={planQuery.plan && (planQuery.plan.caveats ?? [])}
         isNewGroup={plannedOffsets?.every(({ committedOffset }) => committedOffset === null) ?? false}
       />
       <FieldProblemContext value={setFieldProblem}>

@@ -83,6 +83,11 @@ export function planNotices(
     notices.push(
       `${partitionNamesText(partitionsWithoutCommit)}: no offset to start from, so ${partitionsWithoutCommit.length === 1 ? 'it does' : 'they do'} not change`,
     )
+  const partitionsNotInSource = partitionsWithNote('not-in-source')
+  if (partitionsNotInSource.length > 0)
+    notices.push(
+      `${partitionNamesText(partitionsNotInSource)}: the source has no offset, so ${partitionsNotInSource.length === 1 ? 'it does' : 'they do'} not change`,
+    )
   const partitionsWithoutTimestamps = partitionsWithNote('no-timestamps')
   if (partitionsWithoutTimestamps.length > 0)
     notices.push(
@@ -125,6 +130,7 @@ export function noteText({ note }: Pick<PlannedOffset, 'note'>): string | null {
     case 'no-match':
       return 'no match'
     case 'no-commit':
+    case 'not-in-source':
       return 'no offset'
     case 'no-timestamps':
       return 'no timestamps'

@@ -113,8 +113,9 @@ export function PlanView(props: PlanViewProps) {
           problem === null
             ? [
                 ...(refusal === null ? [] : [refusal]),
+                // The initial time is not the user's, so only failures are worth a warning.
                 ...planNotices(
-                  partitions,
+                  draft.isUntouched ? partitions.filter(({ error }) => error !== null) : partitions,
                   axisWindow.commonTimeMs !== null,
                   ['time', 'ago'].includes(draft.strategy) && draft.moved.length === 0,
                 ),

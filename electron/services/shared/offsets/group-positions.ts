@@ -27,6 +27,8 @@ export interface GroupPosition extends TopicPartition {
 export interface GroupState {
   readonly isShareGroup: boolean
   readonly isStreamsGroup?: boolean
+  /** False if only tools, or consumers that assign partitions themselves, have committed. */
+  readonly hasHadMembers?: boolean
   /** Empty for a group that does not exist. */
   readonly members: GroupDescription['members']
   /** Sorted by topic, then partition. */
@@ -62,7 +64,7 @@ export async function readPositions(
   if (groupResult === undefined) throw new KafkaError('UNKNOWN_SERVER_ERROR')
   if (groupResult.error !== null && groupResult.error.errorName !== MISSING_GROUP_ERROR)
     throw groupResult.error
-  const { members, kind, topology } = groupResult.group
+  const { members, kind, topology, protocolType } = groupResult.group
   const offsetByKey = new Map(groupResult.offsets.map((offset) => [partitionKey(offset), offset]))
   const allTopics = new Set([
     ...topics,
@@ -90,7 +92,13 @@ export async function readPositions(
       error,
     }
   })
-  return { isShareGroup: kind === 'share', isStreamsGroup: kind === 'streams', members, positions }
+  return {
+    isShareGroup: kind === 'share',
+    isStreamsGroup: kind === 'streams',
+    hasHadMembers: kind !== 'classic' || protocolType !== '',
+    members,
+    positions,
+  }
 }
 
 /** Returns all partitions of the topics, plus `knownPartitions`, which can belong to deleted topics. */
