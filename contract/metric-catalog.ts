@@ -98,6 +98,8 @@ export const METRICS = {
   disk_used: max('Disk used', '%'),
   /** One series for each problem of `health.services`. Sampled only for an alert rule. */
   service_problems: max('Problems of services (1: notice, 2: broken)', 'count'),
+  /** Only for alert rules of a remote cluster. */
+  cluster_unreachable: max('Cluster does not answer (1: yes)', 'count'),
   topic_size: sum('Topic size', 'bytes', fromAdminApi('kafka_log_log_size', { itemKey: 'topic' })),
   topic_records_in: sum(
     'Records produced',

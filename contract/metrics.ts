@@ -32,7 +32,7 @@ export const MetricQuery = z.object({
   /** How to group the result: one series per node, one series per item, or (`none`) a single combined series. */
   by: z.enum(['none', 'node', 'item']),
   nodes: z.array(NodeName).max(200).optional(),
-  /** Selects only the series of this topic, group, API or error. */
+  /** Selects only the series of this topic, group, API or error. `*` stands for any text. */
   item: z.string().max(1_000).optional(),
 })
 export type MetricQuery = z.infer<typeof MetricQuery>
@@ -82,19 +82,21 @@ export const MetricsStatus = z.object({
   /** Why the last sample was not stored, or null. */
   storageProblem: z.string().nullable(),
   endpoints: z.array(MetricsEndpoint.extend({ problem: z.string().nullable() })),
+  /** The metrics that none of the working endpoints offers. */
+  missingMetrics: z.array(z.string()).optional(),
   pins: z.array(PinnedChart),
 })
 export type MetricsStatus = z.infer<typeof MetricsStatus>
 
 /**
- * An alert rule. It fires if any series of its metric stays above or below the threshold (see `comparison`) for `forMs`
+ * An alert rule. It fires for each series of its metric that stays above or below the threshold (see `comparison`) for `forMs`
  * milliseconds.
  */
 export const AlertRule = z.object({
   id: z.string().min(1).max(100),
   name: z.string().trim().min(1).max(200),
   metric: MetricIdInput,
-  /** The topic, group or API that the rule applies to. An empty string selects all of them. */
+  /** The topic, group or API that the rule applies to. `*` stands for any text, and an empty string selects all. */
   item: z.string().max(1_000),
   comparison: z.enum(['above', 'below']),
   threshold: z.number(),
@@ -106,15 +108,14 @@ export const AlertRule = z.object({
 })
 export type AlertRule = z.infer<typeof AlertRule>
 
-/** A period in which a rule fired. */
+/** A period in which a rule fired for one series. */
 export const Alert = AlertRule.pick({ name: true, metric: true, severity: true }).extend({
   ruleId: z.string(),
-  /**
-   * The node, topic, group or API that had the most critical value when the alert started. Empty if the alert applies
-   * to the whole cluster.
-   */
+  /** The node, topic, group or API. Empty if the alert applies to the whole cluster. */
   subject: z.string(),
   value: z.number(),
+  /** Set if `value` includes all records of partitions without a commit. */
+  isUpperBound: z.boolean().optional(),
   startedAtMs: TimestampMs,
   /** Null while the rule is still firing. */
   endedAtMs: TimestampMs.nullable(),
@@ -126,7 +127,11 @@ export const RuleState = z.enum(['ok', 'pending', 'firing', 'noData', 'off'])
 export type RuleState = z.infer<typeof RuleState>
 
 /** The most critical series of a rule that is pending or firing. */
-export const RuleBreach = Alert.pick({ subject: true, value: true }).extend({ sinceMs: TimestampMs })
+export const RuleBreach = Alert.pick({ subject: true, value: true, isUpperBound: true }).extend({
+  sinceMs: TimestampMs,
+  /** The other series that are pending or firing. Absent if there are none. */
+  otherCount: z.number().int().optional(),
+})
 export type RuleBreach = z.infer<typeof RuleBreach>
 
 /** The rules and alerts of a cluster. */
@@ -215,7 +220,7 @@ export const metrics = {
     output: z.object({}),
   }),
   listAlerts: query({
-    doc: 'The alert rules with their states, and the latest 200 alerts.',
+    doc: 'The alert rules with their states, the firing alerts, and the latest 200 that have ended.',
     input: ConnectionRequest,
     output: AlertListing,
   }),
@@ -226,7 +231,7 @@ export const metrics = {
     output: z.object({}),
   }),
   deleteRule: mutation({
-    doc: 'Deletes a rule. If the rule is firing, its alert is resolved.',
+    doc: 'Deletes a rule. If the rule is firing, its alerts are resolved.',
     effect: 'local-setting',
     input: ConnectionRequest.extend({ id: z.string() }),
     output: z.object({}),

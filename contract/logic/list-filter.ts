@@ -18,6 +18,20 @@ export function matchesFilter(text: string, filter: string): boolean {
   return lowerCaseText.includes(parts.join('*')) || (parts.length > 1 && matchesParts(lowerCaseText, parts))
 }
 
+/** True if the whole name matches, in its letter case. `*` stands for any text. */
+export function matchesPattern(name: string, pattern: string): boolean {
+  if (!pattern.includes('*')) return name === pattern
+  const [first = '', ...parts] = pattern.split('*')
+  const last = parts.pop() ?? ''
+  let position = first.length
+  for (const part of parts) {
+    const start = name.indexOf(part, position)
+    if (start < 0) return false
+    position = start + part.length
+  }
+  return name.startsWith(first) && name.endsWith(last) && position <= name.length - last.length
+}
+
 /** Returns `matchesFilter` as a regular expression for text in lower case. Use it only with DuckDB, which never backtracks. */
 export function toFilterPattern(filter: string): string {
   const parts = splitAtWildcards(filter.toLowerCase()).map((part) =>

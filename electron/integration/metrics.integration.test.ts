@@ -166,7 +166,7 @@ describe('the collector', () => {
     nextReply = { body: Buffer.alloc(17 << 20) }
     await expect(addEndpoint('x', 'jolokia', fakeEndpointUrl())).rejects.toThrow('more than 16 MiB')
     nextReply = new Promise(() => {})
-    await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toThrow('did not respond in time')
+    await expect(addEndpoint('x', 'jolokia', fakeEndpointUrl())).rejects.toThrow('did not respond in time')
   })
 
   it('reaches an endpoint through the proxy of the connection', async () => {

@@ -1,9 +1,12 @@
 /** Derives metrics and events from admin API responses, without a Jolokia or Prometheus endpoint. */
+
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
+import { countLogOffsets } from '#contract/logic/lag'
 import type { MetricId } from '#contract/metric-catalog'
 import type { MetricEvent } from '#contract/metrics'
 import { findFullestDisk } from '../shared/cluster/fullest-disk.ts'
+import type { UncommittedPartition } from '../shared/offsets/uncommitted.ts'
 import type { Sample } from './sample.ts'
 
 export type Metadata = Awaited<ReturnType<KafkaClient['metadata']>>
@@ -18,6 +21,7 @@ export interface HistorySample {
     readonly groupId: string
     readonly state?: string
     readonly members: readonly unknown[]
+    readonly uncommitted?: readonly UncommittedPartition[]
   }[]
   /** An entry with partition -1 holds the total of a group or topic. */
   readonly samples: readonly {
@@ -140,6 +144,7 @@ export function historySamples(
     )
   const unreadGroupIds = findReaders(new Set(unreadKeys))
   const uncountedGroupIds = findReaders(uncountedKeys)
+  const uncommittedById = new Map(groups.map(({ groupId, uncommitted }) => [groupId, uncommitted]))
   for (const {
     groupId: item,
     topic,
@@ -152,9 +157,17 @@ export function historySamples(
     if (partition >= 0) continue
     if (topic !== '') producedByTopic.set(topic, producedCount ?? 0)
     if (item === '') continue
-    const isLowerBound = unreadGroupIds.has(item)
-    if (lagRecords !== null || isLowerBound)
-      metricSamples.push(createSample('group_lag', lagRecords ?? 0, { item, isLowerBound }))
+    const counts = (uncommittedById.get(item) ?? []).map(countLogOffsets)
+    const isLowerBound = unreadGroupIds.has(item) || counts.includes(null)
+    const uncommittedCount = counts.reduce((sum: number, count) => sum + (count ?? 0), 0)
+    if (lagRecords !== null || isLowerBound || uncommittedCount > 0)
+      metricSamples.push({
+        ...createSample('group_lag', lagRecords ?? 0, {
+          item,
+          isLowerBound: isLowerBound || lagRecords === null,
+        }),
+        ...(uncommittedCount > 0 && { uncommittedCount }),
+      })
     if (hasUnexplainedAdvance)
       metricSamples.push(createSample('group_records_out', 0, { item, isLowerBound: true }))
     else if (consumedCount !== null && seconds > 0)

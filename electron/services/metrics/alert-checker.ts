@@ -1,10 +1,16 @@
-/** Evaluates the alert rules of one cluster and decides when alerts fire and resolve. It performs no I/O. */
+/**
+ * Evaluates the alert rules of one cluster. Each series of a rule, such as a group or a broker, fires and resolves by
+ * itself. It performs no I/O.
+ */
+import { assert } from '#broker/base/assert'
 import type { Alert, AlertRule, RuleBreach, RuleState } from '#contract/metrics'
 import { MAX_SAMPLING_GAP_MS } from './cluster-sampler.ts'
 import { PROBLEMS_METRIC } from './problem-samples.ts'
 import { matchesQuery, type Sample } from './sample.ts'
 
-const MAX_HISTORY_ALERTS = 200
+const MAX_ENDED_ALERTS = 200
+/** Further series of a rule fire when others have resolved. */
+const MAX_FIRING_PER_RULE = 1_000
 
 /**
  * An alert resolves after this time without samples. During a shorter gap, the alert keeps firing, because the problem
@@ -13,13 +19,12 @@ const MAX_HISTORY_ALERTS = 200
 const MAX_NO_DATA_MS = 300_000
 
 interface RuleEvaluation {
-  /** The time at which each series crossed the threshold, by its subject. */
-  readonly breachStartMsBySeries: ReadonlyMap<string, number>
-  /** The time of the latest sample of each of these series. */
-  readonly sampledAtMsBySeries: ReadonlyMap<string, number>
-  readonly worstBreach: RuleBreach | null
-  readonly hasData: boolean
-  readonly lastDataAtMs: number
+  /** The series beyond the threshold in the last check, by subject, the worst first. */
+  readonly breaches: ReadonlyMap<string, RuleBreach>
+  /** For each firing series, when it last had a sample. */
+  readonly sampledAtMs: ReadonlyMap<string, number>
+  /** False without samples, or if one does not tell on which side of the threshold it is. */
+  readonly isDecided: boolean
 }
 
 /** `endReason` says why an alert has ended although no sample was within the threshold. */
@@ -29,8 +34,8 @@ export class AlertChecker {
   /** The firing and resolved alerts, newest first. Every change replaces the array. */
   history: Alert[]
   readonly #evaluationByRuleId = new Map<string, RuleEvaluation>()
-  /** The rules whose alert has started during a silence. */
-  readonly #unannouncedRuleIds = new Set<string>()
+  /** The alerts that have started during a silence. */
+  readonly #unannounced = new WeakSet<Alert>()
   #checkedAtMs = 0
 
   constructor(history: Alert[]) {
@@ -39,22 +44,19 @@ export class AlertChecker {
 
   stateOf({ id, isEnabled }: AlertRule): RuleState {
     if (!isEnabled) return 'off'
-    if (this.#findFiringAlert(id) !== undefined) return 'firing'
+    if (this.#listFiring(id).length > 0) return 'firing'
     const evaluation = this.#evaluationByRuleId.get(id)
-    if (!evaluation?.hasData) return 'noData'
-    return evaluation.breachStartMsBySeries.size > 0 ? 'pending' : 'ok'
+    if ((evaluation?.breaches.size ?? 0) > 0) return 'pending'
+    return evaluation?.isDecided ? 'ok' : 'noData'
   }
 
-  /** Returns null unless the rule is pending or firing. */
-  breachOf(rule: AlertRule): RuleBreach | null {
-    if (!rule.isEnabled) return null
-    const alert = this.#findFiringAlert(rule.id)
-    return (
-      this.#evaluationByRuleId.get(rule.id)?.worstBreach ??
-      (alert === undefined
-        ? null
-        : { subject: alert.subject, value: alert.value, sinceMs: alert.startedAtMs })
-    )
+  /** Returns the worst series of a rule that is pending or firing, and otherwise null. */
+  breachOf({ id, isEnabled }: AlertRule): RuleBreach | null {
+    const breaches = new Map(isEnabled ? this.#evaluationByRuleId.get(id)?.breaches : [])
+    for (const { subject, value, startedAtMs } of isEnabled ? this.#listFiring(id) : [])
+      if (!breaches.has(subject)) breaches.set(subject, { subject, value, sinceMs: startedAtMs })
+    const [worst = null] = breaches.values()
+    return worst && { ...worst, ...(breaches.size > 1 && { otherCount: breaches.size - 1 }) }
   }
 
   /** Returns the alerts that fired or resolved in this check, except those of silenced rules, and those that outlast a silence. */
@@ -64,126 +66,98 @@ export class AlertChecker {
       this.#evaluationByRuleId.clear()
     this.#checkedAtMs = nowMs
     return rules.flatMap((rule) => {
-      const alert = rule.isEnabled ? this.#checkRule(rule, samples, nowMs) : null
-      if (nowMs < rule.silencedUntilMs) {
-        if (alert?.endedAtMs === null) this.#unannouncedRuleIds.add(rule.id)
-        return []
-      }
-      return (this.#unannouncedRuleIds.delete(rule.id) ? this.#findFiringAlert(rule.id) : alert) ?? []
+      const ended = rule.isEnabled ? this.#checkRule(rule, samples, nowMs) : []
+      if (nowMs < rule.silencedUntilMs) return []
+      return [...ended, ...this.#listFiring(rule.id).filter((alert) => this.#unannounced.delete(alert))]
     })
   }
 
-  /** Resets the pending state of a rule and resolves its alert. Returns the alert if its start was announced. */
-  reset(ruleId: string, nowMs: number): AlertChange | null {
+  /** Resets the pending state of a rule and resolves its alerts. Returns those whose start was announced. */
+  reset(ruleId: string, nowMs: number): AlertChange[] {
     this.#evaluationByRuleId.delete(ruleId)
-    const alert = this.#resolveAlert(ruleId, nowMs)
-    if (this.#unannouncedRuleIds.delete(ruleId)) return null
-    return alert && { ...alert, endReason: 'The rule was changed or deleted.' }
+    return this.#listFiring(ruleId).flatMap((alert) =>
+      this.#resolve(alert, nowMs, 'The rule was changed or deleted.'),
+    )
   }
 
-  #checkRule(rule: AlertRule, samples: readonly Sample[], nowMs: number): AlertChange | null {
-    const { id, name, metric, severity } = rule
+  /** Starts and ends the alerts of a rule. Returns the ended ones whose start was announced. */
+  #checkRule(rule: AlertRule, samples: readonly Sample[], nowMs: number): AlertChange[] {
+    const { id, name, metric, severity, comparison } = rule
+    const previous = this.#evaluationByRuleId.get(id)
     const query = { metric, item: rule.item || undefined }
-    const matchingSamples = samples.filter((sample) => matchesQuery(query, sample))
-    const isUndecided = ({ isLowerBound, value }: Sample) => isLowerBound === true && value <= rule.threshold
-    const ruleSamples = matchingSamples.filter((sample) => !isUndecided(sample))
-    const undecidedKeys = new Set(matchingSamples.filter(isUndecided).map(describeSubject))
-    const distancePastThreshold = ({ value }: Sample) =>
-      rule.comparison === 'above' ? value - rule.threshold : rule.threshold - value
-    const breachingSamples = ruleSamples
-      .filter((sample) => distancePastThreshold(sample) > 0)
-      .sort((a, b) => distancePastThreshold(b) - distancePastThreshold(a))
-    const previousEvaluation = this.#evaluationByRuleId.get(id) ?? this.#restoreEvaluation(id, nowMs)
-    const isFiring = this.#findFiringAlert(id) !== undefined
-    const sampledKeys = new Set(matchingSamples.map(describeSubject))
-    const sampledAtMsOf = (key: string) =>
-      sampledKeys.has(key) ? nowMs : (previousEvaluation?.sampledAtMsBySeries.get(key) ?? nowMs)
-    const isAwaited = (key: string) => !sampledKeys.has(key) && nowMs - sampledAtMsOf(key) <= MAX_NO_DATA_MS
-    const undecidedBreaches = [...(previousEvaluation?.breachStartMsBySeries ?? [])].filter(
-      ([key]) => isFiring && (undecidedKeys.has(key) || isAwaited(key)),
-    )
-    // If the series that triggered the alert has no samples, keep firing, even if all other series are healthy.
-    const isBreachingSeriesMissing =
-      previousEvaluation !== undefined &&
-      previousEvaluation.breachStartMsBySeries.size > 0 &&
-      breachingSamples.length === 0 &&
-      isFiring &&
-      (undecidedBreaches.length > 0 ||
-        !ruleSamples.some((sample) => previousEvaluation.breachStartMsBySeries.has(describeSubject(sample))))
-    const breachStartMsBySeries = isBreachingSeriesMissing
-      ? new Map(undecidedBreaches.length > 0 ? undecidedBreaches : previousEvaluation.breachStartMsBySeries)
-      : new Map([
-          ...undecidedBreaches,
-          ...breachingSamples
-            .map(describeSubject)
-            .map((key) => [key, previousEvaluation?.breachStartMsBySeries.get(key) ?? nowMs] as const),
-        ])
-    const hasData = ruleSamples.length > 0 && !isBreachingSeriesMissing
-    const lastDataAtMs = hasData ? nowMs : (previousEvaluation?.lastDataAtMs ?? nowMs)
-    const [worstBreach = null] = breachingSamples.slice(0, 1).map((sample) => ({
-      subject: describeSubject(sample),
-      value: sample.value,
-      sinceMs: breachStartMsBySeries.get(describeSubject(sample)) ?? nowMs,
-    }))
-    const sampledAtMsBySeries = new Map(
-      [...breachStartMsBySeries.keys()].map((key) => [key, sampledAtMsOf(key)]),
-    )
-    this.#evaluationByRuleId.set(id, {
-      breachStartMsBySeries,
-      sampledAtMsBySeries,
-      worstBreach,
-      hasData,
-      lastDataAtMs,
+    const series = samples
+      .filter((sample) => matchesQuery(query, sample))
+      .map((sample) => ({ subject: describeSubject(sample), ...judge(rule, sample) }))
+      .sort((a, b) => (comparison === 'above' ? b.value - a.value : a.value - b.value))
+    const verdicts = new Map(series.map(({ subject, isBreach }) => [subject, isBreach]))
+    const breaches = new Map<string, RuleBreach>()
+    for (const { isBreach, ...breach } of series)
+      if (isBreach && !breaches.has(breach.subject))
+        breaches.set(breach.subject, {
+          ...breach,
+          sinceMs: previous?.breaches.get(breach.subject)?.sinceMs ?? nowMs,
+        })
+    const sampledAtMs = new Map<string, number>()
+    const ended = this.#listFiring(id).flatMap((alert) => {
+      const { subject } = alert
+      // A problem of a service that has ended while the app was closed has no series.
+      const hasEnded = metric === PROBLEMS_METRIC && previous === undefined && series.length > 0
+      const isBreach = breaches.has(subject) || (verdicts.has(subject) ? verdicts.get(subject) : !hasEnded)
+      if (isBreach === false) return this.#resolve(alert, nowMs)
+      const lastAtMs = verdicts.has(subject) ? nowMs : (previous?.sampledAtMs.get(subject) ?? nowMs)
+      if (nowMs - lastAtMs > MAX_NO_DATA_MS)
+        return this.#resolve(alert, lastAtMs, 'There are no more samples. The problem may still exist.')
+      assert(sampledAtMs.get(subject) === undefined, 'a series has one firing alert')
+      sampledAtMs.set(subject, lastAtMs)
+      return []
     })
-    if (nowMs - lastDataAtMs > MAX_NO_DATA_MS) {
-      const alert = this.#resolveAlert(id, lastDataAtMs)
-      return alert && { ...alert, endReason: 'There are no more samples. The problem may still exist.' }
+    const started = [...breaches.values()]
+      .filter(({ subject, sinceMs }) => !sampledAtMs.has(subject) && nowMs - sinceMs >= rule.forMs)
+      .slice(0, Math.max(0, MAX_FIRING_PER_RULE - sampledAtMs.size))
+      .map(({ subject, value, isUpperBound }) => ({
+        ruleId: id,
+        name,
+        metric,
+        severity,
+        subject, value, ...(isUpperBound && { isUpperBound }),
+        startedAtMs: nowMs,
+        endedAtMs: null,
+      }))
+    for (const alert of started) {
+      this.#unannounced.add(alert)
+      sampledAtMs.set(alert.subject, nowMs)
     }
-    if (breachingSamples.length === 0) return hasData ? this.#resolveAlert(id, nowMs) : null
-    const worstSample = breachingSamples.find(
-      (sample) => nowMs - (breachStartMsBySeries.get(describeSubject(sample)) ?? nowMs) >= rule.forMs,
-    )
-    if (worstSample === undefined || isFiring) return null
-    const alert = {
-      ruleId: id,
-      name,
-      metric,
-      severity,
-      subject: describeSubject(worstSample),
-      value: worstSample.value,
-      startedAtMs: nowMs,
-      endedAtMs: null,
-    }
-    this.history = [alert, ...this.history].filter(
-      ({ endedAtMs }, index) => index < MAX_HISTORY_ALERTS || endedAtMs === null,
-    )
-    return alert
+    let endedCount = 0
+    if (started.length > 0)
+      this.history = [...started, ...this.history].filter(
+        ({ endedAtMs }) => endedAtMs === null || ++endedCount <= MAX_ENDED_ALERTS,
+      )
+    const isDecided = series.length > 0 && series.every(({ isBreach }) => isBreach !== null)
+    this.#evaluationByRuleId.set(id, { breaches, sampledAtMs, isDecided })
+    return ended
   }
 
-  /** After a restart or a suspend, only the alert tells which series must recover. An ended service problem has no series. */
-  #restoreEvaluation(ruleId: string, nowMs: number): RuleEvaluation | undefined {
-    const alert = this.#findFiringAlert(ruleId)
-    if (alert === undefined || alert.metric === PROBLEMS_METRIC) return undefined
-    return {
-      breachStartMsBySeries: new Map([[alert.subject, nowMs]]),
-      sampledAtMsBySeries: new Map(),
-      worstBreach: null,
-      hasData: false,
-      lastDataAtMs: nowMs,
-    }
+  #listFiring(ruleId: string): Alert[] {
+    return this.history.filter((alert) => alert.ruleId === ruleId && alert.endedAtMs === null)
   }
 
-  #findFiringAlert(ruleId: string): Alert | undefined {
-    return this.history.find((alert) => alert.ruleId === ruleId && alert.endedAtMs === null)
-  }
-
-  #resolveAlert(ruleId: string, endedAtMs: number): Alert | null {
-    const firingAlert = this.#findFiringAlert(ruleId)
-    if (firingAlert === undefined) return null
+  #resolve(firingAlert: Alert, endedAtMs: number, endReason?: string): AlertChange[] {
     const endedAlert = { ...firingAlert, endedAtMs }
     this.history = this.history.map((alert) => (alert === firingAlert ? endedAlert : alert))
-    return endedAlert
+    return this.#unannounced.has(firingAlert) ? [] : [{ ...endedAlert, ...(endReason && { endReason }) }]
   }
+}
+
+/**
+ * `isBreach` is null if the sample does not tell. Records without a commit count for a rule that watches a high lag: a
+ * consumer that is stuck at its first record has no other sign.
+ */
+function judge({ comparison, threshold }: AlertRule, { value, isLowerBound, uncommittedCount = 0 }: Sample) {
+  const isAbove = comparison === 'above'
+  if (isAbove && value <= threshold && value + uncommittedCount > threshold)
+    return { value: value + uncommittedCount, isBreach: true, isUpperBound: true }
+  if (isLowerBound && value <= threshold) return { value, isBreach: null }
+  return { value, isBreach: isAbove ? value > threshold : value < threshold }
 }
 
 function describeSubject({ item, node }: Sample): string {

@@ -1,5 +1,7 @@
 /** Checks alert rules, stores the alert history, and sends notifications. */
+
 import { type Clock, delay } from '#broker/base/clock'
+import { groupBy } from '#broker/base/group-by'
 import { describeError, type Logger } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import type { AppServices } from '#contract'
@@ -10,9 +12,11 @@ import { type AlertChange, AlertChecker } from './alert-checker.ts'
 import { requestText } from './http-text.ts'
 import type { MetricsSettings } from './metrics-settings.ts'
 import { toPrometheusRuleFile } from './promql.ts'
-import { getMetricDefinition, type Sample } from './sample.ts'
+import { getMetricDefinition, type Sample, UNREACHABLE_METRIC } from './sample.ts'
 
 const WEBHOOK_RETRY_DELAYS_MS = [2_000, 5_000] as const
+/** The text of a message names this many series. Its field `alerts` has all. */
+const MAX_NAMED_ALERTS = 10
 
 export interface AlertManagerOptions {
   readonly settings: MetricsSettings
@@ -101,18 +105,31 @@ export class AlertManager {
   check(id: ConnectionId, samples: readonly Sample[], timeMs: number): void {
     const checker = this.#getOrCreateChecker(id)
     const { history } = checker
-    for (const alert of checker.check(this.#options.settings.get(id).rules, samples, timeMs))
-      this.#announce(id, alert)
+    const changes = checker.check(this.#options.settings.get(id).rules, samples, timeMs)
+    const messages = groupBy(
+      changes,
+      (alert) => `${alert.ruleId} ${alert.endedAtMs === null} ${alert.endReason}`,
+    )
+    for (const alerts of messages.values()) this.#announce(id, alerts)
     if (checker.history !== history) this.#saveHistory(id)
   }
 
-  #announce(id: ConnectionId, alert: AlertChange): void {
+  /** Sends one message for alerts of one rule that have changed in the same way. The first is the worst. */
+  #announce(id: ConnectionId, alerts: readonly AlertChange[]): void {
+    const [alert] = alerts
+    if (alert === undefined) return
     const { platform, connectionNameOf } = this.#options
     const clusterName = connectionNameOf(id)
-    const { title, body } = formatNotification(alert, clusterName)
+    const { title, body } = formatNotification(alert, alerts, clusterName)
     platform.notify?.({ title, body, connectionId: id })
     const status = alert.endedAtMs === null ? 'firing' : 'resolved'
-    const message = { status, text: `${title}. ${body}`, cluster: clusterName, ...alert }
+    const message = {
+      status,
+      text: `${title}. ${body}`,
+      cluster: clusterName,
+      ...alert,
+      alerts: alerts.map(({ subject, value }) => ({ subject, value })),
+    }
     // The messages of a rule stay in order. Otherwise, a retried `resolved` could end a later alert at the receiver.
     const key = `${id}\n${alert.ruleId}`
     const isNewest = (): boolean => this.#deliveries.get(key) === delivery
@@ -128,8 +145,8 @@ export class AlertManager {
 
   #resetRule(id: ConnectionId, rule: AlertRule): void {
     const nowMs = this.#options.clock.nowMs()
-    const alert = this.#getOrCreateChecker(id).reset(rule.id, nowMs)
-    if (alert !== null && nowMs >= rule.silencedUntilMs) this.#announce(id, alert)
+    const alerts = this.#getOrCreateChecker(id).reset(rule.id, nowMs)
+    if (nowMs >= rule.silencedUntilMs) this.#announce(id, alerts)
     this.#saveHistory(id)
   }
 
@@ -173,16 +190,30 @@ function conditionKey({ metric, item, comparison, threshold, isEnabled }: AlertR
 }
 
 function formatNotification(
-  { name, metric, severity, subject, value, endedAtMs, endReason }: AlertChange,
+  { name, metric, severity, endedAtMs, endReason }: AlertChange,
+  alerts: readonly AlertChange[],
   clusterName: string,
 ) {
-  if (endReason !== undefined) return { title: `Ended: ${name}`, body: `${clusterName}: ${endReason}` }
-  if (endedAtMs !== null)
-    return { title: `Resolved: ${name}`, body: `${clusterName} is within the threshold again.` }
+  const list = (describe: (alert: AlertChange) => string) => {
+    const otherCount = alerts.length - MAX_NAMED_ALERTS
+    const texts = alerts.slice(0, MAX_NAMED_ALERTS).map(describe).join('')
+    return `${clusterName}${texts}${otherCount > 0 ? ` and ${otherCount} more` : ''}`
+  }
+  const nameOf = ({ subject }: AlertChange) => (subject === '' ? '' : `, ${subject}`)
+  if (endReason !== undefined) return { title: `Ended: ${name}`, body: `${list(nameOf)}: ${endReason}` }
+  if (endedAtMs !== null) {
+    const state =
+      metric === UNREACHABLE_METRIC ? 'answers' : `${alerts.length > 1 ? 'are' : 'is'} within the threshold`
+    return { title: `Resolved: ${name}`, body: `${list(nameOf)} ${state} again.` }
+  }
   const { unit } = getMetricDefinition(metric)
-  const amount = `${Number(Math.abs(value) < 1 ? value.toPrecision(2) : value.toFixed(2))}${unit === 'count' ? '' : ` ${unit}`}`
+  const amountOf = ({ value, isUpperBound }: AlertChange) =>
+    `${isUpperBound ? 'up to ' : ''}${Number(Math.abs(value) < 1 ? value.toPrecision(2) : value.toFixed(2))}${unit === 'count' ? '' : ` ${unit}`}${isUpperBound ? ', with those without a commit' : ''}`
   return {
     title: `${severity === 'critical' ? 'Critical' : 'Warning'}: ${name}`,
-    body: `${[clusterName, subject].filter(Boolean).join(', ')}: ${amount}`,
+    body:
+      metric === UNREACHABLE_METRIC
+        ? `Loupe cannot reach ${clusterName}.`
+        : list((alert) => `${nameOf(alert)}: ${amountOf(alert)}`),
   }
 }

@@ -5,7 +5,6 @@
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
-import { AppError } from '#contract/errors'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
 import {
   type HistorySample,
@@ -18,10 +17,10 @@ import {
 } from './admin-samples.ts'
 import { ConfigWatcher } from './config-watcher.ts'
 import type { Endpoint } from './endpoint-reader.ts'
+import { EndpointSampler } from './endpoint-sampler.ts'
 import type { TimedSample } from './metric-store.ts'
 import { PROBLEMS_METRIC, type ProblemReading, ProblemSamples } from './problem-samples.ts'
 import { largestSamples, type Sample, seriesKey } from './sample.ts'
-import { computeSamples, createEndpointReader, mbeanSourcesFor, type Scrape, toScrape } from './scrape.ts'
 
 const ADMIN_TIMEOUT_MS = 4_000
 
@@ -72,8 +71,7 @@ export interface ClusterSources {
 export class ClusterSampler {
   sampledAtMs: number | null = null
   clusterProblem: string | null = null
-  /** The current error message of each failing endpoint, keyed by node. */
-  readonly endpointProblems = new Map<string, string>()
+  readonly endpoints: EndpointSampler
   readonly #sources: ClusterSources
   /** The latest samples by source. `storedSeriesKeys` identifies the series that were written to the store. */
   readonly #latestBySource = new Map<
@@ -85,7 +83,6 @@ export class ClusterSampler {
     }
   >()
   readonly #problemSamples = new ProblemSamples()
-  #scrapes = new Map<string, Scrape>()
   #metadata: Metadata | null = null
   #pendingLagSample: HistorySample | null = null
   #lastEndOffsets: HistorySample['endOffsets']
@@ -94,6 +91,7 @@ export class ClusterSampler {
 
   constructor(sources: ClusterSources) {
     this.#sources = sources
+    this.endpoints = new EndpointSampler(sources)
   }
 
   /**
@@ -122,14 +120,14 @@ export class ClusterSampler {
     const timeMs = this.#sources.clock.nowMs()
     if (this.#hasSamplingGap) {
       this.#latestBySource.clear()
-      this.#scrapes.clear()
+      this.endpoints.reset()
       this.#metadata = null
       this.#configWatcher = new ConfigWatcher()
     }
     const events: UntimedEvent[] = []
     const [adminSamples, endpointSamples, problemSamples] = await Promise.all([
       this.#readAdmin(events),
-      this.#readEndpoints(events),
+      this.endpoints.sample(events),
       this.#readProblems(),
     ])
     const newSamples = new Map([
@@ -232,39 +230,6 @@ export class ClusterSampler {
 
   async #readProblems(): Promise<Sample[]> {
     if (!this.#sources.watchedMetricIds().includes(PROBLEMS_METRIC)) return []
-    return this.#problemSamples.next((await this.#sources.readProblems?.()) ?? { items: [], gaps: [] })
-  }
-
-  async #readEndpoints(events: UntimedEvent[]): Promise<Sample[]> {
-    const { clock, signal, endpoints, watchedMetricIds } = this.#sources
-    const mbeanSources = mbeanSourcesFor(watchedMetricIds())
-    const previousScrapes = this.#scrapes
-    this.#scrapes = new Map()
-    const mark = (text: string) => {
-      if (this.#sources.marksEndpointFailures) events.push({ tone: 'neutral', text })
-    }
-    const readEndpoint = async (endpoint: Endpoint) => {
-      const key = `${endpoint.node}\n${endpoint.url}`
-      try {
-        const scrape = toScrape(
-          await createEndpointReader(endpoint, signal).read(mbeanSources),
-          clock.monotonicMs(),
-        )
-        // Jolokia reports a refusal with the HTTP status 200, and an exporter can outlive its broker.
-        if (scrape.readings.size === 0)
-          throw new AppError('broker-error', `${new URL(endpoint.url).host} responded without Kafka metrics.`)
-        this.#scrapes.set(key, scrape)
-        if (this.endpointProblems.delete(endpoint.node)) mark(`Metrics of node ${endpoint.node} are back`)
-        return computeSamples(previousScrapes.get(key), scrape)
-      } catch (error) {
-        if (!this.endpointProblems.has(endpoint.node)) mark(`No metrics from node ${endpoint.node}`)
-        this.endpointProblems.set(
-          endpoint.node,
-          error instanceof Error ? error.message : describeError(error),
-        )
-        return []
-      }
-    }
-    return (await Promise.all((await endpoints()).map(readEndpoint))).flat() // at most 100 endpoints
+    return this.#problemSamples.next((await this.#sources.readProblems?.()) ?? { items: [], caveats: [] })
   }
 }

@@ -16,7 +16,7 @@ import type { Endpoint } from './endpoint-reader.ts'
 import type { MetricStore } from './metric-store.ts'
 import { MetricsSettings } from './metrics-settings.ts'
 import type { ProblemReading } from './problem-samples.ts'
-import { getMetricDefinition } from './sample.ts'
+import { getMetricDefinition, type Sample, UNREACHABLE_METRIC } from './sample.ts'
 
 /**
  * Every hour, a cleanup downsamples and deletes old samples. The first cleanup runs sooner, because the app is often
@@ -46,6 +46,8 @@ export interface CollectorOptions {
   readonly demand?: Demand
   /** A local cluster that rests is not sampled. */
   readonly isResting?: (id: ConnectionId) => boolean
+  /** True if a remote cluster is in use, but does not answer. */
+  readonly isUnreachable?: (id: ConnectionId) => boolean
   readonly roundMsOf?: (id: ConnectionId) => number
   readonly readProblems?: (id: ConnectionId, signal: AbortSignal) => Promise<ProblemReading>
   readonly localNodes: (id: ConnectionId) => readonly {
@@ -90,6 +92,9 @@ export class Collector {
         for (const id of connections.connectedIds())
           if ((options.demand?.scopeOf(id) ?? 'cluster') === 'cluster' && !options.isResting?.(id))
             void this.sample(id)
+        for (const { id } of connections.profiles())
+          if (options.isUnreachable?.(id) && options.demand?.scopeOf(id) === 'cluster')
+            this.#checkAlerts(id, [], clock.nowMs())
       }),
       clock.after(FIRST_CLEANUP_DELAY_MS, cleanUp),
       clock.every(CLEANUP_INTERVAL_MS, cleanUp),
@@ -147,13 +152,13 @@ export class Collector {
   listAlertGaps(id: ConnectionId): string[] {
     const { endpoints, rules } = this.settings.get(id)
     const sampler = this.getOrCreateSampler(id)
-    const nodes = endpoints.map(({ node }) => node).filter((node) => sampler.endpointProblems.has(node))
+    const nodes = endpoints.map(({ node }) => node).filter((node) => sampler.endpoints.problems.has(node))
     const needsEndpoints = rules.some(
       ({ isEnabled, metric }) => isEnabled && getMetricDefinition(metric).source !== undefined,
     )
     if (nodes[0] === undefined || !needsEndpoints || sampler.currentSamples.length === 0) return []
     return [
-      `Alert rules that need a metrics endpoint were not checked for ${nodes.length === 1 ? 'node' : 'nodes'} ${joinNames(nodes)}: ${sampler.endpointProblems.get(nodes[0])}`,
+      `Alert rules that need a metrics endpoint were not checked for ${nodes.length === 1 ? 'node' : 'nodes'} ${joinNames(nodes)}: ${sampler.endpoints.problems.get(nodes[0])}`,
     ]
   }
 
@@ -184,7 +189,7 @@ export class Collector {
     try {
       const batch = await sampler.sample()
       if (this.#abortController.signal.aborted) return
-      this.alerts.check(id, sampler.currentSamples, batch.timeMs)
+      this.#checkAlerts(id, sampler.currentSamples, batch.timeMs)
       await store.add(id, batch)
       this.storageProblem = null
     } catch (error) {
@@ -193,6 +198,11 @@ export class Collector {
       this.storageProblem = describeError(error)
     }
     this.lastFinishedSampleMs.set(id, sampler.sampledAtMs)
+  }
+
+  #checkAlerts(id: ConnectionId, samples: readonly Sample[], timeMs: number): void {
+    const value = this.options.isUnreachable?.(id) ? 1 : 0
+    this.alerts.check(id, [...samples, { metric: UNREACHABLE_METRIC, node: '', item: '', value }], timeMs)
   }
 
   async #cleanUp(): Promise<void> {

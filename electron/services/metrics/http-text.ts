@@ -14,6 +14,8 @@ export interface TextRequest extends Pick<HttpEndpoint, 'proxy' | 'tls'> {
   /** The JSON body to POST. If it is omitted, the request is a GET. */
   readonly json?: object
   readonly maxBytes: number
+  /** Default: 8 s. */
+  readonly timeoutMs?: number
   readonly signal: AbortSignal
 }
 
@@ -22,7 +24,7 @@ export interface TextRequest extends Pick<HttpEndpoint, 'proxy' | 'tls'> {
  * @throws AppError with code `broker-error`. The message includes only the host, not the full URL.
  */
 export async function requestText(
-  { url, authorization = null, proxy, tls, json, maxBytes, signal }: TextRequest,
+  { url, authorization = null, proxy, tls, json, maxBytes, timeoutMs = TIMEOUT_MS, signal }: TextRequest,
   onText: (text: string) => void,
 ): Promise<void> {
   const { host, username, password } = new URL(url)
@@ -33,7 +35,7 @@ export async function requestText(
     { url, authorization, proxy, tls },
     {
       name: 'The server',
-      timeoutMs: TIMEOUT_MS,
+      timeoutMs,
       headers: { 'content-type': 'application/json', connection: 'close' },
       followsRedirects: false,
       triesOnce: true,
@@ -44,13 +46,13 @@ export async function requestText(
   } catch (error) {
     const failedCall = findServiceError(error)
     if (failedCall?.cause instanceof AppError) throw failedCall.cause // thrown by `onText`
-    throw new AppError('broker-error', `${host} ${describeProblem(failedCall)}.`, { cause: error })
+    throw new AppError('broker-error', `${host} ${describeProblem(failedCall, timeoutMs)}.`, { cause: error })
   }
 }
 
 /** Leaves out the body of the answer, which can repeat the secret URL of a webhook. */
-function describeProblem(error: ServiceError | null): string {
-  if (error === null || error.failure === 'timeout') return 'did not respond in time'
+function describeProblem(error: ServiceError | null, timeoutMs: number): string {
+  if (error === null || error.failure === 'timeout') return `did not respond in time (${timeoutMs / 1_000} s)`
   if (error.failure === 'unreachable')
     return `cannot be reached: ${describeError(error.cause).replace(/\.$/, '')}`
   return `responded with HTTP status ${error.status}${error.status === 401 ? '. Check the username and password' : ''}`

@@ -111,7 +111,7 @@ async function getMetricsStatus(collector: Collector, id: ConnectionId) {
   // The sampling of a remote cluster pauses while no page needs it.
   const hasPaused = sampler.currentSamples.length === 0 && sampler.clusterProblem === null
   if (!collector.lastFinishedSampleMs.has(id) || hasPaused) await collector.sample(id)
-  const { currentSamples, clusterProblem, endpointProblems } = sampler
+  const { currentSamples, clusterProblem, endpoints } = sampler
   return {
     sampledAtMs: collector.lastFinishedSampleMs.get(id) ?? null,
     clusterProblem: clusterProblem ?? (currentSamples.length === 0 ? 'The cluster is not connected.' : null),
@@ -121,9 +121,10 @@ async function getMetricsStatus(collector: Collector, id: ConnectionId) {
         node,
         kind,
         url,
-        problem: endpointProblems.get(node) ?? null,
+        problem: endpoints.problems.get(node) ?? null,
       }),
     ),
+    missingMetrics: endpoints.missingMetrics,
     pins: collector.settings.get(id).pins,
   }
 }
@@ -179,7 +180,7 @@ function endpointMethods(
           { ...endpoint, encryptedAuthorization, usesProxy: true },
         ],
       })
-      collector.getOrCreateSampler(connectionId).endpointProblems.delete(endpoint.node)
+      collector.getOrCreateSampler(connectionId).endpoints.problems.delete(endpoint.node)
       return {}
     },
     removeEndpoint: async ({ connectionId, node }) => {

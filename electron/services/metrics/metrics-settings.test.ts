@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { defaultRules, MetricsSettings } from './metrics-settings.ts'
 
 it('adds the rule for tiered storage to a file of version 0, but not again after its deletion', () => {
@@ -18,4 +18,13 @@ it('adds the rule for tiered storage to a file of version 0, but not again after
   })
   settings.update(LOCAL_CONNECTION_ID, { rules })
   expect(new MetricsSettings(folder, silentLogger).get(LOCAL_CONNECTION_ID)).toEqual(local)
+})
+
+it('adds the rule for a cluster that does not answer to a file of version 1', () => {
+  const folder = createTemporaryFolder()
+  const far = { endpoints: [], pins: [], rules: [], history: [], webhook: null }
+  fs.writeFileSync(path.join(folder, 'metrics.json'), JSON.stringify({ version: 1, data: { far } }))
+  const settings = new MetricsSettings(folder, silentLogger)
+  expect(settings.get(ConnectionId.parse('far')).rules).toMatchObject([{ metric: 'cluster_unreachable' }])
+  expect(settings.wantsAlerts(ConnectionId.parse('far'))).toBe(false)
 })

@@ -71,7 +71,17 @@ export function defaultRules(id: ConnectionId): AlertRule[] {
       isEnabled: !isLocalId(id),
     }),
     tieringRule(id),
+    ...listUnreachableRule(id),
   ]
+}
+
+/** A local cluster stops when its user wants it to. */
+function listUnreachableRule(id: ConnectionId): AlertRule[] {
+  const rule = createRule('cluster_unreachable', 'Cluster does not answer', {
+    severity: 'critical',
+    forMs: 20_000,
+  })
+  return isLocalId(id) ? [] : [rule]
 }
 
 /** Apache Kafka has no gauge for failures, so its copies count as stuck once they lag for 15 minutes. */
@@ -81,10 +91,10 @@ function tieringRule(id: ConnectionId): AlertRule {
     : createRule('remote_copy_lag', 'Tiered storage falls behind', { forMs: 900_000 })
 }
 
-function addTieringRule(data: unknown): unknown {
+function addRules(data: unknown, listRules: (id: ConnectionId) => AlertRule[]): unknown {
   const clusters = z.record(z.string(), z.looseObject({ rules: z.array(z.unknown()) })).parse(data)
   for (const [id, { rules }] of Object.entries(clusters))
-    if (rules.length < MAX_RULES) rules.push(tieringRule(ConnectionId.parse(id)))
+    if (rules.length < MAX_RULES) rules.push(...listRules(ConnectionId.parse(id)))
   return clusters
 }
 
@@ -96,7 +106,10 @@ export class MetricsSettings {
       file: path.join(dataDirectory, 'metrics.json'),
       schema: z.record(z.string(), ClusterSettings),
       initialValue: {},
-      migrations: [addTieringRule],
+      migrations: [
+        (data) => addRules(data, (id) => [tieringRule(id)]),
+        (data) => addRules(data, listUnreachableRule),
+      ],
       logger,
     })
   }

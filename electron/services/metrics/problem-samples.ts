@@ -1,4 +1,5 @@
 /** Turns the problems of services into samples, so that an alert rule can watch them. */
+import type { Caveat } from '#contract/caveat'
 import type { AttentionItem } from '#contract/health'
 import type { Sample } from './sample.ts'
 
@@ -6,7 +7,7 @@ export const PROBLEMS_METRIC = 'service_problems'
 
 export interface ProblemReading {
   readonly items: readonly Pick<AttentionItem, 'title' | 'tone'>[]
-  readonly gaps: readonly string[]
+  readonly caveats: readonly Caveat[]
   readonly isLoading?: boolean
 }
 
@@ -18,8 +19,8 @@ export class ProblemSamples {
    * A problem that has ended gets one sample of 0, because an alert keeps firing for a series that vanishes. It gets no
    * sample while more checks fail than before, because its own check may be among them.
    */
-  next({ items, gaps, isLoading }: ProblemReading): Sample[] {
-    const gapCount = gaps.length + (isLoading ? 1 : 0)
+  next({ items, caveats, isLoading }: ProblemReading): Sample[] {
+    const gapCount = caveats.length + (isLoading ? 1 : 0)
     const values = new Map([['', 0]])
     for (const [title, earlierGapCount] of this.#gapCountByTitle) {
       if (gapCount > earlierGapCount) continue

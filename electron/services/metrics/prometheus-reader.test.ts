@@ -9,6 +9,8 @@ it('reads the series whose names depend on the version and the rules of jmx_expo
     'kafka_server_socket_server_metrics_listener_sasl_ssl_networkprocessor_0_connection_count 2.0',
     'kafka_server_socket_server_metrics_listener_controller_networkprocessor_11_connection_count 3.0',
     'jvm_memory_bytes_used{area="heap",} 4096.0',
+    'kafka_server_raftmetrics_current_epoch 2.0',
+    'kafka_network_socketserver_networkprocessoravgidle_percent 0.25',
   ].join('\n')
   const server = await openHttpServer({
     port: 0,
@@ -27,5 +29,7 @@ it('reads the series whose names depend on the version and the rules of jmx_expo
     ['handler_idle', 1.5e10],
     ['connections', 5],
     ['heap_used', 4_096],
+    ['quorum_epoch', 2],
+    ['network_idle', 0.25],
   ])
 })

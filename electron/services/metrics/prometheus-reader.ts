@@ -1,4 +1,5 @@
 /** Reads metrics in the Prometheus text format from jmx_exporter, or from `/federate` of a Prometheus server. */
+
 import { MIB } from '#broker/base/units'
 import {
   formatObjectName,
@@ -10,10 +11,13 @@ import { type PrometheusSeries, prometheusSeriesOf } from '#broker/metrics/prome
 import { AppError } from '#contract/errors'
 import type { MBeanSource } from '#contract/metric-catalog'
 import type { Endpoint, EndpointReader } from './endpoint-reader.ts'
+import { toUsualName } from './exporter-names.ts'
 import { requestText } from './http-text.ts'
 import type { Sample } from './sample.ts'
 
 const MAX_RESPONSE_BYTES = 64 * MIB
+/** jmx_exporter reads every MBean for each request, which takes 20 s and more on a large broker. */
+const TIMEOUT_MS = 90_000
 const MAX_LINE_CHARS = 4_096
 const MAX_SERIES = 200_000
 
@@ -34,6 +38,9 @@ export function toPrometheusSelector({ mbean, attribute }: MBeanSource): Prometh
   if (name.domain === MBEAN_DOMAIN)
     return { name: type, labels: { topic: '', ...labels, ...(_type === undefined ? {} : { type: _type }) } }
   const series = prometheusSeriesOf(name, attribute)
+  // Some rules put these key properties into the name.
+  if (series !== null && type === 'socket-server-metrics' && mbean.endsWith('listener=*,networkProcessor=*'))
+    return { ...series, labels: {} }
   // The broker total and the per-topic series share a name. Only the total lacks the `topic` label.
   return series !== null && type === 'BrokerTopicMetrics'
     ? { ...series, labels: { topic: '', ...series.labels } }
@@ -61,7 +68,7 @@ export function createPrometheusReader(endpoint: Endpoint, signal: AbortSignal):
           visit({ name, labels: parseLabels(labels) }, value)
       }
     }
-    await requestText({ ...endpoint, maxBytes: MAX_RESPONSE_BYTES, signal }, onText)
+    await requestText({ ...endpoint, maxBytes: MAX_RESPONSE_BYTES, timeoutMs: TIMEOUT_MS, signal }, onText)
     onText('\n')
     if (!hasSamples)
       throw new AppError(
@@ -94,12 +101,11 @@ export function createPrometheusReader(endpoint: Endpoint, signal: AbortSignal):
         }
       }
       await scrape(
-        (name) => selectorsByName.has(name) || selectorsByName.has(toUsualSeries(name)?.name ?? ''),
+        (name) => selectorsByName.has(name) || selectorsByName.has(toUsualName(name)),
         (series, value) => {
           addSamples(series, value)
-          const usualSeries = toUsualSeries(series.name)
-          if (usualSeries !== null)
-            addSamples({ ...usualSeries, labels: { ...series.labels, ...usualSeries.labels } }, value)
+          const name = toUsualName(series.name)
+          if (name !== series.name) addSamples({ ...series, name }, value)
         },
       )
       return samples
@@ -123,21 +129,6 @@ export function createPrometheusReader(endpoint: Endpoint, signal: AbortSignal):
       return attributes
     },
   }
-}
-
-/** Recognises the other names that jmx_exporter gives to a series, depending on its version and its rules. */
-function toUsualSeries(name: string): PrometheusSeries | null {
-  // The exporter appends `_total` to the name of every counter.
-  if (name.endsWith('_count_total')) return { name: name.slice(0, -'_total'.length), labels: {} }
-  // Before version 1.0, the unit precedes the field.
-  const [, field] = /^jvm_memory_bytes_(\w+)$/.exec(name) ?? []
-  if (field !== undefined) return { name: `jvm_memory_${field}_bytes`, labels: {} }
-  // The example rules for KRaft put these key properties into the name.
-  const [, prefix, listener = '', networkProcessor = '', attribute] =
-    /^(kafka_server_socket_server_metrics)_listener_(\w+?)_networkprocessor_(\d+)_(\w+)$/.exec(name) ?? []
-  return prefix === undefined
-    ? null
-    : { name: `${prefix}_${attribute}`, labels: { listener, networkProcessor } }
 }
 
 function toMBeanName({ name, labels: { type, ...labels } }: PrometheusSeries): string {

@@ -1,5 +1,7 @@
 /** Converts metric queries to PromQL, and alert rules to a Prometheus rule file. */
+
 import type { AlertRule, MetricQuery } from '#contract/metrics'
+import { hasLabelsInName, toNamePattern } from './exporter-names.ts'
 import { toPrometheusSelector } from './prometheus-reader.ts'
 import { getMetricDefinition } from './sample.ts'
 
@@ -20,11 +22,14 @@ export function toPromql({
   if (!series) return null
   const { itemKey, isCounter } = source ?? prometheus ?? {}
   const labels = { ...series.labels, ...(itemKey === undefined ? {} : { [itemKey]: item ?? '*' }) }
-  const matchers = Object.entries(labels).map(([key, value]) =>
-    value === '*' ? `${key}!=""` : `${key}=${JSON.stringify(value)}`,
-  )
+  const namePattern = toNamePattern(series.name)
+  const matchers = [
+    ...(namePattern === null ? [] : [`__name__=~"${namePattern}"`]),
+    ...Object.entries(labels).map(([key, value]) => toMatcher(key, value)),
+  ]
   if (source?.ignoredItem !== undefined) matchers.push(`${itemKey}!="${source.ignoredItem}"`)
-  const selector = matchers.length === 0 ? series.name : `${series.name}{${matchers.join(',')}}`
+  const selector =
+    matchers.length === 0 ? series.name : `${namePattern === null ? series.name : ''}{${matchers.join(',')}}`
   const isPerNode = source !== undefined || ['leaders', 'replicas', 'broker_size'].includes(metric)
   const groupByLabels = {
     none: [],
@@ -34,7 +39,17 @@ export function toPromql({
   }[by].filter(Boolean)
   const scale = (source?.scale ?? 1) / (series.scale ?? 1)
   const byClause = groupByLabels.length === 0 ? '' : ` by (${groupByLabels.join(', ')}) `
-  return `${combine}${byClause}(${isCounter ? `rate(${selector}[1m])` : selector})${scale === 1 ? '' : ` * ${scale}`}`
+  // `rate` drops the name, and fails if two series are then equal.
+  const rate = hasLabelsInName(series.name)
+    ? `rate(label_replace(${selector}, "series", "$1", "__name__", "(.+)")[2m:15s])`
+    : `rate(${selector}[1m])`
+  return `${combine}${byClause}(${isCounter ? rate : selector})${scale === 1 ? '' : ` * ${scale}`}`
+}
+
+function toMatcher(label: string, value: string): string {
+  if (!value.includes('*')) return `${label}=${JSON.stringify(value)}`
+  const pattern = value.replaceAll(/[\\^$.+?()[\]{}|]/g, '\\$&').replaceAll('*', '.*')
+  return value === '*' ? `${label}!=""` : `${label}=~${JSON.stringify(pattern)}`
 }
 
 /** Returns a Prometheus rule file. Strings use JSON quoting, which is valid YAML. */

@@ -1,4 +1,5 @@
 import { AppError } from '#contract/errors'
+import { matchesPattern } from '#contract/logic/list-filter'
 import { type MetricDefinition, resolveMetricDefinition } from '#contract/metric-catalog'
 import type { MetricQuery } from '#contract/metrics'
 
@@ -13,7 +14,11 @@ export interface Sample {
   readonly value: number
   /** True if a part of the sum could not be read. Charts leave it out, and a rule uses it only above its threshold. */
   readonly isLowerBound?: boolean
+  /** For a lag: the records in partitions without a commit, which `value` leaves out. */
+  readonly uncommittedCount?: number
 }
+
+export const UNREACHABLE_METRIC = 'cluster_unreachable'
 
 /** For each metric and node, a sampling round stores at most this many items (topics, groups or APIs). */
 export const MAX_ITEMS = 100
@@ -35,7 +40,7 @@ export function matchesQuery(
 ): boolean {
   return (
     series.metric === metric &&
-    (item === undefined || series.item === item) &&
+    (item === undefined || matchesPattern(series.item, item)) &&
     (nodes?.includes(series.node) ?? true)
   )
 }

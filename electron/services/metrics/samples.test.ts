@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { incomplete } from '#contract/caveat'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { activityToMetricEvents } from './action-events.ts'
 import { historySamples, sizeSamples } from './admin-samples.ts'
@@ -77,7 +78,7 @@ describe('an alert rule with a duration of 20 seconds', () => {
     const checker = new AlertChecker([])
     const readBreaches = () => RULES.flatMap((rule) => checker.breachOf(rule) ?? [])
     checker.check(RULES, [sample('under_min_isr', 1), { ...sample('under_min_isr', 4), node: '2' }], 1_000)
-    expect(readBreaches()).toEqual([{ subject: 'broker 2', value: 4, sinceMs: 1_000 }])
+    expect(readBreaches()).toEqual([{ subject: 'broker 2', value: 4, sinceMs: 1_000, otherCount: 1 }])
     checker.check(RULES, [sample('under_min_isr', 0)], 11_000)
     expect(readBreaches()).toEqual([])
   })
@@ -90,20 +91,6 @@ describe('an alert rule with a duration of 20 seconds', () => {
     for (const nowMs of [30_000, 40_000]) expect(checker.check(RULES, [healthyNodeSample], nowMs)).toEqual([])
     expect(checker.check(RULES, [sample('under_min_isr', 0)], 50_000)).toMatchObject([{ endedAtMs: 50_000 }])
   })
-
-  it.each([
-    [60_000, 0],
-    [400_000, 1],
-  ])(
-    'waits up to 5 minutes for a silent node if another one recovers after %d ms',
-    (recoveryMs, endCount) => {
-      const checker = new AlertChecker([])
-      const breach = sample('under_min_isr', 4)
-      for (let nowMs = 0; nowMs < recoveryMs; nowMs += 10_000)
-        checker.check(RULES, nowMs <= 20_000 ? [breach, { ...breach, node: '2' }] : [breach], nowMs)
-      expect(checker.check(RULES, [{ ...breach, value: 0 }], recoveryMs)).toHaveLength(endCount)
-    },
-  )
 
   it('needs a sample of the affected node to resolve its alert after a restart', () => {
     const checker = new AlertChecker(checkValues([1, 1, 1]).history)
@@ -121,7 +108,7 @@ describe('an alert rule with a duration of 20 seconds', () => {
     const { notificationCounts } = checkValues([1, 1, 1, ...Array.from({ length: 40 }, () => null)])
     expect(notificationCounts.flatMap((count, index) => (count > 0 ? index : []))).toEqual([2, 33])
     const checker = new AlertChecker(checkValues([1, 1, 1]).history)
-    expect(checker.reset('offline_partitions', 2e9)).toMatchObject({ endedAtMs: 2e9 })
+    expect(checker.reset('offline_partitions', 2e9)).toMatchObject([{ endedAtMs: 2e9 }])
   })
 
   it('records alerts in the history but sends no notifications while it is silenced', () => {
@@ -136,7 +123,10 @@ it('does not end the problem of a service while its check fails', () => {
   const samples = new ProblemSamples()
   const read = (titles: string[], gaps: string[]) =>
     samples
-      .next({ items: titles.map((title) => ({ title, tone: 'bad' })), gaps })
+      .next({
+        items: titles.map((title) => ({ title, tone: 'bad' })),
+        caveats: gaps.map((gap) => incomplete('unknown', gap)),
+      })
       .find(({ item }) => item === 'sink')?.value
   expect(read(['sink'], ['rights'])).toBe(2)
   expect(read([], ['rights', 'connectors'])).toBeUndefined()
@@ -177,7 +167,7 @@ describe('a sum with an unread part', () => {
     ])
   })
 
-  it('can start an alert but cannot end it, even if another series recovers', () => {
+  it('can start an alert but cannot end it, while another series fires and recovers', () => {
     const checker = new AlertChecker([])
     const rules = RULES.slice(0, 1).map((rule) => ({
       ...rule,
@@ -192,7 +182,7 @@ describe('a sum with an unread part', () => {
         1,
       ).length
     expect([check(500, true, 0), check(5, true, 500), check(5, true, 0), check(5, false, 0)]).toEqual([
-      1, 0, 0, 1,
+      1, 1, 1, 1,
     ])
   })
 })
@@ -204,6 +194,18 @@ it('samples the fullest disk of a broker', () => {
 })
 
 describe('PromQL', () => {
+  it('selects a pattern, and every name that exporters give to a series', () => {
+    expect(toPromql({ metric: 'group_lag', by: 'item', item: 'a.b*' })).toContain(
+      '{consumergroup=~"a\\\\.b.*"}',
+    )
+    expect(toPromql({ metric: 'handler_idle', by: 'node' })).toContain(
+      'requesthandleravgidlepercent_count_total"}',
+    )
+    expect(toPromql({ metric: 'quorum_epoch', by: 'node' })).toContain(
+      '|kafka_server_raftmetrics_current_epoch"',
+    )
+  })
+
   it('keeps the name of a rule from becoming a template', () => {
     const yaml = toPrometheusRuleFile(RULES.map((rule) => ({ ...rule, name: 'a {{ b' })))
     expect(parse(yaml)).toHaveProperty('groups.0.rules.0.annotations.summary', 'a {{ "{{" }} b')

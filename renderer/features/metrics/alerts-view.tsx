@@ -40,7 +40,7 @@ export function AlertsView({
     <PageScroll>
       <div className="row">
         <p className="fill secondary">
-          Alerts work only while Loupe runs and is connected to this cluster.{' '}
+          Alerts work only while Loupe runs and has this connection open.{' '}
           {listing.hasDesktopNotifications
             ? 'They appear as desktop notifications.'
             : 'Desktop notifications need the desktop app.'}
@@ -86,7 +86,7 @@ export function AlertsView({
         <tbody>
           {history.map((alert) => (
             <HistoryRow
-              key={`${alert.ruleId} ${alert.startedAtMs}`}
+              key={`${alert.ruleId} ${alert.subject} ${alert.startedAtMs}`}
               alert={alert}
               chartContext={chartContext}
             />
@@ -192,6 +192,7 @@ function HistoryRow({ alert, chartContext }: { readonly alert: Alert; readonly c
         )}
       </td>
       <td>
+        {alert.isUpperBound && 'up to '}
         {formatValue(alert.value, resolveMetricDefinition(alert.metric)?.unit ?? 'count')}
         {subject !== '' && `, ${subject}`}
       </td>

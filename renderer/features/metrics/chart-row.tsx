@@ -1,5 +1,8 @@
 import { type CSSProperties, useRef, useSyncExternalStore } from 'react'
+import { matchesPattern } from '#contract/logic/list-filter'
 import { formatValue, formatValueParts } from '#contract/logic/metric-value'
+import { isLocalId } from '#contract/values'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
@@ -31,7 +34,7 @@ export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
   } = chart
   const rule = chartContext.rules.find(
     ({ metric, item, isEnabled }) =>
-      isEnabled && metric === firstQuery?.metric && (item === '' || item === chart.item),
+      isEnabled && metric === firstQuery?.metric && (item === '' || matchesPattern(chart.item, item)),
   )
   const ruleState = findChartRuleState(chart, chartContext.rules)
   const currentValues = (data?.currentValues ?? []).map((value) => value ?? -1)
@@ -92,8 +95,11 @@ export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
   )
 }
 
-function NoSamples({ chart: { definition, item }, chartContext }: Omit<ChartRowProps, 'crosshair'>) {
-  if (definition.source !== undefined && chartContext.status?.endpoints.length === 0) {
+function NoSamples({ chart: { definition, item, queries }, chartContext }: Omit<ChartRowProps, 'crosshair'>) {
+  const { status } = chartContext
+  const { source } = definition
+  const connectionId = useConnectionId()
+  if (source !== undefined && status?.endpoints.length === 0) {
     return (
       <>
         <p>This chart needs Jolokia or Prometheus.</p>
@@ -103,12 +109,24 @@ function NoSamples({ chart: { definition, item }, chartContext }: Omit<ChartRowP
       </>
     )
   }
-  if (definition.source?.itemKey === 'request')
-    return <p>No {item} requests were sampled in this time range.</p>
-  return definition.source?.itemKey === 'error' ? (
+  const endpointProblems = status?.endpoints.map(({ problem }) => problem) ?? []
+  const problem =
+    source === undefined ? status?.clusterProblem : endpointProblems.every(Boolean) && endpointProblems[0]
+  if (problem) return <p>No samples: {problem}</p>
+  if (source?.mbean.startsWith('loupe:') && !isLocalId(connectionId))
+    return <p>Only the built-in brokers have this metric.</p>
+  if (source !== undefined && queries.every(({ metric }) => status?.missingMetrics?.includes(metric)))
+    return (
+      <p>
+        No endpoint has {source.attribute} of <span className="mono">{source.mbean}</span>. Kafka has not
+        created this MBean yet, or the rules of the exporter leave it out.
+      </p>
+    )
+  if (source?.itemKey === 'request') return <p>No {item} requests were sampled in this time range.</p>
+  return source?.itemKey === 'error' ? (
     <p>No errors were sampled in this time range.</p>
   ) : (
-    <p>No samples in this time range. Loupe collects a sample every 10 seconds.</p>
+    <p>No samples in this time range. Loupe collects a sample every 10 seconds, and a rate needs two.</p>
   )
 }
 

@@ -1,4 +1,5 @@
 /** Decides the dot beside the current value of a chart. */
+import { matchesPattern } from '#contract/logic/list-filter'
 import type { AlertListing } from '#contract/metrics'
 import type { Chart } from './dashboards.ts'
 
@@ -11,7 +12,12 @@ export function findChartRuleState(
 ) {
   const states = rules
     .filter((rule) => queries.some(({ metric }) => metric === rule.metric))
-    .filter((rule) => rule.item === '' || rule.item === item || (item === '' && rule.state !== 'ok'))
+    .filter(
+      (rule) =>
+        rule.item === '' ||
+        (item !== '' && matchesPattern(item, rule.item)) ||
+        (item === '' && rule.state !== 'ok'),
+    )
     .map(({ state }) => state)
   return (['firing', 'pending', 'ok'] as const).find((state) => states.includes(state))
 }

@@ -234,7 +234,11 @@ export const DASHBOARDS: readonly Dashboard[] = [
         'The wait for replicas or records. A slow follower raises it on the leaders.',
       ),
       chart('request_time_p999', 'node', 'The slowest requests in a thousand. Healthy with rare peaks.'),
-      chart('request_errors', 'item', 'Error codes of all APIs. Healthy at 0, except while leaders move.'),
+      chart(
+        'request_errors',
+        'item',
+        'Error codes of all APIs. Healthy at 0, except while leaders move. Without an authorizer, Loupe’s check of its rights gets SECURITY_DISABLED.',
+      ),
       chart('request_queue', 'node', 'Requests of all APIs that wait for a handler. Healthy near 0.'),
       chart('purgatory', 'item', 'Requests that wait for replicas or records. Healthy while steady.'),
     ],

@@ -28,9 +28,9 @@ export function chartToCsv({ timesMs, series }: TimeSeries, unit: MetricUnit, fo
 
 /**
  * Returns a Grafana dashboard with one row for each of Loupe's dashboards. A chart is omitted if any of its queries has
- * no PromQL equivalent.
+ * no PromQL equivalent, or if only the built-in brokers have its metric and `isLocal` is false.
  */
-export async function createGrafanaDashboard(client: AppClient): Promise<string> {
+export async function createGrafanaDashboard(client: AppClient, isLocal: boolean): Promise<string> {
   const panels: object[] = []
   const datasource = { type: 'prometheus', uid: '$datasource' }
   let y = 0
@@ -39,7 +39,8 @@ export async function createGrafanaDashboard(client: AppClient): Promise<string>
     let panelCount = 0
     for (const chart of charts.map((baseChart) => withItem(baseChart, filter?.initialItem ?? ''))) {
       const expressions = await client.metrics.promql({ queries: [...chart.queries] })
-      if (expressions.includes(null)) continue
+      if (expressions.includes(null) || (!isLocal && chart.definition.source?.mbean.startsWith('loupe:')))
+        continue
       panels.push({
         type: 'timeseries',
         title: formatChartTitle(chart),

@@ -1,5 +1,6 @@
 import { ChevronDown, Ellipsis, Pause, Play, X } from 'lucide-react'
 import { formatDuration } from '#contract/logic/format-duration'
+import { isLocalId } from '#contract/values'
 import { saveFile } from '../../lib/save-file.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
@@ -66,8 +67,11 @@ export function PageActions({
             id: 'grafana',
             label: 'Export a Grafana dashboard',
             onSelect: () =>
-              chartContext.runAction(async ({ client }) =>
-                saveFile('kafka-dashboard.json', await createGrafanaDashboard(client)),
+              chartContext.runAction(async ({ client, connectionId }) =>
+                saveFile(
+                  'kafka-dashboard.json',
+                  await createGrafanaDashboard(client, isLocalId(connectionId)),
+                ),
               ),
           },
           {

@@ -84,6 +84,7 @@ export function RuleDialog({
           isData
           label={itemLabel}
           placeholder="All"
+          help="A name, or a pattern such as bill*."
           maxLength={1_000}
           value={rule.item}
           onChange={(item) => updateRule({ item })}
