@@ -72,6 +72,36 @@ export function sumFigures(figures: readonly Figure[], nowMs: number): Figure {
   )
 }
 
+/**
+ * Returns the largest figure, as unsure as the parts that could be larger. The maximum of no figures is 0, read at
+ * `nowMs`. Beside an upper bound, a known number that reaches `threshold` is kept as a lower bound, because it says more.
+ */
+export function maxFigures(figures: readonly Figure[], nowMs: number, threshold = Infinity): Figure {
+  const readAtMs = figures.reduce((oldestMs, figure) => Math.min(oldestMs, figure.readAtMs), nowMs)
+  const findLargest = (parts: readonly Figure[]) =>
+    parts.reduce((a, b) => ((numberOf(b) ?? 0) > (numberOf(a) ?? 0) ? b : a), exactFigure(0, readAtMs))
+  const known = findLargest(figures.filter(({ kind }) => kind !== 'atMost'))
+  const open = figures.find(({ kind }) => kind === 'unknown' || kind === 'atLeast')
+  const largest = open ?? findLargest([known, ...figures])
+  const value = numberOf(known) ?? 0
+  if (
+    (open === undefined && largest === known) ||
+    largest.kind === 'exact' ||
+    (largest.kind === 'atMost' && value < threshold)
+  )
+    return { ...largest, readAtMs }
+  return value === 0
+    ? unknownFigure(largest.reason, readAtMs)
+    : { kind: 'atLeast', roughValue: value, reason: largest.reason, readAtMs }
+}
+
+/** Whether the true number is at least `threshold`. Null if the figure does not tell, such as a lower bound below it. */
+export function reaches(figure: Figure, threshold: number): boolean | null {
+  const value = numberOf(figure)
+  if (value === null) return null
+  return figure.kind === (value >= threshold ? 'atMost' : 'atLeast') ? null : value >= threshold
+}
+
 /** Adds numbers of one reading. `reason` says why a number can be null. */
 export function sumKnown(values: readonly (number | null)[], reason: string, readAtMs: number): Figure {
   const figures = values.map((value) =>

@@ -27,7 +27,7 @@ export const GroupSummary = z.object({
   groupId: GroupId,
   memberCount: z.number().int().nullable(),
   topics: z.array(z.string()),
-  /** Unknown if the group has no offsets. A lower bound if a partition cannot be read, or Kafka may hide topics. */
+  /** Unknown if the group has no offsets. A lower bound if a partition cannot be read or lacks a commit, or Kafka may hide topics. */
   lag: Figure,
   /** With a gap, `topics` can lack entries too. */
   gaps: Gaps,
@@ -141,7 +141,7 @@ export const GroupDetail = z.object({
   epochs: z.object({ groupEpoch: z.number().int(), assignmentEpoch: z.number().int() }).nullable(),
   members: z.array(GroupMember),
   topology: GroupTopology.optional(),
-  /** Sorted by topic, then partition. */
+  /** The assigned partitions, and all those of the topics with an offset. Sorted by topic, then partition. */
   partitions: z.array(GroupPartition),
   lag: Figure,
   /** Kafka omits the offsets of the topics that it hides. */

@@ -1,5 +1,6 @@
 /** What is wrong with a cluster, and with the connectors, queries and other work around it. */
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { query } from './define.ts'
 import { ConnectionId } from './values.ts'
 
@@ -35,8 +36,11 @@ export const AttentionItem = z.object({
 })
 export type AttentionItem = z.infer<typeof AttentionItem>
 
-/** `gaps` has a sentence for each check that has failed. A cluster with gaps is not known to be healthy. */
-const Findings = z.object({ items: z.array(AttentionItem), gaps: z.array(z.string()) })
+/**
+ * A check that has failed is `incomplete`, and a delay that is not known yet is `approximate`. With either, the cluster is
+ * not known to be healthy.
+ */
+const Findings = z.object({ items: z.array(AttentionItem), caveats: Caveats })
 const Cluster = z.object({ connectionId: ConnectionId })
 
 /** The `health` service. It starts neither Connect nor streaming SQL. */
@@ -50,8 +54,8 @@ export const health = {
     output: Findings.extend({ workloads: z.array(Workload), isLoading: z.boolean() }),
   }),
   check: query({
-    doc: 'Reads all problems now, the most serious first. `notes` say what cannot be checked without samples.',
+    doc: 'Reads all problems now, the most serious first. Advice says what cannot be checked without samples.',
     input: Cluster,
-    output: Findings.extend({ notes: z.array(z.string()) }),
+    output: Findings,
   }),
 } as const

@@ -63,10 +63,14 @@ export const GroupStats = z.object({
   topics: z.array(z.string()),
   lag: Figure,
   /**
-   * The age of the oldest unread record in the partition with the most unread records, in seconds. It is estimated from
-   * the samples, and a lower bound if the record is older than they are.
+   * How long the oldest unread record of any partition has waited, in seconds. It is estimated from the samples, or read
+   * from the record's timestamp. A partition without a commit gives an upper bound.
    */
   delay: Figure,
+  /** Says what can wait in partitions without a commit. Absent if there are none. */
+  uncommittedText: z.string().optional(),
+  /** Set if the oldest unread record belongs to an open transaction. */
+  waitsForTransaction: z.boolean().optional(),
   readPerSecond: z.number().nullable(),
   writtenPerSecond: z.number().nullable(),
   forecast: LagForecast,
@@ -82,7 +86,7 @@ export const history = {
     output: z.string().nullable(),
   }),
   groups: query({
-    doc: 'The current lag and rates of all groups of a connection, largest lag first. Empty until the first samples exist.',
+    doc: 'The current lag and rates of all groups of a connection, largest lag first. It waits for the first sample.',
     input: z.object({ connectionId: ConnectionId }),
     output: z.array(GroupStats),
   }),
@@ -101,7 +105,14 @@ export const history = {
     output: z.object({
       points: z.array(GroupHistoryPoint),
       /** The delay of each partition, as in `GroupStats`. */
-      delays: z.array(z.object({ topic: z.string(), partition: PartitionIndex, delay: Figure })),
+      delays: z.array(
+        z.object({
+          topic: z.string(),
+          partition: PartitionIndex,
+          /** Where the group was. */ offset: z.number().nullable(),
+          delay: Figure,
+        }),
+      ),
       /** Null until the group has a sample. */
       stats: GroupStats.nullable(),
     }),

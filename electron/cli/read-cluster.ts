@@ -2,6 +2,7 @@
 
 import type { AppClient } from '#contract'
 import type { AccessCheckRequest } from '#contract/acls'
+import { listMessages } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
@@ -237,7 +238,10 @@ export async function checkSchema(
   { client, connectionId, options }: ClusterContext,
   { subject, schema }: Pick<Extract<ClusterChange, { type: 'registerSchema' }>, 'subject' | 'schema'>,
 ) {
-  const check = await client.schemas.check({ connectionId, subject, draft: schema }, options)
+  const check = await client.schemas.check(
+    { connectionId, subject, draft: schema, mayInheritReferences: true },
+    options,
+  )
   if (check.type === 'invalid') {
     const place = check.position === null ? '' : ` in line ${check.position.line}`
     throw new AppError('invalid-input', `The ${schema.type} schema is invalid${place}: ${check.message}`)
@@ -258,7 +262,9 @@ export async function checkSchema(
       isCompatible: verdict?.isAccepted ?? (level === null ? null : findings.length === 0),
       decidedBy: verdict === null ? 'loupe' : 'registry',
       sameAsVersion,
+      ...(check.isNewSubject && { isNewSubject: true }),
     },
+    ...(check.inheritedReferences && { references: check.inheritedReferences }),
     problems: [
       ...findings.map(({ version, position, message, fix }) => ({
         version,
@@ -330,14 +336,20 @@ async function inBatches<Item, Result>(
 }
 
 export async function checkHealth({ client, connectionId, options }: ClusterContext) {
-  const { items, gaps, notes } = await client.health.check({ connectionId }, options)
+  const { items, caveats } = await client.health.check({ connectionId }, options)
   const problems = [
     ...items.map(({ tone, title, reason }) => ({
       level: tone === 'bad' ? 'broken' : 'notice',
       problem: title,
       reason,
     })),
-    ...gaps.map((reason) => ({ level: 'unknown', problem: 'A check has failed', reason })),
+    ...caveats
+      .filter(({ effect }) => effect === 'incomplete')
+      .map(({ message }) => ({ level: 'unknown', problem: 'A check has failed', reason: message })),
   ]
-  return { problems, notes }
+  return {
+    problems,
+    notes: listMessages(caveats.filter(({ effect }) => effect !== 'incomplete')),
+    isComplete: caveats.every(({ effect }) => effect === 'advice'),
+  }
 }

@@ -1,4 +1,5 @@
 /** All other services. A command loads them at its first call to one of them. */
+
 import { internalAccessOf } from '#broker'
 import type { AppServices } from '#contract'
 import { startDemo } from '../../resources/demo/demo.ts'
@@ -33,6 +34,7 @@ import { SnapshotStore } from '../services/offsets/snapshot-store.ts'
 import { createQuotasService } from '../services/quotas/quotas-service.ts'
 import { createRecoveryService } from '../services/recovery/recovery-service.ts'
 import { createRolesService } from '../services/roles/roles-service.ts'
+import { withAppErrors } from '../services/shared/cluster/cluster-access.ts'
 import { createKsqlRequests } from '../services/shared/ksql-requests.ts'
 import { readTopicFormats } from '../services/shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from '../services/shared/runtime/app-workers.ts'
@@ -122,6 +124,9 @@ export function createFurtherServices(
     clock,
     peekClient: (id) => connections.peek(id) ?? undefined,
     demand,
+    ...(context.isCommand !== true && {
+      sampleNow: (id, need) => withAppErrors('Reading the lag', () => sampler.sampleNow(id, need)),
+    }),
     longestIntervalMs: (id) => sampler.longestIntervalMs(id),
     latestSnapshot: (id, groupId) => sampler.latestSnapshot(id, groupId),
   }

@@ -15,6 +15,7 @@ import { createFlowService } from '../services/flow/flow-service.ts'
 import { createHealthService } from '../services/health/health-service.ts'
 import type { HistoryDependencies } from '../services/history/history-service.ts'
 import { HistoryStore } from '../services/history/history-store.ts'
+import { createLagReader } from '../services/history/read-lag.ts'
 import { createTrafficReader } from '../services/history/read-traffic.ts'
 import { HistorySampler } from '../services/history/sampler.ts'
 import type { LocalClusters } from '../services/local-cluster/local-clusters.ts'
@@ -80,6 +81,11 @@ export function createMonitors(
   const collector = new Collector({
     demand,
     isResting,
+    isUnreachable: (id) =>
+      !isLocalId(id) &&
+      connections.peek(id) !== undefined &&
+      !connections.isDisconnected(id) &&
+      !connections.connectedIds().includes(id),
     roundMsOf,
     store: new MetricStore(database),
     platform,
@@ -131,6 +137,11 @@ export function createOverviews(
     ...sources,
     services,
     hasSamples: isCommand !== true,
+    readLag: createLagReader({
+      ...historySources,
+      history: () => services().history,
+      client: (id) => connections.client(id),
+    }),
     maskingFor: (id) => connections.maskingFor(id),
     readBalanceRun: (id, signal) => balancer.readRun(id, signal),
     listUnsampledGroups: (id) => (isLocalId(id) ? [] : (historySources.latestSnapshot(id)?.gaps ?? [])),

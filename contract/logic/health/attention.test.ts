@@ -4,7 +4,13 @@ import type { ClusterMap } from '#contract/cluster-map'
 import { exactFigure, unknownFigure, withDoubt } from '#contract/figure'
 import type { GroupStats } from '#contract/history'
 import { fakeLocalNode } from '../../../renderer/testing/fake-local-node.ts'
-import { type ClusterFacts, describePartitionHealth, findAttentionItems, joinNames } from './attention.ts'
+import {
+  type ClusterFacts,
+  describePartitionHealth,
+  findAttentionItems,
+  findUnknownDelays,
+  joinNames,
+} from './attention.ts'
 
 const delayOf = (seconds: number, kind: 'estimate' | 'atLeast' = 'estimate') =>
   withDoubt(exactFigure(seconds, 0), kind, '')
@@ -137,34 +143,35 @@ describe('findAttentionItems', () => {
       lagHistories: new Map([['billing', { since, absence }]]),
     })
     expect(item).toMatchObject({
-      reason: '1 of 3 members was absent for 22 min, catches up in about 6 min',
+      reason: 'About 3 min delay, 1 of 3 members was absent for 22 min, catches up in about 6 min',
       since,
     })
   })
 
   it.each([
-    [{ memberCount: 0, forecast: UNCLEAR }, 'Has no members'],
-    [{ forecast: UNCLEAR, readPerSecond: 20 }, 'Consumes 20 rec/s while producers write 2\u202f480 rec/s'],
+    [{ memberCount: 0, readPerSecond: 0, forecast: UNCLEAR }, 'has no members'],
+    [{ readPerSecond: 0, waitsForTransaction: true }, 'its next record is in an open transaction'],
+    [{ forecast: UNCLEAR, readPerSecond: 20 }, 'consumes 20 rec/s while producers write 2\u202f480 rec/s'],
   ])('explains the lag of a group with %j', (overrides, reason) => {
-    expect(attentionItemsWith({ groups: [group(overrides)] })[0]?.reason).toBe(reason)
+    expect(attentionItemsWith({ groups: [group(overrides)] })[0]?.reason).toBe(`About 3 min delay, ${reason}`)
   })
 
-  it('ignores a small lag if the samples are too sparse to measure the delay', () => {
-    expect(
-      attentionItemsWith({
-        groups: [group({ lag: exactFigure(5, 0), writtenPerSecond: 3, delay: delayOf(90) })],
-      }),
-    ).toEqual([])
+  it.each([
+    [delayOf(10, 'atLeast'), 0, 1],
+    [unknownFigure('', 0), 0, 1],
+    [delayOf(60, 'atLeast'), 1, 0],
+    [withDoubt(exactFigure(59, 0), 'atMost', ''), 0, 0],
+    [withDoubt(exactFigure(60, 0), 'atMost', ''), 1, 0],
+  ])('takes no unknown delay for fine: %j', (delay, itemCount, caveatCount) => {
+    const groups = [group({ delay, readPerSecond: null, writtenPerSecond: null })]
+    expect(attentionItemsWith({ groups })).toHaveLength(itemCount)
+    expect(findUnknownDelays(groups)).toHaveLength(caveatCount)
   })
 
-  it('ignores a lagging group until at least one minute of history has been recorded', () => {
-    expect(attentionItemsWith({ groups: [group({ delay: delayOf(10, 'atLeast') })] })).toEqual([])
-    expect(attentionItemsWith({ groups: [group({ delay: delayOf(60, 'atLeast') })] })).toHaveLength(1)
-  })
-
-  it('ignores the lag of an empty group while no new records are written', () => {
-    const idleGroup = group({ delay: unknownFigure('', 0), memberCount: 0, writtenPerSecond: 0 })
-    expect(attentionItemsWith({ groups: [idleGroup] })).toEqual([])
+  it('gives up on an empty group after a day, if no new records are written', () => {
+    const idleFor = (hours: number) =>
+      group({ delay: delayOf(hours * 3_600), memberCount: 0, readPerSecond: 0, writtenPerSecond: 0 })
+    expect(attentionItemsWith({ groups: [idleFor(6), idleFor(25)] })).toHaveLength(1)
   })
 
   it('reports a full disk beside emptier ones of the same broker or host', () => {

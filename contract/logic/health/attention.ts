@@ -6,17 +6,19 @@ import type { GroupStats } from '#contract/history'
 import type { LocalNode } from '#contract/local-cluster'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
 import type { AlertListing } from '#contract/metrics'
-import { formatFigure, numberOf } from '../../figure.ts'
+import { approximate, type Caveat } from '../../caveat.ts'
+import { formatFigure, numberOf, reaches } from '../../figure.ts'
 import type { AttentionItem } from '../../health.ts'
 import { formatBytes, formatRate } from '../format-bytes.ts'
 import { formatDuration } from '../format-duration.ts'
 import { formatInteger, formatPercent, plural } from '../format-number.ts'
+import { BEHIND_SECONDS } from '../lag.ts'
 import { formatExactValue, formatValue } from '../metric-value.ts'
-import { capitalize, forecastText } from './forecast-text.ts'
+import { capitalize, forecastText, formatRoughDuration } from './forecast-text.ts'
 import type { Absence, Since } from './lag-history.ts'
 
-/** A group is reported as lagging if its oldest unread record is older than this. */
-const MIN_LAG_AGE_SECONDS = 60
+/** A group without members whose topics get no records counts as given up after this delay. */
+const ABANDONED_SECONDS = 24 * 3_600
 
 const DISK_NOTICE_RATIO = 0.85
 const DISK_CRITICAL_RATIO = 0.95
@@ -38,11 +40,11 @@ export interface HealthFacts {
   /** The controllers that are down, if the quorum has lost its majority. Otherwise empty. */
   readonly lostControllers: readonly LocalNode[]
   readonly groups: readonly GroupStats[]
-  /** True if the lag of the groups could not be loaded. */
-  readonly isLagUnknown?: boolean
   readonly rules: AlertListing['rules']
   /** The answer of `health.services`. */
-  readonly services?: { readonly items: readonly AttentionItem[]; readonly gaps: readonly string[] }
+  readonly services?: { readonly items: readonly AttentionItem[] }
+  /** What is not known. With any, the cluster is not known to be healthy. */
+  readonly caveats?: readonly Caveat[]
 }
 
 /** The optional facts only add detail to the problems. */
@@ -97,12 +99,13 @@ function ruleItems(rules: AlertListing['rules']): AttentionItem[] {
         ? formatExactValue(Number(breach.value.toFixed(3)), unit)
         : shortText
     const subjectText = breach.subject === '' ? '' : `${breach.subject}: `
+    const othersText = breach.otherCount === undefined ? '' : `, as for ${plural(breach.otherCount, 'other')}`
     const stateText = state === 'firing' ? 'The alert is firing' : 'The alert fires if this lasts'
     return {
       id: `rule-${id}`,
       tone: toneOf({ state, severity }),
       title: name,
-      reason: `${subjectText.replace(/^broker/, 'Broker')}“${definition?.title ?? metric}” is ${valueText}, ${comparison} the limit of ${formatExactValue(threshold, unit)}. ${stateText}`,
+      reason: `${subjectText.replace(/^broker/, 'Broker')}“${definition?.title ?? metric}” is ${breach.isUpperBound ? 'up to ' : ''}${valueText}, ${comparison} the limit of ${formatExactValue(threshold, unit)}${othersText}. ${stateText}`,
       since: toSince(breach.sinceMs),
       destination: { page: 'alerts' },
     }
@@ -113,17 +116,28 @@ function toneOf({ state, severity }: Pick<AlertListing['rules'][number], 'state'
   return state === 'firing' && severity === 'critical' ? 'bad' : 'notice'
 }
 
+/** `uncommitted`: old records lie in a partition without a commit. `unknown`: the delay may or may not be a problem. */
+function judgeGroup(group: GroupStats): 'fine' | 'behind' | 'uncommitted' | 'unknown' {
+  const { topics, delay, memberCount, readPerSecond, writtenPerSecond } = group
+  const isIdle = memberCount === 0 && !readPerSecond && writtenPerSecond === 0
+  if (topics.length === 0 || (isIdle && (numberOf(delay) ?? 0) > ABANDONED_SECONDS)) return 'fine'
+  const isBehind = reaches(delay, BEHIND_SECONDS)
+  if (isBehind !== null) return isBehind ? 'behind' : 'fine'
+  return delay.kind === 'atMost' ? 'uncommitted' : 'unknown'
+}
+
 /** Returns whether a group lags enough for the overview to report it. */
-export function isLagging({ lag, delay, memberCount, writtenPerSecond }: GroupStats): boolean {
-  const lagRecords = numberOf(lag)
-  // If the write rate is unknown, a long gap between two samples could be mistaken for old unread records, so do not
-  // report the group.
-  if (lagRecords === null || lagRecords === 0 || writtenPerSecond === null) return false
-  if ((numberOf(delay) ?? MIN_LAG_AGE_SECONDS) < MIN_LAG_AGE_SECONDS) return false
-  if (delay.kind === 'estimate') return lagRecords >= writtenPerSecond * MIN_LAG_AGE_SECONDS
-  // The lag began before the recorded history starts. Ignore the group if it has no members and its topics receive no
-  // records.
-  return (memberCount ?? 0) > 0 || writtenPerSecond > 0
+export function isLagging(group: GroupStats): boolean {
+  return ['behind', 'uncommitted'].includes(judgeGroup(group))
+}
+
+/** Names the groups that are neither known to be behind, nor known to keep up. */
+export function findUnknownDelays(groups: readonly GroupStats[]): Caveat[] {
+  const unknownGroups = groups.filter((group) => judgeGroup(group) === 'unknown')
+  const delay = unknownGroups[0]?.delay
+  if (delay === undefined || delay.kind === 'exact') return []
+  const names = joinNames(unknownGroups.map(({ groupId }) => groupId))
+  return [approximate('unknown', `The delay of ${names} is not known yet. ${delay.reason}`)]
 }
 
 function controllerItems({ lostControllers }: ClusterFacts): AttentionItem[] {
@@ -222,21 +236,29 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): Atten
 }
 
 function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
-  return groups.filter(isLagging).map((group) => {
-    const lagHistory = lagHistories?.get(group.groupId)
-    return {
-      id: `group-${group.groupId}`,
-      tone: 'notice',
-      title: `${group.groupId} is ${formatFigure(group.lag, (count) => plural(count, 'record'))} behind`,
-      reason: capitalize(
-        [absenceReason(lagHistory?.absence ?? null), catchUpReason(group)]
-          .filter((text) => text !== '')
-          .join(', '),
-      ),
-      since: lagHistory?.since ?? null,
-      destination: { page: 'group', groupId: group.groupId },
-    }
-  })
+  const byDelay = (a: GroupStats, b: GroupStats) => (numberOf(b.delay) ?? 0) - (numberOf(a.delay) ?? 0)
+  return groups
+    .filter(isLagging)
+    .toSorted(byDelay)
+    .map((group) => {
+      const { groupId, lag, delay, uncommittedText } = group
+      const lagHistory = lagHistories?.get(groupId)
+      const isBehind = judgeGroup(group) === 'behind'
+      const delayText = formatFigure(delay, formatRoughDuration)
+      const causes = [`${delayText} delay`, absenceReason(lagHistory?.absence ?? null), catchUpReason(group)]
+      return {
+        id: `group-${groupId}`,
+        tone: 'notice',
+        title: isBehind
+          ? `${groupId} is ${formatFigure(lag, (count) => plural(count, 'record'))} behind`
+          : `${groupId} may be stuck`,
+        reason: isBehind
+          ? capitalize(causes.filter((text) => text !== '').join(', '))
+          : `${uncommittedText} The delay is ${delayText}, or none if the consumer started at the end of the log`,
+        since: lagHistory?.since ?? null,
+        destination: { page: 'group', groupId: group.groupId },
+      }
+    })
 }
 
 function absenceReason(absence: Absence | null): string {
@@ -248,10 +270,13 @@ function absenceReason(absence: Absence | null): string {
   return `${missingCount} of ${plural(usualMemberCount, 'member')} ${missingCount === 1 ? 'was' : 'were'} absent for ${duration}`
 }
 
-function catchUpReason({ memberCount, forecast, readPerSecond, writtenPerSecond }: GroupStats): string {
-  if (memberCount === 0) return 'has no members'
+function catchUpReason(group: GroupStats): string {
+  const { memberCount, forecast, readPerSecond, writtenPerSecond } = group
+  if (group.waitsForTransaction) return 'its next record is in an open transaction'
+  if (memberCount === 0 && !readPerSecond) return 'has no members'
   if (forecast.trend === 'falling') return forecastText(forecast)
-  return `consumes ${formatRate(readPerSecond ?? 0)} while producers write ${formatRate(writtenPerSecond ?? 0)}`
+  if (readPerSecond === null || writtenPerSecond === null) return ''
+  return `consumes ${formatRate(readPerSecond)} while producers write ${formatRate(writtenPerSecond)}`
 }
 
 /**

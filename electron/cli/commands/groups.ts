@@ -2,7 +2,7 @@
 
 import { countOf } from '#broker/base/count-of'
 import { AppError } from '#contract/errors'
-import { describeLagParts } from '#contract/logic/lag'
+import { describeLagParts, describeUncommitted, isUncommitted } from '#contract/logic/lag'
 import { parseOffsetsFile } from '#contract/logic/offsets-file'
 import { requireResetResult, toResetInput } from '#contract/logic/single-change'
 import type { ResetStrategy } from '#contract/offsets'
@@ -59,8 +59,9 @@ const describe = readCommand({
     const { facts, detail, warnings, gaps, ...lists } = await describeGroup(call, call.args[0] ?? '')
     const lag = toFigureCell(call, detail.lag)
     await printObject(call, { ...facts, lag }, { ...lists, ...toGapList(call, gaps) })
-    const lagParts = describeLagParts(detail.partitions)
-    if (lagParts !== null) call.terminal.note(lagParts)
+    const uncommitted = describeUncommitted(detail.partitions.filter(isUncommitted))
+    for (const note of [uncommitted, describeLagParts(detail.partitions)])
+      if (note !== null) call.terminal.note(note)
     return reportGaps(call, { warnings, gaps })
   },
 })
@@ -92,7 +93,9 @@ const reset = changeCommand({
     if ([flags.to, flags['shift-by'], file].filter((text) => text !== undefined).length !== 1)
       throw new UsageError('Pass either --to or --shift-by, or --from-file.')
     const strategy =
-      file === undefined ? parseStrategy(flags.to, flags['shift-by']) : await readStrategy(file, terminal)
+      file === undefined
+        ? parseStrategy(flags.to, flags['shift-by'])
+        : await readStrategy(file, groupId, terminal)
     const { rows, offsets, memberCount, notes, identity } = await planReset(call, {
       groupId,
       strategy,
@@ -157,8 +160,8 @@ export const groups: CommandGroup = {
   commands: [list, describe, reset, remove],
 }
 
-async function readStrategy(file: string, terminal: Terminal): Promise<ResetStrategy> {
-  const parsed = parseOffsetsFile(await readUserFile(file, terminal))
+async function readStrategy(file: string, groupId: string, terminal: Terminal): Promise<ResetStrategy> {
+  const parsed = parseOffsetsFile(await readUserFile(file, terminal), groupId)
   if ('problem' in parsed) throw new AppError('invalid-input', `${file}: ${parsed.problem}`)
   for (const note of parsed.notes) terminal.note(note)
   return { type: 'file', offsets: [...parsed.offsets] }

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { int64FromJson, subtractInt64 } from '#broker/base/int64'
 import { formatFigure, isZero, numberOf } from '#contract/figure'
 import type { GroupDetail } from '#contract/groups'
-import { countWaitingOffsets, isBeyondLogEnd } from '#contract/logic/lag'
+import { countWaitingOffsets, describeUncommitted, isBeyondLogEnd, isUncommitted } from '#contract/logic/lag'
 import { type ClusterContext, describeGroup } from '../read-cluster.ts'
 
 type Sample = Pick<GroupDetail, 'state' | 'members' | 'partitions' | 'lag' | 'gaps'>
@@ -70,8 +70,8 @@ export function findCauses(before: Sample, after: Sample, seconds: number): stri
     ),
     ...finding('The lag is unknown, because the partition cannot be read', (row) => row.endOffset === null),
     ...finding(
-      'The group has committed no offset, so the lag is unknown',
-      (row) => row.committedOffset === null,
+      `${describeUncommitted(rows.filter(isUncommitted))} The consumer is stuck at the first record, or started at the end of the log`,
+      isUncommitted,
     ),
     ...finding('The committed offset moved back', ({ readCount }) => readCount !== null && readCount < 0),
   ]
@@ -113,13 +113,9 @@ export function findCauses(before: Sample, after: Sample, seconds: number): stri
       : counts.length < activeRows.length
         ? `${rates} This leaves out ${activeRows.length - counts.length} of ${rows.length} partitions, whose offsets were missing or moved back, so the trend of the lag is unknown.`
         : `${rates} ${forecast}`
-  const scope = rows.some((row) => row.committedOffset === null)
-    ? ' in the partitions with a committed offset'
-    : ''
+  const scope = rows.some(isUncommitted) ? 'with a committed offset' : 'that you see'
   return [
-    numberOf(lag) === 0
-      ? `The group has no lag${isZero(lag) ? scope : ' in the partitions that you see'}.`
-      : trend,
+    numberOf(lag) === 0 ? `The group has no lag${isZero(lag) ? '' : ` in the partitions ${scope}`}.` : trend,
     ...finding('No member is assigned', (row) => row.hadLag && row.memberIds.length === 0),
     ...finding(
       `No commit in ${seconds} s despite lag; the consumer is stuck at this record, or commits rarely`,

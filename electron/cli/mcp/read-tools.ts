@@ -59,7 +59,7 @@ export const READ_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'check_health',
     description:
-      'Lists what is broken or needs attention: brokers, partitions, connectors, mirrors, streaming queries and moves. Start here when something is wrong.',
+      'Lists what is broken or needs attention: brokers, partitions, groups that are behind, connectors, mirrors, streaming queries and moves. Start here when something is wrong.',
     effect: 'read',
     input: {},
     run: (_, target) => checkHealth(target),
@@ -103,7 +103,7 @@ export const READ_TOOLS: readonly Tool[] = [
         groupId,
         state,
         lagRecords: numberOf(lag),
-        isLagPartial: lacksPartitions(lag),
+        isLagPartial: lag.kind === 'atLeast' || lacksPartitions(lag),
         memberCount,
       }))
       return { ...facts, ...lists, groups: consumers, gaps: [...lists.gaps, ...gaps] }

@@ -14,6 +14,7 @@ import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { findLagParts } from '../shared/offsets/lag-parts.ts'
 import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
+import { listUncommitted, readTopicsOf } from '../shared/offsets/uncommitted.ts'
 
 /** The state that Kafka reports for a group that does not exist. */
 const UNKNOWN_GROUP_STATE = 'Dead'
@@ -53,11 +54,13 @@ export async function readGroup(
   }
   const ownersByPartition = groupMembersByPartition(group.members)
   const offsetsByKey = new Map(offsets.map((groupOffset) => [partitionKey(groupOffset), groupOffset]))
-  const groupPartitions = [...new Set([...ownersByPartition.keys(), ...offsetsByKey.keys()])].map((key) => {
-    const { topic, partition } = ownersByPartition.get(key) ??
-      offsetsByKey.get(key) ?? { topic: '', partition: 0 }
-    return { key, topic, partition }
-  })
+  const uncommitted = listUncommitted(
+    groupWithOffsets,
+    await readTopicsOf(client, [groupWithOffsets], signal),
+  )
+  const groupPartitions = [
+    ...new Map([...offsets, ...uncommitted].map((row) => [partitionKey(row), row])),
+  ].map(([key, { topic, partition }]) => ({ key, topic, partition }))
   const offsetRanges = await readStartAndEndOffsets(client, groupPartitions, signal)
   const partitions = groupPartitions
     .map(({ key, topic, partition }, index): GroupPartition => {

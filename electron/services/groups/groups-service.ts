@@ -17,6 +17,7 @@ import {
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readEndOffsets } from '../shared/offsets/read-offsets.ts'
+import { readUncommitted } from '../shared/offsets/uncommitted.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { deleteGroup } from './delete-group.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
@@ -92,19 +93,19 @@ async function readSummaries(
     timeoutMs: COORDINATOR_TIMEOUT_MS,
   })
   const gaps = await client.findGaps(['topics'], signal)
-  const groupsById = new Map(groupsWithOffsets.map((entry) => [entry.group.groupId, entry]))
   // Brokers report the lag of share groups. For other groups, the lag is computed from the end offsets.
   const committedOffsets = groupsWithOffsets
     .filter(({ group }) => group.kind !== 'share')
     .flatMap(({ offsets }) => offsets)
-  const endOffsets = await readEndOffsets(
-    client,
-    committedOffsets.filter(({ offset }) => offset !== null),
-    signal,
-  )
-  return groupIds.flatMap((groupId): GroupSummary[] => {
-    const groupWithOffsets = groupsById.get(groupId)
-    if (groupWithOffsets === undefined) return []
+  const [endOffsets, uncommitted] = await Promise.all([
+    readEndOffsets(
+      client,
+      committedOffsets.filter(({ offset }) => offset !== null),
+      signal,
+    ),
+    readUncommitted(client, groupsWithOffsets, { signal }),
+  ])
+  return groupsWithOffsets.flatMap((groupWithOffsets, index): GroupSummary[] => {
     const { group, error } = groupWithOffsets
     const groupOffsets = groupWithOffsets.offsets.filter(({ offset }) => offset !== null)
     const lags = groupOffsets.map((groupOffset) =>
@@ -113,12 +114,16 @@ async function readSummaries(
     const assignedTopics = group.members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic))
     return [
       {
-        groupId,
+        groupId: group.groupId,
         memberCount: group.error === null ? group.members.length : null,
         topics: [...new Set([...groupOffsets.map(({ topic }) => topic), ...assignedTopics])].sort(),
         lag:
           error === null
-            ? withDoubt(sumLags(lags, clock.nowMs()), 'atLeast', explainGaps(gaps, 'topics'))
+            ? withDoubt(
+                sumLags(lags, clock.nowMs(), uncommitted[index]),
+                'atLeast',
+                explainGaps(gaps, 'topics'),
+              )
             : unknownFigure(asSentence(error.message), clock.nowMs()),
         gaps,
         coordinatorId: group.coordinatorId < 0 ? null : group.coordinatorId,

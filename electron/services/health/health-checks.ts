@@ -24,10 +24,7 @@ import { findMissingController, findUnchecked, findUnwritablePartitions } from '
 import { findGroupProblems } from './group-checks.ts'
 
 export interface HealthSources extends ServiceSources {
-  readonly services: () => Pick<
-    AppServices,
-    'brokers' | 'connect' | 'history' | 'ksql' | 'metrics' | 'mirror'
-  >
+  readonly services: () => Pick<AppServices, 'brokers' | 'connect' | 'ksql' | 'metrics' | 'mirror'>
   /** False in a command that runs without the app. */
   readonly hasSamples: boolean
 
@@ -66,7 +63,7 @@ export const HEALTH_CHECKS: Readonly<
   Rights: askCluster(findUnchecked),
   Lag: ({ connectionId, listUnsampledGroups }) => ({
     items: [],
-    gaps: listUnsampledGroups(connectionId).map((reason) => `Lag was not checked for all groups: ${reason}`),
+    gaps: listUnsampledGroups(connectionId).map(describeLagGap),
   }),
   Alerts: ({ connectionId, listAlertGaps }) => ({ items: [], gaps: listAlertGaps(connectionId) }),
   Controllers: checkControllers,
@@ -266,6 +263,10 @@ function checkLocalClusters({ listLocalClusters, connectionId, viewId }: CheckCa
         : []
     }),
   }
+}
+
+export function describeLagGap(reason: string): string {
+  return `Lag was not checked for all groups: ${reason}`
 }
 
 export function describeGap(what: string, error: unknown): string {

@@ -1,7 +1,10 @@
 /** The `health` service. It reads only while a page, a command or an alert rule asks. */
+
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
-import { findAttentionItems } from '#contract/logic/health/attention'
+import { advice, incomplete } from '#contract/caveat'
+import type { GroupStats } from '#contract/history'
+import { findAttentionItems, findUnknownDelays } from '#contract/logic/health/attention'
 import { downControllersIfQuorumLost, markDownBrokers } from '#contract/logic/health/down-nodes'
 import { type ConnectionId, fromAssistantId, isLocalId } from '#contract/values'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
@@ -10,13 +13,14 @@ import {
   BROKER_CHECKS,
   type CheckResult,
   describeGap,
+  describeLagGap,
   HEALTH_CHECKS,
   type HealthSources,
 } from './health-checks.ts'
 
 const MAX_AGE_MS = 4_000
 const NO_SAMPLES_NOTE =
-  'Lag, alerts, dead letters and remote tiers were not checked, because only the running app samples them, for the connections that it shows or keeps a history of.'
+  'Alerts, dead letters and remote tiers were not checked, because only the running app samples them, for the connections that it shows or keeps a history of.'
 
 interface HealthDependencies extends HealthSources {
   readonly clock: Clock
@@ -24,6 +28,10 @@ interface HealthDependencies extends HealthSources {
   readonly signal: AbortSignal
   /** Takes a sample of a local cluster, which has none right after a rest. */
   readonly sampleAfterRest?: (id: ConnectionId) => Promise<void>
+  readonly readLag: (
+    id: ConnectionId,
+    signal: AbortSignal,
+  ) => Promise<{ readonly groups: readonly GroupStats[]; readonly gaps: readonly string[] }>
   readonly maskingFor: (id: ConnectionId) => ClusterAddress['masking']
 }
 
@@ -46,7 +54,7 @@ export function createHealthService(dependencies: HealthDependencies): AppServic
   }))
   const join = (results: readonly CheckResult[]) => ({
     items: results.flatMap(({ items }) => items).map((item) => ({ ...item, since: null })),
-    gaps: results.flatMap(({ gaps = [] }) => gaps),
+    caveats: results.flatMap(({ gaps = [] }) => gaps.map(toFailedCheck)),
   })
   return {
     services: async ({ connectionId, isBrief = false }) => {
@@ -84,33 +92,43 @@ export function createHealthService(dependencies: HealthDependencies): AppServic
       const services = join(results)
       return {
         items: facts === null ? services.items : [...findAttentionItems({ ...facts, services })],
-        gaps: [...gaps, ...services.gaps],
-        notes: dependencies.listSamples(connectionId).length === 0 ? [NO_SAMPLES_NOTE] : [],
+        caveats: [
+          ...gaps.map(toFailedCheck),
+          ...services.caveats,
+          ...findUnknownDelays(facts?.groups ?? []),
+          ...(dependencies.listSamples(connectionId).length === 0
+            ? [advice(NO_SAMPLES_NOTE, 'unknown')]
+            : []),
+        ],
       }
     },
   }
 }
 
+const toFailedCheck = (message: string) => incomplete('unknown', message)
+
 async function readClusterFacts(
-  { services, hasSamples, listLocalClusters }: HealthSources,
+  { services, hasSamples, listLocalClusters, readLag }: HealthDependencies,
   connectionId: ConnectionId,
   signal: AbortSignal,
 ) {
-  const { brokers, history, metrics } = services()
+  const { brokers, metrics } = services()
   const gaps: string[] = []
   const noteGap = (what: string) => (error: unknown) => void gaps.push(describeGap(what, error))
-  const [summary, groups = [], alerts] = await Promise.all([
+  const [summary, lag, alerts] = await Promise.all([
     brokers.summary({ connectionId }, { signal }).catch(noteGap('Brokers')),
-    hasSamples ? history.groups({ connectionId }, { signal }).catch(noteGap('Groups')) : undefined,
+    readLag(connectionId, signal).catch((error: unknown) => describeGap('Groups', error)),
     hasSamples ? metrics.listAlerts({ connectionId }, { signal }).catch(noteGap('Alerts')) : undefined,
   ])
   if (summary === undefined) return { facts: null, gaps }
+  // A cluster that does not answer at all is reported once.
+  gaps.push(...(typeof lag === 'string' ? [lag] : lag.gaps.map(describeLagGap)))
   const nodes = listLocalClusters().find((cluster) => cluster.connectionId === connectionId)?.nodes ?? []
   const facts = {
     summary: markDownBrokers(summary, nodes).summary,
     nodes,
     lostControllers: downControllersIfQuorumLost(nodes),
-    groups,
+    groups: typeof lag === 'string' ? [] : lag.groups,
     rules: alerts?.rules ?? [],
   }
   return { facts, gaps }

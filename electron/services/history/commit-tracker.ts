@@ -19,12 +19,22 @@ interface Progress {
 
 export class CommitTracker {
   readonly #progressByGroup = new BoundedCache<string, Progress>(MAX_SAMPLED_GROUPS)
+  /** Null while a group has no members. 0 if it had some in the first snapshot. */
+  readonly #joinedAtMsByGroup = new BoundedCache<string, number | null>(MAX_SAMPLED_GROUPS)
+  #hasSnapshot = false
 
-  /** Takes each snapshot of one cluster, and returns it with `isSimpleGroup` set for such groups. */
+  /** Takes each snapshot of one cluster, and returns it with `isSimpleGroup` and `joinedAtMs` set. */
   markSimpleGroups(snapshot: OffsetsSnapshot): OffsetsSnapshot {
-    const groups = snapshot.groups.map((group) =>
-      this.#countAdvances(group, snapshot) >= MIN_ADVANCE_COUNT ? { ...group, isSimpleGroup: true } : group,
-    )
+    const groups = snapshot.groups.map((group) => {
+      const joinedAtMs =
+        group.members.length === 0
+          ? null
+          : (this.#joinedAtMsByGroup.get(group.groupId) ?? (this.#hasSnapshot ? snapshot.timeMs : 0))
+      this.#joinedAtMsByGroup.set(group.groupId, joinedAtMs)
+      const isSimpleGroup = this.#countAdvances(group, snapshot) >= MIN_ADVANCE_COUNT
+      return { ...group, ...(isSimpleGroup && { isSimpleGroup }), ...(joinedAtMs ? { joinedAtMs } : {}) }
+    })
+    this.#hasSnapshot = true
     return { ...snapshot, groups }
   }
 

@@ -1,140 +1,184 @@
-/** Estimates how long the oldest unread record of a partition has waited, from the stored samples. */
-import { KafkaError } from '#broker'
+/**
+ * Finds how long the oldest unread record of each partition has waited. The samples come first, because they cost no
+ * request, and tell when a record arrived, whatever its producer says. Where they do not tell, its timestamp does.
+ */
+import { KafkaError, type TopicPartition } from '#broker'
+import { assert } from '#broker/base/assert'
+import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { exactFigure, type Figure, unknownFigure, withDoubt } from '#contract/figure'
+import { BEHIND_SECONDS, countLogOffsets, UNKNOWN_LAG_REASON } from '#contract/logic/lag'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { findLagParts } from '../shared/offsets/lag-parts.ts'
 import type { HistoryStore, LagAge } from './history-store.ts'
-import type { GroupPartitionSample, GroupSample, OffsetsSnapshot } from './read-snapshot.ts'
+import { listCommitted, type OffsetsSnapshot } from './read-snapshot.ts'
+import { type RecordTime, readRecordTimes, type WaitingPosition } from './record-times.ts'
 
-const HOUR_SECONDS = 3_600
-/** How far back the samples of one group are searched. For a list of groups, it is one hour. */
-const MAX_DELAY_SECONDS = 6 * HOUR_SECONDS
+/** Most lag is young, and searching further back is slower. So only the largest of the other lags get the long search. */
+const SHORT_SEARCH_SECONDS = 120
+const LONG_SEARCH_SECONDS = 3_600
+const MAX_LONG_SEARCHES = 2_000
 /** A group whose lag is younger than this still moves, so its lag is not examined. */
 const STANDING_AFTER_SECONDS = 10
-/** The parts of a lag are an extra, which must not hold up the figures of a page. */
-const EXAMINE_TIMEOUT_MS = 5_000
-
-/** A partition of a group. The store finds its series by the identity of this object. */
-type LagSeries = GroupPartitionSample & { readonly groupId: string }
+/** Fetches must not hold up the figures of a page. */
+const EXAMINE_TIMEOUT_MS = 3_000
 
 export interface DelaySources {
-  readonly store: HistoryStore
+  /** Null in a command, which has no samples. */
+  readonly store: HistoryStore | null
   readonly connectionId: ConnectionId
   readonly snapshot: OffsetsSnapshot
-  /** Without it, the whole lag counts as records. */
+  /** Without it, only the samples count, and the whole lag counts as records. */
   readonly client: ClusterView | undefined
 }
 
-/** Returns the delay of each group: that of the partition in which the most records wait. */
-export async function readGroupDelays(
-  sources: DelaySources,
-  groups: readonly GroupSample[],
-): Promise<Figure[]> {
-  const { snapshot } = sources
-  const seriesLists = groups.map(listSeries)
-  const findLargest = (reductions: ReadonlyMap<LagSeries, number>) =>
-    seriesLists.map((list) => {
-      const waiting = (series: LagSeries | undefined) =>
-        series === undefined || series.lagRecords === null
-          ? -1
-          : series.lagRecords - (reductions.get(series) ?? 0)
-      return list.reduce<LagSeries | undefined>((a, b) => (waiting(b) > waiting(a) ? b : a), undefined)
-    })
-  let largest = findLargest(new Map())
-  let ages = await estimate(sources, largest, { maxSeconds: HOUR_SECONDS })
-  const standing = seriesLists.filter(
-    (_, index) => !groups[index]?.isShareGroup && isStanding(ages, largest[index]),
+export interface PartitionDelay extends TopicPartition {
+  /** Where the group is, or null if that is unknown. */
+  readonly offset: number | null
+  readonly delay: Figure
+  readonly isHeld: boolean
+}
+
+/** A partition in which records can wait. `offset` and `waitingCount` leave out what is known to be no record. */
+interface Lag extends WaitingPosition {
+  readonly committedOffset: number | null
+  readonly isShareGroup: boolean
+  offset: number
+  waitingCount: number
+  age?: LagAge | undefined
+}
+
+/** Returns the delays of the partitions of each group of the snapshot, in its order. */
+export async function readDelays(sources: DelaySources): Promise<PartitionDelay[][]> {
+  const { snapshot, client } = sources
+  const { timeMs } = snapshot
+  const lists = snapshot.groups.map(({ groupId, partitions, uncommitted = [], isShareGroup = false }) => {
+    const toRow = (
+      { topic, partition }: TopicPartition,
+      [count, endOffset]: (number | null)[],
+      isCommitted: boolean,
+    ) => {
+      if (typeof count !== 'number' || typeof endOffset !== 'number') return { topic, partition, lag: null }
+      const offset = endOffset - count
+      const committedOffset = isCommitted ? offset : null
+      const lag: Lag = {
+        groupId,
+        topic,
+        partition,
+        isShareGroup,
+        committedOffset,
+        offset,
+        endOffset,
+        waitingCount: count,
+      }
+      return { topic, partition, lag }
+    }
+    return [
+      ...listCommitted(partitions, snapshot).map((row) =>
+        toRow(row, [row.lagRecords, snapshot.endOffsets.get(partitionKey(row)) ?? null], true),
+      ),
+      ...uncommitted.map((row) => toRow(row, [countLogOffsets(row), row.endOffset], false)),
+    ]
+  })
+  const lags = lists
+    .flatMap((rows) => rows.flatMap(({ lag }) => (lag !== null && lag.waitingCount > 0 ? lag : [])))
+    .sort((a, b) => b.waitingCount - a.waitingCount)
+  await estimateAges(sources, lags)
+  const standing = lags.filter(
+    ({ age, isShareGroup }) => !isShareGroup && (age?.seconds ?? Infinity) >= STANDING_AFTER_SECONDS,
   )
-  const reductions = await findReductions(sources, standing.flat())
-  if (reductions.size > 0) {
-    largest = findLargest(reductions)
-    ages = await estimate(sources, largest, { maxSeconds: HOUR_SECONDS, reductions })
+  const examine = async <Result>(
+    read: (view: ClusterView, options: { nowMs: number; signal: AbortSignal }) => Promise<Result>,
+  ) => {
+    const signal = AbortSignal.timeout(EXAMINE_TIMEOUT_MS)
+    return (
+      client &&
+      read(client, { nowMs: timeMs, signal }).catch((error: unknown) => {
+        // The samples can still be shown while the cluster does not answer.
+        if (error instanceof KafkaError || signal.aborted) return undefined
+        throw error
+      })
+    )
   }
-  return largest.map((series) => toDelay(series && ages.get(series), snapshot))
-}
-
-/** Returns the delay of each partition of a group. */
-export async function readPartitionDelays(sources: DelaySources, group: GroupSample) {
-  const seriesList = listSeries(group)
-  const ages = await estimate(sources, seriesList, { maxSeconds: HOUR_SECONDS })
-  const standing = seriesList.filter((series) => !group.isShareGroup && isStanding(ages, series))
-  const reductions = await findReductions(sources, standing)
-  // Most lag is less than an hour old. Searching further back is slower, so it is done only where it is needed.
-  const unsettled = seriesList.filter((series) => reductions.has(series) || ages.get(series)?.isLowerBound)
-  const olderAges = await estimate(sources, unsettled, { maxSeconds: MAX_DELAY_SECONDS, reductions })
-  return seriesList.map((series) => ({
-    topic: series.topic,
-    partition: series.partition,
-    delay: toDelay(olderAges.get(series) ?? ages.get(series), sources.snapshot),
-  }))
-}
-
-function listSeries({ groupId, partitions }: GroupSample): LagSeries[] {
-  return partitions.map((partition) => ({ ...partition, groupId }))
-}
-
-/** A lag without an age, or with only a lower bound, is older than the samples. */
-function isStanding(ages: ReadonlyMap<object, LagAge>, series: LagSeries | undefined): boolean {
-  const age = series && ages.get(series)
-  return age === undefined || age.isLowerBound || age.seconds >= STANDING_AFTER_SECONDS
-}
-
-async function estimate(
-  { store, connectionId, snapshot }: DelaySources,
-  seriesList: readonly (LagSeries | undefined)[],
-  {
-    maxSeconds,
-    reductions = new Map(),
-  }: { readonly maxSeconds: number; readonly reductions?: ReadonlyMap<LagSeries, number> },
-): Promise<ReadonlyMap<object, LagAge>> {
-  const { timeMs, countedSinceMs = 0 } = snapshot
-  const isWaiting = (series: LagSeries) => series.lagRecords !== (reductions.get(series) ?? 0)
-  const known = seriesList.flatMap((series) => series ?? [])
-  const ages = await store.estimateLagAges(connectionId, {
-    names: known.filter(isWaiting),
-    sinceSeconds: Math.max(Math.round(timeMs / 1_000) - maxSeconds, Math.round(countedSinceMs / 1_000)),
-    reductions,
+  const positions = standing.map((lag) => ({ ...lag, committedOffset: lag.offset, isStanding: true }))
+  const parts = await examine((view, options) => findLagParts(view, positions, options))
+  const shortened = standing.filter((lag, index) => {
+    const { deletedCount = 0, emptyCount = 0 } = parts?.[index] ?? {}
+    lag.offset += deletedCount + emptyCount
+    lag.waitingCount = lag.endOffset - lag.offset
+    assert(lag.waitingCount >= 0, 'the parts of a lag are within it')
+    return deletedCount + emptyCount > 0 && lag.waitingCount > 0
   })
-  const noAge: LagAge = { seconds: 0, isLowerBound: false }
-  return new Map([
-    ...ages,
-    ...known.filter((series) => !isWaiting(series)).map((series) => [series, noAge] as const),
-  ])
-}
-
-/** Returns the offsets of each lag for which no record waits, if there are any. */
-async function findReductions(
-  { client, snapshot }: DelaySources,
-  seriesList: readonly LagSeries[],
-): Promise<Map<LagSeries, number>> {
-  const rows = seriesList.flatMap((series) => {
-    const endOffset = snapshot.endOffsets.get(partitionKey(series)) ?? null
-    if (endOffset === null || series.lagRecords === null || series.lagRecords === 0) return []
-    return { ...series, series, endOffset, committedOffset: endOffset - series.lagRecords, isStanding: true }
-  })
-  if (client === undefined) return new Map()
-  const signal = AbortSignal.timeout(EXAMINE_TIMEOUT_MS)
-  const parts = await findLagParts(client, rows, { nowMs: snapshot.timeMs, signal }).catch(
-    (error: unknown) => {
-      // The samples can still be shown while the cluster does not answer. The whole lag then counts.
-      if (error instanceof KafkaError || signal.aborted) return []
-      throw error
-    },
-  )
-  return new Map(
-    rows.flatMap(({ series }, index) => {
-      const { deletedCount = 0, emptyCount = 0 } = parts[index] ?? {}
-      return deletedCount + emptyCount === 0 ? [] : [[series, deletedCount + emptyCount]]
+  await estimateAges(sources, shortened)
+  const unsettled = lags.filter(({ waitingCount, age }) => waitingCount > 0 && !isSettled(age))
+  const times = await examine((view, options) => readRecordTimes(view, inTurns(unsettled), options))
+  return lists.map((rows) =>
+    rows.map(({ topic, partition, lag }) => {
+      const time = lag === null ? undefined : times?.get(lag)
+      const delay = lag === null ? unknownFigure(UNKNOWN_LAG_REASON, timeMs) : toDelay(lag, time, timeMs)
+      return { topic, partition, offset: lag?.committedOffset ?? null, delay, isHeld: time?.isHeld === true }
     }),
   )
 }
 
-function toDelay(age: LagAge | undefined, { timeMs }: OffsetsSnapshot): Figure {
-  if (age === undefined) return unknownFigure('The lag is unknown, or has only one sample.', timeMs)
-  const delay = exactFigure(age.seconds, timeMs)
-  if (age.isLowerBound)
-    return withDoubt(delay, 'atLeast', 'The oldest unread record is older than the samples.')
-  return age.seconds === 0 ? delay : withDoubt(delay, 'estimate', 'Estimated from the sampled offsets.')
+/** Sets `age` of the lags that have samples. They must be sorted by size. */
+async function estimateAges({ store, connectionId, snapshot }: DelaySources, lags: readonly Lag[]) {
+  const search = async (names: readonly Lag[], maxSeconds: number) => {
+    const sinceMs = Math.max(snapshot.timeMs - maxSeconds * 1_000, snapshot.countedSinceMs ?? 0)
+    const ages = await store?.estimateLagAges(connectionId, {
+      names,
+      sinceSeconds: Math.round(sinceMs / 1_000),
+    })
+    for (const lag of names) lag.age = ages?.get(lag)
+  }
+  const committed = lags.filter(({ committedOffset }) => committedOffset !== null)
+  await search(committed, SHORT_SEARCH_SECONDS)
+  const older = committed.filter(({ age }) => age?.seconds === null)
+  await search(older.slice(0, MAX_LONG_SEARCHES), LONG_SEARCH_SECONDS)
+}
+
+/**
+ * True if the samples prove that a record is young. For an old one, the record also tells about an open transaction, and
+ * samples can be minutes apart.
+ */
+function isSettled(age: LagAge | undefined): boolean {
+  return (age?.seconds ?? Infinity) < BEHIND_SECONDS
+}
+
+/** Puts the largest lag of every group before the second largest of any, so that a wide group leaves the others a fetch. */
+function inTurns(lags: readonly Lag[]): Lag[] {
+  return [...groupBy(lags, ({ groupId }) => groupId).values()]
+    .flatMap((list) => list.map((lag, turn) => ({ lag, turn })))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ lag }) => lag)
+}
+
+function toDelay(
+  { waitingCount, committedOffset, age }: Lag,
+  time: RecordTime | undefined,
+  nowMs: number,
+): Figure {
+  const figure = (kind: 'estimate' | 'atLeast' | 'atMost', seconds: number, reason: string) =>
+    withDoubt(exactFigure(seconds, nowMs), kind, reason)
+  if (waitingCount === 0) return exactFigure(0, nowMs)
+  const { seconds = null, minSeconds = 0 } = age ?? {}
+  if (seconds !== null && (isSettled(age) || minSeconds >= BEHIND_SECONDS))
+    return figure('estimate', seconds, 'Estimated from the sampled offsets.')
+  const stampSeconds = time === undefined ? null : Math.max(0, (nowMs - time.timestampMs) / 1_000)
+  if (stampSeconds !== null && committedOffset === null)
+    return figure(
+      'atMost',
+      stampSeconds,
+      'This is the age of the first record of a partition without a commit.',
+    )
+  // A timestamp that the samples contradict comes from a wrong clock.
+  if (stampSeconds !== null && stampSeconds >= minSeconds - 1)
+    return figure(
+      'estimate',
+      Math.min(stampSeconds, seconds ?? Infinity),
+      'Read from the timestamp of the next record.',
+    )
+  const reason = 'The timestamp of the next record was not read, and the samples do not tell its age yet.'
+  return minSeconds === 0 ? unknownFigure(reason, nowMs) : figure('atLeast', minSeconds, reason)
 }

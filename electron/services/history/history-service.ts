@@ -3,12 +3,13 @@
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
-import { numberOf } from '#contract/figure'
+import { numberOf, unknownFigure } from '#contract/figure'
 import type { GroupHistoryPoint, GroupStats } from '#contract/history'
+import { describeUncommitted, maxDelay } from '#contract/logic/lag'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { Demand } from '../shared/cluster/demand.ts'
-import { type DelaySources, readGroupDelays, readPartitionDelays } from './delays.ts'
+import { type DelaySources, type PartitionDelay, readDelays } from './delays.ts'
 import { type Bucket, type BucketRange, FULL_DETAIL_SECONDS, type HistoryStore } from './history-store.ts'
 import { FORECAST_SAMPLE_COUNT, forecastLag } from './lag-forecast.ts'
 import { type OffsetsSnapshot, sumSampledLags } from './read-snapshot.ts'
@@ -17,6 +18,9 @@ import { CLUSTER_SERIES, type SeriesName } from './snapshot-samples.ts'
 
 /** Current rates are averaged over this period. */
 export const RATE_WINDOW_SECONDS = 60
+
+/** Consumers commit every five seconds by default, so a shorter time gives no read rate. */
+const MIN_READ_RATE_SECONDS = 8
 
 /** Older samples do not count for the forecast. */
 const FORECAST_WINDOW_SECONDS = 300
@@ -39,6 +43,11 @@ export interface HistoryDependencies {
   readonly clock: Clock
   /** Returns the latest snapshot of the offsets and groups of a cluster. */
   readonly latestSnapshot: (connectionId: ConnectionId, groupId?: string) => OffsetsSnapshot | null
+  /** Takes a sample now, unless the latest is younger than `maxAgeMs`. @throws if the cluster does not answer. */
+  readonly sampleNow?: (
+    connectionId: ConnectionId,
+    need: { maxAgeMs?: number; groupId?: string },
+  ) => Promise<void>
   /** Samples that are no further apart than this have no gap between them. */
   readonly longestIntervalMs?: (connectionId: ConnectionId) => number
   /** Returns the client of a cluster that is connected. It finds the parts of a lag that are no records. */
@@ -79,6 +88,7 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
     },
     groups: async ({ connectionId }) => {
       demand?.note(connectionId, 'cluster')
+      await dependencies.sampleNow?.(connectionId, {})
       const snapshot = latestSnapshot(connectionId)
       if (snapshot === null) return []
       const snapshotStats =
@@ -88,8 +98,10 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
       const stats = await snapshotStats
       return stats.toSorted((a, b) => (numberOf(b.lag) ?? -1) - (numberOf(a.lag) ?? -1))
     },
-    group: (input) => {
+    group: async (input) => {
       demand?.note(input.connectionId, { groupId: input.groupId })
+      // The stored history is worth showing while the cluster does not answer.
+      await dependencies.sampleNow?.(input.connectionId, { groupId: input.groupId }).catch(() => {})
       return readGroupHistory(dependencies, input)
     },
     members: async ({ connectionId, groupId, fromMs, toMs }) => {
@@ -157,7 +169,8 @@ async function readGroupHistory(
           snapshot: { ...snapshot, groups: [sample] },
           client: dependencies.peekClient?.(connectionId),
         }
-  const [stats = null] = sources === null ? [] : await readGroupStats(sources)
+  const delays = sources === null ? [] : await readDelays(sources)
+  const [stats = null] = sources === null ? [] : await readGroupStats(sources, delays)
   return {
     points: points.map(
       ({ timeMs, bucket }): GroupHistoryPoint => ({
@@ -167,7 +180,7 @@ async function readGroupHistory(
         writtenPerSecond: bucket?.producedPerSecond ?? null,
       }),
     ),
-    delays: sources === null || sample === undefined ? [] : await readPartitionDelays(sources, sample),
+    delays: delays.flat().map(({ topic, partition, offset, delay }) => ({ topic, partition, offset, delay })),
     stats,
   }
 }
@@ -222,38 +235,51 @@ async function readPoints(
   }))
 }
 
-async function readGroupStats(sources: DelaySources) {
+/** Returns the statistics of the groups of a snapshot, in its order. */
+export async function readGroupStats(sources: DelaySources, knownDelays?: readonly PartitionDelay[][]) {
   const { store, connectionId, snapshot } = sources
   const { groups, timeMs } = snapshot
-  const groupTotalSeries = groups.map(({ groupId }): SeriesName => ({ groupId, topic: '', partition: -1 }))
   const snapshotTimeSeconds = Math.round(timeMs / 1_000)
-  const delays = await readGroupDelays(sources, groups)
-  const rates = await store.rates(connectionId, {
-    names: groupTotalSeries,
-    sinceSeconds: snapshotTimeSeconds - RATE_WINDOW_SECONDS,
-  })
-  const lagSamples = await store.readLatestLags(connectionId, {
+  const groupTotalSeries = groups.map(({ groupId, joinedAtMs = 0 }) => ({
+    ...CLUSTER_SERIES,
+    groupId,
+    sinceSeconds: Math.max(snapshotTimeSeconds - RATE_WINDOW_SECONDS, Math.round(joinedAtMs / 1_000) + 1),
+  }))
+  const delayLists = knownDelays ?? (await readDelays(sources))
+  const rates = await store?.rates(connectionId, groupTotalSeries)
+  const lagSamples = await store?.readLatestLags(connectionId, {
     names: groupTotalSeries,
     sinceSeconds: snapshotTimeSeconds - FORECAST_WINDOW_SECONDS,
     count: FORECAST_SAMPLE_COUNT,
   })
   return groups.map((group, index): GroupStats => {
-    const { consumedPerSecond = null, producedPerSecond = null } =
-      rates.get(groupTotalSeries[index] ?? CLUSTER_SERIES) ?? {}
-    const lag = sumSampledLags(group.partitions, snapshot)
+    const rate = rates?.get(groupTotalSeries[index])
+    const consumedPerSecond =
+      rate && rate.countedSeconds >= MIN_READ_RATE_SECONDS ? rate.consumedPerSecond : null
+    const producedPerSecond = rate?.producedPerSecond ?? null
+    const lag = sumSampledLags(group, snapshot)
     const lagRecords = numberOf(lag)
-    const delay = delays[index]
-    assert(delay !== undefined, 'each group has a delay')
+    const delays = delayLists[index]
+    assert(delays !== undefined, 'each group has delays')
+    const uncommittedText = describeUncommitted(group.uncommitted ?? [])
     // The snapshot itself may not be stored, for example on a full disk.
-    const earlierSamples = (lagSamples.get(groupTotalSeries[index] ?? CLUSTER_SERIES) ?? []).filter(
+    const earlierSamples = (lagSamples?.get(groupTotalSeries[index] ?? CLUSTER_SERIES) ?? []).filter(
       ({ timeSeconds }) => timeSeconds < snapshotTimeSeconds,
     )
     return {
       groupId: group.groupId,
       memberCount: group.members.length,
-      topics: [...new Set(group.partitions.map(({ topic }) => topic))].sort(),
+      topics: [...new Set([...group.partitions, ...delays].map(({ topic }) => topic))].sort(),
       lag,
-      delay,
+      delay:
+        delays.length === 0
+          ? unknownFigure('The group has no offsets.', timeMs)
+          : maxDelay(
+              delays.map(({ delay }) => delay),
+              timeMs,
+            ),
+      ...(uncommittedText !== null && { uncommittedText }),
+      ...(delays.some(({ isHeld }) => isHeld) && { waitsForTransaction: true }),
       readPerSecond: consumedPerSecond,
       writtenPerSecond: producedPerSecond,
       forecast: forecastLag(
@@ -262,7 +288,7 @@ async function readGroupStats(sources: DelaySources) {
           ? []
           : [...earlierSamples, { timeSeconds: snapshotTimeSeconds, lagRecords }],
         { readPerSecond: consumedPerSecond, writtenPerSecond: producedPerSecond },
-        group.hasUncommittedPartition,
+        lag.kind !== 'exact',
       ),
       sampledAtMs: timeMs,
     }

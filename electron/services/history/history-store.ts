@@ -71,10 +71,11 @@ interface SampledInterval {
   readonly samples: readonly Sample[]
 }
 
-/** The age of the oldest unread record. It is a lower bound if the record is older than the oldest sample. */
+/** How long the oldest unread record has waited. `seconds` is null if the record is older than the samples. */
 export interface LagAge {
-  readonly seconds: number
-  readonly isLowerBound: boolean
+  readonly seconds: number | null
+  /** What the samples prove. The rest of `seconds` assumes a steady rate between two samples. */
+  readonly minSeconds: number
 }
 
 export class HistoryStore {
@@ -165,91 +166,72 @@ export class HistoryStore {
 
   /**
    * Estimates the age of the oldest unread record of each series. Adds up the produced records, from the latest sample
-   * backwards, until the sum reaches the lag. A series is omitted if its lag is unknown, or if it has lag but only one
-   * sample. `reductions` has the part of a lag for which no record waits.
+   * backwards, until the sum reaches `waitingCount`, which must be positive. A series without samples is omitted.
    */
-  async estimateLagAges(
+  async estimateLagAges<Name extends SeriesName & { readonly waitingCount: number }>(
     connectionId: ConnectionId,
-    {
-      names,
-      sinceSeconds,
-      reductions,
-    }: {
-      readonly names: readonly SeriesName[]
-      readonly sinceSeconds: number
-      readonly reductions?: ReadonlyMap<SeriesName, number>
-    },
-  ): Promise<ReadonlyMap<SeriesName, LagAge>> {
+    { names, sinceSeconds }: { readonly names: readonly Name[]; readonly sinceSeconds: number },
+  ): Promise<ReadonlyMap<Name, LagAge>> {
     const nameById = await this.#namesById(connectionId, names)
     if (nameById.size === 0) return new Map()
     // `written` is the number of records that were produced between the start of a sample's interval and the latest
     // sample.
     const rows = await this.#database.run(
-      `SELECT series::DOUBLE AS series, any_value(last_lag)::DOUBLE AS lag,
-         (max(time) - min(time))::DOUBLE AS sampled,
-         (max(time) - max(time) FILTER (written >= last_lag))::DOUBLE AS age,
-         (arg_max(seconds * (last_lag - written + produced) / produced, time) FILTER (written >= last_lag AND produced > 0))::DOUBLE AS part
-       FROM (SELECT series, time, seconds, produced, first_value(lag) OVER newest - reduction AS last_lag,
-           sum(produced) OVER newest AS written
+      `SELECT series::DOUBLE AS series, (max(time) - min(time))::DOUBLE AS sampled,
+         (max(time) - max(time) FILTER (written >= waiting))::DOUBLE AS age,
+         (arg_max(seconds * (waiting - written + produced) / produced, time) FILTER (written >= waiting AND produced > 0))::DOUBLE AS part
+       FROM (SELECT series, time, seconds, produced, waiting, sum(produced) OVER (PARTITION BY series ORDER BY time DESC) AS written
          FROM ${PARTITIONS_TABLE}
-         JOIN (SELECT unnest(string_split($2, ','))::INTEGER AS series, unnest(string_split($3, ','))::BIGINT AS reduction) USING (series)
-         WHERE time >= $1::INTEGER
-         WINDOW newest AS (PARTITION BY series ORDER BY time DESC))
+         JOIN (SELECT unnest(string_split($2, ','))::INTEGER AS series, unnest(string_split($3, ','))::BIGINT AS waiting) USING (series)
+         WHERE time >= $1::INTEGER)
        GROUP BY series`,
       [
         sinceSeconds,
         [...nameById.keys()].join(','),
-        [...nameById.values()].map((name) => reductions?.get(name) ?? 0).join(','),
+        [...nameById.values()].map(({ waitingCount }) => waitingCount).join(','),
       ],
     )
-    const ages = new Map<SeriesName, LagAge>()
+    const ages = new Map<Name, LagAge>()
     for (const row of rows) {
       const name = nameById.get(Number(row['series']))
-      const lag = readNumber(row, 'lag')
       const age = readNumber(row, 'age')
-      const sampledSeconds = readNumber(row, 'sampled') ?? 0
-      if (name === undefined || lag === null) continue
-      if (lag <= 0) ages.set(name, { seconds: 0, isLowerBound: false })
-      else if (age !== null)
-        ages.set(name, { seconds: age + (readNumber(row, 'part') ?? 0), isLowerBound: false })
-      else if (sampledSeconds > 0) ages.set(name, { seconds: sampledSeconds, isLowerBound: true })
+      if (name !== undefined)
+        ages.set(name, {
+          seconds: age === null ? null : age + (readNumber(row, 'part') ?? 0),
+          minSeconds: age ?? readNumber(row, 'sampled') ?? 0,
+        })
     }
     return ages
   }
 
-  /**
-   * Returns the average number of records consumed and produced per second since the time `sinceSeconds`. Series
-   * without samples are omitted.
-   */
-  async rates(
+  /** Returns the average records consumed and produced per second, from each series' own time on, if it has samples. */
+  async rates<Name extends SeriesName & { readonly sinceSeconds: number }>(
     connectionId: ConnectionId,
-    { names, sinceSeconds }: { readonly names: readonly SeriesName[]; readonly sinceSeconds: number },
-  ): Promise<
-    ReadonlyMap<
-      SeriesName,
-      { readonly consumedPerSecond: number | null; readonly producedPerSecond: number | null }
-    >
-  > {
+    names: readonly Name[],
+  ) {
     const nameById = await this.#namesById(connectionId, names)
-    const rows = await this.#database.run(
-      `SELECT series::DOUBLE AS series, sum(consumed) / sum(seconds) AS consumed, sum(produced) / sum(seconds) AS produced
-       FROM ${TOTALS_TABLE} WHERE time >= $1::INTEGER AND seconds > 0 GROUP BY series`,
-      [sinceSeconds],
-    )
+    const times = [...nameById.values()].map(({ sinceSeconds }) => sinceSeconds)
+    const rows =
+      times.length === 0
+        ? []
+        : await this.#database.run(
+            `SELECT series::DOUBLE AS series, (sum(seconds) FILTER (consumed IS NOT NULL))::DOUBLE AS counted,
+               sum(consumed) / counted AS consumed, sum(produced) / sum(seconds) FILTER (produced IS NOT NULL) AS produced
+             FROM ${TOTALS_TABLE}
+             JOIN (SELECT unnest(string_split($2, ','))::INTEGER AS series, unnest(string_split($3, ','))::INTEGER AS since) USING (series)
+             WHERE time >= $1::INTEGER AND time >= since AND seconds > 0 GROUP BY series`,
+            [Math.min(...times), [...nameById.keys()].join(','), times.join(',')],
+          )
     return new Map(
-      rows.flatMap((row) => {
-        const name = nameById.get(Number(row['series']))
-        if (name === undefined) return []
-        return [
-          [
-            name,
-            {
-              consumedPerSecond: readNumber(row, 'consumed'),
-              producedPerSecond: readNumber(row, 'produced'),
-            },
-          ],
-        ]
-      }),
+      rows.map((row) => [
+        nameById.get(Number(row['series'])),
+        {
+          consumedPerSecond: readNumber(row, 'consumed'),
+          /** The time that `consumedPerSecond` covers. */
+          countedSeconds: readNumber(row, 'counted') ?? 0,
+          producedPerSecond: readNumber(row, 'produced'),
+        },
+      ]),
     )
   }
 
@@ -439,10 +421,10 @@ export class HistoryStore {
     return Number(size?.['bytes'] ?? 0)
   }
 
-  async #namesById(
+  async #namesById<Name extends SeriesName>(
     connectionId: ConnectionId,
-    names: readonly SeriesName[],
-  ): Promise<ReadonlyMap<number, SeriesName>> {
+    names: readonly Name[],
+  ): Promise<ReadonlyMap<number, Name>> {
     const ids = await this.#loadSeriesIds()
     return new Map(
       names.flatMap((name) => {

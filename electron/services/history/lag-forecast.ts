@@ -30,7 +30,7 @@ const withoutEstimate = (trend: LagForecast['trend']): LagForecast => ({
 
 /**
  * `samples` are sorted by time. The rates are those of the same period, or null if they are unknown. If `isPartial`,
- * the samples lack the lag of some partitions, so they cannot tell when the group catches up.
+ * the samples lack the lag of some partitions, so they cannot tell whether the group keeps up, or when it catches up.
  */
 export function forecastLag(
   samples: readonly LagSample[],
@@ -43,7 +43,7 @@ export function forecastLag(
   if (first === undefined || previous === undefined || latest === undefined) return withoutEstimate('unclear')
   const writtenPerSecond = rates.writtenPerSecond ?? 0
   const isReading = (rates.readPerSecond ?? 0) > 0
-  if (isReading && latest.lagRecords <= writtenPerSecond * COMMIT_INTERVAL_SECONDS)
+  if (isReading && !isPartial && latest.lagRecords <= writtenPerSecond * COMMIT_INTERVAL_SECONDS)
     return withoutEstimate('keepsUp')
   if (samples.length < MIN_SAMPLE_COUNT) return withoutEstimate('unclear')
   const lags = samples.map(({ lagRecords }) => lagRecords)

@@ -7,6 +7,7 @@ import { sumLags } from '#contract/logic/lag'
 import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
 import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readEndOffsets, readEndOffsetsWith } from '../shared/offsets/read-offsets.ts'
+import { readUncommitted, type UncommittedPartition } from '../shared/offsets/uncommitted.ts'
 
 /** Maximum number of groups per request. */
 const GROUPS_PER_REQUEST = 500
@@ -39,8 +40,10 @@ export interface GroupSample {
   readonly isSimpleGroup?: boolean
   readonly members: readonly SampledMember[]
   readonly partitions: readonly GroupPartitionSample[]
-  /** True if a member has a partition with records but no committed offset. Its lag is unknown. */
-  readonly hasUncommittedPartition?: boolean
+  /** The partitions that can hold records, but have no committed offset. */
+  readonly uncommitted?: readonly UncommittedPartition[]
+  /** Set by `CommitTracker` if it has seen the first member join. The rates before say nothing about the consumers. */
+  readonly joinedAtMs?: number
   /** The topics that are assigned to its members. */
   readonly assignedTopics?: readonly string[]
 }
@@ -78,10 +81,11 @@ export async function readOffsetsSnapshot(
   }
   // The end offsets are read last, so that they are never below the committed offsets.
   const endOffsets = await readEndOffsetsWith(client, partitions, { metadata, signal })
+  const uncommitted = await readUncommitted(client, groups, { known: { metadata, endOffsets }, signal })
   return {
     gaps: listUnreadGroups(listing, groups).map(({ reason }) => reason),
     timeMs: nowMs(),
-    ...toOffsets(groups, partitions, endOffsets),
+    ...toOffsets(groups, partitions, { endOffsets, uncommitted }),
   }
 }
 
@@ -94,37 +98,47 @@ export async function readGroupsSnapshot(
   const results = await readGroupsWithOffsets(client, groupIds, { signal, timeoutMs: SNAPSHOT_TIMEOUT_MS })
   // Kafka describes a group that does not exist as dead.
   const groups = results.filter(({ group }) => group.state !== 'Dead')
-  const partitions = groups.flatMap(({ group, offsets }) => [
-    ...offsets,
-    ...group.members
-      .flatMap(({ assignment }) => assignment)
-      .flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition }))),
+  const partitions = groups.flatMap(({ offsets }) => offsets)
+  const [endOffsets, uncommitted] = await Promise.all([
+    readEndOffsets(client, partitions, signal),
+    readUncommitted(client, groups, { signal }),
   ])
-  const endOffsets = await readEndOffsets(client, partitions, signal)
-  return { timeMs: nowMs(), ...toOffsets(groups, partitions, endOffsets) }
+  return { timeMs: nowMs(), ...toOffsets(groups, partitions, { endOffsets, uncommitted }) }
 }
 
-/** Adds the lags of a group's partitions. Kafka also lists partitions in which the group has no offset. */
+/** Kafka also lists partitions in which a group has no offset. This leaves them out. */
+export function listCommitted(partitions: readonly GroupPartitionSample[], { endOffsets }: OffsetsSnapshot) {
+  return partitions.filter(
+    (row) => row.lagRecords !== null || (endOffsets.get(partitionKey(row)) ?? null) === null,
+  )
+}
+
+/** Adds the lags of a group's partitions. */
 export function sumSampledLags(
-  partitions: readonly GroupPartitionSample[],
-  { endOffsets, timeMs }: OffsetsSnapshot,
+  { partitions, uncommitted }: Pick<GroupSample, 'partitions' | 'uncommitted'>,
+  snapshot: OffsetsSnapshot,
 ): Figure {
-  const lags = partitions
-    .filter((row) => row.lagRecords !== null || (endOffsets.get(partitionKey(row)) ?? null) === null)
-    .map(({ lagRecords }) => lagRecords)
-  return sumLags(lags, timeMs)
+  const lags = listCommitted(partitions, snapshot).map(({ lagRecords }) => lagRecords)
+  return sumLags(lags, snapshot.timeMs, uncommitted)
 }
 
 function toOffsets(
   groups: readonly GroupWithOffsets[],
   partitions: readonly TopicPartition[],
-  endOffsets: ReadonlyMap<string, number>,
+  {
+    endOffsets,
+    uncommitted,
+  }: {
+    readonly endOffsets: ReadonlyMap<string, number>
+    readonly uncommitted: readonly UncommittedPartition[][]
+  },
 ): Pick<OffsetsSnapshot, 'endOffsets' | 'groups'> {
   return {
     endOffsets: new Map(partitions.map(partitionKey).map((key) => [key, endOffsets.get(key) ?? null])),
     groups: groups
+      .map((entry, index) => ({ ...entry, index }))
       .filter(({ error }) => error === null)
-      .map(({ group, offsets }) => ({
+      .map(({ group, offsets, index }) => ({
         groupId: group.groupId,
         state: group.state,
         isShareGroup: group.kind === 'share',
@@ -133,7 +147,7 @@ function toOffsets(
         assignedTopics: [
           ...new Set(group.members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic))),
         ],
-        hasUncommittedPartition: hasUncommittedPartition({ group, offsets }, endOffsets),
+        uncommitted: uncommitted[index] ?? [],
         partitions: offsets.map((offset) => ({
           topic: offset.topic,
           partition: offset.partition,
@@ -141,15 +155,4 @@ function toOffsets(
         })),
       })),
   }
-}
-
-function hasUncommittedPartition(
-  { group, offsets }: Pick<GroupWithOffsets, 'group' | 'offsets'>,
-  endOffsets: OffsetsSnapshot['endOffsets'],
-): boolean {
-  const committedKeys = new Set(offsets.filter(({ offset }) => offset !== null).map(partitionKey))
-  return group.members
-    .flatMap(({ assignment }) => assignment)
-    .flatMap(({ topic, partitions }) => partitions.map((partition) => partitionKey({ topic, partition })))
-    .some((key) => !committedKeys.has(key) && (endOffsets.get(key) ?? 0) > 0)
 }

@@ -2,24 +2,18 @@
 
 import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
-import type { AppServices } from '#contract'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
-import { type HistoryDependencies, RATE_WINDOW_SECONDS } from './history-service.ts'
+import { RATE_WINDOW_SECONDS } from './history-service.ts'
+import type { LagSources } from './read-lag.ts'
 import { readOffsetsSnapshot, sumSampledLags } from './read-snapshot.ts'
 import { CLUSTER_SERIES } from './snapshot-samples.ts'
-
-interface TrafficSources extends HistoryDependencies {
-  readonly history: () => AppServices['history']
-  readonly client: (connectionId: ConnectionId) => ClusterView
-}
 
 /** The sampler reads a slow cluster less often. From this age on, the result says so. */
 const OLD_SNAPSHOT_MS = 60_000
 
-export function createTrafficReader(sources: TrafficSources) {
+export function createTrafficReader(sources: LagSources) {
   const { store, history, clock } = sources
   return async (
     connectionId: ConnectionId,
@@ -52,25 +46,28 @@ export function createTrafficReader(sources: TrafficSources) {
       topics.set(topic, { recordsPerSec: seconds === 0 ? null : producedCount / seconds, hasRecords })
     }
     const statsById = new Map(stats.map((entry) => [entry.groupId, entry]))
-    const groups = snapshot.groups.map(({ groupId, members, partitions, assignedTopics = [] }) => {
-      const partitionsByTopic = groupBy(partitions, ({ topic }) => topic)
-      const readTopic = (topic: string) => {
-        const rows = partitionsByTopic.get(topic) ?? []
-        const rates = rows.flatMap(({ partition }) => {
-          const counts = countsOf({ groupId, topic, partition })
-          return typeof counts?.consumedCount === 'number' ? [counts.consumedCount / counts.seconds] : []
-        })
-        const recordsPerSec = rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate)
-        return { topic, recordsPerSec, lag: sumSampledLags(rows, snapshot) }
-      }
-      return {
-        groupId,
-        delay: statsById.get(groupId)?.delay ?? null,
-        trend: statsById.get(groupId)?.forecast.trend ?? 'unclear',
-        clientIds: members.map(({ clientId }) => clientId),
-        topics: [...new Set([...partitionsByTopic.keys(), ...assignedTopics])].map(readTopic),
-      }
-    })
+    const groups = snapshot.groups.map(
+      ({ groupId, members, partitions, assignedTopics = [], uncommitted = [] }) => {
+        const partitionsByTopic = groupBy(partitions, ({ topic }) => topic)
+        const readTopic = (topic: string) => {
+          const rows = partitionsByTopic.get(topic) ?? []
+          const rates = rows.flatMap(({ partition }) => {
+            const counts = countsOf({ groupId, topic, partition })
+            return typeof counts?.consumedCount === 'number' ? [counts.consumedCount / counts.seconds] : []
+          })
+          const recordsPerSec = rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate)
+          const part = { partitions: rows, uncommitted: uncommitted.filter((row) => row.topic === topic) }
+          return { topic, recordsPerSec, lag: sumSampledLags(part, snapshot) }
+        }
+        return {
+          groupId,
+          delay: statsById.get(groupId)?.delay ?? null,
+          trend: statsById.get(groupId)?.forecast.trend ?? 'unclear',
+          clientIds: members.map(({ clientId }) => clientId),
+          topics: [...new Set([...partitionsByTopic.keys(), ...assignedTopics])].map(readTopic),
+        }
+      },
+    )
     return {
       topics,
       groups,

@@ -89,7 +89,9 @@ interface SampledCluster {
   lastAttempt: { readonly scopeKey: string; readonly atMs: number } | null
   lastDurationMs: number
   nextSampleAtMs: number
-  isSampling: boolean
+  pendingSample: Promise<void> | null
+  /** Why the last sample failed, or null. */
+  failure: unknown
   attemptCount: number
 }
 
@@ -116,6 +118,27 @@ export class HistorySampler {
     const groupSnapshot = groupId === undefined ? undefined : cluster.groupSnapshots.get(groupId)
     if (groupSnapshot !== undefined && groupSnapshot === cluster.run?.snapshot) return groupSnapshot
     return cluster.hasLapsed ? null : cluster.lastSnapshot
+  }
+
+  /**
+   * Samples what is in demand, unless `latestSnapshot` has a result that is younger than `maxAgeMs`.
+   * @throws the error of the sample if there is still no snapshot.
+   */
+  async sampleNow(
+    id: ConnectionId,
+    { maxAgeMs = Infinity, groupId }: { readonly maxAgeMs?: number; readonly groupId?: string },
+  ): Promise<void> {
+    const { clock, demandOf } = this.#options
+    const cluster = this.#clusters.get(id) ?? createSampledCluster()
+    this.#clusters.set(id, cluster)
+    const sinceMs = clock.nowMs() - maxAgeMs
+    const isDue = () => (this.latestSnapshot(id, groupId)?.timeMs ?? -Infinity) <= sinceMs
+    if (!isDue()) return
+    await cluster.pendingSample
+    const scope = groupId === undefined ? 'cluster' : (demandOf?.(id)?.scope ?? 'cluster')
+    if (isDue() && clock.monotonicMs() >= cluster.nextSampleAtMs)
+      await (cluster.pendingSample ?? this.#start(id, cluster, scope))
+    if (this.latestSnapshot(id, groupId) === null && cluster.failure !== null) throw cluster.failure
   }
 
   /** The longest regular time between two samples of a remote cluster or its groups. 0 for other clusters. */
@@ -149,15 +172,21 @@ export class HistorySampler {
       this.#clusters.set(id, cluster)
       const demand = demandOf?.(id)
       const scope = demand?.scope ?? 'cluster'
-      if (cluster.isSampling || scope.length === 0 || clock.monotonicMs() < cluster.nextSampleAtMs) continue
+      if (cluster.pendingSample || scope.length === 0 || clock.monotonicMs() < cluster.nextSampleAtMs)
+        continue
       if (!(demand === undefined ? isDue(id) : this.#isInDemand(cluster, demand))) continue
-      cluster.isSampling = true
-      cluster.attemptCount += 1
-      cluster.lastAttempt = { scopeKey: JSON.stringify(scope), atMs: clock.nowMs() }
-      void this.#sample(id, cluster, scope).finally(() => {
-        cluster.isSampling = false
-      })
+      void this.#start(id, cluster, scope)
     }
+  }
+
+  #start(id: ConnectionId, cluster: SampledCluster, scope: SampleScope): Promise<void> {
+    cluster.attemptCount += 1
+    cluster.lastAttempt = { scopeKey: JSON.stringify(scope), atMs: this.#options.clock.nowMs() }
+    cluster.failure = null
+    cluster.pendingSample = this.#sample(id, cluster, scope).finally(() => {
+      cluster.pendingSample = null
+    })
+    return cluster.pendingSample
   }
 
   #intervalMs(roundMs: number): number {
@@ -219,6 +248,7 @@ export class HistorySampler {
       cluster.lastDurationMs = durationMs
       await this.#storeSnapshot(id, cluster, snapshot)
     } catch (error) {
+      cluster.failure = error
       if (!this.#abortController.signal.aborted)
         logger.debug('sampling a cluster failed', { connection: id, error: describeError(error) })
     }
@@ -309,7 +339,8 @@ function createSampledCluster(): SampledCluster {
     lastAttempt: null,
     lastDurationMs: 0,
     nextSampleAtMs: 0,
-    isSampling: false,
+    pendingSample: null,
+    failure: null,
     attemptCount: 0,
   }
 }

@@ -162,12 +162,15 @@ function computeGroupSamples(
   })
   const hasUnexplainedAdvance =
     !canConsume && !isFirstSnapshot && samples.some(({ consumedCount }) => consumedCount === null)
+  // The first commit in a partition has no count, so the others would pass for the whole group.
+  const hasFirstCommit = partitions.some((row) => !previousLagByPartition.has(partitionKey(row)))
   const groupTotal: Sample = {
     groupId,
     topic: '',
     partition: -1,
     lagRecords: sum(samples.map((sample) => sample.lagRecords)),
-    consumedCount: hasUnexplainedAdvance ? null : sum(samples.map((sample) => sample.consumedCount)),
+    consumedCount:
+      hasUnexplainedAdvance || hasFirstCommit ? null : sum(samples.map((sample) => sample.consumedCount)),
     producedCount: sum(samples.map((sample) => sample.producedCount)),
     ...(hasUnexplainedAdvance && { hasUnexplainedAdvance }),
   }

@@ -10,6 +10,7 @@ import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
 import { computeLag, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readEndOffsets } from '../shared/offsets/read-offsets.ts'
+import { readUncommitted } from '../shared/offsets/uncommitted.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 
 /** Returns the groups that consume a topic, sorted by lag in descending order. */
@@ -39,8 +40,19 @@ export async function readTopicConsumers(
     .filter(({ group }) => group.kind !== 'share')
     .flatMap(({ topicOffsets }) => topicOffsets)
   const endOffsets = await readEndOffsets(client, committedOffsets, signal)
+  const uncommitted = await readUncommitted(
+    client,
+    candidates.map(({ group, topicOffsets }) => {
+      const members = group.members.map((member) => ({
+        ...member,
+        assignment: member.assignment.filter((row) => row.topic === topic),
+      }))
+      return { group: { ...group, members }, offsets: topicOffsets }
+    }),
+    { signal },
+  )
   const groups = candidates
-    .flatMap(({ group, topicOffsets }): TopicConsumer[] => {
+    .flatMap(({ group, topicOffsets }, index): TopicConsumer[] => {
       const isAssigned = group.members.some(({ assignment }) =>
         assignment.some((topicPartition) => topicPartition.topic === topic),
       )
@@ -54,6 +66,7 @@ export async function readTopicConsumers(
               computeLag(group, groupOffset, endOffsets.get(partitionKey(groupOffset)) ?? null),
             ),
             clock.nowMs(),
+            uncommitted[index],
           ),
           memberCount: group.members.length,
         },

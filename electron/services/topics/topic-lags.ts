@@ -12,6 +12,7 @@ import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
 import { computeLag, readOffsetsOfGroups } from '../shared/offsets/group-offsets.ts'
 import { readEndOffsets } from '../shared/offsets/read-offsets.ts'
+import { readUncommitted } from '../shared/offsets/uncommitted.ts'
 
 /** Maximum number of groups to read. */
 const MAX_GROUPS = 20_000
@@ -44,7 +45,13 @@ export async function readTopicLags(
   )
   const groupTypes = new Map(checkedGroups.map(({ groupId, groupType }) => [groupId, groupType]))
   const offsetsByGroupAndTopic = groupBy(committedOffsets, ({ groupId, topic }) => `${groupId}\n${topic}`)
-  const lags = [...offsetsByGroupAndTopic.values()].flatMap((offsets): GroupLag[] => {
+  const offsetLists = [...offsetsByGroupAndTopic.values()]
+  const uncommitted = await readUncommitted(
+    client,
+    offsetLists.map((offsets) => ({ group: { members: [] }, offsets })),
+    { signal },
+  )
+  const lags = offsetLists.flatMap((offsets, index): GroupLag[] => {
     const [firstOffset] = offsets
     if (firstOffset === undefined) return []
     const kind = isShareType(groupTypes.get(firstOffset.groupId) ?? '') ? 'share' : 'classic'
@@ -53,6 +60,7 @@ export async function readTopicLags(
         computeLag({ kind }, groupOffset, endOffsets.get(partitionKey(groupOffset)) ?? null),
       ),
       clock.nowMs(),
+      uncommitted[index],
     )
     return [{ topic: firstOffset.topic, groupId: firstOffset.groupId, lag }]
   })

@@ -1,4 +1,5 @@
 import { useContext } from 'react'
+import { listMessages } from '#contract/caveat'
 import { explainGaps } from '#contract/gaps'
 import { plural } from '#contract/logic/format-number'
 import {
@@ -33,12 +34,15 @@ export function HealthVerdict({ facts, isFailed, namesProblems = false }: Health
   if (facts === undefined) return <Skeleton width={280} />
   const items = findAttentionItems(facts)
   const [mostSeriousItem] = items
-  const partitionsText = `${describePartitionHealth({ ...facts.summary, leaderlessCount: countLeaderless(facts) })}${explainGaps(facts.summary.gaps, 'topics') === null ? '' : ' in the topics that you see'}${facts.isLagUnknown ? '. Lag was not checked' : ''}`
-  const gapsText = facts.services?.gaps.join(' ') ?? ''
-  if (mostSeriousItem === undefined && gapsText !== '')
-    return <StateDot tone="unknown" label={`${partitionsText}. Some checks are missing`} />
-  if (mostSeriousItem === undefined)
-    return <StateDot tone={facts.isLagUnknown ? 'unknown' : 'good'} label={partitionsText} />
+  const partitionsText = `${describePartitionHealth({ ...facts.summary, leaderlessCount: countLeaderless(facts) })}${explainGaps(facts.summary.gaps, 'topics') === null ? '' : ' in the topics that you see'}`
+  const caveatsText = listMessages(facts.caveats ?? []).join(' ')
+  if (mostSeriousItem === undefined && caveatsText !== '')
+    return (
+      <span title={caveatsText}>
+        <StateDot tone="unknown" label={`${partitionsText}. Some checks are missing`} />
+      </span>
+    )
+  if (mostSeriousItem === undefined) return <StateDot tone="good" label={partitionsText} />
   const text = namesProblems ? items.map(({ title }) => title).join('. ') : partitionsText
   return (
     <>

@@ -1,7 +1,8 @@
 /** Loads the facts from which every page derives the health of the cluster. */
 
 import { useQuery } from '@tanstack/react-query'
-import type { HealthFacts } from '#contract/logic/health/attention'
+import { incomplete } from '#contract/caveat'
+import { findUnknownDelays, type HealthFacts } from '#contract/logic/health/attention'
 import type { AlertListing } from '#contract/metrics'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -9,11 +10,12 @@ import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useClusterSummary } from '../cluster/use-cluster-summary.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import { useLocalNodes } from '../local-cluster/use-local-nodes.ts'
+import { errorMessage } from '../requests/describe-error.tsx'
 
 const REFRESH_INTERVAL_MS = 5_000
 const FAST_REFRESH_INTERVAL_MS = 2_000
 
-/** `facts` is undefined until everything is loaded, so that no page calls a cluster healthy too early. */
+/** `facts` is undefined or has a caveat until everything is loaded, so that no page calls a cluster healthy too early. */
 export function useClusterHealth() {
   const { summaryQuery, summary, lostControllers } = useClusterSummary()
   const nodes = useLocalNodes()
@@ -21,7 +23,7 @@ export function useClusterHealth() {
   const alerts = useAlerts()
   const services = useServiceHealth({ isComplete: true })
   const facts: HealthFacts | undefined =
-    summary === undefined || groupStats.isPending || alerts.isPending || services.isPending
+    summary === undefined || alerts.isPending || services.isPending
       ? undefined
       : {
           summary,
@@ -29,14 +31,17 @@ export function useClusterHealth() {
           lostControllers,
           groups: groupStats.data ?? [],
           rules: alerts.data?.rules ?? [],
-          services: {
-            items: services.data?.items ?? [],
-            gaps:
-              services.isError || services.data?.isLoading
-                ? ['Connectors and queries are not checked yet.']
-                : (services.data?.gaps ?? []),
-          },
-          isLagUnknown: groupStats.isError,
+          services: { items: services.data?.items ?? [] },
+          caveats: [
+            ...(services.data?.caveats ?? []),
+            ...findUnknownDelays(groupStats.data ?? []),
+            ...[
+              (services.isError || services.data?.isLoading) && 'Connectors and queries are not checked yet.',
+              groupStats.isPending && 'Lag is not checked yet.',
+              groupStats.isError && `Lag was not checked. ${errorMessage(groupStats.error)}`,
+              alerts.isError && 'Alerts were not checked.',
+            ].flatMap((message) => (message ? incomplete('unknown', message) : [])),
+          ],
         }
   return { summaryQuery, summary, facts }
 }
@@ -62,9 +67,7 @@ export function useGroupStats() {
   const connectionId = useConnectionId()
   return useQuery({
     ...contractQuery(client, 'history.groups', { connectionId }),
-    // The list is empty until the first sample exists, so poll more often until then.
-    refetchInterval: ({ state }) =>
-      state.data?.length === 0 ? FAST_REFRESH_INTERVAL_MS : REFRESH_INTERVAL_MS,
+    refetchInterval: REFRESH_INTERVAL_MS,
     retry: false,
   })
 }

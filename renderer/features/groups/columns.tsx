@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { numberOf } from '#contract/figure'
+import { explainGaps } from '#contract/gaps'
 import type { GroupStats } from '#contract/history'
 import { formatRate } from '#contract/logic/format-bytes'
 import { formatInteger } from '#contract/logic/format-number'
@@ -40,15 +41,12 @@ export const groupColumns: readonly Column<GroupRow>[] = [
   {
     id: 'behind',
     header: 'Delay',
-    hint: 'Age of the oldest unread record in the partition with the largest lag, estimated from the sampled offsets',
+    hint: 'How long the oldest unread record of any partition has waited',
     width: 84,
     isNumeric: true,
     sortBy: ({ sampledStats }) => numberOf(sampledStats?.delay),
     cell: ({ sampledStats, summary }) => (
-      <Delay
-        delay={sampledStats?.delay}
-        hiddenReason={summary?.lag.kind === 'atLeast' ? summary.lag.reason : null}
-      />
+      <Delay delay={sampledStats?.delay} hiddenReason={explainGaps(summary?.gaps, 'topics')} />
     ),
   },
   {

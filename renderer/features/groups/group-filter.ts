@@ -33,7 +33,10 @@ const GROUP_FILTER_LANGUAGE: FilterLanguage<GroupRow, FilterCondition<GroupRow>>
   keywords: {
     empty: { test: ({ group }) => group.state === 'Empty' },
     rebalancing: { test: ({ group }) => REBALANCING_STATES.has(group.state) },
-    lagging: { test: (row) => (numberOf(lagOfRow(row)) ?? 0) > 0, needsStats: true },
+    lagging: {
+      test: (row) => (numberOf(lagOfRow(row)) ?? 0) > 0 || row.sampledStats?.uncommittedText !== undefined,
+      needsStats: true,
+    },
   },
   operators: {
     state: textOperator<GroupRow>({

@@ -48,9 +48,9 @@ import { type GroupSelection, SelectionInspector } from './selection-inspector.t
 import { StuckTab } from './stuck/stuck-tab.tsx'
 import { useGroupActions } from './use-group-actions.tsx'
 import './groups.css'
-import { partitionKey } from '#broker/base/partition-key'
 import { findStreamsProblem } from '#contract/logic/health/workload-problems'
 import { Notice } from '../../ui/notice.tsx'
+import { toCurrentDelays } from './lag-trend.ts'
 import { TopologyTab } from './topology-tab.tsx'
 
 const SearchParams = z.object({
@@ -102,7 +102,10 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
     partition && { topic: partition.topic, partition: partition.partition },
   )
   const delayRows = groupHistory.history?.delays
-  const delays = useMemo(() => new Map(delayRows?.map((row) => [partitionKey(row), row.delay])), [delayRows])
+  const delays = useMemo(
+    () => toCurrentDelays(delayRows ?? [], detail?.kind === 'share' ? null : (detail?.partitions ?? [])),
+    [delayRows, detail],
+  )
   const pointInTimeMenu = usePointInTimeMenu(groupId)
   const inspector = useInspector()
   const actions = useGroupActions(() => openPage(routes.groups(connectionId), { replaces: true }))

@@ -4,7 +4,7 @@ import type { GroupDetail } from '#contract/groups'
 import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import { formatRate } from '#contract/logic/format-bytes'
 import { plural } from '#contract/logic/format-number'
-import { describeLagParts } from '#contract/logic/lag'
+import { describeLagParts, describeUncommitted, isUncommitted } from '#contract/logic/lag'
 import { Delay } from '../../domain/groups/delay.tsx'
 import { FigureValue, nounFor } from '../../domain/values/figure-value.tsx'
 import { Figure } from '../../ui/figure.tsx'
@@ -35,23 +35,22 @@ export function LagSummary({ detail, stats, delays, points }: LagSummaryProps) {
   const { kind, lag, partitions } = detail
   const lagRecords = numberOf(lag)
   const lagParts = describeLagParts(partitions)
+  const uncommittedText = describeUncommitted(partitions.filter(isUncommitted))
   const unknownCount = countPartitionsWithUnknownLag(partitions)
   const hiddenReason = explainGaps(detail.gaps, 'topics')
   const delay = findLargestDelay(partitions, delays)
   return (
     <section className="answer" aria-label="Lag">
       {delay !== undefined && (
-        <Figure
-          label="delay"
-          title="Age of the oldest unread record in all partitions, estimated from the sampled offsets"
-        >
-          <Delay delay={delay} hiddenReason={lag.kind === 'atLeast' ? lag.reason : null} hasWords />
+        <Figure label="delay" title="How long the oldest unread record of any partition has waited">
+          <Delay delay={delay} hiddenReason={hiddenReason} hasWords />
         </Figure>
       )}
       <Figure label={`${nounFor(lag, 'record')}${kind === 'share' ? ' unprocessed' : ''}`}>
         <FigureValue figure={lag} hasWords />
       </Figure>
       <div className="answer-facts">
+        {uncommittedText !== null && <p className="group-notice">{uncommittedText}</p>}
         <p>
           {unknownCount > 0 ? (
             <span className="group-notice">{unknownLagText(detail, unknownCount)}</span>

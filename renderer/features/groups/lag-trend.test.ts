@@ -30,7 +30,7 @@ describe('trendText', () => {
     ['Catches up in about 2 min', 5_000, statsWith('falling', -50, 100)],
     ['Catches up slowly', 90_000_000, statsWith('falling', -10)],
     ['', 5_000, statsWith('unclear')],
-    ['Rates appear after two samples', 5_000, null],
+    ['Rates appear after a few samples', 5_000, null],
   ])('says %j', (text, lagRecords, stats) => {
     expect(
       trendText(
@@ -50,7 +50,7 @@ describe('trendText', () => {
     expect(
       trendText(
         { kind: 'classic', lag: exactFigure(9, 0), members: [], partitions: [] },
-        statsWith('rising', 46),
+        { ...statsWith('rising', 46), readPerSecond: 0 },
       ),
     ).toBe('No members, the lag grows by 46 rec/s')
   })

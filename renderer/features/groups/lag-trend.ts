@@ -1,10 +1,10 @@
 /** Describes how the lag of a group changes. */
 import { partitionKey } from '#broker/base/partition-key'
-import { exactFigure, type Figure, isZero, numberOf } from '#contract/figure'
+import { exactFigure, type Figure, isZero, numberOf, unknownFigure } from '#contract/figure'
 import type { GroupDetail, GroupPartition } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
 import { capitalize, forecastText } from '#contract/logic/health/forecast-text'
-import { countWaitingOffsets, isBeyondLogEnd } from '#contract/logic/lag'
+import { countWaitingOffsets, isBeyondLogEnd, isUncommitted, maxDelay } from '#contract/logic/lag'
 
 /**
  * Returns the number of partitions that have a committed offset but an unknown lag. The lag is unknown if the partition
@@ -19,27 +19,32 @@ export function countPartitionsWithUnknownLag(partitions: readonly GroupPartitio
 /** Returns text such as `Catches up in about 3 min`. The text is empty if the trend is unclear. */
 export function trendText(
   { kind, lag, members, partitions }: Pick<GroupDetail, 'kind' | 'lag' | 'members' | 'partitions'>,
-  stats: Pick<GroupStats, 'readPerSecond' | 'forecast'> | null,
+  stats: Pick<GroupStats, 'readPerSecond' | 'forecast' | 'waitsForTransaction'> | null,
 ): string {
   if (numberOf(lag) === 0 && partitions.some(isBeyondLogEnd)) return 'An offset is out of range'
   if (isZero(lag)) return kind === 'share' ? 'All records are processed' : 'All records are read'
-  if (numberOf(lag) === 0) return 'No lag in the topics that you see'
-  const isNoneWaiting = partitions.length > 0 && partitions.every((row) => countWaitingOffsets(row) === 0)
+  if (numberOf(lag) === 0)
+    return partitions.some(isUncommitted)
+      ? 'No lag in the other partitions'
+      : 'No lag in the topics that you see'
+  const isNoneWaiting = partitions.length > 0 && partitions.every((row) => !countWaitingOffsets(row))
   if (lag.kind === 'exact' && isNoneWaiting) return 'No record waits'
+  if (stats?.waitsForTransaction) return 'The next record is in an open transaction'
+  if (members.length === 0 && stats?.readPerSecond)
+    return ['Commits without members', forecastText(stats.forecast)].filter(Boolean).join(', ')
   if (members.length === 0)
     return stats?.forecast.trend === 'rising' ? `No members, ${forecastText(stats.forecast)}` : 'No members'
-  if (stats === null || stats.readPerSecond === null) return 'Rates appear after two samples'
+  if (stats === null || stats.readPerSecond === null) return 'Rates appear after a few samples'
   return capitalize(forecastText(stats.forecast))
 }
 
-/** Returns the largest delay of the partitions, or undefined if none is known. */
+/** Returns the largest delay of the partitions, or undefined if the group has no part in any of them. */
 export function findLargestDelay(
   partitions: readonly GroupPartition[],
   delays: ReadonlyMap<string, Figure>,
 ): Figure | undefined {
-  return partitions
-    .flatMap((partition) => findDelay(partition, delays) ?? [])
-    .reduce<Figure | undefined>((a, b) => ((numberOf(b) ?? -1) > (numberOf(a) ?? -1) ? b : a), undefined)
+  const figures = partitions.flatMap((partition) => findDelay(partition, delays) ?? [])
+  return figures.length === 0 ? undefined : maxDelay(figures, Infinity)
 }
 
 /** Returns the delay as of the latest sample. A sample is out of date if no record waits any more. */
@@ -47,8 +52,26 @@ export function findDelay(
   partition: GroupPartition,
   delays: ReadonlyMap<string, Figure>,
 ): Figure | undefined {
-  const waitingCount = countWaitingOffsets(partition)
-  if (waitingCount === null) return undefined
+  if (partition.committedOffset === null && !isUncommitted(partition)) return undefined
   const sampled = delays.get(partitionKey(partition))
-  return waitingCount === 0 ? exactFigure(0, sampled?.readAtMs ?? 0) : sampled
+  if (countWaitingOffsets(partition) === 0) return exactFigure(0, sampled?.readAtMs ?? 0)
+  return sampled ?? unknownFigure('The delay of a partition is not known yet.', 0)
+}
+
+/**
+ * Returns the sampled delays by `partitionKey`, without those of partitions whose offset has since been reset. Pass null
+ * for a share group, whose start offsets do not compare with the samples.
+ */
+export function toCurrentDelays(
+  rows: readonly { topic: string; partition: number; offset: number | null; delay: Figure }[],
+  partitions: readonly GroupPartition[] | null,
+): Map<string, Figure> {
+  const offsets = new Map(partitions?.map((row) => [partitionKey(row), row.committedOffset]))
+  const isCurrent = (row: (typeof rows)[number]) => {
+    const offset = offsets.get(partitionKey(row)) ?? null
+    return row.offset === null || offset === null ? row.offset === offset : Number(offset) >= row.offset
+  }
+  return new Map(
+    rows.filter((row) => partitions === null || isCurrent(row)).map((row) => [partitionKey(row), row.delay]),
+  )
 }

@@ -1,6 +1,7 @@
+import { exactFigure, withDoubt } from '#contract/figure'
 import type { GroupDetail, GroupPartition } from '#contract/groups'
 import { formatInteger, plural } from '#contract/logic/format-number'
-import { describeLagParts } from '#contract/logic/lag'
+import { countLogOffsets, describeLagParts, isUncommitted } from '#contract/logic/lag'
 import { Delay } from '../../domain/groups/delay.tsx'
 import { TopicLink } from '../../domain/topics/topic-link.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'
@@ -58,7 +59,7 @@ const createColumns = (
   {
     id: 'behind',
     header: 'Delay',
-    hint: 'Age of the oldest unread record, estimated from the sampled offsets',
+    hint: 'How long the oldest unread record has waited, by the sampled offsets or by its timestamp',
     width: 82,
     isNumeric: true,
     isAlwaysVisible: true,
@@ -185,6 +186,15 @@ function PartitionLag({
         }
       />
     )
+  const logCount = countLogOffsets(partition)
+  if (isUncommitted(partition) && logCount !== null) {
+    const figure = withDoubt(
+      exactFigure(logCount, 0),
+      'atMost',
+      'Without a commit, every record of the log can wait.',
+    )
+    return <FigureValue figure={figure} format={formatLag} />
+  }
   if (partition.lagRecords === null) return <MissingValue reason="no committed offset" />
   return <span title={describeLagParts([partition]) ?? undefined}>{formatLag(partition.lagRecords)}</span>
 }

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { type Caveat, listMessages } from '#contract/caveat'
 import type { AttentionItem } from '#contract/health'
 import type { Since } from '#contract/logic/health/lag-history'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
@@ -16,19 +17,19 @@ const RECENT_MS = 12 * 3_600_000
 /** The problems of the cluster, with links to the pages that show the details. */
 export function AttentionList({
   items,
-  gaps = [],
+  caveats,
 }: {
   readonly items: readonly AttentionItem[]
-  readonly gaps?: readonly string[] | undefined
+  readonly caveats: readonly Caveat[]
 }) {
   const connectionId = useConnectionId()
   const { timeZone } = useSettings().settings
   const [isExpanded, setIsExpanded] = useState(false)
-  if (items.length + gaps.length === 0) return null
+  if (items.length + caveats.length === 0) return null
   const visibleItems = isExpanded ? items : items.slice(0, MAX_COLLAPSED_ITEMS)
   return (
     <section aria-labelledby="attention">
-      <h2 id="attention">Needs attention</h2>
+      <h2 id="attention">{items.length > 0 ? 'Needs attention' : 'Not checked'}</h2>
       <ul className="attention">
         {visibleItems.map(({ id, tone, title, reason, since, destination }) => {
           const { label, target } = getDestinationLink(destination, connectionId)
@@ -50,9 +51,9 @@ export function AttentionList({
           {items.length - visibleItems.length} more
         </Button>
       )}
-      {[...new Set(gaps)].map((gap) => (
-        <p key={gap} className="secondary">
-          {gap}
+      {listMessages(caveats).map((message) => (
+        <p key={message} className="secondary">
+          {message}
         </p>
       ))}
     </section>

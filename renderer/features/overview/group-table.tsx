@@ -108,7 +108,7 @@ function GroupRow({
         <FigureValue figure={withDoubt(lag, 'atLeast', hiddenReason)} />
       </td>
       <td>
-        <Delay delay={delay} hiddenReason={lag.kind === 'atLeast' ? lag.reason : hiddenReason} />
+        <Delay delay={delay} hiddenReason={hiddenReason} />
       </td>
       <td>
         <CatchUpTime

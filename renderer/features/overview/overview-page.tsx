@@ -92,7 +92,7 @@ export function OverviewPage() {
             />
           ) : (
             <>
-              {!hasOutage && <AttentionList items={items} gaps={facts?.services?.gaps} />}
+              {!hasOutage && <AttentionList items={items} caveats={facts?.caveats ?? []} />}
               <div className="overview-columns">
                 <BrokerTable brokers={summary?.brokers} />
                 <GroupTable

@@ -59,14 +59,17 @@ export function inspectQuery(server: KsqlServer, query: PersistentQuery, periodM
         .flatMap(({ source }) => source?.topics ?? [])
         .map(({ name, isInternal }) => (isInternal ? `${applicationId}-${name}` : name))
       const lags = description.partitions.flatMap(({ topic, lagRecords }) =>
-        topics?.includes(topic) ? (lagRecords ?? []) : [],
+        topics?.includes(topic) ? [lagRecords] : [],
       )
       return {
         ...counts,
         recordsPerSec:
           stage &&
           (1_000 * countStage(stage, recent.steps).outCount) / Math.max(1_000, now.atMs - recent.atMs),
-        lagRecords: lags.length === 0 ? undefined : lags.reduce((sum, lag) => sum + lag),
+        lagRecords:
+          lags.length === 0 || lags.includes(null)
+            ? undefined
+            : lags.reduce((sum: number, lag) => sum + (lag ?? 0), 0),
       }
     })
   return {

@@ -192,7 +192,10 @@ export class PersistentQueries {
         runner?.waitingFor ??
         (isReadOnly ? 'Queries do not run while the connection is read-only.' : null),
       recordsPerSec: isActive ? (run?.rate.perSec ?? null) : null,
-      lagRecords: isActive ? (metrics?.lagRecords ?? null) : null,
+      lagRecords:
+        isActive && metrics?.partitions.every(({ lagRecords }) => lagRecords !== null)
+          ? metrics.lagRecords
+          : null,
       stateBytes: isActive ? (metrics?.stateBytes ?? null) : null,
       ...notices,
       isSkippingAll:

@@ -19,6 +19,8 @@ export interface RangeCount {
   readonly abortedCount: number
   /** Set if `stopsAtRecord` has stopped the count. */
   readonly isAtRecord?: boolean
+  /** The record before which the count has stopped. It is in an open transaction unless `isAtRecord`. */
+  readonly nextRecord?: { readonly timestampMs: number; readonly batchBytes: number }
 }
 
 interface CountOptions {
@@ -38,7 +40,7 @@ export async function countRecords(
   ranges: readonly PartitionRange[],
   { maxBytes, stopsAtRecord = false, signal }: CountOptions,
 ): Promise<RangeCount[]> {
-  const counts = new Map(
+  const counts = new Map<string, { -readonly [Field in keyof RangeCount]: RangeCount[Field] }>(
     ranges.map((range) => [
       partitionKey(range),
       { endOffset: range.from, committedCount: 0, abortedCount: 0, isAtRecord: false },
@@ -70,8 +72,10 @@ export async function countRecords(
           lastBatch = batch
           const isUndecided = batch.isTransactional && !isAborted && reader.isBeyondStableOffset
           count.isAtRecord = stopsAtRecord && !isAborted && !isUndecided
-          if (isUndecided || count.isAtRecord) stopOffset = record.offset
-          else count[isAborted ? 'abortedCount' : 'committedCount'] += 1
+          if (isUndecided || count.isAtRecord) {
+            stopOffset = record.offset
+            count.nextRecord = { timestampMs: Number(record.timestampMs), batchBytes: batch.sizeBytes }
+          } else count[isAborted ? 'abortedCount' : 'committedCount'] += 1
           return stopOffset === null
         })
       } catch (error) {

@@ -55,7 +55,7 @@ export function MirrorOverview({
         {query.isError ? <ConnectFailure what="The lag" query={query} /> : <Skeleton />}
       </div>
     )
-  const { lag, behindMs } = sumLag(status.topics.flatMap(({ partitions }) => partitions))
+  const { lag, delay } = sumLag(status.topics.flatMap(({ partitions }) => partitions))
   const heartbeatAgeMs =
     status.heartbeatMs === null ? null : Math.max(0, status.readAtMs - status.heartbeatMs)
   const findings: ServerFinding[] = [
@@ -84,8 +84,8 @@ export function MirrorOverview({
         <div className="mirror-block">
           <MirrorFlow {...mirror} />
           <Figures>
-            <Figure label="delay at most">
-              <Behind ms={behindMs} />
+            <Figure label={delay.kind === 'exact' ? 'delay at most' : 'delay'}>
+              <Behind delay={delay} hasWords />
             </Figure>
             <Figure label={nounFor(lag, 'record')}>
               <FigureValue figure={lag} hasWords />
@@ -137,8 +137,8 @@ function useHistory(status: MirrorStatus | undefined) {
     readonly samples: readonly MirrorStatus[]
   }>({ points: [], samples: [] })
   if (status !== undefined && status !== samples.at(-1)) {
-    const { behindMs } = sumLag(status.topics.flatMap(({ partitions }) => partitions))
-    const point = { atMs: status.readAtMs, seconds: behindMs === null ? null : behindMs / 1_000 }
+    const { delay } = sumLag(status.topics.flatMap(({ partitions }) => partitions))
+    const point = { atMs: status.readAtMs, seconds: delay.kind === 'exact' ? delay.value / 1_000 : null }
     setHistory({
       points: [...points, point].slice(-MAX_POINTS),
       samples: [...samples, status].slice(-RATE_SAMPLES),

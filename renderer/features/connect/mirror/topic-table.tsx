@@ -1,10 +1,10 @@
 import { useState } from 'react'
-import { sumKnown } from '#contract/figure'
+import { exactFigure, type Figure, maxFigures, reaches, sumKnown, unknownFigure } from '#contract/figure'
 import { formatDuration } from '#contract/logic/format-duration'
 import { UNKNOWN_LAG_REASON } from '#contract/logic/lag'
 import type { Mirror, MirrorStatus, PartitionLag } from '#contract/mirror'
 import { FigureValue } from '../../../domain/values/figure-value.tsx'
-import { Count, MissingValue, OffsetText, Rate } from '../../../domain/values/values.tsx'
+import { Count, OffsetText, Rate } from '../../../domain/values/values.tsx'
 import { nowMs } from '../../../lib/now.ts'
 import { routes } from '../../../navigation/routes.ts'
 import { PlainTable } from '../../../ui/plain-table.tsx'
@@ -18,23 +18,29 @@ const SLOW_MS = 5_000
 
 type Topic = MirrorStatus['topics'][number]
 
-/** The delay is null if no partition knows it. */
+/** Returns the sum of the lags, and the largest delay in milliseconds. */
 export function sumLag(partitions: readonly PartitionLag[]) {
   const lags = partitions.map(({ lagRecords }) => lagRecords)
-  const ages = partitions.flatMap(({ behindMs }) => behindMs ?? [])
+  const delays = partitions.map(({ behindMs }) => toDelay(behindMs))
   return {
     lag: sumKnown(lags, UNKNOWN_LAG_REASON, nowMs()),
-    behindMs: ages.length === 0 ? null : Math.max(...ages),
+    delay: delays.length === 0 ? toDelay(null) : maxFigures(delays, nowMs()),
   }
 }
 
-export function Behind({ ms }: { readonly ms: number | null }) {
-  if (ms === null) return <MissingValue />
-  return (
+function toDelay(ms: number | null): Figure {
+  return ms === null
+    ? unknownFigure('The delay of a partition is unknown.', nowMs())
+    : exactFigure(ms, nowMs())
+}
+
+export function Behind({ delay, hasWords = false }: { readonly delay: Figure; readonly hasWords?: boolean }) {
+  const format = (ms: number) => (
     <span className={ms > SLOW_MS ? 'connector-warning' : undefined}>
       {ms < 10_000 ? `${Math.round(ms / 100) / 10} s` : formatDuration(ms)}
     </span>
   )
+  return <FigureValue figure={delay} format={format} hasWords={hasWords} />
 }
 
 export function TopicTable(props: {
@@ -52,7 +58,7 @@ export function TopicTable(props: {
     '#Delay',
   ]
   // The order changes only when a topic becomes slow, so that rows do not jump with each poll.
-  const isSlow = ({ partitions }: Topic) => Number((sumLag(partitions).behindMs ?? 0) > SLOW_MS)
+  const isSlow = ({ partitions }: Topic) => Number(reaches(sumLag(partitions).delay, SLOW_MS))
   return (
     <section>
       <div className="mirror-heading">
@@ -82,7 +88,7 @@ function TopicRows({
   partitions,
 }: Topic & { readonly mirror: Mirror; readonly rate: number | null }) {
   const [isOpen, setIsOpen] = useState(false)
-  const { lag: totalLag, behindMs } = sumLag(partitions)
+  const { lag: totalLag, delay } = sumLag(partitions)
   const sorted =
     partitions.length > MAX_BARS
       ? partitions.toSorted((a, b) => (b.lagRecords ?? 0) - (a.lagRecords ?? 0))
@@ -121,7 +127,7 @@ function TopicRows({
           <FigureValue figure={totalLag} />
         </td>
         <td data-numeric>
-          <Behind ms={behindMs} />
+          <Behind delay={delay} />
         </td>
       </tr>
       {isOpen && (
@@ -148,7 +154,7 @@ function TopicRows({
                 )}
               </td>
               <td data-numeric>
-                <Behind ms={lag.behindMs} />
+                <Behind delay={toDelay(lag.behindMs)} />
               </td>
             </tr>
           )}

@@ -2,12 +2,13 @@
 
 import { partitionKey } from '#broker/base/partition-key'
 import type { GroupDetail, GroupPartition } from '#contract/groups'
-import { countWaitingOffsets } from '#contract/logic/lag'
+import { countLogOffsets, countWaitingOffsets } from '#contract/logic/lag'
 
 /** Twice the default `auto.commit.interval.ms`, so that a healthy consumer is not reported. */
 export const STUCK_AFTER_MS = 10_000
 
 export interface Standstill extends GroupPartition {
+  /** The committed offset, or without one, the log start. */
   readonly offset: number
   /** The first sample with this committed offset and a lag. */
   readonly sinceMs: number
@@ -19,8 +20,9 @@ export function trackStandstills(
 ): Standstill[] {
   const previousByKey = new Map(previous.map((row) => [partitionKey(row), row]))
   return partitions.flatMap((row) => {
-    if (row.committedOffset === null || (countWaitingOffsets(row) ?? 0) <= 0) return []
-    const offset = Number(row.committedOffset)
+    const waitingCount = row.committedOffset === null ? countLogOffsets(row) : countWaitingOffsets(row)
+    if ((waitingCount ?? 0) <= 0) return []
+    const offset = Number(row.committedOffset ?? row.startOffset)
     const earlier = previousByKey.get(partitionKey(row))
     return [{ ...row, offset, sinceMs: earlier?.offset === offset ? earlier.sinceMs : sampledAtMs }]
   })

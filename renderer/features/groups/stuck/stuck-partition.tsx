@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { countLogOffsets } from '#contract/logic/lag'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
@@ -50,6 +51,11 @@ export function StuckPartition({ standstill, stoodMs, onSkip }: StuckPartitionPr
     ...(offset < (startOffset ?? 0)
       ? [`The committed offset ${offset} was deleted. The consumer follows its auto.offset.reset, or fails.`]
       : []),
+    ...(standstill.committedOffset === null
+      ? [
+          'The group has no commit here, so this is the first record. A consumer that started at the end of the log is not stuck.',
+        ]
+      : []),
     ...(stoodMs !== null && memberIds.length === 0 ? ['No member is assigned to this partition.'] : []),
     ...(data?.differences ?? []),
   ]
@@ -63,7 +69,10 @@ export function StuckPartition({ standstill, stoodMs, onSkip }: StuckPartitionPr
           {formatLocation(location ?? standstill)}
         </PageLink>
         <span className="muted fill">
-          Lag {formatInteger(lagRecords ?? 0)}
+          Lag{' '}
+          {lagRecords === null
+            ? `at most ${formatInteger(countLogOffsets(standstill) ?? 0)}`
+            : formatInteger(lagRecords)}
           {stoodMs !== null && `, no commit for at least ${formatDuration(stoodMs)}`}
         </span>
         {location && (

@@ -48,7 +48,7 @@ export function StuckTab({ detail }: { readonly detail: GroupDetail }) {
     ({ sinceMs }) => !hasMembers || detail.sampledAtMs - sinceMs >= STUCK_AFTER_MS,
   )
   const isWatching = tracked.standstills.length > 0 && detail.sampledAtMs - tracked.startMs < STUCK_AFTER_MS
-  const unknownCount = detail.partitions.filter(({ lagRecords }) => lagRecords === null).length
+  const unknownCount = detail.partitions.filter(({ endOffset }) => endOffset === null).length
   return (
     <>
       {skipped !== null && (
@@ -56,12 +56,19 @@ export function StuckTab({ detail }: { readonly detail: GroupDetail }) {
       )}
       {unknownCount > 0 && (
         <Notice role="status">
-          {plural(unknownCount, 'partition')} cannot be checked, because the committed offset or the end
-          offset is unknown.
+          {plural(unknownCount, 'partition')} cannot be checked, because the end offset is unknown.
         </Notice>
       )}
       {stuck.length === 0 ? (
-        <EmptyState title={isWatching ? 'Watching the commits…' : 'No partition is stuck'}>
+        <EmptyState
+          title={
+            isWatching
+              ? 'Watching the commits…'
+              : unknownCount > 0
+                ? 'No other partition is stuck'
+                : 'No partition is stuck'
+          }
+        >
           A partition appears here if it has lag, and the group commits nothing for {STUCK_AFTER_MS / 1_000}{' '}
           seconds. {describeLagParts(detail.partitions)} {explainGaps(detail.gaps, 'topics')}
         </EmptyState>
