@@ -124,9 +124,11 @@ export function createFurtherServices(
     clock,
     peekClient: (id) => connections.peek(id) ?? undefined,
     demand,
-    ...(context.isCommand !== true && {
-      sampleNow: (id, need) => withAppErrors('Reading the lag', () => sampler.sampleNow(id, need)),
-    }),
+    sampleNow: async (id, need) => {
+      const isSampled = !context.isCommand && connections.profiles().some((profile) => profile.id === id)
+      if (isSampled) await withAppErrors('Reading the lag', () => sampler.sampleNow(id, need))
+      return isSampled
+    },
     longestIntervalMs: (id) => sampler.longestIntervalMs(id),
     latestSnapshot: (id, groupId) => sampler.latestSnapshot(id, groupId),
   }

@@ -81,11 +81,7 @@ export function createMonitors(
   const collector = new Collector({
     demand,
     isResting,
-    isUnreachable: (id) =>
-      !isLocalId(id) &&
-      connections.peek(id) !== undefined &&
-      !connections.isDisconnected(id) &&
-      !connections.connectedIds().includes(id),
+    isUnreachable: (id) => !isLocalId(id) && connections.hasFailed(id),
     roundMsOf,
     store: new MetricStore(database),
     platform,

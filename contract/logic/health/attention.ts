@@ -72,6 +72,8 @@ export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[
   ])
   const otherRules = facts.rules.filter(
     (rule) =>
+      // These facts prove that the cluster answers.
+      rule.metric !== 'cluster_unreachable' &&
       !itemsByMetric.get(rule.metric)?.some(({ tone }) => tone === 'bad' || toneOf(rule) === 'notice'),
   )
   const items = [

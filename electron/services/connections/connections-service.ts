@@ -253,6 +253,11 @@ export class Connections implements ClusterAccess {
     return this.#states.get(id).state === 'disconnected'
   }
 
+  /** True if the last check of an open connection has failed. */
+  hasFailed(id: ConnectionId): boolean {
+    return this.#states.get(id).state === 'failed'
+  }
+
   trafficOf(id: ConnectionId): RemoteTraffic {
     const traffic = this.#traffic.get(id) ?? new RemoteTraffic(this.#options.runtime.clock)
     this.#traffic.set(id, traffic)

@@ -43,11 +43,14 @@ export interface HistoryDependencies {
   readonly clock: Clock
   /** Returns the latest snapshot of the offsets and groups of a cluster. */
   readonly latestSnapshot: (connectionId: ConnectionId, groupId?: string) => OffsetsSnapshot | null
-  /** Takes a sample now, unless the latest is younger than `maxAgeMs`. @throws if the cluster does not answer. */
+  /**
+   * Takes a sample now, unless the latest is younger than `maxAgeMs`. Resolves with false for a connection that is never
+   * sampled, such as that of a command. Rejects if the cluster does not answer.
+   */
   readonly sampleNow?: (
     connectionId: ConnectionId,
     need: { maxAgeMs?: number; groupId?: string },
-  ) => Promise<void>
+  ) => Promise<boolean>
   /** Samples that are no further apart than this have no gap between them. */
   readonly longestIntervalMs?: (connectionId: ConnectionId) => number
   /** Returns the client of a cluster that is connected. It finds the parts of a lag that are no records. */

@@ -21,10 +21,8 @@ export function createLagReader({ sampleNow, history, clock, ...sources }: LagSo
     signal: AbortSignal,
   ): Promise<{ readonly groups: readonly GroupStats[]; readonly gaps: readonly string[] }> => {
     const client = sources.client(connectionId)
-    if (sampleNow !== undefined) {
-      await sampleNow(connectionId, { maxAgeMs: Math.max(MAX_AGE_MS, client.roundMs) })
+    if (await sampleNow?.(connectionId, { maxAgeMs: Math.max(MAX_AGE_MS, client.roundMs) }))
       return { groups: await history().groups({ connectionId }, { signal }), gaps: [] }
-    }
     const snapshot = await readOffsetsSnapshot(client, { nowMs: () => clock.nowMs(), signal })
     return {
       groups: await readGroupStats({ store: null, connectionId, snapshot, client }),

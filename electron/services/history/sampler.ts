@@ -39,6 +39,9 @@ const MAX_GAP_MS = 15 * 60_000
 const FIRST_SAMPLES_INTERVAL_MS = 1_500
 const FIRST_SAMPLE_COUNT = 2
 
+/** Samples are stored by the second, so a shorter interval would give a wrong rate. */
+const MIN_INTERVAL_MS = 1_000
+
 /** Single groups are sampled this many times less often than their page reads them. */
 const PAGE_READS_PER_GROUP_SAMPLE = 2
 
@@ -136,8 +139,12 @@ export class HistorySampler {
     if (!isDue()) return
     await cluster.pendingSample
     const scope = groupId === undefined ? 'cluster' : (demandOf?.(id)?.scope ?? 'cluster')
-    if (isDue() && clock.monotonicMs() >= cluster.nextSampleAtMs)
+    const mayStart =
+      this.latestSnapshot(id, groupId) === null || clock.monotonicMs() >= cluster.nextSampleAtMs
+    if (isDue() && mayStart) {
       await (cluster.pendingSample ?? this.#start(id, cluster, scope))
+      cluster.nextSampleAtMs = Math.max(cluster.nextSampleAtMs, clock.monotonicMs() + MIN_INTERVAL_MS)
+    }
     if (this.latestSnapshot(id, groupId) === null && cluster.failure !== null) throw cluster.failure
   }
 
@@ -175,12 +182,12 @@ export class HistorySampler {
       if (cluster.pendingSample || scope.length === 0 || clock.monotonicMs() < cluster.nextSampleAtMs)
         continue
       if (!(demand === undefined ? isDue(id) : this.#isInDemand(cluster, demand))) continue
+      cluster.attemptCount += 1
       void this.#start(id, cluster, scope)
     }
   }
 
   #start(id: ConnectionId, cluster: SampledCluster, scope: SampleScope): Promise<void> {
-    cluster.attemptCount += 1
     cluster.lastAttempt = { scopeKey: JSON.stringify(scope), atMs: this.#options.clock.nowMs() }
     cluster.failure = null
     cluster.pendingSample = this.#sample(id, cluster, scope).finally(() => {

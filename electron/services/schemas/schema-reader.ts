@@ -77,7 +77,10 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
         decoders,
       )
       const subjectTopics = await findSubjectTopics(input.subject, { client, reader, signal })
-      yield* measureDraftImpact(counter, { ...subjectTopics, client, recordCount: input.recordCount, signal })
+      const options = { ...subjectTopics, client, recordCount: input.recordCount, signal }
+      // A draft can read a masked value under another name.
+      for await (const impact of measureDraftImpact(counter, options))
+        yield address.masking ? { ...impact, fields: impact.fields.map((field) => ({ ...field, example: null })) } : impact
     },
     inferSchema: async ({ input, ...address }, { signal }) => {
       const client = clientFor(address)

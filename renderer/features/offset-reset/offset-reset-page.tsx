@@ -21,6 +21,7 @@ import { type ResetPlan, useResetPlan } from './use-plan.ts'
 import { useAppliedReset, useReset } from './use-reset.ts'
 import './offset-reset.css'
 
+const PREVIEW_TEXT = 'This is only a preview. To apply a reset, first choose where the group starts.'
 const MEMBERS_POLL_INTERVAL_MS = 1_000
 
 /** The page where the user resets a group's committed offsets by choosing positions on a time axis. */
@@ -77,7 +78,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
           groupId={groupId}
           draft={visibleDraft}
           isDisabled={isApplied}
-          disabledReason={draft.isUntouched && !isApplied ? reset.disabledReason : null}
+          disabledReason={draft.isUntouched && !isApplied ? PREVIEW_TEXT : null}
           onChange={changeDraft}
         />
       </FieldProblemContext>

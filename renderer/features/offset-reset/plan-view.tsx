@@ -49,8 +49,12 @@ export interface PlanViewProps {
 }
 
 export function PlanView(props: PlanViewProps) {
-  const { partitions, draft, isApplied, isDragging, isOutdated, isDraftComplete, problem, plan, onChange } =
-    props
+  const { draft, isApplied, isDragging, isOutdated, isDraftComplete, problem, plan, onChange } = props
+  // The initial time is not the user's, so it deserves no warning.
+  const partitions = useMemo(
+    () => (draft.isUntouched ? props.partitions.map((row) => ({ ...row, note: null })) : props.partitions),
+    [props.partitions, draft.isUntouched],
+  )
   const { timeZone } = useSettings().settings
   const isTallWindow = useMediaQuery(TALL_WINDOW_MEDIA_QUERY, undefined, { getInitialValueInEffect: false })
   const [range, setRange] = usePageState<AxisRange>(
@@ -113,11 +117,10 @@ export function PlanView(props: PlanViewProps) {
           problem === null
             ? [
                 ...(refusal === null ? [] : [refusal]),
-                // The initial time is not the user's, so only failures are worth a warning.
                 ...planNotices(
-                  draft.isUntouched ? partitions.filter(({ error }) => error !== null) : partitions,
+                  partitions,
                   axisWindow.commonTimeMs !== null,
-                  ['time', 'ago'].includes(draft.strategy) && draft.moved.length === 0,
+                  ['time', 'ago'].includes(draft.strategy) && draft.moved.length === 0 && !draft.isUntouched,
                 ),
                 ...(plan?.gaps ?? []).map(({ reason }) => reason),
               ]

@@ -198,8 +198,7 @@ export function useReset(input: ResetInput): Reset {
 /** Returns the reason why Apply is disabled, or null. The user may apply only the plan that the page shows. */
 function planProblem({ draft, query, fieldProblem }: ResetInput): string | null {
   if (fieldProblem !== null) return fieldProblem
-  if (draft.isUntouched === true)
-    return 'This is only a preview. To apply a reset, first choose where the group starts.'
+  if (draft.isUntouched === true) return 'First choose where the group starts.'
   if (query.input === null) return missingValueText(draft)
   return query.isOutdated ? 'The plan is loading. Review it before you apply it.' : null
 }
