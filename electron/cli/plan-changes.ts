@@ -109,11 +109,11 @@ export async function planReset({ client, connectionId, options }: ClusterContex
     plan.members.length === 0 && plan.partitions.every(({ committedOffset }) => committedOffset === null)
   return {
     identity: plan.identity,
+    caveats: plan.caveats ?? [],
     notes: [
       ...(isNew
         ? [await describeNewGroup({ client, connectionId, options }, groupId)]
         : warnOfRepartitions(rows)),
-      ...(plan.caveats ?? []).map(({ message }) => message),
       ...(selections.length === 0 ? plan.gaps.map(({ reason }) => reason) : []),
     ],
     offsets,

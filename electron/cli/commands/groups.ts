@@ -96,11 +96,12 @@ const reset = changeCommand({
       file === undefined
         ? parseStrategy(flags.to, flags['shift-by'])
         : await readStrategy(file, groupId, terminal)
-    const { rows, offsets, memberCount, notes, identity } = await planReset(call, {
+    const { rows, offsets, memberCount, notes, identity, caveats } = await planReset(call, {
       groupId,
       strategy,
       topics: flags.topic,
     })
+    terminal.report(caveats) // before the confirmation
     const membersText = `Group ${groupId} has ${countOf(memberCount, 'member')}. Kafka accepts new offsets only after its consumers have stopped.`
     if (memberCount > 0 && !flags['dry-run'])
       throw new AppError('broker-error', `${membersText} Nothing was changed.`)

@@ -20,14 +20,13 @@ export const health = readCommand({
       !['bootstrap', 'command-config', 'strimzi'].some((name) => Reflect.get(call.flags, name))
     )
       throw new UsageError('--connect-url requires --bootstrap or --command-config.')
-    const { problems, notes, isComplete } = await checkHealth(call)
+    const { problems, isComplete } = await checkHealth(call)
     if (problems.length === 0)
       call.terminal.note(isComplete ? 'Nothing needs attention.' : 'No problem was found so far.')
     if (problems.length > 0 || call.flags.format !== 'table')
       await printRows(call, ['level', 'problem', 'reason'], problems)
     if (call.flags['connect-url'] !== undefined)
       call.terminal.note('With --connect-url, persistent queries are not checked.')
-    for (const note of notes) call.terminal.note(note)
     return problems.every(({ level }) => level === 'notice') ? 0 : EXIT_CODES.failed
   },
 })

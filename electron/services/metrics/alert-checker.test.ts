@@ -18,8 +18,16 @@ it.each(listSeeds(20))('tells a receiver of each series that stays beyond the th
       ['bill', 'bill'],
     ][random.below(4)] ?? []
   const rule = AlertRule.parse({
-    id: 'lag', name: 'Lag', metric: 'group_lag', item, comparison: 'above', threshold: 10,
-    forMs: stepCount * STEP_MS, severity: 'warning', isEnabled: true, silencedUntilMs: 0,
+    id: 'lag',
+    name: 'Lag',
+    metric: 'group_lag',
+    item,
+    comparison: 'above',
+    threshold: 10,
+    forMs: stepCount * STEP_MS,
+    severity: 'warning',
+    isEnabled: true,
+    silencedUntilMs: 0,
   })
   const checker = new AlertChecker([])
   const heard = new Set<string>()

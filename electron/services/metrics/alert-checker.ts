@@ -119,7 +119,9 @@ export class AlertChecker {
         name,
         metric,
         severity,
-        subject, value, ...(isUpperBound && { isUpperBound }),
+        subject,
+        value,
+        ...(isUpperBound && { isUpperBound }),
         startedAtMs: nowMs,
         endedAtMs: null,
       }))

@@ -80,7 +80,9 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
       const options = { ...subjectTopics, client, recordCount: input.recordCount, signal }
       // A draft can read a masked value under another name.
       for await (const impact of measureDraftImpact(counter, options))
-        yield address.masking ? { ...impact, fields: impact.fields.map((field) => ({ ...field, example: null })) } : impact
+        yield address.masking
+          ? { ...impact, fields: impact.fields.map((field) => ({ ...field, example: null })) }
+          : impact
     },
     inferSchema: async ({ input, ...address }, { signal }) => {
       const client = clientFor(address)
