@@ -32,7 +32,7 @@ const CLUSTERS: Record<string, () => Promise<{ bootstrap: string; stop: () => Pr
     process.env['LOUPE_KAFKA_CLASSPATH'] !== undefined && {
       'Apache Kafka': async () => {
         const kafka = await startApacheListeners()
-        return { bootstrap: kafka.open, stop: () => kafka.stop() }
+        return { bootstrap: kafka.open, stop: async () => void (await kafka.stop()) }
       },
     }),
 }

@@ -17,7 +17,7 @@ it('finds each page, action, workload and guide of the features by its name and 
   }))
   const router = createRouter({ routeTree: createRootRoute({ component }), history: createMemoryHistory() })
   await renderWithClient(<RouterProvider router={router} />, {
-    health: { services: async () => ({ items: [], gaps: [], workloads, isLoading: false }) },
+    health: { services: async () => ({ items: [], caveats: [], workloads, isLoading: false }) },
   })
   await expect
     .poll(
