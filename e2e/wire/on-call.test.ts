@@ -261,39 +261,39 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
       .toMatchObject([{ effect: 'approximate' }])
   })
 
-  it.runIf(IS_FULL_RUN)(
-    'tells the webhook of a stuck group, and of a cluster that stops answering',
-    { timeout: scaleTimeout(150_000) },
-    async () => {
-      const texts: string[] = []
-      const server = http.createServer(
-        (request, response) =>
-          void text(request).then((body) => (texts.push(JSON.parse(body).text), response.end())),
-      )
-      await once(server.listen(0, '127.0.0.1'), 'listening')
-      resources.defer(() => void server.close())
-      const url = `http://127.0.0.1:${(server.address() as net.AddressInfo).port}/` // the server listens on a port
-      await client.metrics.setWebhook({ connectionId, url })
-      const rule = {
-        id: 'lag',
-        name: 'Lag',
-        metric: 'group_lag',
-        item: 'stu*',
-        comparison: 'above',
-        threshold: 1,
-        forMs: 0,
-        severity: 'warning',
-        isEnabled: true,
-        silencedUntilMs: 0,
-      } as const
-      await client.metrics.saveRule({ connectionId, rule })
-      await expect
-        .poll(() => texts.join(), POLL)
-        .toContain(`stuck: up to ${listWaiting('stuck').length} records`)
-      proxy.close()
-      await expect
-        .poll(() => texts.join(), POLL)
-        .toContain('Critical: Cluster does not answer. Loupe cannot reach Far.')
-    },
-  )
+  if (!IS_FULL_RUN) return
+
+  it('tells the webhook of a stuck group, and of a cluster that stops answering', {
+    timeout: scaleTimeout(150_000),
+  }, async () => {
+    const texts: string[] = []
+    const server = http.createServer(
+      (request, response) =>
+        void text(request).then((body) => (texts.push(JSON.parse(body).text), response.end())),
+    )
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    resources.defer(() => void server.close())
+    const url = `http://127.0.0.1:${(server.address() as net.AddressInfo).port}/` // the server listens on a port
+    await client.metrics.setWebhook({ connectionId, url })
+    const rule = {
+      id: 'lag',
+      name: 'Lag',
+      metric: 'group_lag',
+      item: 'stu*',
+      comparison: 'above',
+      threshold: 1,
+      forMs: 0,
+      severity: 'warning',
+      isEnabled: true,
+      silencedUntilMs: 0,
+    } as const
+    await client.metrics.saveRule({ connectionId, rule })
+    await expect
+      .poll(() => texts.join(), POLL)
+      .toContain(`stuck: up to ${listWaiting('stuck').length} records`)
+    proxy.close()
+    await expect
+      .poll(() => texts.join(), POLL)
+      .toContain('Critical: Cluster does not answer. Loupe cannot reach Far.')
+  })
 })

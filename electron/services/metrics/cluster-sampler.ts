@@ -3,7 +3,6 @@
  * source get a gap.
  */
 import type { KafkaClient } from '#broker'
-import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
 import {
@@ -16,8 +15,7 @@ import {
   type UntimedEvent,
 } from './admin-samples.ts'
 import { ConfigWatcher } from './config-watcher.ts'
-import type { Endpoint } from './endpoint-reader.ts'
-import { EndpointSampler } from './endpoint-sampler.ts'
+import { EndpointSampler, type EndpointSources } from './endpoint-sampler.ts'
 import type { TimedSample } from './metric-store.ts'
 import { PROBLEMS_METRIC, type ProblemReading, ProblemSamples } from './problem-samples.ts'
 import { largestSamples, type Sample, seriesKey } from './sample.ts'
@@ -51,21 +49,14 @@ const MAX_LAG_SAMPLE_AGE_MS = 300_000
  */
 export const MAX_SAMPLING_GAP_MS = 3.5 * METRICS_INTERVAL_MS
 
-export interface ClusterSources {
-  readonly clock: Clock
+export interface ClusterSources extends EndpointSources {
   /** @throws AppError with code `not-connected`. */
   readonly client: () => KafkaClient
   /** Above 0 if the cluster is read in rounds. A sample then repeats the metadata of its round. */
   readonly roundMs?: () => number
   /** Default: true. */
   readonly watchesConfigs?: () => boolean
-  readonly endpoints: () => Promise<readonly Endpoint[]>
-  /** False if an endpoint fails only with its node, so that a sum without it is still right. */
-  readonly marksEndpointFailures: boolean
-  /** Returns the ids of the pinned dashboard charts and the ids of the metrics that have alert rules. */
-  readonly watchedMetricIds: () => readonly string[]
   readonly readProblems?: () => Promise<ProblemReading> | undefined
-  readonly signal: AbortSignal
 }
 
 export class ClusterSampler {

@@ -1,14 +1,24 @@
 /** Reads the endpoints of one cluster. A slow exporter keeps its own pace, and does not hold up the other samples. */
+import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { UntimedEvent } from './admin-samples.ts'
-import type { ClusterSources } from './cluster-sampler.ts'
 import type { Endpoint } from './endpoint-reader.ts'
 import type { Sample } from './sample.ts'
 import { computeSamples, createEndpointReader, mbeanSourcesFor, type Scrape, toScrape } from './scrape.ts'
 
 /** How long a round waits for a read. The read continues, and a later round gets its samples. */
 const MAX_WAIT_MS = 8_500
+
+export interface EndpointSources {
+  readonly clock: Clock
+  readonly endpoints: () => Promise<readonly Endpoint[]>
+  /** False if an endpoint fails only with its node, so that a sum without it is still right. */
+  readonly marksEndpointFailures: boolean
+  /** Returns the ids of the pinned dashboard charts and the ids of the metrics that have alert rules. */
+  readonly watchedMetricIds: () => readonly string[]
+  readonly signal: AbortSignal
+}
 
 interface EndpointState {
   scrape?: Scrape | undefined
@@ -21,11 +31,11 @@ interface EndpointState {
 export class EndpointSampler {
   /** The current error message of each failing endpoint, keyed by node. */
   readonly problems = new Map<string, string>()
-  readonly #sources: ClusterSources
+  readonly #sources: EndpointSources
   #states = new Map<string, EndpointState>()
   #events: UntimedEvent[] = []
 
-  constructor(sources: ClusterSources) {
+  constructor(sources: EndpointSources) {
     this.#sources = sources
   }
 

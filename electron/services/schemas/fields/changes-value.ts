@@ -37,7 +37,7 @@ export function changesValue(
   if (![before, after].every(({ type }) => NUMERIC_TYPE.test(type))) return false
   return differs((from, to) =>
     INTEGER.test(from) && Number.isInteger(Number(to))
-      ? BigInt(from) !== BigInt(INTEGER.test(to) ? to : Number(to))
+      ? from !== (INTEGER.test(to) ? to : Number(to).toFixed(0))
       : Math.fround(Number(from)) !== Math.fround(Number(to)),
   )
 }
