@@ -70,8 +70,11 @@ it.each([
   '[1e18, {}].map((item) => [item === Object(item), item == [1e18], [1e18] == item]).join()',
   'const [a, b] = new Set([7n, 2n]); a / b',
   'const mass = JSON.parse("5.972190000000001e+24"); [mass * 3, mass * 3 / mass].join()',
-  'JSON.parse("[2.82879384806159008E17,1.9999999999999998E23]").join()',
-  'JSON.parse("9.223372036854776E18") === 2 ** 63',
+  'JSON.parse("[1.9999999999999998E23,0.30000000000000004,-1.5e-7]").join()',
+  'JSON.parse("9.223372036854775808E18") === 2 ** 63',
+  '[BigInt(5) !== 5, [5n].includes(5), new Set([5n, 5]).size, Boolean([].map)].join()',
+  'let hash = 2166136261; for (const code of [104, 105, 33]) hash = ((hash ^ code) * 16777619) >>> 0; hash',
+  'JSON.parse("[19.990000000000000000, 1.100000000000000000]").map((price) => price * 100).join()',
   'JSON.stringify([1e18], (name, item) => typeof item === "number" ? 0 : item)',
   'JSON.parse("9007199254740993", (name, item, context) => context?.source)',
   'Map.groupBy([1e18, 10 ** 18, 1], (id) => id).get(1e18).length',
@@ -97,10 +100,26 @@ it.each([
   'new Set(JSON.parse("[9007199254740993,9007199254740993,9007199254740992]")).size === 2',
   '(12345678901234567.895).toFixed(2) === "12345678901234567.90"',
   '({ 9007199254740993: 1, 9007199254740992: 2 })[9007199254740993..valueOf()] === 1',
-  '1.100000000000000000 + 2.200000000000000000 === 3.3 && 0.100000000000000010 > 0.1',
+  '[9007199254740993n].includes(9007199254740993) && 0.1000000000000000010 > 0.1',
   String.raw`JSON.parse(JSON.stringify(['', '\\', '\\" 9007199254740993', 9007199254740993]))[3] % 2 === 1`,
 ])('finds that %s', (code) => {
   expect(runExact(code)).toBe(true)
+})
+
+it('gives equal numbers equal results, however they are written', () => {
+  const uses =
+    '[x * 100, x + 0.1, x % 7, x / 3, -x, x | 0, `${x}`, typeof x, Math.round(x), JSON.stringify(x), x.toFixed(2)]'
+  for (let run = 0; run < 100; run += 1) {
+    const [whole, fraction] = [`1${digits(run % 24)}`, digits(1 + (run % 21))]
+    const texts = [
+      `${whole}.${fraction}`,
+      `${whole}.${fraction}000000000000000000`,
+      `${whole}${fraction}e-${fraction.length}`,
+    ]
+    const code = `const all = [...JSON.parse('[${texts.join()}]'), ${texts.join()}, ...${JSON.stringify(texts)}.map(Number)];
+      [new Set(all).size, new Set(all.map((x) => ${uses}.join())).size].join()`
+    expect(runExact(code), code).toBe('1,1')
+  }
 })
 
 it('adds 1,500 terms', () => {

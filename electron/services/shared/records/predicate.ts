@@ -9,7 +9,7 @@ import { checkCondition } from './check-condition.ts'
 import { createExactNumbersCode } from './exact-numbers.ts'
 import { selectJsonFields } from './json-fields.ts'
 import type { RecordTest } from './record-filter.ts'
-import { EXACT, rewriteCondition } from './rewrite-condition.ts'
+import { EXACT, makeOptional, rewriteCondition } from './rewrite-condition.ts'
 import { checkRunsAtOnce, compileInSandbox, getErrorMessage, isValidScript, toExpression } from './sandbox.ts'
 import { parseCondition } from './syntax-tree.ts'
 
@@ -36,9 +36,12 @@ export function compilePredicate(source: string): RecordTest {
         // match.
         if (record.valueStart < 0 && isTypeError(cause)) return false
         const message = getErrorMessage(cause).replaceAll(REWRITTEN_CALL_PATTERN, '')
+        const hint = message.startsWith('Cannot read properties of undefined')
+          ? ' Write ?. after a field that can be missing.'
+          : ''
         throw new AppError(
           'invalid-input',
-          `The condition failed in partition ${partition} at offset ${record.offset}: ${quoteForeign(message)}.`,
+          `The condition failed in partition ${partition} at offset ${record.offset}: ${quoteForeign(message)}.${hint}`,
         )
       }
     },
@@ -87,10 +90,15 @@ function compileCondition(source: string): (...args: ConditionArguments) => unkn
   compileInSandbox(`() => { ${body}\n }`, 'condition') // V8 describes a syntax error better than the parser
   const tree = parseCondition(body)
   checkCondition(body, tree)
+  // Like a database, a condition reads a field of null as no value. Only a record that needs this takes the second try.
+  const optionalBody = makeOptional(body, tree)
+  const hasRetry = optionalBody !== null && isValidScript(`'use strict'; () => { ${optionalBody}\n }`)
+  const toTest = (code: string) =>
+    `(key, value, headers, partition, offset, timestamp) => { ${rewriteCondition(code, parseCondition(code))}\n }`
   const wrapper = `(() => {
   const ${EXACT} = ${createExactNumbersCode()}
   const { parse } = JSON
-  const test = (key, value, headers, partition, offset, timestamp) => { ${rewriteCondition(body, tree)}\n }
+  const tests = [${toTest(body)}, ${hasRetry ? toTest(optionalBody) : 'null'}]
   const valueOf = (text) => {
     try {
       const value = parse(text)
@@ -99,10 +107,16 @@ function compileCondition(source: string): (...args: ConditionArguments) => unkn
       return text
     }
   }
-  return (key, text, headers, partition, offset, timestamp) => {
-    const result = test(key, text && valueOf(text), headers && parse(headers), partition, offset, timestamp)
-    if (typeof result === 'function') throw 'its result is a function, not true or false'
-    return Boolean(result)
+  const run = (test, key, text, headers, partition, offset, timestamp) =>
+    !!test(key, text && valueOf(text), headers && parse(headers), partition, offset, timestamp)
+  return (...args) => {
+    try {
+      return run(tests[0], ...args)
+    } catch (error) {
+      const isTombstone = ${/\bvalue\b/.test(source)} && args[1] === null
+      if (tests[1] === null || isTombstone || !/^Cannot read properties of null/.test(error?.message)) throw error
+      return run(tests[1], ...args)
+    }
   }
 })()`
   return compileInSandbox(wrapper, 'condition')

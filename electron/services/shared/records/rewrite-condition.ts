@@ -1,4 +1,4 @@
-/** Turns the operators and the long number literals of a condition into calls of `exact-numbers.ts`. */
+/** Turns the operators and the long number literals of a condition into calls of `exact/operators.ts`. */
 import type { AnyNode, BinaryExpression, CallExpression } from 'acorn'
 import { listChildren } from './syntax-tree.ts'
 
@@ -25,9 +25,9 @@ export function rewriteCondition(code: string, root: AnyNode): string {
       // `{ id }` has two nodes for one word. Only a long number changes as the name of a property.
       if (isName && toCall(child, print) === null) continue
       const printed = isName ? `[${print(child)}]` : print(child)
-      const conversion = findConversion(node, child)
       text +=
-        code.slice(position, child.start) + (conversion ? ` ${EXACT}.${conversion}((${printed}))` : printed)
+        code.slice(position, child.start) +
+        (isBoxed(node, child) ? ` ${EXACT}.toDouble((${printed}))` : printed)
       // A line break ends `count++` even before a bracket, but it does not end a call.
       if (takesSemicolon(node, child) && code[child.end - 1] !== ';') text += ';'
       position = child.end
@@ -55,13 +55,36 @@ function isNumberList(node: AnyNode): boolean {
   )
 }
 
-function findConversion(parent: AnyNode, child: AnyNode): 'toKey' | 'toDouble' | null {
-  if (parent.type === 'SwitchStatement' && parent.discriminant === child) return 'toKey'
-  if (parent.type === 'SwitchCase' && parent.test === child) return 'toKey'
+/** A common test for an object is that `Object` returns it unchanged. No number may pass this test. */
+function isBoxed(parent: AnyNode, child: AnyNode): boolean {
   if (parent.type !== 'CallExpression' || parent.arguments[0] !== child || child.type === 'SpreadElement')
-    return null
-  // A common test for an object is that `Object` returns it unchanged. No number may pass this test.
-  return parent.callee.type === 'Identifier' && parent.callee.name === 'Object' ? 'toDouble' : null
+    return false
+  return parent.callee.type === 'Identifier' && parent.callee.name === 'Object'
+}
+
+/** Returns the digits of a limit that is written as a power, such as `2 ** 63`. */
+function readPower(node: AnyNode): string | null {
+  if (node.type !== 'BinaryExpression' || node.operator !== '**') return null
+  const [base = '', exponent = ''] = [node.left, node.right].map(
+    (side) => (side.type === 'Literal' && side.raw) || '',
+  )
+  return /^(2|10)$/.test(base) && /^\d\d$/.test(exponent) ? String(BigInt(base) ** BigInt(exponent)) : null
+}
+
+/** Returns the code with `?.` for each `.`, or null if nothing changes. The result can be invalid, as in `a?.b = 1`. */
+export function makeOptional(code: string, root: AnyNode): string | null {
+  const nodes = [root]
+  for (const node of nodes) nodes.push(...listChildren(node))
+  const insertions = nodes.flatMap((node) => {
+    if (node.type !== 'MemberExpression' || node.optional) return []
+    const index = code.indexOf(node.computed ? '[' : '.', node.object.end)
+    return [{ index, text: node.computed ? '?.' : '?' }]
+  })
+  return insertions.length === 0
+    ? null
+    : insertions
+        .sort((left, right) => right.index - left.index)
+        .reduce((result, { index, text }) => result.slice(0, index) + text + result.slice(index), code)
 }
 
 function toCall(node: AnyNode, print: Print): string | null {
@@ -70,6 +93,7 @@ function toCall(node: AnyNode, print: Print): string | null {
     const isLong = text.length > DOUBLE_DIGITS || node.value > Number.MAX_SAFE_INTEGER
     return isLong ? `${EXACT}.literal('${text}')` : null
   }
+  if (readPower(node) !== null) return `${EXACT}.literal('${readPower(node)}')`
   if (node.type === 'CallExpression') return toListLookup(node, print)
   if (!('operator' in node) || KEPT_OPERATORS.has(node.operator)) return null
   switch (node.type) {
@@ -115,7 +139,11 @@ function toBinaryCalls(node: BinaryExpression, print: Print): string {
   const subtotal = `${EXACT}.subtotal`
   const steps: string[] = []
   let step = node
-  for (; step.left.type === 'BinaryExpression' && step.left.operator !== 'in'; step = step.left)
+  for (
+    ;
+    step.left.type === 'BinaryExpression' && step.left.operator !== 'in' && readPower(step.left) === null;
+    step = step.left
+  )
     steps.unshift(callOperator(step.operator, subtotal, print(step.right)))
   const first = callOperator(step.operator, print(step.left), print(step.right))
   if (steps.length === 0) return first
