@@ -6,6 +6,47 @@ import { listCaseVariants } from './letter-case.ts'
  */
 const OPTIONAL_ESCAPE = /[&'+/<=>\u{80}-\u{10ffff}]/u
 
+/** The characters that a search also finds in another spelling. */
+const VARIABLE_CHARACTERS = /[^!#-%(-*,-.\d:;?-[\]-~]+/
+
+/** Maximum length of white space that counts as one gap. */
+const MAX_GAP_LENGTH = 200
+const SPACE = String.raw`(?:[ \t\r\n]|\\{1,2}[nrt])`
+
+/**
+ * Like `buildEscapedTextPattern`, for a text that a user searches for. The pattern also matches the text inside a JSON
+ * string, also two levels deep, and with other white space: screens and clipboards change line breaks and indentation.
+ */
+export function buildSearchPattern(text: string, isCaseSensitive: boolean): string | null {
+  if (!VARIABLE_CHARACTERS.test(text)) return null
+  const isJson = isPartOfJson(text)
+  return text.replaceAll(/[ \t\r\n]+|\\+|[^]/gu, (token, index: number) => {
+    const [before, after] = [text.charAt(index - 1), text.charAt(index + token.length)]
+    const gap = (minLength: number) => `${SPACE}{${minLength},${MAX_GAP_LENGTH}}`
+    if (/^[ \t\r\n]/.test(token)) return gap(isJson && (/[:,{[]/.test(before) || /[}\]]/.test(after)) ? 0 : 1)
+    if (token.startsWith('\\'))
+      return `(?:${[1, 2, 4].map((factor) => `\\\\{${factor * token.length}}`).join('|')})`
+    if (token === '"') return String.raw`(?:\\{0,3}"|\\u0022)`
+    if (token < ' ') return `(?:${token}|\\\\{1,2}${JSON.stringify(token).slice(2, -1)})`
+    const literal =
+      buildEscapedTextPattern(token, isCaseSensitive) ?? token.replace(/[$()*.?[\]^{|}]/, '\\$&')
+    return isJson && /[:,]/.test(token) && /\S/.test(after) ? `${literal} ?` : literal
+  })
+}
+
+/** Returns true if spaces around the commas and colons of a search text mean nothing. */
+export function isPartOfJson(text: string): boolean {
+  return text.includes('":') || /^\[[\d-]+, /.test(text)
+}
+
+/** Returns the longest part of a search text that every match contains as it is. It is ASCII, and can be empty. */
+export function findSearchAnchor(text: string): string {
+  return text
+    .split(VARIABLE_CHARACTERS)
+    .flatMap((part) => (isPartOfJson(text) ? part.split(/[:,]/) : part))
+    .reduce((longest, part) => (part.length > longest.length ? part : longest), '')
+}
+
 /**
  * Returns the source of a regular expression that matches the text with or without JSON escapes: `ü` also matches
  * `\u00fc`. Returns null if the text contains no character whose escaping is optional. Compile the pattern

@@ -21,11 +21,11 @@ it.each([
   ['voucher', 'exists', '', true],
   ['voucher', 'greater', '5', false],
   ['lines', 'greater', '5', false],
-  ['sku', 'exists', '', false],
+  ['sku', 'exists', '', null],
 ] as const)('%s %s %s is %s', (path, operator, value, expected) => {
   expect(matches(path, operator, value)).toBe(expected)
 })
 
 it('needs the exact name if the case must match', () => {
-  expect(matches('totalcents', 'exists', '', true)).toBe(false)
+  expect(matches('totalcents', 'exists', '', true)).toBe(null)
 })

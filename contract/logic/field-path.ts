@@ -2,14 +2,16 @@
 
 import type { FilterOperator } from '../record-filter.ts'
 import { JSON_NUMBER_PATTERN } from './compare-values.ts'
-import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from './json-outline.ts'
+import { findJsonRoot, type JsonSpan, readJsonScalar } from './json-outline.ts'
+import { findUnionValue, findWrappedPath, listChildren, readEmbeddedJson } from './records/wrappers.ts'
 import { compileTextPredicate, type TextComparison } from './text-predicate.ts'
+import { isTimeArray } from './time-forms.ts'
 
 /** The path segment that selects all items of an array, or all properties of an object. */
 export const ANY_CHILD = '*'
 
-/** Maximum depth of arrays inside arrays that a path passes without naming them. */
-const MAX_NESTED_ARRAYS = 8
+/** Maximum number of arrays and wrappers in a row that a path passes without naming them. */
+const MAX_UNNAMED_STEPS = 8
 
 /** Returns true if the path segment is an array index. */
 export function isIndex(segment: string): boolean {
@@ -26,8 +28,8 @@ export const ORDERING_OPERATORS: ReadonlySet<FilterOperator> = new Set([
 
 /** Tests whether any value of a field satisfies a comparison. */
 export interface FieldPredicate {
-  /** Takes the JSON text of a whole record value. */
-  readonly inDocument: (text: string) => boolean
+  /** Takes the JSON text of a whole record value. Returns null if it lacks the field. */
+  readonly inDocument: (text: string) => boolean | null
   /** Takes the JSON text of the field alone. */
   readonly inField: (text: string) => boolean
 }
@@ -39,6 +41,8 @@ export function compileFieldPredicate(
   onUnreadableTime?: () => void,
 ): FieldPredicate {
   const predicate = compileTextPredicate(filter, onUnreadableTime)
+  // Quotation marks make a text of a string, but a number stays a number.
+  const numberPredicate = compileTextPredicate({ ...filter, isText: false }, onUnreadableTime)
   // As text, `null` and `[1]` would be greater than every number, and every number less than `abc`.
   const fitsNumbers = JSON_NUMBER_PATTERN.test(filter.value) || filter.time !== undefined
   const comparesTime = filter.time !== undefined && !JSON_NUMBER_PATTERN.test(filter.value)
@@ -48,37 +52,84 @@ export function compileFieldPredicate(
     type === 'string' ||
     // The predicate reports an object that may hold a time, such as `{"$date": 1772440200000}`.
     (type === 'object' && comparesTime)
-  const test = (text: string, pathInText: readonly string[]) =>
-    findFieldValues(text, pathInText, filter.isCaseSensitive).some(
-      (span) => isComparable(span) && predicate(readJsonScalar(text, span)),
-    )
-  return { inDocument: (text) => test(text, path), inField: (text) => test(text, []) }
+  const testValue = ({ text, span }: JsonValue, depth: number): boolean => {
+    const scalar = readJsonScalar(text, span)
+    if (comparesTime && span.type === 'array' && isTimeArray(scalar)) return predicate(scalar)
+    const children = depth < MAX_UNNAMED_STEPS ? listChildren(text, span) : []
+    const unionValue = span.type === 'object' ? findUnionValue(children) : undefined
+    if (unionValue !== undefined && testValue({ text, span: unionValue }, depth + 1)) return true
+    if (span.type === 'array' && children.some((item) => testValue({ text, span: item }, depth + 1)))
+      return true
+    if (!isComparable(span) || (span.type === 'null' && filter.isText) || (unionValue && comparesTime))
+      return false
+    return (span.type === 'number' ? numberPredicate : predicate)(scalar)
+  }
+  return {
+    inDocument: (text) => {
+      const values = findValues({ text, span: findJsonRoot(text) }, path, {
+        isCaseSensitive: filter.isCaseSensitive,
+        depth: 0,
+      })
+      return values.length === 0 ? null : values.some((value) => testValue(value, 0))
+    },
+    inField: (text) => testValue({ text, span: findJsonRoot(text) }, 0),
+  }
+}
+
+/** JSON inside a string has a text of its own. */
+interface JsonValue {
+  readonly text: string
+  readonly span: JsonSpan
+}
+
+interface Search {
+  readonly isCaseSensitive: boolean
+  /** Number of steps since the last name of the path. */
+  readonly depth: number
 }
 
 /**
- * Returns the values at a path. A name applies to every item of an array, so `lines.sku` equals `lines.*.sku`. If the
- * path ends at an array, the result contains the array and its items. Unless `isCaseSensitive` is true, a name that
- * an object lacks matches a property that differs only in letter case.
+ * Returns the values at a path. A name applies to every item of an array, so `lines.sku` equals `lines.*.sku`. It also
+ * applies inside a wrapper (`wrappers.ts`). `log.level` is also the one name "log.level". Unless `isCaseSensitive` is
+ * true, a name that an object lacks matches a property that differs only in letter case.
  */
-function findFieldValues(text: string, path: readonly string[], isCaseSensitive: boolean): JsonSpan[] {
-  const childrenOf = (span: JsonSpan) => listJsonChildren(text, span, Number.POSITIVE_INFINITY).children
-  const select = (span: JsonSpan, name: string, depth: number): readonly JsonSpan[] => {
-    if (span.type !== 'object' && span.type !== 'array') return []
-    const children = childrenOf(span)
+function findValues({ text, span }: JsonValue, path: readonly string[], search: Search): JsonValue[] {
+  const [name] = path
+  if (name === undefined) return [{ text, span }]
+  const { isCaseSensitive, depth } = search
+  const enter = (child: JsonSpan, nameCount: number) =>
+    findValues({ text, span: child }, path.slice(nameCount), { isCaseSensitive, depth: 0 })
+  const pass = (value: JsonValue) =>
+    depth < MAX_UNNAMED_STEPS ? findValues(value, path, { isCaseSensitive, depth: depth + 1 }) : []
+  const embeddedText = readEmbeddedJson(text, span)
+  if (embeddedText !== null) return pass({ text: embeddedText, span: findJsonRoot(embeddedText) })
+  const children = listChildren(text, span)
+  const select = (wantedName: string) => {
     // If a key is repeated, its last value is used, as in JSON.parse.
-    const child = children.findLast((candidate) => candidate.name === name)
+    const child = children.findLast((candidate) => candidate.name === wantedName)
     if (child !== undefined) return [child]
-    if (name === ANY_CHILD) return children
-    if (span.type === 'array')
-      return isIndex(name) || depth === MAX_NESTED_ARRAYS
-        ? []
-        : children.flatMap((item) => select(item, name, depth + 1))
-    const lowerCaseName = name.toLowerCase()
+    if (wantedName === ANY_CHILD) return children
+    const lowerCaseName = wantedName.toLowerCase()
     return isCaseSensitive
       ? []
       : children.filter((candidate) => candidate.name.toLowerCase() === lowerCaseName)
   }
-  return path
-    .reduce((spans, name) => spans.flatMap((span) => select(span, name, 0)), [findJsonRoot(text)])
-    .flatMap((span) => (span.type === 'array' ? [span, ...childrenOf(span)] : [span]))
+  if (span.type === 'array' && !isIndex(name) && name !== ANY_CHILD)
+    return children.flatMap((item) => pass({ text, span: item }))
+  let values = select(name).flatMap((child) => enter(child, 1))
+  if (span.type !== 'object') return values
+  if (path.length > 1 && children.some((child) => child.name.includes('.')))
+    for (let nameCount = 2; nameCount <= path.length; nameCount += 1)
+      for (const child of select(path.slice(0, nameCount).join('.')))
+        values = values.concat(enter(child, nameCount))
+  const unionValue = values.length === 0 ? findUnionValue(children) : undefined
+  if (unionValue !== undefined) return pass({ text, span: unionValue })
+  const [wrapperName, ...innerPath] = findWrappedPath(text, children) ?? []
+  // A path that names the wrapper means the stored form, if it exists there.
+  if (wrapperName === undefined || (values.length > 0 && path.length > 1)) return values
+  return values.concat(
+    select(wrapperName)
+      .flatMap((child) => findValues({ text, span: child }, innerPath, search))
+      .flatMap(pass),
+  )
 }

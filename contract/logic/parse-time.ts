@@ -1,11 +1,12 @@
 /**
  * Parses times that the user enters: `14:30`, `yesterday`, `yesterday 9:00`, `2026-03-01 09:15:30`, `2 h ago`, ISO
- * 8601, epoch milliseconds.
+ * 8601, epoch milliseconds, and the forms of logs (`time-forms.ts`).
  */
 
 import { openDisplayZone, toInstantMs } from '#broker/base/zone-offset'
 import type { Settings } from '../settings.ts'
 import type { Int64 } from '../values.ts'
+import { toIsoForm } from './time-forms.ts'
 
 const MINUTE_MS = 60_000
 const DAY_MS = 1_440 * MINUTE_MS
@@ -39,7 +40,8 @@ export interface TimeContext {
  * the current day.
  */
 export function parseTime(text: string, context: TimeContext): Int64 | null {
-  const trimmedText = text.trim()
+  const bareText = text.trim().replace(/^["'[(]([^,]*(?:,[^,]*)?)["'\])]$/, '$1')
+  const trimmedText = toIsoForm(bareText, { year: new Date(context.nowMs).getUTCFullYear() }) || bareText
   if (trimmedText === 'now') return context.nowMs
   const [, amount, unit = ''] = RELATIVE_TIME_PATTERN.exec(trimmedText) ?? []
   if (amount !== undefined)
@@ -48,6 +50,7 @@ export function parseTime(text: string, context: TimeContext): Int64 | null {
   const [, day, timeText, zone] =
     /^(?:(\d{4}-\d\d-\d\d|today|yesterday)[ T]?)?(\d{1,2}:\d\d(?::\d\d(?:\.\d{1,9})?)?)?(Z|[+-]\d\d:?\d\d)?$/.exec(
       trimmedText
+        .replace(/(?<=Z|[+-]\d\d:\d\d)\[[\w/+-]{1,64}\]$/, '') // Java names the zone after its offset
         .replace(/ ?(?:UTC|GMT)$/, 'Z')
         .replace(/ (?=[+-]\d)/, '')
         .replace(/(?<=:\d\d:\d\d),/, '.'), // Kafka's logs have a comma

@@ -1,13 +1,14 @@
 import { AppError } from '../errors.ts'
 import type { RecordFilter } from '../record-filter.ts'
 import { compareValues, JSON_NUMBER_PATTERN } from './compare-values.ts'
-import { buildEscapedTextPattern } from './escaped-text.ts'
+import { buildSearchPattern } from './escaped-text.ts'
 import { parseDurationValue, parseRecordDuration, SECONDS_PATTERN } from './filter/duration-value.ts'
 import { compileTimeComparison } from './filter/time-value.ts'
+import { listByteTexts } from './hex-text.ts'
 import { foldCase } from './letter-case.ts'
 
 /** The parts of a filter that decide whether a text matches. */
-export type TextComparison = Pick<RecordFilter, 'operator' | 'value' | 'isCaseSensitive' | 'time'>
+export type TextComparison = Pick<RecordFilter, 'operator' | 'value' | 'isCaseSensitive' | 'time' | 'isText'>
 
 /**
  * Compiles the operator and value of a filter into a predicate on text. The services apply the predicate to complete
@@ -16,7 +17,7 @@ export type TextComparison = Pick<RecordFilter, 'operator' | 'value' | 'isCaseSe
  * @throws AppError with code `invalid-input` if the regular expression is invalid.
  */
 export function compileTextPredicate(
-  { operator, value, isCaseSensitive, time }: TextComparison,
+  { operator, value, isCaseSensitive, time, isText = false }: TextComparison,
   onUnreadableTime?: () => void,
 ): (text: string) => boolean {
   const compareTime = time && compileTimeComparison(time, value)
@@ -27,6 +28,7 @@ export function compileTextPredicate(
   // Durations in different units have an order, but an equal one has the same unit, as `1.5s` and `1.500s` do.
   const duration = isEquality && !SECONDS_PATTERN.test(value) ? null : parseDurationValue(value)
   const compare = (text: string) => {
+    if (isText) return text < value ? -1 : Number(text > value)
     if (duration !== null && (!isEquality || SECONDS_PATTERN.test(text))) {
       const nanos = parseRecordDuration(text)
       if (nanos !== null) return Number(nanos - duration)
@@ -46,16 +48,21 @@ export function compileTextPredicate(
   }
   const normalizeCase = (text: string) => (isCaseSensitive ? text : foldCase(text))
   const searchText = normalizeCase(value)
+  const byteTexts = listByteTexts(value)
   switch (operator) {
     case 'exists':
       return () => true
     case 'contains': {
-      const source = buildEscapedTextPattern(value, isCaseSensitive)
+      const source = buildSearchPattern(value, isCaseSensitive)
       const escapedPattern = source === null ? null : parsePattern(source, isCaseSensitive)
-      return (text) => normalizeCase(text).includes(searchText) || escapedPattern?.test(text) === true
+      const otherTexts = [...byteTexts, ...byteTexts.map((bytes) => JSON.stringify(bytes).slice(1, -1))]
+      return (text) =>
+        normalizeCase(text).includes(searchText) ||
+        escapedPattern?.test(text) === true ||
+        otherTexts.some((otherText) => text.includes(otherText))
     }
     case 'equals':
-      return (text) => normalizeCase(text) === searchText || compare(text) === 0
+      return (text) => normalizeCase(text) === searchText || compare(text) === 0 || byteTexts.includes(text)
     case 'less':
       return (text) => compare(text) < 0
     case 'atMost':

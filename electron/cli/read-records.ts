@@ -3,8 +3,8 @@
 import type { AppClient } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { textCondition, toRecordFilter } from '#contract/logic/filter/condition'
-import { parseExpression } from '#contract/logic/filter/parse-expression'
+import { toRecordFilter } from '#contract/logic/filter/condition'
+import { parseExpression, parseFilterText } from '#contract/logic/filter/parse-expression'
 import { findNearestName } from '#contract/logic/nearest-name'
 import { parseTime } from '#contract/logic/parse-time'
 import type { PayloadFormat, PayloadFormats, ReadEvent, ScanEnd, SeekPosition } from '#contract/messages'
@@ -63,7 +63,7 @@ export function parseFilters(texts: readonly string[], isCaseSensitive: boolean)
   }
   const context = { isCaseSensitive, timeZone: 'local', nowMs: Date.now() } as const
   return texts
-    .flatMap((text) => orThrow(parseExpression(text)) ?? [textCondition(text)])
+    .flatMap((text) => orThrow(parseFilterText(text)))
     .map((condition) => orThrow<RecordFilter>(toRecordFilter(condition, context)))
 }
 

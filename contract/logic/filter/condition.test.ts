@@ -93,11 +93,3 @@ it.each([
   const filter = toRecordFilter(condition, { isCaseSensitive: false, timeZone: 'utc', nowMs: 0 })
   expect({ filter }).toMatchObject({ filter: expected })
 })
-
-it.each(['App\\Models\\Order', 'Cannot find "order-9"'])('searches for %s also as JSON stores it', (text) => {
-  const context = { isCaseSensitive: false, timeZone: 'utc', nowMs: 0 } as const
-  expect(toRecordFilter(textCondition(text), context)).toMatchObject({
-    value: text,
-    or: [{ target: { type: 'any' }, operator: 'contains', value: JSON.stringify(text).slice(1, -1) }],
-  })
-})

@@ -9,16 +9,19 @@
 
 import { z } from 'zod'
 import {
+  createSearchFilter,
   FilterOperator,
   FilterTarget,
   MAX_FILTER_ALTERNATIVES,
   type RecordFilter,
 } from '../../record-filter.ts'
+import { JSON_NUMBER_PATTERN } from '../compare-values.ts'
 import { ANY_CHILD, ORDERING_OPERATORS } from '../field-path.ts'
 import { parseTime, type TimeContext } from '../parse-time.ts'
 import { parseTimeValue } from './time-value.ts'
 
-const MAX_VALUE_LENGTH = 10_000
+/** Maximum number of characters of a value or a search text. */
+export const MAX_VALUE_LENGTH = 10_000
 
 const Comparison = z.object({
   target: FilterTarget,
@@ -26,6 +29,9 @@ const Comparison = z.object({
   /** The value as the user entered it, but see `pinTime`. A time such as `2 h ago` is converted when the scan starts. */
   value: z.string().max(MAX_VALUE_LENGTH),
   isNegated: z.boolean(),
+  /** See `RecordFilter` for these two. */
+  isText: z.boolean().optional(),
+  typedText: z.string().max(MAX_VALUE_LENGTH).optional(),
 })
 /** Compares one part of a record with a value. */
 export type Comparison = z.infer<typeof Comparison>
@@ -84,6 +90,7 @@ const TEXT_SEARCH_PATTERN = /^(!=|≠|!~|~)\s*(\S[^]*)$/
 export interface ConditionDraft extends Operation {
   readonly target: FilterTarget
   readonly value: string
+  readonly isText?: boolean | undefined
 }
 
 /** Parses text that contains a comparison operator, with or without a target. Returns null for any other text. */
@@ -96,7 +103,7 @@ export function parseCondition(text: string): ConditionDraft | null {
       : parseTarget(colonTargetText.replace(/^\w+/, (word) => word.toLowerCase()))
   if (colonTarget !== null) {
     const operator = colonTarget.type === 'value' ? 'contains' : 'equals'
-    return { target: colonTarget, operator, isNegated: false, value: unquote(colonValue) }
+    return { target: colonTarget, operator, isNegated: false, ...parseValue(colonValue) }
   }
   const [, wordTargetText, operatorWord, rest = ''] = WORD_COMPARISON_PATTERN.exec(trimmedText) ?? []
   if (wordTargetText !== undefined && operatorWord !== undefined) {
@@ -108,7 +115,7 @@ export function parseCondition(text: string): ConditionDraft | null {
   const [, symbolTargetText, symbol = '', value = ''] = SYMBOL_COMPARISON_PATTERN.exec(trimmedText) ?? []
   if (symbolTargetText !== undefined) {
     const target = parseTarget(symbolTargetText)
-    return target === null ? null : { target, ...comparisonForSymbol(symbol), value: unquote(value) }
+    return target === null ? null : { target, ...comparisonForSymbol(symbol), ...parseValue(value) }
   }
   const [, textSymbol, searchTerm = ''] = TEXT_SEARCH_PATTERN.exec(trimmedText) ?? []
   if (textSymbol === undefined) return null
@@ -127,14 +134,27 @@ export function isComplete({ operator, value }: ConditionDraft): boolean {
   return operator === 'exists' || value !== ''
 }
 
-/** Returns a condition that searches the key, value and headers for `text`. */
+/** Returns a condition that searches the key, value and headers for `text`, or for the start of a very long one. */
 export function textCondition(text: string): Condition {
-  return { target: { type: 'any' }, operator: 'contains', value: text, isNegated: false }
+  const value = text.slice(0, MAX_VALUE_LENGTH)
+  return { target: { type: 'any' }, operator: 'contains', value, isNegated: false }
 }
 
-/** Returns a condition that compares a field of the value with `value`. */
-export function fieldCondition(path: readonly string[], value: string, isNegated = false): Condition {
-  return { target: { type: 'field', path: [...path] }, operator: 'equals', value, isNegated }
+/** Returns a condition that compares a field of the value with `value`. `isString` is true if the field is a JSON string. */
+export function fieldCondition(path: readonly string[], value: string, isString = false): Condition {
+  const target = { type: 'field', path: [...path] } satisfies FilterTarget
+  return { target, operator: 'equals', isNegated: false, ...toValue(value, isString) }
+}
+
+/** Reads the value of a comparison, which can be in quotation marks. */
+export function parseValue(text: string): Pick<Comparison, 'value' | 'isText'> {
+  const value = unquote(text)
+  return toValue(value, value !== text)
+}
+
+/** Only a text that looks like another type needs the mark. */
+function toValue(value: string, isText: boolean): Pick<Comparison, 'value' | 'isText'> {
+  return isText && (JSON_NUMBER_PATTERN.test(value) || value === 'null') ? { value, isText } : { value }
 }
 
 /** Whether the condition is a text search. The UI highlights the matches of a text search in the rows. */
@@ -187,8 +207,8 @@ export function conditionText(condition: Condition): string {
     return parseCondition(condition.value) === null ? condition.value : `"${condition.value}"`
   return alternativesOf(condition)
     .map((comparison) => {
-      const { target, value } = comparison
-      const valueText = AMBIGUOUS_VALUE.test(value) ? JSON.stringify(value) : value
+      const { target, value, isText } = comparison
+      const valueText = isText || AMBIGUOUS_VALUE.test(value) ? JSON.stringify(value) : value
       return [targetText(target), comparisonText(comparison), valueText]
         .filter((part) => part !== '')
         .join(' ')
@@ -213,43 +233,59 @@ interface FilterContext extends TimeContext {
 /** Converts a condition to a record filter. Returns an error message if the condition is invalid. */
 export function toRecordFilter(condition: Condition, context: FilterContext): RecordFilter | string {
   const filter = toComparisonFilter(condition, context)
+  const { target, typedText = '' } = condition
+  // A line of a log can start with `time=` or `offset=`.
+  if (typeof filter === 'string' && !('path' in target) && /^\w+=\S+\s+\w+=/.test(typedText))
+    return createSearchFilter(typedText, context.isCaseSensitive)
   if (typeof filter === 'string') return filter
-  if (condition.or === undefined) return withJsonSpelling(filter)
+  if (condition.or === undefined) return withShownForms(filter, context)
   const alternatives = condition.or.map((comparison) => toComparisonFilter(comparison, context))
   const problem = alternatives.find((alternative) => typeof alternative === 'string')
   return problem ?? { ...filter, or: alternatives.filter((alternative) => typeof alternative !== 'string') }
 }
 
-/** A text search reads JSON as it is stored, where `App\Order` and `"paid"` have further backslashes. */
-function withJsonSpelling(filter: RecordFilter): RecordFilter {
-  if (filter.target.type !== 'any' || filter.operator !== 'contains' || filter.isNegated) return filter
-  const value = JSON.stringify(filter.value).slice(1, -1)
-  return value === filter.value || value.length > MAX_VALUE_LENGTH
-    ? filter
-    : { ...filter, or: [{ ...filter, value }] }
+/** Lets a text search find what the table and the inspector show in another form than the record has. */
+function withShownForms(filter: RecordFilter, context: FilterContext): RecordFilter {
+  const { target, operator, isNegated, value } = filter
+  if (target.type !== 'any' || operator !== 'contains' || isNegated) return filter
+  // A header, or a field in the tree.
+  const [, name, rest = ''] = /^([\w.@-]{1,100}):(?: |(?="))(\S[^]*)$/.exec(value) ?? []
+  if (name !== undefined) {
+    const field = { ...filter, value: `"${name}":${rest}`.slice(0, MAX_VALUE_LENGTH) }
+    const header = { ...filter, target: { type: 'header', name } as const, value: rest }
+    return { ...filter, or: /^["\d-]|^(?:true|false|null)$/.test(rest) ? [header, field] : [header] }
+  }
+  // The table shows `2026-03-02T09:00:00.5Z` as `2026-03-02 10:00:00.5`.
+  const [, second, fraction = ''] = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)(\.\d+)?$/.exec(value) ?? []
+  const timeMs = second === undefined ? null : parseTime(second, context)
+  if (timeMs === null) return filter
+  const utcText = new Date(Number(timeMs)).toISOString().slice(0, -'.000Z'.length) + fraction
+  return { ...filter, or: [value.replace(' ', 'T'), utcText].map((text) => ({ ...filter, value: text })) }
 }
 
 function toComparisonFilter(
-  { target, operator, value, isNegated }: Comparison,
+  { target, operator, value, isNegated, isText, typedText }: Comparison,
   context: FilterContext,
 ): RecordFilter | string {
   // Key equality is always case-sensitive: `a` and `A` are different keys, and can be in different partitions.
   const isKeyEquality = target.type === 'key' && operator === 'equals'
+  const isPosition = target.type === 'partition' || target.type === 'offset'
   const filter = {
     target,
     operator,
     value,
     isNegated,
     isCaseSensitive: isKeyEquality || context.isCaseSensitive,
+    ...(isText && !isPosition && target.type !== 'time' && { isText }),
+    ...(typedText !== undefined && !isNegated && { typedText }),
   }
   if (target.type === 'time' && operator !== 'exists') {
     const timestampMs = parseTime(value, context)
     return timestampMs === null ? describeInvalidTime(value) : { ...filter, value: String(timestampMs) }
   }
-  const time = comparesTimes({ target, operator }) ? parseTimeValue(value, context) : null
+  const time = comparesTimes({ target, operator }) && !isText ? parseTimeValue(value, context) : null
   if (time !== null) return { ...filter, time }
   if (ORDERING_OPERATORS.has(operator) && LIKE_A_TIME.test(value)) return describeInvalidTime(value)
-  const isPosition = target.type === 'partition' || target.type === 'offset'
   if (isPosition || ORDERING_OPERATORS.has(operator)) {
     if (NUMBER_WITH_SPACES.test(value)) return { ...filter, value: value.replaceAll(/[^-.\d]/g, '') }
     if (NUMBER_WITHOUT_JSON_FORM.test(value))
@@ -318,7 +354,7 @@ function quoteIfNeeded(name: string): string {
 }
 
 /** Removes the quotation marks around a value. */
-export function unquote(text: string): string {
+function unquote(text: string): string {
   if (/^'[^']*'$/.test(text)) return text.slice(1, -1)
   if (!/^".*"$/s.test(text) || text.length < 2) return text
   try {

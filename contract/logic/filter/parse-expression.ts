@@ -3,7 +3,15 @@
  * requires all of them, so the result is a list of conditions, each with its alternatives (conjunctive normal form).
  */
 import { MAX_FILTER_ALTERNATIVES } from '../../record-filter.ts'
-import { type Comparison, type Condition, isComplete, parseCondition, unquote } from './condition.ts'
+import {
+  type Comparison,
+  type Condition,
+  isComplete,
+  MAX_VALUE_LENGTH,
+  parseCondition,
+  parseValue,
+  textCondition,
+} from './condition.ts'
 
 /** Maximum number of conditions that one expression may expand to. */
 const MAX_CLAUSES = 16
@@ -17,6 +25,27 @@ const SPACES = /\s+/y
 
 /** A record must satisfy one comparison of each clause. */
 type Clauses = readonly (readonly Comparison[])[]
+
+/** Reads what a user has typed or pasted into a filter: conditions, or else a text to search for. A string is an error. */
+export function parseFilterText(text: string): readonly Condition[] | string {
+  const trimmedText = text.trim() || text
+  const conditions = trimmedText.length > MAX_VALUE_LENGTH ? null : parseExpression(trimmedText)
+  if (conditions === null) return [toTextSearch(trimmedText)]
+  return typeof conditions === 'string' ? conditions : withTypedText(conditions, trimmedText)
+}
+
+/** Quotation marks are part of the text, unless they keep it from being a condition, as in `"a = b"`. */
+export function toTextSearch(text: string): Condition {
+  const unquotedText = /^"(.+)"$/s.exec(text)?.[1]
+  return textCondition(unquotedText !== undefined && parseCondition(unquotedText) ? unquotedText : text)
+}
+
+/** Lets a single comparison remember its text, because much that is pasted from a log has this form by chance. */
+export function withTypedText(conditions: readonly Condition[], typedText: string): readonly Condition[] {
+  const [first, second] = conditions
+  const isSingle = first !== undefined && second === undefined && first.or === undefined
+  return isSingle && first.target.type !== 'any' ? [{ ...first, typedText }] : conditions
+}
 
 /** Returns null if the text is no complete condition, or an error message if it has too many parts. */
 export function parseExpression(text: string): readonly Condition[] | string | null {
@@ -51,7 +80,7 @@ function repeatComparison(clauses: Clauses, valueText: string): Clauses | null {
   const previous = clauses.length === 1 ? clauses[0]?.at(-1) : undefined
   const isOneValue = /^(?:[^\s"'=<>~]+|".*"|'.*')$/.test(valueText)
   if (previous?.operator !== 'equals' || previous.isNegated || !isOneValue) return null
-  return [[{ ...previous, value: unquote(valueText) }]]
+  return [[{ target: previous.target, operator: 'equals', isNegated: false, ...parseValue(valueText) }]]
 }
 
 function parseAnd(text: string, depth: number): Clauses | null {
@@ -74,7 +103,7 @@ function parseOperand(text: string, depth: number): Clauses | null {
   if (listStart === null || draft?.value !== '') return parseComparison(text)
   const isNegated = listStart[1] !== undefined
   const listText = text.slice(listStart.index + listStart[0].length, -1)
-  const comparisons = split(listText, COMMA).map((value) => ({ ...draft, isNegated, value: unquote(value) }))
+  const comparisons = split(listText, COMMA).map((value) => ({ ...draft, isNegated, ...parseValue(value) }))
   return isNegated ? comparisons.map((comparison) => [comparison]) : [comparisons]
 }
 

@@ -33,6 +33,12 @@ it.each([
   '"Mon Mar 02 2026 14:30:00 GMT+0530 (India Standard Time)"',
   '"Mon Mar 02 09:00:00 UTC 2026"',
   '1.772442E9',
+  '"[02/Mar/2026:09:00:00 +0000]"',
+  '"Mar 2, 2026 @ 10:00:00.000"',
+  '"March 2, 2026 at 9:00 AM UTC"',
+  '"02.03.2026 10:00"',
+  '[2026,3,2,10,0]',
+  '{"long":1772442000000}',
 ])('reads %s as 10:00 in Berlin', (value) => {
   const outcomes = ['=', '<', '>'].flatMap((symbol) => classify(`at ${symbol} 2026-03-02 10:00`, [value]))
   expect(outcomes).toEqual(['match', 'other', 'other'])
@@ -57,13 +63,28 @@ it('reports no array whose items are times', () => {
   expect(classify('at = 2026-03-02', ['["2026-03-01"]', '["2026-03-02"]'])).toEqual(['other', 'match'])
 })
 
+it('reads the order of day and month from the condition', () => {
+  const days = ['"03/13/2026"', '"03/15/2026"', '"04/02/2026"', '"12/31/2025"']
+  expect(classify('at >= 03/15/2026', days)).toEqual(['other', 'match', 'match', 'other'])
+  expect(classify('at >= 15/03/2026', ['"04/02/2026"', '"02/04/2026"'])).toEqual(['other', 'match'])
+})
+
+it.each([
+  '[2026-03-02 10:00:00,000]',
+  'Mar  2 10:00:00',
+  '2 March 2026 10:00',
+  '2026-03-02T10:00+01:00[Europe/Zurich]',
+])('takes %s from a log for a timestamp', (value) => {
+  expect(toFilter(`time >= ${value}`)).toMatchObject({ value: String(Date.UTC(2026, 2, 2, 9)) })
+})
+
 it('compares times of day', () => {
   const times = ['"09:30:00.000"', '"10:30:00.000"']
   expect(classify('at >= 9:45', times)).toEqual(['other', 'match'])
   expect(classify('at = 10:30', times)).toEqual(['other', 'match'])
 })
 
-it.each(['1 month ago', 'Yesterday', '2026-02-30', '2026-10-25 25:00', '26.10.2025', '03/02/2026 10:00'])(
+it.each(['1 month ago', 'Yesterday', '2026-02-30', '2026-10-25 25:00', '32.10.2025', '03/02/2026 10:00'])(
   'refuses to order by %s',
   (value) => {
     expect(toFilter(`at > ${value}`)).toContain('is not a time')

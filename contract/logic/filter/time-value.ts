@@ -4,6 +4,7 @@ import type { RecordPlace } from '../../messages.ts'
 import type { RecordFilter } from '../../record-filter.ts'
 import { compareValues } from '../compare-values.ts'
 import { parseTime, type TimeContext } from '../parse-time.ts'
+import { type DateHints, findDayOrder, toIsoForm } from '../time-forms.ts'
 
 type TimeValue = NonNullable<RecordFilter['time']>
 
@@ -13,19 +14,6 @@ const FRACTION_DIGITS = 9
 /** ISO 8601, and what databases, Go and Java's `ZonedDateTime` make of it. The time and the zone are optional. */
 const RECORD_TIME =
   /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(:\d\d)?(?:[.,](\d+))?)? ?(?:(Z|UTC|GMT)|([+-])(\d\d)(?::?(\d\d))?(?: [a-z]{3,5})?)?(?:\[[\w/+-]+\]| m=[+-][\d.]+)?$/i
-
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
-
-/** Other forms with one meaning. `03/02/2026` has two, and so has a zone such as `CST`. */
-const OTHER_FORMS = [
-  /^(?<year>\d{4})\/(?<month>\d\d)\/(?<day>\d\d)(?:[T ](?<time>[\d:.]+)(?![\d:.])(?<zone>.*))?$/,
-  /^(?<year>\d{4})(?<month>\d\d)(?<day>\d\d)T(?<time>\d{6}(?:\.\d+(?!\d))?)(?<zone>.*)$/,
-  // HTTP and e-mail.
-  /^(?:\w{3}, )?(?<day>\d\d?) (?<month>\w{3}) (?<year>\d{4}) (?<time>[\d:.]+)(?![\d:.])(?<zone>.*)$/,
-  // The `toString` of a `Date` in JavaScript, and in Java.
-  /^\w{3} (?<month>\w{3}) (?<day>\d\d) (?<year>\d{4}) (?<time>[\d:]+) GMT(?<zone>[+-]\d{4})(?: \(.*\))?$/,
-  /^\w{3} (?<month>\w{3}) (?<day>\d\d) (?<time>[\d:]+)(?<zone> \S+) (?<year>\d{4})$/,
-]
 
 const TIME_OF_DAY = /^(\d\d?):(\d\d)(?::(\d\d)(?:\.(\d+))?)?$/
 /** A name that starts with a date, such as the key `2026-03-02-001`. */
@@ -50,9 +38,9 @@ export interface RecordTime {
 }
 
 /** Parses a date, with or without a time and a zone. Returns null for any other text. */
-export function parseRecordTime(text: string): RecordTime | null {
+export function parseRecordTime(text: string, hints?: DateHints): RecordTime | null {
   const [, date, minute = '00:00', second = ':00', fraction = '', utc, sign, hours = 0, minutes = 0] =
-    RECORD_TIME.exec(text) ?? RECORD_TIME.exec(toIsoForm(text)) ?? []
+    RECORD_TIME.exec(text) ?? RECORD_TIME.exec(toIsoForm(text, hints)) ?? []
   // `2026-03-02-0417` is a name, and no date with an offset.
   if (date === undefined || /^.{10}-\d+$/.test(text)) return null
   const wallClockMs = Date.parse(`${date}T${minute}${second}Z`)
@@ -71,7 +59,7 @@ export function parseTimeValue(text: string, context: TimeContext): TimeValue | 
   const typed = parseRecordTime(text)
   if (typed?.hasZone) {
     // A time that `pinTime` has given its offset still means the same wall clock.
-    const wallClock = parseRecordTime(text.replace(TYPED_ZONE, ''))
+    const wallClock = parseRecordTime((toIsoForm(text) || text).replace(TYPED_ZONE, ''))
     return { instantNs: String(typed.nanos), wallClockNs: String(wallClock?.nanos ?? typed.nanos) }
   }
   if (typed !== null) {
@@ -98,8 +86,10 @@ export function compileTimeComparison(
   const timeOfDay = parseTimeOfDay(value)
   const typedDate = parseRecordTime(value) === null ? null : value.replace(TYPED_ZONE, '')
   const compare = (left: bigint, right: bigint) => (left < right ? -1 : Number(left > right))
+  // `03/15/2026` in the condition tells how to read `03/02/2026` in a record.
+  const hints = { isDayFirst: findDayOrder(value) }
   return (text) => {
-    const time = parseRecordTime(text)
+    const time = parseRecordTime(text, hints)
     // 0 is the same instant in every unit.
     const nanos = time?.nanos ?? (text === '0' ? 0n : parseEpoch(text))
     if (nanos !== null) return compare(nanos, time?.hasZone === false ? wallClock : instant)
@@ -108,16 +98,6 @@ export function compileTimeComparison(
     const nanosOfDay = parseTimeOfDay(text)
     return nanosOfDay === null ? null : compare(nanosOfDay, timeOfDay)
   }
-}
-
-/** Returns the empty text if the time has none of the other forms. */
-function toIsoForm(text: string): string {
-  const groups = OTHER_FORMS.find((form) => form.test(text))?.exec(text)?.groups
-  if (groups === undefined) return ''
-  const { year, month = '', day = '', time, zone = '' } = groups
-  const monthDigits = MONTHS.includes(month) ? String(MONTHS.indexOf(month) + 1) : month
-  const date = `${year}-${monthDigits.padStart(2, '0')}-${day.padStart(2, '0')}`
-  return time === undefined ? date : `${date}T${time.replace(/^(\d\d)(\d\d)(\d\d)/, '$1:$2:$3')}${zone}`
 }
 
 function parseTimeOfDay(text: string): bigint | null {

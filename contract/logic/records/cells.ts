@@ -4,10 +4,11 @@ import { pathText } from '../filter/condition.ts'
 import {
   findJsonRoot,
   type JsonChild,
+  type JsonSpan,
   type JsonType,
-  listJsonChildren,
   readJsonScalar,
 } from '../json-outline.ts'
+import { findWrappedPath, listChildren, readEmbeddedJson } from './wrappers.ts'
 
 /** A key or value, whole or only its beginning. */
 export type CellPayload = Pick<PayloadPreview, 'kind' | 'text'> & Partial<PayloadPreview>
@@ -36,7 +37,27 @@ const FIELD_PREFIX = 'field:'
 
 /** More than the rows of a screen, so that a row is parsed once for all its cells. */
 const MAX_CACHED_VALUES = 200
-const fieldsByValue = new Map<CellPayload, ReadonlyMap<string, JsonChild> | null>()
+const layersByValue = new Map<CellPayload, readonly Layer[]>()
+
+/** The payload of an envelope can be a change event, which wraps a row. */
+const MAX_LAYERS = 3
+
+/** The fields of a value, or of the object that the layer before it wraps. */
+interface Layer {
+  readonly fields: ReadonlyMap<string, JsonChild>
+  /** From the root of the value. */
+  readonly storedPath: readonly string[]
+  /** From the layer before. */
+  readonly path: readonly string[]
+}
+
+/** A field that gets a column without any setting. */
+export interface OpenedField {
+  /** As in a condition. */
+  readonly path: readonly string[]
+  /** With the names of the wrappers, as in SQL and in the schema. */
+  readonly storedPath: readonly string[]
+}
 
 /** Returns the id of the column that shows a field. */
 export function fieldColumnId(path: readonly string[]): string {
@@ -64,40 +85,74 @@ export function columnName(columnId: string): string {
 
 /** Returns the top-level fields of a value, or null unless it is a JSON object. A repeated name has its last value. */
 export function listFields(value: CellPayload): ReadonlyMap<string, JsonChild> | null {
-  let fields = fieldsByValue.get(value)
-  if (fields !== undefined) return fields
-  const root = value.kind === 'json' && value.undecodedReason === undefined ? findJsonRoot(value.text) : null
-  fields =
-    root?.type === 'object' && (value.isTruncated === true || isValidJson(value.text))
-      ? new Map(
-          listJsonChildren(value.text, root, Number.POSITIVE_INFINITY).children.map((child) => [
-            child.name,
-            child,
-          ]),
-        )
-      : null
-  if (fieldsByValue.size >= MAX_CACHED_VALUES) fieldsByValue.clear()
-  fieldsByValue.set(value, fields)
-  return fields
+  return listLayers(value)[0]?.fields ?? null
+}
+
+/**
+ * Returns the fields in the order in which people ask for them: the operation of a change event, the wrapped data, and
+ * then what is around it. Connect's envelope gets no columns. Returns null unless the value is a JSON object.
+ */
+export function listOpenedFields(value: CellPayload): OpenedField[] | null {
+  const layers = listLayers(value)
+  const fields = layers.flatMap(({ fields: own, storedPath, path }, depth) => {
+    if (layers[depth + 1]?.path[0] === 'payload') return []
+    return [...own.keys()].map((name) => ({
+      // An outer field with the same name comes first in a path.
+      path: layers.slice(0, depth).some((outer) => outer.fields.has(name)) ? [...path, name] : [name],
+      storedPath: [...storedPath, name],
+      rank: name === 'op' && depth < layers.length - 1 ? -MAX_LAYERS : -depth,
+    }))
+  })
+  return layers.length === 0 ? null : fields.sort((left, right) => left.rank - right.rank)
+}
+
+function listLayers(value: CellPayload): readonly Layer[] {
+  const cachedLayers = layersByValue.get(value)
+  if (cachedLayers !== undefined) return cachedLayers
+  const { text } = value
+  const layers: Layer[] = []
+  const isJson = value.kind === 'json' && value.undecodedReason === undefined
+  let span = isJson && (value.isTruncated === true || isValidJson(text)) ? findJsonRoot(text) : undefined
+  for (let path: string[] = []; span?.type === 'object' && layers.length < MAX_LAYERS; ) {
+    const children = listChildren(text, span)
+    const storedPath = [...(layers.at(-1)?.storedPath ?? []), ...path]
+    layers.push({ fields: new Map(children.map((child) => [child.name, child])), storedPath, path })
+    const names = findWrappedPath(text, children) ?? []
+    path = []
+    if (names.length === 0) break
+    for (const name of names) {
+      span = span && findChild(text, span, name)
+      // A row has room for one item of a list.
+      path.push(name, ...(span?.type === 'array' ? ['0'] : []))
+      if (span?.type === 'array') span = findChild(text, span, '0')
+    }
+  }
+  if (layersByValue.size >= MAX_CACHED_VALUES) layersByValue.clear()
+  layersByValue.set(value, layers)
+  return layers
+}
+
+function findChild(text: string, parent: JsonSpan, name: string): JsonSpan | undefined {
+  return listChildren(text, parent).findLast((child) => child.name === name)
 }
 
 /** Returns the value of a field. A segment of the path is a name, or an index in an array. */
 export function readFieldCell(value: CellPayload, [name = '', ...names]: readonly string[]): Cell {
   if (value.undecodedReason !== undefined) return UNREAD
   const { text, isTruncated = false } = value
-  const findChild = (parent: Parameters<typeof listJsonChildren>[1], childName: string) =>
-    parent.type === 'object' || parent.type === 'array'
-      ? listJsonChildren(text, parent, Number.POSITIVE_INFINITY).children.findLast(
-          (child) => child.name === childName,
-        )
-      : undefined
   const isArray = value.kind === 'json' && /^\s*\[/.test(text)
-  let span = isArray ? findChild(findJsonRoot(text), name) : listFields(value)?.get(name)
+  let span = isArray
+    ? findChild(text, findJsonRoot(text), name)
+    : listLayers(value)
+        .find(({ fields }) => fields.has(name))
+        ?.fields.get(name)
   let isParentCut = isTruncated && value.kind === 'json'
-  for (const childName of names) {
+  for (const [index, childName] of names.entries()) {
     if (span === undefined) break
+    const embeddedText = readEmbeddedJson(text, span)
+    if (embeddedText !== null) return readFieldCell({ kind: 'json', text: embeddedText }, names.slice(index))
     isParentCut = isTruncated && span.end >= text.length
-    span = findChild(span, childName)
+    span = findChild(text, span, childName)
   }
   if (span === undefined) return isParentCut ? UNREAD : MISSING
   return isTruncated && span.end >= text.length

@@ -7,12 +7,15 @@ import type { RecordPreview } from '../../messages.ts'
 import { ANY_CHILD, isIndex } from '../field-path.ts'
 import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '../json-outline.ts'
 import { findNearestName } from '../nearest-name.ts'
+import { findUnionValue, findWrappedPath, openEnvelope, readEmbeddedJson } from './wrappers.ts'
 
 /** A field of the sampled records. */
 export interface FieldSample {
   readonly path: readonly string[]
   /** The values of the field, most common first. */
   readonly values: readonly { readonly text: string; readonly count: number }[]
+  /** True if a value is a JSON string. */
+  readonly isString: boolean
   /** Number of records that have the field. */
   readonly count: number
 }
@@ -23,14 +26,16 @@ export interface FieldSamples {
   readonly recordCount: number
   /** The fields, most common first. */
   readonly fields: readonly FieldSample[]
+  /** The keys and values of the first records, of any kind. */
+  readonly texts: readonly string[]
 }
 
 /** The samples before any record is loaded. */
-export const NO_SAMPLES: FieldSamples = { recordCount: 0, fields: [] }
+export const NO_SAMPLES: FieldSamples = { recordCount: 0, fields: [], texts: [] }
 
 const MAX_RECORDS = 500
 const MAX_FIELDS = 300
-const MAX_DEPTH = 6
+const MAX_DEPTH = 12
 /** Maximum number of distinct values that are counted for a field. */
 const MAX_VALUES = 200
 const MAX_SUGGESTED_VALUES = 5
@@ -41,18 +46,24 @@ interface FieldCounts {
   readonly path: readonly string[]
   readonly values: Map<string, number>
   count: number
+  isString: boolean
 }
+
+type SampledPayload = Pick<RecordPreview['value'], 'kind' | 'text'>
 
 /** Samples the first JSON values. */
 export function sampleFields(
-  recordPreviews: readonly { readonly value: Pick<RecordPreview['value'], 'kind' | 'text'> }[],
+  recordPreviews: readonly { readonly key?: SampledPayload; readonly value: SampledPayload }[],
 ): FieldSamples {
   const fields = new Map<string, FieldCounts>()
   const jsonRecords = recordPreviews.filter(({ value }) => value.kind === 'json').slice(0, MAX_RECORDS)
-  for (const { value } of jsonRecords)
-    collectFields(fields, { text: value.text, span: findJsonRoot(value.text), path: [] })
-  const fieldSamples = [...fields.values()].map(({ path, values, count }) => ({
+  for (const { value } of jsonRecords) {
+    const text = openEnvelope(value.text)
+    collectFields(fields, { text, span: findJsonRoot(text), path: [] })
+  }
+  const fieldSamples = [...fields.values()].map(({ path, values, count, isString }) => ({
     path,
+    isString,
     count,
     values: [...values]
       .map(([text, valueCount]) => ({ text, count: valueCount }))
@@ -61,6 +72,7 @@ export function sampleFields(
   }))
   return {
     recordCount: jsonRecords.length,
+    texts: recordPreviews.slice(0, MAX_RECORDS).flatMap(({ key, value }) => [key?.text ?? '', value.text]),
     fields: fieldSamples.sort((left, right) => right.count - left.count),
   }
 }
@@ -92,20 +104,27 @@ interface JsonLocation {
 function collectFields(fields: Map<string, FieldCounts>, location: JsonLocation, depth = 0): void {
   const { text, span, path } = location
   const isArray = span.type === 'array'
-  if (!isArray && span.type !== 'object') {
-    if (path.length > 0) countFieldValue(fields, path, readJsonScalar(text, span))
-  } else if (depth < MAX_DEPTH) {
-    for (const child of listJsonChildren(text, span, isArray ? 1 : MAX_FIELDS).children)
-      collectFields(fields, { text, span: child, path: isArray ? path : [...path, child.name] }, depth + 1)
-  }
+  const visit = (inner: JsonLocation) => depth < MAX_DEPTH && collectFields(fields, inner, depth + 1)
+  const embeddedText = readEmbeddedJson(text, span)
+  if (embeddedText !== null) visit({ text: embeddedText, span: findJsonRoot(embeddedText), path })
+  else if (isArray || span.type === 'object') {
+    const { children } = listJsonChildren(text, span, isArray ? 1 : MAX_FIELDS)
+    const [rowName, deeperName] = depth === 0 ? (findWrappedPath(text, children) ?? []) : []
+    const row = children.find(({ name }) => name === rowName && deeperName === undefined)
+    if (row !== undefined) visit({ text, span: row, path })
+    const isUnnamed = isArray || (path.length > 0 && findUnionValue(children) !== undefined)
+    for (const child of children) visit({ text, span: child, path: isUnnamed ? path : [...path, child.name] })
+  } else if (path.length > 0) countFieldValue(fields, location)
 }
 
-function countFieldValue(fields: Map<string, FieldCounts>, path: readonly string[], value: string): void {
+function countFieldValue(fields: Map<string, FieldCounts>, { text, span, path }: JsonLocation): void {
+  const value = readJsonScalar(text, span)
   const key = JSON.stringify(path)
-  const field = fields.get(key) ?? { path, values: new Map<string, number>(), count: 0 }
+  const field = fields.get(key) ?? { path, values: new Map<string, number>(), count: 0, isString: false }
   if (!fields.has(key) && fields.size >= MAX_FIELDS) return
   fields.set(key, field)
   field.count += 1
+  field.isString ||= span.type === 'string'
   if (value.length > MAX_VALUE_CHARACTERS) return
   const valueCount = field.values.get(value)
   if (valueCount !== undefined || field.values.size < MAX_VALUES)

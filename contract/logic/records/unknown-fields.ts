@@ -1,11 +1,12 @@
 /** Finds the fields of a filter that no record has. A typing error would otherwise look like a valid answer. */
 import type { CallOptions } from '../../define.ts'
-import type { RecordPreview, ScanEvent, ScanInput } from '../../messages.ts'
+import type { RecordPreview, ScanInput } from '../../messages.ts'
 import type { FilterTarget, RecordFilter } from '../../record-filter.ts'
 import { compileFieldPredicate } from '../field-path.ts'
 import { targetText } from '../filter/condition.ts'
 import { plural } from '../format-number.ts'
 import { findNearestField, sampleFields } from './field-samples.ts'
+import { findNearMatch, type Scan } from './near-matches.ts'
 import { SEARCH_READ_LIMIT } from './scan-request.ts'
 
 /** Number of records in which similar field names are sought. */
@@ -14,7 +15,6 @@ const SAMPLE_RECORD_COUNT = 200
 /** Maximum number of fields that are checked. Each check reads records. */
 const MAX_CHECKED_FIELDS = 8
 
-type Scan = (input: ScanInput, options: CallOptions) => AsyncIterable<ScanEvent>
 type NamedTarget = Extract<FilterTarget, { readonly type: 'field' | 'keyField' | 'header' }>
 
 /** A field or header that none of the checked records has. */
@@ -94,7 +94,7 @@ export async function checkField(
   }
 }
 
-/** Returns a note for each field of a finished scan's filter that no record has. */
+/** Returns a note for each field of a finished scan's filter that no record has, and for a near match. */
 export async function describeUnknownFields(
   scan: Scan,
   { input, hasMatch, ...options }: CallOptions & { readonly input: ScanInput; readonly hasMatch: boolean },
@@ -104,7 +104,8 @@ export async function describeUnknownFields(
     const unknownField = await checkField(scan, { ...options, input, target })
     if (unknownField !== null) notes.push(unknownField.note)
   }
-  return notes
+  const nearMatch = hasMatch ? null : await findNearMatch(scan, { ...options, input })
+  return nearMatch === null ? notes : [...notes, nearMatch.note]
 }
 
 function findNearest(

@@ -222,7 +222,9 @@ function ComparisonParts(props: { readonly comparison: Comparison; readonly isAl
       {isAlternative && <span className="muted">or</span>}
       <ConditionTarget condition={comparison} />
       {symbol !== '' && <b>{symbol}</b>}
-      {comparison.value !== '' && <span className="truncate">{comparison.value}</span>}
+      {comparison.value !== '' && (
+        <span className="truncate">{comparison.isText ? `"${comparison.value}"` : comparison.value}</span>
+      )}
     </>
   )
 }

@@ -85,6 +85,21 @@ it.each([
 })
 
 describe('a pasted id', () => {
+  const order = {
+    key: { kind: 'text', text: 'customer:77' },
+    value: { kind: 'json', text: '{"id":5,"customer":7,"url":"/a?id=29990&id=5"}' },
+  } as const
+  it.each([
+    ['id=29990', 'any'],
+    ['customer:78', 'any'],
+    ['id=5', 'field'],
+    ['id=6', 'field'],
+  ])('%s is first offered as a search of the target %s', (text, type) => {
+    expect(createSuggestionGroups(text, sampleFields([order]))[0]?.suggestions[0]).toMatchObject({
+      conditions: [{ target: { type } }],
+    })
+  })
+
   it.each(['XUFAKrxLKna5cZ2REBfFkg==', 'dGVzdC11c2VyLTE='])(
     'is searched as text if it ends like %s',
     (id) => {

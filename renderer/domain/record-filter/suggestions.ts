@@ -1,14 +1,17 @@
 /** Creates suggestions for the text that the user has typed into the filter field. */
+
+import { compileFieldPredicate } from '#contract/logic/field-path'
 import {
   type Condition,
   type ConditionDraft,
   conditionText,
+  fieldCondition,
+  MAX_VALUE_LENGTH,
   parseCondition,
   pathText,
   targetText,
-  textCondition,
 } from '#contract/logic/filter/condition'
-import { parseExpression } from '#contract/logic/filter/parse-expression'
+import { parseExpression, toTextSearch, withTypedText } from '#contract/logic/filter/parse-expression'
 import type { FieldSample, FieldSamples } from '#contract/logic/records/field-samples'
 
 /** Whether a search reads only the newest records or the whole selected offset range. */
@@ -46,11 +49,27 @@ export function createSuggestionGroups(
   const conditionsText = replaceFieldColon(inputText, samples)
   const draft = parseCondition(conditionsText)
   const scopes: readonly SearchScope[] = offersNewestSearch ? ['newest', 'all'] : ['all']
+  const isText = inputText.length > MAX_VALUE_LENGTH || isBase64(inputText, samples)
+  const searches = searchGroups(inputText, isText ? null : conditionsText, scopes)
   const groups = [
-    ...searchGroups(inputText, isBase64(inputText, samples) ? null : conditionsText, scopes),
+    ...(draft !== null && isShownText(inputText, draft, samples)
+      ? [...searchGroups(inputText, null, scopes), ...(isText ? [] : searches.slice(0, 1))]
+      : searches),
     ...fieldGroups(inputText, draft, samples),
   ]
   return groups.filter(({ suggestions }) => suggestions.length > 0)
+}
+
+/** True if a loaded record contains the text, such as `id=7` in a URL, and none satisfies it as a condition on a field. */
+function isShownText(text: string, draft: ConditionDraft, { texts }: FieldSamples): boolean {
+  const { target, operator, value } = draft
+  if (target.type === 'any' || (value === '' && operator !== 'exists')) return false
+  const jsonText = JSON.stringify(text).slice(1, -1)
+  if (!texts.some((sample) => sample.includes(text) || sample.includes(jsonText))) return false
+  if (target.type === 'key') return !texts.includes(value)
+  if (target.type !== 'field' || operator === 'matches') return true
+  const { inDocument } = compileFieldPredicate(target.path, { ...draft, isCaseSensitive: false })
+  return !texts.some((sample) => inDocument(sample))
 }
 
 /** The padding of Base64 looks like a condition without its value, but no record has such a field. */
@@ -60,21 +79,13 @@ function isBase64(text: string, { fields }: FieldSamples): boolean {
   return name !== undefined && !names.includes(name)
 }
 
-/** Turns `status:paid` into `status = paid` if the records have such a field, unless its values begin like `arn:aws`. */
-function replaceFieldColon(text: string, { fields }: FieldSamples): string {
+/** Turns `status:paid` into `status = paid` if the records have such a field, unless they have texts such as `status:7`. */
+function replaceFieldColon(text: string, { fields, texts }: FieldSamples): string {
   const [, name = '', value] = /^([^\s:]+):(?!\/)([^]*)$/.exec(text) ?? []
   const field = fields.find(({ path }) => pathText(path).toLowerCase() === name.toLowerCase())
-  const isField = field?.values.every((sample) => !sample.text.startsWith(`${name}:`)) === true
-  return isField ? `${name} = ${value}` : text
-}
-
-/**
- * Returns the search text. Removes the quotation marks only if the quoted text looks like a condition, such as `"a =
- * b"`.
- */
-function extractSearchText(inputText: string): string {
-  const unquotedText = /^"(.+)"$/s.exec(inputText)?.[1]
-  return unquotedText !== undefined && parseCondition(unquotedText) !== null ? unquotedText : inputText
+  return field !== undefined && !texts.some((sample) => sample.includes(`${name}:`))
+    ? `${name} = ${value}`
+    : text
 }
 
 function searchGroups(
@@ -84,10 +95,10 @@ function searchGroups(
 ): readonly SuggestionGroup[] {
   const searchSuggestions = (conditions: readonly Condition[]) =>
     scopes.map((scope): Suggestion => ({ type: 'search', conditions, scope }))
-  const text = extractSearchText(inputText)
+  const textSearch = toTextSearch(inputText)
   const textSearchGroup = {
-    title: `Text “${shorten(text)}” in key, value and headers`,
-    suggestions: searchSuggestions([textCondition(text)]),
+    title: `Text “${shorten(textSearch.value)}” in key, value and headers`,
+    suggestions: searchSuggestions([textSearch]),
   }
   if (conditionsText === null) return [textSearchGroup]
   const conditions = parseExpression(conditionsText)
@@ -101,7 +112,7 @@ function searchGroups(
     ]
   const conditionGroup = {
     title: `Records with ${shorten(conditions.length === 1 ? conditions.map(conditionText).join('') : conditionsText)}`,
-    suggestions: searchSuggestions(conditions),
+    suggestions: searchSuggestions(withTypedText(conditions, inputText)),
   }
   return conditions[0]?.target.type === 'any'
     ? [conditionGroup]
@@ -154,7 +165,7 @@ function matchingFields(targetName: string, { fields }: FieldSamples): readonly 
 }
 
 function valueSuggestions(
-  { path, values }: FieldSample,
+  { path, values, isString }: FieldSample,
   samples: FieldSamples,
   draft?: ConditionDraft,
 ): readonly Suggestion[] {
@@ -164,12 +175,7 @@ function valueSuggestions(
     .slice(0, MAX_VALUES)
     .map(({ text, count }) => ({
       type: 'value',
-      condition: {
-        target: { type: 'field', path: [...path] },
-        operator: 'equals',
-        value: text,
-        isNegated: draft?.isNegated ?? false,
-      },
+      condition: { ...fieldCondition(path, text, isString), isNegated: draft?.isNegated ?? false },
       frequency: count / Math.max(1, samples.recordCount),
     }))
 }

@@ -82,7 +82,7 @@ export function useFilterInput({
 
   const isTyping = text !== ''
   useEffect(() => {
-    if (isTyping) setSamples((current) => (current.recordCount === 0 ? getSamples() : current))
+    if (isTyping) setSamples((current) => (current.texts.length === 0 ? getSamples() : current))
     else setSamples(NO_SAMPLES)
   }, [isTyping, getSamples])
 

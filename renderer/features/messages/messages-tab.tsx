@@ -243,11 +243,7 @@ function RecordsPane({
       {scan.model.heldBack && <CaveatNotes caveats={[scan.model.heldBack]} />}
       <UnreadTailNote scan={scan} onReadAll={messages.readToLogEnd} />
       <FieldNotes messages={messages} table={table} />
-      <UnknownFieldNotes
-        scan={scan}
-        conditions={view.conditions}
-        onChange={(conditions) => change({ conditions })}
-      />
+      <UnknownFieldNotes scan={scan} conditions={view.conditions} onChange={change} />
       <InspectorBeside>
         <RecordGrid
           {...rest}

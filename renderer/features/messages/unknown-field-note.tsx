@@ -1,7 +1,8 @@
-/** Reports a field of the filter that no record has, and offers the nearest name. */
+/** Reports a field of the filter that no record has, and offers the nearest name, or another search that finds a record. */
 
 import { useQuery } from '@tanstack/react-query'
-import { type Comparison, type Condition, targetText } from '#contract/logic/filter/condition'
+import { type Comparison, type Condition, targetText, textCondition } from '#contract/logic/filter/condition'
+import { findNearMatch, isKeyEquality } from '#contract/logic/records/near-matches'
 import { SEARCH_READ_LIMIT } from '#contract/logic/records/scan-request'
 import { checkField, listUnprovenTargets, type UnknownField } from '#contract/logic/records/unknown-fields'
 import type { ScanInput } from '#contract/messages'
@@ -17,7 +18,7 @@ const RESULT_TTL_MS = 10_000
 export interface UnknownFieldNotesProps {
   readonly scan: Scan
   readonly conditions: readonly Condition[]
-  readonly onChange: (conditions: readonly Condition[]) => void
+  readonly onChange: (change: { conditions?: readonly Condition[]; isCaseSensitive?: boolean }) => void
 }
 
 export function UnknownFieldNotes({
@@ -31,21 +32,56 @@ export function UnknownFieldNotes({
   const rename = (oldTarget: FilterTarget, target: FilterTarget) => {
     const renameIn = <Part extends Comparison>(part: Part): Part =>
       targetText(part.target) === targetText(oldTarget) ? { ...part, target } : part
-    onChange(
-      conditions.map((condition) => ({
+    onChange({
+      conditions: conditions.map((condition) => ({
         ...renameIn(condition),
         ...(condition.or && { or: condition.or.map(renameIn) }),
       })),
-    )
+    })
   }
-  return (isSettled ? listUnprovenTargets(input.filters, model.matchedRecords > 0) : []).map((target) => (
-    <UnknownFieldNote
-      key={targetText(target)}
-      input={input}
-      target={target}
-      onRename={(nearest) => rename(target, nearest)}
+  const hasMatch = model.matchedRecords > 0
+  return (
+    <>
+      {(isSettled ? listUnprovenTargets(input.filters, hasMatch) : []).map((target) => (
+        <UnknownFieldNote
+          key={targetText(target)}
+          input={input}
+          target={target}
+          onRename={(nearest) => rename(target, nearest)}
+        />
+      ))}
+      {state === 'ended' && !hasMatch && <NearMatchNote {...{ input, conditions, onChange }} />}
+    </>
+  )
+}
+
+function NearMatchNote(props: Omit<UnknownFieldNotesProps, 'scan'> & { readonly input: ScanInput }) {
+  const { input, conditions, onChange } = props
+  const client = useClient()
+  const { data } = useQuery({
+    queryKey: [...connectionKey(input.connectionId), 'near-match', input],
+    queryFn: ({ signal }) => findNearMatch(client.messages.scan, { input, signal }),
+    staleTime: RESULT_TTL_MS,
+    retry: false,
+  })
+  if (data === undefined || data === null) return null
+  const correct = (condition: Condition): Condition => {
+    if (data.type === 'text') return condition.typedText === data.text ? textCondition(data.text) : condition
+    return data.key !== null && isKeyEquality(condition) ? { ...condition, value: data.key } : condition
+  }
+  const caseAction = data.type === 'case' && data.key !== null ? 'Use this key' : 'Ignore letter case'
+  return (
+    <Lead
+      note={data.note}
+      action={data.type === 'text' ? 'Search for the text' : caseAction}
+      onAct={() =>
+        onChange({
+          conditions: conditions.map(correct),
+          ...(data.type === 'case' && { isCaseSensitive: false }),
+        })
+      }
     />
-  ))
+  )
 }
 
 function UnknownFieldNote(props: {
@@ -64,17 +100,28 @@ function UnknownFieldNote(props: {
   if (data === undefined || data === null) return null
   const { note, nearest } = data
   return (
+    <Lead
+      note={note}
+      action={nearest && `Use ${targetText(nearest)}`}
+      onAct={() => nearest && onRename(nearest)}
+    />
+  )
+}
+
+function Lead(props: { readonly note: string; readonly action: string | null; readonly onAct: () => void }) {
+  const { note, action, onAct } = props
+  return (
     <Notice tone="neutral" role="status">
       <span className="fill">{note}</span>
-      {nearest !== null && (
+      {action !== null && (
         <Button
           isSmall
           onClick={() => {
-            onRename(nearest)
+            onAct()
             document.querySelector<HTMLInputElement>('[data-filter-box] input')?.focus() // the button disappears
           }}
         >
-          Use {targetText(nearest)}
+          {action}
         </Button>
       )}
     </Notice>

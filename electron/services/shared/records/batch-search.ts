@@ -1,20 +1,16 @@
 /** Searches a whole batch for an ASCII text, so that only the records around its occurrences need a test. */
 import type { RecordView } from '#broker'
-import { buildEscapedTextPattern } from '#contract/logic/escaped-text'
-import { type ByteSearch, compileLiteralSearch, hasEscapes } from './byte-search.ts'
+import { type ByteSearch, compileLiteralSearch } from './byte-search.ts'
 
 export class BatchSearch {
   readonly #search: ByteSearch
-  readonly #mayBeEscaped: boolean
   #bytes: Buffer | null = null
-  #hasEscapes = false
   /** No occurrence in `#bytes` starts from `#gapStart` to before `#gapEnd`. */
   #gapStart = 0
   #gapEnd = -1
 
   constructor(text: string, isCaseSensitive: boolean) {
     this.#search = compileLiteralSearch(text, isCaseSensitive)
-    this.#mayBeEscaped = buildEscapedTextPattern(text, isCaseSensitive) !== null
   }
 
   /** Returns false if the bytes of the record do not contain the text. */
@@ -22,18 +18,16 @@ export class BatchSearch {
     return this.#findNext(bytes, keyStart < 0 ? keyEnd : keyStart) < end
   }
 
-  /** Returns false if the batch does not contain the text. `searchEscaped` decides for a batch with JSON escapes. */
-  mayBeInBatch(bytes: Buffer, searchEscaped: ByteSearch): boolean {
-    return this.#findNext(bytes, 0) < bytes.length && (!this.#hasEscapes || searchEscaped(bytes) >= 0)
+  /** Returns false if the batch does not contain the text. */
+  mayBeInBatch(bytes: Buffer): boolean {
+    return this.#findNext(bytes, 0) < bytes.length
   }
 
   #findNext(bytes: Buffer, start: number): number {
     if (bytes !== this.#bytes) {
       this.#bytes = bytes
-      this.#hasEscapes = this.#mayBeEscaped && hasEscapes(bytes)
       this.#gapEnd = -1
     }
-    if (this.#hasEscapes) return start
     if (start < this.#gapStart || start > this.#gapEnd) {
       const index = this.#search(bytes.subarray(start))
       this.#gapStart = start

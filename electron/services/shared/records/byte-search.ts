@@ -1,5 +1,5 @@
 /** Searches for a text in UTF-8 bytes. */
-import { buildEscapedTextPattern } from '#contract/logic/escaped-text'
+import { buildSearchPattern, findSearchAnchor } from '#contract/logic/escaped-text'
 import { foldCase } from '#contract/logic/letter-case'
 
 /** Returns the position of the first match, or -1. */
@@ -10,33 +10,26 @@ const SEARCH_CHUNK_BYTES = 16 * 1024
 /** The first chunk is small, because a frequent text is near. */
 const FIRST_CHUNK_BYTES = 1024
 
-const UNICODE_ESCAPE = Buffer.from('\\u')
-const SLASH_ESCAPE = Buffer.from('\\/')
-
-/**
- * Returns a function that searches for `text`. It also finds occurrences in which some characters are written as JSON
- * escapes.
- */
+/** Returns a function that searches for `text`, in all the spellings of `buildSearchPattern`. */
 export function compileByteSearch(text: string, isCaseSensitive: boolean): ByteSearch {
   const search = compileLiteralSearch(text, isCaseSensitive)
-  const patternSource = buildEscapedTextPattern(text, isCaseSensitive)
+  const patternSource = buildSearchPattern(text, isCaseSensitive)
   if (patternSource === null) return search
-  // Pattern cost: the source lists the spellings of each character, and repeats nothing.
+  // Pattern cost: the source lists the spellings of each character, and every repetition has a limit.
   const pattern = new RegExp(patternSource, isCaseSensitive ? 'u' : 'iu')
+  const searchAnchor = compileLiteralSearch(findSearchAnchor(text), isCaseSensitive)
+  const hasGaps = /\s|":/.test(text)
   return (bytes) => {
+    if (searchAnchor(bytes) < 0) return -1
     const position = search(bytes)
-    if (position >= 0 || !hasEscapes(bytes)) return position
+    if (position >= 0 || !(hasGaps || bytes.includes('\\'))) return position
     const haystack = bytes.toString('utf8')
     const index = haystack.search(pattern)
     return index < 0 ? index : Buffer.byteLength(haystack.slice(0, index))
   }
 }
 
-export function hasEscapes(bytes: Buffer): boolean {
-  return bytes.includes(UNICODE_ESCAPE) || bytes.includes(SLASH_ESCAPE)
-}
-
-/** Like `compileByteSearch`, but ignores JSON escapes. */
+/** Like `compileByteSearch`, but finds only this spelling. */
 export function compileLiteralSearch(text: string, isCaseSensitive: boolean): ByteSearch {
   const lowerCase = foldCase(text)
   if (isCaseSensitive || lowerCase === text.toUpperCase()) {

@@ -9,12 +9,12 @@ import { DecodedRecord } from './decoded-record.ts'
 /** Returns the JSON text of the field in a payload. */
 type FieldReader = ReturnType<NonNullable<SchemaCodec['compileField']>>
 
-/** Returns a function that is true if a value of the field satisfies the comparison of `filter`. */
+/** Returns a function that is true if a value of the field satisfies `filter`, and null without the field. */
 export function compileFieldMatcher(
   path: readonly string[],
   filter: RecordFilter,
   onUnreadableTime?: () => void,
-): (record: RecordView) => boolean {
+): (record: RecordView) => boolean | null {
   const predicate = compileFieldPredicate(path, filter, onUnreadableTime)
   const readers = new WeakMap<SchemaCodec, FieldReader>()
   const getOrCreateReader = (codec: SchemaCodec): FieldReader | undefined => {
@@ -37,6 +37,6 @@ export function compileFieldMatcher(
     // The codec follows only exact paths. The whole text also serves paths through arrays, names in another case, and
     // the raw bytes of a payload that cannot be decoded.
     const text = record.value()?.toString('utf8')
-    return text !== undefined && predicate.inDocument(text)
+    return text === undefined ? null : predicate.inDocument(text)
   }
 }

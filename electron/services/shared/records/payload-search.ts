@@ -6,6 +6,8 @@
  */
 import type { RecordView } from '#broker'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
+import { isPartOfJson } from '#contract/logic/escaped-text'
+import { parseHexBytes } from '#contract/logic/hex-text'
 import type { PayloadPart } from '../payloads/schema-payload.ts'
 import { compileByteSearch } from './byte-search.ts'
 import { DecodedRecord } from './decoded-record.ts'
@@ -16,7 +18,8 @@ export type PayloadSearch = (record: RecordView, part: PayloadPart) => boolean
 export function compilePayloadSearch(text: string, isCaseSensitive: boolean): PayloadSearch {
   const literalSubstring = findLongestLiteralSubstring(text, isCaseSensitive)
   const needle = literalSubstring.replace(PARTIAL_ESCAPE, '')
-  if (needle === '' || mayMatchGeneratedText(literalSubstring)) return () => true
+  if (needle === '' || parseHexBytes(text) !== null || mayMatchGeneratedText(literalSubstring))
+    return () => true
   const search = compileByteSearch(needle, isCaseSensitive)
   const isInSchemaNames = compileNameSearch(literalSubstring)
   return (record, part) => {
@@ -27,12 +30,14 @@ export function compilePayloadSearch(text: string, isCaseSensitive: boolean): Pa
 }
 
 /**
- * Returns the longest substring of the search term that is ASCII and needs no JSON escaping. Such a substring has the
+ * Returns the longest substring of the search term that is ASCII, has no space and needs no JSON escaping. Such a substring has the
  * same bytes before and after decoding. A case-insensitive search also splits at `i` and `k`, because two non-ASCII
  * letters (U+0130 and the Kelvin sign) become `i` and `k` in lower case.
  */
 function findLongestLiteralSubstring(text: string, isCaseSensitive: boolean): string {
-  const substrings = text.split(isCaseSensitive ? /[^ !#-[\]-~]/ : /[^ !#-[\]-~]|[ik]/i)
+  const substrings = (isPartOfJson(text) ? text.replaceAll(/[:,]/g, ' ') : text).split(
+    isCaseSensitive ? /[^!#-[\]-~]/ : /[^!#-[\]-~]|[ik]/i,
+  )
   return substrings.reduce(
     (longest, literalSubstring) => (literalSubstring.length > longest.length ? literalSubstring : longest),
     '',

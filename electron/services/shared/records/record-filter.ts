@@ -3,10 +3,22 @@
  * filters can rule out a whole batch at once, which makes searches fast.
  */
 import type { RecordView } from '#broker'
+import { readText } from '#broker/serde/text-decoder'
+import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
+import { findSearchAnchor } from '#contract/logic/escaped-text'
 import { ANY_CHILD, compileFieldPredicate, isIndex } from '#contract/logic/field-path'
 import { readHeaderNumber } from '#contract/logic/header-number'
+import { listByteTexts, parseHexBytes, readInteger } from '#contract/logic/hex-text'
+import { findJsonRoot, readJsonScalar } from '#contract/logic/json-outline'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import { compileTextPredicate } from '#contract/logic/text-predicate'
-import type { FilterOperator, FilterTarget, RecordFilter } from '#contract/record-filter'
+import {
+  createSearchFilter,
+  type FilterOperator,
+  type FilterTarget,
+  type RecordFilter,
+} from '#contract/record-filter'
+import { formatHex } from '../payloads/payload-format.ts'
 import { BatchSearch } from './batch-search.ts'
 import { compileByteSearch } from './byte-search.ts'
 import { compileFieldMatcher } from './field-matcher.ts'
@@ -52,13 +64,24 @@ function isTextSearch({ type }: FilterTarget, operator: FilterOperator): boolean
 function compileTextSearch({ target, value, isCaseSensitive }: RecordFilter): RecordTest {
   if (value === '') return { canMatch: () => true, matches: () => true }
   const search = compileByteSearch(value, isCaseSensitive)
-  const contains = (bytes: Buffer) => search(bytes) >= 0
+  const byteSearches = listByteSearches(value)
+  const contains = (bytes: Buffer) =>
+    search(bytes) >= 0 || byteSearches.some(({ needle, fits }) => fits(bytes) && bytes.includes(needle))
   const canContain = compilePayloadSearch(value, isCaseSensitive)
-  const batchSearch =
-    Buffer.byteLength(value) === value.length ? new BatchSearch(value, isCaseSensitive) : null
+  const anchor = findSearchAnchor(value)
+  const batchSearch = anchor === '' ? null : new BatchSearch(anchor, isCaseSensitive)
+  // Remembered for the records of the batch.
+  let batch = { bytes: NO_BYTES, hasNeedle: false }
+  const hasNeedle = (bytes: Buffer) => {
+    if (byteSearches.length > 0 && bytes !== batch.bytes)
+      batch = { bytes, hasNeedle: byteSearches.some(({ needle }) => bytes.includes(needle)) }
+    return batch.hasNeedle
+  }
   return {
-    canMatch: (bytes) => batchSearch?.mayBeInBatch(bytes, search) ?? contains(bytes),
-    canMatchRecord: (record) => batchSearch?.mayBeIn(record) ?? true,
+    canMatch: (bytes) =>
+      (batchSearch?.mayBeInBatch(bytes) !== false && (anchor === value || search(bytes) >= 0)) ||
+      hasNeedle(bytes),
+    canMatchRecord: (record) => batchSearch?.mayBeIn(record) !== false || hasNeedle(record.bytes),
     matches: (record) => {
       const containsTerm = (part: Buffer | null) => part !== null && contains(part)
       if (target.type === 'key') return canContain(record, 'key') && containsTerm(record.key())
@@ -73,6 +96,48 @@ function compileTextSearch({ target, value, isCaseSensitive }: RecordFilter): Re
   }
 }
 
+const NO_BYTES: Buffer = Buffer.alloc(0)
+
+/**
+ * Returns the bytes that a number or hex digits stand for, and in which payloads they count. Bytes also occur in texts by
+ * chance, so they count there only if they are written in pairs, as in the inspector.
+ */
+function listByteSearches(
+  text: string,
+): { readonly needle: Buffer; readonly fits: (bytes: Buffer) => boolean }[] {
+  const searches = listByteTexts(text).map((fieldText) => ({
+    needle: Buffer.from(JSON.stringify(fieldText).slice(1, -1)),
+    fits: (_bytes: Buffer): boolean => true,
+  }))
+  if (/^-?\d{1,17}$/.test(text)) {
+    const needle = Buffer.alloc(4)
+    // The low half of a Long, or a whole Integer.
+    const lowHalf = Array.from(text.replace('-', '')).reduce(
+      (half, digit) => (half * 10 + Number(digit)) >>> 0,
+      0,
+    )
+    needle.writeUInt32BE((text.startsWith('-') ? -lowHalf : lowHalf) >>> 0)
+    searches.push({ needle, fits: (bytes) => readBinaryInteger(bytes) === text })
+  }
+  const hex = /^[\da-f]{1,7}$/i.test(text) ? null : parseHexBytes(text)
+  const isInPairs = /^(?:\w\w\s){3}/.test(text)
+  const needle = Buffer.from(hex ?? '', 'latin1')
+  if (hex !== null)
+    searches.push({ needle, fits: (bytes) => isInPairs || (bytes.includes(needle) && isBinary(bytes)) })
+  return searches
+}
+
+/** The table shows such a payload as its number. */
+function readBinaryInteger(bytes: Buffer): string | null {
+  return bytes.length <= 8 && bytes[0] !== undefined && bytes[0] % 0xff === 0
+    ? readInteger(bytes.toString('hex'))
+    : null
+}
+
+function isBinary(bytes: Buffer): boolean {
+  return typeof readText(bytes) !== 'string'
+}
+
 /**
  * Compiles a test that compares one part of the record (`filter.target`, such as a header or the offset) as text. A
  * record that lacks this part does not match.
@@ -84,17 +149,34 @@ function compileTargetTest(filter: RecordFilter, onUnreadableTime?: () => void):
     target.type === 'keyField'
       ? compileFieldPredicate(target.path, filter, onUnreadableTime).inDocument
       : compileTextPredicate(filter, onUnreadableTime)
-  if (target.type === 'header' && filter.operator === 'exists') {
-    // A header with a null value still counts as existing.
-    return {
-      canMatch: () => true,
-      matches: (record) => record.headers().some(({ key }) => key === target.name),
-    }
+  // A header with a null value still counts as existing.
+  if (target.type === 'header' && filter.operator === 'exists')
+    return { canMatch: () => true, matches: (record) => findHeaders(record, target.name, filter).length > 0 }
+  const isNumber = JSON_NUMBER_PATTERN.test(filter.value)
+  const hex = parseHexBytes(filter.value)
+  const shownHex = hex !== null && filter.operator === 'equals' ? formatHex(Buffer.from(hex, 'latin1')) : null
+  const test = (part: Buffer | string | null) => {
+    if (part === null || typeof part === 'string') return part !== null && condition(part) === true
+    const text = part.toString('utf8')
+    const integer = isNumber ? readBinaryInteger(part) : null
+    if (condition(integer ?? text)) return true
+    if (shownHex !== null && part.length === hex?.length && isBinary(part))
+      return formatHex(part) === shownHex
+    const payloadText = target.type === 'key' || target.type === 'value' ? openEnvelope(text) : text
+    return payloadText !== text && condition(readJsonScalar(payloadText, findJsonRoot(payloadText))) === true
   }
+  const searchName = compileByteSearch(target.type === 'header' ? target.name : '', filter.isCaseSensitive)
   return {
-    canMatch: () => true,
-    matches: (record, partition) => readTarget(record, partition, target).some(condition),
+    canMatch: (bytes) => searchName(bytes) >= 0,
+    matches: (record, partition) => readTarget(record, partition, filter).some(test),
   }
+}
+
+/** Like the name of a field, a name that the record lacks matches in another letter case. */
+function findHeaders(record: RecordView, name: string, { isCaseSensitive }: RecordFilter) {
+  const headers = record.headers()
+  const isExact = isCaseSensitive || headers.some(({ key }) => key === name)
+  return headers.filter(({ key }) => (isExact ? key === name : key.toLowerCase() === name.toLowerCase()))
 }
 
 function compileFieldTest(
@@ -102,7 +184,7 @@ function compileFieldTest(
   filter: RecordFilter,
   onUnreadableTime?: () => void,
 ): RecordTest {
-  const { operator, value, isCaseSensitive } = filter
+  const { operator, value, isCaseSensitive, typedText } = filter
   const matchesField = compileFieldMatcher(path, filter, onUnreadableTime)
   // An equal time can have any text.
   const isSearch = operator === 'contains' || (operator === 'equals' && filter.time === undefined)
@@ -114,21 +196,24 @@ function compileFieldTest(
     fieldName !== undefined && /^[\w-]+$/.test(fieldName)
       ? compileByteSearch(fieldName, isCaseSensitive)
       : null
+  const textSearch =
+    typedText === undefined ? null : compileTextSearch(createSearchFilter(typedText, isCaseSensitive))
   return {
     canMatch: (bytes) => search === null || search(bytes) >= 0,
-    matches: (record) => canContain(record, 'value') && matchesField(record),
+    matches: (record, partition) =>
+      canContain(record, 'value')
+        ? (matchesField(record) ?? textSearch?.matches(record, partition) === true)
+        : textSearch?.matches(record, partition) === true && matchesField(record) === null,
   }
 }
 
-/**
- * Returns the texts that a filter compares for `target`. Only headers can have several values, because their keys can
- * repeat.
- */
+/** Returns what a filter compares. A header can occur several times. */
 function readTarget(
   record: RecordView,
   partition: number,
-  target: Exclude<FilterTarget, { readonly type: 'field' }>,
-): readonly string[] {
+  filter: RecordFilter,
+): readonly (Buffer | string | null)[] {
+  const { target } = filter
   switch (target.type) {
     case 'partition':
       return [String(partition)]
@@ -138,24 +223,15 @@ function readTarget(
       return [String(record.timestampMs)]
     case 'key':
     case 'keyField':
-      return toTextList(record.key())
+      return [record.key()]
     case 'value':
-      return toTextList(record.value())
+    case 'field':
+      return [record.value()]
     case 'any':
-      return [
-        ...toTextList(record.key()),
-        ...toTextList(record.value()),
-        ...record.headers().flatMap(({ value }) => toTextList(value)),
-      ]
+      return [record.key(), record.value(), ...record.headers().map(({ value }) => value)]
     case 'header':
-      return record
-        .headers()
-        .flatMap(({ key, value }) =>
-          key === target.name ? (readHeaderNumber(key, value) ?? toTextList(value)) : [],
-        )
+      return findHeaders(record, target.name, filter).map(
+        ({ key, value }) => readHeaderNumber(key, value) ?? value,
+      )
   }
-}
-
-function toTextList(bytes: Buffer | null): readonly string[] {
-  return bytes === null ? [] : [bytes.toString('utf8')]
 }

@@ -171,6 +171,11 @@ describe('a filter', () => {
 })
 
 describe('a JavaScript condition', () => {
+  it('reads a field of null as no value, and goes on', () => {
+    const predicate = "value.customer.name.startsWith('A') || value.total < 200"
+    expect(matchingOffsets({ predicate }, RECORDS.toSpliced(2, 1))).toEqual([0, 1])
+  })
+
   it('can use the key, value, headers, partition, offset and timestamp', () => {
     expect(matchingOffsets({ predicate: 'value?.total > 1000' })).toEqual([0])
     expect(
@@ -249,7 +254,7 @@ describe('a JavaScript condition', () => {
     'value.n / 2 === 1.5 /* a/b */ && value.n - 1 === 2 // c/d',
     'value.path === "a/3" && /^a\\/3/.test(value.path)',
     'value.id % 2',
-    'value.id % 2n === 1',
+    'value.id % 2n === 1n',
     'value.id / value.base > 1',
     'value.id - value.base === 1',
     'value.id & 1',
@@ -331,7 +336,7 @@ describe('a JavaScript condition', () => {
     ["import('node:fs')", /cannot use import/],
     ['v => v.total > 1000', /only the body/],
     ['function test(v) { return v.total > 1000 }', /only the body/],
-    ['key.trim', /its result is a function/],
+    ['value.voucher.code', /Write \?\. after a field/],
     ['(async () => false)()', /cannot be async/],
     ['Promise.reject(1)', /Promise is not defined/],
     ['const n = 1; [2].some((x) => { return x > n })', /cannot be read/],
@@ -375,7 +380,8 @@ describe('with an explicit key format', () => {
   it('compares keys as numbers', () => {
     const filters = [filter({ type: 'key' }, 'equals', '42')]
     expect(matchingOffsets({ filters, formats }, records)).toEqual([0])
-    expect(matchingOffsets({ filters }, records)).toEqual([])
+    expect(matchingOffsets({ filters }, records)).toEqual([0])
+    expect(matchingOffsets({ filters, formats: { key: 'hex', value: 'auto' } }, records)).toEqual([])
   })
 
   it('uses the decoded key for text searches and JavaScript conditions', () => {

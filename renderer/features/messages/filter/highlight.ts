@@ -1,5 +1,5 @@
 /** Finds the filter matches to highlight in record keys and values. */
-import { buildEscapedTextPattern } from '#contract/logic/escaped-text'
+import { buildSearchPattern } from '#contract/logic/escaped-text'
 import { alternativesOf, type Condition } from '#contract/logic/filter/condition'
 
 /** The range of a match in the text: `start` is inclusive, `end` is exclusive. */
@@ -71,7 +71,7 @@ function patternsOf({ operator, value }: Condition, isCaseSensitive: boolean): H
   if (value === '') return []
   if (operator === 'matches') return [{ source: `(?:${value})`, maxLength: findMaxLength(value) }]
   if (operator !== 'contains' && operator !== 'equals') return []
-  const source = buildEscapedTextPattern(value, isCaseSensitive) ?? escapePattern(value)
+  const source = buildSearchPattern(value, isCaseSensitive) ?? escapePattern(value)
   return [{ source, maxLength: Number.POSITIVE_INFINITY }]
 }
 

@@ -3,6 +3,7 @@
  * can be unknown.
  */
 import { compileFieldPredicate } from '#contract/logic/field-path'
+import { findEnvelope } from '#contract/logic/records/wrappers'
 import { compileTextPredicate } from '#contract/logic/text-predicate'
 import type { PayloadPreview, RecordPreview } from '#contract/messages'
 import type { FilterTarget, RecordFilter } from '#contract/record-filter'
@@ -36,7 +37,14 @@ function compileComparison(filter: RecordFilter): RowPredicate {
   return (row) => {
     const { texts, isComplete } = getFilterInput(row, filter.target, isSubstringSearch)
     hasUnreadableTime = false
-    const isMatch = texts.some(textPredicate) ? true : isComplete && !hasUnreadableTime ? false : null
+    const results = texts.map((text) => textPredicate(text))
+    // The back end also searches a record that lacks the field for the typed text, and compares the payload of an envelope.
+    const hasOtherWay =
+      'path' in target
+        ? filter.typedText !== undefined && !results.includes(false)
+        : !isSubstringSearch && texts.some((text) => findEnvelope(text) !== null)
+    const isMatch =
+      results.includes(true) || (isComplete && !hasUnreadableTime && !hasOtherWay ? false : null)
     return isMatch === null ? null : isMatch !== filter.isNegated
   }
 }

@@ -1,0 +1,61 @@
+import { expect, it } from 'vitest'
+import { SeededRandom } from '#broker/base/random'
+import { caseCount, pickSeed } from '#broker/testing/case-counts'
+import { buildSearchPattern, findSearchAnchor } from './escaped-text.ts'
+
+const PIECES = [
+  'ab',
+  'n',
+  '"',
+  '\\',
+  '\n',
+  '\r\n\t',
+  ' ',
+  '/',
+  'é',
+  '😀',
+  '<',
+  '":',
+  ',',
+  '{',
+  '.',
+  '(',
+  '\u001b',
+  '-',
+]
+
+const finds = (text: string, stored: string) => {
+  const source = buildSearchPattern(text, false)
+  // Pattern cost: the texts of this test are short, or do not repeat.
+  const isFound = source === null ? stored.includes(text) : new RegExp(source, 'iu').test(stored)
+  return isFound && stored.includes(findSearchAnchor(text))
+}
+
+it('finds a text in JSON, in JSON inside a string, and as PHP writes it, but not with another letter', () => {
+  const random = new SeededRandom(pickSeed())
+  for (let run = 0; run < caseCount(5_000); run += 1) {
+    const text = `x${Array.from({ length: 1 + random.below(8) }, () => PIECES[random.below(PIECES.length)]).join('')}y`
+    const json = JSON.stringify(text)
+    const php = json
+      .replaceAll('/', '\\/')
+      .replaceAll(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
+    for (const stored of [text, json, JSON.stringify(json), php]) {
+      expect(finds(text, stored), `${json} in ${stored}`).toBe(true)
+      expect(finds(text, stored.replace('y', 'z'))).toBe(false)
+    }
+  }
+})
+
+it('finds formatted JSON in compact JSON, and the reverse', () => {
+  const value = { id: 7, tags: ['a b'], owner: { name: 'Zoë' } }
+  expect(finds(JSON.stringify(value, null, 2), JSON.stringify(value))).toBe(true)
+  expect(finds('"id":7,"tags"', '{"id": 7, "tags": []}')).toBe(true)
+  expect(finds('a b', 'ab')).toBe(false)
+})
+
+it('finds a stack trace of the greatest length that a filter takes', () => {
+  const trace = Array.from({ length: 400 }, (_, line) => `\tat shop.Orders.find(Orders.java:${line})`)
+    .join('\n')
+    .slice(0, 10_000)
+  expect(finds(trace.replaceAll('\n\t', '     '), JSON.stringify(trace))).toBe(true)
+})

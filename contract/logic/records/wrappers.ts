@@ -1,0 +1,83 @@
+/**
+ * Recognises what serializers and connectors put around the data that people think of. Paths pass through these wrappers,
+ * and the table opens them. The text of a record stays as it is.
+ */
+import { findJsonRoot, type JsonChild, type JsonSpan, listJsonChildren } from '../json-outline.ts'
+
+/** The `op` of Debezium's change events. */
+export const OPERATIONS: ReadonlyMap<string, string> = new Map([
+  ['c', 'Insert'],
+  ['u', 'Update'],
+  ['d', 'Delete'],
+  ['r', 'Snapshot'],
+  ['t', 'Truncate'],
+])
+
+/** The lists that lead to the items of OpenTelemetry's messages. */
+const TELEMETRY_LISTS = [
+  ['resourceSpans', 'scopeSpans', 'spans'],
+  ['resourceLogs', 'scopeLogs', 'logRecords'],
+  ['resourceMetrics', 'scopeMetrics', 'metrics'],
+]
+
+/** A primitive type of Avro, or the full name of a type. */
+const BRANCH_NAME = /^(?:boolean|int|long|float|double|bytes|string|array|map|(?:[a-z_]\w*\.)+[A-Z]\w*)$/
+
+/** Returns all children of an object or array, and none of a scalar. */
+export function listChildren(text: string, span: JsonSpan): readonly JsonChild[] {
+  return span.type === 'object' || span.type === 'array'
+    ? listJsonChildren(text, span, Number.POSITIVE_INFINITY).children
+    : []
+}
+
+/** Returns the path from an object with these children to the data that it wraps, or null. */
+export function findWrappedPath(text: string, children: readonly JsonChild[]): readonly string[] | null {
+  if (children.length === 1) return TELEMETRY_LISTS.find(([name]) => name === children[0]?.name) ?? null
+  if (findPayloadChild(text, children) !== undefined) return ['payload']
+  const findChild = (name: string, type: JsonSpan['type']) =>
+    children.find((child) => child.name === name && child.type === type)
+  const operation = findChild('op', 'string')
+  if (!operation || !OPERATIONS.has(text.slice(operation.start + 1, operation.end - 1))) return null
+  const row = findChild('after', 'object') ?? findChild('before', 'object')
+  return row && findChild('source', 'object') ? [row.name] : null
+}
+
+/** Returns the parts of Connect's `{"schema": …, "payload": …}`, or null for any other text. */
+export function findEnvelope(text: string): Readonly<Record<'schema' | 'payload', JsonSpan>> | null {
+  if (!/^\s*\{\s*"(?:schema|payload)"/.test(text)) return null
+  const children = listChildren(text, findJsonRoot(text))
+  const payload = findPayloadChild(text, children)
+  const schema = children.find((child) => child !== payload)
+  return payload && schema ? { schema, payload } : null
+}
+
+/** Returns the JSON of the payload if the text is an envelope of Connect, and otherwise the text. */
+export function openEnvelope(text: string): string {
+  const payload = findEnvelope(text)?.payload
+  return payload === undefined ? text : text.slice(payload.start, payload.end)
+}
+
+/** Returns the value inside the wrapper of a union, such as `{"long": 5}`. */
+export function findUnionValue(children: readonly JsonChild[]): JsonChild | undefined {
+  return children.length === 1 && BRANCH_NAME.test(children[0]?.name ?? '') ? children[0] : undefined
+}
+
+/** Returns the content of a string that holds a JSON object or array, or null. */
+export function readEmbeddedJson(text: string, { type, start, end }: JsonSpan): string | null {
+  if (type !== 'string' || !'{['.includes(text.charAt(start + 1))) return null
+  try {
+    const content = String(JSON.parse(text.slice(start, end)))
+    JSON.parse(content)
+    return content
+  } catch {
+    return null // an ordinary text, such as `[INFO] started`
+  }
+}
+
+function findPayloadChild(text: string, children: readonly JsonChild[]): JsonChild | undefined {
+  const schema = children.length === 2 ? children.find(({ name }) => name === 'schema') : undefined
+  const isSchema =
+    schema?.type === 'null' ||
+    (schema?.type === 'object' && text.slice(schema.start, schema.end).includes('"type"'))
+  return isSchema ? children.find(({ name }) => name === 'payload') : undefined
+}
