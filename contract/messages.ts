@@ -512,8 +512,12 @@ export const messages = {
     output: Histogram,
   }),
   fields: query({
-    doc: 'The fields of a schema in their order, with those of nested records. For Protobuf, those of the first message.',
-    input: z.object({ connectionId: ConnectionId, schemaKey: SchemaKey }),
+    doc: 'The fields of a schema in their order, with those of nested records. For Protobuf, those of the message that has the fields `names`.',
+    input: z.object({
+      connectionId: ConnectionId,
+      schemaKey: SchemaKey,
+      names: z.array(z.string()).max(100).optional(),
+    }),
     output: z.array(DeclaredField),
   }),
   partitionOfKey: query({

@@ -1,5 +1,6 @@
 /** Lists the fields of a schema with their types, for the columns of the records table. */
 import { followPointer } from '#broker/serde/json-text/exact-json'
+import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { TextSchema } from '#broker/serde/text-schema'
 import type { DeclaredField } from '#contract/messages'
 import { MAX_FIELD_COLUMNS } from '#contract/views'
@@ -11,6 +12,25 @@ const MAX_BRANCHES = 32
 
 /** Avro and Protobuf end the description of a number with its type. */
 const NUMBER_TYPE = /(?:^| )(int|long|float|double|decimal|[su]?int\d\d|s?fixed\d\d)(?:\(\d+, \d+\))?$/
+
+/** Each message that is tried parses the schema again. */
+const MAX_TRIED_MESSAGES = 32
+
+/** Returns the fields of the first Protobuf message that has all `names`, or else those of the schema's first type. */
+export async function listFieldsOfMessage(
+  { schema, codec }: { readonly schema: SchemaText; readonly codec: SchemaCodec },
+  names: readonly string[],
+): Promise<DeclaredField[]> {
+  const firstFields = listDeclaredFields(codec.describeText())
+  const hasNames = (fields: readonly DeclaredField[]) =>
+    names.every((name) => fields.some(({ path }) => path[0] === name))
+  for (const message of hasNames(firstFields) ? [] : codec.messageNames.slice(1, MAX_TRIED_MESSAGES)) {
+    const { openSchemaCodec } = await import('#broker/serde/open-schema-codec') // plain text needs no codecs
+    const fields = listDeclaredFields(openSchemaCodec(schema, { message }).describeText())
+    if (hasNames(fields)) return fields
+  }
+  return firstFields
+}
 
 /** Top-level fields come first, so that nested fields never use up the limit before them. */
 export function listDeclaredFields(root: TextSchema): DeclaredField[] {

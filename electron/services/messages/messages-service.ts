@@ -25,8 +25,8 @@ export function createMessagesService(
       records.get({ ...access.address(connectionId), address, formats }, context),
     readValue: ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
       records.readValue({ ...access.address(connectionId), address, formats }, context),
-    fields: async ({ connectionId, schemaKey }, context) =>
-      records.fields({ ...access.address(connectionId), schemaKey }, context),
+    fields: async ({ connectionId, schemaKey, names = [] }, context) =>
+      records.fields({ ...access.address(connectionId), schemaKey, names }, context),
     histogram: (input, { signal }) =>
       withAppErrors(`Reading the offsets of ${input.topic}`, () =>
         estimateHistogram(access.client(input.connectionId), input, { signal, clock }),

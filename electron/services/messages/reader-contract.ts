@@ -60,7 +60,9 @@ export const readerContract = {
     }),
     fields: query({
       doc: 'Same as messages.fields.',
-      input: z.custom<ClusterAddress & { readonly schemaKey: SchemaKey }>(),
+      input: z.custom<
+        ClusterAddress & { readonly schemaKey: SchemaKey; readonly names: readonly string[] }
+      >(),
       output: z.custom<DeclaredField[]>(),
     }),
     get: query({

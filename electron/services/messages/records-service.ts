@@ -19,7 +19,7 @@ import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluste
 import { logIn } from '../shared/cluster/log-in.ts'
 import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import { listDeclaredFields } from './declared-fields.ts'
+import { listFieldsOfMessage } from './declared-fields.ts'
 import { createRowWithBytes, isExportRow, toExportRow } from './export-row.ts'
 import { HEADER_ROW_CREATORS } from './header-row.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'
@@ -122,11 +122,11 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
       }
     },
-    fields: async ({ schemaKey, ...address }) => {
+    fields: async ({ schemaKey, names, ...address }) => {
       const decoder = await options.schemasFor(address)?.load(schemaKey)
       if (decoder === undefined || 'reason' in decoder)
         throw new AppError('unsupported', decoder?.reason ?? 'The connection has no schema registry.')
-      return listDeclaredFields(decoder.codec.describeText())
+      return listFieldsOfMessage(decoder, names)
     },
     get: ({ address, formats, ...cluster }, { signal }) =>
       withAppErrors(`Reading ${formatRecordAddress(address)}`, async () => {

@@ -1,6 +1,7 @@
 /** Renders a JSON document as an expandable tree. Scalars are shown exactly as in the source. */
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
+import { formatAsHex } from '#contract/logic/hex-text'
 import {
   findJsonRoot,
   type JsonChildren,
@@ -18,7 +19,7 @@ const CHILDREN_PER_STEP = 200
 const INITIALLY_EXPANDED_LEVELS = 2
 
 /** Renders the actions for a scalar value. The actions are visible while the pointer is on the row of the value. */
-export type RenderScalarActions = (path: readonly string[], value: string) => ReactNode
+export type RenderScalarActions = (path: readonly string[], value: string, isString: boolean) => ReactNode
 
 export interface JsonTreeProps {
   /** Valid JSON. It can be very large, because only the expanded levels are parsed. */
@@ -60,18 +61,31 @@ function TreeNode(props: TreeNodeProps) {
 function ScalarNode({ path, node, text, actions, renderScalar }: TreeNodeProps) {
   const source = text.slice(node.start, node.end)
   const value = readJsonScalar(text, node)
+  const hex = node.type === 'string' ? formatAsHex(value) : null
   return (
-    <li role="treeitem" aria-level={path.length + 1} className="json-tree-row">
-      <span className="json-tree-fold" />
-      <NodeName path={path} />
-      <span className={`json-${node.type} json-tree-scalar`}>{renderScalar?.(source) ?? source}</span>
-      {actions !== undefined && path.length > 0 && (
-        <span className="json-tree-actions">{actions(path, value)}</span>
+    <>
+      <li role="treeitem" aria-level={path.length + 1} className="json-tree-row">
+        <span className="json-tree-fold" />
+        <NodeName path={path} />
+        <span className={`json-${node.type} json-tree-scalar`}>{renderScalar?.(source) ?? source}</span>
+        {actions !== undefined && path.length > 0 && (
+          <span className="json-tree-actions">{actions(path, value, node.type === 'string')}</span>
+        )}
+        <span className="json-tree-copy">
+          <CopyButton isSmall what="value" text={value} />
+        </span>
+      </li>
+      {hex !== null && (
+        <li role="none" className="json-tree-row">
+          <span className="json-tree-fold" />
+          <span className="payload-word json-tree-name">hex</span>
+          <span className="secondary json-tree-scalar">{hex}</span>
+          <span className="json-tree-copy">
+            <CopyButton isSmall what="hex" text={hex} />
+          </span>
+        </li>
       )}
-      <span className="json-tree-copy">
-        <CopyButton isSmall what="value" text={value} />
-      </span>
-    </li>
+    </>
   )
 }
 

@@ -1,5 +1,6 @@
 import { pathText } from '#contract/logic/filter/condition'
 import { fieldColumnId, readFieldCell } from '#contract/logic/records/cells'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { RecordPreview } from '#contract/messages'
 import { AbortedMark } from '../../domain/records/payload-text.tsx'
 import { Bytes, Count, MissingValue, OffsetText, Timestamp } from '../../domain/values/values.tsx'
@@ -40,7 +41,9 @@ const CELL_PADDING = 20
 
 /** Returns a width that fits the keys. It changes in steps, so that the columns of a live tail rarely move. */
 export function measureKeyWidth(records: readonly RecordPreview[]): number {
-  return widthOfKeys(Math.max(0, ...records.slice(0, SAMPLED_ROW_COUNT).map(({ key }) => key.text.length)))
+  return widthOfKeys(
+    Math.max(0, ...records.slice(0, SAMPLED_ROW_COUNT).map(({ key }) => openEnvelope(key.text).length)),
+  )
 }
 
 export function widthOfKeys(maxLength: number): number {

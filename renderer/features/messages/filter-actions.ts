@@ -8,7 +8,7 @@ import { AUTOMATIC_FORMATS, type PayloadFormats, type RecordPreview } from '#con
 import { type Highlighter, NO_HIGHLIGHT } from './filter/highlight.ts'
 
 export interface FilterActions {
-  /** Adds a filter condition. `fieldCondition(path, value, isNegated)` creates one for a JSON field. */
+  /** Adds a filter condition. `fieldCondition(path, value)` creates one for a JSON field. */
   readonly add: (condition: Condition) => void
   /** Shows a JSON field as a column of the grid. */
   readonly addColumn: (path: readonly string[]) => void

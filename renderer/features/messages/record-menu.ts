@@ -6,6 +6,7 @@
 import { type Condition, conditionText, fieldCondition, pathText } from '#contract/logic/filter/condition'
 import { findJsonPathAtPosition, readJsonScalar } from '#contract/logic/json-outline'
 import { pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { RecordPreview } from '#contract/messages'
 import { openReproduce } from '../../domain/reproduce/reproduce-host.tsx'
 import { copyText } from '../../lib/clipboard.ts'
@@ -96,7 +97,9 @@ function cellCondition(row: RecordPreview, clickedCell: CellPoint): Condition | 
     const { type, text } = readFieldCell(row.value, path)
     if (type === 'missing')
       return { target: { type: 'field', path }, operator: 'exists', value: '', isNegated: true }
-    return type === 'unread' || text.length > MAX_CONDITION_CHARACTERS ? null : fieldCondition(path, text)
+    return type === 'unread' || text.length > MAX_CONDITION_CHARACTERS
+      ? null
+      : fieldCondition(path, text, type === 'string')
   }
   switch (clickedCell.columnId) {
     case 'record':
@@ -113,7 +116,7 @@ function cellCondition(row: RecordPreview, clickedCell: CellPoint): Condition | 
 
 function keyCondition({ key }: RecordPreview): Condition | null {
   const isKeyTextComplete = (key.kind === 'text' || key.kind === 'json') && !key.isTruncated
-  return isKeyTextComplete ? equalsCondition('key', key.text) : null
+  return isKeyTextComplete ? equalsCondition('key', openEnvelope(key.text)) : null
 }
 
 function equalsCondition(type: 'key' | 'partition', value: string): Condition {
@@ -125,5 +128,5 @@ function fieldConditionAtPoint({ value }: RecordPreview, { cell, x, y }: CellPoi
   const charIndex = value.kind === 'json' ? payloadCharIndexAt(cell, x, y) : null
   const field = charIndex === null ? null : findJsonPathAtPosition(value.text, charIndex)
   if (field === null || field.span.type === 'object' || field.span.type === 'array') return null
-  return fieldCondition(field.path, readJsonScalar(value.text, field.span))
+  return fieldCondition(field.path, readJsonScalar(value.text, field.span), field.span.type === 'string')
 }

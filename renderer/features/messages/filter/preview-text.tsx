@@ -1,6 +1,9 @@
 import { memo, type ReactNode } from 'react'
+import { readInteger } from '#contract/logic/hex-text'
+import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { PayloadPreview } from '#contract/messages'
 import { MiddleTruncatedText } from '../../../ui/middle-truncated-text.tsx'
+import { useFilterActions } from '../filter-actions.ts'
 import { type Highlighter, type Match, previewStartIndex } from './highlight.ts'
 
 /** Maximum number of characters in a cell. More characters would not be visible. */
@@ -21,9 +24,19 @@ export interface PreviewTextProps {
  * Shows a record key or value on one line. The text starts near the first filter match, so that the match is visible.
  */
 export const PreviewText = memo(function PreviewText({ payload, part, highlight }: PreviewTextProps) {
+  const { formats } = useFilterActions()
   const { kind, isTruncated } = payload
   if (kind === 'null') return <Placeholder>{part === 'key' ? 'null' : 'tombstone'}</Placeholder>
   if (kind === 'empty') return <Placeholder>empty</Placeholder>
+  const isUnknownBinary =
+    kind === 'binary' && payload.undecodedReason === undefined && payload.format === undefined
+  const integer = isUnknownBinary ? readInteger(payload.text) : null
+  if (integer !== null && formats[part] !== 'hex')
+    return (
+      <span className="preview mono truncate" title={payload.text}>
+        {integer} <Placeholder>{payload.sizeBytes === 8 ? 'Long' : 'Integer'}</Placeholder>
+      </span>
+    )
   const matchesInPreview = highlight(payload.text, part)
   const isPlainKey =
     part === 'key' && kind === 'text' && !isTruncated && payload.text.length <= MAX_CELL_CHARACTERS
@@ -38,15 +51,20 @@ export const PreviewText = memo(function PreviewText({ payload, part, highlight 
   const isExcerpt = excerpt !== undefined
   const text = excerpt ?? payload.text
   const matches = isExcerpt ? highlight(text, part) : matchesInPreview
-  const start = previewStartIndex(text, matches[0])
-  const end = Math.min(text.length, start + MAX_CELL_CHARACTERS)
-  const showsTrailingEllipsis = end < text.length || (isTruncated && !isExcerpt)
+  // Of Connect's envelope, only the payload is shown, unless the search has found nothing but its schema.
+  const payloadSpan = isExcerpt ? undefined : findEnvelope(text)?.payload
+  const payloadMatch = matches.find((match) => match.start >= (payloadSpan?.start ?? 0))
+  const shown =
+    payloadSpan && (payloadMatch || matches.length === 0) ? payloadSpan : { start: 0, end: text.length }
+  const start = Math.max(shown.start, previewStartIndex(text, payloadMatch ?? matches[0]))
+  const end = Math.min(shown.end, start + MAX_CELL_CHARACTERS)
+  const showsTrailingEllipsis = end < shown.end || (isTruncated && !isExcerpt)
   return (
     <span className="preview mono truncate" title={payload.undecodedReason}>
       {kind === 'binary' && (
         <Placeholder>{payload.undecodedReason === undefined ? 'binary ' : 'not decoded '}</Placeholder>
       )}
-      {(start > 0 || isExcerpt) && <Placeholder>…</Placeholder>}
+      {(start > shown.start || isExcerpt) && <Placeholder>…</Placeholder>}
       {/* The context menu uses `data-start` to find the clicked JSON field. It is not set for an excerpt, whose start index is unknown. */}
       <span data-start={isExcerpt ? undefined : start}>
         {renderWithMatches(text, { start, end }, { matches, isJson: kind === 'json' })}

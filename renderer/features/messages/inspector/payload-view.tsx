@@ -1,6 +1,7 @@
 /** Shows a complete record key, value or header as a JSON tree, as text, or as a hex dump. */
 import { Download } from 'lucide-react'
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import { MAX_UNTRUNCATED_VALUE_BYTES, type Payload } from '#contract/messages'
 import { JsonTree, type RenderScalarActions } from '../../../domain/records/json-tree.tsx'
 import { PayloadText } from '../../../domain/records/payload-text.tsx'
@@ -123,7 +124,7 @@ function PayloadBody({ payload, view, partLabel, isLarge }: PayloadBodyProps) {
   if (view === 'tree')
     return (
       <JsonTree
-        text={text}
+        text={openEnvelope(text)}
         {...(partLabel === 'value'
           ? { actions: renderFieldActions, renderScalar: renderHighlightedScalar }
           : {})}
@@ -138,7 +139,9 @@ function PayloadBody({ payload, view, partLabel, isLarge }: PayloadBodyProps) {
 
 const renderHighlightedScalar = (source: string) => <HighlightedText text={source} />
 
-const renderFieldActions: RenderScalarActions = (path, value) => <FieldActions path={path} value={value} />
+const renderFieldActions: RenderScalarActions = (path, value, isString) => (
+  <FieldActions {...{ path, value, isString }} />
+)
 
 function ShortText({ payload, text }: { readonly payload: Payload; readonly text: string }) {
   const [isPretty, setPretty] = useState(true)

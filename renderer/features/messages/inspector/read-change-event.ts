@@ -1,17 +1,10 @@
 /** Reads a Debezium change event as the columns of a row. Values stay JSON text, so that no number is rounded. */
 import { findJsonRoot, findJsonValue, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
+import { OPERATIONS } from '#contract/logic/records/wrappers'
 
 /** A larger value is not analysed, and further columns are not listed. */
 const MAX_TEXT_CHARACTERS = 1_000_000
 const MAX_COLUMNS = 500
-
-const OPERATIONS = new Map([
-  ['c', 'Insert'],
-  ['u', 'Update'],
-  ['d', 'Delete'],
-  ['r', 'Snapshot'],
-  ['t', 'Truncate'],
-])
 
 /** Debezium writes this instead of a large value that PostgreSQL did not send: as text, or as bytes in base64 or hex. */
 const UNAVAILABLE_VALUE =

@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { formatInteger } from '#contract/logic/format-number'
 import { readHeaderNumber } from '#contract/logic/header-number'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { DecodedFormat, Payload, RecordDetail } from '#contract/messages'
 import { PayloadText } from '../../../domain/records/payload-text.tsx'
 import { Bytes, Timestamp } from '../../../domain/values/values.tsx'
@@ -228,7 +229,7 @@ const MAX_BYTES = 32
 function CollapsedPayload({ payload }: { readonly payload: Payload }) {
   // Base64 encodes 3 bytes as 4 characters.
   const base64 = payload.text === null ? (payload.base64 ?? '').slice(0, Math.ceil(MAX_BYTES / 3) * 4) : ''
-  const text = payload.text ?? hexRow(decodeBase64(base64), 0, MAX_BYTES).hex.trim()
+  const text = openEnvelope(payload.text ?? hexRow(decodeBase64(base64), 0, MAX_BYTES).hex.trim())
   const isTruncated = text.length > MAX_CHARACTERS || (payload.text === null && payload.sizeBytes > MAX_BYTES)
   return <PayloadText kind={payload.kind} text={text.slice(0, MAX_CHARACTERS)} isTruncated={isTruncated} />
 }

@@ -8,7 +8,8 @@ import type { PlainValue } from '../../../lib/sheet-text.ts'
 
 /** More would not be visible. */
 const MAX_CELL_CHARACTERS = 280
-const MAX_SUMMARY_VALUES = 6
+/** Jackson writes a time as seven numbers. */
+const MAX_SUMMARY_VALUES = 7
 
 /** Returns `2 items` for an array, and `{ c-0667, ES }` for an object. */
 export function summarizeCell({ type, text }: Cell): string {

@@ -4,9 +4,10 @@
  */
 
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
-import { type JsonSpan, listJsonChildren } from '#contract/logic/json-outline'
-import { type Cell, fieldColumnId, listFields, readFieldCell } from '#contract/logic/records/cells'
+import { findJsonRoot, type JsonSpan, listJsonChildren } from '#contract/logic/json-outline'
+import { type Cell, fieldColumnId, listOpenedFields, readFieldCell } from '#contract/logic/records/cells'
 import { parseInstant } from '#contract/logic/records/sort-records'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { RecordPreview, SchemaKey } from '#contract/messages'
 import { MAX_FIELD_COLUMNS } from '#contract/views'
 import { summarizeCell } from './cell-text.ts'
@@ -21,6 +22,8 @@ export type SeenKind = 'number' | 'digits' | 'time' | 'text' | 'boolean' | 'obje
 
 export interface SeenField {
   readonly path: FieldPath
+  /** Set for a field that gets a column by itself. See `OpenedField`. */
+  readonly storedPath?: FieldPath | undefined
   readonly kinds: ReadonlySet<SeenKind>
   /** Characters of the longest value. */
   readonly textLength: number
@@ -81,7 +84,7 @@ export class FieldCatalog {
     const fields = new Map(before.fields)
     let { hasOmittedFields } = before
     let hasChanged = false
-    const note = (id: string, path: FieldPath, cell: Cell) => {
+    const note = (id: string, { path, storedPath }: Pick<SeenField, 'path' | 'storedPath'>, cell: Cell) => {
       const field = fields.get(id)
       if (cell.type === 'missing') return
       const kind = kindOf(cell)
@@ -90,21 +93,22 @@ export class FieldCatalog {
       if (field !== undefined && (kind === null || field.kinds.has(kind)) && length <= field.textLength)
         return
       const kinds = new Set([...(field?.kinds ?? []), ...(kind === null ? [] : [kind])])
-      fields.set(id, { path, kinds, textLength: Math.max(length, field?.textLength ?? 0) })
+      const textLength = Math.max(length, field?.textLength ?? 0)
+      fields.set(id, { path, storedPath: field?.storedPath ?? storedPath, kinds, textLength })
       hasChanged = true
     }
     const counts = { objects: 0, others: 0 }
     for (const { value } of rows) {
-      const names = listFields(value)?.keys()
-      if (names !== undefined) counts.objects += 1
+      const openedFields = listOpenedFields(value)
+      if (openedFields !== null) counts.objects += 1
       else if (value.kind !== 'null' && value.kind !== 'empty' && value.undecodedReason === undefined)
         counts.others += 1
-      for (const name of names ?? []) {
-        const id = this.#idOf(name)
+      for (const field of openedFields ?? []) {
+        const id = this.#idOf(field.path)
         if (id === null) hasOmittedFields = true
-        else note(id, [name], readFieldCell(value, [name]))
+        else note(id, field, readFieldCell(value, field.path))
       }
-      for (const path of this.#addedFields) note(fieldColumnId(path), path, readFieldCell(value, path))
+      for (const path of this.#addedFields) note(fieldColumnId(path), { path }, readFieldCell(value, path))
     }
     const longest = (known: number, lengthOf: (row: RecordPreview) => number) =>
       known > 0 && !canWiden
@@ -119,7 +123,7 @@ export class FieldCatalog {
     const next: SeenFields = {
       fields: hasChanged ? fields : before.fields,
       schemaKeys: schemaKeys.length > before.schemaKeys.length ? schemaKeys : before.schemaKeys,
-      keyLength: longest(before.keyLength, ({ key }) => Math.max(1, key.text.length)),
+      keyLength: longest(before.keyLength, ({ key }) => Math.max(1, openEnvelope(key.text).length)),
       positionLength: longest(
         before.positionLength,
         ({ partition, offset }) => `${partition} @ ${offset}`.length,
@@ -133,13 +137,14 @@ export class FieldCatalog {
   }
 
   /** Returns null if there is no column left for the field. */
-  #idOf(name: string): string | null {
+  #idOf(path: FieldPath): string | null {
+    const name = path.join('\0')
     if (
       !this.#idsByName.has(name) &&
       this.#idsByName.size < MAX_FIELD_COLUMNS &&
       name.length <= MAX_NAME_LENGTH
     )
-      this.#idsByName.set(name, fieldColumnId([name]))
+      this.#idsByName.set(name, fieldColumnId(path))
     return this.#idsByName.get(name) ?? null
   }
 }
@@ -174,6 +179,9 @@ export function listNestedFields(rows: readonly RecordPreview[]): FieldPath[] {
       visit(text, child, [...path, child.name])
   }
   for (const { value } of rows.filter((row) => row.value.kind === 'json').slice(0, NESTED_SAMPLE_ROWS))
-    for (const field of listFields(value)?.values() ?? []) visit(value.text, field, [field.name])
+    for (const { path } of listOpenedFields(value) ?? []) {
+      const { type, text } = readFieldCell(value, path)
+      if (type === 'object') visit(text, findJsonRoot(text), path)
+    }
   return [...paths.values()]
 }

@@ -1,5 +1,7 @@
+import { formatAsHex } from '#contract/logic/hex-text'
 import type { Cell } from '#contract/logic/records/cells'
 import { listFields } from '#contract/logic/records/cells'
+import { OPERATIONS } from '#contract/logic/records/wrappers'
 import type { RecordPreview } from '#contract/messages'
 import { MissingValue } from '../../../domain/values/values.tsx'
 import { cx } from '../../../lib/cx.ts'
@@ -15,11 +17,14 @@ const MAX_RAW_CHARACTERS = 120
 export interface FieldCellProps {
   readonly cell: Cell
   readonly kind: TableField['kind']
+  readonly isBytes?: boolean
+  /** True for the `op` of change events. */
+  readonly isOperation?: boolean
   readonly timeZone: TimeZone
   readonly highlight: Highlighter
 }
 
-export function FieldCell({ cell, kind, timeZone, highlight }: FieldCellProps) {
+export function FieldCell({ cell, kind, isBytes, isOperation, timeZone, highlight }: FieldCellProps) {
   const { type } = cell
   if (type === 'missing') return <MissingValue reason="The record does not have this field." />
   if (type === 'unread')
@@ -32,7 +37,9 @@ export function FieldCell({ cell, kind, timeZone, highlight }: FieldCellProps) {
       </span>
     )
   if (type === 'null' || cell.text === '') return <span className="payload-word">{cell.text || 'empty'}</span>
-  const summary = (kind === 'time' ? formatInstant(cell.text, timeZone) : null) ?? summarizeCell(cell)
+  const summary =
+    (kind === 'time' ? formatInstant(cell.text, timeZone) : isBytes ? formatAsHex(cell.text, true) : null) ??
+    summarizeCell(cell)
   // In a column of several types, "5" and 5 must look different.
   const text = kind === 'mixed' && type === 'string' ? `"${summary}"` : summary
   const isWord = kind === 'enum' || type === 'boolean'
@@ -50,6 +57,7 @@ export function FieldCell({ cell, kind, timeZone, highlight }: FieldCellProps) {
         { start: 0, end: text.length },
         { matches: highlight(text, 'value'), isJson: false },
       )}
+      {isOperation && <span className="payload-word"> {OPERATIONS.get(cell.text)}</span>}
     </span>
   )
 }

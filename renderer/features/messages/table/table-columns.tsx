@@ -23,6 +23,7 @@ const CELL_PADDING = 32
 const MIN_FIELD_WIDTH = 76
 /** For a field that has had no value yet. */
 const UNKNOWN_TEXT_LENGTH = 10
+const HEX_ID_LENGTH = 32
 const MAX_NAME_WIDTH = 560
 /** Fits the header `partition, offset`. */
 const MIN_RECORD_WIDTH = 108
@@ -120,11 +121,16 @@ export function tableColumns(options: TableColumnOptions): readonly Column<Recor
 function fieldColumn(
   field: TableField,
   isFirst: boolean,
-  { timeZone, zone, highlight }: TableColumnOptions,
+  { timeZone, zone, highlight, fields }: TableColumnOptions,
 ): Column<RecordPreview> {
   const { id, path, kind } = field
   const header = pathText(path)
-  const detail = kind === 'time' ? `${field.type}, ${zone}` : field.type
+  const isOperation = header === 'op' && fields.some((other) => pathText(other.path) === 'after')
+  const isFirstItem = field.storedPath.includes('0') && !path.includes('0')
+  // OpenTelemetry's ids are bytes.
+  const isBytes = field.type.startsWith('bytes') || (isFirstItem && header.endsWith('Id'))
+  const type = kind === 'time' ? `${field.type}, ${zone}` : field.type
+  const detail = isFirstItem ? `${isBytes ? 'bytes' : type}, first item` : type
   return {
     id,
     header,
@@ -132,9 +138,13 @@ function fieldColumn(
     hint: header,
     plainHeader: columnName(id),
     width: Math.max(
-      MIN_FIELD_WIDTH,
+      isOperation ? widthOfText('r Snapshot'.length) : MIN_FIELD_WIDTH,
       widthOfText(
-        field.textLength > 'null'.length || field.type !== '' ? field.textLength : UNKNOWN_TEXT_LENGTH,
+        field.textLength > 'null'.length || field.type !== ''
+          ? isBytes
+            ? Math.min(HEX_ID_LENGTH, 2 * field.textLength)
+            : field.textLength
+          : UNKNOWN_TEXT_LENGTH,
       ),
       Math.min(MAX_NAME_WIDTH, Math.ceil(header.length * NAME_CHARACTER_WIDTH) + CELL_PADDING),
       Math.ceil(detail.length * DETAIL_CHARACTER_WIDTH) + CELL_PADDING / 2,
@@ -142,7 +152,7 @@ function fieldColumn(
     isNumeric: kind === 'number',
     isSpanned: true,
     cell: ({ value }) => (
-      <FieldCell cell={readFieldCell(value, path)} kind={kind} timeZone={timeZone} highlight={highlight} />
+      <FieldCell cell={readFieldCell(value, path)} {...{ kind, isBytes, isOperation, timeZone, highlight }} />
     ),
     plainValue: ({ value }) => {
       if (listFields(value) === null) return isFirst ? describeFieldlessValue(value) : null

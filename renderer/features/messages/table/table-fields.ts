@@ -6,6 +6,8 @@ import type { FieldPath, SeenField, SeenKind } from './field-catalog.ts'
 export interface TableField extends Omit<DeclaredField, 'path'> {
   readonly id: string
   readonly path: FieldPath
+  /** The path in SQL. */
+  readonly storedPath: FieldPath
   readonly textLength: number
   /** True if the values are numbers in strings, and no schema says that they are numbers. */
   readonly isDigits: boolean
@@ -32,22 +34,30 @@ export function listTableFields(
   wantedFields: readonly FieldPath[],
 ): TableField[] {
   const declarations = Map.groupBy(schemas.flat(), ({ path }) => fieldColumnId(path))
-  const topLevelIds = [...seenFields].filter(([, { path }]) => path.length === 1).map(([id]) => id)
-  // A Protobuf record can have another message than the first of its schema, which alone is declared.
-  const doSchemasFit = topLevelIds.every((id) => declarations.has(id))
+  const openedFields = [...seenFields.values()].filter(({ storedPath }) => storedPath !== undefined)
+  // A Protobuf record can have another message than the declared one.
+  const doSchemasFit = openedFields.every(({ storedPath = [] }) =>
+    declarations.has(fieldColumnId(storedPath.slice(0, 1))),
+  )
   const paths = [
-    ...[...seenFields.values()].map(({ path }) => path).filter((path) => path.length === 1),
+    ...openedFields.map(({ path }) => path),
     ...(doSchemasFit ? schemas.flat() : []).map(({ path }) => path).filter((path) => path.length === 1),
     ...wantedFields,
   ]
   return [...new Map(paths.map((path) => [fieldColumnId(path), path]))].map(([id, path]) => {
     const seen = seenFields.get(id)
     const kinds = [...(seen?.kinds ?? [])]
-    const declared = chooseDeclaration(declarations.get(id) ?? [], kinds)
+    const [name = '', ...names] = path
+    const storedPath = seen?.storedPath ?? [
+      ...(seenFields.get(fieldColumnId([name]))?.storedPath ?? [name]),
+      ...names,
+    ]
+    const declared = chooseDeclaration(declarations.get(fieldColumnId(storedPath)) ?? [], kinds)
     const inferred = inferType(kinds)
     return {
       id,
       path,
+      storedPath,
       ...(declared ?? inferred),
       textLength: seen?.textLength ?? 0,
       isDigits: declared === null && inferred.kind === 'number' && kinds.includes('digits'),

@@ -6,8 +6,9 @@ import { parseRecordDuration, SECONDS_PATTERN } from '#contract/logic/filter/dur
 import { parseRecordTime } from '#contract/logic/filter/time-value'
 import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
 import { foldCase } from '#contract/logic/letter-case'
-import { type Cell, listFields, pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
+import { type Cell, listOpenedFields, pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
 import { parseInstant } from '#contract/logic/records/sort-records'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { RecordPreview } from '#contract/messages'
 import type { FilterTarget } from '#contract/record-filter'
 
@@ -48,19 +49,27 @@ export function countTopValues(
       : target.type === 'key'
         ? readKey
         : readPartition
-  const groups = new Map<string, { readonly text: string; count: number }>()
+  const groups = new Map<string, { readonly text: string; readonly isString: boolean; count: number }>()
   const totals = { missing: 0, unread: 0 }
   let hasArrays = false
-  for (const row of rows) {
-    const cell = read(row)
+  const cells = rows.map(read)
+  const hasOnlyStrings = cells.flatMap(listScalars).every(({ type }) => type !== 'number')
+  for (const cell of cells) {
     if (cell.type === 'missing' || cell.type === 'unread') totals[cell.type] += 1
     hasArrays ||= cell.type === 'array'
     // A value stands for all that its condition finds: `1.0` with `1`, and `PAID` with `paid`.
-    const texts = new Map(
-      listScalars(cell).map((text) => [normalize(text, isCaseSensitive || target.type === 'key'), text]),
+    const scalars = new Map(
+      listScalars(cell).map(({ type, text }) => {
+        // The string "1.10" is not "1.1", unless the column has numbers too.
+        const isString = type === 'string' && hasOnlyStrings && JSON_NUMBER_PATTERN.test(text)
+        return [
+          isString ? `"${text}` : normalize(text, isCaseSensitive || target.type === 'key'),
+          { text, isString },
+        ]
+      }),
     )
-    for (const [key, text] of texts)
-      groups.set(key, { text: groups.get(key)?.text ?? text, count: (groups.get(key)?.count ?? 0) + 1 })
+    for (const [key, scalar] of scalars)
+      groups.set(key, { ...(groups.get(key) ?? scalar), count: (groups.get(key)?.count ?? 0) + 1 })
   }
   const compare = (operator: Comparison['operator'], value: string, isNegated = false): Comparison => ({
     target,
@@ -68,10 +77,13 @@ export function countTopValues(
     value,
     isNegated,
   })
-  const toCount = ({ text, count }: { readonly text: string; readonly count: number }): ValueCount => ({
+  const toCount = ({ text, isString, count }: (typeof values)[number]): ValueCount => ({
     texts: [text],
     count,
-    conditions: text.includes(MASK) || text.length > MAX_VALUE_CHARACTERS ? null : [compare('equals', text)],
+    conditions:
+      text.includes(MASK) || text.length > MAX_VALUE_CHARACTERS
+        ? null
+        : [{ ...compare('equals', text), ...(isString && { isText: true }) }],
   })
   const missing =
     totals.missing === 0
@@ -116,7 +128,8 @@ function readField({ value }: RecordPreview, path: readonly string[], isCaseSens
   const cell = readFieldCell(value, path)
   if (cell.type !== 'missing' || isCaseSensitive) return cell
   const listNames = (parentPath: readonly string[]) => {
-    if (parentPath.length === 0) return [...(listFields(value)?.keys() ?? [])]
+    if (parentPath.length === 0)
+      return (listOpenedFields(value) ?? []).flatMap((field) => field.path[0] ?? [])
     const { type, text } = readFieldCell(value, parentPath)
     if (type !== 'object') return []
     return listJsonChildren(text, findJsonRoot(text), Number.POSITIVE_INFINITY).children.map(
@@ -135,16 +148,19 @@ function readField({ value }: RecordPreview, path: readonly string[], isCaseSens
 
 function readKey({ key }: RecordPreview): Cell {
   if (key.kind === 'null') return { type: 'missing', text: '' }
-  return { type: key.kind === 'binary' || key.isTruncated ? 'unread' : 'string', text: key.text }
+  return {
+    type: key.kind === 'binary' || key.isTruncated ? 'unread' : 'string',
+    text: openEnvelope(key.text),
+  }
 }
 
 /** A condition on an array tests each of its items. */
-function listScalars({ type, text }: Cell): string[] {
+function listScalars({ type, text }: Cell): Cell[] {
   if (type === 'missing' || type === 'unread' || type === 'object') return []
-  if (type !== 'array') return [text]
+  if (type !== 'array') return [{ type, text }]
   return listJsonChildren(text, findJsonRoot(text), Number.POSITIVE_INFINITY)
     .children.filter((item) => item.type !== 'object' && item.type !== 'array')
-    .map((item) => readJsonScalar(text, item))
+    .map((item) => ({ type: item.type, text: readJsonScalar(text, item) }))
 }
 
 function normalize(text: string, isCaseSensitive: boolean): string {

@@ -20,12 +20,14 @@ import { hasOmissions } from '../scan/scan-model.ts'
 import type { Scan } from '../scan/use-scan.ts'
 import type { MessageBrowserState } from '../use-messages.ts'
 import { addFields, orderColumns } from './arrange-columns.ts'
-import { FieldCatalog, type FieldPath } from './field-catalog.ts'
+import { FieldCatalog, type FieldPath, type SeenFields } from './field-catalog.ts'
 import { tableColumns } from './table-columns.tsx'
 import { listTableFields, type TableField } from './table-fields.ts'
 
 /** How much text is searched for fields in one update. Rows that become visible are searched in any case. */
 const MAX_OBSERVED_CHARACTERS = { live: 30_000, running: 200_000, ended: 2_000_000 }
+
+const MESSAGE_NAME_COUNT = 3
 
 export interface RecordTable {
   readonly isTable: boolean
@@ -84,7 +86,7 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
       canWiden: false,
     })
   }, [catalog, seen, visible, addedFields])
-  const schemas = useDeclaredFields(schemaKeys)
+  const schemas = useDeclaredFields(schemaKeys, seenFields)
   const fields = useMemo(() => {
     const savedFields =
       savedView?.columns.flatMap((id) => [pathOfColumn(id) ?? []]).filter((path) => path.length > 0) ?? []
@@ -149,12 +151,19 @@ function isComplete({ model, state, input }: Scan): boolean {
 }
 
 /** Without its schema, a column has the type of its values. */
-function useDeclaredFields(schemaKeys: readonly (number | string)[]): readonly (readonly DeclaredField[])[] {
+function useDeclaredFields(
+  schemaKeys: readonly (number | string)[],
+  seenFields: SeenFields['fields'],
+): readonly (readonly DeclaredField[])[] {
+  // The first names tell which message of a Protobuf schema the records have.
+  const names = [...seenFields.values()]
+    .slice(0, MESSAGE_NAME_COUNT)
+    .flatMap(({ storedPath }) => storedPath?.[0] ?? [])
   const client = useClient()
   const connectionId = useConnectionId()
   return useQueries({
     queries: schemaKeys.map((schemaKey) => ({
-      ...contractQuery(client, 'messages.fields', { connectionId, schemaKey }),
+      ...contractQuery(client, 'messages.fields', { connectionId, schemaKey, names }),
       staleTime: Number.POSITIVE_INFINITY,
       retry: false,
     })),

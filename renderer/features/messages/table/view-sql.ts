@@ -28,7 +28,11 @@ const RENAMED_FIELD = /^_(key|partition|offset|timestamp|headers|value)$/i
 /** These are renamed only in some statements. An empty name gets no column. */
 const UNREACHABLE_FIELD = /^(_(bytes|key_size|value_size|schema_id))?$/i
 
-type Fields = ReadonlyMap<string, Pick<TableField, 'path' | 'kind' | 'type' | 'isDigits' | 'isKnown'>>
+type Fields = ReadonlyMap<
+  string,
+  Pick<TableField, 'path' | 'kind' | 'type' | 'isDigits' | 'isKnown'> &
+    Partial<Pick<TableField, 'storedPath'>>
+>
 type Question = { readonly sort: RecordSort } | { readonly countBy: string }
 
 export interface ViewSql {
@@ -93,13 +97,24 @@ function countLines(lines: readonly string[], commentCount: number): string[] {
 }
 
 /** Returns null if the name would select no column, or that of another field: SQL ignores letter case. */
-function toColumn([name = '', ...names]: readonly string[], fields: Fields): string | null {
+function toColumn(path: readonly string[], fields: Fields): string | null {
+  const storedPath = fields.get(fieldColumnId(path))?.storedPath ?? path
+  const wrappers = storedPath.slice(0, -path.length)
+  if (wrappers.includes('0')) return null
+  const [name = '', ...names] = storedPath
   const hasTwin = [...fields.values()].some(
     ({ path: [other = ''], isKnown }) =>
       isKnown && other !== name && other.toLowerCase() === name.toLowerCase(),
   )
   if (hasTwin || UNREACHABLE_FIELD.test(name)) return null
-  return [RENAMED_FIELD.test(name) ? `value.${name}` : name, ...names].map(quoteIdentifier).join('.')
+  const join = (segments: readonly string[]) => segments.map(quoteIdentifier).join('.')
+  if (!/^(?:after|before)$/.test(wrappers.at(-1) ?? ''))
+    return join([RENAMED_FIELD.test(name) ? `value.${name}` : name, ...names])
+  // The row of a deletion is the old one. Without any deletion, SQL does not know the fields of `before`.
+  const event = wrappers.slice(0, -1)
+  const sides = ['after', 'before'].filter((side) => fields.get(fieldColumnId([side]))?.kind === 'object')
+  const [newValue = '', oldValue] = sides.map((side) => join([...event, side, ...path]))
+  return oldValue === undefined ? newValue : `if(${join([...event, 'op'])} = 'd', ${oldValue}, ${newValue})`
 }
 
 const toTimestamp = (ms: number | string) => `epoch_ms(${BigInt(ms)})`
@@ -141,7 +156,7 @@ function toPositiveCondition(filter: RecordFilter, fields: Fields): string | nul
     case 'key':
       return compareText('_key', filter)
     case 'header':
-      return compareText(`_headers[${quoteStringLiteral(target.name)}]`, filter)
+      return compareText(toHeader(quoteStringLiteral(target.name), filter), filter)
     case 'keyField':
       return compareText(
         `(TRY_CAST(_key AS JSON)${target.path.map((name, index) => ` ${index === target.path.length - 1 ? '->>' : '->'} ${quoteStringLiteral(name)}`).join('')})`,
@@ -153,6 +168,11 @@ function toPositiveCondition(filter: RecordFilter, fields: Fields): string | nul
       // A search of the text also sees the names of fields, and the punctuation of JSON.
       return null
   }
+}
+
+function toHeader(name: string, { isCaseSensitive }: RecordFilter): string {
+  const inAnyCase = `[entry.value FOR entry IN map_entries(_headers) IF lower(entry.key) = lower(${name})][1]`
+  return isCaseSensitive ? `_headers[${name}]` : inAnyCase
 }
 
 function compareField(path: readonly string[], fields: Fields, filter: RecordFilter): string | null {
@@ -186,7 +206,10 @@ function compareInstant(column: string, symbol: string, instantNs: bigint): stri
   return instantNs % 1_000n === 0n ? `${column} ${symbol} make_timestamp(${instantNs / 1_000n})` : null
 }
 
-function compareText(text: string, { operator, value, isCaseSensitive, time }: RecordFilter): string | null {
+function compareText(
+  text: string,
+  { operator, value, isCaseSensitive, time, isText }: RecordFilter,
+): string | null {
   // A filter reads such a text as a time in several forms, which one cast does not cover.
   if (time !== undefined && !JSON_NUMBER_PATTERN.test(value)) return null
   const literal = quoteStringLiteral(value)
@@ -196,7 +219,7 @@ function compareText(text: string, { operator, value, isCaseSensitive, time }: R
   if (operator === 'matches') return `regexp_matches(${text}, ${literal}${isCaseSensitive ? '' : ", 'i'"})`
   if (parseDurationValue(value) !== null) return null
   const symbol = SYMBOLS[operator]
-  if (!JSON_NUMBER_PATTERN.test(value))
+  if (isText || !JSON_NUMBER_PATTERN.test(value))
     return operator === 'equals' ? `${left} = ${right}` : `${text} ${symbol} ${literal}`
   // A filter compares two numbers as numbers, and anything else as text.
   if (value.length > MAX_DOUBLE_DIGITS) return operator === 'equals' ? `${text} = ${literal}` : null
