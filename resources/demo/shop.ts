@@ -115,6 +115,7 @@ export class Shop {
       at: nowMs,
       customer: this.#random.below(4) === 0 ? customerId(this.#random.below(CUSTOMER_COUNT)) : null,
       ms: 20 + this.#random.below(480),
+      eventId: this.#randomUuid(),
     })
   }
 
@@ -196,6 +197,10 @@ export class Shop {
 
   #pick<T>(choices: readonly T[]): T {
     return choices[this.#random.below(choices.length)] as T // `below` returns a valid index, and no list is empty
+  }
+
+  #randomUuid(): string {
+    return this.#randomHex(30).replace(/^(.{8})(.{4})(.{3})(.{3})/, '$1-$2-4$3-a$4-')
   }
 
   #randomHex(length: number): string {
