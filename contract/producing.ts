@@ -1,9 +1,10 @@
 /** Producing records. */
 
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { DirectSchema } from './direct-schema.ts'
-import { FormatName } from './messages.ts'
+import { FormatName, PayloadFormats } from './messages.ts'
 import { MAX_DESCRIPTOR_SET_BYTES, SchemaFiles } from './proto-schema.ts'
 import {
   Confirmation,
@@ -17,6 +18,9 @@ import {
   TimestampMs,
 } from './values.ts'
 
+/** Maximum number of types of one topic among which a text chooses. */
+export const MAX_RECORD_TYPES = 8
+
 /** The schema that is used to encode JSON text before it is produced. */
 export const EncodingSchema = z
   .object({
@@ -28,9 +32,28 @@ export const EncodingSchema = z
      */
     message: z.string().max(4_096).nullable(),
     ignoreRules: IgnoredRules,
+    /** Set if the topic has several types of records, of which this is the first. A text gets the first that it fits. */
+    types: z
+      .array(z.object({ id: z.number().int(), message: z.string().max(4_096).nullable(), name: z.string() }))
+      .max(MAX_RECORD_TYPES)
+      .optional(),
   })
   .or(DirectSchema)
 export type EncodingSchema = z.infer<typeof EncodingSchema>
+
+/** How the keys or values of a topic are encoded. */
+export const PartEncoding = z.object({
+  format: FormatName,
+  schema: EncodingSchema.nullable(),
+  /** Of a schema in the registry, if they are known. */
+  subject: z.string().optional(),
+  version: z.number().int().optional(),
+  /** For example `Avro schema orders-value, version 3`. */
+  description: z.string(),
+  /** Set if text in the format `auto` is completed like the topic's records, or differs from them. */
+  habit: z.string().optional(),
+})
+export type PartEncoding = z.infer<typeof PartEncoding>
 
 /** The key, value or header to produce: null, empty, text, or bytes. Without a schema or format, text is sent as UTF-8. */
 export const PayloadInput = z.discriminatedUnion('type', [
@@ -42,6 +65,8 @@ export const PayloadInput = z.discriminatedUnion('type', [
     schema: EncodingSchema.optional(),
     /** A schema takes precedence, except that it encodes only the inner key of a windowed key. */
     format: FormatName.optional(),
+    /** An envelope of Connect. The text becomes its payload. */
+    envelope: z.string().max(MAX_VALUE_BYTES).optional(),
   }),
   z.object({ type: z.literal('base64'), base64: z.base64().max(MAX_VALUE_BYTES * 2) }),
 ])
@@ -57,7 +82,7 @@ const HeaderInputs = z.array(z.object({ key: z.string().max(4_096), value: Paylo
 export const ProduceInput = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
-  /** Null selects the partition by the murmur2 hash of the key. Records without a key go to any partition. */
+  /** Null selects the partition by the key, as the topic's producers do. Records without a key go to any partition. */
   partition: PartitionIndex.nullable(),
   key: PayloadInput,
   value: PayloadInput,
@@ -77,6 +102,7 @@ export const ProducedRecord = z.object({
   sizeBytes: SizeBytes,
   /** Time between sending the record and the acknowledgement. */
   elapsedMs: z.number(),
+  caveats: Caveats.optional(),
 })
 export type ProducedRecord = z.infer<typeof ProducedRecord>
 
@@ -223,6 +249,21 @@ export type BatchProblem = z.infer<typeof BatchProblem>
 
 /** The `producing` service. */
 export const producing = {
+  target: query({
+    doc: 'Finds out how a topic encodes its keys and values. Fails with `not-found`, so that a typo cannot create a topic.',
+    input: z.object({
+      connectionId: ConnectionId,
+      topic: z.string(),
+      formats: PayloadFormats,
+      ignoreRules: IgnoredRules,
+    }),
+    output: z.object({
+      key: PartEncoding,
+      value: PartEncoding,
+      /** Null if the user may not read the configs. */
+      maxMessageBytes: SizeBytes.nullable(),
+    }),
+  }),
   send: mutation({
     doc: 'Produces one record with acks=all and, where the cluster allows it, an idempotent producer; returns its partition and offset.',
     effect: 'cluster-change',
@@ -240,7 +281,7 @@ export const producing = {
     effect: 'cluster-change',
     input: FeedInput,
     label: ({ topic }) => ({ action: 'produce', objectName: topic }),
-    output: z.object({ writtenCount: z.number().int(), problem: BatchProblem.nullable() }),
+    output: z.object({ writtenCount: z.number().int(), problem: BatchProblem.nullable(), caveats: Caveats }),
   }),
   describeSchema: query({
     doc: 'Returns a JSON Schema and an example value that describe the JSON text that the given schema can encode. The editor uses them to help the user write a valid value.',

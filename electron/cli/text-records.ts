@@ -40,9 +40,19 @@ export const RecordInput = z.strictObject({
 export async function produceTextRecords(
   target: ClusterContext,
   topic: string,
-  records: readonly z.output<typeof RecordInput>[],
+  {
+    records,
+    isLiteral = false,
+  }: {
+    readonly records: readonly z.output<typeof RecordInput>[]
+    /** If true, plain text gets no envelope and no header: a test can leave them out on purpose. */
+    readonly isLiteral?: boolean
+  },
 ) {
-  const encoding = await findTopicEncoding(target, topic)
+  const found = await findTopicEncoding(target, topic)
+  const choose = (part: 'key' | 'value') =>
+    isLiteral && found[part].format === 'auto' ? { ...found[part], format: 'text' as const } : found[part]
+  const encoding = { ...found, key: choose('key'), value: choose('value') }
   const batch = {
     connectionId: target.connectionId,
     topic,

@@ -130,7 +130,7 @@ export async function produce(
   topic: string,
   records: z.output<typeof NewRecords>,
 ): Promise<void> {
-  await produceTextRecords(await test.reachApp(), topic, records)
+  await produceTextRecords(await test.reachApp(), topic, { records, isLiteral: true })
 }
 
 function toTextParts(record: unknown): unknown {

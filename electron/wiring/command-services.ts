@@ -29,7 +29,9 @@ export async function createCommandServices(options: AppOptions): Promise<Comman
   let writing: Promise<WritingServices> | undefined
   let further: Promise<Partial<AppServices>> | undefined
   const loadWriting = () =>
-    (writing ??= import('./writing-services.ts').then((code) => code.createWritingServices(context, core)))
+    (writing ??= import('./writing-services.ts').then((code) =>
+      code.createWritingServices(context, core, () => services),
+    ))
   const loadFurther = () =>
     (further ??= Promise.all([import('./further-services.ts'), loadWriting()]).then(
       ([code, { producing }]) => {

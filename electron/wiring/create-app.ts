@@ -39,7 +39,7 @@ export async function createApp(options: AppOptions): Promise<App> {
   const core = await openCore(context, () => further.demo)
   const { clusters, connections, settings } = core
   const reading = createReadingServices(context, core, () => innerServices)
-  const writing = createWritingServices(context, core)
+  const writing = createWritingServices(context, core, () => innerServices)
   const further: ReturnType<typeof createFurtherServices> = createFurtherServices(context, core, {
     reading,
     ...writing,

@@ -13,6 +13,7 @@ export type WritingServices = Pick<AppServices, 'producing' | 'schemas'>
 export function createWritingServices(
   { clock, logger, resources }: AppContext,
   { clusters, connections, jobs }: Core,
+  services: () => Pick<AppServices, 'topics' | 'schemas' | 'messages'>,
 ): WritingServices {
   const schemaThread = new ServiceThread({
     entry: APP_WORKERS.schemaReader,
@@ -22,6 +23,7 @@ export function createWritingServices(
   resources.defer(() => schemaThread.dispose())
   const producing = new ProducingService(connections, {
     clock,
+    services,
     startJob: (spec) => jobs.start(spec),
     restProxyOf: (id) => (isLocalId(id) ? clusters.get(id).host.status().restProxy : null),
   })

@@ -63,7 +63,7 @@ export class ConnectEnvelopeReader {
 }
 
 /** Returns null if the schema contains no logical type. */
-function toConnectType(schema: unknown): ConnectType | null {
+export function toConnectType(schema: unknown): ConnectType | null {
   if (typeof schema !== 'object' || schema === null) return null
   const { name, type, parameters, fields, items, keys, values }: Record<string, unknown> = { ...schema }
   const time = CONNECT_TIME_TYPES.get(name)

@@ -3,6 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import { countOf } from '#broker/base/count-of'
 import { describeError } from '#broker/base/logger'
+import type { Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { FormatName } from '#contract/messages'
 import { Compression } from '#contract/producing'
@@ -123,13 +124,14 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
       if (confirmation !== null)
         return client.producing.sendBatch({ ...batch, isLast: lines === '', confirmation })
       const problem = await client.producing.checkBatch(batch)
-      return { writtenCount: problem?.index ?? lineNumbers.length, problem }
+      return { writtenCount: problem?.index ?? lineNumbers.length, problem, caveats: Array.of<Caveat>() }
     }
-    const { writtenCount, problem } = await waitForRegistry(terminal, () =>
+    const { writtenCount, problem, caveats } = await waitForRegistry(terminal, () =>
       terminal.signal.aborted ? send() : terminal.withoutInterruption(send),
     )
     window.addCall({ sizeBytes: lines.length, elapsedMs: performance.now() - startMs })
     recordCount += writtenCount
+    terminal.report(caveats)
     terminal.progress(countOf(recordCount, 'record'))
     if (problem === null) return
     const laterText = writtenCount > problem.index ? ` Later lines were written to other partitions.` : ''
@@ -142,7 +144,7 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
   const batches = readLineBatches(openStdin(), {
     signal: AbortSignal.any([terminal.signal, failure.signal]),
     separator,
-    maxLineBytes: Number(encoding.configs['max.message.bytes'] ?? DEFAULT_MAX_MESSAGE_BYTES),
+    maxLineBytes: encoding.maxMessageBytes ?? DEFAULT_MAX_MESSAGE_BYTES,
     window,
   })
   let lastCall: Promise<void> = Promise.resolve()

@@ -19,6 +19,12 @@ export const STAGING_TEXT = 'On a remote cluster, this only stages the change fo
 export const dryRun = z.boolean().default(false).describe('Only return the plan')
 const PartitionCount = z.int().min(1).max(10_000).optional()
 
+const Part = z.union([z.string(), z.record(z.string(), z.unknown()), z.array(z.unknown())]).nullable()
+const AssistantRecord = RecordInput.extend({
+  key: Part.default(null),
+  value: Part.describe('Text, JSON text, an object or an array; null is a tombstone'),
+})
+
 export const CHANGE_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'create_topic',
@@ -99,11 +105,11 @@ export const CHANGE_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'produce_records',
     description:
-      'Produces records to a topic of a throw-away cluster or of the local cluster. If the topic has a schema, pass JSON text, which is encoded with it. Remote clusters refuse this.',
+      'Produces records to a topic of a throw-away cluster or of the local cluster. If the topic has a schema, pass JSON, which is encoded with it. Remote clusters refuse this.',
     effect: 'change',
     input: {
       topic: z.string(),
-      records: z.array(RecordInput).min(1).max(MAX_PRODUCED_RECORDS),
+      records: z.array(AssistantRecord).min(1).max(MAX_PRODUCED_RECORDS),
     },
     run: async ({ topic, records }, target) => {
       if (target.access !== 'apply')
@@ -111,10 +117,28 @@ export const CHANGE_TOOLS: readonly Tool[] = [
           'read-only',
           `Assistants cannot produce to ${target.name}, because records cannot be staged.`,
         )
-      return produceTextRecords({ ...target, connectionId: target.writableId }, topic, records)
+      return produceTextRecords({ ...target, connectionId: target.writableId }, topic, {
+        records: records.map((record) => ({
+          ...record,
+          key: toText(record.key),
+          value: toText(record.value),
+        })),
+      })
     },
   }),
 ]
+
+/** @throws AppError with code `invalid-input` for an integer that the JSON of the call may have rounded. */
+function toText(part: z.output<typeof Part>): string | null {
+  if (part === null || typeof part === 'string') return part
+  return JSON.stringify(part, (name, item: unknown) => {
+    if (!Number.isInteger(item) || Number.isSafeInteger(item)) return item
+    throw new AppError(
+      'invalid-input',
+      `The number in ${name} is too long for an object. Pass the record as JSON text. Nothing was written.`,
+    )
+  })
+}
 
 /** Applies or stages changes. A change with a temporary problem can be staged, because the user applies it later. */
 export async function submitChanges(

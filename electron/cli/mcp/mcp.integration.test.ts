@@ -78,9 +78,11 @@ it('starts, uses, breaks and stops a throw-away cluster without the app', async 
     isCompatible: true,
     warnings: [expect.stringContaining('misread as uuid')],
   })
-  expect(
-    await call('produce_records', { ...topic, records: [{ value: '{"email":"a@b.c"}' }] }),
-  ).toMatchObject({ writtenCount: 1 })
+  expect(await call('produce_records', { ...topic, records: [{ value: { email: 'a@b.c' } }] })).toMatchObject(
+    { writtenCount: 1 },
+  )
+  const rounded = await call('produce_records', { ...topic, records: [{ value: { id: 2 ** 60 } }] })
+  expect(rounded.error).toContain('as JSON text')
   expect(await call('get_record', { ...topic, partition: 0, offset: 0 })).toMatchObject({
     value: '{"email":"a@b.c"}',
   })

@@ -1,9 +1,11 @@
 /** Encodes the payloads from the UI as bytes. */
 
 import { jsonPathAtRange, parseJsonNode } from '#broker/serde/json-text/json-node'
+import { writeEnvelope } from '#broker/serde/model/write-envelope'
 import { PayloadError } from '#broker/serde/payload-error'
+import { approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { PayloadInput } from '#contract/producing'
+import type { EncodingSchema, PayloadInput } from '#contract/producing'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { type EncodingProblem, type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { openEncoding } from '../shared/payloads/open-encoding.ts'
@@ -13,7 +15,15 @@ import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
  * Returns the bytes to produce. Returns null for a null payload, such as a tombstone. @throws AppError with code
  * `invalid-input`. `AppError.detail` contains the position of the error in the text.
  */
-export type PayloadEncoder = (input: PayloadInput) => Buffer | null
+export type PayloadEncoder = (input: PayloadInput, report?: (caveat: Caveat) => void) => Buffer | null
+
+type TextInput = Extract<PayloadInput, { type: 'text' }>
+
+/** A schema that can encode a text. It has a name if it is one of several. */
+interface OpenedType {
+  readonly schema: TextEncoding['schema']
+  readonly name?: string | undefined
+}
 
 /**
  * Loads the schemas that `inputs` use, and returns an encoder for any payload with one of these schemas.
@@ -23,15 +33,16 @@ export async function createPayloadEncoder(
   inputs: readonly PayloadInput[],
   schemas: SchemaDecoders | null,
 ): Promise<PayloadEncoder> {
-  const encodings = new Map<string, TextEncoding['schema']>()
+  const encodings = new Map<string, readonly OpenedType[]>()
   for (const input of inputs) {
     const schema = input.type === 'text' ? input.schema : undefined
     if (schema === undefined || encodings.has(JSON.stringify(schema))) continue
-    encodings.set(JSON.stringify(schema), await openEncoding(schema, schemas))
+    encodings.set(JSON.stringify(schema), await openTypes(schema, schemas))
     if ('id' in schema && schemas !== null)
-      checkWriteRules(await schemas.registry.schema(schema.id), schema.ignoreRules)
+      for (const { id } of schema.types ?? [schema])
+        checkWriteRules(await schemas.registry.schema(id), schema.ignoreRules)
   }
-  return (input) => {
+  return (input, report) => {
     switch (input.type) {
       case 'null':
         return null
@@ -40,8 +51,8 @@ export async function createPayloadEncoder(
       case 'base64':
         return Buffer.from(input.base64, 'base64')
       case 'text': {
-        const schema = input.schema && encodings.get(JSON.stringify(input.schema))
-        const result = tryEncodeText(input.text, { format: input.format, schema })
+        const types = input.schema && encodings.get(JSON.stringify(input.schema))
+        const result = encodeText(input, types, report)
         if (Buffer.isBuffer(result)) return result
         throw toInvalidTextError(input, result)
       }
@@ -49,11 +60,55 @@ export async function createPayloadEncoder(
   }
 }
 
+/** @throws the errors of `openEncoding`. */
+export function openTypes(schema: EncodingSchema, schemas: SchemaDecoders | null): Promise<OpenedType[]> {
+  const types = ('id' in schema && schema.types) || [{ name: undefined }]
+  return Promise.all(
+    types.map(async ({ name, ...type }) => ({
+      name,
+      schema: await openEncoding({ ...schema, ...type }, schemas),
+    })),
+  )
+}
+
+/** Encodes with the first type that fits. */
+export function encodeText(
+  { text, format, envelope }: Pick<TextInput, 'text' | 'format' | 'envelope'>,
+  types: readonly OpenedType[] = [{ schema: undefined }],
+  report?: (caveat: Caveat) => void,
+): Buffer | EncodingProblem {
+  if (envelope !== undefined && types[0]?.schema === undefined) return encodeInEnvelope(envelope, text)
+  if (types.length === 1) return tryEncodeText(text, { format, schema: types[0]?.schema })
+  const results = types.map(({ name, schema }) => ({ name, result: tryEncodeText(text, { format, schema }) }))
+  const [first, second] = results.filter(({ result }) => Buffer.isBuffer(result))
+  if (first && second)
+    report?.(
+      approximate(
+        'assumed',
+        `The text fits ${first.name} and ${second.name}. Loupe used the first, which the topic has had more recently.`,
+      ),
+    )
+  const reasons = results.flatMap(({ name, result }) =>
+    Buffer.isBuffer(result) ? [] : `${name}: ${result.message}`,
+  )
+  return first?.result ?? { message: reasons.join(' '), start: 0, end: text.length }
+}
+
+function encodeInEnvelope(envelope: string, text: string): Buffer | EncodingProblem {
+  try {
+    return Buffer.from(writeEnvelope(envelope, text))
+  } catch (error) {
+    if (!(error instanceof PayloadError)) throw error
+    const message = `${error.message} The topic has envelopes of Connect; the format Text sends a text as it is.`
+    return { message, start: 0, end: text.length, ...error.range }
+  }
+}
+
 /** Maximum length of a text that an error message quotes, so that the user sees whether the key or the value failed. */
 const MAX_QUOTED_CHARACTERS = 40
 
 function toInvalidTextError(
-  { text, schema }: Extract<PayloadInput, { type: 'text' }>,
+  { text, schema, envelope }: TextInput,
   { message, start, end }: EncodingProblem,
 ): AppError {
   const fieldPath = fieldPathAt(text, { start, end })
@@ -61,7 +116,7 @@ function toInvalidTextError(
     schema === undefined && text.length <= MAX_QUOTED_CHARACTERS ? `The text “${text}”` : 'The text'
   return new AppError(
     'invalid-input',
-    `${subject} does not match the ${schema === undefined ? 'format' : 'schema'}${fieldPath === '' ? '' : ` at ${fieldPath}`}. ${message}`,
+    `${subject} does not match the ${(schema ?? envelope) === undefined ? 'format' : 'schema'}${fieldPath === '' ? '' : ` at ${fieldPath}`}. ${message}`,
     { detail: { start, end } },
   )
 }

@@ -15,6 +15,8 @@ import { createPayloadEncoder } from './payload-encoder.ts'
 import { readTopicMetadata } from './produce.ts'
 import { ProduceRun } from './produce-run.ts'
 import { createRecordFactory } from './run-records.ts'
+import { TopicFitter } from './topic-fitter.ts'
+import { readTopicSample } from './topic-sample.ts'
 
 /** Maximum number of topics whose last run is stored. The oldest finished run is evicted first. */
 const MAX_RUNS = 50
@@ -70,6 +72,7 @@ export class ProduceRunManager {
     if (partition !== null && partition >= partitions.length) {
       throw new AppError('invalid-input', `Topic ${topic} has no partition ${partition}.`)
     }
+    const fitter = new TopicFitter(await readTopicSample(client, topic, signal))
     const runKey = toRunKey(input)
     if (this.#runs.get(runKey)?.run.isActive === true) {
       throw new AppError(
@@ -82,7 +85,7 @@ export class ProduceRunManager {
       [input.value, input.keyPattern ?? { type: 'null' }],
       this.#schemaCache(this.#access.address(connectionId)),
     )
-    const createRecord = createRecordFactory(input, id, encode)
+    const createRecord = createRecordFactory(input, id, { encode, fitter })
     createRecord(0, this.#clock.nowMs()) // validates the template: this call throws if the value does not match its schema
     const run = new ProduceRun({
       id,

@@ -3,7 +3,6 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { KafkaError, type Producer } from '#broker'
 import { ManualClock } from '#broker/base/clock'
-import { createPayloadEncoder } from './payload-encoder.ts'
 import { type ProduceOptions, produceRecord } from './produce.ts'
 
 type Send = Producer['send']
@@ -11,8 +10,8 @@ type Send = Producer['send']
 const INPUT: ProduceOptions['input'] = {
   topic: 't',
   partition: 1,
-  key: { type: 'null' },
-  value: { type: 'text', text: 'v' },
+  key: null,
+  value: Buffer.from('v'),
   headers: [],
   timestampMs: null,
 }
@@ -39,7 +38,6 @@ async function produceAndWait(
       metadata: async () => ({ topics: new Map([['t', { name: 't', error: null, partitions }]]) }) as never,
     },
     producer: () => ({ send }),
-    encode: await createPayloadEncoder([], null),
     input: { ...INPUT, ...scenario.input },
     clock,
     signal: abortController.signal,
@@ -79,14 +77,6 @@ describe('producing one record', () => {
     })
     expect(outcome).toMatchObject({ reason: { message: expect.stringContaining('Nothing was written') } })
     expect(elapsedMs).toBeLessThan(6_000)
-  })
-
-  it('fails with an error that names the partition to which the key hashes', async () => {
-    const input = { partition: null, key: { type: 'text', text: 'k' } } as const
-    const { outcome } = await produceAndWait(() => expect.fail('sent'), { leaderIds: [-1, -1], input })
-    expect(outcome).toMatchObject({
-      reason: { message: expect.stringMatching(/^Partition [01] of t has no/) },
-    })
   })
 
   it('times out after 15 s with a message that states whether the record may have been written', async () => {

@@ -3,13 +3,12 @@
  * error message names the partition and states whether the record may have been written.
  */
 
-import { type KafkaClient, KafkaError, type Producer, partitionForKey, type TopicMetadata } from '#broker'
+import { type KafkaClient, KafkaError, type Producer, type TopicMetadata } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { ProducedRecord, ProduceInput } from '#contract/producing'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
-import type { PayloadEncoder } from './payload-encoder.ts'
 
 /** Timeout for the whole produce call. */
 export const PRODUCE_TIMEOUT_MS = 15_000
@@ -28,11 +27,19 @@ const NOT_WRITTEN_TEXT = 'Nothing was written.'
 const MAYBE_WRITTEN_TEXT =
   'The record was sent and may have been written. Check the topic before you produce it again.'
 
+/** A record as text or as bytes. */
+export interface RecordParts<Payload> {
+  readonly key: Payload
+  readonly value: Payload
+  readonly headers: readonly { readonly key: string; readonly value: Payload }[]
+  readonly partition: number | null
+}
+
 export interface ProduceOptions {
   readonly client: Pick<KafkaClient, 'metadata'>
   readonly producer: () => Pick<Producer, 'send'>
-  readonly encode: PayloadEncoder
-  readonly input: Pick<ProduceInput, 'topic' | 'partition' | 'key' | 'value' | 'headers' | 'timestampMs'>
+  /** A record with a key has its partition. */
+  readonly input: Pick<ProduceInput, 'topic' | 'timestampMs'> & RecordParts<Buffer | null>
   readonly clock: Clock
   readonly signal: AbortSignal
 }
@@ -43,9 +50,8 @@ export interface ProduceOptions {
 export async function produceRecord(options: ProduceOptions): Promise<ProducedRecord> {
   const { input, clock } = options
   const deadlineMs = clock.monotonicMs() + PRODUCE_TIMEOUT_MS
-  const key = options.encode(input.key)
-  const value = options.encode(input.value)
-  const partition = await resolvePartition(options, key).catch((error: unknown) => {
+  const { key, value } = input
+  const partition = await resolvePartition(options).catch((error: unknown) => {
     throw toUnsentError(toAppError(error, `Producing to ${input.topic}`))
   })
   const sizeBytes = (key?.length ?? 0) + (value?.length ?? 0)
@@ -62,7 +68,7 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
         partition,
         key,
         value,
-        headers: input.headers.map((header) => ({ key: header.key, value: options.encode(header.value) })),
+        headers: input.headers,
         timestampMs: int64FromJson(input.timestampMs ?? clock.nowMs()),
       },
       {
@@ -92,7 +98,8 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
   }
 }
 
-function toUnsentError(cause: unknown): unknown {
+/** Marks an error as one that came before anything was sent. */
+export function toUnsentError(cause: unknown): unknown {
   if (!(cause instanceof AppError)) return cause
   const { code, message, isRetriable, detail } = cause
   return new AppError(code, message, { isRetriable, detail: { ...detail, mayBeWritten: false }, cause })
@@ -137,12 +144,12 @@ const INVALID_RECORD_ERRORS: ReadonlySet<string> = new Set([
  * Returns the partition of the record and checks that it has a leader. Returns null if the record has neither a
  * partition nor a key. The producer then chooses the partition.
  */
-async function resolvePartition(options: ProduceOptions, key: Buffer | null): Promise<number | null> {
+async function resolvePartition(options: ProduceOptions): Promise<number | null> {
   const { clock, signal, input } = options
   const deadlineMs = clock.monotonicMs() + LEADER_WAIT_MS
   for (let isFresh = false; ; isFresh = true) {
     const topic = await readTopicMetadata({ client: options.client, topic: input.topic, signal, isFresh })
-    const partition = choosePartition(input.partition, key, topic)
+    const partition = checkPartition(input.partition, topic)
     const candidates = partition === null ? topic.partitions : [topic.partitions[partition]]
     if (candidates.some((candidate) => candidate !== undefined && candidate.leaderId >= 0)) return partition
     if (clock.monotonicMs() >= deadlineMs) {
@@ -184,11 +191,7 @@ export async function readTopicMetadata({
   return topic
 }
 
-function choosePartition(
-  partition: number | null,
-  key: Buffer | null,
-  { name, partitions }: TopicMetadata,
-): number | null {
+function checkPartition(partition: number | null, { name, partitions }: TopicMetadata): number | null {
   if (partition !== null && partition >= partitions.length) {
     throw new AppError(
       'invalid-input',
@@ -196,7 +199,7 @@ function choosePartition(
       { detail: { path: 'partition' } },
     )
   }
-  return partition ?? (key === null ? null : partitionForKey(key, partitions.length))
+  return partition
 }
 
 function describePartition(topic: string, partition: number | null): string {

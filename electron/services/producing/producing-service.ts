@@ -1,32 +1,40 @@
 /** The `producing` service: produces one record, or many records from a template (a run). */
 
 import { type KafkaClient, type Producer, partitionForKey } from '#broker'
+import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import { KIB } from '#broker/base/units'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
-import type { Compression } from '#contract/producing'
+import type { Compression, PartEncoding } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import { type LoggedChange, runLoggedChange } from '../shared/changes/logged-change.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { openEncoding } from '../shared/payloads/open-encoding.ts'
+import { findProduceTarget } from '../shared/payloads/produce-target.ts'
 import {
   createSchemaCache,
   type SchemaCache,
   type SchemaDecoders,
 } from '../shared/payloads/schema-decoders.ts'
-import { createPayloadEncoder } from './payload-encoder.ts'
-import { DELIVERY_TIMEOUT_MS, produceRecord, readTopicMetadata } from './produce.ts'
+import { createPayloadEncoder, encodeText, openTypes } from './payload-encoder.ts'
+import { DELIVERY_TIMEOUT_MS, produceRecord, readTopicMetadata, toUnsentError } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { readDescriptorSet } from './read-descriptor-set.ts'
 import { encodeBatch, RecordFeeds } from './record-feed.ts'
+import { TopicFitter } from './topic-fitter.ts'
+import { readTopicSample, type TopicSample } from './topic-sample.ts'
 import { writeCurl } from './write-curl.ts'
 
 /** Large batches save requests. This is half of the default `max.message.bytes`; the producer splits a refused batch. */
 const BATCH_BYTES = 512 * KIB
 
+/** The panel asks for the partition at each key press, so the last sample is kept for this long. */
+const SAMPLE_TTL_MS = 5_000
+
+type OtherServices = Pick<AppServices, 'topics' | 'schemas' | 'messages'>
+type TopicAddress = { readonly connectionId: ConnectionId; readonly topic: string }
 type ProduceService = AppServices['producing']
 
 export class ProducingService implements ProduceService {
@@ -39,22 +47,46 @@ export class ProducingService implements ProduceService {
   readonly #runManager: ProduceRunManager
   readonly #feeds: RecordFeeds
   readonly #restProxyOf: (connectionId: ConnectionId) => string | null
+  readonly #services: (() => OtherServices) | undefined
+  #lastSample: { readonly name: string; readonly sample: TopicSample; readonly expiresAtMs: number } | null =
+    null
 
   constructor(
     access: ClusterAccess,
     dependencies: {
       readonly clock: Clock
       readonly startJob: StartJob
+      /** Only `target` needs them. */
+      readonly services?: () => OtherServices
       /** The URL of the REST proxy of a local cluster. */
       readonly restProxyOf?: (connectionId: ConnectionId) => string | null
     },
   ) {
     this.#restProxyOf = dependencies.restProxyOf ?? (() => null)
     this.#access = access
+    this.#services = dependencies.services
     this.#clock = dependencies.clock
     this.#schemaCache = createSchemaCache(dependencies.clock)
     this.#feeds = new RecordFeeds(dependencies.clock, access.recordActivity)
     this.#runManager = new ProduceRunManager(access, { ...dependencies, schemaCache: this.#schemaCache })
+  }
+
+  readonly target: ProduceService['target'] = async (input, { signal }) => {
+    assert(this.#services !== undefined, 'the producing service has the services that it calls')
+    const { key, value, configs } = await findProduceTarget({ ...input, services: this.#services(), signal })
+    const fitter = await this.#openFitter(input, { signal, isForPreview: true })
+    const describe = (encoding: PartEncoding, part: 'key' | 'value'): PartEncoding => {
+      const names =
+        encoding.schema && 'id' in encoding.schema
+          ? encoding.schema.types?.map(({ name }) => name)
+          : undefined
+      if (names !== undefined)
+        return { ...encoding, description: `the first that fits of ${names.join(', ')}` }
+      const habit = encoding.format === 'auto' && encoding.schema === null ? fitter.describe(part) : null
+      return habit === null ? encoding : { ...encoding, habit, description: habit }
+    }
+    const maxMessageBytes = Number(configs['max.message.bytes']) || null
+    return { key: describe(key, 'key'), value: describe(value, 'value'), maxMessageBytes }
   }
 
   readonly startRun: ProduceService['startRun'] = (input, { signal }) =>
@@ -79,21 +111,29 @@ export class ProducingService implements ProduceService {
           outcome: ({ partition, offset }) => ({ after: `Partition ${partition}, offset ${offset}` }),
         },
       }
-      return runLoggedChange(this.#access, change, () =>
-        produceRecord({
+      return runLoggedChange(this.#access, change, async () => {
+        const fitter = await this.#openFitter(input, { signal }).catch((error: unknown) => {
+          throw toUnsentError(error)
+        })
+        const producedRecord = await produceRecord({
           client: this.#access.client(input.connectionId),
           producer: () => this.#getOrCreateProducer(input.connectionId, input.compression),
-          encode,
-          input,
+          input: { ...input, ...fitter.encode(input, encode) },
           clock: this.#clock,
           signal,
-        }),
-      )
+        })
+        return { ...producedRecord, caveats: fitter.caveats }
+      })
     })
 
   readonly checkBatch: ProduceService['checkBatch'] = async (input, { signal }) => {
     const { connectionId, topic } = input
-    const { encodedRecords, problem } = await encodeBatch(input, this.#schemaDecodersFor(connectionId))
+    const fitter = await this.#openFitter(input, { signal, isForPreview: true })
+    const { encodedRecords, problem } = await encodeBatch(
+      input,
+      this.#schemaDecodersFor(connectionId),
+      fitter,
+    )
     if (encodedRecords.every(({ partition }) => partition === null)) return problem
     const { partitions } = await withAppErrors(`Reading the partitions of ${topic}`, () =>
       readTopicMetadata({ client: this.#access.client(connectionId), topic, signal, isFresh: true }),
@@ -105,11 +145,11 @@ export class ProducingService implements ProduceService {
   }
 
   readonly sendBatch: ProduceService['sendBatch'] = (input) =>
-    this.#feeds.send(
-      input,
-      this.#getOrCreateProducer(input.connectionId, input.compression),
-      this.#schemaDecodersFor(input.connectionId),
-    )
+    this.#feeds.send(input, {
+      producer: this.#getOrCreateProducer(input.connectionId, input.compression),
+      schemas: this.#schemaDecodersFor(input.connectionId),
+      openFitter: () => this.#openFitter(input, { signal: new AbortController().signal }),
+    })
 
   readonly curl: ProduceService['curl'] = (input, { signal }) =>
     withAppErrors('Writing the curl command', async () => {
@@ -119,7 +159,11 @@ export class ProducingService implements ProduceService {
         this.#schemaDecodersFor(connectionId),
       )
       const { clusterId } = await this.#access.client(connectionId).metadata({ topics: [], signal })
-      return writeCurl(input, encode, {
+      const fitter = await this.#openFitter(input, { signal, isForPreview: true })
+      const { key, partition } = fitter.encode(input, encode)
+      // The proxy places a key as Java does.
+      const isJavas = key !== null && partition === partitionForKey(key, fitter.partitionCount)
+      return writeCurl({ ...input, ...fitter.complete(input), ...(!isJavas && { partition }) }, encode, {
         address: this.#access.address(connectionId),
         clusterId: clusterId ?? '',
         localUrl: this.#restProxyOf(connectionId),
@@ -128,13 +172,12 @@ export class ProducingService implements ProduceService {
 
   readonly partitionsOf: ProduceService['partitionsOf'] = ({ connectionId, topic, keys }, { signal }) =>
     withAppErrors(`Reading the partitions of ${topic}`, async () => {
-      const client = this.#access.client(connectionId)
       const encode = await createPayloadEncoder(keys, this.#schemaDecodersFor(connectionId))
-      const { partitions } = await readTopicMetadata({ client, topic, signal })
-      return keys.map((input) => {
-        const key = encode(input)
-        return key === null ? null : partitionForKey(key, partitions.length)
-      })
+      const fitter = await this.#openFitter({ connectionId, topic }, { signal, isForPreview: true })
+      return keys.map(
+        (key) =>
+          fitter.encode({ key, value: { type: 'empty' }, headers: [], partition: null }, encode).partition,
+      )
     })
 
   readonly readDescriptorSet: ProduceService['readDescriptorSet'] = readDescriptorSet
@@ -154,13 +197,31 @@ export class ProducingService implements ProduceService {
   }
 
   readonly checkText: ProduceService['checkText'] = async ({ connectionId, schema, format, text }) => {
-    const result = tryEncodeText(text, {
-      format,
-      schema: schema && (await openEncoding(schema, this.#schemaDecodersFor(connectionId))),
-    })
+    const result = encodeText(
+      { text, format },
+      schema && (await openTypes(schema, this.#schemaDecodersFor(connectionId))),
+    )
     return Buffer.isBuffer(result)
       ? { sizeBytes: result.length, problem: null }
       : { sizeBytes: null, problem: result }
+  }
+
+  /** A record that is really sent always gets a fresh sample. */
+  async #openFitter(
+    { connectionId, topic }: TopicAddress,
+    { signal, isForPreview = false }: { readonly signal: AbortSignal; readonly isForPreview?: boolean },
+  ): Promise<TopicFitter> {
+    const name = `${connectionId}/${topic}`
+    const last = this.#lastSample
+    if (isForPreview && last?.name === name && this.#clock.monotonicMs() < last.expiresAtMs)
+      return new TopicFitter(last.sample)
+    const sample = await withAppErrors(`Producing to ${topic}`, () =>
+      readTopicSample(this.#access.client(connectionId), topic, signal),
+    )
+    this.#lastSample = isForPreview
+      ? { name, sample, expiresAtMs: this.#clock.monotonicMs() + SAMPLE_TTL_MS }
+      : null
+    return new TopicFitter(sample)
   }
 
   #schemaDecodersFor(connectionId: ConnectionId): SchemaDecoders | null {

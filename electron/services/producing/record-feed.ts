@@ -22,19 +22,23 @@ import { findLines } from '../shared/payloads/line-bytes.ts'
 import { isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { createPayloadEncoder } from './payload-encoder.ts'
+import type { TopicFitter } from './topic-fitter.ts'
 
 /** A feed that is silent for this long is logged, because its command may have been killed. It can still go on. */
 const IDLE_LOG_DELAY_MS = 60_000
 
 interface Feed {
   readonly input: Pick<FeedInput, 'connectionId' | 'topic'>
+  /** One for the whole feed, whose own records must not change what it learns of the topic. */
+  readonly fitter: TopicFitter
   readonly writtenCount: number
   readonly cancelTimer: CancelTimer
 }
 
 /** Encodes records up to the first invalid one. */
-export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | null) {
-  const plainRecords = encodePlainTexts(input)
+export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | null, fitter: TopicFitter) {
+  const plainRecords = fitter.isPlain ? encodePlainTexts(input) : null
+  for (const record of plainRecords ?? []) record.partition = fitter.place(record)
   if (plainRecords !== null) return { encodedRecords: plainRecords, problem: null }
   const records = listRecords(input)
   const encode = await createPayloadEncoder(
@@ -42,13 +46,10 @@ export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | n
     schemas,
   )
   const encodedRecords = []
-  for (const [index, { key, value, headers, partition, timestampMs }] of records.entries()) {
+  for (const [index, { timestampMs, ...record }] of records.entries()) {
     try {
       encodedRecords.push({
-        key: encode(key),
-        value: encode(value),
-        headers: headers.map((header) => ({ key: header.key, value: encode(header.value) })),
-        partition,
+        ...fitter.encode(record, encode),
         ...(timestampMs === null ? {} : { timestampMs: int64FromJson(timestampMs) }),
       })
     } catch (error) {
@@ -122,9 +123,21 @@ export class RecordFeeds {
   }
 
   /** A batch cannot be cancelled, because the caller would not know which of its records were written. */
-  async send(input: FeedInput, producer: Producer, schemas: SchemaDecoders | null) {
+  async send(
+    input: FeedInput,
+    {
+      producer,
+      schemas,
+      openFitter,
+    }: {
+      readonly producer: Producer
+      readonly schemas: SchemaDecoders | null
+      readonly openFitter: () => Promise<TopicFitter>
+    },
+  ) {
     const { feedId, connectionId, topic } = input
-    const batch = await encodeBatch(input, schemas)
+    const fitter = this.#feeds.get(feedId)?.fitter ?? (await openFitter())
+    const batch = await encodeBatch(input, schemas, fitter)
     let problem: BatchProblem | null = batch.problem
     let failure: WriteFailure | undefined = problem ?? undefined
     let writtenCount = batch.encodedRecords.length
@@ -142,11 +155,12 @@ export class RecordFeeds {
     earlierFeed?.cancelTimer()
     this.#feeds.set(feedId, {
       input: { connectionId, topic },
+      fitter,
       writtenCount: writtenCount + (earlierFeed?.writtenCount ?? 0),
       cancelTimer: this.#clock.after(IDLE_LOG_DELAY_MS, () => this.#log(feedId)),
     })
     if (input.isLast || problem !== null) this.#log(feedId, failure)
-    return { writtenCount, problem }
+    return { writtenCount, problem, caveats: fitter.caveats }
   }
 
   #log(feedId: string, failure?: WriteFailure): void {

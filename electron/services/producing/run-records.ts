@@ -4,6 +4,7 @@ import { createRunKeyInput, generateRunKey } from '#contract/logic/run-keys'
 import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/logic/template'
 import { type PayloadInput, RUN_HEADER, type RunInput } from '#contract/producing'
 import type { PayloadEncoder } from './payload-encoder.ts'
+import type { TopicFitter } from './topic-fitter.ts'
 
 export type RecordFactory = (index: number, nowMs: number) => ProducerRecord
 
@@ -11,43 +12,47 @@ export type RecordFactory = (index: number, nowMs: number) => ProducerRecord
 export function createRecordFactory(
   input: Omit<RunInput, 'confirmation'>,
   runId: string,
-  encode: PayloadEncoder,
+  { encode, fitter }: { readonly encode: PayloadEncoder; readonly fitter: TopicFitter },
 ): RecordFactory {
   const { topic, partition, keys, keyPattern, seed, fillsTemplates } = input
-  const createValue = createPayloadFactory(input.value, { templateNumber: fillsTemplates ? 1 : null, encode })
+  const createValue = createPayloadFactory(input.value, fillsTemplates ? 1 : null)
   const headers = input.headers.map((header, index) => ({
     key: header.key,
-    fill: createPayloadFactory(header.value, { templateNumber: fillsTemplates ? index + 2 : null, encode }),
+    fill: createPayloadFactory(header.value, fillsTemplates ? index + 2 : null),
   }))
-  const runHeader = { key: RUN_HEADER, value: Buffer.from(runId) }
+  const runHeader = { key: RUN_HEADER, value: { type: 'text', text: runId } } as const
+  // A payload without placeholders is the same object for every record, and is encoded once.
+  const fixedInputs = new Set([input.value, ...input.headers.map(({ value }) => value), runHeader.value])
+  const fixedBytes = new Map<PayloadInput, Buffer | null>()
+  const encodeOnce: PayloadEncoder = (payload) => {
+    if (!fixedInputs.has(payload)) return encode(payload)
+    if (!fixedBytes.has(payload)) fixedBytes.set(payload, encode(payload))
+    return fixedBytes.get(payload) ?? null
+  }
   return (index, nowMs) => {
     const key = generateRunKey(keys, { seed, index })
     const context = { seed, index, nowMs, key: key ?? '' }
-    return {
-      topic,
+    const record = {
       partition,
-      key: encode(createRunKeyInput(keys, keyPattern, context)),
+      key: createRunKeyInput(keys, keyPattern, context),
       value: createValue(context),
       headers: [...headers.map(({ key: name, fill }) => ({ key: name, value: fill(context) })), runHeader],
-      timestampMs: nowMs,
     }
+    return { topic, ...fitter.encode(record, encodeOnce), timestampMs: nowMs }
   }
 }
 
 /**
- * Returns a function that creates the bytes of a value or header for each record. `templateNumber` identifies the
+ * Returns a function that fills in a value or header for each record. `templateNumber` identifies the
  * template: 1 for the value, and 2 or more for a header (see `parseTemplate`). If `templateNumber` is null,
  * placeholders are not replaced.
  */
 function createPayloadFactory(
   input: PayloadInput,
-  { templateNumber, encode }: { readonly templateNumber: number | null; readonly encode: PayloadEncoder },
-): (context: TemplateContext) => Buffer | null {
+  templateNumber: number | null,
+): (context: TemplateContext) => PayloadInput {
   const placeholders =
     input.type === 'text' && templateNumber !== null ? parseTemplate(input.text, templateNumber) : []
-  if (input.type !== 'text' || placeholders.length === 0) {
-    const bytes = encode(input)
-    return () => bytes
-  }
-  return (context) => encode({ ...input, text: fillTemplate(input.text, placeholders, context) })
+  if (input.type !== 'text' || placeholders.length === 0) return () => input
+  return (context) => ({ ...input, text: fillTemplate(input.text, placeholders, context) })
 }

@@ -66,6 +66,7 @@ function writeData(input: PayloadInput, bytes: Buffer | null): string | null {
     input.schema &&
     'id' in input.schema &&
     input.schema.message === null &&
+    !input.schema.types &&
     !input.format
   )
     return DIFFERS_IN_AVRO_JSON.test(input.text)

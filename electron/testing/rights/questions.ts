@@ -34,6 +34,8 @@ const NOT_ASKED = {
     'schemas connect javaPlugins mirror ksql streamDebug copy',
   'it plans a copy, which names its gaps in notes': 'exactCopy recovery.findOrigin',
   'it reads no cluster': 'producing.describeSchema producing.checkText producing.curl sql.planProduce',
+  'it guesses if the records cannot be read, and sending warns of that':
+    'producing.target producing.partitionsOf',
   'its samples are from different moments': 'history metrics topics.rates health.services brokers.quorum',
 }
 

@@ -5,14 +5,16 @@ import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { HEADER_ID_REFUSAL } from '#contract/direct-schema'
 import { AppError } from '#contract/errors'
+import { listFields } from '#contract/logic/records/cells'
 import type {
   FormatName,
   PayloadFormat,
   PayloadFormats,
+  PayloadSchema,
   RecordDetail,
   RecordPreview,
 } from '#contract/messages'
-import type { EncodingSchema } from '#contract/producing'
+import { type PartEncoding as Encoding, MAX_RECORD_TYPES } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import { isUtf8 } from './payload-format.ts'
 
@@ -41,13 +43,7 @@ const FORMAT_NAMES: Partial<Record<FormatName, string>> = {
   'window-store': 'a window store key',
 }
 
-/** The encoding of keys or values. */
-export interface PartEncoding {
-  readonly format: FormatName
-  readonly schema: EncodingSchema | null
-  /** For example `Avro schema orders-value, version 3`. */
-  readonly description: string
-}
+export type PartEncoding = Encoding
 
 export interface ProduceTarget extends Readonly<Record<'key' | 'value', PartEncoding>> {
   readonly topic: string
@@ -108,7 +104,10 @@ async function findEncoding(
   const selectedFormat = formats[part]
   if (typeof selectedFormat === 'object')
     return { format: 'auto', schema: selectedFormat, description: describeOwnFormat(selectedFormat) }
-  const record = sample.find((candidate) => !['null', 'empty'].includes(candidate[part].kind))
+  // Bytes that nothing decodes, such as a poison pill, do not tell the format.
+  const record = sample.find(
+    ({ [part]: { kind, schemaKey } }) => kind === 'json' || kind === 'text' || schemaKey !== undefined,
+  )
   const detectedFormat = record?.[part].format === 'connect' ? undefined : record?.[part].format
   const format = selectedFormat === 'auto' ? (detectedFormat ?? 'auto') : selectedFormat
   const isAutomatic = format === 'auto' || format === 'registry'
@@ -144,10 +143,16 @@ async function findEncoding(
     .catch(ifCode(['not-found', 'unsupported'], []))
   const latest = versions.find(({ isDeleted }) => !isDeleted)
   const suffix = `${message === null ? '' : `, message ${message}`}${isAutomatic ? '' : `, in a ${format} key`}`
+  // One subject has several types only in Protobuf.
+  const mayHaveTypes = usedSchema !== undefined && (latest === undefined || latest.type === 'PROTOBUF')
+  const types = mayHaveTypes ? await listTypes(part, sample, { ...context, latestId: latest?.id }) : []
+  const choice = types.length > 1 ? { message, ignoreRules, types } : { message, ignoreRules }
   if (latest !== undefined)
     return {
       format,
-      schema: { id: latest.id, message, ignoreRules },
+      schema: { id: latest.id, ...choice },
+      subject,
+      version: latest.version,
       description: `${SCHEMA_TYPE_NAMES[latest.type]} schema ${subject}, version ${latest.version}${suffix}`,
     }
   if (usedSchema === undefined) return withoutSchema
@@ -158,9 +163,38 @@ async function findEncoding(
     )
   return {
     format,
-    schema: { id: usedSchema.key, message, ignoreRules },
+    schema: { id: usedSchema.key, ...choice },
+    ...(usedSchema.subject !== null &&
+      usedSchema.version !== null && { subject: usedSchema.subject, version: usedSchema.version }),
     description: `${SCHEMA_TYPE_NAMES[usedSchema.type]} schema ${usedSchema.subject ?? usedSchema.key}, as in the newest record${suffix}`,
   }
+}
+
+/** Returns the subjects and Protobuf messages of the sample, the newest first. `latestId` replaces the ids of the records. */
+async function listTypes(
+  part: 'key' | 'value',
+  sample: readonly RecordPreview[],
+  context: TargetContext & { readonly latestId: number | undefined },
+) {
+  // A row does not name its message, but different messages mostly have different fields.
+  const shapes = Map.groupBy(
+    sample.filter((record) => typeof record[part].schemaKey === 'number' && record[part].kind === 'json'),
+    (record) => `${record[part].schemaKey} ${[...(listFields(record[part])?.keys() ?? [])].join()}`,
+  )
+  if (shapes.size < 2) return []
+  const records = [...shapes.values()].flatMap((group) => group.slice(0, 1)).slice(0, MAX_RECORD_TYPES)
+  const details = await Promise.all(records.map((record) => readDetail(record, context)))
+  const nameOf = ({ message, subject, key }: PayloadSchema) => message ?? subject ?? String(key)
+  return [
+    ...Map.groupBy(
+      details.flatMap((detail) => detail[part].schema ?? []),
+      nameOf,
+    ),
+  ].map(([name, [schema]]) => ({
+    id: context.latestId ?? Number(schema?.key),
+    message: schema?.message ?? null,
+    name,
+  }))
 }
 
 function describeOwnFormat(format: Exclude<PayloadFormat, string>): string {

@@ -32,6 +32,7 @@ const StoredPayload = z.object({
   hex: z.string(),
   isForm: z.boolean().optional(),
   format: FormatName.optional(),
+  envelope: z.string().optional(),
   file: z.object({ name: z.string(), sizeBytes: z.number(), base64: z.string() }).nullable(),
   schema: z
     .object({ id: z.number(), message: z.string().nullable(), subject: z.string(), version: z.number() })

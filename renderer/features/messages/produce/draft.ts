@@ -1,6 +1,7 @@
 /** The draft: the record that the user is editing in the Produce panel. */
 
 import type { DirectSchema } from '#contract/direct-schema'
+import { findEnvelope, openEnvelope } from '#contract/logic/records/wrappers'
 import { hasTemplateExpression } from '#contract/logic/template'
 import type { FormatName, Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
@@ -25,8 +26,8 @@ export type DraftSchema =
 
 export function toEncodingSchema(schema: DraftSchema): EncodingSchema {
   if (!('id' in schema)) return schema
-  const { id, message, ignoreRules } = schema
-  return { id, message, ...(ignoreRules && { ignoreRules }) }
+  const { id, message, ignoreRules, types } = schema
+  return { id, message, ...(ignoreRules && { ignoreRules }), ...(types && { types }) }
 }
 
 /** The draft of a key, value or header. It keeps the content of every mode, so switching modes loses nothing. */
@@ -42,6 +43,8 @@ export interface PayloadDraft {
   readonly schema?: DraftSchema | null | undefined
   /** The format that encodes `text`. `undefined` selects the format in which the topic shows its records. */
   readonly format?: FormatName | undefined
+  /** The envelope of Connect whose payload `text` replaces. */
+  readonly envelope?: string | undefined
   /** Whether the user edits the JSON in a form that is generated from the schema, instead of in the text editor. */
   readonly isForm?: boolean | undefined
 }
@@ -98,6 +101,8 @@ export const MAX_EDITABLE_BYTES = 512 * 1024
 export interface DraftEncoding {
   readonly schema: DraftSchema | null
   readonly format: FormatName | undefined
+  /** See `PartEncoding`. */
+  readonly habit?: string | undefined
   /** Set while it is not known whether the topic has a schema. `schema` is then null. */
   readonly unknownSchema?: 'loading' | 'failed' | undefined
 }
@@ -164,7 +169,7 @@ function schemaKeyOf({ schema }: PayloadDraft): number | string | null {
 /** Creates a draft from a record. Sending the draft unchanged produces the same bytes as the record. */
 export function draftFromRecord(record: RecordDetail): ProduceDraft {
   const name = `${record.topic}-${record.partition} @ ${record.offset}`
-  const key = toPayloadDraft(record.key, `${name} key`)
+  const key = openKey(toPayloadDraft(record.key, `${name} key`), record.key)
   const value = indentValue(toPayloadDraft(record.value, name), record.value)
   const headers = record.headers.map((header, id) => ({
     id,
@@ -200,26 +205,38 @@ function toPayloadDraft(payload: Payload, name: string): PayloadDraft {
   return { ...EMPTY_PAYLOAD, mode: 'hex', hex: bytesToHex(bytes) }
 }
 
+/** A key must keep its bytes, so only an envelope that is as compact as JsonConverter's is opened. */
+function openKey(draft: PayloadDraft, { text }: Payload): PayloadDraft {
+  const isOpened =
+    draft.schema === null && draft.text.includes('},"payload":{') && findEnvelope(draft.text) !== null
+  return isOpened ? { ...draft, text: openEnvelope(text ?? ''), envelope: draft.text } : draft
+}
+
 /**
- * Indents the JSON of a binary format. White space is data in JSON itself, also with a JSON Schema, and can be data for
+ * Opens an envelope, and indents its payload or the JSON of a binary format. White space is data in JSON itself, also with a JSON Schema, and can be data for
  * a decoder.
  */
-function indentValue(draft: PayloadDraft, { schema: registered }: Payload): PayloadDraft {
-  const { schema, format, text } = draft
+function indentValue(draft: PayloadDraft, { schema: registered, text: shownText }: Payload): PayloadDraft {
+  const { schema, format } = draft
+  const isEnvelope =
+    schema === null && format === 'text' && findEnvelope(draft.text)?.payload.type === 'object'
+  const text = isEnvelope ? openEnvelope(shownText ?? '') : draft.text
   const isBinary = schema
     ? 'files' in schema ||
       'avroFiles' in schema ||
       registered?.type === 'AVRO' ||
       registered?.type === 'PROTOBUF'
     : format === 'messagepack' || format === 'cbor' || format === 'protobuf-raw'
-  const json = isBinary && text.length <= MAX_CHECKED_CHARACTERS ? parseJson(text) : null
+  const json = (isBinary || isEnvelope) && text.length <= MAX_CHECKED_CHARACTERS ? parseJson(text) : null
   const indentedText = json?.isOk ? formatJson(json.root) : text
   // The editor checks no longer text.
-  return indentedText.length <= MAX_CHECKED_CHARACTERS ? { ...draft, text: indentedText } : draft
+  return indentedText.length <= MAX_CHECKED_CHARACTERS
+    ? { ...draft, text: indentedText, ...(isEnvelope && { envelope: draft.text }) }
+    : draft
 }
 
 /** Returns null if the payload has no schema, or if its schema cannot be selected in the Produce panel. */
-export function draftSchemaOf({ schema, directSchema }: Payload): DraftSchema | null {
+function draftSchemaOf({ schema, directSchema }: Payload): DraftSchema | null {
   if (directSchema !== undefined) return directSchema
   if (schema === undefined || schema.isInHeader || typeof schema.key !== 'number') return null
   const { key, subject, version, message } = schema

@@ -2,8 +2,7 @@ import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { formatLabel, isWindowFormat, listFormatOptions } from '../payload-formats.ts'
 import type { DraftEncoding, PayloadDraft } from './draft.ts'
-import { usePayloadFormat } from './payload-format.ts'
-import type { SchemaPart } from './payload-schema.ts'
+import { type SchemaPart, usePayloadEncoding } from './payload-schema.ts'
 import { SchemaPicker } from './schema-picker.tsx'
 
 export interface EncodingPickersProps {
@@ -18,11 +17,13 @@ const TOPIC_OPTION = { value: 'topic', label: 'As the topic shows it' } as const
 
 /** Shows how the text of a key or value is encoded, and lets the user change it. Plain text needs no format button. */
 export function EncodingPickers({ topic, part, draft, encoding, onChange }: EncodingPickersProps) {
-  const { schema, format } = encoding
-  const topicFormat = usePayloadFormat(topic, part, undefined).format
+  const { schema, format, habit } = encoding
+  const topicFormat = usePayloadEncoding(topic, part, { mode: 'text' }).encoding.format
   const isPlain = (format ?? 'text') === 'text'
   const showsFormat =
-    isWindowFormat(format) || (schema === null && !(isPlain && (topicFormat ?? 'text') === 'text'))
+    isWindowFormat(format) ||
+    draft.envelope !== undefined ||
+    (schema === null && !(isPlain && (topicFormat ?? 'text') === 'text'))
   const formatOptions = listFormatOptions(part).filter(
     ({ value }) => value !== 'auto' && value !== 'registry' && value !== 'avro-container',
   )
@@ -30,7 +31,7 @@ export function EncodingPickers({ topic, part, draft, encoding, onChange }: Enco
     <>
       {showsFormat && format !== undefined && (
         <PopoverButton
-          label={formatLabel(format)}
+          label={habit ?? (draft.envelope === undefined ? formatLabel(format) : 'Connect envelope')}
           panelLabel={`Format of the ${part}`}
           title={`Format of the ${part}`}
           width={260}
@@ -40,12 +41,13 @@ export function EncodingPickers({ topic, part, draft, encoding, onChange }: Enco
             <div className="schema-picker" data-autofocus tabIndex={-1}>
               <SelectField
                 label="Encode as"
-                value={draft.format ?? TOPIC_OPTION.value}
+                value={(draft.envelope === undefined && draft.format) || TOPIC_OPTION.value}
                 options={[TOPIC_OPTION, ...formatOptions]}
                 onChange={(next) => {
                   onChange({
                     ...draft,
                     schema: undefined,
+                    envelope: undefined,
                     format: next === TOPIC_OPTION.value ? undefined : next,
                   })
                   close()
@@ -55,7 +57,8 @@ export function EncodingPickers({ topic, part, draft, encoding, onChange }: Enco
           )}
         </PopoverButton>
       )}
-      {(schema !== null || (part === 'value' && isPlain)) && (
+      {(schema !== null ||
+        (part === 'value' && (isPlain || format === 'auto') && draft.envelope === undefined)) && (
         <SchemaPicker
           topic={topic}
           part={part}

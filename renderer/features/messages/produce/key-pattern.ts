@@ -26,7 +26,7 @@ export function useKeyPattern({ encoding, load }: PayloadEncodingState) {
   const sample = useQuery(schemaDescriptionQuery(client, connectionId, encoding.schema)).data?.sample
   const toInput = (keyEncoding: DraftEncoding, keySample: string | undefined): PayloadInput | undefined => {
     const fields = toEncodingInput(keyEncoding)
-    if (Object.keys(fields).length === 0) return undefined
+    if (Object.keys(fields).length === 0 || fields.format === 'auto') return undefined
     return {
       type: 'text',
       text: createKeyPattern(keyEncoding.format, { sample: keySample, windowStartMs }),

@@ -65,7 +65,7 @@ function usePartitionForKey({
       client.producing.partitionsOf({ connectionId, topic, keys: [keyInput] }, { signal }),
     enabled: value === null && keyInput.type !== 'null' && keyLength <= MAX_KEY_CHARACTERS,
     placeholderData: keepPreviousData,
-    staleTime: Number.POSITIVE_INFINITY,
+    staleTime: 10_000,
     gcTime: 10_000,
     retry: false,
   })

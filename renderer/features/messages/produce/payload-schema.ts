@@ -1,19 +1,15 @@
-/** Resolves the schema and the format that encode a key or value in the Produce panel. */
+/** Asks the service which format and schema encode a key or value in the Produce panel, unless the user has chosen. */
 
-import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useMemo } from 'react'
-import type { AppClient } from '#contract'
-import { type DirectSchema, HEADER_ID_REFUSAL } from '#contract/direct-schema'
-import { AppError } from '#contract/errors'
-import type { FormatName } from '#contract/messages'
-import type { ConnectionId } from '#contract/values'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { useCallback, useMemo } from 'react'
+import type { DirectSchema } from '#contract/direct-schema'
+import type { PartEncoding } from '#contract/producing'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { schemaQueries } from '../../../domain/requests/queries.ts'
 import { useFilterActions } from '../filter-actions.ts'
 import { isWindowFormat } from '../payload-formats.ts'
-import { type DraftEncoding, type DraftSchema, draftSchemaOf, type PayloadDraft } from './draft.ts'
-import { detectedFormatsQuery, usePayloadFormat } from './payload-format.ts'
+import type { DraftEncoding, PayloadDraft } from './draft.ts'
 
 export type SchemaPart = 'key' | 'value'
 
@@ -22,7 +18,7 @@ export function defaultSubject(topic: string, part: SchemaPart): string {
   return `${topic}-${part}`
 }
 
-/** How long subjects and versions are cached. */
+/** How long the answer of the service is cached. */
 const CACHE_TTL_MS = 10_000
 
 export interface PayloadEncodingState {
@@ -40,87 +36,59 @@ export function useDirectSchema(part: SchemaPart): DirectSchema | undefined {
   return typeof format === 'object' ? format : undefined
 }
 
-/**
- * Returns the selected format and schema. If the user has selected no schema and the format needs none, falls back to
- * the topic's schema files, then to the latest version of the default subject, and then to the schema of the newest record.
- */
 export function usePayloadEncoding(
   topic: string,
   part: SchemaPart,
-  payload: PayloadDraft,
+  { mode, format: draftFormat, schema: draftSchema }: Pick<PayloadDraft, 'mode' | 'format' | 'schema'>,
 ): PayloadEncodingState {
   const client = useClient()
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
-  const directSchema = useDirectSchema(part)
-  const { format, loadFormat } = usePayloadFormat(topic, part, payload.format)
-  /** Undefined stands for the latest version of the default subject, or the schema of the newest record. */
-  const selectSchema = (selectedFormat: FormatName | undefined) => {
-    if (payload.mode !== 'text') return null
-    if (payload.schema !== undefined) return payload.schema
-    if (selectedFormat === 'avro-container') return undefined
-    return selectedFormat === undefined || isWindowFormat(selectedFormat) ? directSchema : null
-  }
-  const selectedSchema = selectSchema(format)
-  const latestQuery = latestSchemaQuery(client, connectionId, queryClient, { topic, part })
-  const latest = useQuery({ ...latestQuery, enabled: selectedSchema === undefined })
-  const schema = selectedSchema === undefined ? fitToFormat(latest.data ?? null, format) : selectedSchema
-  const isUnknown = selectedSchema === undefined && latest.data === undefined
-  const unknownSchema = isUnknown ? (latest.isError ? 'failed' : 'loading') : undefined
-  return {
-    encoding: useMemo(() => ({ schema, format, unknownSchema }), [schema, format, unknownSchema]),
-    load: async () => {
-      const loadedFormat = payload.mode === 'text' ? await loadFormat() : format
-      const loadedSchema = selectSchema(loadedFormat)
-      return {
-        format: loadedFormat,
-        schema:
-          loadedSchema === undefined
-            ? fitToFormat(await queryClient.fetchQuery(latestQuery), loadedFormat)
-            : loadedSchema,
-      }
-    },
-  }
-}
-
-/** A subject would give the record a schema id instead of a container. */
-function fitToFormat(schema: DraftSchema | null, format: FormatName | undefined): DraftSchema | null {
-  return format === 'avro-container' && schema !== null && !('avroFiles' in schema) ? null : schema
-}
-
-function latestSchemaQuery(
-  client: AppClient,
-  connectionId: ConnectionId,
-  queryClient: QueryClient,
-  { topic, part }: { readonly topic: string; readonly part: SchemaPart },
-) {
-  const findLatestVersion = async (): Promise<DraftSchema | null> => {
-    const { subjects } = await queryClient
-      .fetchQuery({ ...schemaQueries.list(client, connectionId), staleTime: CACHE_TTL_MS, retry: false })
-      .catch((error: unknown) => {
-        if (error instanceof AppError && error.code === 'unsupported') return { subjects: Array.of<string>() }
-        throw error
-      })
-    if (subjects.length === 0) return null
-    const subject = await client.schemas.subjectOf({ connectionId, topic, part })
-    if (!subjects.includes(subject)) return null
-    const versions = await queryClient.fetchQuery(schemaQueries.versions(client, connectionId, subject))
-    const latest = versions.find(({ isDeleted }) => !isDeleted)
-    return latest === undefined ? null : { subject, version: latest.version, id: latest.id, message: null }
-  }
-  return {
-    queryKey: [...schemaQueries.all(connectionId), 'latest', topic, part],
+  const topicFormat = useFilterActions().formats[part]
+  const format = draftFormat ?? topicFormat
+  const namedFormat =
+    typeof format === 'object' || format === 'auto' || format === 'registry' ? undefined : format
+  const canHaveSchema =
+    namedFormat === undefined || namedFormat === 'avro-container' || isWindowFormat(namedFormat)
+  const needsService = mode === 'text' && draftSchema === undefined && canHaveSchema
+  // The other part is text, so that its schema cannot fail this one.
+  const formats = { key: 'text', value: 'text', [part]: format } as const
+  const query = {
+    queryKey: [...schemaQueries.all(connectionId), 'encoding', topic, formats],
+    queryFn: async () => (await client.producing.target({ connectionId, topic, formats }))[part],
     staleTime: CACHE_TTL_MS,
     retry: false,
-    queryFn: async (): Promise<DraftSchema | null> => {
-      const formats = await queryClient.ensureQueryData(detectedFormatsQuery(client, connectionId, topic))
-      const record = formats.schemaRecords[part]
-      const latest = record?.isDirect ? null : await findLatestVersion()
-      if (latest !== null || record === null) return latest
-      const payload = (await client.messages.get({ connectionId, topic, ...record.position }))[part]
-      if (record.isDirect && payload.schema?.isInHeader) throw new AppError('unsupported', HEADER_ID_REFUSAL)
-      return draftSchemaOf(payload)
+  }
+  const asksService = needsService || (mode === 'text' && format === 'auto')
+  const { data, isError } = useQuery({ ...query, enabled: asksService })
+  const combine = useCallback(
+    (found: PartEncoding | undefined): DraftEncoding => {
+      const topicEncoding =
+        found && asksService ? toDraftEncoding(found) : { schema: null, format: namedFormat }
+      if (needsService)
+        return { ...topicEncoding, unknownSchema: found ? undefined : isError ? 'failed' : 'loading' }
+      return {
+        schema: (mode === 'text' && draftSchema) || null,
+        format: topicEncoding.format === 'auto' ? undefined : topicEncoding.format,
+      }
     },
+    [asksService, needsService, namedFormat, isError, mode, draftSchema],
+  )
+  return {
+    encoding: useMemo(() => combine(data), [combine, data]),
+    load: async () => combine(needsService ? await queryClient.fetchQuery(query) : data),
+  }
+}
+
+function toDraftEncoding({ format, schema, subject, version, habit }: PartEncoding): DraftEncoding {
+  return {
+    // A registry need not tell the subject of an id.
+    schema:
+      schema && 'id' in schema
+        ? { ...schema, subject: subject ?? `id ${schema.id}`, version: version ?? 1 }
+        : schema,
+    format: (format === 'auto' && habit === undefined) || format === 'registry' ? undefined : format,
+    habit,
   }
 }
 

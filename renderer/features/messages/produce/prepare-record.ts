@@ -134,7 +134,12 @@ function preparePayload(
       const text = context === null ? draft.text : fillTemplate(draft.text, expressions, context)
       if (text === '') return NO_BYTES
       const problem = expressions.find((expression) => expression.problem !== null)?.problem ?? null
-      return { input: { type: 'text', text, ...toEncodingInput(draft) }, sizeBytes: utf8Size(text), problem }
+      const envelope = draft.envelope === undefined ? {} : { envelope: draft.envelope }
+      return {
+        input: { type: 'text', text, ...toEncodingInput(draft), ...envelope },
+        sizeBytes: utf8Size(text),
+        problem,
+      }
     }
   }
 }

@@ -3,6 +3,7 @@ import { type ReactNode, useDeferredValue, useMemo, useState } from 'react'
 import { AppError } from '#contract/errors'
 import { formatDuration } from '#contract/logic/format-duration'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -297,6 +298,7 @@ function Notices({
           )}
         </Notice>
       )}
+      <CaveatNotes caveats={sender.producedRecord?.caveats ?? []} />
       {!draft.fillsTemplates && (
         <Notice role="note">
           <span>The copied record contains {'{{…}}'}. It is sent literally, not as a template.</span>

@@ -45,7 +45,9 @@ export function SchemaPicker(props: SchemaPickerProps) {
         schema === null
           ? ABSENT_SCHEMA_LABELS[props.unknownSchema ?? 'none']
           : 'id' in schema
-            ? `${schema.subject} v${schema.version}`
+            ? schema.types
+              ? `One of ${schema.types.length} types`
+              : `${schema.subject} v${schema.version}`
             : describeDirect(schema).name
       }
       panelLabel={`Schema of the ${part}`}
@@ -91,6 +93,7 @@ function SchemaForm(
   const isDirect = schema !== null && !('id' in schema)
   const directSchema = isDirect ? schema : topicDirectSchema
   const registrySchema = isDirect ? null : schema
+  const types = registrySchema?.types
   const subject = registrySchema?.subject ?? NO_SUBJECT
   const versionsQuery = useQuery({
     ...schemaQueries.versions(client, connectionId, subject),
@@ -99,7 +102,7 @@ function SchemaForm(
   const schemaDescription = useSchemaDescription(schema)
   const selectSubject = async (selectedOption: string) => {
     if (selectedOption === NO_SUBJECT) return onChange(null)
-    if (selectedOption === DIRECT_OPTION) return onChange(directSchema ?? null)
+    if (selectedOption === DIRECT_OPTION) return onChange(directSchema ?? schema)
     const [latest] = await client.schemas.versions({ connectionId, subject: selectedOption })
     if (latest !== undefined)
       onChange({ subject: selectedOption, version: latest.version, id: latest.id, message: null })
@@ -114,19 +117,22 @@ function SchemaForm(
       <SelectField
         label="Subject"
         isSearchable
-        value={isDirect ? DIRECT_OPTION : subject}
+        value={isDirect || types ? DIRECT_OPTION : subject}
         help={
           schema === null
             ? 'The text is sent unchanged.'
             : isDirect
               ? describeDirect(schema).help
-              : `Serializers find this subject with ${inferSubjectNameStrategy(subject, topic, part)}.`
+              : types
+                ? `The text gets the first type that it fits: ${types.map(({ name }) => name).join(', ')}.`
+                : `Serializers find this subject with ${inferSubjectNameStrategy(subject, topic, part)}.`
         }
         options={[
           { value: NO_SUBJECT, label: 'Without a schema' },
           ...(directSchema === undefined
             ? []
             : [{ value: DIRECT_OPTION, label: describeDirect(directSchema).option }]),
+          ...(types ? [{ value: DIRECT_OPTION, label: 'The type that fits' }] : []),
           ...sortedSubjects.map((value) => ({ value, label: value })),
         ]}
         onChange={(next) => void selectSubject(next)}
@@ -142,7 +148,12 @@ function SchemaForm(
           onChange={(next) => {
             const selectedVersion = versionsQuery.data?.find(({ version }) => String(version) === next)
             if (selectedVersion !== undefined)
-              onChange({ ...registrySchema, version: selectedVersion.version, id: selectedVersion.id })
+              onChange({
+                ...registrySchema,
+                version: selectedVersion.version,
+                id: selectedVersion.id,
+                types: undefined,
+              })
           }}
         />
       )}
@@ -151,7 +162,7 @@ function SchemaForm(
           label="Message"
           value={schema.message ?? schemaDescription.data?.messages[0] ?? ''}
           options={(schemaDescription.data?.messages ?? []).map((value) => ({ value, label: value }))}
-          onChange={(message) => onChange({ ...schema, message })}
+          onChange={(message) => onChange({ ...schema, message, ...(types && { types: undefined }) })}
         />
       )}
       {registrySchema !== null && (

@@ -39,7 +39,7 @@ export function ValueEditor(props: ValueEditorProps) {
   ).data?.sample
   const check = useEncodingCheck(encoding, draft.mode === 'text' ? draft.text : '', props.fillsTemplates)
   const sizeBytes = check?.sizeBytes ?? props.sizeBytes
-  const isPlainText = (encoding.format ?? 'text') === 'text'
+  const isPlainText = ['text', 'auto'].includes(encoding.format ?? 'text')
   const canShowForm = draft.mode === 'text' && sample !== undefined && props.isLocked !== true
   const showsForm = canShowForm && draft.isForm === true
   const isDetected = useFilterActions().formats.value === 'auto' && encoding.schema === null
