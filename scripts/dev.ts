@@ -1,6 +1,7 @@
 /**
  * `npm run dev`: serves the UI with hot reload and connects it to the real back-end services. The back end runs from
  * source and restarts after a change. Vite serves the UI and proxies the WebSocket connection to the back end.
+ * With `--real-data`, the local cluster has the topics of `electron/testing/real-data` in place of the demo.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import fs from 'node:fs'
@@ -16,10 +17,20 @@ const RESTART_DELAY_MS = 300
 
 const WATCHED_FOLDERS = ['contract', 'broker', 'electron', 'resources'] as const
 
+const REAL_DATA_DIRECTORY = path.join(root, '.loupe/real-data')
+const hasRealData = process.argv.includes('--real-data')
+const backEndArgs = process.argv
+  .slice(2)
+  .flatMap((arg) => (arg === '--real-data' ? ['--no-demo', `--data-dir=${REAL_DATA_DIRECTORY}`] : arg))
+
 let backEnd: ChildProcess | null = null
 let isStopping = false
 
 const initialEndpoint = await startBackEnd()
+if (hasRealData)
+  spawn(process.execPath, [path.join(root, 'electron/testing/real-data/load.ts'), REAL_DATA_DIRECTORY], {
+    stdio: 'inherit',
+  })
 const viteServer = await createServer({
   configFile: path.join(root, 'vite.renderer.config.ts'),
   server: {
@@ -42,7 +53,7 @@ onStopRequest(() => {
 function startBackEnd(port = 0): Promise<{ readonly port: string; readonly token: string }> {
   const child = spawn(
     process.execPath,
-    [path.join(root, 'electron/headless.ts'), '--headless', `--port=${port}`, ...process.argv.slice(2)],
+    [path.join(root, 'electron/headless.ts'), '--headless', `--port=${port}`, ...backEndArgs],
     // When this process exits for any reason, the IPC channel closes and the back end stops.
     { cwd: root, stdio: ['ignore', 'pipe', 'inherit', 'ipc'] },
   )
