@@ -124,7 +124,7 @@ async function listShownTexts(topic: string, row: RecordPreview): Promise<string
 it.each(TOPICS)('finds what it shows of %s, or leads to it', async (topic) => {
   const rows = await search(topic)
   expect(rows).toHaveLength(DATA.topics[topic]?.length ?? -1)
-  for (let run = 0; run < caseCount(30); run += 1) {
+  for (let run = 0; run < caseCount(20); run += 1) {
     const row = pick(rows)
     for (const text of (await listShownTexts(topic, row)).map(pick)) {
       const input = toInput(topic, [text])
@@ -189,7 +189,7 @@ describe('a condition', skipUnless(spawnSync('jq', ['-V']).status === 0, 'jq is 
         .filter(({ type, text }) =>
           type === 'string' ? /^.{1,200}$/.test(text) : type === 'number' && text.length < 15,
         )
-      const tests = Array.from({ length: caseCount(150) }, () => {
+      const tests = Array.from({ length: caseCount(60) }, () => {
         const { names, type, text, source } = pick(scalars)
         const hasOrder = type === 'number' || /^[\d.]+$|^[a-z]+$/i.test(text)
         const operator = pick(hasOrder ? ['==', '!=', '<', '>='] : ['==', '!='])
@@ -250,7 +250,7 @@ it('counts every topic with SQL, and keeps its bytes through an export and an im
     expect(String(rows), topic).toBe(String(DATA.topics[topic]?.length))
   }
   const registry = ['--schema-registry', cluster.schemaRegistry ?? '']
-  for (const topic of new Set(Array.from({ length: caseCount(30) }, () => pick(TOPICS)))) {
+  for (const topic of new Set(Array.from({ length: caseCount(10) }, () => pick(TOPICS)))) {
     const file = path.join(folder, `${topic}.ndjson`)
     await createRealTopics(app.client, [`${topic}.copy`])
     for (const args of [

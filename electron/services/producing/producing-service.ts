@@ -112,9 +112,7 @@ export class ProducingService implements ProduceService {
         },
       }
       return runLoggedChange(this.#access, change, async () => {
-        const fitter = await this.#openFitter(input, { signal }).catch((error: unknown) => {
-          throw toUnsentError(error)
-        })
+        const fitter = await this.#openFitter(input, { signal })
         const producedRecord = await produceRecord({
           client: this.#access.client(input.connectionId),
           producer: () => this.#getOrCreateProducer(input.connectionId, input.compression),
@@ -217,7 +215,9 @@ export class ProducingService implements ProduceService {
       return new TopicFitter(last.sample)
     const sample = await withAppErrors(`Producing to ${topic}`, () =>
       readTopicSample(this.#access.client(connectionId), topic, signal),
-    )
+    ).catch((error: unknown) => {
+      throw toUnsentError(error)
+    })
     this.#lastSample = isForPreview
       ? { name, sample, expiresAtMs: this.#clock.monotonicMs() + SAMPLE_TTL_MS }
       : null

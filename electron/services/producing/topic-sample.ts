@@ -7,7 +7,7 @@ const MAX_SAMPLED_PARTITIONS = 16
 const RECORDS_PER_PARTITION = 20
 const FETCH_BYTES = 128 * KIB
 /** A record does not wait longer for the sample. */
-const SAMPLE_TIMEOUT_MS = 3_000
+const SAMPLE_TIMEOUT_MS = 5_000
 
 export interface SampledRecord {
   readonly partition: number
