@@ -103,7 +103,7 @@ const PARSERS: Readonly<Record<string, FuzzedParser>> = {
   'options of commands': {
     parse: (text) => [parseFilters([text], false), parseResetTarget(text)],
     refusal: AppError,
-    samples: ['2026-03-01T09:15:00Z', 'group:a', '12', 'at > [02/Mar/2026:10:00:00 +0000]', 'X-Id: "0a 1b"'],
+    samples: ['2026-03-01T09:15:00Z', 'group:a', '12', '[02/Mar/2026:10:00:00 +0000]', 'Mar 2, 2026 @ 10:00'],
   },
   'matches of an audit': {
     parse: (text) => parseMatch(text),
