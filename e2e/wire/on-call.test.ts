@@ -208,6 +208,17 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
     ])
   })
 
+  it('names a group that stands before old records which have only just arrived', async () => {
+    await fillTopic('late', HOUR_MS)
+    await owner.admin.alterGroupOffsets(
+      'late',
+      [0, 1].map((partition) => ({ topic: 'late', partition, offset: 1 })),
+    )
+    await sleep(2_000) // a check can use a sample of this age
+    const { items } = await client.health.check({ connectionId })
+    expect(items.map(({ title }) => title)).toContainEqual(expect.stringMatching(/^late is .* behind/))
+  })
+
   it('marks every lag that leaves out a partition without a commit', async () => {
     await consumers.get('stuck')?.disconnect()
     const detail = await client.groups.get({ connectionId, groupId: 'stuck' })

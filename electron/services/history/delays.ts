@@ -1,6 +1,7 @@
 /**
  * Finds how long the oldest unread record of each partition has waited. The samples come first, because they cost no
- * request, and tell when a record arrived, whatever its producer says. Where they do not tell, its timestamp does.
+ * request, and tell when a record arrived, whatever its producer says. Its timestamp counts where they do not tell, and
+ * for a group that does not advance.
  */
 import { KafkaError, type TopicPartition } from '#broker'
 import { assert } from '#broker/base/assert'
@@ -139,11 +140,11 @@ async function estimateAges({ store, connectionId, snapshot }: DelaySources, lag
 }
 
 /**
- * True if the samples prove that a record is young. For an old one, the record also tells about an open transaction, and
- * samples can be minutes apart.
+ * True if the samples prove that the group keeps up. An old record also tells about an open transaction, and samples can
+ * be minutes apart.
  */
 function isSettled(age: LagAge | undefined): boolean {
-  return (age?.seconds ?? Infinity) < BEHIND_SECONDS
+  return age?.hasMoved === true && (age.seconds ?? Infinity) < BEHIND_SECONDS
 }
 
 /** Puts the largest lag of every group before the second largest of any, so that a wide group leaves the others a fetch. */
@@ -162,21 +163,26 @@ function toDelay(
   const figure = (kind: 'estimate' | 'atLeast' | 'atMost', seconds: number, reason: string) =>
     withDoubt(exactFigure(seconds, nowMs), kind, reason)
   if (waitingCount === 0) return exactFigure(0, nowMs)
-  const { seconds = null, minSeconds = 0 } = age ?? {}
-  if (seconds !== null && (isSettled(age) || minSeconds >= BEHIND_SECONDS))
-    return figure('estimate', seconds, 'Estimated from the sampled offsets.')
+  const { seconds = null, minSeconds = 0, hasMoved = false } = age ?? {}
   const stampSeconds = time === undefined ? null : Math.max(0, (nowMs - time.timestampMs) / 1_000)
+  // A timestamp that is younger than the samples allow comes from a wrong clock.
+  const hasStamp = stampSeconds !== null && stampSeconds >= minSeconds - 1
+  if (
+    seconds !== null &&
+    (seconds < BEHIND_SECONDS || minSeconds >= BEHIND_SECONDS) &&
+    (hasMoved || !hasStamp)
+  )
+    return figure('estimate', seconds, 'Estimated from the sampled offsets.')
   if (stampSeconds !== null && committedOffset === null)
     return figure(
       'atMost',
       stampSeconds,
       'This is the age of the first record of a partition without a commit.',
     )
-  // A timestamp that the samples contradict comes from a wrong clock.
-  if (stampSeconds !== null && stampSeconds >= minSeconds - 1)
+  if (hasStamp)
     return figure(
       'estimate',
-      Math.min(stampSeconds, seconds ?? Infinity),
+      Math.min(stampSeconds, (hasMoved ? seconds : null) ?? Infinity),
       'Read from the timestamp of the next record.',
     )
   const reason = 'The timestamp of the next record was not read, and the samples do not tell its age yet.'

@@ -76,6 +76,8 @@ export interface LagAge {
   readonly seconds: number | null
   /** What the samples prove. The rest of `seconds` assumes a steady rate between two samples. */
   readonly minSeconds: number
+  /** True if the group has advanced in these samples. The first one of a series has no count. */
+  readonly hasMoved: boolean
 }
 
 export class HistoryStore {
@@ -178,9 +180,10 @@ export class HistoryStore {
     // sample.
     const rows = await this.#database.run(
       `SELECT series::DOUBLE AS series, (max(time) - min(time))::DOUBLE AS sampled,
+         (count(*) FILTER (consumed > 0) > 0 OR count(*) FILTER (consumed IS NULL) > 1)::DOUBLE AS moved,
          (max(time) - max(time) FILTER (written >= waiting))::DOUBLE AS age,
          (arg_max(seconds * (waiting - written + produced) / produced, time) FILTER (written >= waiting AND produced > 0))::DOUBLE AS part
-       FROM (SELECT series, time, seconds, produced, waiting, sum(produced) OVER (PARTITION BY series ORDER BY time DESC) AS written
+       FROM (SELECT series, time, seconds, consumed, produced, waiting, sum(produced) OVER (PARTITION BY series ORDER BY time DESC) AS written
          FROM ${PARTITIONS_TABLE}
          JOIN (SELECT unnest(string_split($2, ','))::INTEGER AS series, unnest(string_split($3, ','))::BIGINT AS waiting) USING (series)
          WHERE time >= $1::INTEGER)
@@ -199,6 +202,7 @@ export class HistoryStore {
         ages.set(name, {
           seconds: age === null ? null : age + (readNumber(row, 'part') ?? 0),
           minSeconds: age ?? readNumber(row, 'sampled') ?? 0,
+          hasMoved: readNumber(row, 'moved') === 1,
         })
     }
     return ages

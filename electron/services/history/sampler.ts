@@ -125,7 +125,7 @@ export class HistorySampler {
 
   /**
    * Samples what is in demand, unless `latestSnapshot` has a result that is younger than `maxAgeMs`.
-   * @throws the error of the sample if there is still no snapshot.
+   * @throws the error of the sample if there is still no such snapshot.
    */
   async sampleNow(
     id: ConnectionId,
@@ -139,13 +139,11 @@ export class HistorySampler {
     if (!isDue()) return
     await cluster.pendingSample
     const scope = groupId === undefined ? 'cluster' : (demandOf?.(id)?.scope ?? 'cluster')
-    const mayStart =
-      this.latestSnapshot(id, groupId) === null || clock.monotonicMs() >= cluster.nextSampleAtMs
-    if (isDue() && mayStart) {
+    if (isDue()) {
       await (cluster.pendingSample ?? this.#start(id, cluster, scope))
       cluster.nextSampleAtMs = Math.max(cluster.nextSampleAtMs, clock.monotonicMs() + MIN_INTERVAL_MS)
     }
-    if (this.latestSnapshot(id, groupId) === null && cluster.failure !== null) throw cluster.failure
+    if (isDue() && cluster.failure !== null) throw cluster.failure
   }
 
   /** The longest regular time between two samples of a remote cluster or its groups. 0 for other clusters. */
