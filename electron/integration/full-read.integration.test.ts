@@ -409,7 +409,7 @@ it('reports a time in an unknown form in the command, an export and a reset', ()
     const topic = 'dated'
     const filter = 'at >= 2026-03-02'
     await admin.createTopics({ topics: [{ topic }] })
-    const messages = ['n/a', '03.03.2026', '2026-03-04'].map((at) => ({ value: JSON.stringify({ at }) }))
+    const messages = ['n/a', '03/04/2026', '2026-03-04'].map((at) => ({ value: JSON.stringify({ at }) }))
     await producer.send({ topic, messages })
     for (const command of [
       ['consume', topic],
