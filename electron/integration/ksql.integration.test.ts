@@ -91,6 +91,10 @@ it('writes the statement for a topic with JSON, and for one with a schema', asyn
   const infer = async (topic: string) =>
     (await app.services.ksql.infer({ connectionId: LOCAL_CONNECTION_ID, topic }, context)).text
   expect(await infer('sales')).toMatch(/SALES_2 \(\s+ROWKEY STRING KEY,\s+ID BIGINT,\s+PRICE /)
+  const row = JSON.stringify(Object.fromEntries('abcdefghij'.split('').map((name) => [`column_${name}`, 1])))
+  await execute(`CREATE STREAM changes (v STRING) WITH (KAFKA_TOPIC = 'changes', VALUE_FORMAT = 'KAFKA', PARTITIONS = 1);
+    INSERT INTO changes VALUES ('{"before":null,"after":${row}}');`)
+  expect(await infer('changes')).toContain('  BEFORE STRUCT<\n    COLUMN_A BIGINT,\n')
   expect(await execute(await infer('TOTALS'))).toMatchObject({ problem: null })
   expect(await select('SELECT rowkey, id FROM totals_2 LIMIT 1')).toEqual([
     expect.stringMatching(/^a,9007199254740993$/),

@@ -29,6 +29,7 @@ import { sampleTopic } from './read-topic.ts'
 const MAX_DEPTH = 8
 /** Leaves room for numbers that the sample lacks. */
 const MIN_PRECISION = 38
+const MAX_TYPE_CHARACTERS = 80
 const FORMATS_BY_SCHEMA = { AVRO: 'AVRO', JSON: 'JSON_SR', PROTOBUF: 'PROTOBUF' } as const
 
 interface Part {
@@ -71,7 +72,7 @@ export async function inferStream(server: KsqlServer, topic: string, signal: Abo
   })
   const lines = [
     ...keyLines,
-    ...valueColumns.map((column) => `${quoteName(column.name)} ${writeType(column.type)}`),
+    ...valueColumns.map((column) => `${quoteName(column.name)} ${writeType(column.type, '  ')}`),
   ]
   const formats = `${key === null ? '' : `KEY_FORMAT = '${key.format}', `}VALUE_FORMAT = '${value?.format ?? 'KAFKA'}'`
   const remark =
@@ -113,15 +114,25 @@ function typeOf(shape: Shape, depth: number): SqlType {
   const item = shape.items === null ? STRING : typeOf(shape.items, depth + 1)
   if (kinds === Kind.list) return arrayOf(item)
   const fields = shape.fields.filter(({ name }) => name !== '')
+  // The sample of a change topic often has only inserts, whose `before` is null.
+  const rows = fields.filter(({ name }) => name === 'BEFORE' || name === 'AFTER')
+  const row = rows.find((field) => field.kinds & Kind.object)
+  const shapeOf = (field: (typeof fields)[number]) =>
+    rows.includes(field) && !(field.kinds & ~(Kind.null | Kind.missing)) ? (row ?? field) : field
   return fields.length === 0
     ? mapOf(STRING, item)
-    : structOf(fields.map((field) => ({ name: field.name, type: typeOf(field, depth + 1) })))
+    : structOf(fields.map((field) => ({ name: field.name, type: typeOf(shapeOf(field), depth + 1) })))
 }
 
-function writeType(type: SqlType): string {
-  if (type.kind === 'ARRAY') return `ARRAY<${writeType(type.item)}>`
+/** With `indent`, a long struct gets one line for each field. */
+function writeType(type: SqlType, indent?: string): string {
+  if (type.kind === 'ARRAY') return `ARRAY<${writeType(type.item, indent)}>`
   if (type.kind === 'MAP') return `MAP<${writeType(type.key)}, ${writeType(type.value)}>`
   if (type.kind === 'DECIMAL') return `DECIMAL(${type.precision}, ${type.scale})`
   if (type.kind !== 'STRUCT') return type.kind === 'NULL' ? 'STRING' : type.kind
-  return `STRUCT<${type.fields.map((field) => `${quoteName(field.name)} ${writeType(field.type)}`).join(', ')}>`
+  const writeFields = (inner?: string) =>
+    type.fields.map((field) => `${quoteName(field.name)} ${writeType(field.type, inner)}`)
+  const line = `STRUCT<${writeFields().join(', ')}>`
+  if (indent === undefined || line.length <= MAX_TYPE_CHARACTERS) return line
+  return `STRUCT<\n${indent}  ${writeFields(`${indent}  `).join(`,\n${indent}  `)}\n${indent}>`
 }

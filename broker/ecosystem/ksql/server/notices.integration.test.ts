@@ -213,6 +213,11 @@ it('joins a live record with the first row of its key, and counts that', async (
   expect(await ksql('DESCRIBE live EXTENDED;')).toContain('missed-by-time: 0 joined-with-newer-row: 1')
   await join('backlog')
   await expect.poll(() => ksql('DESCRIBE backlog EXTENDED;')).toContain('the row is dated after them')
+  const [advised = ''] = /CREATE TABLE undated [^;]+;/.exec(await ksql('DESCRIBE backlog EXTENDED;')) ?? []
+  await ksql(advised.replace('your_table', 'buyers'))
+  await expect.poll(() => select('SELECT n FROM undated;')).toBe('[2]')
+  await ksql('CREATE STREAM repaired AS SELECT b.k, t.n AS n FROM buys b JOIN undated t ON b.k = t.k;')
+  expect(await select('SELECT n FROM repaired EMIT CHANGES LIMIT 1;')).toBe('[2]')
 })
 
 it('skips a record from the future in a push query too, and pulls only final windows', async () => {

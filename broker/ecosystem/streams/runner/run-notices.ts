@@ -69,7 +69,7 @@ export class RunNotices {
         tell(
           'early',
           earlyCount,
-          'of the records found no table row, because the row is dated after them. Give the rows the time from which they are valid.',
+          "of the records found no table row, because the row is dated after them. Give the rows the time from which they are valid. In SQL, join this copy of the table instead: CREATE TABLE undated WITH (TIMESTAMP = 'since') AS SELECT *, CAST(0 AS BIGINT) AS since FROM your_table;",
         )
       }
       if (kind === 'table-join' || kind === 'answer')
