@@ -1,6 +1,7 @@
 /** Kafka Connect: the built-in runtime of the local cluster, or the Connect URLs of a connection. Changes are in `changes.ts`. */
 
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query } from './define.ts'
 import { Figure } from './figure.ts'
 import { ConnectionId, TimestampMs } from './values.ts'
@@ -34,11 +35,13 @@ export const ConnectorOffset = z.object({
 })
 export type ConnectorOffset = z.infer<typeof ConnectorOffset>
 
-/** Settings that can remove the cause of a failure. */
+/** Settings that can remove the cause of a failure or a warning. An empty value removes a setting. */
 export const ConfigFix = z.object({
   label: z.string(),
   reason: z.string().optional(),
   settings: ConnectorConfig,
+  /** The Maven coordinates of the Java plugins that must be added first. */
+  plugins: z.array(z.string()).optional(),
 })
 export type ConfigFix = z.infer<typeof ConfigFix>
 
@@ -85,8 +88,8 @@ export const ConnectorTask = z.object({
   changedCount: z.number().nullable(),
   unflushedCount: z.number().nullable(),
   restartCount: z.number().nullable(),
-  /** What the task could not deliver right, by name. */
-  warnings: z.array(z.string()),
+  /** What the task could not deliver right or has not hidden, and what Java would do differently. */
+  caveats: Caveats,
   /** Starts, failures and restarts, oldest first. Empty in a list of connectors. */
   log: z.array(z.object({ timeMs: TimestampMs, text: z.string() })),
 })
@@ -110,6 +113,8 @@ export const Connector = z.object({
   /** The consumer group of a sink, and its lag. */
   groupId: z.string().nullable(),
   lag: Figure.nullable(),
+  /** Those of its tasks, and with the code `unknown` what the state cannot tell. */
+  caveats: Caveats,
 })
 export type Connector = z.infer<typeof Connector>
 
@@ -136,7 +141,9 @@ export const ConnectorSetting = z.object({
   group: z.string().nullable(),
   choices: z.array(z.string()),
   errors: z.array(z.string()),
-  warnings: z.array(z.string()),
+  caveats: Caveats,
+  /** What gives the setting the same meaning in Loupe and on Java. */
+  fix: ConfigFix.nullable(),
 })
 export type ConnectorSetting = z.infer<typeof ConnectorSetting>
 
@@ -169,6 +176,8 @@ export const ConnectorPreview = z.object({
   note: z.string().nullable(),
   /** The converters that fit the bytes in the topics of a sink, if the config has others. */
   suggestion: ConfigFix.nullable(),
+  /** What a task would warn of after these records. */
+  caveats: Caveats,
 })
 export type ConnectorPreview = z.infer<typeof ConnectorPreview>
 
@@ -179,9 +188,9 @@ const Draft = Cluster.extend({ config: ConnectorConfig })
 /** The `connect` service. A call to the local cluster starts the thread of its runtime. */
 export const connect = {
   list: query({
-    doc: 'All connectors, by name.',
+    doc: 'All connectors, by name, and the first caveat of each.',
     input: Cluster,
-    output: z.object({ worker: ConnectWorker, connectors: z.array(Connector) }),
+    output: z.object({ worker: ConnectWorker, connectors: z.array(Connector), caveats: Caveats }),
   }),
   describe: query({
     doc: 'One connector, with the logs of its tasks and the topics that it reads or has written.',
@@ -189,6 +198,8 @@ export const connect = {
     output: Connector.extend({
       worker: ConnectWorker,
       topics: z.array(z.string()),
+      /** The `reason` of each is the message of the caveat that it removes. */
+      fixes: z.array(ConfigFix),
       /** The tables whose snapshot is not done. Only for the built-in change capture. */
       pendingSnapshots: z.array(z.string()).optional(),
     }),
@@ -220,7 +231,13 @@ export const connect = {
       settings: z.array(ConnectorSetting),
       problem: z.string().nullable(),
       offers: z.array(ConfigFix),
+      caveats: Caveats,
     }),
+  }),
+  export: query({
+    doc: 'The config that means the same on a Java worker, with environment variables for stored passwords.',
+    input: Draft,
+    output: z.object({ config: ConnectorConfig, caveats: Caveats }),
   }),
   inspect: query({
     doc: 'Checks the database of a config, and the log that its replication slot retains. Empty for a Java worker.',

@@ -68,6 +68,13 @@ export function describeRecipient(config: Config, setting: string): string {
   ])
 }
 
+/** Returns the config with the settings of a fix. An empty value removes a setting, except the name. */
+export function withSettings(config: Config, settings: Config): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries({ ...config, ...settings }).filter(([name]) => settings[name] !== '' || name === 'name'),
+  )
+}
+
 /** Returns the names of the settings that differ. */
 export function listChangedSettings(before: Config, after: Config): string[] {
   return Object.keys({ ...after, ...before }).filter((name) => before[name] !== after[name])

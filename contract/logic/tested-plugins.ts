@@ -42,8 +42,10 @@ export const TESTED_PLUGINS = [
   },
 ] as const
 
-/** Returns the Maven coordinates of the plugin with a connector, or an empty text. They need not be tested. */
+/** Returns the Maven coordinates of the plugin with a connector or a converter, or an empty text. They need not be tested. */
 export function suggestPlugin(className: string): string {
+  if (className.startsWith('io.apicurio.'))
+    return 'io.apicurio:apicurio-registry-utils-converter:2.6.13.Final'
   const database = /^io\.debezium\.connector\.(sqlserver|oracle|db2)\./.exec(className)?.[1]
   return database === undefined
     ? (TESTED_PLUGINS.find(({ classPrefix }) => className.startsWith(classPrefix))?.source ?? '')

@@ -182,6 +182,39 @@ test('labels the form of a database sink, and offers the original for another dr
   await click(page, 'Start over')
 })
 
+test('fixes a setting that Java ignores, and exports what means the same there', async ({
+  loupe: { page },
+}) => {
+  const config = {
+    name: 'trimmed',
+    'connector.class': 'FileStreamSink',
+    file: 'trimmed.txt',
+    topics: 'payments',
+    'value.converter.schemas.enable': 'false',
+    transforms: 't',
+    'transforms.t.type': 'ReplaceField$Value',
+    'transforms.t.blacklist': 'Card',
+  }
+  await page.getByLabel('Config to paste').fill(JSON.stringify(config))
+  await click(page, 'Use this config')
+  await expect(page.getByRole('region', { name: 'Preview' })).toContainText('has not hidden ⟦card⟧ in payments')
+  await saveScreenshotVariants(page, 'connect-differences')
+  await expectAccessible(page)
+  await click(page, 'Export')
+  const download = page.waitForEvent('download')
+  await page.getByRole('menuitem', { name: 'JSON file' }).click()
+  expect(JSON.parse(fs.readFileSync(await (await download).path(), 'utf8')).config).toMatchObject({
+    'value.converter': 'org.apache.kafka.connect.json.JsonConverter',
+    'transforms.t.exclude': 'Card',
+  })
+  await expect(page.getByText('To mean the same on Java, the file has')).toBeVisible()
+  await saveScreenshotVariants(page, 'connect-exported')
+  await page.getByRole('button', { name: 'Set transforms.t.exclude=Card' }).first().press('Enter')
+  await expect(field(page, 'transforms.t.exclude')).toHaveValue('Card')
+  await expect(page.getByText('is ignored')).toBeHidden()
+  await click(page, 'Start over')
+})
+
 releaseTest('adds a Java plugin, and opens its form', async ({ loupe: { page } }) => {
   test
     .info()

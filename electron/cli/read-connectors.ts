@@ -1,6 +1,7 @@
 /** Reads connectors in the form that commands and assistants get. The field names are released names. */
 
 import { describeError } from '#broker/base/logger'
+import { listMessages } from '#contract/caveat'
 import type { Connector } from '#contract/connect'
 import { numberOf } from '#contract/figure'
 import type { ClusterContext } from './read-cluster.ts'
@@ -21,10 +22,10 @@ export async function explainConnector(
 ) {
   const connector = await client.connect.describe({ connectionId, connectUrl, connector: name }, options)
   const { failure, config } = connector
-  const warnings = [...new Set(connector.tasks.flatMap((task) => task.warnings))].map((text) => ({
+  const warnings = listMessages(connector.caveats).map((text) => ({
     level: 'warning',
     text,
-    fix: undefined,
+    fix: connector.fixes.find(({ reason }) => reason === text)?.label,
   }))
   const { topic, partition, offset } = failure?.record ?? {}
   const findings = await client.connect
@@ -51,7 +52,7 @@ export async function explainConnector(
       restarts: task.restartCount,
       cause: task.failure?.cause ?? null,
     })),
-    fixes: repairs.flatMap(({ label, settings }) =>
+    fixes: [...repairs, ...connector.fixes].flatMap(({ label, settings }) =>
       Object.entries(settings).map(([setting, value]) => ({ fix: label, setting, value })),
     ),
     checks: [...findings, ...warnings].map(({ level, text, fix }) => ({

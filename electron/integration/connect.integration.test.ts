@@ -8,7 +8,7 @@ import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ClusterChange } from '#contract/changes'
 import { OWN_WORKER } from '#contract/connect'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
-import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
+import { CONNECTOR_MASK, withSettings } from '#contract/logic/connector-secrets'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { commandScript } from '../testing/command-script.ts'
@@ -84,7 +84,38 @@ it('suggests the converter, and previews each transform with exact numbers', asy
     context,
   )
   expect(second.suggestion).toBeNull()
+  expect(second.caveats).toEqual([])
   expect(second.records.map((steps) => steps.at(-1)?.value)).toContain('{"id":9007199254740993}')
+})
+
+it('warns of a setting that Java ignores, until its fix is saved', async () => {
+  const config = {
+    ...sink,
+    name: 'old',
+    file: inFolder('old.txt'),
+    'value.converter.schemas.enable': 'false',
+    transforms: 't',
+    'transforms.t.type': 'ReplaceField$Value',
+    'transforms.t.blacklist': 'note',
+  }
+  fs.writeFileSync(inFolder('old.json'), JSON.stringify(config))
+  const { stderr } = await fixture.run(['connectors', 'create', inFolder('old.json'), '--yes'])
+  expect(stderr).toContain('On Java, the setting transforms.t.blacklist is ignored')
+  expect(stderr).toContain('--set transforms.t.blacklist= --set transforms.t.exclude=note')
+  await expect.poll(async () => (await describeConnector('old')).tasks[0]?.writtenCount, POLL).toBe(2)
+  expect(fs.readFileSync(config.file, 'utf8')).not.toContain('note')
+  const { caveats, fixes } = await describeConnector('old')
+  expect(caveats.map(({ code }) => code)).toEqual(['differs', 'differs'])
+  const fixed = fixes.map(({ settings }) => settings).reduce(withSettings, config)
+  await apply({ type: 'saveConnector', connector: 'old', config: fixed })
+  await expect.poll(async () => (await describeConnector('old')).caveats, POLL).toEqual([])
+  await apply({ type: 'deleteConnector', connector: 'old' })
+  const draft = { ...config, password: '${loupe:old.password.087eba215631-draft}' }
+  expect((await app.services.connect.export({ ...local, config: draft }, context)).config).toMatchObject({
+    'value.converter': 'org.apache.kafka.connect.json.JsonConverter',
+    'transforms.t.exclude': 'note',
+    password: '${env:OLD_PASSWORD}',
+  })
 })
 
 it('explains a failed task, and its fix lets the task continue', async () => {

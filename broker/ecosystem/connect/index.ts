@@ -6,6 +6,7 @@
  * (`java/`, `system/java/`), while Loupe's worker owns their configs and offsets. Mirroring is in
  * `connectors/mirror/`, and `broker/launch/run-mirror.ts` runs a MirrorMaker 2 file.
  */
+export { type ConfigRemark, checkConfig, toPortableConfig } from './checks/check-config.ts'
 export {
   type Checkpoint,
   decodeCheckpoint,

@@ -95,6 +95,8 @@ export type ValueChange = { readonly field: string } & (
   | { readonly cause: 'default' }
   /** `effect` is a clause, and `advice` a sentence with the setting that stops it. Neither quotes the value. */
   | { readonly cause: 'loss'; readonly effect: string; readonly advice: string }
+  /** The step has kept the value, and Java's would change it. `text` says how. */
+  | { readonly cause: 'java'; readonly text: string }
 )
 
 /** Counts a changed value, and warns of it. */
@@ -187,7 +189,7 @@ export interface Finding {
 }
 
 interface ConnectorDefinition extends PluginDefinition {
-  /** Matches the names of further settings, which the connector passes on to a client. */
+  /** Matches the names of further settings, such as those that the connector passes on to a client. */
   readonly clientSettings?: RegExp
   /** Checks the server, and changes nothing. Only built-in connectors can have it. */
   inspect?(settings: Settings, context: PluginContext): Promise<readonly Finding[]>
@@ -225,12 +227,24 @@ export interface SinkPlugin extends ConnectorDefinition {
   readonly type: 'sink'
   /** For the preview: throws if the sink would refuse the record, as far as it knows without its server. */
   checkRecord?(record: SinkRecord, settings: Settings, context: PluginContext): void
+  /** The task warns of each name that it does not find. */
+  hides?(settings: Settings): Hiding
   open(settings: Settings, context: SinkContext): SinkTask | Promise<SinkTask>
+}
+
+/** The fields or headers that a step masks or drops. */
+export interface Hiding {
+  /** `row` is the value, or the row in it if it is a change event. */
+  readonly part: 'key' | 'value' | 'header' | 'row'
+  readonly names: readonly string[]
+  readonly isMask?: boolean
 }
 
 /** Changes one record. Returning null drops it. */
 export interface TransformPlugin extends PluginDefinition {
   readonly type: 'transformation'
+  /** The task warns of each name that it does not find. */
+  hides?(settings: Settings): Hiding
   create(settings: Settings, noteChange: NoteChange): (record: ConnectRecord) => ConnectRecord | null
 }
 

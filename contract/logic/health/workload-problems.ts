@@ -1,4 +1,5 @@
 /** The one judgement of a connector, a mirror and a query, for their pages, the map and the health check. */
+import { listMessages } from '../../caveat.ts'
 import type { Connector, ConnectorTask } from '../../connect.ts'
 import type { FlowProblem } from '../../flow.ts'
 import type { GroupDetail } from '../../groups.ts'
@@ -18,7 +19,7 @@ export function findConnectorProblem({
 }: Pick<Connector, 'state'> & {
   readonly failure?: Connector['failure']
   readonly tasks: readonly (Pick<ConnectorTask, 'writtenCount' | 'skippedCount'> &
-    Partial<Pick<ConnectorTask, 'warnings'>>)[]
+    Partial<Pick<ConnectorTask, 'caveats'>>)[]
 }): FlowProblem | null {
   if (state === 'FAILED')
     return { tone: 'bad', label: 'Failed', text: failure?.cause ?? 'A task has failed.' }
@@ -28,7 +29,7 @@ export function findConnectorProblem({
   const sum = (field: 'writtenCount' | 'skippedCount') =>
     tasks.reduce((total, task) => total + (task[field] ?? 0), 0)
   if (state !== 'RUNNING') return null
-  const warnings = [...new Set(tasks.flatMap((task) => task.warnings ?? []))]
+  const warnings = listMessages(tasks.flatMap((task) => task.caveats ?? []))
   if (sum('skippedCount') === 0)
     return warnings.length === 0 ? null : { tone: 'notice', label: 'Has warnings', text: warnings.join(' ') }
   const counts = `It has skipped ${plural(sum('skippedCount'), 'record')} and written ${formatInteger(sum('writtenCount'))}.`

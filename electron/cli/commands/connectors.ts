@@ -8,7 +8,7 @@ import type { ChangeCall, ClusterCall } from '../call.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
 import { integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
-import { printObject, printRows, reportWarnings } from '../output.ts'
+import { printObject, printRows, reportCaveats, reportWarnings } from '../output.ts'
 import { explainConnector, listConnectors } from '../read-connectors.ts'
 import { readUserFile } from '../read-input.ts'
 import { toPrintableText } from '../terminal.ts'
@@ -133,19 +133,28 @@ const saveCommand = (name: 'create' | 'apply', summary: string) =>
       const [plan] = await client.changes.preview({ connectionId, changes: [change] }, options)
       if (plan?.problem === null && plan.after === UNCHANGED_CONFIG)
         return terminal.note(`Nothing to do: ${connector} has this config.`)
-      const { settings, problem, offers } = await client.connect.validate(
+      const { settings, problem, offers, caveats } = await client.connect.validate(
         { connectionId, connectUrl, config },
         options,
       )
+      reportCaveats(call, caveats) // before the question, and before an error
       for (const offer of offers) {
         const flags = Object.entries(maskSecrets(offer.settings)).map((pair) => `--set ${pair.join('=')}`)
-        terminal.note(`${offer.reason} ${offer.label}: ${flags.join(' ')}`)
+        const reason = caveats.some(({ message }) => message === offer.reason) ? '' : `${offer.reason} `
+        const steps = (offer.plugins ?? []).map((source) => `loupe connectors add-plugin ${source}, then `)
+        terminal.note(`${reason}${offer.label}: ${steps.join('')}${flags.join(' ')}`)
       }
       const errors = [
         problem ?? [],
         settings.flatMap((each) => each.errors.map((text) => `${each.name}: ${text}`)),
       ].flat()
       if (errors.length > 0) throw new AppError('invalid-input', `${errors.join('\n')}\nNothing was changed.`)
+      // It finds a mask that matches no column before any row is published. The validation has reported a failure.
+      const findings = await client.connect
+        .inspect({ connectionId, connectUrl, config }, options)
+        .catch(() => [])
+      for (const { level, text, fix = '' } of findings)
+        if (level === 'warning') terminal.note(`${text} ${fix}`.trim())
       return applyChanges(call, [change])
     },
   })

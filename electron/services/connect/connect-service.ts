@@ -2,12 +2,14 @@
 import { z } from 'zod'
 import { Masker } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
+import { withSubject } from '#contract/caveat'
 import { ServerFinding } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { connectorPath } from '../shared/connect/connect-client.ts'
+import { exportConfig, listFixes } from './compare-with-java.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 import { findRepairs } from './find-repairs.ts'
 import { previewConnector } from './preview-connector.ts'
@@ -44,7 +46,13 @@ export function createConnectService(access: ClusterAndConnectAccess): AppServic
     }
   }
   return {
-    list: async (input, context) => readConnectors(open(input, context), null),
+    list: async (input, context) => {
+      const { worker, connectors } = await readConnectors(open(input, context), null)
+      const caveats = connectors.flatMap(({ name, caveats: [first] }) =>
+        first ? withSubject(name, first) : [],
+      )
+      return { worker, connectors, caveats }
+    },
     describe: async (input, context) => {
       const call = open(input, context)
       const [{ worker, connectors }, topics] = await Promise.all([
@@ -68,6 +76,7 @@ export function createConnectService(access: ClusterAndConnectAccess): AppServic
       return {
         ...connector,
         worker,
+        fixes: connector.caveats.length === 0 ? [] : await listFixes(call, connector),
         topics: [...names].sort(),
         ...(snapshots && { pendingSnapshots: snapshots.tables }),
       }
@@ -83,6 +92,7 @@ export function createConnectService(access: ClusterAndConnectAccess): AppServic
     },
     history: async (input, context) => readHistory(open(input, context), input.connector),
     validate: async (input, context) => validateDraft(open(input, context), input.config),
+    export: async (input, context) => exportConfig(open(input, context), input.config),
     inspect: async (input, context) => {
       const call = open(input, context)
       if (!(await call.rest.describeWorker()).isLoupe) return []

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { offerLocalhost, offerOriginal } from './find-offers.ts'
+import { needsOriginal, offerLocalhost, offerOriginal } from './find-offers.ts'
 
 it('replaces only the container names that do not resolve', async () => {
   const config = {
@@ -21,8 +21,26 @@ it('replaces only the container names that do not resolve', async () => {
 
 it('offers the original for a refusal, and not for a mistake', () => {
   const config = { 'connector.class': 'PostgresConnector' }
-  expect(offerOriginal(config, ['Loupe does not support the setting signal.data.collection.'])).toHaveLength(
-    1,
-  )
-  expect(offerOriginal(config, ['The setting topic.prefix is required.'])).toEqual([])
+  expect(needsOriginal(config, ['Loupe does not support the setting converters.'])).toBe(true)
+  expect(
+    needsOriginal(config, ['binlog_row_metadata is MINIMAL. Run SET PERSIST binlog_row_metadata = FULL.']),
+  ).toBe(true)
+  expect(needsOriginal(config, ['The setting topic.prefix is required.'])).toEqual(false)
+})
+
+it('keeps a column hidden when the original takes over, and names the missing plugin', () => {
+  const config = { 'connector.class': 'MySqlConnector', 'topic.prefix': 'shop', 'column.blacklist': '.*.ssn' }
+  const worker = { converters: {}, javaClasses: [], bootstrapServers: 'localhost:9094' }
+  expect(offerOriginal(config, worker)).toMatchObject({
+    plugins: ['io.debezium:debezium-connector-mysql:3.7.1.Final'],
+    settings: {
+      'loupe.runtime': 'java',
+      'column.blacklist': '',
+      'column.exclude.list': '.*.ssn',
+      'schema.history.internal.kafka.topic': 'schema-history.shop',
+      'schema.history.internal.kafka.bootstrap.servers': 'localhost:9094',
+    },
+  })
+  const javaClasses = ['io.debezium.connector.mysql.MySqlConnector']
+  expect(offerOriginal(config, { ...worker, javaClasses }).plugins).toEqual([])
 })

@@ -1,6 +1,9 @@
 /** Finds other ways to run a config from a tutorial: on this machine's servers, or with the original connector. */
 import dns from 'node:dns/promises'
+import { toPortableConfig } from '#broker/ecosystem/connect/index'
 import type { ConfigFix, ConnectorConfig } from '#contract/connect'
+import { listChangedSettings } from '#contract/logic/connector-secrets'
+import { suggestPlugin } from '#contract/logic/tested-plugins'
 
 const MAX_LOOKUPS = 8
 const LOOKUP_TIMEOUT_MS = 2_000
@@ -8,7 +11,10 @@ const LOOKUP_TIMEOUT_MS = 2_000
 const HOST = String.raw`(?:[a-z][\w-]*|host\.docker\.internal)(?=:\d+(?:$|[/?;,])|$|[/?;,])`
 const HOST_IN_URL = new RegExp(String.raw`(?<=://(?:[^/@\s]*@)?)${HOST}`, 'gi')
 const HOST_IN_LIST = new RegExp(String.raw`(?=[a-z])(?<=^|,\s*)${HOST}`, 'gi')
-const REFUSAL = /Loupe (does not support|has no (plugin|other drivers))|^In Loupe|is a Java plugin, which/
+const REFUSAL =
+  /Loupe (does not support|has no (plugin|other drivers))|^In Loupe|is a Java plugin, which|^binlog_row_metadata is/
+const CLASS_SETTING = /^(connector\.class|\w+\.converter|transforms\.[^.]+\.type)$/
+const HISTORY = 'schema.history.internal.kafka'
 
 /** Returns the settings with localhost in place of each container name that this machine cannot resolve. */
 export async function offerLocalhost(
@@ -38,21 +44,45 @@ export async function offerLocalhost(
     : [{ label: 'Use localhost', reason, settings: Object.fromEntries(entries) }]
 }
 
-/** Offers Java for a setting that only the built-in connector refuses. */
-export function offerOriginal(config: ConnectorConfig, errors: readonly string[]): ConfigFix[] {
+/** True if only the built-in connector refuses the config. */
+export function needsOriginal(config: ConnectorConfig, errors: readonly string[]): boolean {
   const hasNoOriginal = /^(loupe\.|org\.apache\.kafka\.|Http|Folder|FileStream|Mirror)/.test(
     config['connector.class'] ?? '',
   )
-  if (hasNoOriginal || config['loupe.runtime'] === 'java' || !errors.some((text) => REFUSAL.test(text)))
-    return []
-  return [
-    {
-      label: 'Run the original',
-      reason:
-        'The built-in connector lacks something that this config needs. Its original can run as a Java plugin.',
-      settings: { 'loupe.runtime': 'java' },
+  return !hasNoOriginal && config['loupe.runtime'] !== 'java' && errors.some((text) => REFUSAL.test(text))
+}
+
+/** Offers the Java worker, with the plugins that it lacks, and the settings that keep the meaning of the config there. */
+export function offerOriginal(
+  draft: ConnectorConfig,
+  worker: {
+    readonly converters: ConnectorConfig
+    readonly javaClasses: readonly string[]
+    readonly bootstrapServers: string
+  },
+): ConfigFix {
+  const { config } = toPortableConfig(draft, worker.converters)
+  const classNames = Object.entries(config).flatMap(([name, value]) =>
+    CLASS_SETTING.test(name) ? value : [],
+  )
+  const plugins = classNames.flatMap(
+    (name) => (!worker.javaClasses.includes(name) && suggestPlugin(name)) || [],
+  )
+  const hasScript = classNames.some((name) =>
+    /^io\.debezium\.transforms\.(Filter|ContentBasedRouter)$/.test(name),
+  )
+  return {
+    label: 'Run the original',
+    reason: `The built-in connector lacks something that this config needs. Its original can run as a Java plugin.${
+      hasScript ? ' For a script, also add debezium-scripting and groovy-jsr223 to that plugin.' : ''
+    }`,
+    settings: {
+      ...Object.fromEntries(listChangedSettings(draft, config).map((name) => [name, config[name] ?? ''])),
+      ...(config[`${HISTORY}.topic`] && { [`${HISTORY}.bootstrap.servers`]: worker.bootstrapServers }),
+      'loupe.runtime': 'java',
     },
-  ]
+    plugins: [...new Set(plugins)],
+  }
 }
 
 /** A slow answer counts as a success, so that the form does not wait for it. */

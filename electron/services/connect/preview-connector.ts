@@ -8,6 +8,7 @@ import { TimeLimiter } from '#broker/ecosystem/time-limit'
 import { MASK, type Masker } from '#broker/serde/masker'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { JavaRegex } from '#broker/serde/values/java-regex'
+import { approximate } from '#contract/caveat'
 import {
   type ConfigFix,
   type ConnectorConfig,
@@ -52,9 +53,14 @@ export async function previewConnector(
   const { isLoupe } = await call.rest.describeWorker()
   const isSink = Boolean(config['topics'] || config['topics.regex'])
   if (!isSink && /sink/i.test(config['connector.class'] ?? ''))
-    return { records: [], suggestion: null, note: 'Enter the topics to see their records.' }
+    return { records: [], caveats: [], suggestion: null, note: 'Enter the topics to see their records.' }
   if (!isSink && !isLoupe)
-    return { records: [], suggestion: null, note: 'Not simulated: only the Java worker can run this source.' }
+    return {
+      records: [],
+      caveats: [],
+      suggestion: null,
+      note: 'Not simulated: only the Java worker can run this source.',
+    }
   const newest = isSink ? await readSamples(call, config) : []
   const isIncluded = newest.some(
     ({ topic, partition, offset }) =>
@@ -65,7 +71,7 @@ export async function previewConnector(
   const choices = await suggestConverters(call, samples)
   const suggestion = toSuggestion(config, choices)
   if (isSink && samples.length === 0)
-    return { records: [], suggestion, note: 'The topics have no records to preview.' }
+    return { records: [], caveats: [], suggestion, note: 'The topics have no records to preview.' }
   const toDraft = (values: ConnectorConfig): ConnectorConfig => {
     const pipeline = Object.fromEntries(
       Object.entries(values).filter(([name]) => PIPELINE_SETTING.test(name)),
@@ -76,11 +82,11 @@ export async function previewConnector(
     const prepared = await prepareDraft(call, config)
     const run = async (values: ConnectorConfig, note: string | null) => ({
       note,
-      records: await runPreview(call.rest, {
+      ...(await runPreview(call.rest, {
         config: values,
         masking: call.address.masking,
         ...(including && { samples: samples.map(toSampleJson) }),
-      }),
+      })),
     })
     return run({ ...prepared, name: prepared['name'] || 'preview' }, null).catch((error: unknown) => {
       if (!isSink || !(error instanceof AppError) || error.code !== 'invalid-input') throw error
@@ -90,7 +96,7 @@ export async function previewConnector(
     })
   }
   try {
-    const { records, note } = isLoupe
+    const { records, note, warnings } = isLoupe
       ? await runInLoupe()
       : await simulate(call, { config: toDraft(config), samples, choices, builtIn: openBuiltIn() })
     return {
@@ -100,22 +106,27 @@ export async function previewConnector(
           ? `${note ?? ''} Masking is on, so the transforms get masked fields as text.`.trim()
           : note,
       suggestion,
+      caveats: warnings.map((text) => approximate('reported', call.connect.hide(text, config))),
     }
   } catch (error) {
     if (!(error instanceof AppError) || call.signal.aborted) throw error
-    return { records: [], suggestion, note: call.connect.hide(error.message, config) }
+    return { records: [], caveats: [], suggestion, note: call.connect.hide(error.message, config) }
   }
 }
 
 async function runPreview(
   rest: ConnectClient,
   body: { config: object; samples?: object; masking: object | undefined },
-): Promise<PreviewStep[][]> {
-  const Reply = z.object({ records: z.array(z.array(PreviewStep)), isMasked: z.boolean().default(false) })
-  const { records, isMasked } = await rest.request(Reply, { method: 'POST', path: 'loupe/preview', body })
+): Promise<{ records: PreviewStep[][]; warnings: string[] }> {
+  const Reply = z.object({
+    records: z.array(z.array(PreviewStep)),
+    isMasked: z.boolean().default(false),
+    warnings: z.array(z.string()).default([]),
+  })
+  const { isMasked, ...result } = await rest.request(Reply, { method: 'POST', path: 'loupe/preview', body })
   if (body.masking !== undefined && !isMasked)
     throw new AppError('unsupported', 'This worker cannot mask a preview. Update its Loupe.')
-  return records
+  return result
 }
 
 async function simulate(
@@ -149,7 +160,7 @@ async function simulate(
         ]
       : []),
   ])
-  const records = await runPreview(builtIn, {
+  const { records, warnings } = await runPreview(builtIn, {
     masking,
     config: {
       ...Object.fromEntries(assumed.flatMap(({ settings }) => Object.entries(settings))),
@@ -166,6 +177,7 @@ async function simulate(
     (alias) => ({ label: `the transform ${alias}`, outcome: 'not-simulated' }) as const,
   )
   return {
+    warnings,
     records: records.map((steps) =>
       steps.at(-1)?.outcome === 'passed' ? [...steps, ...skippedSteps] : steps,
     ),

@@ -5,6 +5,7 @@ import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { quoteForeign, quoteJavaTrace } from '#broker/base/quoted-text'
 import { nullIfNotFound } from '#broker/http/service-error'
+import { approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import {
   type Connector,
   type ConnectorFailure,
@@ -18,6 +19,11 @@ import { computeLag, readOffsetsOfGroups } from '../shared/offsets/group-offsets
 import { readEndOffsets, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'
+
+const UNKNOWN_LAG = approximate(
+  'unknown',
+  'The offsets of the sink could not be read, so it is not known whether it keeps up.',
+)
 
 const Info = z.object({ config: ConfigReply, type: z.string().nullish() })
 const Expanded = z.record(z.string(), z.object({ info: Info.optional(), status: StatusReply.optional() }))
@@ -80,7 +86,11 @@ export async function readConnectors(
   const lags = await readLags(call.client, connectors, call.signal).catch(() => null)
   return {
     worker,
-    connectors: connectors.map((each) => ({ ...each, lag: lags?.get(each.groupId ?? '') ?? null })),
+    connectors: connectors.map((each) => {
+      const lag = lags?.get(each.groupId ?? '') ?? null
+      const unknown = each.groupId !== null && lag === null ? [UNKNOWN_LAG] : []
+      return { ...each, lag, caveats: [...each.caveats, ...unknown] }
+    }),
   }
 }
 
@@ -125,7 +135,7 @@ function toConnector(
       changedCount: extra?.changedCount ?? null,
       unflushedCount: extra?.unflushedCount ?? null,
       restartCount: extra?.restartCount ?? null,
-      warnings: (extra?.warnings ?? []).map(hide),
+      caveats: (extra?.warnings ?? []).map((text) => toCaveat(hide(text))),
       log: (extra?.log ?? []).map(({ timeMs, text }) => ({ timeMs, text: hide(text) })),
     }
   })
@@ -148,7 +158,29 @@ function toConnector(
       : (runningTasks?.reduce((sum, task) => sum + task.recordsPerSec, 0) ?? null),
     groupId: type === 'sink' ? (config['consumer.override.group.id'] ?? `connect-${name}`) : null,
     lag: null,
+    caveats: mergeCaveats([
+      ...tasks.flatMap(({ caveats }) => caveats),
+      ...(connectorState === 'RUNNING' &&
+      extras === null &&
+      config['errors.tolerance']?.trim().toLowerCase() === 'all'
+        ? [
+            approximate(
+              'unknown',
+              'The connector can skip records, and a Java worker does not report how many.',
+            ),
+          ]
+        : []),
+      // A mirror has no task until it finds a topic or a group.
+      ...(connectorState === 'RUNNING' && tasks.length === 0 && !config['connector.class']?.includes('Mirror')
+        ? [approximate('unknown', 'The worker reports no task, so the connector may move no records.')]
+        : []),
+    ]),
   }
+}
+
+/** A worker stores its warnings as text. */
+function toCaveat(text: string): Caveat {
+  return approximate(text.includes('On Java, ') ? 'differs' : 'reported', text)
 }
 
 /** A Java worker can also report a bare message. */

@@ -1,12 +1,18 @@
 /** Reads the plugins of a worker, and the settings of one. */
 import { z } from 'zod'
+import { advice, approximate } from '#contract/caveat'
 import type { ConnectorConfig, ConnectorSetting } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'
+import { listRemarks, readWorkerConverters, toCaveat, toFix } from './compare-with-java.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
-import { offerLocalhost, offerOriginal } from './find-offers.ts'
+import { needsOriginal, offerLocalhost, offerOriginal } from './find-offers.ts'
 
 const Plugins = z.array(z.object({ class: z.string(), type: z.string(), version: z.string().nullish() }))
+
+const JavaPlugins = z.object({
+  plugins: z.array(z.object({ classes: z.array(z.object({ name: z.string() })) })),
+})
 
 const Definition = z.object({
   name: z.string(),
@@ -40,19 +46,49 @@ export async function validateDraft(call: ConnectCall, draft: ConnectorConfig) {
   const isOnThisMachine =
     isBuiltIn ??
     (call.rest.endpoint.url.includes('//127.0.0.1:') && (await call.rest.describeWorker()).isLoupe)
-  const [result, offers] = await Promise.all([
+  const [result, localhost, converters] = await Promise.all([
     validateConfig(call, draft),
     isOnThisMachine ? offerLocalhost(draft) : [],
+    readWorkerConverters(call),
   ])
+  const remarks = listRemarks(draft, converters, result.settings)
+  // A Java worker lists only the settings that it declares.
+  const unlisted = [...new Set(remarks.map(({ setting }) => setting))]
+    .filter((name) => name in draft && !result.settings.some((each) => each.name === name))
+    .map((name) => toSetting({ name, type: 'STRING', required: false }, null, String))
+  const settings = [...result.settings, ...unlisted].map((setting) => {
+    const own = remarks.filter((remark) => remark.setting === setting.name)
+    return {
+      ...setting,
+      fix: own.flatMap((remark) => toFix(remark) ?? [])[0] ?? null,
+      caveats: [
+        ...setting.caveats.filter(({ message }) => !own.some((remark) => remark.message === message)),
+        ...own.filter(({ level }) => level !== 'export' && level !== 'general').map(toCaveat),
+      ],
+    }
+  })
+  const errors = settings.flatMap((setting) => setting.errors)
+  const fixes = remarks.flatMap((remark) => (remark.level === 'warning' && toFix(remark)) || [])
   return {
-    ...result,
+    settings,
+    problem: result.problem,
+    caveats: settings.flatMap(({ caveats }) => caveats),
     offers: [
-      ...offers,
-      ...offerOriginal(
-        draft,
-        result.settings.flatMap(({ errors }) => errors),
-      ),
+      ...localhost,
+      ...(converters !== null && needsOriginal(draft, errors)
+        ? [offerOriginal(draft, { converters, ...(await readJavaFacts(call)) })]
+        : []),
+      // The settings of one converter share their fix.
+      ...new Map(fixes.map((fix) => [JSON.stringify(fix.settings), fix])).values(),
     ],
+  }
+}
+
+async function readJavaFacts({ rest, address }: ConnectCall) {
+  const { plugins } = await rest.request(JavaPlugins, { path: 'loupe/java' })
+  return {
+    javaClasses: plugins.flatMap(({ classes }) => classes.map(({ name }) => name)),
+    bootstrapServers: address.bootstrapServers.join(','),
   }
 }
 
@@ -102,6 +138,11 @@ function toSetting(
     group: definition.group ?? null,
     choices: value?.recommended_values ?? [],
     errors: value?.errors.map((text) => hide(text ?? 'Invalid value.')) ?? [],
-    warnings: value?.warnings ?? [],
+    caveats: (value?.warnings ?? []).map((text) =>
+      / has no effect in Loupe\.$|, and is read as that\.$/.test(text)
+        ? advice(text, 'ignored')
+        : approximate('ignored', text),
+    ),
+    fix: null,
   }
 }

@@ -111,6 +111,7 @@ function ConnectorView({ name }: { readonly name: string }) {
             <FailureBand
               connector={connector}
               pendingSnapshots={connector.pendingSnapshots ?? []}
+              fixes={connector.fixes}
               actions={actions}
             />
             <OverviewTab connector={connector} topics={connector.topics} />

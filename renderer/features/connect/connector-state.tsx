@@ -17,9 +17,12 @@ export function shortClassName(className = ''): string {
 export function ConnectorState({
   state,
   tasks = [],
-}: Pick<Connector, 'state'> & Partial<Pick<Connector, 'tasks'>>) {
+  caveats = [],
+}: Pick<Connector, 'state'> & Partial<Pick<Connector, 'tasks' | 'caveats'>>) {
   const problem = state === 'RUNNING' ? findConnectorProblem({ state, tasks }) : null
   if (problem !== null) return <StateDot {...problem} />
+  if (state === 'RUNNING' && caveats.some(({ code }) => code === 'unknown'))
+    return <StateDot tone="unknown" label="Running, partly unknown" />
   const failedCount = tasks.filter((task) => task.state === 'FAILED').length
   const label =
     failedCount > 0 ? `${failedCount} of ${plural(tasks.length, 'task')} failed` : capitalize(state)

@@ -1,6 +1,9 @@
 import { useState } from 'react'
+import { listMessages } from '#contract/caveat'
 import type { ConfigFix, Connector, ConnectorFailure } from '#contract/connect'
+import { withSettings } from '#contract/logic/connector-secrets'
 import { findConnectorProblem } from '#contract/logic/health/workload-problems'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
@@ -19,10 +22,12 @@ import { type ConnectorActions } from './use-connector-actions.tsx'
 export function FailureBand({
   connector,
   pendingSnapshots,
+  fixes,
   actions,
 }: {
   readonly connector: Connector
   readonly pendingSnapshots: readonly string[]
+  readonly fixes: readonly ConfigFix[]
   readonly actions: ConnectorActions
 }) {
   const { connectionId } = useConnectCluster()
@@ -30,15 +35,17 @@ export function FailureBand({
   const { failure, tasks } = connector
   const dialog = fix !== null && (
     <SaveDialog
-      config={{ ...connector.config, ...fix.settings }}
+      config={withSettings(connector.config, fix.settings)}
       current={connector}
       onClose={() => setFix(null)}
     />
   )
-  const warnings = [...new Set(tasks.flatMap((task) => task.warnings))]
+  const warnings = listMessages(tasks.flatMap((task) => task.caveats))
+  const fixOf = (text: string) => fixes.find(({ reason }) => reason === text)
+  const firstDismissible = warnings.find((text) => fixOf(text) === undefined)
   const skipping =
     connector.state === 'RUNNING'
-      ? findConnectorProblem({ ...connector, tasks: tasks.map((task) => ({ ...task, warnings: [] })) })
+      ? findConnectorProblem({ ...connector, tasks: tasks.map((task) => ({ ...task, caveats: [] })) })
       : null
   const record = failure?.record ?? null
   const taskIds = tasks.filter((task) => task.failure?.cause === failure?.cause).map(({ id }) => id)
@@ -99,7 +106,8 @@ export function FailureBand({
       )}
       {warnings.length > 0 && (
         <div className="connector-warnings" role="group" aria-label="Warnings" tabIndex={0}>
-          {warnings.map((text, index) => {
+          {warnings.map((text) => {
+            const textFix = fixOf(text)
             const table = findOfferedTable(text)
             return (
               <Notice key={text}>
@@ -109,12 +117,22 @@ export function FailureBand({
                     action={{ ...actions.snapshotAction(connector, [table]), label: 'Take snapshot' }}
                   />
                 )}
-                {index === 0 && <ActionLink action={actions.action('dismiss', connector)} />}
+                {textFix && (
+                  <ActionLink
+                    action={{
+                      ...actions.action('dismiss', connector),
+                      label: textFix.label,
+                      onSelect: () => setFix(textFix),
+                    }}
+                  />
+                )}
+                {text === firstDismissible && <ActionLink action={actions.action('dismiss', connector)} />}
               </Notice>
             )
           })}
         </div>
       )}
+      <CaveatNotes caveats={connector.caveats.filter(({ code }) => code === 'unknown')} />
       {dialog}
     </>
   )

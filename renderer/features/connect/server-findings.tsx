@@ -23,7 +23,14 @@ export function useServerFindings(config: ConnectorConfig) {
 }
 
 /** The database check of change capture, with the WAL that the slot retains. Shows nothing for other connectors. */
-export function ServerFindings({ config }: { readonly config: ConnectorConfig }) {
+export function ServerFindings({
+  config,
+  onCheck,
+}: {
+  readonly config: ConnectorConfig
+  /** Repeats the other checks that depend on the database. */
+  readonly onCheck?: () => void
+}) {
   const query = useServerFindings(config)
   if (!query.isEnabled || query.data?.length === 0) return null
   const findings = query.isError
@@ -33,7 +40,14 @@ export function ServerFindings({ config }: { readonly config: ConnectorConfig })
     <section className="connector-section" aria-label="Database check">
       <div className="row">
         <h2 className="fill">Database</h2>
-        <Button isSmall isBusy={query.isFetching} onClick={() => void query.refetch()}>
+        <Button
+          isSmall
+          isBusy={query.isFetching}
+          onClick={() => {
+            void query.refetch()
+            onCheck?.()
+          }}
+        >
           Check again
         </Button>
       </div>

@@ -70,9 +70,9 @@ for (const { name: product, skipReason, start } of WORKLOAD_SERVERS)
         .poll(async () => (await connect.call(`GET /connectors/${name}/offsets`)).text, PATIENT)
         .toMatch(/COMMIT|log_id/)
     const readWarnings = async (): Promise<string[]> =>
-      (await connect.call('GET /loupe/tasks')).body.find(
-        ({ connector }: { connector: string }) => connector === space,
-      ).warnings
+      (await connect.call('GET /loupe/tasks')).body
+        .find(({ connector }: { connector: string }) => connector === space)
+        .warnings.filter((text: string) => !text.includes('On Java'))
     await server.createSpace(space)
     await server.run(space, [
       'CREATE TABLE c_marks (k int PRIMARY KEY)',

@@ -130,7 +130,9 @@ for (const round of new Set(SEEDS.map(toRound))) {
 
     const findProblems = async () => {
       const problems = [...(await readFailures()), ...(await takeOfferedSnapshots(round))]
-      const warnings = (await readTasks(round)).flatMap((task) => task.warnings)
+      const warnings = (await readTasks(round))
+        .flatMap((task) => task.warnings)
+        .filter((text) => !text.includes('On Java'))
       for (const table of problems.length > 0 ? [] : tables) {
         const rows = await readRows(source, { space, table })
         const copiedRows = await readRows(target, { space: `${space}_copy`, table })

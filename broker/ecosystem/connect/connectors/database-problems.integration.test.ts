@@ -6,7 +6,12 @@ import { type ConnectFixture, openConnectFixture, SOON } from '../testing/connec
 import { readUntilSilence } from '../testing/read-until-silence.ts'
 import { WORKLOAD_SERVERS, type WorkloadServer } from '../testing/workloads/workload-servers.ts'
 
-const PLAIN_JSON = { 'key.converter.schemas.enable': 'false', 'value.converter.schemas.enable': 'false' }
+const PLAIN_JSON = {
+  'key.converter': 'JsonConverter',
+  'value.converter': 'JsonConverter',
+  'key.converter.schemas.enable': 'false',
+  'value.converter.schemas.enable': 'false',
+}
 const TABLE = ['CREATE TABLE c (id int PRIMARY KEY, a int, b int)', 'INSERT INTO c VALUES (1, 1, 1)']
 
 let connect: ConnectFixture
@@ -290,7 +295,7 @@ function testAnyServer(product: string): void {
     await prepare([
       `CREATE TABLE p (id int PRIMARY KEY, changed ${server.dialect.localTimeType} NOT NULL, due date)`,
       `INSERT INTO p VALUES (1, '2024-07-01 09:00:00', '${product === 'PostgreSQL' ? 'infinity' : '0000-00-00'}'),
-        (2, '2024-07-01 09:00:01', NULL), (3, '1960-01-01', NULL), (4, '2999-01-01', NULL)`,
+        (2, '2024-07-01 09:00:01', NULL), (3, '1960-01-01', NULL), (4, '2999-01-01', NULL), (5, '1970-01-01 01:00:00', NULL)`,
     ])
     await connect.put(space, {
       ...PLAIN_JSON,
@@ -306,7 +311,12 @@ function testAnyServer(product: string): void {
     await expect
       .poll(() => readValues(`${space}p`), SOON)
       .toEqual([{ id: 2, changed: Date.UTC(2024, 6, 1, 7, 0, 1), due: null }])
-    await expectWarnings('@.p cannot be read. The column due', 'before 1970', 'in the future')
+    await expectWarnings(
+      '@.p cannot be read. The column due',
+      'before 1970',
+      'the start of 1970',
+      'in the future',
+    )
     await expect.poll(async () => (await connect.call('GET /loupe/tasks')).body[0].skippedCount, SOON).toBe(1)
     await connect.call(`POST /connectors/${space}/tasks/0/restart`)
     await expectWarnings('An earlier run has skipped')

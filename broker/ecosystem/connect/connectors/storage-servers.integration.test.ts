@@ -6,7 +6,11 @@ import { skipUnless } from '../../../testing/requirements.ts'
 import { freePort, SERVER_START, SERVERS, startMinio, startServer } from '../../../testing/storage-servers.ts'
 import { type ConnectFixture, callConnect, openConnectFixture, SOON } from '../testing/connect-fixture.ts'
 
-const PLAIN_JSON = { 'key.converter': 'StringConverter', 'value.converter.schemas.enable': 'false' }
+const PLAIN_JSON = {
+  'value.converter': 'JsonConverter',
+  'key.converter': 'StringConverter',
+  'value.converter.schemas.enable': 'false',
+}
 
 describe(
   'the sinks for real servers',

@@ -12,7 +12,11 @@ import {
   STRING_CONVERTERS,
 } from '../testing/connect-fixture.ts'
 
-const PLAIN_JSON = { 'key.converter': 'StringConverter', 'value.converter.schemas.enable': 'false' }
+const PLAIN_JSON = {
+  'value.converter': 'JsonConverter',
+  'key.converter': 'StringConverter',
+  'value.converter.schemas.enable': 'false',
+}
 const PARQUET = {
   'connector.class': 'FolderSink',
   'format.class': 'io.confluent.connect.s3.format.parquet.ParquetFormat',

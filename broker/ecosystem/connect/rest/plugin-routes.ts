@@ -1,11 +1,13 @@
 /** The routes about the worker and its plugins, and Loupe's additions below `/loupe`. */
 
 import { describeError } from '../../../base/logger.ts'
+import { fieldsOf } from '../../../base/objects.ts'
 import { HttpError } from '../../../http/http-error.ts'
 import { jsonReply } from '../../../http/http-reply.ts'
 import type { HttpRequest } from '../../../http/http-request.ts'
 import type { HttpRoute } from '../../../http/http-routes.ts'
 import { getJsonProperty, type JsonNode } from '../../../serde/json-text/json-node.ts'
+import { checkConfig, listWorkerConverters } from '../checks/check-config.ts'
 import { CONNECT_VERSION, findPlugin } from '../find-plugin.ts'
 import type { ConnectorPlugin, PluginContext } from '../plugin.ts'
 import { readWarnings } from '../runtime/kept-warnings.ts'
@@ -92,6 +94,7 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
     get('/loupe/worker', async () => ({
       allowedFolders: options.allowedFolders ?? [],
       pluginFolder: options.pluginFolder ?? null,
+      converters: listWorkerConverters(options.properties),
       pluginProblems: (await plugins.load()).problems,
     })),
     {
@@ -107,7 +110,7 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
       return worker.parts.history?.read(request.param('name')) ?? {}
     }),
     get('/loupe/tasks', async () =>
-      [...worker.running].flatMap(([connector, { tasks }]) =>
+      [...worker.running].flatMap(([connector, { tasks, config }]) =>
         [...tasks].map(([id, { counts, recordsPerSec, restartCount, failure, log, warnings, isJava }]) => ({
           connector,
           id,
@@ -116,7 +119,13 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
           restartCount,
           failure: failure && { message: failure.message, record: failure.record },
           log,
-          warnings: [...new Set([...readWarnings(worker.parts, connector), ...warnings])],
+          warnings: [
+            ...new Set([
+              ...listConfigWarnings(config),
+              ...readWarnings(worker.parts, connector),
+              ...warnings,
+            ]),
+          ],
           isJava,
         })),
       ),
@@ -154,6 +163,11 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
   ]
 }
 
+/** They are not stored, so they end with the setting that causes them. */
+function listConfigWarnings(config: Config): string[] {
+  return checkConfig(config).flatMap(({ level, message }) => (level === 'warning' ? message : []))
+}
+
 async function listPlugins({ parts, java }: ConnectWorker) {
   const { plugins } = await parts.plugins.load()
   const javaClasses = new Map(
@@ -176,11 +190,16 @@ function toValidationReply(
   config: Readonly<Record<string, string>>,
   results: readonly CheckedSetting[],
 ) {
+  const remarks = checkConfig(config).filter(({ level }) => level === 'warning' || level === 'draft')
   return {
     name,
     error_count: results.reduce((sum, { errors }) => sum + errors.length, 0),
     groups: [...new Set(results.flatMap(({ definition }) => definition.group ?? []))],
-    configs: results.map(({ definition, errors, warnings }, index) => {
+    configs: results.map(({ definition, errors, warnings: ownWarnings }, index) => {
+      const warnings = [
+        ...ownWarnings,
+        ...remarks.flatMap(({ setting, message }) => (setting === definition.name ? message : [])),
+      ]
       const value = config[definition.name] ?? definition.default ?? null
       return {
         definition: toRestDefinition(definition, index),
@@ -249,7 +268,7 @@ async function preview({ parts, java }: ConnectWorker, body: JsonNode, request: 
   const { failure, result } = await job.outcome
   signal.removeEventListener('abort', stop)
   if (failure !== null) throw new HttpError(400, failure.message)
-  return jsonReply({ records: result, ...(masking === null ? {} : { isMasked: true }) })
+  return jsonReply({ ...fieldsOf(result), ...(masking === null ? {} : { isMasked: true }) })
 }
 
 function readTexts(node: JsonNode, name: string): string[] {

@@ -53,11 +53,13 @@ export function listStoredSecrets(config: Config): string[] {
   )
 }
 
-/** Replaces each secret in a message or trace. One of letters alone, such as `postgres`, stays inside a longer name. */
+/** Replaces each secret in a message or trace. One of letters alone, such as `postgres`, stays inside a longer name, and as a host. */
 export function hideSecrets(text: string, secrets: readonly string[]): string {
   const toPattern = (secret: string) =>
     // Pattern cost: the secret has only letters.
-    /^[a-z]+$/i.test(secret) ? new RegExp(`(?<![a-zA-Z]\\.?)${secret}(?!\\.?[a-zA-Z])`, 'g') : secret
+    /^[a-z]+$/i.test(secret)
+      ? new RegExp(`(?<![a-zA-Z]\\.?|ENOTFOUND |EAI_AGAIN )${secret}(?!\\.?[a-zA-Z]|:\\d)`, 'g')
+      : secret
   return secrets
     .filter(({ length }) => length >= MIN_HIDDEN_CHARACTERS)
     .toSorted((a, b) => b.length - a.length)

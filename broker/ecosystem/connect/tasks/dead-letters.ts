@@ -27,7 +27,7 @@ export class DeadLetters {
       'task.id': job.taskId,
       stage: step.stage,
       'class.name': step.className,
-      'exception.class.name': cause instanceof Error ? cause.name : 'Error',
+      'exception.class.name': toJavaClass(cause instanceof Error ? cause.name : 'Error'),
       'exception.message': this.#context.hideSecrets(describeCause(cause)),
       'exception.stacktrace': this.#context.hideSecrets(formatTrace(cause)),
     }
@@ -58,4 +58,8 @@ export class DeadLetters {
     await this.#producer.sendBatch(this.#topic, records)
     this.#records.splice(0, records.length)
   }
+}
+
+function toJavaClass(name: string): string {
+  return /^(Connect|Data|Retriable)Exception$/.test(name) ? `org.apache.kafka.connect.errors.${name}` : name
 }

@@ -107,6 +107,7 @@ export class Pipeline {
   readonly changedValues: ChangedValues
   /** The topic of the record in the step that runs. Steps note their changes before they wait for anything. */
   #topic = ''
+  readonly #observeResult: ((record: ConnectRecord, isApplied: boolean) => void) | undefined
   readonly #converters: Readonly<Record<'key' | 'value' | 'header', StepConverter>>
 
   /** @throws ConfigError. */
@@ -148,7 +149,14 @@ export class Pipeline {
           plugin.create(settings, {
             ...pluginContext,
             isKey: part === 'key',
-            noteChange: watch({ label: `the ${part} converter`, prefix: `${setting}.` }, settings),
+            noteChange: watch(
+              {
+                label: `the ${part} converter`,
+                prefix: `${setting}.`,
+                unnamedClass: config[setting] === undefined ? plugin.name : undefined,
+              },
+              settings,
+            ),
           }),
       )
       return { stage, className, label: setting, converter: instance }
@@ -171,9 +179,10 @@ export class Pipeline {
       .filter(({ type }) => type === 'transformation')
       .map((use) => {
         const label = `the transform ${use.alias}`
-        const { className, instance } = open({ ...use, type: 'transformation' }, (plugin, settings) =>
-          plugin.create(settings, watch({ label, prefix: use.prefix }, settings)),
-        )
+        const { className, instance } = open({ ...use, type: 'transformation' }, (plugin, settings) => ({
+          change: plugin.create(settings, watch({ label, prefix: use.prefix }, settings)),
+          observe: plugin.hides && changedValues.hiddenFields.watch(label, plugin.hides(settings)),
+        }))
         const predicateName = this.settings.text(`${use.prefix}predicate`)
         const predicate = predicates.get(predicateName)
         if (predicateName !== '' && predicate === undefined)
@@ -182,12 +191,15 @@ export class Pipeline {
             `The predicate ${predicateName} is not listed in the setting predicates.`,
           )
         const isNegated = this.settings.flag(`${use.prefix}negate`)
-        const apply =
-          predicate === undefined
-            ? instance
-            : (record: ConnectRecord) => (predicate(record) === isNegated ? record : instance(record))
+        const apply = (record: ConnectRecord) => {
+          const isApplied = predicate === undefined || predicate(record) !== isNegated
+          instance.observe?.(record, isApplied)
+          return isApplied ? instance.change(record) : record
+        }
         return { stage: 'TRANSFORMATION', className, label, apply }
       })
+    const hiding = this.connector.type === 'sink' ? this.connector.hides?.(this.settings) : undefined
+    this.#observeResult = hiding && changedValues.hiddenFields.watch('the sink', hiding)
   }
 
   /** Returns null if a transform drops the record. */
@@ -205,6 +217,7 @@ export class Pipeline {
       }
       if (result === null) return null
     }
+    if (steps.at(-1) === this.transforms.at(-1)) this.#observeResult?.(result, true)
     return result
   }
 

@@ -10,6 +10,7 @@ import type { ConnectRecord, PluginContext, SourcePlugin } from '../plugin.ts'
 import { toConnectRecord, toEncodedRecord } from './encoded-records.ts'
 import { maskRecord } from './mask-record.ts'
 import type { Pipeline, RawRecord } from './pipeline.ts'
+import { quotePluginText } from './task-context.ts'
 import type { SampleRecord } from './task-messages.ts'
 
 /** How long a preview waits for records. */
@@ -33,6 +34,7 @@ interface PreviewOptions {
   readonly pipeline: Pipeline
   readonly plugin: PluginContext
   readonly limit: number
+  readonly warn: (text: string) => void
   readonly masking: MaskerRules | null
   readonly samples: readonly SampleRecord[] | null
 }
@@ -147,7 +149,7 @@ function shorten(text: string): string {
   return text.length > MAX_TEXT_CHARACTERS ? `${text.slice(0, MAX_TEXT_CHARACTERS)}…` : text
 }
 
-async function readFirstRecords(connector: SourcePlugin, { pipeline, plugin, limit }: PreviewOptions) {
+async function readFirstRecords(connector: SourcePlugin, { pipeline, plugin, limit, warn }: PreviewOptions) {
   const records: ConnectRecord[] = []
   const stop = new AbortController()
   const cancelTimer = plugin.clock.after(READ_TIMEOUT_MS, () => stop.abort())
@@ -157,7 +159,7 @@ async function readFirstRecords(connector: SourcePlugin, { pipeline, plugin, lim
     taskId: 0,
     isPreview: true,
     storedOffset: () => null,
-    warn: () => {},
+    warn: (text: string) => warn(quotePluginText(connector, text)),
     reject: (error: unknown) => {
       if (pipeline.settings.text('errors.tolerance') !== 'all') throw error
     },

@@ -26,6 +26,7 @@ import type {
 } from './task-messages.ts'
 
 const ALIVE_INTERVAL_MS = 1_000
+const MAX_PREVIEW_WARNINGS = 10
 
 /** What the thread or process provides. */
 export interface JobHost
@@ -133,23 +134,6 @@ async function runPlugins(
   ]
   const plugin = createPluginContext(job, { clock: runtime.clock, network, signal, kafka })
   const hide = (text: string) => hideSecrets(text, job.secrets)
-  const changedValues = new ChangedValues({
-    warn: (text) => host.send({ type: 'warning', text: hide(text) }),
-    onChange: () => void (counts.changedCount += 1),
-  })
-  const pipeline = new Pipeline(plugins, job.config, { ...plugin, changedValues })
-  const { connector } = pipeline
-  if (job.type === 'preview') {
-    const records = await previewRecords({ ...job, client, pipeline, plugin })
-    return records.map((steps) =>
-      steps.map((step) => (step.error === undefined ? step : { ...step, error: hide(step.error) })),
-    )
-  }
-  // The worker cannot call `validate` of a user's connector, because it must not run that code.
-  if (connector.version !== undefined)
-    await beforeRecords(() => connector.validate?.(pipeline.settings, plugin))
-  const send = (message: JobMessage) =>
-    host.send('text' in message ? { ...message, text: hide(message.text) } : message)
   const notes: Notes = {
     entries: host.notes,
     set: (key, value) => {
@@ -159,6 +143,41 @@ async function runPlugins(
     },
     withdrawWarnings: (ending) => host.send({ type: 'repaired', ending: hide(ending) }),
   }
+  const previewWarnings: string[] = []
+  const warn = (text: string) =>
+    job.type === 'preview'
+      ? void previewWarnings.push(hide(text))
+      : host.send({ type: 'warning', text: hide(text) })
+  const changedValues = new ChangedValues({
+    warn,
+    ...(job.type === 'task' && { notes }),
+    onChange: () => void (counts.changedCount += 1),
+  })
+  const pipeline = new Pipeline(plugins, job.config, { ...plugin, changedValues })
+  const { connector } = pipeline
+  if (job.type === 'preview') {
+    const records = await previewRecords({ ...job, client, pipeline, plugin, warn })
+    changedValues.flush()
+    return {
+      records: records.map((steps) =>
+        steps.map((step) => (step.error === undefined ? step : { ...step, error: hide(step.error) })),
+      ),
+      warnings: previewWarnings.slice(0, MAX_PREVIEW_WARNINGS),
+    }
+  }
+  // The worker cannot call `validate` of a user's connector, because it must not run that code.
+  if (connector.version !== undefined)
+    await beforeRecords(() => connector.validate?.(pipeline.settings, plugin))
+  const send = (message: JobMessage) =>
+    host.send('text' in message ? { ...message, text: hide(message.text) } : message)
   const context = { job, client, pipeline, plugin, counts, notes, send, hideSecrets: hide }
-  return connector.type === 'source' ? runSourceTask(connector, context) : runSinkTask(connector, context)
+  const stopTimer = runtime.clock.every(ALIVE_INTERVAL_MS, () => changedValues.flush())
+  try {
+    return await (connector.type === 'source'
+      ? runSourceTask(connector, context)
+      : runSinkTask(connector, context))
+  } finally {
+    stopTimer()
+    changedValues.flush()
+  }
 }

@@ -38,8 +38,10 @@ export async function runPipeline(
     headers: (record.headers ?? []).map(([key, value]) => ({ key, value: toBytes(value) })),
   })
   const transformed = pipeline.transform(decoded)
+  changedValues.flush()
   if (transformed === null) return null
   const { key, value, headers = [] } = await pipeline.encode(transformed)
+  changedValues.flush()
   const headerTexts = headers.map((header) => [header.key, header.value && String(header.value)])
   return {
     topic: transformed.topic,

@@ -20,6 +20,7 @@ import {
   createFillNull,
   deriveSchema,
   forKeyAndValue,
+  hidingFields,
   KEEP_NULL,
   REPLACE_NULL,
   readPairs,
@@ -278,7 +279,7 @@ export const FIELD_TRANSFORMS: readonly TransformPlugin[] = [
   ...flatten,
   ...hoistField,
   ...insertField,
-  ...replaceField,
+  ...hidingFields(replaceField, { settingNames: ['exclude', 'blacklist'], isMask: false }),
   ...setSchemaMetadata,
   valueToKey,
 ]

@@ -89,14 +89,17 @@ function headerFrom(part: 'key' | 'value'): TransformPlugin {
 
 /** The plugins. */
 export const RECORD_TRANSFORMS: readonly Plugin[] = [
-  transform(
-    'DropHeaders',
-    [{ name: 'headers', type: 'LIST', required: true, doc: 'The headers to remove.' }],
-    (settings) => {
-      const names = new Set(settings.list('headers'))
-      return (record) => ({ ...record, headers: record.headers.filter(({ key }) => !names.has(key)) })
-    },
-  ),
+  {
+    ...transform(
+      'DropHeaders',
+      [{ name: 'headers', type: 'LIST', required: true, doc: 'The headers to remove.' }],
+      (settings) => {
+        const names = new Set(settings.list('headers'))
+        return (record) => ({ ...record, headers: record.headers.filter(({ key }) => !names.has(key)) })
+      },
+    ),
+    hides: (settings) => ({ part: 'header', names: settings.list('headers') }),
+  },
   transform('Filter', [], () => () => null),
   headerFrom('key'),
   headerFrom('value'),

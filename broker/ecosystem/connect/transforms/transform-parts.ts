@@ -62,6 +62,21 @@ export function forKeyAndValue(
   }))
 }
 
+/** Declares that the two classes of `forKeyAndValue` hide the fields in these settings. */
+export function hidingFields(
+  plugins: readonly TransformPlugin[],
+  { settingNames, isMask }: { readonly settingNames: readonly string[]; readonly isMask: boolean },
+): TransformPlugin[] {
+  return plugins.map((plugin) => ({
+    ...plugin,
+    hides: (settings) => ({
+      part: plugin.name.endsWith('$Key') ? 'key' : 'value',
+      names: settingNames.flatMap((name) => settings.list(name)),
+      isMask,
+    }),
+  }))
+}
+
 /** Returns data that has fields. @throws DataError, which names the usual cause. */
 export function requireFields({ value }: Data): Struct | ReadonlyMap<Value, Value> {
   if (value instanceof Struct || isMap(value)) return value

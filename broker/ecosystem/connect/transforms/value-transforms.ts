@@ -27,6 +27,7 @@ import {
   deriveSchema,
   type FillNull,
   forKeyAndValue,
+  hidingFields,
   REPLACE_NULL,
   readPairs,
   readValues,
@@ -335,4 +336,8 @@ const timestampConverter = forKeyAndValue(
 )
 
 /** The plugins. */
-export const VALUE_TRANSFORMS: readonly TransformPlugin[] = [...cast, ...maskField, ...timestampConverter]
+export const VALUE_TRANSFORMS: readonly TransformPlugin[] = [
+  ...cast,
+  ...hidingFields(maskField, { settingNames: ['fields'], isMask: true }),
+  ...timestampConverter,
+]

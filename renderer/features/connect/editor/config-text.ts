@@ -3,7 +3,6 @@
 import { stringify } from 'yaml'
 import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import type { ConnectorConfig } from '#contract/connect'
-import { STORED_SECRET } from '#contract/logic/connector-secrets'
 import { formatShellCommand } from '#contract/logic/shell-command'
 
 export function formatConfig(config: ConnectorConfig): string {
@@ -36,18 +35,10 @@ export function findSetting(text: string, name: string): { start: number; end: n
   return start < 0 ? null : { start, end: start + key.length }
 }
 
-/** Only this app has its secret store, so an export refers to environment variables instead. */
-export function exportConfig(config: ConnectorConfig, format: 'json' | 'yaml' | 'sh'): string {
-  const text = (
+/** Returns the text of a file for a config from `connect.export`. */
+export function formatExport(config: ConnectorConfig, format: 'json' | 'yaml' | 'sh'): string {
+  const text =
     format === 'yaml' ? toResource(config) : JSON.stringify({ name: config['name'] ?? '', config }, null, 2)
-  ).replace(
-    STORED_SECRET,
-    (_, name: string) =>
-      `\${env:${name
-        .replace(/\.[\da-f]{6}$/, '')
-        .replaceAll(/\W/g, '_')
-        .toUpperCase()}}`,
-  )
   if (format !== 'sh') return text
   return formatShellCommand([
     'curl',

@@ -1,6 +1,9 @@
+import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { type Connector } from '#contract/connect'
 import { plural } from '#contract/logic/format-number'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { saveFile } from '../../../lib/save-file.ts'
@@ -12,10 +15,11 @@ import { Segmented } from '../../../ui/segmented.tsx'
 import { SplitPane } from '../../../ui/split-pane.tsx'
 import { linkToConnect, useConnectCluster } from '../connect-cluster.ts'
 import { SaveDialog } from '../save-dialog.tsx'
-import { exportConfig } from './config-text.ts'
+import { formatExport } from './config-text.ts'
 import { DraftNotices } from './draft-notices.tsx'
 import { EditorPanes } from './editor-panes.tsx'
 import { PreviewPane } from './preview-pane.tsx'
+import { listWarnings } from './setting-field.tsx'
 import { useChecks } from './use-checks.ts'
 import { type Draft } from './use-draft.ts'
 
@@ -48,6 +52,7 @@ function withToolbar(actions: ReactNode, body: ReactNode): ReactNode {
 
 /** The form, the JSON text and the preview of one config. */
 export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorProps) {
+  const client = useClient()
   const cluster = useConnectCluster()
   const openPage = useOpenPage()
   const { readOnlyReason } = useGuardedAction()
@@ -59,12 +64,20 @@ export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorP
   const { config } = draft
   const { invalidNames, settings } = checks
   const errorCount = settings.filter(({ errors }) => errors.length > 0).length
-  const warningCount = settings.filter(({ warnings }) => warnings.length > 0).length
+  const warningCount = settings.filter((setting) => listWarnings(setting).length > 0).length
   const name = current?.name ?? config['name']?.trim() ?? ''
   const renaming = !isNew && (config['name'] ?? name) !== name ? 'A connector cannot be renamed.' : null
+  const exporting = useMutation({
+    mutationFn: async (input: { config: Draft['config']; format: (typeof EXPORTS)[number][0] }) => {
+      const result = await client.connect.export({ ...cluster, config: input.config })
+      saveFile(`${name || 'connector'}.${input.format}`, formatExport(result.config, input.format))
+      return result.caveats
+    },
+  })
   const problem =
     draft.problem ??
     renaming ??
+    (exporting.error && errorMessage(exporting.error)) ??
     (checks.error && errorMessage(checks.error)) ??
     checks.validation.data?.problem ??
     settings.find((each) => each.name === 'connector.class')?.errors.join(' ')
@@ -86,7 +99,7 @@ export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorP
   const exports = EXPORTS.map(([id, label]) => ({
     id,
     label,
-    onSelect: () => saveFile(`${name || 'connector'}.${id}`, exportConfig(config, id)),
+    onSelect: () => exporting.mutate({ config, format: id }),
   }))
   return frame(
     <>
@@ -112,6 +125,7 @@ export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorP
     </>,
     <>
       <DraftNotices draft={draft} checks={checks} problem={problem} />
+      {exporting.variables?.config === config && <CaveatNotes caveats={exporting.data ?? []} />}
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- It receives the events of its fields. */}
       <div className="page-body" onKeyDown={onKeyDown} onBlur={checks.storeSecrets}>
         <SplitPane

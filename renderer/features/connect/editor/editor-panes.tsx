@@ -7,6 +7,7 @@ import { FilterBox } from '../../../ui/filter-box.tsx'
 import { SplitPane } from '../../../ui/split-pane.tsx'
 import { ServerFindings } from '../server-findings.tsx'
 import { findSetting } from './config-text.ts'
+import { listWarnings } from './setting-field.tsx'
 import { SettingsForm } from './settings-form.tsx'
 import { type Checks } from './use-checks.ts'
 import { type Draft } from './use-draft.ts'
@@ -42,7 +43,10 @@ export function EditorPanes({ view, onFilter, onSubmit, ...props }: EditorPanesP
         />
       </div>
       <SettingsForm {...props} focusedName={focusedName} onFocus={setFocusedName} />
-      <ServerFindings config={checks.checkedConfig} />
+      <ServerFindings
+        config={checks.checkedConfig}
+        onCheck={() => void Promise.all([checks.validation.refetch(), checks.preview.refetch()])}
+      />
     </fieldset>
   )
   const json = (
@@ -65,9 +69,10 @@ export function EditorPanes({ view, onFilter, onSubmit, ...props }: EditorPanesP
             setFocusedName(/^\s*"([^"]*)"/.exec(text.slice(text.lastIndexOf('\n', start - 1) + 1))?.[1] ?? '')
           }
           activeRange={findSetting(text, focusedName) ?? undefined}
-          problems={checks.settings.flatMap(({ name, errors, warnings }) => {
+          problems={checks.settings.flatMap((setting) => {
+            const { name, errors } = setting
             const range = findSetting(text, name)
-            const message = [...errors, ...warnings].join(' ')
+            const message = [...errors, ...listWarnings(setting)].join(' ')
             return range === null || message === ''
               ? []
               : { ...range, message, isWarning: errors.length === 0 }

@@ -3,6 +3,7 @@ import { type UseQueryResult } from '@tanstack/react-query'
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useState } from 'react'
 import type { ConnectorPreview } from '#contract/connect'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
@@ -101,6 +102,7 @@ export function PreviewPane({ query, draft, onEdit }: PreviewPaneProps) {
           </Button>
         </Notice>
       )}
+      <CaveatNotes caveats={query.data?.caveats ?? []} />
       {steps.length === 0 && !query.isPending && (
         <p className="connector-preview-note secondary">
           {query.isError ? errorMessage(query.error) : (note ?? 'The source has no records to preview.')}

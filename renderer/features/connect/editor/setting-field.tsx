@@ -1,4 +1,5 @@
 import { isSecretSetting } from '#broker/base/config-secrets'
+import { listMessages } from '#contract/caveat'
 import { type ConnectorSetting } from '#contract/connect'
 import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
 import { LinkButton } from '../../../ui/button.tsx'
@@ -15,9 +16,14 @@ interface SettingFieldProps {
   readonly onChange: (value: string) => void
 }
 
+/** Returns the messages of a setting, without mere advice. */
+export function listWarnings({ caveats }: ConnectorSetting): string[] {
+  return listMessages(caveats.filter(({ effect }) => effect !== 'advice'))
+}
+
 /** Chooses the control by the type of the setting. */
 export function SettingField({ setting, value, remark, onChange }: SettingFieldProps) {
-  const { name, type, errors, warnings, defaultValue } = setting
+  const { name, type, errors, caveats, defaultValue } = setting
   const choices = type === 'BOOLEAN' ? ['true', 'false'] : setting.choices
   const error = errors.join(' ') || undefined
   const label = (
@@ -29,9 +35,9 @@ export function SettingField({ setting, value, remark, onChange }: SettingFieldP
     </>
   )
   const help =
-    warnings.length > 0 ? (
-      <span className="connector-warning">
-        {warnings.join(' ')} {remark}
+    caveats.length > 0 ? (
+      <span className={listWarnings(setting).length > 0 ? 'connector-warning' : undefined}>
+        {listMessages(caveats).join(' ')} {remark}
       </span>
     ) : (
       remark || <span className="connector-doc">{setting.doc}</span>

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { groupBy } from '#broker/base/group-by'
+import { approximate } from '#contract/caveat'
 import { type ConnectorConfig, type ConnectorSetting } from '#contract/connect'
 import { plural } from '#contract/logic/format-number'
 import { matchesFilter } from '#contract/logic/list-filter'
@@ -10,7 +11,7 @@ import { topicQueries } from '../../../domain/requests/queries.ts'
 import { LinkButton } from '../../../ui/button.tsx'
 import { Fold } from '../../../ui/fold.tsx'
 import { useConnectCluster, usePlugins } from '../connect-cluster.ts'
-import { SettingField } from './setting-field.tsx'
+import { listWarnings, SettingField } from './setting-field.tsx'
 import { labelOf } from './setting-labels.ts'
 import { type Checks } from './use-checks.ts'
 import { type Draft } from './use-draft.ts'
@@ -68,10 +69,12 @@ export function SettingsForm({ draft, checks, filterText, isNew, focusedName, on
       ? converters.filter((each) => !each.includes('Header'))
       : choices
   }
-  const remarkOf = ({ name, doc, warnings }: ConnectorSetting) => {
+  const remarkOf = ({ name, doc, caveats, fix }: ConnectorSetting) => {
+    if (fix !== null && caveats.length > 0)
+      return <LinkButton onClick={() => draft.setSettings(fix.settings)}>{fix.label}</LinkButton>
     if (name === 'value.converter' && checks.decodedCount > 0)
       return <span className="connector-good">✓ Fits the newest {plural(checks.decodedCount, 'record')}</span>
-    const nearest = doc === '' && warnings.length > 0 ? findNearestName(name, knownNames) : null
+    const nearest = doc === '' && caveats.length > 0 ? findNearestName(name, knownNames) : null
     return (
       nearest !== null &&
       !(nearest in config) && (
@@ -120,8 +123,9 @@ export function SettingsForm({ draft, checks, filterText, isNew, focusedName, on
             mustBeOpen={
               wanted !== '' ||
               members.some(
-                ({ name, errors, warnings }) =>
-                  name === checks.revealedName || errors.length + warnings.length > 0,
+                (setting) =>
+                  setting.name === checks.revealedName ||
+                  setting.errors.length + listWarnings(setting).length > 0,
               )
             }
           >
@@ -189,6 +193,7 @@ function toUnknownSetting(name: string, hasDefinitions: boolean): ConnectorSetti
     group: null,
     choices: [],
     errors: [],
-    warnings: isExpected ? [] : ['The plugin does not list this setting. It is kept.'],
+    caveats: isExpected ? [] : [approximate('ignored', 'The plugin does not list this setting. It is kept.')],
+    fix: null,
   }
 }

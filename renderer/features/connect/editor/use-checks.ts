@@ -1,6 +1,6 @@
 /** Stores typed passwords, and asks the worker about a draft. */
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
-import { useEffect, useRef, useState } from 'react'
+import { type RefObject, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { type ConfigFix, type ConnectorConfig, type ConnectorSetting } from '#contract/connect'
 import { listChangedSettings, listSecrets } from '#contract/logic/connector-secrets'
@@ -11,6 +11,7 @@ import type { Draft } from './use-draft.ts'
 
 const CHECK_DELAY_MS = 300
 const REPLACE_NULL = /^(value\.converter|transforms\.[^.]+)\.replace\.null\.with\.default$/
+const IGNORES_IT_ON_JAVA = /Flatten|EventRouter/
 
 export type Checks = ReturnType<typeof useChecks>
 
@@ -53,15 +54,19 @@ export function useChecks(draft: Draft, isNew: boolean) {
   const preview = useQuery({ ...contractQuery(client, 'connect.preview', input), ...options })
   const isCurrent = listChangedSettings(config, checkedConfig).length === 0 && !validation.isFetching
   const { records = [], suggestion = null } = (preview.isPlaceholderData ? undefined : preview.data) ?? {}
+  /** The converter that the editor has named, so that Java reads its settings. */
+  const namedConverter = useRef<ConnectorConfig>({})
   useMatchingConverters(
     draft,
     isNew && listChangedSettings(config, checkedConfig).length === 0 ? suggestion : null,
+    namedConverter,
   )
   const { revealedName, hasRevealed, reveal } = useReveal()
   const allSettings = validation.data?.settings ?? []
   useKeptNulls(
     draft,
     isNew && isCurrent && !validation.isPlaceholderData ? validation.data?.settings : undefined,
+    namedConverter,
   )
   const declaredPasswords = allSettings.flatMap(({ name, type }) => (type === 'PASSWORD' ? name : []))
   if (declaredPasswords.join() !== passwordNames.join()) setPasswordNames(declaredPasswords)
@@ -89,7 +94,11 @@ export function useChecks(draft: Draft, isNew: boolean) {
 }
 
 /** Chooses the converters once for each choice of topics, unless the user has set one. */
-function useMatchingConverters({ config, problem, setSettings }: Draft, suggestion: ConfigFix | null): void {
+function useMatchingConverters(
+  { config, problem, setSettings }: Draft,
+  suggestion: ConfigFix | null,
+  namedConverter: RefObject<ConnectorConfig>,
+): void {
   const chosen = useRef<{ topics: string | undefined; settings: ConnectorConfig }>({
     topics: undefined,
     settings: {},
@@ -99,7 +108,9 @@ function useMatchingConverters({ config, problem, setSettings }: Draft, suggesti
     const { settings } = chosen.current
     const isUsersChoice = Object.keys(config).some(
       (name) =>
-        /^(key|value)\.converter/.test(name) && !REPLACE_NULL.test(name) && config[name] !== settings[name],
+        /^(key|value)\.converter/.test(name) &&
+        !REPLACE_NULL.test(name) &&
+        config[name] !== (settings[name] ?? namedConverter.current[name]),
     )
     if (suggestion === null || problem !== null || isUsersChoice || topics === chosen.current.topics) return
     const outdated = Object.keys(settings).filter(
@@ -114,11 +125,17 @@ function useMatchingConverters({ config, problem, setSettings }: Draft, suggesti
 function useKeptNulls(
   { config, problem, setSettings }: Draft,
   settings: readonly ConnectorSetting[] | undefined,
+  namedConverterRef: RefObject<ConnectorConfig>,
 ): void {
   const addedNames = useRef(new Set<string>())
   useEffect(() => {
     if (settings === undefined || problem !== null) return
-    const listed = settings.filter(({ name, doc }) => REPLACE_NULL.test(name) && doc !== '')
+    const listed = settings.filter(
+      ({ name, doc }) =>
+        REPLACE_NULL.test(name) &&
+        doc !== '' &&
+        !IGNORES_IT_ON_JAVA.test(config[name.replace(/replace\.null\.with\.default$/, 'type')] ?? ''),
+    )
     const changes: ConnectorConfig = {}
     for (const name of addedNames.current)
       if (!listed.some((each) => each.name === name)) {
@@ -130,6 +147,10 @@ function useKeptNulls(
         addedNames.current.add(name)
         changes[name] = 'false'
       }
+    if (changes['value.converter.replace.null.with.default'] && !config['value.converter']) {
+      namedConverterRef.current = settings.find(({ name }) => name === 'value.converter')?.fix?.settings ?? {}
+      Object.assign(changes, namedConverterRef.current)
+    }
     if (Object.keys(changes).length > 0) setSettings(changes)
   })
 }

@@ -1,7 +1,7 @@
 /** The config that the user edits. The form and the JSON text are one document. It survives a restart. */
 import { useState } from 'react'
 import { ConnectorConfig } from '#contract/connect'
-import { maskSecrets } from '#contract/logic/connector-secrets'
+import { maskSecrets, withSettings } from '#contract/logic/connector-secrets'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 import { useConnectCluster } from '../connect-cluster.ts'
 import { formatConfig, parseConfig } from './config-text.ts'
@@ -32,14 +32,7 @@ export function useDraft(connector: string, current: ConnectorConfig | undefined
     isEdited: edit !== null,
     setConfig: (next: ConnectorConfig) => update(next),
     /** An empty value removes a setting, except the name. */
-    setSettings: (settings: ConnectorConfig) =>
-      update(
-        Object.fromEntries(
-          Object.entries({ ...config, ...settings }).filter(
-            ([name]) => settings[name] !== '' || name === 'name',
-          ),
-        ),
-      ),
+    setSettings: (settings: ConnectorConfig) => update(withSettings(config, settings)),
     setText: (text: string) => {
       const result = parseConfig(text)
       if (typeof result === 'string') setEdit({ config, text, problem: result })

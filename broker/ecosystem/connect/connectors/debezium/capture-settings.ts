@@ -2,6 +2,7 @@
 import { ConfigError } from '../../errors.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { QUERY_TIMEOUT_MS } from '../watch-answer.ts'
+import { readMaskRules } from './column-masks.ts'
 
 const inGroup = (group: string, definitions: readonly SettingDefinition[]) =>
   definitions.map((definition) => ({ group, ...definition }))
@@ -230,13 +231,7 @@ export function checkCaptureSettings(settings: Settings): void {
       'topic.prefix',
       'The setting topic.prefix may contain only letters, digits, dots, dashes and underscores.',
     )
-  // These names contain a number, so no definition can list them. Ignoring one would publish what it should hide.
-  const maskName = Object.keys(settings.config).find((name) => /^column\.(mask|truncate)\./.test(name))
-  if (maskName !== undefined)
-    throw new ConfigError(
-      maskName,
-      `Loupe does not support the setting ${maskName}. Use column.exclude.list or MaskField.`,
-    )
+  readMaskRules(settings)
   if (/kafka/i.test(settings.text('signal.enabled.channels')) && settings.text('signal.kafka.topic') === '')
     throw new ConfigError('signal.kafka.topic', 'The channel kafka needs the setting signal.kafka.topic.')
   for (const kind of ['table', 'column']) createNameFilter(settings, kind)

@@ -16,11 +16,14 @@ import {
 } from '../../../../serde/model/schema.ts'
 import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import { Decimal } from '../../../../serde/values/decimal.ts'
+import { JAVA_DIFFERENCES, replacesNullOnJava } from '../../checks/java-differences.ts'
 import type { ConnectRecord, Header, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { CaptureProblems } from './capture-problems.ts'
 import { adjustName, createNameFilter, findCustomKey, isSignalTable } from './capture-settings.ts'
+import { type MaskedColumn, readMaskRules } from './column-masks.ts'
 import { semanticSchema } from './column-types.ts'
+import { isPlaceholder } from './unavailable-values.ts'
 
 const MAX_REMEMBERED_TOPICS = 10_000
 const INT64: Schema = { type: 'int64' }
@@ -93,11 +96,24 @@ export interface EventTable {
   readonly key: Projection | null
   readonly value: Projection
   readonly envelope: StructSchema
+  /** The columns in which Java would replace null, and Loupe does not. */
+  readonly javaDefaultIndexes: readonly number[]
+}
+
+/** A column of a table. One whose schema is null is left out, with a warning. */
+export interface TableColumn extends Pick<MaskedColumn, 'textLength'> {
+  readonly name: string
+  readonly typeName: string
+  readonly schema: Schema | null
+  /** True if only Debezium gives its schema a default. */
+  readonly hasJavaDefault: boolean
 }
 
 interface Projection {
   readonly schema: StructSchema
   readonly indexes: readonly number[]
+  /** The masks of the fields, in their order. */
+  readonly masks?: readonly (((value: Value) => Value) | undefined)[]
 }
 
 /** One change of a table. `r` is a row of the snapshot, and `t` a truncate. */
@@ -117,8 +133,8 @@ export function snapshotMarker(
   place: Readonly<Record<'isFirst' | 'isFirstOfTable' | 'isLastOfTable' | 'isLast', boolean>>,
 ): string {
   if (place.isLast) return 'last'
-  if (place.isLastOfTable) return 'last_in_data_collection'
   if (place.isFirst) return 'first'
+  if (place.isLastOfTable) return 'last_in_data_collection'
   return place.isFirstOfTable ? 'first_in_data_collection' : 'true'
 }
 
@@ -169,10 +185,10 @@ export class ChangeEvents {
       : []
   }
 
-  /** `path` is the schema or database, and the name of the table. A column whose schema is null is left out, with a warning. */
+  /** `path` is the schema or database, and the name of the table. */
   defineTable(
     path: readonly [string, string],
-    allColumns: readonly { name: string; typeName: string; schema: Schema | null }[],
+    allColumns: readonly TableColumn[],
     keyNames: readonly string[],
   ): EventTable {
     const settings = this.#settings
@@ -213,10 +229,20 @@ export class ChangeEvents {
       this.problems.warn(
         `Events of ${id} have no key, because they lack one of the columns ${chosenKeyNames.join(', ')}.`,
       )
-    const value = project(
-      { name: `${name}.Value`, optional: true },
-      names.filter((column) => isCaptured(`${id}.${column}`)),
+    const value = this.#mask(
+      project(
+        { name: `${name}.Value`, optional: true },
+        names.filter((column) => isCaptured(`${id}.${column}`)),
+      ),
+      { id, columns: allColumns },
     )
+    for (const index of hasWholeKey ? key.indexes : []) {
+      const position = value.indexes.indexOf(index)
+      if (position < 0 ? settings.text('column.exclude.list') !== '' : value.masks?.[position])
+        this.problems.warn(
+          `The column ${names[index]} of ${id} is hidden in values, but not in keys. message.key.columns can choose another key.`,
+        )
+    }
     const times = { ts_ms: OPTIONAL_INT64, ts_us: OPTIONAL_INT64, ts_ns: OPTIONAL_INT64 }
     const parts = {
       before: value.schema,
@@ -234,7 +260,52 @@ export class ChangeEvents {
       key: hasWholeKey && key.indexes.length > 0 ? key : null,
       value,
       envelope: structOf({ name: `${name}.Envelope`, version: 2 }, parts),
+      javaDefaultIndexes: replacesNullOnJava(settings.config)
+        ? value.indexes.filter((index) => allColumns[index]?.hasJavaDefault)
+        : [],
     }
+  }
+
+  /** As in Debezium, a column that its mask does not fit stays as it is, so that the user sees what Java would publish. */
+  #mask(
+    projection: Projection,
+    { id, columns }: { id: string; columns: readonly TableColumn[] },
+  ): Projection {
+    const rules = readMaskRules(this.#settings)
+    const { warn } = this.problems
+    const results = projection.schema.fields.map((field, position) => {
+      const { name, typeName, textLength = null } = columns[projection.indexes[position] ?? -1] ?? {}
+      const [rule, otherRule] = rules.filter(({ matches }) => matches(`${id}.${name}`))
+      if (rule === undefined) return { field }
+      const { schema } = field
+      const { parameters, hide } = rule.create({ schema, textLength })
+      if (hide === null)
+        warn(
+          `${rule.setting} does not hide the column ${name} of ${id}, which has the type ${typeName}. Add it to column.exclude.list.`,
+        )
+      else if (otherRule !== undefined)
+        warn(
+          `${otherRule.setting} does not apply to the column ${name} of ${id}, because ${rule.setting} matches it too.${rule.rank === otherRule.rank ? ` ${JAVA_DIFFERENCES.overlappingMasks.text}` : ''}`,
+        )
+      const mask = (value: Value) => {
+        const result = hide?.(value) ?? value
+        if (result !== value && isPlaceholder(schema, value) && !rule.setting.startsWith('column.mask.with.'))
+          warn(
+            `${rule.setting} has changed the placeholder for an unchanged large value of ${name} in ${id}, so a sink takes it for a value. REPLICA IDENTITY FULL prevents this.`,
+          )
+        return result
+      }
+      const allParameters = { ...schema.parameters, ...parameters }
+      return {
+        field:
+          Object.keys(parameters).length === 0
+            ? field
+            : { ...field, schema: { ...schema, parameters: allParameters } },
+        mask: hide === null ? undefined : mask,
+      }
+    })
+    const schema = { ...projection.schema, fields: results.map(({ field }) => field) }
+    return { ...projection, schema, masks: results.map(({ mask }) => mask) }
   }
 
   /** Returns the reader of a column, which reads nothing if no event contains the column. */
@@ -262,14 +333,23 @@ export class ChangeEvents {
       this.problems.warn(
         `${table.id} was truncated, which gives no event. Set skipped.operations to none for one, or to t to accept this.`,
       )
-    if (this.#skippedOperations.has(op)) return []
     const key = readKey(table, after ?? before)
-    if (op === 'd') return this.#toDeletion(table, change, { key, headers: this.#headers })
     const oldKey = op === 'u' && before !== null ? readKey(table, before) : key
-    if (
+    const hasSameKey =
       oldKey === key ||
       writeReadableJson(oldKey.schema, oldKey.value) === writeReadableJson(key.schema, key.value)
-    )
+    if (!hasSameKey && ['c', 'u', 'd'].some((each) => this.#skippedOperations.has(each)))
+      this.problems.warn(
+        `The key of a row of ${table.id} has changed. ${JAVA_DIFFERENCES.skippedKeyChange.text}`,
+      )
+    if (this.#skippedOperations.has(op)) return []
+    for (const index of table.javaDefaultIndexes)
+      if (after?.[index] === null)
+        this.problems.warn(
+          `${table.id} has null in a column with a default. ${JAVA_DIFFERENCES.columnDefault.text}`,
+        )
+    if (op === 'd') return this.#toDeletion(table, change, { key, headers: this.#headers })
+    if (hasSameKey)
       return [
         this.#toEvent(table, change.isBeforePartial ? { ...change, before: null } : change, {
           key,
@@ -388,10 +468,13 @@ function readKey({ key }: EventTable, row: Row | null): Data {
   return key === null || row === null ? NULL_DATA : { schema: key.schema, value: project(key, row) }
 }
 
-function project({ schema, indexes }: Projection, row: Row): Struct {
+function project({ schema, indexes, masks }: Projection, row: Row): Struct {
   return new Struct(
     schema,
-    indexes.map((index, position) => row[index] ?? fallbackOf(schema.fields[position]?.schema)),
+    indexes.map((index, position) => {
+      const value = row[index] ?? fallbackOf(schema.fields[position]?.schema)
+      return masks?.[position]?.(value) ?? value
+    }),
   )
 }
 

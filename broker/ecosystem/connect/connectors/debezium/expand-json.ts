@@ -7,8 +7,16 @@ import { fitsDouble } from '../../../../serde/values/decimal.ts'
 
 const MAX_CACHED_SCHEMAS = 1_000
 
+interface ExpandOptions {
+  /** What the settings tell Java to keep. Loupe keeps both in any case. */
+  readonly keepsNull: boolean
+  readonly keepsEmptyArray: boolean
+  /** Is called for a payload that Java would change. */
+  readonly onDifference: () => void
+}
+
 /** JSON gets no schema if none holds it exactly. As in Debezium, text that is not JSON stays text. */
-export function createJsonExpander(): (payload: Data) => Data {
+export function createJsonExpander(options: ExpandOptions): (payload: Data) => Data {
   // Converters cache by the identity of a schema.
   const schemas = new BoundedCache<string, Schema>(MAX_CACHED_SCHEMAS)
   return (payload) => {
@@ -19,7 +27,9 @@ export function createJsonExpander(): (payload: Data) => Data {
     } catch {
       return payload
     }
-    const inferred = inferSchema([node], 'payload')
+    const inferred = inferSchema([node], 'payload', options.keepsNull ? 'bytes' : 'string')
+    if (inferred === null || !payload.value.startsWith('{') || changesOnJava(node, options))
+      options.onDifference()
     if (inferred === null) return { schema: null, value: readSchemalessJson(node) }
     const key = JSON.stringify(inferred)
     const schema = schemas.get(key) ?? inferred
@@ -28,10 +38,28 @@ export function createJsonExpander(): (payload: Data) => Data {
   }
 }
 
+/** Debezium takes the type of an array's numbers from one of them, and leaves the payload as text if another does not fit. */
+function changesOnJava(node: JsonNode, options: ExpandOptions): boolean {
+  if (node.kind === 'object')
+    return node.entries.some(({ value }) =>
+      value.kind === 'null' ? !options.keepsNull : changesOnJava(value, options),
+    )
+  if (node.kind !== 'array') return false
+  if (node.items.length === 0) return !options.keepsEmptyArray
+  const items = node.items.filter(({ kind }) => kind !== 'null')
+  const shapes = new Set(items.map((item) => JSON.stringify(inferSchema([item], '', 'bytes'))))
+  return shapes.size !== 1 || items.some((item) => changesOnJava(item, options))
+}
+
 /** Returns a schema that fits all of the values, or null. */
-function inferSchema(allNodes: readonly JsonNode[], name: string): Schema | null {
+function inferSchema(
+  allNodes: readonly JsonNode[],
+  name: string,
+  nullType: 'string' | 'bytes',
+): Schema | null {
   const nodes = allNodes.filter((node) => node.kind !== 'null')
-  const kind = nodes[0]?.kind ?? 'string'
+  const kind = nodes[0]?.kind
+  if (kind === undefined) return { type: allNodes.length === 0 ? 'string' : nullType, optional: true }
   if (nodes.some((node) => node.kind !== kind)) return null
   if (kind === 'number') {
     const texts = nodes.flatMap((node) => (node.kind === 'number' ? node.text : []))
@@ -44,6 +72,7 @@ function inferSchema(allNodes: readonly JsonNode[], name: string): Schema | null
     const items = inferSchema(
       nodes.flatMap((node) => (node.kind === 'array' ? node.items : [])),
       name,
+      nullType,
     )
     return items && { type: 'array', items, optional: true }
   }
@@ -55,6 +84,7 @@ function inferSchema(allNodes: readonly JsonNode[], name: string): Schema | null
     const schema = inferSchema(
       nodes.flatMap((node) => getJsonProperty(node, key) ?? []),
       `${name}.${key}`,
+      nullType,
     )
     return schema === null ? [] : { name: key, schema }
   })

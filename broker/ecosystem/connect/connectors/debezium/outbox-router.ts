@@ -10,6 +10,7 @@ import {
   Struct,
   type StructSchema,
 } from '../../../../serde/model/schema.ts'
+import { JAVA_DIFFERENCES } from '../../checks/java-differences.ts'
 import { ConfigError } from '../../errors.ts'
 import type { TransformPlugin } from '../../plugin.ts'
 import { refused, withoutEffect } from '../../settings.ts'
@@ -38,6 +39,18 @@ export const outboxRouter: TransformPlugin = {
       doc: 'Whether JSON text becomes data, with a schema that is inferred from each payload.',
     },
     {
+      name: 'table.json.payload.null.behavior',
+      default: 'ignore',
+      choices: ['ignore', 'optional_bytes'],
+      doc: 'Null in a payload is kept as an optional string, or as optional bytes. With ignore, Java leaves it out.',
+    },
+    {
+      name: 'table.json.payload.empty.array.behavior',
+      default: 'ignore',
+      choices: ['ignore', 'optional_string'],
+      doc: 'An empty array in a payload is kept. With ignore, Java leaves it out.',
+    },
+    {
       name: PLACEMENT,
       type: 'LIST',
       doc: 'More columns, as column:header:name, column:envelope:name or column:partition.',
@@ -60,7 +73,7 @@ export const outboxRouter: TransformPlugin = {
     REPLACE_NULL,
     ...withoutEffect('tracing.span.context.field tracing.operation.name tracing.with.context.field.only'),
     ...refused(
-      'table.field.event.schema.version table.json.payload.null.behavior=ignore table.fields.additional.error.on.missing=true',
+      'table.field.event.schema.version table.fields.additional.error.on.missing=true table.field.additional.missing=error',
     ),
   ],
   create: (settings, noteChange) => {
@@ -79,7 +92,12 @@ export const outboxRouter: TransformPlugin = {
       { column: settings.text('table.field.event.payload'), name: 'payload' },
       ...placements.filter(({ place }) => place === 'envelope'),
     ]
-    const expandJson = createJsonExpander()
+    const expandJson = createJsonExpander({
+      keepsNull: settings.text('table.json.payload.null.behavior') !== 'ignore',
+      keepsEmptyArray: settings.text('table.json.payload.empty.array.behavior') !== 'ignore',
+      onDifference: () =>
+        noteChange({ field: 'payload', cause: 'java', text: JAVA_DIFFERENCES.outboxPayload.text }),
+    })
     const derive = cacheBySchema((row: StructSchema) =>
       cacheBySchema(
         (payload: Schema): StructSchema => ({

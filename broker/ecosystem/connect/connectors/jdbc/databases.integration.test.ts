@@ -12,7 +12,12 @@ import {
 } from '../../testing/postgres-server.ts'
 
 const AVRO = { 'key.converter': 'AvroConverter', 'value.converter': 'AvroConverter' }
-const PLAIN_JSON = { 'key.converter.schemas.enable': 'false', 'value.converter.schemas.enable': 'false' }
+const PLAIN_JSON = {
+  'key.converter': 'JsonConverter',
+  'value.converter': 'JsonConverter',
+  'key.converter.schemas.enable': 'false',
+  'value.converter.schemas.enable': 'false',
+}
 const REPLICA = {
   'connector.class': 'io.debezium.connector.jdbc.JdbcSinkConnector',
   'insert.mode': 'upsert',

@@ -216,6 +216,12 @@ export const JDBC_SINKS: readonly SinkPlugin[] = [
       readOptions(settings, isDebezium)
       return checkDatabase(settings, context, 'write')
     },
+    hides: (settings) => ({
+      part: 'row',
+      names: (isDebezium ? settings.list('field.exclude.list') : []).map((entry) =>
+        entry.slice(entry.indexOf(':') + 1),
+      ),
+    }),
     checkRecord: (record, settings) => void toRowChange(record, readOptions(settings, isDebezium)),
     async open(settings, context) {
       // A stop must not cut the transaction of the last batch.

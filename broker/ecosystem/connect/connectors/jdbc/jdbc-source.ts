@@ -118,10 +118,21 @@ function isNamed(table: TableName, name: string): boolean {
   return table.some((_, index) => table.slice(index).join('.') === name)
 }
 
+/** The settings that end in `.list` have patterns, and the older ones have names. */
+function matches(
+  table: TableName,
+  { settings, setting, entry }: { settings: Settings; setting: string; entry: string },
+): boolean {
+  return setting.endsWith('.list')
+    ? settings.pattern(setting, entry).test(table.join('.'))
+    : isNamed(table, entry)
+}
+
 function isIncluded(table: TableName, settings: Settings): boolean {
-  const isListed = (list: string, patterns: string) =>
-    settings.list(list).some((name) => isNamed(table, name)) ||
-    settings.list(patterns).some((source) => settings.pattern(patterns, source).test(table.join('.')))
+  const isListed = (...names: string[]) =>
+    names.some((setting) =>
+      settings.list(setting).some((entry) => matches(table, { settings, setting, entry })),
+    )
   const includesAll = settings.text('table.whitelist') + settings.text('table.include.list') === ''
   return (
     (includesAll || isListed('table.whitelist', 'table.include.list')) &&
@@ -142,6 +153,10 @@ async function listTables(
     .list('table.whitelist')
     .find((name) => !tables.some((table) => isNamed(table, name)))
   if (missing !== undefined) throw new ConfigError('table.whitelist', `The database has no table ${missing}.`)
+  for (const setting of ['table.blacklist', 'table.exclude.list'])
+    for (const entry of settings.list(setting))
+      if (!tables.some((table) => matches(table, { settings, setting, entry })))
+        context.warn(`${entry} in ${setting} matches no table, so it hides nothing.`)
   noteMissingTables(context, tables, (table) => isIncluded(table, settings))
   return tables.filter((table) => isIncluded(table, settings))
 }

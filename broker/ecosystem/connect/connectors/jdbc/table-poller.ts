@@ -224,8 +224,13 @@ export class TablePoller {
     const at = (nanos: bigint) => atLocal(toLocalNanos(nanos, zone))
     await this.#warnOfUnreadRows(from, [
       [
-        `${time} IS NULL${initialMs === 0n ? ` OR ${time} < ${at(0n)}` : ''}`,
+        `${time} IS NULL${initialMs === 0n || initialMs === -2n ? ` OR ${time} < ${at(0n)}` : ''}`,
         `their ${names} is null or before 1970`,
+      ],
+      [
+        // With an id, the first poll also reads the rows at its start.
+        id === undefined && initialMs === 0n ? `${time} = ${at(0n)}` : '1 = 0',
+        `their ${names} is the start of 1970. To read them, set timestamp.initial=-2 and reset the offsets`,
       ],
       [
         `${time} > ${at(nowNanos + MAX_CLOCK_SKEW_NANOS)}`,

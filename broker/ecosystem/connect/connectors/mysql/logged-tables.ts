@@ -97,10 +97,10 @@ export class LoggedTables {
     const isVisible = (_: unknown, index: number) => visibleFlags[index]
     const columns = logged.columns.filter(isVisible).map((column) => {
       // MariaDB logs these types as bytes.
-      const type = currentTypes.get(column.name) ?? ''
-      return /^(binary|blob)/.test(column.type) && /^(uuid|inet|vector)/.test(type)
-        ? { ...column, type }
-        : column
+      const known = current.columns.find(({ name }) => name === column.name)
+      const type = known?.type ?? ''
+      const isBytes = /^(binary|blob)/.test(column.type) && /^(uuid|inet|vector)/.test(type)
+      return { ...known, ...column, type: isBytes ? type : column.type }
     })
     await warnOfHiddenChanges(this.#capture, path, {
       logged: names.filter(isVisible),

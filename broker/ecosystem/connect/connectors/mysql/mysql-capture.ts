@@ -6,6 +6,7 @@ import {
   Struct,
   type StructSchema,
 } from '../../../../serde/model/schema.ts'
+import { JAVA_DIFFERENCES } from '../../checks/java-differences.ts'
 import type { OffsetFields, SourceContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import { createNameFilter, isSignalTable } from '../debezium/capture-settings.ts'
@@ -122,19 +123,28 @@ export class MysqlCapture {
         }
       : null
     const types = columns.map(({ type }) => toMysqlType(type, this.settings) ?? unknownType)
-    const fields = columns.map(({ name, type, isNullable }, index) => {
-      const schema = types[index]?.schema
-      return {
-        name,
-        typeName: type,
-        schema: schema ? { ...schema, optional: isNullable || !keyNames.includes(name) } : null,
-      }
-    })
+    const fields = columns.map(
+      ({ name, type, isNullable, hasDefault = false, maxLength = Infinity }, index) => {
+        const schema = types[index]?.schema
+        return {
+          name,
+          typeName: type,
+          textLength: /^((var)?char|\w*text|enum|set)\b/.test(type) ? maxLength : null,
+          hasJavaDefault: hasDefault,
+          schema: schema ? { ...schema, optional: isNullable || !keyNames.includes(name) } : null,
+        }
+      },
+    )
     const events = this.events.defineTable(
       path,
       fields,
       keyNames.filter((name) => name !== rowEndName),
     )
+    for (const index of events.value.indexes)
+      if (columns[index]?.isScaledFloat)
+        this.events.problems.warn(
+          `The column ${columns[index].name} of ${events.id} is a float32. ${JAVA_DIFFERENCES.scaledFloat.text}`,
+        )
     const readers = types.map((type, index) => this.events.guardReader(events, index, type?.read))
     return { path, events, readRow: (values) => readers.map((read, index) => read(values[index] ?? null)) }
   }

@@ -13,6 +13,10 @@ export interface MysqlColumn {
   readonly name: string
   readonly type: string
   readonly isNullable: boolean
+  /** The binary log has no defaults, lengths of text or scales of a FLOAT, so these are from the catalog. */
+  readonly maxLength?: number | undefined
+  readonly hasDefault?: boolean | undefined
+  readonly isScaledFloat?: boolean | undefined
 }
 
 /** A table that does not exist has no columns. */
@@ -49,7 +53,7 @@ export async function describeMysqlTable(session: MysqlSession, path: TablePath)
     path,
   )
   const columns = await session.query(
-    `SELECT column_name, column_type, is_nullable, character_set_name, extra, generation_expression
+    `SELECT column_name, column_type, is_nullable, character_set_name, extra, generation_expression, column_default
       FROM information_schema.columns ${where} ORDER BY ordinal_position`,
     path,
   )
@@ -64,12 +68,16 @@ export async function describeMysqlTable(session: MysqlSession, path: TablePath)
     indexRows.filter((row) => row[2] === name).map((row) => (row[9] === 'YES' ? null : row[4])),
   )
   return {
-    columns: columns.map(([name, type, isNullable, characterSet, extra]) => ({
+    columns: columns.map(([name, type, isNullable, characterSet, extra, , defaultText = null]) => ({
       name: String(name),
       type: String(type),
       isNullable: isNullable === 'YES',
       characterSet: characterSet ? String(characterSet) : null,
       extra: String(extra),
+      // MariaDB shows the lack of a default as the text NULL.
+      hasDefault: defaultText !== null && String(defaultText) !== 'NULL',
+      maxLength: Number(/^\w*char\((\d+)/.exec(String(type))?.[1] ?? Infinity),
+      isScaledFloat: String(type).startsWith('float('),
     })),
     keyNames: indexes.find((names) => !names.includes(null))?.map(String) ?? [],
     rowEndName:

@@ -4,6 +4,7 @@ import { ConfigError } from '../../errors.ts'
 import type { Finding, PluginContext, SourcePlugin } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { captureSettings, checkCaptureSettings, createNameFilter } from '../debezium/capture-settings.ts'
+import { findIdlePatterns, MASK_SETTING, MAX_CATALOG_COLUMNS } from '../debezium/column-masks.ts'
 import { Signals } from '../debezium/signals.ts'
 import { TableSnapshots } from '../debezium/table-snapshots.ts'
 import { type BinlogPosition, readBinlog } from './binlog/binlog-stream.ts'
@@ -111,7 +112,14 @@ export const MYSQL_CONNECTORS: readonly SourcePlugin[] = ['MySql', 'MariaDb'].ma
   name: `io.debezium.connector.${product.toLowerCase()}.${product}Connector`,
   config: SETTINGS,
   supportsExactlyOnce: true,
-  inspect: (settings, context) => withSession(settings, context, inspectServer),
+  clientSettings: MASK_SETTING,
+  inspect: (settings, context) =>
+    withSession(settings, context, async (session) => [
+      ...(await inspectServer(session)),
+      ...(await findIdleMysqlPatterns(session, settings)).map(
+        (text) => ({ level: 'warning', text }) as const,
+      ),
+    ]),
   validate: async (settings, context) => {
     checkCaptureSettings(settings)
     createNameFilter(settings, 'database')
@@ -131,6 +139,7 @@ export const MYSQL_CONNECTORS: readonly SourcePlugin[] = ['MySql', 'MariaDb'].ma
     const session = await connectToMysql(readAddress(settings), context)
     try {
       const capture = new MysqlCapture(session, { settings, context, connector: product.toLowerCase() })
+      for (const text of await findIdleMysqlPatterns(session, settings)) context.warn(text)
       if (context.isPreview) return yield* readSnapshot(capture, null)
       await requireLog(session)
       const serverId = settings.number('database.server.id')
@@ -165,6 +174,15 @@ async function listCapturedIds(session: MysqlSession, settings: Settings): Promi
     .map((path) => path.join('.'))
 }
 
+function findIdleMysqlPatterns(session: MysqlSession, settings: Settings): Promise<string[]> {
+  return findIdlePatterns(settings, () =>
+    session.query(
+      `SELECT schema_name, table_name, column_name FROM information_schema.schemata
+        LEFT JOIN information_schema.columns ON table_schema = schema_name LIMIT ${MAX_CATALOG_COLUMNS}`,
+    ),
+  )
+}
+
 function readAddress(settings: Settings): MysqlAddress {
   return {
     host: settings.text('database.hostname'),
@@ -191,12 +209,13 @@ async function inspectServer(session: MysqlSession): Promise<Finding[]> {
   const values = new Map(
     (await session.query(`SHOW GLOBAL VARIABLES LIKE '%bin%'`)).map(([name, value]) => [name, value]),
   )
+  const isMariaDb = String(await session.query('SELECT VERSION()')).includes('MariaDB')
   return Object.entries(REQUIRED_VARIABLES).map(([name, wanted]) => {
     const text = `${name} is ${String(values.get(name) ?? 'not available')}.`
-    const fix =
-      name === 'log_bin'
-        ? 'Start the server with --log-bin.'
-        : `Run SET GLOBAL ${name} = ${wanted}, and put it into the server's configuration.`
+    const statement = isMariaDb
+      ? `Run SET GLOBAL ${name} = ${wanted}, and put it into the server's configuration.`
+      : `Run SET PERSIST ${name} = ${wanted}.`
+    const fix = name === 'log_bin' ? 'Start the server with --log-bin.' : statement
     return values.get(name) === wanted ? { level: 'ok', text } : { level: 'error', text, fix }
   })
 }

@@ -1,9 +1,9 @@
 /** Describes tables from PostgreSQL's catalog, for the snapshot and for the relations of the replication stream. */
 
-import type { Schema, Value } from '../../../../serde/model/schema.ts'
+import type { Value } from '../../../../serde/model/schema.ts'
 import type { Settings } from '../../settings.ts'
 import { createNameFilter, isSignalTable } from '../debezium/capture-settings.ts'
-import type { ChangeEvents, EventTable } from '../debezium/change-events.ts'
+import type { ChangeEvents, EventTable, TableColumn } from '../debezium/change-events.ts'
 import type { ColumnType } from '../debezium/column-types.ts'
 import { toPlaceholder, withPlaceholder } from '../debezium/unavailable-values.ts'
 import { type PostgresSession, quoteIdentifier } from './postgres-client.ts'
@@ -57,6 +57,10 @@ const COLUMNS = `SELECT a.attname, a.atttypid, a.atttypmod, a.attnotnull, pg_get
 
 const TYPE = `SELECT typname, typbasetype, typtypmod, CASE WHEN typcategory = 'A' THEN typelem END,
     (SELECT string_agg(enumlabel, ',' ORDER BY enumsortorder) FROM pg_enum WHERE enumtypid = t.oid) FROM pg_type t WHERE oid = $1`
+
+const TEXT_TYPES = ['text', 'varchar', 'bpchar', 'name']
+/** Debezium gives such a column a placeholder as its default, such as 1970 for `now()`. */
+const COMPUTED_DEFAULT = /^\(?[\w.]+\(|^(current_|local)(time|date)/i
 
 /** Returns a function that says whether the settings include a table. */
 export function createTableFilter(settings: Settings): (table: Omit<TableName, 'oid'>) => boolean {
@@ -118,7 +122,7 @@ export class PostgresCatalog {
       }),
     )
     const placeholder = this.#settings.text('unavailable.value.placeholder')
-    const columns: { name: string; typeName: string; type: ColumnType | null; schema: Schema | null }[] = []
+    const columns: (TableColumn & { type: ColumnType | null })[] = []
     for (const { name, typeOid, modifier } of relation?.columns ?? knownColumns) {
       const known = knownColumns.find((column) => column.name === name)
       const postgresType = await readPostgresType(this.#session, typeOid, modifier)
@@ -129,7 +133,15 @@ export class PostgresCatalog {
         optional,
         defaultValue: readDefault(type, known?.defaultText ?? null),
       }
-      columns.push({ name, typeName: postgresType.name, type, schema })
+      const isText = postgresType.enumLabels !== null || TEXT_TYPES.includes(postgresType.name)
+      columns.push({
+        name,
+        typeName: postgresType.name,
+        type,
+        schema,
+        textLength: isText ? (postgresType.modifier > 0 ? postgresType.modifier - 4 : Infinity) : null,
+        hasJavaDefault: schema?.defaultValue === null && COMPUTED_DEFAULT.test(known?.defaultText ?? ''),
+      })
     }
     const keyRows = await this.#session.query(KEY, [table.oid])
     const keyNames = keyRows.map(([name]) => name ?? '')

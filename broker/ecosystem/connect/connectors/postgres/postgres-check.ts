@@ -2,6 +2,7 @@
 import { MIB } from '../../../../base/units.ts'
 import type { Finding } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
+import { findIdlePatterns, MAX_CATALOG_COLUMNS } from '../debezium/column-masks.ts'
 import { type PostgresSession, quoteIdentifier } from './postgres-client.ts'
 import { listTables, selectCaptured } from './postgres-publication.ts'
 
@@ -16,6 +17,9 @@ const FACTS = `SELECT current_setting('wal_level'), rolsuper,
 
 const SLOT = `SELECT plugin, database, active, pg_wal_lsn_diff(CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END, restart_lsn)
   FROM pg_replication_slots WHERE slot_name = $1`
+
+const ALL_COLUMNS = `SELECT nspname, relname, attname FROM pg_namespace n LEFT JOIN pg_class c ON relnamespace = n.oid AND relkind IN ('r', 'p')
+  LEFT JOIN pg_attribute ON attrelid = c.oid AND attnum > 0 AND NOT attisdropped LIMIT ${MAX_CATALOG_COLUMNS}`
 
 /** Changes nothing. */
 export async function checkPostgres(session: PostgresSession, settings: Settings): Promise<Finding[]> {
@@ -81,7 +85,14 @@ export async function checkPostgres(session: PostgresSession, settings: Settings
       text: `While they are published, PostgreSQL refuses updates and deletes of tables without a key: ${keyless.slice(0, MAX_NAMED_TABLES).join(', ')}${keyless.length > MAX_NAMED_TABLES ? ' and more' : ''}.`,
       fix: 'Add a primary key or REPLICA IDENTITY FULL, or leave them out with table.exclude.list and publication.autocreate.mode=filtered.',
     })
+  for (const text of await findIdlePostgresPatterns(session, settings))
+    findings.push({ level: 'warning', text })
   return findings
+}
+
+/** Returns a warning for each mask or exclusion that matches nothing. */
+export function findIdlePostgresPatterns(session: PostgresSession, settings: Settings): Promise<string[]> {
+  return findIdlePatterns(settings, () => session.query(ALL_COLUMNS))
 }
 
 function describeSlot(

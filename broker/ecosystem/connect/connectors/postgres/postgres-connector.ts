@@ -9,6 +9,7 @@ import type { OffsetFields, PluginContext, SourceBatch, SourcePlugin } from '../
 import { refused, type Settings, withoutEffect } from '../../settings.ts'
 import { captureSettings, checkCaptureSettings } from '../debezium/capture-settings.ts'
 import { ChangeEvents } from '../debezium/change-events.ts'
+import { MASK_SETTING } from '../debezium/column-masks.ts'
 import { Signals } from '../debezium/signals.ts'
 import { TableSnapshots } from '../debezium/table-snapshots.ts'
 import { UNAVAILABLE_VALUE } from '../debezium/unavailable-values.ts'
@@ -16,7 +17,7 @@ import { readPem } from '../jdbc/jdbc-url.ts'
 import { type Capture, SOURCE_SCHEMA, toCommitOffset } from './postgres-capture.ts'
 import { PostgresCatalog } from './postgres-catalog.ts'
 import { ChangeReader, readLsn } from './postgres-changes.ts'
-import { checkPostgres } from './postgres-check.ts'
+import { checkPostgres, findIdlePostgresPatterns } from './postgres-check.ts'
 import {
   connectToPostgres,
   type PostgresAddress,
@@ -46,6 +47,7 @@ export const postgresConnector: SourcePlugin = {
   type: 'source',
   name: 'io.debezium.connector.postgresql.PostgresConnector',
   supportsExactlyOnce: true,
+  clientSettings: MASK_SETTING,
   config: [
     ...captureSettings(5_432, ['shared', 'none']),
     {
@@ -219,6 +221,7 @@ export const postgresConnector: SourcePlugin = {
         catalog: new PostgresCatalog(session, settings, events),
         partition: { server: settings.text('topic.prefix') },
       }
+      for (const text of await findIdlePostgresPatterns(session, settings)) context.warn(text)
       if (context.isPreview || settings.text('snapshot.mode') === 'initial_only') {
         if (!hasSnapshot(context.storedOffset(capture.partition))) {
           if (!context.isPreview)

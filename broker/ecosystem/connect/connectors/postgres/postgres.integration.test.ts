@@ -153,11 +153,39 @@ describe(
       await expect.poll(() => readValues('outbox.event.order'), SOON).toEqual([{ total: 12.5 }])
     })
 
+    it('masks columns in the snapshot and the stream, and names each one that stays visible', async () => {
+      await postgres.query(`CREATE TABLE people (mail text PRIMARY KEY, card text, pin int, note text);
+        INSERT INTO people VALUES ('a@b', '4111', 7, 'private')`)
+      await connect.put('masks', {
+        ...captureConfig('masks'),
+        'key.converter': 'JsonConverter',
+        'value.converter': 'JsonConverter',
+        'table.include.list': 'public.people',
+        'column.mask.with.2.chars': 'public.people.(mail|pin)',
+        'column.mask.hash.v2.MD5.with.salt.s': 'public.people.card',
+        'column.exclude.list': 'people.note',
+      })
+      const readRows = async () => (await readValues('masks.public.people')).map(({ after }) => after)
+      await expect.poll(async () => (await readRows()).length, SOON).toBe(1)
+      await postgres.query(`UPDATE people SET pin = 8`)
+      const [[card] = []] = await postgres.query(`SELECT md5('s4111')`)
+      await expect
+        .poll(readRows, SOON)
+        .toEqual([7, 8].map((pin) => ({ mail: '**', card, pin, note: 'private' })))
+      const tasks: { connector: string; warnings: string[] }[] = (await connect.call('GET /loupe/tasks')).body
+      expect(tasks.find(({ connector }) => connector === 'masks')?.warnings).toEqual([
+        expect.stringMatching(/^people.note in column.exclude.list matches no column.*public.people.note/),
+        expect.stringContaining('does not hide the column pin'),
+        expect.stringContaining('mail of public.people is hidden in values, but not in keys'),
+      ])
+    })
+
     it.each([
       [{ 'database.password': 'wrong-one' }, 'password authentication failed'],
       [{ 'database.dbname': 'nope' }, 'database "nope" does not exist'],
       [{ 'plugin.name': 'decoderbufs' }, 'plugin.name must be one of: pgoutput'],
-      [{ 'column.mask.with.3.chars': 'public.a.b' }, 'does not support the setting column.mask.with.3.chars'],
+      [{ 'column.mask.with.chars': 'public.a.b' }, 'A mask has the form column.mask.with.8.chars'],
+      [{ 'column.mask.hash.MD2.with.salt.a': 'public.a.b' }, 'does not support the hash MD2'],
     ])('refuses %o', async (settings, message) => {
       const { status, body } = await connect.call('PUT /connectors/bad/config', {
         ...captureConfig('bad'),

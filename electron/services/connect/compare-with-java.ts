@@ -1,0 +1,100 @@
+/** Tells what a config does on a Java worker, and writes the config that means the same there. */
+import { z } from 'zod'
+import { type ConfigRemark, checkConfig, toPortableConfig } from '#broker/ecosystem/connect/index'
+import { advice, approximate, type Caveat } from '#contract/caveat'
+import type { ConfigFix, Connector, ConnectorConfig, ConnectorSetting } from '#contract/connect'
+import { AppError } from '#contract/errors'
+import { STORED_SECRET } from '#contract/logic/connector-secrets'
+import type { ConnectCall } from './connect-call.ts'
+
+const MAX_LABEL_VALUE_CHARACTERS = 25
+
+/** An earlier release of the worker does not name its converters. */
+const WorkerReply = z.object({ converters: z.record(z.string(), z.string()).default({}) })
+
+/** Returns the default converters of Loupe's worker, or null for a Java worker. */
+export async function readWorkerConverters({ rest }: ConnectCall): Promise<ConnectorConfig | null> {
+  if (!(await rest.describeWorker()).isLoupe) return null
+  return (await rest.request(WorkerReply, { path: 'loupe/worker' })).converters
+}
+
+/** On a Java worker, only a setting that it does not declare matters, because an older one still reads the former names. */
+export function listRemarks(
+  config: ConnectorConfig,
+  converters: ConnectorConfig | null,
+  settings: readonly Pick<ConnectorSetting, 'name' | 'doc'>[] = [],
+): ConfigRemark[] {
+  const remarks = checkConfig(config, converters ?? {})
+  if (converters !== null && config['loupe.runtime'] !== 'java') return remarks
+  const isDeclared = (setting: string) => settings.some(({ name, doc }) => name === setting && doc !== '')
+  return remarks.filter(
+    ({ level, setting, isAboutJava, fix }) =>
+      level === 'draft' ||
+      (level === 'warning' && fix !== undefined && !(isAboutJava && isDeclared(setting))),
+  )
+}
+
+export function toCaveat({ level, message, isAboutJava }: ConfigRemark): Caveat {
+  if (level === 'warning' || level === 'draft')
+    return approximate(isAboutJava ? 'differs' : 'ignored', message)
+  return advice(message, 'differs')
+}
+
+export function toFix({ fix, message }: ConfigRemark): ConfigFix | null {
+  if (fix === undefined) return null
+  const [name, value = ''] = Object.entries(fix).find(([, each]) => each !== '') ?? []
+  const label =
+    name === undefined
+      ? 'Remove it'
+      : `Set ${name}${value.length > MAX_LABEL_VALUE_CHARACTERS ? '' : `=${value}`}`
+  return { label, reason: message, settings: fix }
+}
+
+/** Returns the fixes for the warnings of a running connector. */
+export async function listFixes(call: ConnectCall, { config, caveats }: Connector): Promise<ConfigFix[]> {
+  return checkConfig(config, (await readWorkerConverters(call)) ?? {})
+    .filter((remark) => caveats.some(({ message }) => message === remark.message))
+    .flatMap((remark) => toFix(remark) ?? [])
+}
+
+/** Returns the config for a file. That of a Java worker stays as it is, because it already runs there. */
+export async function exportConfig(call: ConnectCall, draft: ConnectorConfig) {
+  const converters = await readWorkerConverters(call).catch((error: unknown) => {
+    if (!(error instanceof AppError) || call.signal.aborted) throw error
+    return undefined
+  })
+  const runsOnJava = draft['loupe.runtime'] === 'java'
+  const { config, fixed, remaining } =
+    converters === null || converters === undefined
+      ? { config: draft, fixed: [], remaining: [] }
+      : toPortableConfig(draft, converters, ({ level }) => !runsOnJava || level === 'export')
+  const changes = new Map(fixed.flatMap(({ fix = {} }) => Object.entries(fix)))
+  const describe = ([name, value]: [string, string]) => (value === '' ? `no ${name}` : `${name}=${value}`)
+  const variables = new Set<string>()
+  const toVariable = (_: string, name: string) => {
+    // The end of the name is a random part and a scope.
+    const variable = name
+      .replace(/\.[\da-f]{6,12}(-\w+)?$/, '')
+      .replaceAll(/\W/g, '_')
+      .toUpperCase()
+    variables.add(variable)
+    return `\${env:${variable}}`
+  }
+  // Only this app has its secret store.
+  const entries = Object.entries(config).map(([name, value]) => [
+    name,
+    value.replace(STORED_SECRET, toVariable),
+  ])
+  const caveats = [
+    converters === undefined &&
+      approximate('unknown', 'The worker did not answer, so the file was not adapted to Java.'),
+    ...remaining.map((remark) =>
+      toCaveat(remark.level === 'export' ? { ...remark, level: 'warning' } : remark),
+    ),
+    fixed.length > 0 &&
+      advice(`To mean the same on Java, the file has ${[...changes].map(describe).join(', ')}.`, 'differs'),
+    variables.size > 0 &&
+      advice(`Give the worker ${[...variables].join(' and ')}, and an EnvVarConfigProvider named env.`),
+  ]
+  return { config: Object.fromEntries(entries), caveats: caveats.filter((caveat) => caveat !== false) }
+}
