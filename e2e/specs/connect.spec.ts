@@ -197,7 +197,9 @@ test('fixes a setting that Java ignores, and exports what means the same there',
   }
   await page.getByLabel('Config to paste').fill(JSON.stringify(config))
   await click(page, 'Use this config')
-  await expect(page.getByRole('region', { name: 'Preview' })).toContainText('has not hidden ⟦card⟧ in payments')
+  await expect(page.getByRole('region', { name: 'Preview' })).toContainText(
+    'has not hidden ⟦card⟧ in payments',
+  )
   await saveScreenshotVariants(page, 'connect-differences')
   await expectAccessible(page)
   await click(page, 'Export')
@@ -211,7 +213,7 @@ test('fixes a setting that Java ignores, and exports what means the same there',
   await saveScreenshotVariants(page, 'connect-exported')
   await page.getByRole('button', { name: 'Set transforms.t.exclude=Card' }).first().press('Enter')
   await expect(field(page, 'transforms.t.exclude')).toHaveValue('Card')
-  await expect(page.getByText('is ignored')).toBeHidden()
+  await expect(page.getByText('is ignored')).toHaveCount(0)
   await click(page, 'Start over')
 })
 
