@@ -69,7 +69,8 @@ export async function exportConfig(call: ConnectCall, draft: ConnectorConfig) {
       ? { config: draft, fixed: [], remaining: [] }
       : toPortableConfig(draft, converters, ({ level }) => !runsOnJava || level === 'export')
   const changes = new Map(fixed.flatMap(({ fix = {} }) => Object.entries(fix)))
-  const describe = ([name, value]: [string, string]) => (value === '' ? `no ${name}` : `${name}=${value}`)
+  const added = [...changes].flatMap(([name, value]) => (value === '' ? [] : `${name}=${value}`))
+  const removed = [...changes.keys()].filter((name) => changes.get(name) === '')
   const variables = new Set<string>()
   const toVariable = (_: string, name: string) => {
     // The end of the name is a random part and a scope.
@@ -91,8 +92,8 @@ export async function exportConfig(call: ConnectCall, draft: ConnectorConfig) {
     ...remaining.map((remark) =>
       toCaveat(remark.level === 'export' ? { ...remark, level: 'warning' } : remark),
     ),
-    fixed.length > 0 &&
-      advice(`To mean the same on Java, the file has ${[...changes].map(describe).join(', ')}.`, 'differs'),
+    added.length > 0 && advice(`To mean the same on Java, the file has ${added.join(', ')}.`, 'differs'),
+    removed.length > 0 && advice(`The file leaves out ${removed.join(', ')}, which Java ignores.`, 'differs'),
     variables.size > 0 &&
       advice(`Give the worker ${[...variables].join(' and ')}, and an EnvVarConfigProvider named env.`),
   ]
