@@ -27,7 +27,9 @@ const REMARKS = new Set([
 const FLAGS = new Set(['isPartial', 'isLagPartial', 'unreadCount'])
 /** Fields that depend on the moment or on the connection. */
 const VOLATILE =
-  /^(sampledAtMs|readAtMs|checkedAtMs|elapsedMs|durationMs|runId|command|connectionId|recordsPerSec|\w*[uU]sableBytes|port|fromMs|toMs|trend)$/
+  /^(sampledAtMs|readAtMs|checkedAtMs|elapsedMs|durationMs|runId|command|connectionId|recordsPerSec|\w*[uU]sableBytes|port|fromMs|toMs|trend|delay|isLoading)$/
+/** A group becomes late while the questions are asked, so only a later answer has this notice. */
+const LATE_GROUP = /"(title|problem)":"[^"]* behind"/
 /** What Loupe concludes from the entries that it sees: the worst of them, or that a group reads only plumbing. */
 const DERIVED = /\.lags\[[^\]]*\]\.groupId$|\.nodes\[.*\]\.isInternal$/
 const IDENTITY = [
@@ -123,8 +125,9 @@ function compareLists(
   truth: readonly unknown[],
   { path, admitted }: Place,
 ): string[] {
-  const unmatched = [...mine]
-  const untruths = truth.flatMap((entry) => {
+  const isTimeless = (entry: unknown) => !LATE_GROUP.test(show(entry))
+  const unmatched = mine.filter(isTimeless)
+  const untruths = truth.filter(isTimeless).flatMap((entry) => {
     const identity = identify(entry)
     const index = unmatched.findIndex((each) => identify(each) === identity)
     if (index >= 0)
