@@ -18,6 +18,7 @@ export type ToolchainName =
   | 'go'
   | 'python'
   | 'rust'
+  | `frameworks/${'spring' | 'micronaut' | 'python' | 'nest'}`
 
 export interface Toolchain {
   /** The required commands, each with the argument that prints its version. */
@@ -51,7 +52,7 @@ const JAVA_CLASS_PATH = classPathOf('java')
 /** The programs are short-lived, so they use only the JVM's fast C1 compiler. */
 const JVM_OPTIONS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx1g']
 const GO_ENVIRONMENT = { GOMODCACHE: cachePath('go', 'modules'), GOFLAGS: '-modcacherw -buildvcs=false' }
-const PYTHON = cachePath('python', process.platform === 'win32' ? 'Scripts/python.exe' : 'bin/python')
+const pythonOf = (name: ToolchainName) => cachePath(name, process.platform === 'win32' ? 'Scripts/python.exe' : 'bin/python')
 
 export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
   java: {
@@ -108,35 +109,30 @@ export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
       await commands.run({ file: 'go', args, folder: sourcePath('go'), env: GO_ENVIRONMENT })
     },
   },
-  python: {
-    requiredCommands: [['python3', '--version']],
-    manifest: sourcePath('python', 'requirements.txt'),
-    versionPattern: (name) => new RegExp(`^${name}==(\\S+)`, 'm'),
+  python: pythonPackages('python'),
+  'frameworks/python': pythonPackages('frameworks/python'),
+  'frameworks/spring': javaApplications('frameworks/spring'),
+  'frameworks/micronaut': javaApplications('frameworks/micronaut'),
+  'frameworks/nest': {
+    requiredCommands: [['npm', '--version']],
+    manifest: sourcePath('frameworks/nest', 'package.json'),
+    versionPattern: (name) => new RegExp(`"${name}": "([^"]+)"`),
     fetch: async (commands) => {
-      await commands.run({ file: 'python3', args: ['-m', 'venv', cachePath('python')] })
-      const args = [
-        '-m',
-        'pip',
-        'install',
-        '-q',
-        '--disable-pip-version-check',
-        '-r',
-        sourcePath('python', 'requirements.txt'),
-      ]
-      await commands.run({ file: PYTHON, args })
+      copySources('frameworks/nest')
+      await commands.run({ file: 'npm', args: ['install', '--no-audit'], folder: cachePath('frameworks/nest') })
     },
-    build: () => Promise.resolve(),
+    build: async () => copySources('frameworks/nest'),
   },
   rust: {
     requiredCommands: [['cargo', '--version']],
     manifest: sourcePath('rust', 'Cargo.toml'),
     versionPattern: (name) => new RegExp(`^${name} = .*"=([^"]+)"`, 'm'),
     fetch: async (commands) => {
-      copyRustSources()
+      copySources('rust')
       await commands.run({ file: 'cargo', args: ['fetch'], folder: cachePath('rust') })
     },
     build: async (commands) => {
-      copyRustSources()
+      copySources('rust')
       await commands.run({
         file: 'cargo',
         args: ['build', '--offline', '--quiet'],
@@ -169,9 +165,35 @@ function mavenPackages(folder: string): Omit<Toolchain, 'build'> {
   }
 }
 
-/** Copies the sources to the cache folder, so that Cargo does not write its lock file into the repository. */
-function copyRustSources(): void {
-  fs.cpSync(sourcePath('rust'), cachePath('rust'), { recursive: true })
+function javaApplications(name: ToolchainName): Toolchain {
+  return {
+    ...mavenPackages(name),
+    build: async (commands) => {
+      const sources = fs.readdirSync(sourcePath(name)).filter((file) => file.endsWith('.java'))
+      const args = ['-parameters', '-cp', classPathOf(name), '-d', cachePath(name, 'classes'), ...sources]
+      await commands.run({ file: 'javac', args, folder: sourcePath(name) })
+    },
+  }
+}
+
+function pythonPackages(name: ToolchainName): Toolchain {
+  const manifest = sourcePath(name, 'requirements.txt')
+  return {
+    requiredCommands: [['python3', '--version']],
+    manifest,
+    versionPattern: (packageName) => new RegExp(`^${packageName}==(\\S+)`, 'm'),
+    fetch: async (commands) => {
+      await commands.run({ file: 'python3', args: ['-m', 'venv', cachePath(name)] })
+      const args = ['-m', 'pip', 'install', '-q', '--disable-pip-version-check', '-r', manifest]
+      await commands.run({ file: pythonOf(name), args })
+    },
+    build: () => Promise.resolve(),
+  }
+}
+
+/** Copies the sources to the cache folder, so that a package manager does not write into the repository. */
+function copySources(name: ToolchainName): void {
+  fs.cpSync(sourcePath(name), cachePath(name), { recursive: true })
 }
 
 /**
@@ -275,9 +297,16 @@ export function goTestCommand(
 }
 
 export function pythonCommand(script: string, args: readonly string[]): Pick<Command, 'file' | 'args'> {
-  return { file: PYTHON, args: [sourcePath('python', script), ...args] }
+  return { file: pythonOf('python'), args: [sourcePath('python', script), ...args] }
 }
 
 export function rustCommand(program: string, args: readonly string[]): Pick<Command, 'file' | 'args'> {
   return { file: cachePath('rust', 'target', 'debug', program), args }
+}
+
+/** Returns the command that runs a main class or a script in `frameworks/`. */
+export function frameworkCommand(name: ToolchainName, program: string, ...args: string[]): Pick<Command, 'file' | 'args'> {
+  if (program.endsWith('.py')) return { file: pythonOf(name), args: [sourcePath(name, program), ...args] }
+  if (program.endsWith('.mjs')) return { file: process.execPath, args: [cachePath(name, program), ...args] }
+  return { file: 'java', args: [...JVM_OPTIONS, '-cp', classPathOf(name), program, ...args] }
 }
