@@ -120,6 +120,7 @@ export const clients = {
       faults: z.array(z.enum(SURVIVAL_FAULTS)).readonly().optional(),
       timeoutMs: z.int().optional(),
       rule: z.custom<SurvivalOptions['rule']>(isObject).optional(),
+      allow: z.array(z.literal('twice')).readonly().optional(),
     }),
     output: z.custom<SurvivalRun>(),
   }),

@@ -60,7 +60,7 @@ test('sees an application, breaks it, and shows the damage with its fix', async 
     await click('Break it')
     await page.getByRole('checkbox', { name: 'Forced rebalance' }).uncheck()
     await click('Run 6 faults')
-    await expect(page.getByText('Not safe: it wrote 1 duplicate.')).toBeVisible(SLOW)
+    await expect(page.getByText('and wrote 1 duplicate, as at-least-once code does.')).toBeVisible(SLOW)
     await expect(page.getByRole('row', { name: /Leader change/ })).toContainText('no second replica')
     await page.getByRole('textbox', { name: 'Topic' }).fill('refunds')
     await expect(page.getByText('has not used refunds yet')).toBeVisible()

@@ -4,7 +4,7 @@ import { countOf } from '../../base/count-of.ts'
 import { type FixTarget, listFixes } from '../findings/fixes.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import type { ProgressEvent } from '../ledger/progress.ts'
-import type { LossExplanation, SurvivalRow, SurvivalRun } from '../model/fault.ts'
+import type { LossExplanation, SurvivalOptions, SurvivalRow, SurvivalRun } from '../model/fault.ts'
 
 /** What the brokers and the audit saw around one fault. */
 export interface FaultFacts
@@ -160,6 +160,7 @@ function explainLoss({ audit, fault, faultAtMs, progress }: FaultFacts): LossExp
 export function summarizeRun(
   rows: readonly SurvivalRow[],
   interruption: string | null,
+  allow: SurvivalOptions['allow'] = [],
 ): Pick<SurvivalRun, 'verdict' | 'summary'> {
   const countRows = (verdict: SurvivalRow['verdict']) => rows.filter((row) => row.verdict === verdict).length
   const duplicateCount = rows.reduce((sum, row) => sum + row.duplicateCount, 0)
@@ -171,12 +172,26 @@ export function summarizeRun(
   const disorderCount = rows.reduce((sum, row) => sum + (row.audit?.outOfOrderCount ?? 0), 0)
   const damage = [
     losses.length > 0 && `lost ${losses.join(' and ')}`,
-    duplicateCount > 0 && `wrote ${countOf(duplicateCount, 'duplicate')}`,
     disorderCount > 0 && `wrote ${countOf(disorderCount, 'record')} out of order`,
     fatal && `never came back after the ${nameOf(fatal)}`,
   ].filter(Boolean)
-  if (damage.length > 0) return { verdict: 'not-safe', summary: `Not safe: it ${damage.join(', and ')}.` }
-  const unproven = rows.find(({ verdict }) => verdict === 'audit-failed')
+  const duplicates = duplicateCount > 0 ? `wrote ${countOf(duplicateCount, 'duplicate')}` : null
+  if (damage.length > 0)
+    return {
+      verdict: 'not-safe',
+      summary: `Not safe: it ${[...damage, duplicates].filter(Boolean).join(', and ')}.`,
+    }
+  const repeating = rows.filter(({ verdict }) => verdict === 'duplicates')
+  const unproven = rows.find((row) => row.verdict === 'audit-failed' || (row.audit?.problems.length ?? 0) > 0)
+  const uncheckedCount = countRows('cannot-tell') + repeating.filter(({ audit }) => !audit?.inputCount).length
+  if (duplicates !== null && !allow.includes('twice')) {
+    const loss =
+      unproven === undefined && uncheckedCount === 0 ? 'lost nothing' : 'was not fully checked for losses'
+    return {
+      verdict: 'not-safe',
+      summary: `It ${loss}, and ${duplicates}, as at-least-once code does. If that is intended, allow duplicates (--allow twice).`,
+    }
+  }
   if (unproven !== undefined)
     return {
       verdict: 'incomplete',
@@ -185,15 +200,20 @@ export function summarizeRun(
   if (interruption !== null || countRows('not-tested') === rows.length)
     return { verdict: 'incomplete', summary: `Incomplete: ${interruption ?? 'no fault could be tested'}.` }
   assert(
-    rows.every(({ verdict }) => ['survived', 'cannot-tell', 'not-tested'].includes(verdict)),
+    rows.every(({ verdict }) => ['survived', 'duplicates', 'cannot-tell', 'not-tested'].includes(verdict)),
     'a run passes only if each of its rows passes',
   )
-  const untested =
-    countRows('not-tested') > 0 ? ` ${countOf(countRows('not-tested'), 'fault')} could not be tested.` : ''
-  return countRows('cannot-tell') > 0
+  const rest = [
+    duplicates === null ? '' : ` It ${duplicates}, which you allow.`,
+    countRows('not-tested') > 0 ? ` ${countOf(countRows('not-tested'), 'fault')} could not be tested.` : '',
+  ].join('')
+  return uncheckedCount > 0
     ? {
         verdict: 'cannot-tell',
-        summary: `It recovered, but for ${countOf(countRows('cannot-tell'), 'fault')} loss was not checked.${untested}`,
+        summary: `It recovered, but for ${countOf(uncheckedCount, 'fault')} loss was not checked.${rest}`,
       }
-    : { verdict: 'survived', summary: `It survived ${countOf(countRows('survived'), 'fault')}.${untested}` }
+    : {
+        verdict: 'survived',
+        summary: `It survived ${countOf(countRows('survived') + repeating.length, 'fault')}.${rest}`,
+      }
 }

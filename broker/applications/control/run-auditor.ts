@@ -154,7 +154,7 @@ export class RunAuditor {
       const whole = await auditor.learn({ ...topics, graceMs: GRACE_MS }, signal)
       if (whole.rule !== null) learned = whole
     }
-    const rule = learned?.rule ?? topics
+    const rule = { ...(learned?.rule ?? topics), ...(given.to && { to: given.to }) }
     const startOffsets = starts.map((start) =>
       rule.from.includes(start.topic)
         ? { ...start, offset: Math.max(0, start.offset - REDELIVERED_RECORDS) }

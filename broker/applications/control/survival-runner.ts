@@ -96,7 +96,7 @@ export class SurvivalRunner {
     return {
       client: this.#options.application.name,
       startedAtMs: this.#startedAtMs,
-      ...(this.#isRunning ? progress : summarizeRun(rows, this.#interruption)),
+      ...(this.#isRunning ? progress : summarizeRun(rows, this.#interruption, this.#options.allow)),
       rows,
       unknowns: SURVIVAL_UNKNOWNS,
       audit,

@@ -182,6 +182,8 @@ export interface SurvivalOptions {
   readonly timeoutMs?: number | undefined
   /** How outputs match inputs. Loupe learns the missing parts from calm traffic. */
   readonly rule?: Partial<AuditRule> | undefined
+  /** With `twice`, an application survives if it loses nothing, as at-least-once code promises. */
+  readonly allow?: readonly 'twice'[] | undefined
 }
 
 /** A call about clients or faults cannot be served. */

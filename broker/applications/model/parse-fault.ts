@@ -55,12 +55,15 @@ export function parseSurvivalOptions(value: unknown): SurvivalOptions {
     faults = DEFAULT_SURVIVAL_FAULTS,
     timeoutMs,
     rule,
-  } = readFields(value, 'A run', ['faults', 'timeoutMs', 'rule'])
+    allow = [],
+  } = readFields(value, 'A run', ['faults', 'timeoutMs', 'rule', 'allow'])
+  if (!Array.isArray(allow)) refuse('allow must be a list.')
   if (!Array.isArray(faults) || faults.length === 0) refuse('faults must list at least one fault.')
   return {
     faults: faults.map((fault) => readChoice(fault, 'A fault', SURVIVAL_FAULTS)),
     timeoutMs: readInteger(timeoutMs, 'timeoutMs', { max: MAX_DELAY_MS }),
     rule: rule === undefined ? undefined : parseAuditRule(rule),
+    allow: allow.map((outcome) => readChoice(outcome, 'An allowed outcome', ['twice'] as const)),
   }
 }
 

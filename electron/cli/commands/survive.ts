@@ -41,6 +41,10 @@ export const survive = changeCommand({
     ),
     command: textFlag('COMMAND', 'start the application with this shell command, so that Loupe can crash it'),
     'fail-on': listFlag('VERDICT', `also exit with 1 if a row is ${UNPROVEN_VERDICTS.join(' or ')}`),
+    allow: listFlag(
+      'OUTCOME',
+      'with twice, an application passes if it loses nothing, as at-least-once code promises',
+    ),
     ...AUDIT_RULE_FLAGS,
   },
   run: async (call) => {
@@ -53,6 +57,7 @@ export const survive = changeCommand({
     const failing: readonly string[] = flags['fail-on']
       .flatMap((text) => text.split(','))
       .map((text) => parseChoice(text, UNPROVEN_VERDICTS, '--fail-on'))
+    const allow = flags.allow.map((text) => parseChoice(text, ['twice'] as const, '--allow'))
     const possible = command === undefined ? DEFAULT_SURVIVAL_FAULTS : SURVIVAL_FAULTS
     const faults = chosen.length === 0 ? possible : chosen
     const confirmation = await confirmPlan(call, {
@@ -67,7 +72,7 @@ export const survive = changeCommand({
     const start = () =>
       printSurvivalRows(call, {
         listRuns: async () => clients.runs(client),
-        start: () => clients.survive(client, { faults, timeoutMs, rule: readAuditRule(flags) }),
+        start: () => clients.survive(client, { faults, timeoutMs, allow, rule: readAuditRule(flags) }),
       })
     const run = await (command === undefined
       ? start()

@@ -60,11 +60,15 @@ export const CLIENT_TOOLS: readonly Tool[] = [
         .array(z.enum(SURVIVAL_FAULTS).exclude(['crash']))
         .optional()
         .describe('Default: all'),
+      allow: z
+        .array(z.literal('twice'))
+        .optional()
+        .describe('With twice, at-least-once code passes if it loses nothing'),
       timeoutMs: z.int().default(30_000).describe('The wait for traffic, and for each recovery'),
     },
-    run: ({ client, faults, timeoutMs }, target) =>
+    run: ({ client, ...options }, target) =>
       withOpenLab(target, async ({ clients }) => {
-        const run = hideRecordContent(await clients.survive(client, { faults, timeoutMs }, target.signal))
+        const run = hideRecordContent(await clients.survive(client, options, target.signal))
         return {
           ...run,
           audit: run.audit && { ...run.audit, steps: undefined },

@@ -194,6 +194,8 @@ UNION ALL SELECT 'total', to_json({
     unreadable: (SELECT count(*) FROM loupe_outputs WHERE isUnreadable AND isCounted)})`
 }
 
+const ISO_TIME = String.raw`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d(:?\d\d)?)?`
+
 const EMPTY_SOURCE = `SELECT 0 AS source, 0 AS part, 0::BIGINT AS pos, 0::BIGINT AS ms, '' AS key, '' AS id, false AS isRaw,
   false AS isUnreadable, false AS isDead, false AS isWanted, false AS isCounted, false AS isPassed,
   false AS isUndecided, false AS isInRange, false AS isOlder WHERE false`
@@ -248,6 +250,7 @@ function selectSource({ match, sinceMs, isMasked }: AuditQuery, source: AuditSou
 
 /**
  * The number 42, the number 42.0 and the text "42" are the same id, also in a column of mixed types, which is text.
+ * A time is the same id too, whether or not one invalid value has made its column text.
  * The order of the fields of an object does not matter. Sorting them would round a long decimal, so such an id stays as it is.
  */
 function toComparableText(column: string): string {
@@ -259,6 +262,10 @@ function toComparableText(column: string): string {
   return `CASE WHEN ${column} IS NULL THEN NULL
     WHEN typeof(${column}) SIMILAR TO 'DOUBLE|FLOAT|DECIMAL[^\\[]*' THEN regexp_replace(${text}, '(\\.\\d*[1-9])0+$|\\.0+$', '\\1')
     WHEN typeof(${column}) SIMILAR TO '(?s)STRUCT.*|MAP.*|.*\\]' THEN ${sort(`to_json(${column})::VARCHAR`)}
+    WHEN typeof(${column}) LIKE 'TIMESTAMP%' THEN replace(${text}, '+00', '')
+    WHEN ${text} LIKE '____-__-__%:%' AND regexp_full_match(${text}, '${ISO_TIME}')
+      THEN coalesce(CASE WHEN regexp_matches(${text}, '\\.\\d{7,9}Z?$') THEN TRY_CAST(${text} AS TIMESTAMP_NS)::VARCHAR
+        WHEN NOT regexp_matches(${text}, '\\.\\d{7}') THEN replace(TRY_CAST(${text} AS TIMESTAMPTZ)::VARCHAR, '+00', '') END, ${text})
     WHEN starts_with(${text}, '{') AND json_valid(${text}) THEN ${sort(text)}
     WHEN ends_with(${text}, '0') THEN regexp_replace(${text}, '^(-?\\d+)\\.0+$', '\\1')
     ELSE ${text} END`

@@ -39,9 +39,12 @@ export async function learnFromTopics(
   for (; ; await delay(clock, POLL_INTERVAL_MS, signal)) {
     const isLast = clock.monotonicMs() >= deadlineMs || inputs.length < MIN_LEARNED_RECORDS
     const ends = await logs.ends('readCommitted')
+    const outputLists: Fields[][] = []
+    for (const topic of rule.to) outputLists.push(await read([topic], ends, MAX_OUTPUTS / rule.to.length))
     const learned = learnRule(rule, {
       inputs,
-      outputs: await read(rule.to, ends, MAX_OUTPUTS),
+      outputs: outputLists.flat(),
+      outputTopics: rule.to.flatMap((topic, index) => outputLists[index]?.map(() => topic) ?? []),
       deadLetters: await read(rule.deadLetters ?? [], ends, MAX_OUTPUTS),
     })
     if (isLast || (learned.rule !== null && learned.rule.where === rule.where)) return learned

@@ -21,6 +21,8 @@ export interface Sample {
   /** The newest inputs that the application has finished. */
   readonly inputs: readonly Fields[]
   readonly outputs: readonly Fields[]
+  /** The topic of each output. */
+  readonly outputTopics?: readonly string[]
   readonly deadLetters: readonly Fields[]
 }
 
@@ -66,7 +68,12 @@ export function learnRule(given: AuditRule, sample: Sample): LearnedRule {
   if (given.outputsPerInput === undefined && found.some((count) => count !== fewest))
     return { rule: null, reason: `With ${match}, the number of outputs differs from input to input.` }
   const outputsPerInput = given.outputsPerInput ?? (fewest > 1 ? fewest : undefined)
-  return { rule: { ...given, match, where, outputsPerInput }, recordCount: inputs.length }
+  // A topic whose records lack the id is a second output of another kind, such as running totals.
+  const to = given.to.filter(
+    (topic) =>
+      sample.outputTopics?.some((each, index) => each === topic && outputs[index]?.has(best.output)) ?? true,
+  )
+  return { rule: { ...given, to, match, where, outputsPerInput }, recordCount: inputs.length }
 }
 
 /** Between pairs that fit equally well, the same name and a name like an id win. */

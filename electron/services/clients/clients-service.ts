@@ -101,13 +101,13 @@ export function createClientsService({
         ({ faults }) => faults.cause(fault),
         (done) => done,
       ),
-    survive: ({ connectionId, client, faults, timeoutMs, rule }, { signal }) =>
+    survive: ({ connectionId, client, faults, timeoutMs, rule, allow }, { signal }) =>
       logged(
         { connectionId, action: 'Run faults', objectName: client },
         (lab) => {
           const auditor = createAuditor(services().audit, connectionId)
           setLabAuditor(lab, async () => ({ ...auditor, close: async () => {} }))
-          return lab.clients.survive(client, { faults, timeoutMs, rule }, signal)
+          return lab.clients.survive(client, { faults, timeoutMs, rule, allow }, signal)
         },
         ({ summary }) => summary,
       ),

@@ -49,7 +49,7 @@ export const VERDICTS: Readonly<
   running: { tone: 'busy', label: 'Running' },
   survived: { tone: 'good', label: 'Survived' },
   lost: { tone: 'bad', label: 'Lost records' },
-  duplicates: { tone: 'bad', label: 'Wrote duplicates' },
+  duplicates: { tone: 'notice', label: 'Wrote duplicates' },
   'audit-failed': { tone: 'bad', label: 'Audit not passed' },
   'cannot-tell': { tone: 'notice', label: 'Cannot tell' },
   'never-recovered': { tone: 'bad', label: 'Never came back' },

@@ -49,6 +49,7 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
   })
   const [faults, setFaults] = useState<readonly SurvivalFault[]>(DEFAULT_SURVIVAL_FAULTS)
   const [isChoosing, setIsChoosing] = useState(false)
+  const [allowsTwice, setAllowsTwice] = useState(false)
   const [runIndex, setRunIndex] = useState(0)
   const [cause, setCause] = useState<SurvivalRow['cause']>(null)
   const [draft, setDraft] = useAuditDraft()
@@ -58,7 +59,7 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
     runGuarded('Start the run', describeSurvivalEffects(faults), (target) => {
       setIsChoosing(false)
       setRunIndex(0)
-      return service.survive({ ...target, client, faults, rule })
+      return service.survive({ ...target, client, faults, rule, allow: allowsTwice ? ['twice'] : [] })
     })
   return (
     <>
@@ -91,6 +92,12 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
               />
             ))}
             <p className="muted">{FAULT_TEXTS.crash.plan}</p>
+            <Checkbox
+              label="Allow duplicates"
+              help="For at-least-once code: the application survives if it loses nothing."
+              isChecked={allowsTwice}
+              onChange={setAllowsTwice}
+            />
             <Fold
               title="How outputs match inputs"
               summary="Loupe learns what you leave empty"
