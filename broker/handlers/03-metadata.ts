@@ -171,7 +171,8 @@ function describeRequestedTopics(
 }
 
 /** Returns true if the client is authorized to create the topic. */
-function isAuthorizedToCreate(name: string, session: Session): boolean {
+/** True if the client may create this topic, also automatically. */
+export function isAuthorizedToCreate(name: string, session: Session): boolean {
   return (
     session.authorize('CREATE', 'CLUSTER', CLUSTER_RESOURCE_NAME) ||
     session.authorize('CREATE', 'TOPIC', name)

@@ -5,6 +5,7 @@ import {
 } from '../wire/generated/add-partitions-to-txn.ts'
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
+import { isAuthorizedToCreate } from './03-metadata.ts'
 import { isInternalTopic } from './internal-topics.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 
@@ -64,6 +65,14 @@ export const addPartitionsToTxnHandler = brokerHandler({
         resultsByTopicV3AndBelow: buildTopicResults(request.v3AndBelowTopics, authorizationErrorOf),
       }
     }
+    // After the reset of a test cluster, librdkafka repeats this request without the Metadata request that creates a topic.
+    const resetTopics = request.v3AndBelowTopics
+      .map(({ name }) => name)
+      .filter(
+        (name) => services.lookups.resetTopics.has(name) && services.image.topics.get(name) === undefined,
+      )
+      .filter((name) => services.configs.broker.autoCreateTopics && isAuthorizedToCreate(name, session))
+    if (resetTopics.length > 0) services.requestTopicCreation(resetTopics)
     const errorOf = await addOrVerify(services, {
       transactionalId: request.v3AndBelowTransactionalId,
       producerId: request.v3AndBelowProducerId,

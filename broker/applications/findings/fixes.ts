@@ -90,11 +90,11 @@ const FIXES: Readonly<Partial<Record<Problem, Settings>>> = {
   'never-commits': AUTO_COMMIT,
   'commit-per-record': {
     Java: 'Call commitSync() once after each poll()',
-    Spring: AUTO_COMMIT.Spring,
+    Spring: 'Remove spring.kafka.listener.ack-mode=record or manual_immediate',
     librdkafka: 'enable.auto.commit=true, and no commit() for each record',
     Sarama: 'Call session.MarkMessage without session.Commit',
     'franz-go': 'kgo.AutoCommitMarks(), with MarkCommitRecords',
-    kafkajs: 'Remove autoCommitThreshold and commitOffsets(), or raise minBytes',
+    kafkajs: 'Remove autoCommitThreshold and commitOffsets()',
   },
   'split-keys': {
     Java: 'Remove partitioner.class and partitioner.ignore.keys',

@@ -1,4 +1,4 @@
-/** The rules by which Kafka's Java client, Kafka Streams, Spring and Kafka Connect name their clients. */
+/** The rules by which Kafka's Java client, Kafka Streams, Spring, Kafka Connect and NestJS name their clients. */
 import type { IdMeaning } from '../model/application.ts'
 import { isDefaultName, toApplicationName } from '../model/client-name.ts'
 import type { Part } from './part.ts'
@@ -8,6 +8,8 @@ const WORKER_CLIENT = /-(configs|configs-leader|offsets|statuses|shared-admin)$/
 /** Spring for Apache Kafka 3.2 derives these from `spring.application.name`, except for a consumer in a group. */
 const SPRING_CLIENT = /^(.+)-(producer|consumer|admin)-\d+$/
 const JAVA_CONSUMER = /^consumer-(.+)-\d+$/
+/** NestJS appends these to the client id. It uses kafkajs, which does not name its software. */
+const NEST_SUFFIX = /(?<=.)-(server|client)$/
 /** The groups of Spring's `@RetryableTopic`. */
 const RETRY_SUFFIX = /-(retry|dlt)$/
 
@@ -16,6 +18,7 @@ export function readClientId(part: Part, workerGroups: readonly string[]): IdMea
   const { name, clientId, software } = part.identity
   if (part.identity.isOwn) return { stem: name }
   if (isDefaultName(name)) return { stem: null }
+  if (software === '') return { stem: name.replace(NEST_SUFFIX, '') }
   if (!software.startsWith('apache-kafka-java')) return { stem: name }
   const workerGroup =
     part.workerGroup ??

@@ -1,8 +1,9 @@
 /** A longer client id, or any other text from a client, is cut. */
 export const MAX_NAME_LENGTH = 256
 
-/** The topics that Kafka Streams creates for itself. */
-export const STREAMS_TOPIC = /-(changelog|repartition|subscription-(registration|response)(-\d+)?-topic)$/
+/** The topics that Kafka Streams, Faust and Quix Streams create for themselves. */
+export const STREAMS_TOPIC =
+  /-(changelog|repartition|subscription-(registration|response)(-\d+)?-topic|__assignor-__leader)$|^(changelog|repartition)__/
 /** The usual names of dead letter topics. */
 export const DEAD_LETTER_TOPIC = /(^|[._-])(dlq|dlt|dead[._-]?letters?)([._-]|$)/i
 /** The clients of Kafka Streams that belong to no stream thread. */
