@@ -147,9 +147,14 @@ export async function planExactCopy({ spec, address }: PlanCall, reading: Readin
 
 async function listInternalTopics({ client, signal }: Reading, groupId: string): Promise<string[]> {
   const { topics } = await client.metadata({ signal })
-  return [...topics.keys()]
-    .filter((name) => name.startsWith(`${groupId}-`) && STREAMS_TOPIC.test(name))
-    .sort()
+  const names = [...topics.keys()].filter(
+    (name) => name.startsWith(`${groupId}-`) && STREAMS_TOPIC.test(name),
+  )
+  if (names.length === 0) return []
+  // The topics of the application `shop-stats` begin as those of `shop` do.
+  const { groups } = await client.admin.listGroups({ signal })
+  const others = groups.filter((group) => group.groupId.startsWith(`${groupId}-`))
+  return names.filter((name) => !others.some((other) => name.startsWith(`${other.groupId}-`))).sort()
 }
 
 function isCopiedWhole(

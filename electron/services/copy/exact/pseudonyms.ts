@@ -1,6 +1,6 @@
 /**
  * Replaces a value with another of the same shape: a digit with a digit, a letter with a letter of the same case and
- * script. Lengths and punctuation stay, because schemas and bugs depend on them. The replacement is a keyed
+ * script. Addresses, hex ids and dates stay valid. Lengths and punctuation stay, because schemas and bugs depend on them. The replacement is a keyed
  * permutation, so equal values stay equal and different keys stay different. Only times can collide.
  */
 import { hash, randomBytes } from 'node:crypto'
@@ -15,6 +15,9 @@ const SIXTY_YEARS_MS = 60 * 365 * 86_400_000
 const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/
 const NUMBER = /^(-?\d+(?:\.\d+)?)([eE][+-]?\d{1,3})?$/
 const DATE = /^\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?)?(?=(?:Z|[+-]\d\d:?\d\d)?$)/
+const LOCAL_DATE = /^\d\d([./])\d\d\1\d{4}$/
+const HEX_ID = /^(?=[a-f:-]*\d)[\da-f:-]{8,}$/i
+const OCTET = /^(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)$/
 const TIME = /^\d\d:\d\d(?::\d\d(?:\.\d+)?)?$/
 /**
  * 2^7, 2^15, 2^31, 2^32, 2^53, 2^63, 2^64, and a day in milliseconds, microseconds and nanoseconds, which ends a time of
@@ -51,6 +54,7 @@ const ALPHABETS: readonly Alphabet[] = [
   bounds.slice(1).map((end, index): Alphabet => [bounds[index] ?? 0, end - (bounds[index] ?? 0)]),
 )
 const HEX_LETTERS: Alphabet = [0x61, 6]
+const HEX_ALPHABETS: readonly Alphabet[] = [[0x30, 10], [0x41, 6], HEX_LETTERS]
 /** These are replaced only in a value that has nothing else, such as "+". */
 const PUNCTUATION: readonly Alphabet[] = [
   [0x21, 15],
@@ -104,8 +108,24 @@ export class Pseudonyms {
       const rest = digits.slice(TIME.test(text) ? 8 : 0)
       return time.replace(/\d/g, () => rest.shift() ?? '0') + text.slice(time.length)
     }
+    const separator = LOCAL_DATE.exec(text)?.[1]
+    if (separator !== undefined) {
+      // A day up to 12 is valid whether the day or the month comes first.
+      const [day, month] = ['day', 'month'].map((part) =>
+        String(1 + this.pick(`${part} ${variant} ${text}`, 12)).padStart(2, '0'),
+      )
+      return [day, month, 1970 + this.pick(`${variant} ${text}`, 60)].join(separator)
+    }
+    if (isAddress(text)) return this.#replaceAddress(text.split('.'), variant)
     const [, mantissa, exponent = ''] = NUMBER.exec(text) ?? []
-    if (mantissa === undefined) return this.#permute(text, variant)
+    if (mantissa === undefined) {
+      const isHex = HEX_ID.test(text)
+      // Other text must not become an id or an address, or two values could get one replacement.
+      let other = text
+      do other = this.#permute(other, variant, isHex ? HEX_ALPHABETS : ALPHABETS)
+      while (HEX_ID.test(other) !== isHex || isAddress(other))
+      return other
+    }
     if (!/[1-9]/.test(mantissa)) return text
     // The cycle of a permutation returns to the number itself at the latest.
     let result = this.#permute(mantissa, variant)
@@ -113,9 +133,21 @@ export class Pseudonyms {
     return result + exponent
   }
 
+  /** The permutation of each number of an IPv4 address depends on the numbers before it. */
+  #replaceAddress(octets: readonly string[], variant: number): string {
+    const replaceOctet = (octet: string, index: number) => {
+      const ownVariant = this.pick(`${variant} ${octets.slice(0, index).join()}`, 2 ** 40)
+      let other = octet
+      do other = this.#permute(other, ownVariant)
+      while (!OCTET.test(other))
+      return other
+    }
+    return octets.map(replaceOctet).join('.')
+  }
+
   /** A Feistel network over the characters that have an alphabet. Even and odd positions are its halves. */
   #permute(text: string, variant: number, alphabets = ALPHABETS): string {
-    const isUuid = UUID.test(text)
+    const isUuid = alphabets === HEX_ALPHABETS && UUID.test(text)
     const codes: number[] = []
     const cells: { readonly index: number; readonly first: number; readonly size: number }[] = []
     let shape = ''
@@ -155,6 +187,11 @@ export class Pseudonyms {
       stream += hash('sha384', `${this.#secret}block ${block} ${seed}`, 'binary')
     return stream
   }
+}
+
+function isAddress(text: string): boolean {
+  const octets = text.length > '255.255.255.255'.length ? [] : text.split('.')
+  return octets.length === 4 && octets.every((octet) => OCTET.test(octet))
 }
 
 function findAlphabet(code: number, alphabets = ALPHABETS): Alphabet | undefined {
