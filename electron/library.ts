@@ -20,6 +20,7 @@ export async function startCluster(allOptions: StartClusterOptions = {}): Promis
   const { apply, compose, composeService, serverProperties, from, ...options } = allOptions
   const paths = compose ?? serverProperties
   const { project, deployment, defaults, copy } = await openStartFiles({
+    isForTests: true,
     from,
     apply: apply === undefined ? undefined : [apply].flat(),
     brokerCount: options.brokers,

@@ -42,6 +42,7 @@ export class Baseline {
   #workOfFiles: ReadonlyMap<string, string> | undefined
   /** Where the logs began after the last reset. */
   #logStarts: readonly LogStart[] = []
+  #hasSeenClient = false
   readonly #findings = new BoundedCache<string, Finding>(MAX_FINDINGS)
 
   constructor(test: TestCluster, { readyAtMs, hasFiles }: ClusterStart) {
@@ -52,7 +53,7 @@ export class Baseline {
     this.#records = new RecordBaseline(test.kafka)
   }
 
-  async save({ records }: { readonly records: boolean }): Promise<void> {
+  async save({ records }: { readonly records: boolean }): Promise<{ readonly warnings?: readonly string[] }> {
     const { kafka, services } = this.#test
     if (records && ((await services.connect?.hasStoredWork()) || (await services.ksql?.hasStoredWork())))
       throw new AppError(
@@ -62,21 +63,24 @@ export class Baseline {
     const work = await listWork(this.#test)
     const workOfFiles = (this.#workOfFiles ??= work)
     const lost = [...work].filter(([definition]) => !workOfFiles.has(definition)).map(([, name]) => name)
-    if (lost.length > 0)
-      throw new AppError(
-        'invalid-input',
-        `A baseline cannot keep ${lost.join(', ')}: a reset creates only the connectors and queries of the "apply" files again. Define them there, or create them in each test.`,
-      )
     const state = await readState(kafka)
     await this.#records.save(records ? withoutCopy(this.#test, state).topics : [])
     this.#state = state
     await this.#schemas.save()
+    const warning = `A baseline does not keep ${lost.join(', ')}: a reset creates only the connectors and queries of the "apply" files again. Define them there, or create them in each test.`
+    return lost.length === 0 ? {} : { warnings: [warning] }
   }
 
-  /** The present findings, and the serious ones from before a reset, so that a reset hides nothing from `--check`. */
-  async listFindings() {
-    const { findings, gaps } = await labOf(this.#test.cluster).clients.list()
-    return { findings: [...this.#findings.values(), ...findings], gaps }
+  /** The present findings, and those from before a reset: the serious ones, or with `all` every one, as a check needs. */
+  async listFindings({ all }: { readonly all?: string | undefined }) {
+    const { findings, gaps, clients } = await labOf(this.#test.cluster).clients.list()
+    const earlier = [...this.#findings.values()].filter(
+      ({ severity }) => all !== undefined || severity === 'serious',
+    )
+    const result = { findings: [...earlier, ...findings], gaps }
+    return all === undefined
+      ? result
+      : { ...result, hasSeenClient: this.#hasSeenClient || clients.some(({ isOwn }) => !isOwn) }
   }
 
   async restore(): Promise<ResetResult> {
@@ -158,15 +162,15 @@ export class Baseline {
 
   async #clear(): Promise<ResetResult> {
     const { cluster, kafka } = this.#test
-    const [now, { usedTopics, keptGroups }, { findings }] = await Promise.all([
+    const [now, { usedTopics, keptGroups }, { findings, clients }] = await Promise.all([
       readState(kafka),
       this.#deleteGroups(),
       labOf(cluster).clients.list(),
       this.#abortTransactions(),
     ])
+    this.#hasSeenClient ||= clients.some(({ isOwn }) => !isOwn)
     for (const finding of findings)
-      if (finding.severity === 'serious')
-        this.#findings.set(`${finding.kind} ${finding.client} ${finding.subject}`, finding)
+      this.#findings.set(`${finding.kind} ${finding.client} ${finding.subject}`, finding)
     const states = { now: withoutCopy(this.#test, now), baseline: withoutCopy(this.#test, this.#state) }
     const { keptNames, clearedNames } = await resetTopics(this.#test, states, {
       usedNames: usedTopics,

@@ -31,7 +31,7 @@ export async function openTestControl(
     compact: async (topic) => (await load()).compact({ topic }),
     applyRetention: async (topic) => (await load()).applyRetention({ topic }),
     reset: async () => (await load()).reset({}),
-    saveBaseline: async (options = {}) => (await load()).saveBaseline(options),
+    saveBaseline: async (options = {}) => emitWarnings(await (await load()).saveBaseline(options)),
     keepData: async (folder) => (await load()).keepData({ folder }),
   }
   const { isEphemeral, security } = parts.cluster.options
@@ -39,7 +39,11 @@ export async function openTestControl(
   return { methods, load, close: async () => (await actions)?.close() }
 }
 
-function toRecords({ records, warnings = [] }: FoundRecords): FoundRecords['records'] {
+function toRecords(found: FoundRecords): FoundRecords['records'] {
+  emitWarnings(found)
+  return found.records
+}
+
+function emitWarnings({ warnings = [] }: Pick<FoundRecords, 'warnings'>): void {
   for (const warning of warnings) process.emitWarning(warning, 'LoupeWarning')
-  return records
 }

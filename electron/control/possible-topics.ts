@@ -4,6 +4,8 @@
  * topics has unread records; it asks for the group's topics instead.
  */
 
+import { labOf } from '#broker'
+import { isDefaultName, toApplicationName } from '#broker/applications/model/client-name'
 import type { TopicLookup } from '#broker/applications/model/topic-lookup'
 import type { ClusterMetadata, GroupDescription } from '#broker/client/index'
 import type { TaskResult } from '#broker/cluster/control-messages'
@@ -36,6 +38,10 @@ export async function listPossibleTopics(
 ): Promise<PossibleTopic[]> {
   if (group.kind !== 'classic' && group.members.length > 0) return []
   const facts = await runOnBrokers(test.cluster, { name: 'list-readers', groupId: group.groupId })
+  const { clients } = await labOf(test.cluster).clients.list()
+  const written = clients
+    .filter(({ groups }) => groups.includes(group.groupId))
+    .flatMap(({ writes }) => writes.map(({ topic }) => topic))
   const topics =
     group.members.length === 0
       ? [
@@ -57,7 +63,9 @@ export async function listPossibleTopics(
               ),
               ...((lookup.firstListing?.atMs ?? Infinity) <= assignedAtMs &&
               group.protocolName !== KAFKAJS_ASSIGNOR
-                ? listUnseenTopics(lookup, metadata)
+                ? listUnseenTopics(lookup, metadata).filter(({ name }) =>
+                    mayMatchPattern(name, { lookup, known, written }),
+                  )
                 : []),
             ])
         })
@@ -85,6 +93,27 @@ function listUnseenTopics(
   return [...topics.keys()]
     .filter((name) => !name.startsWith('_') && !firstListing?.names.includes(name))
     .map((name) => ({ name, cause, isFromPattern: true }))
+}
+
+/**
+ * Many applications list all topics once, as a health check, and no request tells them from a consumer with a pattern.
+ * A pattern matches names that begin or end alike, or else all names, and it rarely matches the application's own output.
+ * With a default client id, though, the writer of a topic can also be the test.
+ */
+function mayMatchPattern(
+  name: string,
+  {
+    lookup,
+    known,
+    written,
+  }: { readonly lookup: TopicLookup } & Readonly<Record<'known' | 'written', readonly string[]>>,
+): boolean {
+  const wordsOf = (topic: string) => topic.split(/[^a-z]+/i).filter(Boolean)
+  const isAlike = (other: string) => [0, -1].some((end) => wordsOf(other).at(end) === wordsOf(name).at(end))
+  if (known.length === 0 || known.some(isAlike))
+    return !written.includes(name) || isDefaultName(toApplicationName(lookup.clientId))
+  const readsAll = lookup.firstListing?.names.every((each) => each.startsWith('_') || known.includes(each))
+  return readsAll === true && !written.includes(name)
 }
 
 /** A consumer that assigns its partitions itself is no member. It is one of those that fetch a committed topic. */

@@ -41,6 +41,8 @@ const VARIABLES = {
   clientProperties: 'KAFKA_CLIENT_PROPERTIES',
   passwordsFile: 'LOUPE_PASSWORDS_FILE',
 }
+const NO_CLIENT_NOTE =
+  'No client has connected, so the check has seen nothing. Does the command use KAFKA_BOOTSTRAP_SERVERS?'
 const MAX_LINE_BYTES = 1_000_000
 /** As in a shell. */
 const NOT_FOUND_EXIT_CODE = 127
@@ -57,6 +59,7 @@ const Report = z.object({
     }),
   ),
   gaps: z.array(z.string()),
+  hasSeenClient: z.boolean(),
 })
 
 export async function runWithCluster(clusterScript: string, args: readonly string[]): Promise<number> {
@@ -116,7 +119,8 @@ export async function runWithCluster(clusterScript: string, args: readonly strin
       (await import('../cli/reach-lab.ts'))
         .openControlClient({ port: addresses.controlPort, token })
         .request(schema, request)
-    const isFlagged = check !== undefined && printFindings(await call(Report, { path: 'findings' }), check)
+    const isFlagged =
+      check !== undefined && printFindings(await call(Report, { path: 'findings?all' }), check)
     if (keepFlag !== undefined && (exitCode !== 0 || isFlagged)) {
       const body = { folder: path.resolve(keepFolder, `run-${randomUUID().slice(0, 8)}`) }
       note(
@@ -151,9 +155,15 @@ async function runCommand(
 }
 
 /** Returns true if a finding fails the check, or if findings can be missing. */
-function printFindings({ findings, gaps }: z.output<typeof Report>, check: Check): boolean {
-  for (const { severity, client, message, evidence } of findings)
-    note(`${severity}: ${client}: ${message} ${evidence}`)
+function printFindings({ findings, gaps, hasSeenClient }: z.output<typeof Report>, check: Check): boolean {
+  if (!hasSeenClient) note(NO_CLIENT_NOTE)
+  const lineByProblem = new Map(
+    findings.map((each) => [
+      `${each.kind} ${each.client} ${each.subject}`,
+      `${each.severity}: ${each.client}: ${each.message} ${each.evidence}`,
+    ]),
+  )
+  for (const line of lineByProblem.values()) note(line)
   const { hasFailed, notes } = check.judge(findings)
   for (const line of [...gaps, ...notes]) note(line)
   return gaps.length > 0 || hasFailed

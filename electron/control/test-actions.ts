@@ -120,7 +120,7 @@ export function createTestActions(parts: ControlledParts, start: ClusterStart) {
     compact: maintain('compact'),
     applyRetention: maintain('apply-retention'),
     reset: action({}, () => exclusively(() => baseline.restore())),
-    findings: action({}, () => baseline.listFindings()),
+    findings: action({ all: z.string().optional() }, (input) => baseline.listFindings(input)),
     saveBaseline: action({ records: z.boolean().default(false) }, (input) =>
       exclusively(() => baseline.save(input)),
     ),

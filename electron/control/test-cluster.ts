@@ -33,7 +33,7 @@ export interface TestCluster {
 /** Repeats `check` until it returns null instead of a sentence about what it sees. @throws AppError with code `timeout`. */
 export async function waitFor(
   goal: string,
-  { timeoutMs = DEFAULT_TIMEOUT_MS, signal }: WaitOptions,
+  { timeoutMs = DEFAULT_TIMEOUT_MS, signal, hint = '' }: WaitOptions & { readonly hint?: string },
   check: (signal: AbortSignal) => Promise<string | null>,
 ): Promise<void> {
   const limit = AbortSignal.timeout(timeoutMs + CHECK_GRACE_MS)
@@ -48,7 +48,8 @@ export async function waitFor(
     })
   const pauses = { intervalMs: MIN_PAUSE_MS, maxIntervalMs: MAX_PAUSE_MS }
   const sight = await waitUntilSolved(look, { clock: systemClock, timeoutMs, signal, ...pauses })
-  if (sight !== null) throw new AppError('timeout', `Waited ${timeoutMs} ms for ${goal}. ${sight}`)
+  if (sight !== null)
+    throw new AppError('timeout', `Waited ${timeoutMs} ms for ${goal}. ${sight}${hint && ` ${hint}`}`)
 }
 
 /** Runs a task on the brokers that run. */

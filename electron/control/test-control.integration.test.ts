@@ -441,7 +441,9 @@ it('refuses a baseline with a connector or a stream that a reset would lose', as
     name: 'print',
     config: { 'connector.class': 'FileStreamSink', topics: 'clicks', file: path.join(folder, 'clicks.txt') },
   })
-  await expect(other.saveBaseline()).rejects.toThrow('cannot keep the connector print, the stream CLICKS:')
+  const warned = once(process, 'warning')
+  await other.saveBaseline()
+  expect(String(await warned)).toContain('does not keep the connector print, the stream CLICKS:')
   await other.reset()
   await expect(other.saveBaseline()).resolves.toBeUndefined()
 })

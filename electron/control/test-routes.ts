@@ -18,7 +18,7 @@ export function createTestRoutes(load: () => Promise<TestActions>): HttpRoute[] 
   ): HttpRoute => ({
     method,
     path,
-    query: method === 'GET' ? ['filter'] : [],
+    query: method === 'GET' ? [name === 'findings' ? 'all' : 'filter'] : [],
     handle: async (request) => {
       const input = {
         ...(method === 'GET' ? Object.fromEntries(request.query) : parseBody((await request.text()) || '{}')),

@@ -37,7 +37,7 @@ export function waitUntilAssigned(
   const { kafka } = test
   return waitFor(
     `${plural(memberCount, 'assigned member')} in the group ${groupId}`,
-    options,
+    { ...options, hint: 'The options "members", "topics" and the timeout change this wait.' },
     async (signal) => {
       const group = await describeGroup(kafka, groupId, signal)
       if (group.state !== 'Stable' || group.members.length < memberCount) return describeState(group)
@@ -73,7 +73,8 @@ export function waitUntilCaughtUp(
   { topics, ...options }: GroupOptions,
 ): Promise<void> {
   const { kafka } = test
-  return waitFor(`the group ${groupId} to catch up`, options, async (signal) => {
+  const hint = 'The options "topics" and the timeout change this wait.'
+  return waitFor(`the group ${groupId} to catch up`, { ...options, hint }, async (signal) => {
     const group = await describeGroup(kafka, groupId, signal)
     // During a rebalance, the assignment does not name all topics.
     if (topics === undefined && group.state !== 'Stable' && group.state !== 'Empty')
@@ -85,9 +86,13 @@ export function waitUntilCaughtUp(
       if (topics !== undefined) return { metadata, names: topics, possible: [] }
       const known = [
         ...commits.map(({ topic }) => topic),
-        ...(await listTopicsOf(kafka, group, { metadata, signal })),
+        ...(await listTopicsOf(kafka, group, { metadata, signal })).filter(
+          (name) => !isChangelog(name, groupId),
+        ),
       ]
-      const possible = await listPossibleTopics(test, group, { known, metadata, signal })
+      const possible = (await listPossibleTopics(test, group, { known, metadata, signal })).filter(
+        ({ name }) => !isChangelog(name, groupId),
+      )
       return { metadata, names: [...new Set([...known, ...possible.map(({ name }) => name)])], possible }
     }
     const { metadata, names, possible } = await listTopics()
@@ -152,6 +157,7 @@ async function findUnreadPartitions(test: TestCluster, group: GroupDescription, 
   return joinSentences(
     listAssigned(group).flatMap((place) => {
       const { topic, partition, clientId, memberId } = place
+      if (isChangelog(topic, groupId)) return []
       const isSame = (each: Omit<Place, 'memberId'>) =>
         each.topic === topic && each.partition === partition && each.clientId === clientId
       const times = members.filter((each) => each.memberId === memberId)
@@ -171,6 +177,11 @@ async function findUnreadPartitions(test: TestCluster, group: GroupDescription, 
         : `${topic}-${partition} is fetched only by an older consumer with the client id ${clientId}.`
     }),
   )
+}
+
+/** Faust subscribes to the changelogs of its tables, but reads them only to restore a table, and commits nothing. */
+function isChangelog(topic: string, groupId: string): boolean {
+  return topic.startsWith(`${groupId}-`) && topic.endsWith('-changelog')
 }
 
 function findMissingTopic({ topics }: ClusterMetadata, names: readonly string[]): string | null {

@@ -173,13 +173,22 @@ async function main(): Promise<void> {
   if (settings.demo) demo = await startClusterDemo(cluster, services)
 }
 
-function readFiles({ apply, source, from }: Partial<Pick<ClusterSettings, 'apply' | 'source' | 'from'>>) {
-  return openStartFiles({ apply: apply?.paths, brokerCount: apply?.brokerCount, source, from }).catch(
-    (error: unknown) => {
-      printProblems(error)
-      return process.exit(1)
-    },
-  )
+function readFiles({
+  apply,
+  source,
+  from,
+  isForTests = false,
+}: Partial<Pick<ClusterSettings, 'apply' | 'source' | 'from' | 'isForTests'>>) {
+  return openStartFiles({
+    apply: apply?.paths,
+    brokerCount: apply?.brokerCount,
+    source,
+    from,
+    isForTests,
+  }).catch((error: unknown) => {
+    printProblems(error)
+    return process.exit(1)
+  })
 }
 
 function printProblems(error: unknown): void {

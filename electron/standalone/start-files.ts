@@ -8,14 +8,17 @@ export async function openStartFiles({
   brokerCount,
   source,
   from,
+  isForTests,
 }: {
   readonly apply: readonly string[] | undefined
   readonly brokerCount: number | undefined
   readonly source: DeploymentSource | undefined
   readonly from: string | undefined
+  /** A suite starts its cluster at every run, so it gets only one line of the report. */
+  readonly isForTests: boolean
 }) {
   const copy = from === undefined ? undefined : await (await import('./start-copy.ts')).openStartCopy(from)
-  const deployment = source && (await openDeployment(source))
+  const deployment = source && (await openDeployment(source, isForTests))
   const project =
     apply && (await (await import('./project.ts')).openProject(apply, deployment?.brokers ?? brokerCount))
   const defaults = deployment
@@ -24,7 +27,7 @@ export async function openStartFiles({
   return { project, deployment, defaults, copy }
 }
 
-async function openDeployment(source: DeploymentSource) {
+async function openDeployment(source: DeploymentSource, isBrief: boolean) {
   const { readDeployment } = await import('../services/shared/compose-files/read-deployment.ts')
   const { finishDeployment, formatReport } = await import(
     '../services/shared/compose-files/finish-deployment.ts'
@@ -32,7 +35,9 @@ async function openDeployment(source: DeploymentSource) {
   const deployment = await readDeployment(source)
   const finish = async (cluster: LocalCluster, services: ClusterServices) => {
     const report = await finishDeployment(cluster, services, deployment)
-    for (const line of formatReport(report)) process.stderr.write(`loupe: ${line}\n`)
+    const summary = `Settings that are left out or changed: ${report.leftOut.length}. "loupe cluster" with the same file lists them.`
+    const briefLines = report.leftOut.length === 0 ? [] : [summary]
+    for (const line of isBrief ? briefLines : formatReport(report)) process.stderr.write(`loupe: ${line}\n`)
     return report
   }
   return { ...deployment, finish }

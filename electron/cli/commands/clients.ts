@@ -33,6 +33,10 @@ const list = readCommand({
     if (!isObserved)
       call.terminal.note('For `loupe cluster --ephemeral`, pass --control-port to both commands.')
     if (!call.flags.check && !check.isRequested) return 0
+    if (rows.length === 0)
+      call.terminal.note(
+        'No client has connected since the start or the last reset, so the check has seen nothing.',
+      )
     const { hasFailed, notes } = check.judge(findings)
     for (const note of notes) call.terminal.note(note)
     return hasFailed ? EXIT_CODES.failed : exitCode

@@ -13,9 +13,12 @@ import warnings
 from collections import deque
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
 from http.client import HTTPConnection
 from typing import Any
 from urllib.parse import quote
+from uuid import UUID
 
 from .runtime import LoupeError, find_command
 
@@ -126,8 +129,10 @@ class Loupe:
         binary_parts: list[str] = []
 
         def encode(part: str, data: object) -> object:
-            if not isinstance(data, (bytes, bytearray)):
+            if data is None or isinstance(data, str):
                 return data
+            if not isinstance(data, (bytes, bytearray)):
+                return _to_json(data)
             binary_parts.append(part)
             return base64.b64encode(data).decode()
 
@@ -173,7 +178,7 @@ class Loupe:
 
     def save_baseline(self, *, records: bool = False) -> None:
         """Makes later resets keep the present topics, schemas and settings, and if asked the records."""
-        self.call("POST", "/baseline", {"records": records})
+        _warn(self.call("POST", "/baseline", {"records": records}), 3)
 
     def keep_data(self, folder: str | os.PathLike[str]) -> str:
         """Copies the cluster to a new folder, and returns the command that opens it."""
@@ -207,9 +212,26 @@ class Loupe:
             sys.stderr.write(line)
 
 
-def _to_records(reply: Mapping[str, Any]) -> list[Record]:
+def _to_json(data: object) -> str:
+    """Like `json.dumps`, but a Decimal keeps its digits, and a time or a UUID becomes text."""
+    if isinstance(data, Decimal):
+        return str(data)
+    if isinstance(data, Mapping):
+        return "{" + ",".join(f"{_to_json(str(name))}:{_to_json(value)}" for name, value in data.items()) + "}"
+    if isinstance(data, (list, tuple)):
+        return "[" + ",".join(_to_json(item) for item in data) + "]"
+    if isinstance(data, (date, UUID)):
+        return _to_json(data.isoformat() if isinstance(data, date) else str(data))
+    return json.dumps(data, ensure_ascii=False)
+
+
+def _warn(reply: Mapping[str, Any], stacklevel: int) -> None:
     for warning in reply.get("warnings", []):
-        warnings.warn(warning, stacklevel=3)
+        warnings.warn(warning, stacklevel=stacklevel)
+
+
+def _to_records(reply: Mapping[str, Any]) -> list[Record]:
+    _warn(reply, 4)
     return [_to_record(record) for record in reply["records"]]
 
 

@@ -184,7 +184,7 @@ public final class Loupe implements AutoCloseable {
 
   /** Makes later resets keep the present topics, schemas and settings. */
   public void saveBaseline() {
-    post("/baseline", Map.of());
+    logWarnings(post("/baseline", Map.of()));
   }
 
   /** Like {@link #saveBaseline}, and also keeps the records. */
@@ -255,11 +255,15 @@ public final class Loupe implements AutoCloseable {
     });
   }
 
-  private static List<TestRecord> toRecords(JsonObject reply) {
+  private static void logWarnings(JsonObject reply) {
     if (reply.has("warnings")) {
       System.Logger logger = System.getLogger(Loupe.class.getName());
       reply.getArray("warnings").forEach(warning -> logger.log(System.Logger.Level.WARNING, warning));
     }
+  }
+
+  private static List<TestRecord> toRecords(JsonObject reply) {
+    logWarnings(reply);
     return reply.getArray("records").stream().map(JsonObject.class::cast).map(TestRecord::from).toList();
   }
 
