@@ -52,7 +52,8 @@ const JAVA_CLASS_PATH = classPathOf('java')
 /** The programs are short-lived, so they use only the JVM's fast C1 compiler. */
 const JVM_OPTIONS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx1g']
 const GO_ENVIRONMENT = { GOMODCACHE: cachePath('go', 'modules'), GOFLAGS: '-modcacherw -buildvcs=false' }
-const pythonOf = (name: ToolchainName) => cachePath(name, process.platform === 'win32' ? 'Scripts/python.exe' : 'bin/python')
+const pythonOf = (name: ToolchainName) =>
+  cachePath(name, process.platform === 'win32' ? 'Scripts/python.exe' : 'bin/python')
 
 export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
   java: {
@@ -119,7 +120,11 @@ export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
     versionPattern: (name) => new RegExp(`"${name}": "([^"]+)"`),
     fetch: async (commands) => {
       copySources('frameworks/nest')
-      await commands.run({ file: 'npm', args: ['install', '--no-audit'], folder: cachePath('frameworks/nest') })
+      await commands.run({
+        file: 'npm',
+        args: ['install', '--no-audit'],
+        folder: cachePath('frameworks/nest'),
+      })
     },
     build: async () => copySources('frameworks/nest'),
   },
@@ -305,7 +310,11 @@ export function rustCommand(program: string, args: readonly string[]): Pick<Comm
 }
 
 /** Returns the command that runs a main class or a script in `frameworks/`. */
-export function frameworkCommand(name: ToolchainName, program: string, ...args: string[]): Pick<Command, 'file' | 'args'> {
+export function frameworkCommand(
+  name: ToolchainName,
+  program: string,
+  ...args: string[]
+): Pick<Command, 'file' | 'args'> {
   if (program.endsWith('.py')) return { file: pythonOf(name), args: [sourcePath(name, program), ...args] }
   if (program.endsWith('.mjs')) return { file: process.execPath, args: [cachePath(name, program), ...args] }
   return { file: 'java', args: [...JVM_OPTIONS, '-cp', classPathOf(name), program, ...args] }
