@@ -224,6 +224,14 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ...features('clients'),
     ],
   },
+  frameworks: {
+    files: wire('frameworks'),
+    guards: ['broker/applications/', 'e2e/interop/frameworks/', 'e2e/interop/go/billing/', 'electron/control/'],
+  },
+  'previous-release': {
+    files: wire('previous-release'),
+    guards: ['contract/logic/', 'electron/cli/', 'electron/control/', 'kits/', ...services('sql')],
+  },
   health: {
     files: specs('data-flow'),
     fullFiles: specs('health'),
