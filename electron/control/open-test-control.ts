@@ -21,7 +21,8 @@ export async function openTestControl(
     ))
   const methods: TestControl = {
     waitUntilAssigned: async (group, options) => (await load()).waitUntilAssigned({ ...options, group }),
-    waitUntilCaughtUp: async (group, options) => (await load()).waitUntilCaughtUp({ ...options, group }),
+    waitUntilCaughtUp: async (group, options) =>
+      emitWarnings(await (await load()).waitUntilCaughtUp({ ...options, group })),
     waitForRecords: async (topic, options) =>
       toRecords(await (await load()).waitForRecords({ ...options, topic })),
     records: async (topic, query) => toRecords(await (await load()).records({ ...query, topic })),

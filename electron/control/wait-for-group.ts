@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { partitionKey } from '#broker/base/partition-key'
 import type { ClusterMetadata, GroupDescription } from '#broker/client/index'
 import type { WaitOptions } from '#broker/launch/test-control'
+import { AppError } from '#contract/errors'
 import { plural } from '#contract/logic/format-number'
 import {
   describeGroup,
@@ -18,6 +19,10 @@ import { findPendingWrite } from './pending-writes.ts'
 import { askForTopics, listPossibleTopics } from './possible-topics.ts'
 import { listPartitions, readOffsets, runOnBrokers, type TestCluster, waitFor } from './test-cluster.ts'
 import { hasRecordFrom } from './test-records.ts'
+
+const RETRY_SUFFIX = /-retry(?:-\d+)?$/
+/** Spring's default is two retries, one second apart. */
+const MAX_RETRY_WAIT_MS = 10_000
 
 type GroupOptions = WaitOptions & { readonly topics?: readonly string[] | undefined }
 
@@ -67,7 +72,43 @@ export function waitUntilAssigned(
   )
 }
 
-export function waitUntilCaughtUp(
+/**
+ * Spring commits a failed record, and tries it again in a group such as `billing-retry-1000`. A back-off can last minutes,
+ * and a test may expect the record to wait there, so a slow retry gives a warning instead of an error.
+ */
+export async function waitUntilCaughtUp(
+  test: TestCluster,
+  groupId: string,
+  options: GroupOptions,
+): Promise<{ readonly warnings?: readonly string[] }> {
+  await waitForCommits(test, groupId, options)
+  if (options.topics !== undefined) return {}
+  const { signal, timeoutMs = MAX_RETRY_WAIT_MS } = options
+  const deadlineMs = performance.now() + Math.min(timeoutMs, MAX_RETRY_WAIT_MS)
+  const retryGroups = (await test.kafka.admin.listGroups({ signal })).groups
+    .filter(
+      (each) =>
+        each.state !== 'Empty' &&
+        each.groupId.replace(RETRY_SUFFIX, '') === groupId &&
+        each.groupId !== groupId,
+    )
+    .map((each) => each.groupId)
+    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+  try {
+    for (const id of retryGroups)
+      await waitForCommits(test, id, {
+        signal,
+        timeoutMs: Math.max(0, Math.round(deadlineMs - performance.now())),
+      })
+    return {}
+  } catch (error) {
+    if (!(error instanceof AppError && error.code === 'timeout')) throw error
+    const warning = `${groupId} has caught up, but still tries a record again. To wait for that too, wait for ${retryGroups.join(', then ')}.`
+    return { warnings: [warning] }
+  }
+}
+
+function waitForCommits(
   test: TestCluster,
   groupId: string,
   { topics, ...options }: GroupOptions,
@@ -179,9 +220,12 @@ async function findUnreadPartitions(test: TestCluster, group: GroupDescription, 
   )
 }
 
-/** Faust subscribes to the changelogs of its tables, but reads them only to restore a table, and commits nothing. */
+/** Faust and Quix Streams are assigned their changelogs, but read them only to restore their state, and commit nothing. */
 function isChangelog(topic: string, groupId: string): boolean {
-  return topic.startsWith(`${groupId}-`) && topic.endsWith('-changelog')
+  return (
+    (topic.startsWith(`${groupId}-`) && topic.endsWith('-changelog')) ||
+    topic.startsWith(`changelog__${groupId}--`)
+  )
 }
 
 function findMissingTopic({ topics }: ClusterMetadata, names: readonly string[]): string | null {

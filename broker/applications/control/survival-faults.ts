@@ -134,9 +134,15 @@ function requireGroup(tallies: Tallies): string {
   return findGroup(tallies) ?? skip('It is in no group.')
 }
 
-/** Returns the group in which an application was last active. */
+/** Returns the group in which an application was last active. Spring's retry and dead letter groups extend the name of the main one. */
 export function findGroup(tallies: Tallies): string | undefined {
-  return tallies.list('member').sort((a, b) => b.lastAtMs - a.lastAtMs)[0]?.subject
+  const groups = tallies
+    .list('member')
+    .sort((a, b) => b.lastAtMs - a.lastAtMs)
+    .map(({ subject }) => subject)
+  const [last] = groups
+  const main = last?.replace(/-(?:retry(?:-\d+)?|dlt)$/, '')
+  return groups.find((each) => each === main) ?? last
 }
 
 function skip(reason: string): never {

@@ -97,7 +97,7 @@ class Loupe:
 
     def wait_until_caught_up(self, group: str, *topics: str, timeout: float = WAIT_SECONDS) -> None:
         """Waits until the group has committed every record of the topics, or of all that it reads."""
-        self._wait("caught-up", timeout, group=group, **({"topics": topics} if topics else {}))
+        _warn(self._wait("caught-up", timeout, group=group, **({"topics": topics} if topics else {})), 3)
 
     def wait_for_records(
         self, topic: str, count: int = 1, *, filter: str = "", timeout: float = WAIT_SECONDS

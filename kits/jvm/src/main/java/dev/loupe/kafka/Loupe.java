@@ -101,7 +101,7 @@ public final class Loupe implements AutoCloseable {
 
   /** Waits until the group has committed every record of the topics, or of all that it reads. */
   public void waitUntilCaughtUp(String group, Duration timeout, String... topics) {
-    await("caught-up", topics.length == 0 ? Map.of("group", group) : Map.of("group", group, "topics", topics), timeout);
+    logWarnings(await("caught-up", topics.length == 0 ? Map.of("group", group) : Map.of("group", group, "topics", topics), timeout));
   }
 
   public List<TestRecord> waitForRecords(String topic, int count) {
