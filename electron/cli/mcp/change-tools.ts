@@ -100,7 +100,19 @@ export const CHANGE_TOOLS: readonly Tool[] = [
     description: `Adds a version of a schema to a subject. ${STAGING_TEXT}`,
     effect: 'change',
     input: { ...DRAFT_INPUT, dryRun },
-    run: (input, target) => submitChanges(target, [{ type: 'registerSchema', ...toDraft(input) }], input),
+    run: async (input, target) => {
+      const { subject, schema } = toDraft(input)
+      const check = await target.client.schemas.check(
+        { connectionId: target.connectionId, subject, draft: schema, mayInheritReferences: true },
+        target.options,
+      )
+      const references = (check.type !== 'invalid' && check.inheritedReferences) || schema.references
+      return submitChanges(
+        target,
+        [{ type: 'registerSchema', subject, schema: { ...schema, references } }],
+        input,
+      )
+    },
   }),
   clusterTool({
     name: 'produce_records',

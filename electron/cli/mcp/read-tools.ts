@@ -42,19 +42,26 @@ export const READ_TOOLS: readonly Tool[] = [
       'Lists the Kafka clusters that you may use. With access "read" you can only read. With "stage", your changes wait for the user in the Loupe app. With "apply", they take effect at once.',
     effect: 'read',
     input: z.strictObject({}),
-    run: async (_, { backend, clusters }) => ({
-      connections: [
-        ...(await listAllowedConnections(backend)).map(({ profile: { name, environment }, access }) => ({
-          name,
-          environment,
-          access,
-        })),
-        ...clusters
-          .list()
-          .map(([name, { bootstrap }]) => ({ name, environment: 'throw-away', access: 'apply', bootstrap })),
-      ],
-      hint: `Other connections are hidden. ${SETTINGS_HINT} start_cluster needs no permission.`,
-    }),
+    run: async (_, { backend, clusters }) => {
+      const allowed = await listAllowedConnections(backend)
+      const isAnyHidden = (await backend.client.connections.list({})).length > allowed.length
+      return {
+        connections: [
+          ...allowed.map(({ profile: { name, environment }, access }) => ({
+            name,
+            environment,
+            access,
+          })),
+          ...clusters.list().map(([name, { bootstrap }]) => ({
+            name,
+            environment: 'throw-away',
+            access: 'apply',
+            bootstrap,
+          })),
+        ],
+        hint: `${isAnyHidden ? `Other connections are hidden. ${SETTINGS_HINT} ` : ''}start_cluster needs no permission.`,
+      }
+    },
   }),
   clusterTool({
     name: 'check_health',
