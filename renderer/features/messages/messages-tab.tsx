@@ -240,7 +240,7 @@ function RecordsPane({
           )}
         </span>
       </ScanStatusBar>
-      {scan.model.heldBack && <CaveatNotes caveats={[scan.model.heldBack]} />}
+      <CaveatNotes caveats={[scan.model.heldBack ?? [], scan.model.deleted ?? []].flat()} />
       <UnreadTailNote scan={scan} onReadAll={messages.readToLogEnd} />
       <FieldNotes messages={messages} table={table} />
       <UnknownFieldNotes scan={scan} conditions={view.conditions} onChange={change} />

@@ -61,6 +61,10 @@ export interface ScanModel {
   readonly unreadTailOffsets?: number | undefined
   /** Set if an open transaction holds back records of the range. */
   readonly heldBack?: Caveat | undefined
+  /** Set if retention has deleted records before the scan reached them. */
+  readonly deleted?: Caveat | undefined
+  /** The topic that `rest` belongs to. */
+  readonly topicId?: string | null | undefined
   /** The highest end offset of each partition in all runs. */
   readonly endOffsets: ReadonlyMap<number, number>
   readonly previousTotals: Totals
@@ -126,6 +130,8 @@ export function applyEvents(
         heldBack:
           event.caveats.find(({ code }) => code === 'held-back') ??
           (input.from.type === 'live' ? undefined : nextModel.heldBack),
+        deleted: event.caveats.find(({ code }) => code === 'deleted') ?? nextModel.deleted,
+        topicId: event.topicId,
         confirmedRowCount: rowCount,
         restScannedRecords: event.restScannedRecords,
         undecoded:
@@ -209,7 +215,9 @@ export function failedPartitions({ partitions }: ScanModel): readonly PartitionP
 /** True if the scan has left out records of its range that a further run would not read. */
 export function hasOmissions(model: ScanModel): boolean {
   const hasFailures = failedPartitions(model).length > 0 || getSkippedPartitions(model).length > 0
-  return hasFailures || model.unreadTailOffsets !== undefined || model.heldBack !== undefined
+  return (
+    hasFailures || model.unreadTailOffsets !== undefined || (model.heldBack ?? model.deleted) !== undefined
+  )
 }
 
 /** True if every partition failed before it delivered a record, so that the scan says nothing about the topic. */

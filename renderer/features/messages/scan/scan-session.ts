@@ -107,7 +107,12 @@ export class ScanSession {
     if (input === null || model.rest.length === 0) return
     const remainingRanges = [...model.rest]
     const initialSnapshot = { ...IDLE_SNAPSHOT, input, model: modelForResuming(model) }
-    this.#startRun(client, initialSnapshot, { ...input, readLimit: null, ranges: remainingRanges })
+    this.#startRun(client, initialSnapshot, {
+      ...input,
+      readLimit: null,
+      ranges: remainingRanges,
+      topicId: model.topicId,
+    })
   }
 
   pause(): void {
@@ -153,7 +158,12 @@ export class ScanSession {
         model: { ...model, end: isFinished ? 'end' : 'limit', rest: ranges },
         state: 'ended',
       })
-    } else this.#startRun(client, { ...IDLE_SNAPSHOT, input, model }, { ...input, ranges: [...ranges] })
+    } else
+      this.#startRun(
+        client,
+        { ...IDLE_SNAPSHOT, input, model },
+        { ...input, ranges: [...ranges], topicId: model.topicId },
+      )
   }
 
   #startRun(
