@@ -200,7 +200,8 @@ export class ClientCore {
     const cachedBroker = findBroker()
     if (cachedBroker !== undefined) return cachedBroker
     await this.metadata({ topics: [], fresh: true }, scope)
-    const refreshedBroker = findBroker()
+    // Some other servers name no controller. Any broker then answers the request, or says that it cannot.
+    const refreshedBroker = findBroker() ?? (broker === 'controller' ? this.#metadata.brokers[0] : undefined)
     if (refreshedBroker !== undefined) return refreshedBroker
     throw new UnreachableError(
       broker === 'controller'

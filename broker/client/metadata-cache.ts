@@ -195,12 +195,15 @@ export function toAuthorizedOperations(bits: number): { readonly authorizedOpera
 }
 
 function toPartitionMetadata(partition: MetadataResponsePartition): PartitionMetadata {
+  // Azure Event Hubs names a leader, but no replicas. A leader is always a replica that is in sync.
+  const onlyLeader =
+    partition.replicaNodes.length === 0 && partition.leaderId >= 0 ? [partition.leaderId] : null
   return {
     partition: partition.partitionIndex,
     leaderId: partition.leaderId,
     leaderEpoch: partition.leaderEpoch,
-    replicas: partition.replicaNodes,
-    inSyncReplicas: partition.isrNodes,
+    replicas: onlyLeader ?? partition.replicaNodes,
+    inSyncReplicas: onlyLeader ?? partition.isrNodes,
     offlineReplicas: partition.offlineReplicas,
     error: errorFromCode(partition.errorCode),
   }

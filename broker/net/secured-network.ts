@@ -18,6 +18,7 @@ import { saslHandshake } from '../wire/generated/sasl-handshake.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import { ClientConnection } from './client-connection.ts'
 import type { TokenEndpointAccess } from './oauth-token.ts'
+import { paceLogins } from './paced-logins.ts'
 import { parseAddress } from './parse-address.ts'
 import { mechanismName, normalizedScramLogin, type SaslLogin, startExchange } from './sasl-login.ts'
 
@@ -43,6 +44,13 @@ interface NetworkRuntime {
  * affected.
  */
 export function createSecuredNetwork(runtime: NetworkRuntime, access: ClientAccess): Network {
+  const network = createNetworkForEachPassword(runtime, access)
+  return access.sasl === null
+    ? network
+    : paceLogins(network, runtime.clock, access.sasl.mechanism === 'AWS_MSK_IAM')
+}
+
+function createNetworkForEachPassword(runtime: NetworkRuntime, access: ClientAccess): Network {
   const network = createNetworkWithLogin(runtime, access)
   const otherLogin = access.sasl === null ? null : normalizedScramLogin(access.sasl)
   if (otherLogin === null) return network

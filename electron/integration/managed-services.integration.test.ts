@@ -1,22 +1,25 @@
-/** Asks what every page asks, through an imitation of each managed service, and compares it with the full cluster. */
+/** Asks what every page asks, and in a full run every reading command, through an imitation of each managed service, and compares it with the full cluster. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { openBackend } from '../cli/backend.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { startCountingProxy } from '../testing/counting-proxy.ts'
 import { imitate, listVersions, MANAGED_PROFILES } from '../testing/managed-profiles.ts'
 import { type Answer, findUntruths } from '../testing/rights/find-untruths.ts'
-import { type Asker, askAll, listMethodQuestions } from '../testing/rights/questions.ts'
+import { type Asker, askAll, listCommandQuestions, listMethodQuestions } from '../testing/rights/questions.ts'
 import { fillCluster, saveConnection } from '../testing/rights/shared-cluster.ts'
 
 const EXPECTED_DIFFERENCES = [
   // Old versions of an API lack these fields, and Loupe shows them as unknown.
   /\.(documentation|type) is "",|\.leaderEpoch is -1,|\.state is "Unknown",|\.text is "Size unknown",/,
   // Without DescribeQuorum, the controller is the broker that the metadata names.
-  /^brokers\.summary .*\.(controllerId|isController) is /,
+  / brokers\.summary .*\.(controllerId|isController) is /,
+  // Aiven's list of ACLs is empty. The cluster behind the imitation has no authorizer.
+  /^Aiven acls\./,
 ]
 
-const questions = listMethodQuestions()
+const questions = new Map([...listMethodQuestions(), ...(IS_FULL_RUN ? listCommandQuestions() : [])])
 const resources = new AsyncDisposableStack()
 let bootstrap: string
 let asker: Asker
@@ -55,7 +58,9 @@ it.each(Object.entries(MANAGED_PROFILES))(
     const connectionId = await saveConnection(client, name, proxy)
     const answers = await askAll(questions, { ...asker, connectionId }, name)
     const untruths = [...answers].flatMap(([question, answer]) =>
-      findUntruths(answer, truths.get(question) ?? { error: '' }).map((untruth) => `${question}: ${untruth}`),
+      findUntruths(answer, truths.get(question) ?? { error: '' }).map(
+        (untruth) => `${name} ${question}: ${untruth}`,
+      ),
     )
     expect.soft(untruths.filter((text) => !EXPECTED_DIFFERENCES.some((each) => each.test(text)))).toEqual([])
     const { unreachable } = await client.transactions.overview({ connectionId })

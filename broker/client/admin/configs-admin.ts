@@ -241,10 +241,18 @@ function configsByQuery(
       documentation: config.documentation,
       synonyms: config.synonyms.map(({ name, value, source }) => ({ name, value, sourceId: source })),
     }))
-    outcomes.set(
-      item,
-      errorFromCode(resourceResult.errorCode, resourceResult.errorMessage, 'DescribeConfigs') ?? configs,
-    )
+    const error = errorFromCode(resourceResult.errorCode, resourceResult.errorMessage, 'DescribeConfigs')
+    outcomes.set(item, error === null ? configs : explainError(item, error))
   }
   return outcomes
+}
+
+/** MSK Serverless and Event Hubs hide the configs of their brokers behind errors that Kafka uses for other causes. */
+function explainError({ type }: ConfigQuery, error: KafkaError): KafkaError {
+  const isHidden =
+    type === 'broker' &&
+    ['INVALID_REQUEST', 'UNKNOWN_TOPIC_OR_PARTITION'].includes(error.errorName) &&
+    !/broker id/i.test(error.message)
+  const message = `The cluster does not support reading the configs of its brokers (${error.errorName})`
+  return isHidden ? new KafkaError('INVALID_REQUEST', message, { cause: error }) : error
 }

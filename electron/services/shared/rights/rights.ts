@@ -42,9 +42,16 @@ const ANY_BROKER = { broker: 'any' } as const
 const RESOURCES = { topics: 'TOPIC', groups: 'GROUP', transactions: 'TRANSACTIONAL_ID' } as const
 
 /** Without an authorizer, a list is complete with no ACLs. That is checked again too: a restart can enable one. */
-type Verdict = { readonly type: 'partial' } | { readonly type: 'complete'; readonly aclCount: number }
+type Verdict =
+  | { readonly type: 'partial'; readonly reason?: string }
+  | { readonly type: 'complete'; readonly aclCount: number }
 
 const PARTIAL: Verdict = { type: 'partial' }
+const UNCHECKED_GROUPS: Verdict = {
+  type: 'partial',
+  reason:
+    'This cluster does not support a check that its list of groups is complete. Azure Event Hubs, for example, leaves out stopped groups.',
+}
 
 /** Returns the operations in a bit field of KIP-430. */
 export function toOperations(bits: number): AclOperation[] {
@@ -100,23 +107,30 @@ export class Rights {
 
   /** Returns true if this list may lack entries. Call it after the list has arrived. Rejects if no broker answers. */
   async checkList(subject: ListSubject, signal?: AbortSignal): Promise<boolean> {
+    return (await this.#readVerdict(subject, signal)).type === 'partial'
+  }
+
+  async #readVerdict(subject: ListSubject, signal: AbortSignal | undefined): Promise<Verdict> {
     const doubtedAtMs = this.#doubtedAtMs[subject]
     const askedAtMs = this.#clock.nowMs()
     const judge = () => this.#judge(subject)
     const verdict = await this.#verdicts[subject].get(this.#recent(signal), judge)
-    if (verdict.type === 'partial') return true
+    if (verdict.type === 'partial') return verdict
     const maxAgeMs = COMPLETE_MAX_AGE_MS + verdict.aclCount * COMPLETE_MAX_AGE_MS_PER_ACL
     const sinceMs = Math.max(doubtedAtMs, askedAtMs - maxAgeMs)
-    return (await this.#verdicts[subject].get({ sinceMs, signal }, judge)).type === 'partial'
+    return this.#verdicts[subject].get({ sinceMs, signal }, judge)
   }
 
   /** Returns a gap for each of these lists that may lack entries. Rejects only if `signal` is aborted. */
   async findGaps(subjects: readonly ListSubject[], signal?: AbortSignal): Promise<Gap[]> {
     const reasons = subjects.map(async (subject) => {
       try {
-        return (await this.checkList(subject, signal))
-          ? `You see only the ${subject} that your user is authorized to describe. Kafka does not say how many it hides.`
-          : null
+        const verdict = await this.#readVerdict(subject, signal)
+        if (verdict.type === 'complete') return null
+        return (
+          verdict.reason ??
+          `You see only the ${subject} that your user is authorized to describe. Kafka does not say how many it hides.`
+        )
       } catch (error) {
         signal?.throwIfAborted()
         return `Loupe could not check whether your user sees all ${subject}: ${asSentence(describeError(error))}`
@@ -162,9 +176,7 @@ export class Rights {
     if (errorName !== 'NONE') throw new KafkaError(errorName)
     const patterns = acls?.resources ?? []
     const complete: Verdict = { type: 'complete', aclCount: patterns.flatMap((each) => each.acls).length }
-    // A service without ACLs has rights of its own, and only a topic can tell whether they are limited to some names.
-    if (subject === 'groups')
-      return acls === null && (await this.#isAnyRefused('topics', [PROBE_NAME])) ? PARTIAL : complete
+    if (subject === 'groups') return acls === null ? UNCHECKED_GROUPS : complete
     const names = listProbeNames(patterns)
     // The first name alone shows that a login has no right on all names, and costs only one line in the broker's log.
     if (await this.#isAnyRefused(subject, [PROBE_NAME])) return PARTIAL
