@@ -30,7 +30,11 @@ const config: ForgeConfig = {
     icon: path.join(ICON_FOLDER, 'icon'),
     // electron-builder does not change a packaged app, so macOS gets its associations here.
     protocols: [LINK_PROTOCOL],
-    extendInfo: MAC_FILE_TYPE,
+    extendInfo: {
+      ...MAC_FILE_TYPE,
+      // macOS 15 shows this text when it asks whether Loupe may reach a host on the same subnet.
+      NSLocalNetworkUsageDescription: 'Loupe connects to the Kafka brokers that you add.',
+    },
     asar: { unpack: '**/{*.node,*.so,*.so.*,*.dylib,*.dll}' },
     ignore: (file: string) => !isPackagedFile(file),
     prune: false,
@@ -38,7 +42,7 @@ const config: ForgeConfig = {
     afterAsar: [({ buildPath }) => writeCommandFolder(`${buildPath}.asar.unpacked`)],
     // On machines that cannot download Electron, set ELECTRON_ZIP_DIR to a folder that contains the Electron zip file.
     ...(process.env['ELECTRON_ZIP_DIR'] ? { electronZipDir: process.env['ELECTRON_ZIP_DIR'] } : {}),
-    ...readSigningOptions(process.env),
+    ...readSigningOptions(process.env, process.platform),
   },
   rebuildConfig: { onlyModules: [] },
   hooks: {

@@ -12,7 +12,11 @@ import { type MainProcess, openMainProcess } from './main-process.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
 
-export const PACKAGED_APP = path.join(APP_FOLDER, LINUX_NAME)
+const PACKAGED_EXECUTABLES: Partial<Record<NodeJS.Platform, string>> = {
+  win32: 'Loupe.exe',
+  darwin: 'Loupe.app/Contents/MacOS/Loupe',
+}
+export const PACKAGED_APP = path.join(APP_FOLDER, PACKAGED_EXECUTABLES[process.platform] ?? LINUX_NAME)
 
 const EXECUTABLES: Partial<Record<NodeJS.Platform, string>> = {
   win32: 'electron.exe',
@@ -57,6 +61,8 @@ export async function openLauncher(project: string): Promise<AppLauncher> {
   if (project === 'packaged') return openPackagedLauncher(PACKAGED_APP)
   const browser = await chromium.launch({
     args: [...CHROMIUM_FLAGS],
+    // Users have scrollbars, and these take room.
+    ignoreDefaultArgs: ['--hide-scrollbars'],
     ...(process.env['LOUPE_CHROMIUM'] ? { executablePath: process.env['LOUPE_CHROMIUM'] } : {}),
   })
   return { launch: (options) => launchHeadless(browser, options), close: () => browser.close() }

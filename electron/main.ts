@@ -124,7 +124,7 @@ function run(flags: AppFlags, releaseDataDirectory: () => void): void {
       logger: logger.child('host'),
       isTrustedUrl: isPageUrl,
     })
-    const checkForUpdates = startUpdateChecks(logger.child('updates'))
+    const checkForUpdates = startUpdateChecks(logger.child('updates'), showWindow)
     setMenuBar({
       dataDirectory,
       showWindow,

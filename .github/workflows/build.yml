@@ -122,7 +122,14 @@ jobs:
           APPLE_TEAM_ID: ${{ runner.os == 'macOS' && secrets.APPLE_TEAM_ID || '' }}
           WINDOWS_CERTIFICATE_FILE: ${{ steps.windows.outputs.file }}
           WINDOWS_CERTIFICATE_PASSWORD: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE_PASSWORD || '' }}
+          WINDOWS_CERTIFICATE_SHA1: ${{ runner.os == 'Windows' && vars.WINDOWS_CERTIFICATE_SHA1 || '' }}
           WINDOWS_PUBLISHER_NAME: ${{ vars.WINDOWS_PUBLISHER_NAME }}
+      - name: Verify the signature of the Mac bundle
+        if: runner.os == 'macOS'
+        run: codesign --verify --deep --strict --verbose=2 out/Loupe-darwin-*/Loupe.app
+      - name: Start the packaged app
+        if: runner.os != 'Linux'
+        run: npx --no-install playwright test --project packaged start.spec.ts
       - run: npm pack --pack-destination out/installers
         if: runner.os == 'Linux'
       - uses: actions/upload-artifact@v4

@@ -3,9 +3,9 @@
  * and position are restored after a restart.
  */
 import path from 'node:path'
-import { BrowserWindow, Menu, nativeTheme, shell } from 'electron'
+import { BrowserWindow, Menu, nativeTheme, screen, shell } from 'electron'
 import { isPageUrl, PAGE_ORIGIN, PAGE_URL } from './page-files.ts'
-import { type WindowState, WindowStateStore } from './window-state.ts'
+import { placeOnDisplays, WindowStateStore } from './window-state.ts'
 
 const MIN_WIDTH = 960
 const MIN_HEIGHT = 600
@@ -21,7 +21,10 @@ export function openMainWindow(options: {
   const store = new WindowStateStore(path.join(options.dataDirectory, 'window.json'))
   const state = store.read()
   const window = new BrowserWindow({
-    ...boundsOf(state),
+    ...placeOnDisplays(
+      state,
+      screen.getAllDisplays().map(({ workArea }) => workArea),
+    ),
     minWidth: MIN_WIDTH,
     minHeight: MIN_HEIGHT,
     show: false,
@@ -44,10 +47,6 @@ export function openMainWindow(options: {
   window.webContents.on('context-menu', (_event, target) => showTextMenu(window, target))
   void window.loadURL(PAGE_URL)
   return window
-}
-
-function boundsOf({ x, y, width, height }: WindowState): Electron.BrowserWindowConstructorOptions {
-  return { width, height, ...(x === undefined || y === undefined ? {} : { x, y }) }
 }
 
 /** Blocks new windows and navigation to other pages. HTTPS links open in the user's browser. */

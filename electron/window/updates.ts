@@ -9,12 +9,16 @@ import { describeError, type Logger } from '#broker/base/logger'
 const FIRST_CHECK_DELAY_MS = 5_000
 const CHECK_INTERVAL_MS = 24 * 60 * 60_000
 
+type ShowMessage = (options: Electron.MessageBoxOptions) => Promise<Electron.MessageBoxReturnValue>
+
 /**
  * Checks after the start and then daily. Returns a function for a check that the user asks for, or null if the app was packaged
  * without a feed.
  */
-export function startUpdateChecks(logger: Logger): (() => void) | null {
+export function startUpdateChecks(logger: Logger, showWindow: () => BrowserWindow): (() => void) | null {
   if (!app.isPackaged || !fs.existsSync(path.join(process.resourcesPath, 'app-update.yml'))) return null
+  // On macOS, a dialog without a parent window blocks the main thread, and with it all services.
+  const showMessage: ShowMessage = (options) => dialog.showMessageBox(showWindow(), options)
   let isChecking = false
   const check = async (isRequested: boolean) => {
     if (isChecking) return
@@ -26,7 +30,7 @@ export function startUpdateChecks(logger: Logger): (() => void) | null {
       if (result?.isUpdateAvailable) {
         logger.info('an update is available', { version: result.updateInfo.version })
         isUserWaiting = true
-        await offerUpdate(updater, result.updateInfo.version)
+        await offerUpdate(updater, result.updateInfo.version, showMessage)
       } else if (isRequested) {
         const message = result === null ? 'This copy of Loupe cannot update itself.' : 'Loupe is up to date.'
         await showMessage({ message, detail: `This is version ${app.getVersion()}.` })
@@ -52,7 +56,7 @@ async function loadUpdater(): Promise<AppUpdater> {
   return autoUpdater
 }
 
-async function offerUpdate(updater: AppUpdater, version: string): Promise<void> {
+async function offerUpdate(updater: AppUpdater, version: string, showMessage: ShowMessage): Promise<void> {
   const isAccepted = async (action: string, message: string, detail: string) =>
     (await showMessage({ message, detail, buttons: [action, 'Later'], cancelId: 1 })).response === 0
   if (
@@ -71,10 +75,4 @@ async function offerUpdate(updater: AppUpdater, version: string): Promise<void> 
   // `quitAndInstall()` would start the new version while this one still stops its cluster and locks the data directory.
   if (await isAccepted('Quit', `Loupe ${version} is ready.`, 'It is installed when you quit Loupe.'))
     app.quit()
-}
-
-/** On macOS, a dialog without a parent window blocks the main thread, and with it all services. */
-function showMessage(options: Electron.MessageBoxOptions): Promise<Electron.MessageBoxReturnValue> {
-  const [window] = BrowserWindow.getAllWindows()
-  return window === undefined ? dialog.showMessageBox(options) : dialog.showMessageBox(window, options)
 }

@@ -8,9 +8,18 @@ type Environment = Readonly<Record<string, string | undefined>>
 /** An incomplete or unsafe setting. The message names the variable. */
 export class ReleaseSettingError extends Error {}
 
-/** Returns Forge's options for signing and notarising. Without credentials, the app is not signed. */
+/** V8 needs the second one on Intel, and Node loads the addons of Loupe. Signing drops the entitlements that Node had. */
+const NODE_ENTITLEMENTS = ['allow-jit', 'allow-unsigned-executable-memory', 'disable-library-validation'].map(
+  (name) => `com.apple.security.cs.${name}`,
+)
+
+/**
+ * Returns Forge's options for signing and notarising. Without credentials, a Mac app is signed ad hoc: the packager changes
+ * `Info.plist`, and macOS calls an app whose signature no longer matches damaged.
+ */
 export function readSigningOptions(
   env: Environment,
+  platform: NodeJS.Platform,
 ): Pick<ForgePackagerOptions, 'osxSign' | 'osxNotarize' | 'windowsSign'> {
   const identity = env['APPLE_SIGNING_IDENTITY']
   const apple = readTogether(env, {
@@ -23,14 +32,33 @@ export function readSigningOptions(
   const windows = readWindowsCertificate(env)
   // By default, the packager ignores a failure to sign.
   const strict = { continueOnError: false }
+  const osxSign = identity
+    ? {
+        identity,
+        optionsForFile: (file: string) =>
+          path.basename(file) === 'node' ? { entitlements: NODE_ENTITLEMENTS } : {},
+      }
+    : // The hardened runtime would refuse the app's own libraries, because an ad hoc signature names no team.
+      {
+        identity: '-',
+        identityValidation: false,
+        optionsForFile: () => ({ hardenedRuntime: false, timestamp: 'none' }),
+      }
+  const windowsSign =
+    windows !== null && 'certificateSha1' in windows
+      ? { signWithParams: ['/sha1', windows.certificateSha1] }
+      : windows
   return {
-    ...(identity ? { osxSign: { identity, ...strict } } : {}),
+    ...(identity || platform === 'darwin' ? { osxSign: { ...osxSign, ...strict } } : {}),
     ...(apple === null ? {} : { osxNotarize: apple }),
-    ...(windows === null ? {} : { windowsSign: { ...windows, ...strict } }),
+    ...(windowsSign === null ? {} : { windowsSign: { ...windowsSign, ...strict } }),
   }
 }
 
+/** A certificate in a hardware token or a cloud service has no file. Windows' store lists it by its thumbprint. */
 export function readWindowsCertificate(env: Environment) {
+  const certificateSha1 = env['WINDOWS_CERTIFICATE_SHA1']
+  if (certificateSha1) return { certificateSha1 }
   return readTogether(env, {
     certificateFile: 'WINDOWS_CERTIFICATE_FILE',
     certificatePassword: 'WINDOWS_CERTIFICATE_PASSWORD',

@@ -250,8 +250,13 @@ function toNetworkError(error: NodeJS.ErrnoException, address: string): NetworkE
   const tlsReason = describeTlsFailure(error)
   if (tlsReason !== null) return new NetworkError('TLS', `${address} ${tlsReason}`, { cause: error })
   const [code, reason] = KNOWN_FAILURES[error.code ?? ''] ?? ['OTHER', `failed (${error.message})`]
-  return new NetworkError(code, `${address} ${reason}`, { cause: error })
+  const hint = process.platform === 'darwin' && error.code === 'EHOSTUNREACH' ? LOCAL_NETWORK_HINT : ''
+  return new NetworkError(code, `${address} ${reason}${hint}`, { cause: error })
 }
+
+/** macOS 15 gives this error to a program that may not use the local network. */
+const LOCAL_NETWORK_HINT =
+  '. If it is in your own network, allow Loupe or your terminal in System Settings > Privacy & Security > Local Network'
 
 const KNOWN_FAILURES: Readonly<Record<string, readonly [NetworkErrorCode, string]>> = {
   EADDRINUSE: ['ADDRESS_IN_USE', 'is in use by another program'],

@@ -36,6 +36,16 @@ it('uses the keychain when it is available, and still decrypts secrets that were
   ])
 })
 
+it('names the keychain if it refuses its key', async () => {
+  safeStorage.isAsyncEncryptionAvailable.mockResolvedValue(true)
+  vi.spyOn(safeStorage, 'encryptStringAsync').mockRejectedValueOnce(
+    new Error('Error while encrypting the text'),
+  )
+  await expect(createKeychainCipher(createTemporaryFolder()).encrypt('secret')).rejects.toThrow(
+    /^The keychain did not give.*again/,
+  )
+})
+
 it.each([
   ['linux', 'v10', 'v10', null],
   ['linux', 'v10', 'v11', 'v11'],

@@ -13,17 +13,26 @@ export function createKeychainCipher(dataDirectory: string): SecretCipher {
   return {
     async encrypt(secret) {
       if (!(await hasKeychain())) return fileCipher.encrypt(secret)
-      const bytes = await safeStorage.encryptStringAsync(secret)
+      const bytes = await safeStorage.encryptStringAsync(secret).catch(explainRefusal)
       return hasPublicKey(bytes) ? fileCipher.encrypt(secret) : KEYCHAIN_PREFIX + bytes.toString('base64')
     },
     async decrypt(text, onOutdated) {
       if (!text.startsWith(KEYCHAIN_PREFIX)) return fileCipher.decrypt(text)
       const bytes = Buffer.from(text.slice(KEYCHAIN_PREFIX.length), 'base64')
-      const { result, shouldReEncrypt } = await safeStorage.decryptStringAsync(bytes)
+      const { result, shouldReEncrypt } = await safeStorage.decryptStringAsync(bytes).catch(explainRefusal)
       if (shouldReEncrypt || hasPublicKey(bytes)) onOutdated?.()
       return result
     },
   }
+}
+
+/** On macOS the keychain always counts as available. After Deny, Electron's error does not name it, and it asks only once in each run. */
+function explainRefusal(cause: unknown): never {
+  const advice =
+    process.platform === 'darwin'
+      ? 'Start Loupe again, and choose Always Allow when macOS asks about “Loupe Safe Storage”.'
+      : 'Unlock it, and start Loupe again.'
+  throw new Error(`The keychain did not give Loupe the key for its passwords. ${advice}`, { cause })
 }
 
 /**
