@@ -163,6 +163,8 @@ export const DemoState = z.object({
   isRunning: z.boolean(),
   recordsPerSec: z.number(),
   error: z.string().nullable(),
+  /** A sentence about an application of the user that uses a topic of the demo. */
+  visitor: z.string().optional(),
 })
 export type DemoState = z.infer<typeof DemoState>
 

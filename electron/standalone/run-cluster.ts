@@ -14,6 +14,7 @@ import {
   exposureWarnings,
   internalAccessOf,
   type LocalCluster,
+  labOf,
   NodeStartError,
   openLocalCluster,
   printServiceError,
@@ -279,6 +280,8 @@ async function startClusterDemo(cluster: LocalCluster, { schemaRegistry }: Clust
     runtime: createClientRuntime(access.credentials),
     schemaRegistry: schemaRegistry?.endpoint ?? null,
     onError: (message) => process.stderr.write(`loupe: demo: ${message}\n`),
+    listApplications: async () => (await labOf(cluster).clients.list()).clients,
+    onVisitor: (sentence) => process.stderr.write(`loupe: ${sentence} To avoid that, leave out --demo.\n`),
   })
 }
 

@@ -196,6 +196,8 @@ function createClusterHost(
         isResting: () => clusterHost.rest.isResting,
         isMasking: () => settings.value.isMasking,
         onError: (message) => logger.warn('demo', { message }),
+        listApplications: async () => (await core().clusters.findLab(id)?.clients.list())?.clients ?? [],
+        onVisitor: (sentence) => context.printNotice(`${sentence} You can remove the demo in the window.`),
       }),
     removeDemo: (cluster, removal) => {
       if (id === LOCAL_CONNECTION_ID) settings.update({ demoData: false })

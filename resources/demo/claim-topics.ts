@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { type ClusterServices, type KafkaClient, systemRuntime } from '#broker'
 
 import { MIB, MINUTE_MS } from '#broker/base/units'
+import { throwFirstError } from '#broker/client/failures'
 import type { HttpEndpoint } from '#broker/http/http-client'
 import { RegistryClient } from '#broker/registry-client/registry-client'
 import { DEMO_RETENTION_MINUTES } from '#contract/logic/demo-shop'
@@ -104,6 +105,8 @@ export async function claimTopics(
   }
   if (JSON.stringify(ids) !== JSON.stringify(readDemoFile(directory).topicIds))
     updateDemoFile(directory, { topicIds: ids })
+  for (const name of ownTopics)
+    if (readDemoFile(directory).givenTopicIds.includes(ids[name] ?? '')) ownTopics.delete(name)
   return { ownTopics, isNewShop: existing.length === 0 }
 }
 
@@ -155,6 +158,17 @@ export function limitAge({ client, signal }: ServiceContext, topic: string): Pro
     operation: 'set' as const,
   }))
   return client.admin.alterConfigs({ type: 'topic', name: topic }, changes, { signal })
+}
+
+/** Removes the limits that the demo has set on a topic, so that the user's records get the retention of the cluster. */
+export async function liftLimits({ admin }: KafkaClient, topic: string, signal: AbortSignal): Promise<void> {
+  const resource = { type: 'topic', name: topic } as const
+  const limits: TopicSpec['configs'] = TOPICS.find(({ name }) => name === topic)?.configs ?? AGE_LIMITS
+  const [description] = throwFirstError(await admin.describeConfigs([resource], { signal }))
+  const changes = (description?.configs ?? [])
+    .filter(({ name, value }) => limits[name] === value && name !== 'cleanup.policy' && value !== '-1')
+    .map(({ name }) => ({ name, value: null, operation: 'delete' as const }))
+  if (changes.length > 0) await admin.alterConfigs(resource, changes, { signal })
 }
 
 async function findLookalikes(

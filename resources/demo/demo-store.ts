@@ -13,6 +13,8 @@ const DemoFile = z.object({
   topicIds: z.record(z.string(), z.string().nullable()).nullable(),
   /** The demo adds each part once, so that a connector or query that the user deletes stays deleted. */
   addedServices: z.array(DemoService),
+  /** The topics that the demo no longer uses, because an application of the user writes to them. */
+  givenTopicIds: z.array(z.string()).default([]),
 })
 type DemoFile = z.infer<typeof DemoFile>
 
@@ -29,7 +31,7 @@ function openStore(directory: string) {
   return new JsonStore({
     file: path.join(directory, 'demo.json'),
     schema: DemoFile,
-    initialValue: { topicIds: null, addedServices: [] },
+    initialValue: { topicIds: null, addedServices: [], givenTopicIds: [] },
     migrations: [(topicIds) => ({ topicIds, addedServices: [] })],
     logger: silentLogger,
   })

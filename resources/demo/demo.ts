@@ -22,6 +22,7 @@ import { runConsumers } from './consumers.ts'
 import { runServices } from './run-services.ts'
 import { CUSTOMER_COUNT, Shop, type ShopRecord } from './shop.ts'
 import { openShopEncoder, type ShopEncoder } from './shop-schemas.ts'
+import { type VisitorOptions, watchVisitors } from './watch-visitors.ts'
 
 /** One purchase event produces several records. */
 const EVENTS_PER_SECOND = { clicks: 250, purchases: 5, customers: 0.5 } as const
@@ -59,6 +60,8 @@ export interface Demo {
     readonly lostCount: number
   }
   readonly preview: () => DemoPreview | null
+  /** A sentence about an application of the user that uses a topic of the demo. */
+  readonly visitor: () => string | null
   /** Adds the connectors or the query in the background, which starts their service. */
   readonly startServices: (services: readonly DemoService[]) => void
   stop(): Promise<void>
@@ -68,6 +71,7 @@ export interface Demo {
 export function startDemo(
   options: ClaimOptions &
     ClusterAddress &
+    Partial<Pick<VisitorOptions, 'listApplications' | 'onVisitor'>> &
     Partial<Pick<ServiceContext, 'services' | 'folder'>> & {
       /** Called if the demo does not start, because nobody asked for it and the cluster is in use. */
       readonly onDeclined?: () => void
@@ -86,6 +90,7 @@ export function startDemo(
     error: null,
     delayedCount: 0,
     preview: null,
+    visitor: null,
     serviceError: null,
     pendingServices: new Set(),
     lostCount: 0,
@@ -103,7 +108,7 @@ export function startDemo(
   const runWithRetries = async () => {
     while (!stopController.signal.aborted) {
       try {
-        return await runUntilError(options, status, stopController.signal)
+        if ((await runUntilError(options, status, stopController.signal)) === 'ended') return
       } catch (error) {
         if (stopController.signal.aborted) return
         status.error = describeError(error)
@@ -117,6 +122,7 @@ export function startDemo(
     recordsPerSec: () => status.recordsPerSec,
     error: () => status.error ?? status.serviceError,
     preview: () => (options.isMasking?.() ? null : status.preview),
+    visitor: () => status.visitor,
     startServices: (services) => {
       for (const name of services) status.pendingServices.add(name)
     },
@@ -138,6 +144,7 @@ export function startDemo(
 
 interface DemoStatus {
   preview: DemoPreview | null
+  visitor: string | null
   serviceError: string | null
   readonly pendingServices: Set<DemoService>
   recordsPerSec: number
@@ -153,7 +160,7 @@ async function runUntilError(
   options: Parameters<typeof startDemo>[0],
   status: DemoStatus,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<'ended' | 'restart'> {
   const { schemaRegistry, services = null, folder, isWatched = () => true, isResting = () => false } = options
   const client = openClient(options, ADMIN_CLIENT_ID)
   const applications = openApplications(options)
@@ -164,7 +171,10 @@ async function runUntilError(
   signal.addEventListener('abort', abortAttempt, { once: true })
   try {
     const claim = await claimTopics(client, options, signal)
-    if (claim === null) return options.onDeclined?.()
+    if (claim === null) {
+      options.onDeclined?.()
+      return 'ended'
+    }
     if (claim.ownTopics.size === 0)
       throw new AppError(
         'already-exists',
@@ -195,7 +205,25 @@ async function runUntilError(
           { pendingServices: status.pendingServices, isWatched, onResult },
         ),
       )
-    await Promise.all(tasks)
+    const { directory, listApplications } = options
+    const onVisitor = (sentence: string) => {
+      if (sentence !== status.visitor) options.onVisitor?.(sentence)
+      status.visitor = sentence
+    }
+    const watching = watchVisitors(
+      client,
+      {
+        ...claim,
+        directory,
+        onVisitor,
+        listApplications: async () => (isResting() ? [] : ((await listApplications?.()) ?? [])),
+      },
+      attempt.signal,
+    )
+    return await Promise.race([
+      Promise.all(tasks).then(() => 'ended' as const),
+      watching.then(() => 'restart' as const),
+    ])
   } finally {
     signal.removeEventListener('abort', abortAttempt)
     attemptController.abort()

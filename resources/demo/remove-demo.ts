@@ -5,9 +5,9 @@ import { MINUTE_MS } from '#broker/base/units'
 import { RegistryClient } from '#broker/registry-client/registry-client'
 import { DEMO_GROUPS, isDemoClient } from '#contract/logic/demo-shop'
 import { ADMIN_CLIENT_ID, type ClusterAddress, openClient } from './applications.ts'
-import { readClaims, type ServiceContext } from './claim-topics.ts'
+import { liftLimits, readClaims, type ServiceContext } from './claim-topics.ts'
 import { removeDemoConnectors, SINK_GROUP } from './connectors.ts'
-import { updateDemoFile } from './demo-store.ts'
+import { readDemoFile, updateDemoFile } from './demo-store.ts'
 import { changeOffsetSegments } from './offset-topics.ts'
 import { removeDemoQuery } from './query.ts'
 import { SHOP_SCHEMAS } from './shop-schemas.ts'
@@ -36,10 +36,14 @@ export async function removeDemo(
     updateDemoFile(options.directory, { topicIds: ids, addedServices: [] })
     const usedTopics = [
       ...options.usedTopics,
+      ...ownNames.filter((name) => readDemoFile(options.directory).givenTopicIds.includes(ids[name] ?? '')),
       ...(query?.usedTopics ?? []),
       ...(await removeGroups(client, ownNames, signal)),
     ]
-    kept.push(...ownNames.filter((name) => usedTopics.includes(name)).map((name) => `the topic ${name}`))
+    for (const name of ownNames.filter((each) => usedTopics.includes(each))) {
+      await liftLimits(client, name, signal)
+      kept.push(`the topic ${name}`)
+    }
     const unusedNames = ownNames.filter((name) => !usedTopics.includes(name))
     if (unusedNames.length > 0) throwFirstError(await client.admin.deleteTopics(unusedNames, { signal }))
     for (const name of Object.keys(ids).filter((each) => unusedNames.includes(each) || !topics.has(each))) {

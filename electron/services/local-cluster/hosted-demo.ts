@@ -12,6 +12,7 @@ interface RunningDemo {
   readonly error: () => string | null
   readonly delays: () => DemoDelays
   readonly preview?: () => DemoPreview | null
+  readonly visitor?: () => string | null
   readonly startServices?: (services: readonly DemoService[]) => void
   stop(): Promise<void>
 }
@@ -51,11 +52,13 @@ export class HostedDemo {
   }
 
   status(): HostStatus['demo'] {
+    const visitor = this.#demo?.visitor?.() ?? null
     return {
       isEnabled: this.#isEnabled,
       isRunning: this.#demo !== null,
       recordsPerSec: this.#demo?.recordsPerSec() ?? 0,
       error: this.#demo?.error() ?? null,
+      ...(visitor !== null && { visitor }),
     }
   }
 

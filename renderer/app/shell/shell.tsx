@@ -38,6 +38,7 @@ import type { ShellActions } from '../command-palette/use-shell-commands.ts'
 import { findPageByName, findPageByPath, messagesTab, offsetReset } from '../features.ts'
 import { TabStrip } from '../tabs/tab-strip.tsx'
 import { DemoSignals } from './demo-signals.ts'
+import { DemoVisitorBanner } from './demo-visitor-banner.tsx'
 import { DiagnosisDialog } from './diagnosis-dialog.tsx'
 import { DisconnectedBanner } from './disconnected-banner.tsx'
 import { focusPage, keepFocus } from './keep-focus.ts'
@@ -155,6 +156,7 @@ function ShellLayout() {
         <LoginPromptBanner />
         <UncaughtErrorBanner />
         <OpenRequestBanner />
+        <DemoVisitorBanner />
         {displayedOutage !== null && (
           <OutageBanner outage={displayedOutage} onDiagnose={() => setOverlay('diagnosis')} />
         )}
