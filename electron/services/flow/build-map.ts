@@ -31,7 +31,7 @@ export interface FlowFacts {
 type StreamsGroup = Pick<GroupDetail, 'groupId' | 'state' | 'topology'>
 
 type FlowApplication = Pick<Application, 'name' | 'isOwn' | 'software' | 'writes' | 'transactionalIds'> &
-  Partial<Pick<Application, 'framework'>>
+  Partial<Pick<Application, 'framework' | 'groups'>>
 
 interface FlowTopic {
   readonly isInternal?: boolean
@@ -290,11 +290,16 @@ function addProducer(
 
 function addApplication(
   graph: Graph,
-  { name, isOwn, software, framework, writes }: FlowApplication,
+  { name, isOwn, software, framework, writes, groups = [] }: FlowApplication,
   servedTopicIds: ReadonlySet<string>,
 ): void {
   if (isOwn && SERVICE_WITH_NODES.test(name)) return
-  const owner = graph.nodes.get(toNodeId('application', name))
+  // What an application writes leaves the node with which it reads. Spring's retry groups extend the name of the main one.
+  const [mainGroup = '', ...otherGroups] = groups.toSorted()
+  const reader = otherGroups.every((each) => each.startsWith(`${mainGroup}-`))
+    ? graph.nodes.get(toNodeId('group', mainGroup))
+    : undefined
+  const owner = graph.nodes.get(toNodeId('application', name)) ?? (isOwn ? undefined : reader)
   for (const { topic } of writes) {
     const topicNode = graph.nodes.get(toNodeId('topic', topic))
     if (topicNode === undefined) continue
@@ -313,6 +318,7 @@ function addApplication(
         isInternal: true,
       })
     node.client = name
+    if (node === reader && name !== mainGroup) node.detail = `Group of ${name}`
     if (!topicNode.isInternal) node.isInternal = false
     graph.write(node, topic)
   }
