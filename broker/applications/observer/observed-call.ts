@@ -47,6 +47,12 @@ const ROUTINE_ERRORS: ReadonlySet<string> = new Set([
   'JoinGroup MEMBER_ID_REQUIRED',
   'Heartbeat REBALANCE_IN_PROGRESS',
   'FindCoordinator COORDINATOR_NOT_AVAILABLE',
+  // A client asks at once, and the broker may not yet know that it has become the coordinator.
+  'JoinGroup NOT_COORDINATOR',
+  'ConsumerGroupHeartbeat NOT_COORDINATOR',
+  'OffsetFetch NOT_COORDINATOR',
+  'InitProducerId NOT_COORDINATOR',
+  'InitProducerId COORDINATOR_NOT_AVAILABLE',
   'SyncGroup REBALANCE_IN_PROGRESS',
   'Metadata LEADER_NOT_AVAILABLE',
   'InitProducerId CONCURRENT_TRANSACTIONS',

@@ -157,9 +157,13 @@ function ObservedRow({ application }: { readonly application: Application }) {
       <td>
         <Sparkline values={application.trend} />
       </td>
-      <td title={realError?.error}>
+      <td title={realError?.error} data-wraps>
         {formatInteger(errors.reduce((sum, { count }) => sum + count, 0))}
-        {errors.length > 0 && <small>{realError?.error ?? <FaultText>From fault rules</FaultText>}</small>}
+        {errors.length > 0 && (
+          <small>
+            {realError?.error.toLowerCase().replaceAll('_', ' ') ?? <FaultText>From fault rules</FaultText>}
+          </small>
+        )}
       </td>
       <td>
         {finding ? (

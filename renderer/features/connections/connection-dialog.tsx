@@ -157,7 +157,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
             placeholder="broker-1.example.org:9092,broker-2.example.org:9092"
             error={problems.bootstrapServers}
             isData
-            autoFocus
+            autoFocus={profile !== null}
           />
           <div className="connection-name">
             <TextField

@@ -48,6 +48,7 @@ export function PasteField({
         placeholder="client.properties, application.yml, kcat, docker-compose.yml, a connection string…"
         rows={3}
         isData
+        autoFocus
       />
       <div aria-live="polite">
         {problem !== null && text !== '' && (

@@ -118,7 +118,8 @@ export function PlanView(props: PlanViewProps) {
             ? [
                 ...(refusal === null ? [] : [refusal]),
                 ...planNotices(
-                  partitions,
+                  // The first time is not the user's choice, so there is nothing to warn of.
+                  draft.isUntouched ? partitions.filter(({ error }) => error !== null) : partitions,
                   axisWindow.commonTimeMs !== null,
                   ['time', 'ago'].includes(draft.strategy) && draft.moved.length === 0 && !draft.isUntouched,
                 ),
