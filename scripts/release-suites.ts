@@ -84,7 +84,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     guards: ['renderer/styles/', 'renderer/ui/'],
   },
   java: {
-    files: inFolder(`${CONNECT}/java`, 'java-plugins', 'java-worker'),
+    files: [...inFolder(`${CONNECT}/java`, 'java-plugins', 'java-worker'), ...wire('run-the-original')],
     fullFiles: specs('connect'),
     guards: [
       `${CONNECT}/java/`,
@@ -149,7 +149,13 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ...inFolder(CONNECTORS, 'altered-tables', 'changing-copies', 'database-copies', 'database-problems'),
       ...wire('connect-kills'),
     ],
-    guards: [...connectors('debezium', 'jdbc', 'mysql', 'postgres'), `${CONNECT}/tasks/`],
+    fullFiles: wire('connect-on-java'),
+    guards: [
+      ...['checks', 'converters', 'transforms'].map((name) => `${CONNECT}/${name}/`),
+      'e2e/interop/connect/pipelines/',
+      ...connectors('debezium', 'jdbc', 'mysql', 'postgres'),
+      `${CONNECT}/tasks/`,
+    ],
   },
   mirrors: {
     files: [
@@ -226,16 +232,30 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   frameworks: {
     files: wire('frameworks'),
-    guards: ['broker/applications/', 'e2e/interop/frameworks/', 'e2e/interop/go/billing/', 'electron/control/'],
+    guards: [
+      'broker/applications/',
+      'e2e/interop/frameworks/',
+      'e2e/interop/go/billing/',
+      'electron/control/',
+    ],
   },
   'previous-release': {
     files: wire('previous-release'),
     guards: ['contract/logic/', 'electron/cli/', 'electron/control/', 'kits/', ...services('sql')],
   },
+  'other-servers': {
+    files: wire('other-servers'),
+    fullFiles: app('managed-services'),
+    guards: ['broker/client/', 'e2e/interop/go/kfake/', ...services('shared/rights')],
+  },
   health: {
     files: specs('data-flow'),
-    fullFiles: specs('health'),
-    guards: ['contract/logic/health/', ...services('flow', 'health'), ...features('data-flow')],
+    fullFiles: [...specs('health'), ...wire('on-call')],
+    guards: [
+      'contract/logic/health/',
+      ...services('flow', 'health', 'history', 'metrics', 'offsets'),
+      ...features('data-flow'),
+    ],
   },
   'full-reads': {
     files: specs('full-read'),

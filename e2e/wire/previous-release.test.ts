@@ -26,7 +26,12 @@ function compare(old: unknown, now: unknown, place: string): string[] {
     return Object.entries(old).flatMap(([name, value]) =>
       FREE_FIELD.test(name) && name in now ? [] : compare(value, now[name], `${place}.${name}`),
     )
-  if (old === now || old === undefined || [old, now].every((each) => typeof each === 'string' && UUID.test(each))) return []
+  if (
+    old === now ||
+    old === undefined ||
+    [old, now].every((each) => typeof each === 'string' && UUID.test(each))
+  )
+    return []
   return [`${place} was ${JSON.stringify(old).slice(0, 300)}, and is ${JSON.stringify(now)?.slice(0, 300)}`]
 }
 
