@@ -1,5 +1,6 @@
 /** The laws of finding and sending, on topics that real producers wrote. */
 import { execFile, spawnSync } from 'node:child_process'
+import fs from 'node:fs'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -16,6 +17,7 @@ import { findJsonRoot, type JsonSpan, readJsonScalar } from '#contract/logic/jso
 import { listOpenedFields, readFieldCell } from '#contract/logic/records/cells'
 import { findNearMatch } from '#contract/logic/records/near-matches'
 import { listChildren, openEnvelope } from '#contract/logic/records/wrappers'
+import { quoteStringLiteral } from '#contract/logic/sql-text'
 import { AUTOMATIC_FORMATS, type RecordPreview, type ScanInput } from '#contract/messages'
 import type { PayloadInput, ProduceInput } from '#contract/producing'
 import { toPayloadInput } from '../cli/encode-records.ts'
@@ -320,6 +322,52 @@ describe('what Loupe sends', () => {
         const warnings = sent.caveats.filter(({ effect }) => effect !== 'advice')
         expect(warnings).toHaveLength(topic === 'events.binary' && !isTombstone ? 1 : 0)
       }
+    },
+  )
+
+  it.each(['spring.orders', 'streams.visits', 'business.customers'])(
+    'is the same from a CSV file and from SQL, in %s',
+    async (topic) => {
+      const real = await get(topic, pick((await search(topic)).filter(({ value }) => value.kind !== 'null')))
+      const [key = '', value = ''] = [real.key, real.value].map(
+        ({ text, base64 }) => text ?? readInteger(Buffer.from(base64 ?? '', 'base64').toString('hex')) ?? '',
+      )
+      const folder = createTemporaryFolder()
+      const file = path.join(folder, 'rows.csv')
+      fs.writeFileSync(file, `k,v\n${key},"${value.replaceAll('"', '""')}"\n`)
+      const flags = [
+        '--key-column',
+        'k',
+        '--value-column',
+        'v',
+        '-b',
+        cluster.bootstrap,
+        '--data-dir',
+        folder,
+        '--yes',
+      ]
+      expect(await runInProcess(['import', file, topic, ...flags])).toMatchObject({ exitCode: 0 })
+      const { runId } = await app.run(
+        `SELECT ${quoteStringLiteral(key)} AS _key, ${quoteStringLiteral(value)} AS _value`,
+      )
+      const { jobId } = await app.services.sql.produce(
+        { runId, connectionId: app.connectionId, topic },
+        CALL_CONTEXT,
+      )
+      for await (const jobs of app.services.jobs.watch({}, CALL_CONTEXT))
+        if (jobs.some(({ id, state }) => id === jobId && state !== 'running')) break
+      const rows = await scan({
+        ...toInput(topic, []),
+        partitions: [real.partition],
+        order: 'newest',
+        limit: 2,
+      })
+      const summarize = ({ key, value, headers }: typeof real) => [
+        key.base64,
+        value.base64,
+        headers.find((each) => each.key === '__TypeId__'),
+      ]
+      for (const row of rows) expect(summarize(await get(topic, row))).toEqual(summarize(real))
     },
   )
 

@@ -9,7 +9,7 @@ import { AUTOMATIC_FORMATS, type RecordPreview, type ScanInput } from '#contract
 import type { RecordFilter } from '#contract/record-filter'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createRecordsService } from '../services/messages/records-service.ts'
-import { createPayloadEncoder } from '../services/producing/payload-encoder.ts'
+import { createPayloadEncoder } from '../services/shared/payloads/payload-encoder.ts'
 import { createSchemaCache } from '../services/shared/payloads/schema-decoders.ts'
 
 const PAYMENT_V1 = {

@@ -12,6 +12,7 @@ import type { TextPayload } from '#contract/logic/record-text'
 import { describeUnreadTail } from '#contract/logic/records/range'
 import { PREVIEW_CHARACTERS } from '#contract/messages'
 import { formatHex } from '../shared/payloads/payload-format.ts'
+import { openTopicFitter } from '../shared/payloads/topic-fitter.ts'
 import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
@@ -72,6 +73,10 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
           compression,
           payloads,
           isDryRun: true,
+          fitter:
+            call.spec.source.type === 'file' && topicPlan.decisions.newTopic === null
+              ? await openTopicFitter(context.clients.of(call.targetAddress), target.topic, context.signal)
+              : null,
         })
       : null
   if (target.type === 'file' && target.format === 'parquet') (await requireDuckDb()).close()

@@ -1,6 +1,8 @@
 /** Prepares a run to a topic: creates the topic, opens the writer, and opens the source at the last commit. */
+
 import { assert } from '#broker/base/assert'
 import { AppError } from '#contract/errors'
+import { openTopicFitter } from '../shared/payloads/topic-fitter.ts'
 import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
 import { type Clients, describeRegistries, type openSource } from './open-source.ts'
 import { RecordConverter } from './record-converter.ts'
@@ -66,6 +68,10 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     topic,
     payloads,
     isDryRun: false,
+    fitter:
+      call.spec.source.type === 'file' && decisions.newTopic === null && !call.isCancelled
+        ? await openTopicFitter(client, name, signal)
+        : null,
   })
   if (
     converter.mapper !== null &&

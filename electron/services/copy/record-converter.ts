@@ -17,6 +17,7 @@ import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
+import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import type { Cell } from './files/file-rows.ts'
 import { BINARY_VALUES_NOTE } from './files/file-source.ts'
 import { fitSchema, type TargetSchema } from './files/fit-schema.ts'
@@ -43,6 +44,8 @@ export interface ConverterOptions {
   /** Of the target, for its associations. */
   readonly findClusterId: () => Promise<string | null | undefined>
   readonly isDryRun: boolean
+  /** Completes the rows of a file without partitions as the target's own producers would. An export stays as it is. */
+  readonly fitter: TopicFitter | null
 }
 
 interface Content {
@@ -117,6 +120,7 @@ export class RecordConverter {
     const caveats = [...(this.#mapper?.notes ?? []), ...this.#notes].map((note) =>
       approximate('converted', note),
     )
+    caveats.push(...(this.#options.fitter?.caveats ?? []))
     if (this.#hasExpiredRecords)
       caveats.push(
         approximate(
@@ -170,7 +174,7 @@ export class RecordConverter {
     const { target } = this.#options
     if (key === null && this.#limits.needsKey)
       throw new BadRecordError(`${target.topic} is compacted, so each record needs a key.`)
-    const partition = this.#choosePartition(record, key)
+    const partition = this.#choosePartition(record, content)
     this.#checkSize(content)
     this.#noteForeignId(record, value)
     if (target.timestamps === 'now' || record.details?.hasNoTimestamp === true)
@@ -197,7 +201,17 @@ export class RecordConverter {
     const bytes = content[part]
     if (bytes === null) return
     if (record.details?.isText?.[part] === true) {
-      content[part] = this.#encodeText(bytes, part, record.details.cells?.[part] ?? null)
+      const encoded = this.#encodeText(bytes, part, record.details.cells?.[part] ?? null)
+      content[part] = encoded
+      const { fitter } = this.#options
+      if (fitter === null || record.partition !== null || encoded !== bytes || target.schemas !== 'map')
+        return
+      if (part === 'value') content.headers = fitter.completeHeaders(bytes.toString(), content.headers)
+      if (fitter.describe(part) === null) return
+      const fitted = fitter.encodeText(bytes.toString(), part)
+      if (!Buffer.isBuffer(fitted))
+        throw new BadRecordError(`The ${part} does not fit ${target.topic}. ${fitted.message}`)
+      content[part] = fitted
       return
     }
     if (!this.#readsSchemas) return
@@ -273,12 +287,13 @@ export class RecordConverter {
     return { subject, id, codec, avroType: schema.type === 'AVRO' ? parseAvroSchema(schema) : null }
   }
 
-  #choosePartition({ partition, details }: SourceRecord, key: Buffer | null): number | null {
-    const { partitioning, topic, target } = this.#options
+  #choosePartition({ partition, details }: SourceRecord, { key, value }: Content): number | null {
+    const { partitioning, topic, target, fitter } = this.#options
     const { partitionCount } = topic
     const samePartition = details?.targetPartition ?? partition
     if (partitioning === 'key' || samePartition === null) {
-      if (key !== null) return partitionForKey(key, partitionCount)
+      if (key !== null)
+        return fitter?.place({ key, value, partition: null }) ?? partitionForKey(key, partitionCount)
       return samePartition === null ? null : samePartition % partitionCount // keeps the order of records without a key
     }
     if (samePartition < partitionCount) return samePartition

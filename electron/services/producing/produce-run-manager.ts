@@ -8,15 +8,14 @@ import { AppError } from '#contract/errors'
 import { MAX_UNCONFIRMED_RECORDS, type RunInput } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import { createPayloadEncoder } from '../shared/payloads/payload-encoder.ts'
 import type { SchemaCache } from '../shared/payloads/schema-decoders.ts'
+import { openTopicFitter } from '../shared/payloads/topic-fitter.ts'
+import { readTopicMetadata } from '../shared/payloads/topic-sample.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
-import { createPayloadEncoder } from './payload-encoder.ts'
-import { readTopicMetadata } from './produce.ts'
 import { ProduceRun } from './produce-run.ts'
 import { createRecordFactory } from './run-records.ts'
-import { TopicFitter } from './topic-fitter.ts'
-import { readTopicSample } from './topic-sample.ts'
 
 /** Maximum number of topics whose last run is stored. The oldest finished run is evicted first. */
 const MAX_RUNS = 50
@@ -72,7 +71,7 @@ export class ProduceRunManager {
     if (partition !== null && partition >= partitions.length) {
       throw new AppError('invalid-input', `Topic ${topic} has no partition ${partition}.`)
     }
-    const fitter = new TopicFitter(await readTopicSample(client, topic, signal))
+    const fitter = await openTopicFitter(client, topic, signal)
     const runKey = toRunKey(input)
     if (this.#runs.get(runKey)?.run.isActive === true) {
       throw new AppError(

@@ -9,9 +9,8 @@ import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { ProducedRecord, ProduceInput } from '#contract/producing'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
-
-/** Timeout for the whole produce call. */
-export const PRODUCE_TIMEOUT_MS = 15_000
+import type { RecordParts } from '../shared/payloads/topic-fitter.ts'
+import { PRODUCE_TIMEOUT_MS, readTopicMetadata } from '../shared/payloads/topic-sample.ts'
 
 /**
  * The producer's `delivery.timeout.ms`. It expires before `PRODUCE_TIMEOUT_MS`, so that the user sees the producer's
@@ -26,14 +25,6 @@ const LEADER_POLL_MS = 250
 const NOT_WRITTEN_TEXT = 'Nothing was written.'
 const MAYBE_WRITTEN_TEXT =
   'The record was sent and may have been written. Check the topic before you produce it again.'
-
-/** A record as text or as bytes. */
-export interface RecordParts<Payload> {
-  readonly key: Payload
-  readonly value: Payload
-  readonly headers: readonly { readonly key: string; readonly value: Payload }[]
-  readonly partition: number | null
-}
 
 export interface ProduceOptions {
   readonly client: Pick<KafkaClient, 'metadata'>
@@ -163,32 +154,6 @@ async function resolvePartition(options: ProduceOptions): Promise<number | null>
     }
     await delay(clock, LEADER_POLL_MS, signal)
   }
-}
-
-/** @throws AppError with code `not-found`; KafkaError. */
-export async function readTopicMetadata({
-  client,
-  topic: name,
-  signal,
-  isFresh = false,
-}: {
-  readonly client: Pick<KafkaClient, 'metadata'>
-  readonly topic: string
-  readonly signal: AbortSignal
-  /** True to bypass the metadata cache. */
-  readonly isFresh?: boolean
-}): Promise<TopicMetadata> {
-  const { topics } = await client.metadata({
-    topics: [name],
-    fresh: isFresh,
-    signal,
-    timeoutMs: PRODUCE_TIMEOUT_MS,
-  })
-  const topic = topics.get(name)
-  if (topic === undefined || topic.error !== null) {
-    throw topic?.error ?? new AppError('not-found', `Topic ${name} does not exist.`)
-  }
-  return topic
 }
 
 function checkPartition(partition: number | null, { name, partitions }: TopicMetadata): number | null {

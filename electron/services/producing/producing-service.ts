@@ -12,19 +12,19 @@ import type { ConnectionId } from '#contract/values'
 import { type LoggedChange, runLoggedChange } from '../shared/changes/logged-change.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { openEncoding } from '../shared/payloads/open-encoding.ts'
+import { createPayloadEncoder, encodeText, openTypes } from '../shared/payloads/payload-encoder.ts'
 import { findProduceTarget } from '../shared/payloads/produce-target.ts'
 import {
   createSchemaCache,
   type SchemaCache,
   type SchemaDecoders,
 } from '../shared/payloads/schema-decoders.ts'
-import { createPayloadEncoder, encodeText, openTypes } from './payload-encoder.ts'
-import { DELIVERY_TIMEOUT_MS, produceRecord, readTopicMetadata, toUnsentError } from './produce.ts'
+import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
+import { readTopicMetadata, readTopicSample, type TopicSample } from '../shared/payloads/topic-sample.ts'
+import { DELIVERY_TIMEOUT_MS, produceRecord, toUnsentError } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { readDescriptorSet } from './read-descriptor-set.ts'
 import { encodeBatch, RecordFeeds } from './record-feed.ts'
-import { TopicFitter } from './topic-fitter.ts'
-import { readTopicSample, type TopicSample } from './topic-sample.ts'
 import { writeCurl } from './write-curl.ts'
 
 /** Large batches save requests. This is half of the default `max.message.bytes`; the producer splits a refused batch. */

@@ -19,10 +19,10 @@ import {
 import { findDoubt } from '../shared/changes/outcome.ts'
 import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
 import { findLines } from '../shared/payloads/line-bytes.ts'
+import { createPayloadEncoder } from '../shared/payloads/payload-encoder.ts'
 import { isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import { createPayloadEncoder } from './payload-encoder.ts'
-import type { TopicFitter } from './topic-fitter.ts'
+import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 
 /** A feed that is silent for this long is logged, because its command may have been killed. It can still go on. */
 const IDLE_LOG_DELAY_MS = 60_000

@@ -3,8 +3,8 @@ import type { ProducerRecord } from '#broker'
 import { createRunKeyInput, generateRunKey } from '#contract/logic/run-keys'
 import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/logic/template'
 import { type PayloadInput, RUN_HEADER, type RunInput } from '#contract/producing'
-import type { PayloadEncoder } from './payload-encoder.ts'
-import type { TopicFitter } from './topic-fitter.ts'
+import type { PayloadEncoder } from '../shared/payloads/payload-encoder.ts'
+import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 
 export type RecordFactory = (index: number, nowMs: number) => ProducerRecord
 

@@ -5,7 +5,7 @@ import { formatShellCommand } from '#contract/logic/shell-command'
 import type { PayloadInput, ProduceInput } from '#contract/producing'
 import { buildCurlSecurityOptions } from '../shared/changes/curl-options.ts'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import type { PayloadEncoder } from './payload-encoder.ts'
+import type { PayloadEncoder } from '../shared/payloads/payload-encoder.ts'
 
 /** Where `loupe rest-proxy` listens by default. */
 const DEFAULT_URL = 'http://127.0.0.1:8082'

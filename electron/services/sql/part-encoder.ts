@@ -1,12 +1,15 @@
 /** Encodes the text of a result cell or row as a key or value of the target topic. */
+import { unreachable } from '#broker/base/assert'
 import { isInternalFormat } from '#broker/serde/formats/internal-records'
 import { AppError } from '#contract/errors'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
-import { type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
-import { openEncoding } from '../shared/payloads/open-encoding.ts'
+import { type EncodingProblem, type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
+import { openTypes } from '../shared/payloads/payload-encoder.ts'
 import { decodeAs, isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { PartEncoding } from '../shared/payloads/produce-target.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
+import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 
 /** Maximum number of NULL fields that are left out of one payload, one at a time. */
 const MAX_OMITTED_FIELDS = 200
@@ -15,28 +18,50 @@ const MAX_QUOTED_CHARACTERS = 60
 const JSON_STRING = String.raw`"(?:[^"\\]|\\.)*"`
 const KEY_BEFORE_VALUE = new RegExp(String.raw`[{,](${JSON_STRING}):$`)
 
-export class PartEncoder {
-  readonly #part: string
-  readonly #description: string
-  readonly #encoding: TextEncoding
+type Encode = (text: string) => Buffer | EncodingProblem
 
-  private constructor(part: string, description: string, encoding: TextEncoding) {
+export class PartEncoder {
+  readonly description: string
+  /** True if the topic has neither a schema nor a chosen format, so its newest records show how text is written. */
+  readonly isAutomatic: boolean
+  readonly #part: string
+  readonly #encoding: TextEncoding
+  /** One for each type of the topic. The first that fits is used. */
+  readonly #encoders: readonly Encode[]
+
+  private constructor(
+    part: PayloadPart,
+    { format, schema, description }: PartEncoding,
+    {
+      types,
+      fitter,
+    }: { readonly types: readonly Pick<TextEncoding, 'schema'>[]; readonly fitter: TopicFitter },
+  ) {
+    this.isAutomatic = format === 'auto' && schema === null
+    const habit = this.isAutomatic ? fitter.describe(part) : null
+    this.description = habit ?? description
     this.#part = part
-    this.#description = description
-    this.#encoding = encoding
+    this.#encoding = { format, schema: types[0]?.schema }
+    this.#encoders = types.map(
+      (type): Encode =>
+        (text) =>
+          habit === null
+            ? tryEncodeText(text, { format, schema: type.schema })
+            : fitter.encodeText(text, part),
+    )
   }
 
   static async open(
-    part: 'key' | 'value',
-    { format, schema, description }: PartEncoding,
-    schemas: SchemaDecoders | null,
+    part: PayloadPart,
+    encoding: PartEncoding,
+    { schemas, fitter }: { readonly schemas: SchemaDecoders | null; readonly fitter: TopicFitter },
   ): Promise<PartEncoder> {
-    const create = (codec?: TextEncoding['schema']) =>
-      new PartEncoder(part, description, { format, schema: codec })
-    if (schema === null) return create()
-    if ('id' in schema && schemas !== null)
-      checkWriteRules(await schemas.registry.schema(schema.id), schema.ignoreRules)
-    return create(await openEncoding(schema, schemas))
+    const { schema } = encoding
+    if (schema !== null && 'id' in schema && schemas !== null)
+      for (const { id } of schema.types ?? [schema])
+        checkWriteRules(await schemas.registry.schema(id), schema.ignoreRules)
+    const types = schema === null ? [{ schema: undefined }] : await openTypes(schema, schemas)
+    return new PartEncoder(part, encoding, { types, fitter })
   }
 
   /** True if the topic takes any bytes, because it has neither a schema nor a binary format. */
@@ -57,10 +82,12 @@ export class PartEncoder {
    * @throws AppError with code `invalid-input`.
    */
   encodeCell(text: string): Buffer {
-    const result = tryEncodeText(text, this.#encoding)
-    if (Buffer.isBuffer(result)) return result
-    const quotedResult = /^[[{]/.test(text) ? null : tryEncodeText(JSON.stringify(text), this.#encoding)
-    return Buffer.isBuffer(quotedResult) ? quotedResult : this.encodeObject(text).bytes
+    for (const each of /^[[{]/.test(text) ? [text] : [text, JSON.stringify(text)])
+      for (const encode of this.#encoders) {
+        const result = encode(each)
+        if (Buffer.isBuffer(result)) return result
+      }
+    return this.encodeObject(text).bytes
   }
 
   /**
@@ -68,17 +95,27 @@ export class PartEncoder {
    * @throws AppError with code `invalid-input`.
    */
   encodeObject(json: string): { readonly bytes: Buffer; readonly omitsFields: boolean } {
+    let firstError: AppError | undefined
+    for (const encode of this.#encoders) {
+      const result = this.#encodeWith(encode, json)
+      if (!(result instanceof AppError)) return result
+      firstError ??= result
+    }
+    throw firstError ?? unreachable('a part has an encoder')
+  }
+
+  #encodeWith(encode: Encode, json: string) {
     let text = json
     for (let omittedCount = 0; ; omittedCount += 1) {
-      const result = tryEncodeText(text, this.#encoding)
+      const result = encode(text)
       if (Buffer.isBuffer(result)) return { bytes: result, omitsFields: omittedCount > 0 }
       const { start, end, message } = result
       const excerpt = text.slice(start, end)
       const key = KEY_BEFORE_VALUE.exec(text.slice(0, start))?.[1]
       if (excerpt !== 'null' || key === undefined || omittedCount === MAX_OMITTED_FIELDS)
-        throw new AppError(
+        return new AppError(
           'invalid-input',
-          `The ${this.#part} does not fit (${this.#description}) at ${key === undefined ? '' : `${key}: `}${excerpt.slice(0, MAX_QUOTED_CHARACTERS)}. ${message}`,
+          `The ${this.#part} does not fit (${this.description}) at ${key === undefined ? '' : `${key}: `}${excerpt.slice(0, MAX_QUOTED_CHARACTERS)}. ${message}`,
         )
       const before = text.slice(0, start - key.length - 1)
       text = before.endsWith(',')

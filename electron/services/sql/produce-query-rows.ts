@@ -6,6 +6,7 @@ import { AppError } from '#contract/errors'
 import type { SqlProducePlan, SqlRow } from '#contract/sql'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import { openTopicFitter } from '../shared/payloads/topic-fitter.ts'
 import type { ProduceCall } from './engine-contract.ts'
 import { PartEncoder } from './part-encoder.ts'
 import { RowRecords } from './row-records.ts'
@@ -17,6 +18,7 @@ const MAX_EXAMPLE_CHARACTERS = 300
 const RECORD_OVERHEAD_BYTES = 82
 
 interface ProduceDependencies {
+  readonly client: KafkaClient
   readonly schemas: SchemaDecoders | null
   readonly readRows: (offset: number) => Promise<readonly SqlRow[]>
   readonly signal: AbortSignal
@@ -28,7 +30,7 @@ export async function planProduce(
   dependencies: ProduceDependencies,
 ): Promise<SqlProducePlan> {
   const { target, options, nowMs } = call
-  const records = await openRowRecords(call, dependencies.schemas)
+  const records = await openRowRecords(call, dependencies)
   const retentionMs = target.configs['cleanup.policy']?.includes('delete')
     ? Number(target.configs['retention.ms'])
     : -1
@@ -68,11 +70,11 @@ export async function planProduce(
     ],
   ] as const
   return {
-    key: records.hasColumn('_key') ? target.key.description : null,
+    key: records.hasColumn('_key') ? records.describe('key') : null,
     value:
       fieldNames.length > 0
-        ? target.value.description.replace('UTF-8 text', 'JSON')
-        : target.value.description,
+        ? records.describe('value').replace('UTF-8 text', 'JSON')
+        : records.describe('value'),
     fieldNames,
     hasHeaders: records.hasColumn('_headers'),
     timestamp: usesAppendTime ? 'broker' : records.hasColumn('_timestamp') ? 'column' : 'now',
@@ -80,14 +82,17 @@ export async function planProduce(
     options,
     emptyRowCount: counts.withoutValues,
     hexRowCount: counts.withHex,
-    caveats: notes.flatMap(([count, text]) =>
-      count === 0
-        ? []
-        : approximate(
-            'risk',
-            `${count === 1 ? '1 row has' : `${count.toLocaleString('en')} rows have`} ${text}.`,
-          ),
-    ),
+    caveats: [
+      ...records.caveats,
+      ...notes.flatMap(([count, text]) =>
+        count === 0
+          ? []
+          : approximate(
+              'risk',
+              `${count === 1 ? '1 row has' : `${count.toLocaleString('en')} rows have`} ${text}.`,
+            ),
+      ),
+    ],
     problem,
   }
 }
@@ -95,10 +100,10 @@ export async function planProduce(
 /** Yields the number of produced records after each batch. */
 export async function* produceQueryRows(
   call: ProduceCall,
-  dependencies: ProduceDependencies & { readonly client: KafkaClient },
+  dependencies: ProduceDependencies,
 ): AsyncGenerator<number> {
   const { topic } = call.target
-  const records = await openRowRecords(call, dependencies.schemas)
+  const records = await openRowRecords(call, dependencies)
   const producer = dependencies.client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
   let producedCount = 0
   try {
@@ -117,11 +122,14 @@ export async function* produceQueryRows(
 
 async function openRowRecords(
   { result, target, options }: ProduceCall,
-  schemas: SchemaDecoders | null,
+  { client, schemas, signal }: ProduceDependencies,
 ): Promise<RowRecords> {
-  const key = await PartEncoder.open('key', target.key, schemas)
-  const value = await PartEncoder.open('value', target.value, schemas)
-  return new RowRecords(result.columns, { key, value }, options)
+  const fitter = await withAppErrors(`Reading ${target.topic}`, () =>
+    openTopicFitter(client, target.topic, signal),
+  )
+  const key = await PartEncoder.open('key', target.key, { schemas, fitter })
+  const value = await PartEncoder.open('value', target.value, { schemas, fitter })
+  return new RowRecords(result.columns, { key, value, fitter }, options)
 }
 
 async function* readBatches(

@@ -5,9 +5,11 @@ import type { ProducerRecord } from '#broker'
 import { groupBy } from '#broker/base/group-by'
 import { quoteValue } from '#broker/base/quoted-text'
 import { parseJsonNode } from '#broker/serde/json-text/json-node'
+import type { Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { classifySqlType, formatRowAsJson } from '#contract/logic/sql-text'
 import type { SqlColumn, SqlProduceOptions, SqlRow } from '#contract/sql'
+import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import type { PartEncoder } from './part-encoder.ts'
 
 /** The columns that describe a record. A join repeats them with a suffix. */
@@ -26,6 +28,7 @@ const NOT_FINITE: Readonly<Record<string, string>> = {
   '-inf': '-Infinity',
 }
 
+type Encoders = Readonly<Record<'key' | 'value', PartEncoder> & { fitter: TopicFitter }>
 type RowRecord = Omit<ProducerRecord, 'topic'>
 
 export class RowRecords {
@@ -34,15 +37,11 @@ export class RowRecords {
   /** Number of converted rows with each property. */
   readonly counts = { withoutValues: 0, withHex: 0, withOmittedFields: 0, withWholeValue: 0 }
   readonly #indexByName: ReadonlyMap<string, number>
-  readonly #encoders: Readonly<Record<'key' | 'value', PartEncoder>>
+  readonly #encoders: Encoders
   readonly #options: SqlProduceOptions
   #hasHex = false
 
-  constructor(
-    columns: readonly SqlColumn[],
-    encoders: Readonly<Record<'key' | 'value', PartEncoder>>,
-    options: SqlProduceOptions,
-  ) {
+  constructor(columns: readonly SqlColumn[], encoders: Encoders, options: SqlProduceOptions) {
     this.#indexByName = new Map(columns.map(({ name }, index) => [name.toLowerCase(), index]))
     this.fieldColumns = columns
       .map((column, index) => ({ ...column, index }))
@@ -55,6 +54,14 @@ export class RowRecords {
       )
     this.#encoders = encoders
     this.#options = options
+  }
+
+  get caveats(): Caveat[] {
+    return this.#encoders.fitter.caveats
+  }
+
+  describe(part: 'key' | 'value'): string {
+    return this.#encoders[part].description
   }
 
   hasColumn(name: string): boolean {
@@ -77,7 +84,10 @@ export class RowRecords {
       ...(timestamp === null ? {} : { timestampMs: parseTimestamp(timestamp) }),
     }
     if (this.#hasHex) this.counts.withHex += 1
-    return record
+    const { fitter, value } = this.#encoders
+    const isText = value.isAutomatic && record.value !== null && this.#cell(row, '_bytes') === null
+    const headers = isText ? fitter.completeHeaders(String(record.value), record.headers) : record.headers
+    return { ...record, headers, partition: fitter.place({ ...record, partition: null }) }
   }
 
   /** Returns the text that is encoded as the value, or null if the row has no values. */

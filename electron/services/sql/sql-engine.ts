@@ -66,11 +66,7 @@ export class SqlEngine {
     planProduce: this.#wrapMethod('Checking the rows', (call, signal) =>
       planProduce(call, this.#produceDependencies(call, signal)),
     ),
-    produce: (call, { signal }) =>
-      produceQueryRows(call, {
-        ...this.#produceDependencies(call, signal),
-        client: this.#clients.clientFor(call.address),
-      }),
+    produce: (call, { signal }) => produceQueryRows(call, this.#produceDependencies(call, signal)),
     columns: this.#wrapMethod('Reading the columns', async (source, signal) => {
       const reader = this.#readerFor(source, signal)
       const content = await sampleContent(reader, (await planScan(reader, source.requirements)).logRanges)
@@ -183,6 +179,7 @@ export class SqlEngine {
   #produceDependencies({ result, address }: ProduceCall, signal: AbortSignal) {
     return {
       signal,
+      client: this.#clients.clientFor(address),
       schemas: this.#schemasFor(address),
       readRows: async (offset: number) => this.service.rows({ ...result, offset }, { signal }),
     }

@@ -30,11 +30,26 @@ export function tryEncodeText(
   { format = 'text', schema }: TextEncoding,
 ): Buffer | EncodingProblem {
   try {
-    return encodeAs(text, format, schema === undefined ? null : (json) => encodeWithSchema(json, schema))
+    return encodeAs(text, format, schema === undefined ? null : (json) => encodeValueOrText(json, schema))
   } catch (error) {
     if (!(error instanceof InvalidSchemaError || error instanceof PayloadError)) throw error
     const range = error instanceof PayloadError ? error.range : null
     return { message: error.message, start: range?.start ?? 0, end: range?.end ?? text.length }
+  }
+}
+
+/** For a schema such as Avro's "string", the text needs no quotation marks. */
+function encodeValueOrText(text: string, schema: NonNullable<TextEncoding['schema']>): Buffer {
+  try {
+    return encodeWithSchema(text, schema)
+  } catch (error) {
+    if (!(error instanceof PayloadError) || !/^[\p{L}\d]/u.test(text) || /^(?:null|true|false)$/.test(text))
+      throw error
+    try {
+      return encodeWithSchema(JSON.stringify(text), schema)
+    } catch {
+      throw error // it says more about the user's text
+    }
   }
 }
 

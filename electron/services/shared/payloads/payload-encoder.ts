@@ -6,10 +6,10 @@ import { PayloadError } from '#broker/serde/payload-error'
 import { approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { EncodingSchema, PayloadInput } from '#contract/producing'
-import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
-import { type EncodingProblem, type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
-import { openEncoding } from '../shared/payloads/open-encoding.ts'
-import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import { checkWriteRules } from './check-write-rules.ts'
+import { type EncodingProblem, type TextEncoding, tryEncodeText } from './encode-text.ts'
+import { openEncoding } from './open-encoding.ts'
+import type { SchemaDecoders } from './schema-decoders.ts'
 
 /**
  * Returns the bytes to produce. Returns null for a null payload, such as a tombstone. @throws AppError with code

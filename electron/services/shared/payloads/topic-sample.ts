@@ -1,8 +1,19 @@
 /** Reads the newest records of a topic as bytes, to learn how its producers write. They never leave the service. */
-import { type KafkaClient, KafkaError, planRanges, pollRanges, type RecordView, systemRuntime } from '#broker'
+import {
+  type KafkaClient,
+  KafkaError,
+  planRanges,
+  pollRanges,
+  type RecordView,
+  systemRuntime,
+  type TopicMetadata,
+} from '#broker'
 import { KIB } from '#broker/base/units'
-import { readTopicMetadata } from './produce.ts'
+import { AppError } from '#contract/errors'
+import { toOperations } from '../rights/rights.ts'
 
+/** Timeout for a whole produce call. */
+export const PRODUCE_TIMEOUT_MS = 15_000
 const MAX_SAMPLED_PARTITIONS = 16
 const RECORDS_PER_PARTITION = 20
 const FETCH_BYTES = 128 * KIB
@@ -32,7 +43,10 @@ export async function readTopicSample(
   topic: string,
   signal: AbortSignal,
 ): Promise<TopicSample> {
-  const { partitions } = await readTopicMetadata({ client, topic, signal })
+  const { partitions, authorizedOperations } = await readTopicMetadata({ client, topic, signal })
+  // The brokers would log each refused fetch.
+  if (authorizedOperations !== undefined && !toOperations(authorizedOperations).includes('READ'))
+    return { topic, partitionCount: partitions.length, records: [], hasFailed: true }
   const records: SampledRecord[] = []
   let hasFailed = false
   const timeout = AbortSignal.timeout(SAMPLE_TIMEOUT_MS)
@@ -86,4 +100,30 @@ export async function readTopicSample(
     records: records.reverse().sort((left, right) => right.timestampMs - left.timestampMs),
     hasFailed: hasFailed && records.length === 0,
   }
+}
+
+/** @throws AppError with code `not-found`; KafkaError. */
+export async function readTopicMetadata({
+  client,
+  topic: name,
+  signal,
+  isFresh = false,
+}: {
+  readonly client: Pick<KafkaClient, 'metadata'>
+  readonly topic: string
+  readonly signal: AbortSignal
+  /** True to bypass the metadata cache. */
+  readonly isFresh?: boolean
+}): Promise<TopicMetadata> {
+  const { topics } = await client.metadata({
+    topics: [name],
+    fresh: isFresh,
+    signal,
+    timeoutMs: PRODUCE_TIMEOUT_MS,
+  })
+  const topic = topics.get(name)
+  if (topic === undefined || topic.error !== null) {
+    throw topic?.error ?? new AppError('not-found', `Topic ${name} does not exist.`)
+  }
+  return topic
 }

@@ -3,20 +3,29 @@
  * and Spring's type header. Only text in the format `auto` changes, and a chosen partition stays.
  */
 import { isJson, readText } from '#broker/serde/text-decoder'
+import type { RecordHeader } from '#broker/wire/record'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { readInteger } from '#contract/logic/hex-text'
 import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { PayloadInput } from '#contract/producing'
-import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
+import type { EncodingProblem } from './encode-text.ts'
 import { createKeyPlacer, type KeyPlacer } from './key-placer.ts'
-import type { PayloadEncoder } from './payload-encoder.ts'
-import type { RecordParts } from './produce.ts'
-import type { SampledRecord, TopicSample } from './topic-sample.ts'
+import { encodeText, type PayloadEncoder } from './payload-encoder.ts'
+import type { PayloadPart } from './schema-payload.ts'
+import { readTopicSample, type SampledRecord, type TopicSample } from './topic-sample.ts'
 
 /** Spring's `JsonDeserializer` finds the class of a value by this header. */
 const TYPE_HEADER = '__TypeId__'
 /** The SDKs of CloudEvents refuse a record in the binary mode without it. */
 const EVENT_HEADER = 'ce_specversion'
+
+/** A record as text or as bytes. */
+export interface RecordParts<Payload> {
+  readonly key: Payload
+  readonly value: Payload
+  readonly headers: readonly { readonly key: string; readonly value: Payload }[]
+  readonly partition: number | null
+}
 
 export class TopicFitter {
   readonly partitionCount: number
@@ -101,6 +110,26 @@ export class TopicFitter {
     }
   }
 
+  /** Encodes the text of a row or a file, if the topic has no schema for it. */
+  encodeText(text: string, part: PayloadPart): Buffer | EncodingProblem {
+    const input = this.#fitPayload({ type: 'text', text, format: 'auto' }, part)
+    return encodeText(input.type === 'text' ? input : { text })
+  }
+
+  /** Returns the headers for a value that `encodeText` has encoded. */
+  completeHeaders(text: string, headers: readonly RecordHeader[]): readonly RecordHeader[] {
+    if (this.#types.length === 0 && !this.#hasEvents) return headers
+    const added = this.complete({
+      key: { type: 'null' },
+      value: { type: 'text', text, format: 'auto' },
+      headers: headers.map(({ key }) => ({ key, value: { type: 'null' } })),
+      partition: null,
+    }).headers.flatMap(({ key, value }) =>
+      value.type === 'text' ? { key, value: Buffer.from(value.text) } : [],
+    )
+    return [...headers, ...added]
+  }
+
   /** Returns null if the record has neither a partition nor a key. */
   place({ key, value, partition }: Omit<RecordParts<Buffer | null>, 'headers'>): number | null {
     if (partition !== null || key === null) return partition
@@ -121,6 +150,11 @@ export class TopicFitter {
   #describeRisk(text: string): Caveat {
     return approximate('risk', `The records of ${this.#topic} ${text}, or its consumers may not read yours.`)
   }
+}
+
+/** Reads the newest records of the topic. */
+export async function openTopicFitter(...args: Parameters<typeof readTopicSample>): Promise<TopicFitter> {
+  return new TopicFitter(await readTopicSample(...args))
 }
 
 function isAutomatic(input: PayloadInput): input is Extract<PayloadInput, { type: 'text' }> {
