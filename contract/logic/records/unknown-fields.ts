@@ -79,10 +79,20 @@ export async function checkField(
     readLimit: SEARCH_READ_LIMIT,
   })
   if (rows.length > 0 || checkedCount === 0 || hasGaps) return null
+  const findHeader = async (name: string) => {
+    const header = { type: 'header', name } as const
+    const found = await read({
+      filters: [{ ...exists, target: header }],
+      limit: 1,
+      readLimit: SAMPLE_RECORD_COUNT,
+    })
+    return found.rows.length > 0 ? header : null
+  }
   const nearest =
     target.type === 'header'
       ? null
-      : findNearest(target, (await read({ limit: SAMPLE_RECORD_COUNT, readLimit: null })).rows)
+      : ((await findHeader(target.path.join('.'))) ??
+        findNearest(target, (await read({ limit: SAMPLE_RECORD_COUNT, readLimit: null })).rows))
   const isWholeTopic = from.type === 'earliest' && input.to.type === 'latest' && input.partitions.length === 0
   const subject = isWholeRange ? 'No record' : `None of the newest ${plural(checkedCount, 'record')}`
   const name = `${target.type === 'header' ? '' : 'field '}${targetText(target)}`

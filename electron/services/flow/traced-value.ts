@@ -1,6 +1,7 @@
 /** Decides which records contain a traced value, and says where they contain it. */
 import type { TracedRecord } from '#contract/flow'
 import { buildEscapedTextPattern } from '#contract/logic/escaped-text'
+import { listByteTexts } from '#contract/logic/hex-text'
 import type { WholeRecord } from '#contract/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
 
@@ -14,6 +15,9 @@ const UNION_START = String.raw`(?:\{\s*"(?:string|int|long)"\s*:\s*)?`
 /** Kafka Streams appends the start of a window to a key, as 8 bytes of milliseconds. */
 const WINDOW_START = String.raw`\x00\x00\x01`
 
+/** W3C's header `traceparent` has such an id after its version. */
+const TRACE_ID = /^[\da-f]{32}$/
+
 export class TracedValue {
   /** For the message search. The first filter rules out whole batches; the second rejects a part of a longer text. */
   readonly filters: RecordFilter[]
@@ -25,8 +29,11 @@ export class TracedValue {
   constructor(value: string) {
     const text = escapePattern(value)
     const jsonText = JSON.stringify(value).slice(1, -1)
-    const quoted = `"${buildEscapedTextPattern(jsonText, true) ?? escapePattern(jsonText)}"`
-    const whole = `^(?:${text}|${quoted})(?:$|${WINDOW_START})`
+    // The table shows an id of bytes in hex, and the decoded text has it in another form.
+    const byteTexts = listByteTexts(value).map((each) => escapePattern(JSON.stringify(each).slice(1, -1)))
+    const quoted = `"(?:${[buildEscapedTextPattern(jsonText, true) ?? escapePattern(jsonText), ...byteTexts].join('|')})"`
+    const traceParent = TRACE_ID.test(value) ? `|^00-${text}-` : ''
+    const whole = `^(?:${text}|${quoted})(?:$|${WINDOW_START})${traceParent}`
     const field = String.raw`"\s*:\s*${UNION_START}${quoted}|(?<=${ID_ENDING})"\s*:\s*${UNION_START}${text}\s*[,}]`
     const embedded = escapePattern(JSON.stringify(JSON.stringify(value)).slice(1, -1))
     const nested = [

@@ -13,10 +13,13 @@ export type ScanProgress = Omit<Extract<ScanEvent, { type: 'progress' }>, 'cavea
 const MASKED_MESSAGE =
   'The conditions saw some records with masked values. They cannot match a value that masking hides.'
 
+const COMPARED_MASK_MESSAGE =
+  'Some of these records have masked values. A condition on such a value has compared the mask, so it can be true by mistake.'
+
 export function listScanCaveats(
   { topic, filters, predicate }: Pick<ScanInput, 'topic' | 'filters' | 'predicate'>,
   { partitions, undecoded, unreadableTime, unreadTailOffsets, matchedRecords }: ScanProgress,
-  run: Pick<ScanRun, 'hasMissedMaskedRecord' | 'deletedCount' | 'isReplaced'>,
+  run: Pick<ScanRun, 'hasMissedMaskedRecord' | 'hasFoundMaskedRecord' | 'deletedCount' | 'isReplaced'>,
 ): Caveat[] {
   const replacedText = new TopicReplacedError(topic).message
   const caveats = [
@@ -41,5 +44,14 @@ export function listScanCaveats(
   if (unreadTailOffsets !== undefined) caveats.push(incomplete('late', describeUnreadTail(unreadTailOffsets)))
   // This must not depend on the hidden values, or a search could guess them.
   if (run.hasMissedMaskedRecord && matchedRecords === 0) caveats.push(incomplete('masked', MASKED_MESSAGE))
+  const canMatchMask = filters
+    .flatMap((filter) => [filter, ...(filter.or ?? [])])
+    .some(
+      ({ operator, isNegated, target }) =>
+        !['partition', 'offset', 'time'].includes(target.type) &&
+        operator !== 'exists' &&
+        (isNegated || !['equals', 'contains', 'matches'].includes(operator)),
+    )
+  if (run.hasFoundMaskedRecord && canMatchMask) caveats.push(approximate('masked', COMPARED_MASK_MESSAGE))
   return caveats
 }

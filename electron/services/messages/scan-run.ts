@@ -114,6 +114,8 @@ export class ScanRun {
   undecodedReason = ''
   /** True if a record did not match after masking had changed it. */
   hasMissedMaskedRecord = false
+  /** True if a record matched after masking had changed it. */
+  hasFoundMaskedRecord = false
   /** The number of offsets that were deleted before the scan reached them. */
   deletedCount: number
   /** True once the scan has found another topic under the same name. */
@@ -420,6 +422,7 @@ export class ScanRun {
   #matchesMasked(record: MaskedView, partition: number): boolean {
     const isMatch = this.#matcher.matches(record, partition)
     this.hasMissedMaskedRecord ||= !isMatch && record.isChanged
+    this.hasFoundMaskedRecord ||= isMatch && record.isChanged
     return isMatch
   }
 

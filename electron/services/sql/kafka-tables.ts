@@ -192,22 +192,26 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       lag: 'BIGINT',
     },
     readRows: (context) =>
-      readRowsPerGroup(context, async (groupId) => {
-        const group = await context.services.groups.get(
-          { connectionId: context.connectionId, groupId },
-          context,
-        )
-        return [
-          [
-            groupId,
-            group.kind,
-            group.state,
-            group.members.length,
-            [...new Set(group.partitions.map(({ topic }) => topic))],
-            numberOf(group.lag),
-          ],
-        ]
-      }),
+      readRowsPerGroup(
+        context,
+        async (groupId) => {
+          const group = await context.services.groups.get(
+            { connectionId: context.connectionId, groupId },
+            context,
+          )
+          return [
+            [
+              groupId,
+              group.kind,
+              group.state,
+              group.members.length,
+              [...new Set(group.partitions.map(({ topic }) => topic))],
+              numberOf(group.lag),
+            ],
+          ]
+        },
+        (groupId) => [[groupId, null, null, null, null, null]],
+      ),
   },
   {
     name: 'group_offsets',
@@ -390,6 +394,7 @@ async function listTopicNames(context: TableContext): Promise<string[]> {
 async function readRowsPerGroup(
   context: TableContext,
   readRows: (groupId: string) => Promise<Rows>,
+  toUnknownRows?: (groupId: string) => Rows,
 ): Promise<Rows> {
   const { groups, unreachable } = await context.services.groups.list(
     { connectionId: context.connectionId },
@@ -407,28 +412,30 @@ async function readRowsPerGroup(
     context,
     groups.map(({ groupId }) => groupId),
     readRows,
+    toUnknownRows,
   )
 }
 
-/** Reads the rows of each named resource. Skips resources that cannot be read, and adds a warning to the result. */
+/** Reads the rows of each named resource. One that cannot be read gets `toUnknownRows`, and the result a warning. */
 async function readRowsPerResource(
   context: TableContext,
   names: readonly string[],
   readRows: (name: string) => Promise<Rows>,
+  toUnknownRows: (name: string) => Rows = () => [],
 ): Promise<Rows> {
   const errorMessages: string[] = []
   const rows = await inParallel(names, MAX_PARALLEL_REQUESTS, (name) =>
     readRows(name).catch((error: unknown) => {
       if (context.signal.aborted || !(error instanceof AppError)) throw error
       errorMessages.push(error.message)
-      return []
+      return error.code === 'not-found' ? [] : toUnknownRows(name)
     }),
   )
   if (errorMessages.length > 0)
     context.addCaveat(
       incomplete(
         'unknown',
-        `The rows for ${errorMessages.length} of ${names.length} resources are missing. ${errorMessages[0]}`,
+        `The data of ${errorMessages.length} of ${names.length} resources is missing. ${errorMessages[0]}`,
       ),
     )
   return rows.flat()

@@ -120,13 +120,18 @@ export function statementError(
   message = message.replace(
     /^Values list "(.{0,1000})" does not have a column named "(.*)"$/,
     (_, table: string, column: string) =>
-      `The column ${table}.${column} does not exist.${suggestName(column, columnNames)}`,
+      `The column ${table}.${column} does not exist.${columnNames.includes(column) ? ' Only another table has it.' : suggestName(column, columnNames)}`,
   )
   if (type === 'Out of Memory') message = OVER_LIMIT_MESSAGE
   if (type === 'Permission' || /requires the extension/.test(message))
     message = `Queries can only read files in ${filesFolder}. Copy the file to this folder.`
   if (parsed.error_subtype === 'COLUMN_NOT_FOUND' && name !== undefined && candidates)
     message = `The column ${name} does not exist.${suggestName(name, [...candidates.split(','), ...columnNames]) || ' A topic has only the columns that its records have.'}`
+  if (
+    parsed.error_subtype === 'COLUMN_NOT_FOUND' &&
+    ['schema', 'payload'].every((each) => columnNames.includes(each))
+  )
+    message += ` Connect's envelope has the fields in the column payload, as in payload.${name}.`
   // A failed query shows no notes, but this one explains why a column of numbers or dates is text.
   const textNote =
     /VARCHAR|Could not convert string/.test(message) && notes.find((note) => note.includes(' stays text: '))

@@ -34,7 +34,7 @@ export function describeScans(scans: Scans): { readonly title: string; readonly 
   return {
     title:
       hasSnapshot && recordCount === 0 && skippedCount === 0
-        ? 'The local snapshot is up to date'
+        ? 'No new records to read from Kafka'
         : `${plural(recordCount, 'record')} to read from Kafka${sizeBytes > 0 ? `, ${formatBytes(sizeBytes)}` : ''}`,
     detail: `${plural(
       sum(scans, (scan) => scan.partitionCount),

@@ -162,8 +162,11 @@ function compileTargetTest(filter: RecordFilter, onUnreadableTime?: () => void):
     if (condition(integer ?? text)) return true
     if (shownHex !== null && part.length === hex?.length && isBinary(part))
       return formatHex(part) === shownHex
-    const payloadText = target.type === 'key' || target.type === 'value' ? openEnvelope(text) : text
-    return payloadText !== text && condition(readJsonScalar(payloadText, findJsonRoot(payloadText))) === true
+    if (target.type !== 'key' && target.type !== 'value') return false
+    // Avro's schema "string" and JSON serializers put quotation marks around a text.
+    const payloadText = openEnvelope(text)
+    const isWrapped = payloadText !== text || (text.startsWith('"') && text.endsWith('"'))
+    return isWrapped && condition(readJsonScalar(payloadText, findJsonRoot(payloadText))) === true
   }
   const searchName = compileByteSearch(target.type === 'header' ? target.name : '', filter.isCaseSensitive)
   return {

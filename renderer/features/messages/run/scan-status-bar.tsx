@@ -154,7 +154,9 @@ function LiveProgress({ scan }: { readonly scan: Scan }) {
   const lag =
     failedCount > 0
       ? `${plural(failedCount, 'partition')} not readable`
-      : formatLag(calculateLag(model.partitions))
+      : model.heldBack === undefined
+        ? formatLag(calculateLag(model.partitions))
+        : 'held back'
   const rate = recentRate(samples)
   return (
     <span title="Recent read rate, and the number of records that have not been read yet">

@@ -28,7 +28,11 @@ export function useOpenSql({ scan: { input } }: MessageBrowserState, table: Reco
       const filterFields = listTableFields(seen.fields, table.schemas, addedFields).map(
         (field) => [field.id, field] as const,
       )
-      const sql = toViewSql(input, new Map([...filterFields, ...table.fields]), question)
+      const sql = toViewSql(
+        { ...input, keys: table.rows.map(({ key }) => key) },
+        new Map([...filterFields, ...table.fields]),
+        question,
+      )
       if (sql !== null) openPage(routes.newQuery(connectionId, { statement: sql.text, run: sql.isComplete }))
     }
   }

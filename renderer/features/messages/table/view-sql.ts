@@ -2,9 +2,11 @@
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
 import { targetText } from '#contract/logic/filter/condition'
 import { parseDurationValue } from '#contract/logic/filter/duration-value'
+import { parseHexBytes } from '#contract/logic/hex-text'
 import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
+import { findEnvelope } from '#contract/logic/records/wrappers'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
-import type { ScanInput } from '#contract/messages'
+import type { PayloadPreview, ScanInput } from '#contract/messages'
 import type { RecordFilter } from '#contract/record-filter'
 import type { RecordSort } from '#contract/views'
 import type { TableField } from './table-fields.ts'
@@ -41,8 +43,12 @@ export interface ViewSql {
   readonly isComplete: boolean
 }
 
-/** Returns null for a column that SQL does not have. */
-export function toViewSql(input: ScanInput, fields: Fields, question: Question): ViewSql | null {
+/** Returns null for a column that SQL does not have. `keys` are some keys of the topic. */
+export function toViewSql(
+  input: ScanInput & { readonly keys?: readonly PayloadPreview[] },
+  fields: Fields,
+  question: Question,
+): ViewSql | null {
   const columnId = 'sort' in question ? question.sort.columnId : question.countBy
   const path = pathOfColumn(columnId)
   const column = path === null ? (RECORD_COLUMNS[columnId] ?? null) : toColumn(path, fields)
@@ -53,8 +59,20 @@ export function toViewSql(input: ScanInput, fields: Fields, question: Question):
     ...(input.isolation === 'readUncommitted' ? ['uncommitted records'] : []),
   ]
   const conditions = listRangeConditions(input)
+  // A filter sees the number in a binary key and the payload of an envelope, and `_key` does not.
+  const hasBinaryKey = input.keys?.some(({ kind }) => kind === 'binary')
+  const hasEnvelope = input.keys?.some(({ text }) => findEnvelope(text) !== null)
+  const convert = (comparison: RecordFilter) => {
+    const { target } = comparison
+    if (target.type === 'key' && (hasBinaryKey || hasEnvelope)) return null
+    const isWrapped = target.type === 'keyField' && hasEnvelope && target.path[0] !== 'payload'
+    return toCondition(
+      isWrapped ? { ...comparison, target: { ...target, path: ['payload', ...target.path] } } : comparison,
+      fields,
+    )
+  }
   for (const filter of input.filters) {
-    const alternatives = [filter, ...(filter.or ?? [])].map((comparison) => toCondition(comparison, fields))
+    const alternatives = [filter, ...(filter.or ?? [])].map(convert)
     if (alternatives.includes(null))
       omissions.push(`the condition on ${targetText(filter.target) || JSON.stringify(filter.value)}`)
     else conditions.push(alternatives.length > 1 ? `(${alternatives.join(' OR ')})` : alternatives.join(''))
@@ -180,6 +198,8 @@ function compareField(path: readonly string[], fields: Fields, filter: RecordFil
   const field = fields.get(fieldColumnId(path))
   const column = toColumn(path, fields)
   if (field === undefined || column === null) return null
+  // The table shows ids of bytes in hex, and SQL does not.
+  if (/^(?:bytes|fixed)/.test(field.type) && parseHexBytes(value) !== null) return null
   // In SQL, a null and a missing field are the same.
   if (operator === 'exists' || value.toLowerCase() === 'null') return null
   const symbol = operator === 'contains' || operator === 'matches' ? null : SYMBOLS[operator]
