@@ -91,6 +91,8 @@ const preview = readCommand({
   run: async (call) => {
     const input = { ...clusterOf(call), config: await readConfig(call) }
     const { records, note, suggestion } = await call.client.connect.preview(input, call.options)
+    // A mask that its own settings turn off leaves no trace in the records.
+    reportCaveats(call, (await call.client.connect.validate(input, call.options)).caveats)
     const rows = records.flatMap((steps, index) =>
       steps.map(({ label: step, outcome, topic = null, key = null, value = null, error = null }) => ({
         record: index + 1,

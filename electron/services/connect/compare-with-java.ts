@@ -87,6 +87,12 @@ export async function exportConfig(call: ConnectCall, draft: ConnectorConfig) {
     value.replace(STORED_SECRET, toVariable),
   ])
   const caveats = [
+    // The file does not work without this, so it comes first.
+    variables.size > 0 &&
+      approximate(
+        'differs',
+        `Give the worker ${[...variables].join(' and ')}, and an EnvVarConfigProvider named env.`,
+      ),
     converters === undefined &&
       approximate('unknown', 'The worker did not answer, so the file was not adapted to Java.'),
     ...remaining.map((remark) =>
@@ -94,8 +100,6 @@ export async function exportConfig(call: ConnectCall, draft: ConnectorConfig) {
     ),
     added.length > 0 && advice(`To mean the same on Java, the file has ${added.join(', ')}.`, 'differs'),
     removed.length > 0 && advice(`The file leaves out ${removed.join(', ')}, which Java ignores.`, 'differs'),
-    variables.size > 0 &&
-      advice(`Give the worker ${[...variables].join(' and ')}, and an EnvVarConfigProvider named env.`),
   ]
   return { config: Object.fromEntries(entries), caveats: caveats.filter((caveat) => caveat !== false) }
 }

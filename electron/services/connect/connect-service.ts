@@ -98,7 +98,10 @@ export function createConnectService(access: ClusterAndConnectAccess): AppServic
       if (!(await call.rest.describeWorker()).isLoupe) return []
       const body = { config: await prepareDraft(call, input.config) }
       const Reply = z.object({ findings: z.array(ServerFinding) })
-      return (await call.rest.request(Reply, { method: 'POST', path: 'loupe/inspect', body })).findings
+      const { findings } = await call.rest.request(Reply, { method: 'POST', path: 'loupe/inspect', body })
+      // Debezium keeps a history of schemas instead.
+      const isOriginal = input.config['loupe.runtime'] === 'java'
+      return findings.filter(({ text }) => !(isOriginal && text.startsWith('binlog_row_metadata is')))
     },
     preview: (input, context) =>
       withAppErrors('The preview', () =>

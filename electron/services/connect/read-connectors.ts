@@ -4,6 +4,7 @@ import { z } from 'zod'
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { quoteForeign, quoteJavaTrace } from '#broker/base/quoted-text'
+import { checkConfig } from '#broker/ecosystem/connect/index'
 import { nullIfNotFound } from '#broker/http/service-error'
 import { approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import {
@@ -17,6 +18,7 @@ import { abortAfter } from '../shared/cluster/link.ts'
 import { ConfigReply, connectorPath, StatusReply } from '../shared/connect/connect-client.ts'
 import { computeLag, readOffsetsOfGroups } from '../shared/offsets/group-offsets.ts'
 import { readEndOffsets, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { readUncommitted } from '../shared/offsets/uncommitted.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'
 
@@ -160,6 +162,10 @@ function toConnector(
     lag: null,
     caveats: mergeCaveats([
       ...tasks.flatMap(({ caveats }) => caveats),
+      // A Java worker warns of nothing, and there an ignored setting can publish what it should hide.
+      ...(extras === null ? checkConfig(config) : []).flatMap(({ level, message }) =>
+        level === 'warning' ? toCaveat(hide(message)) : [],
+      ),
       ...(connectorState === 'RUNNING' &&
       extras === null &&
       config['errors.tolerance']?.trim().toLowerCase() === 'all'
@@ -199,12 +205,17 @@ async function readLags(client: KafkaClient, connectors: readonly Connector[], c
     [...groups.values()].flatMap(({ offsets }) => offsets),
     signal,
   )
+  const uncommitted = await readUncommitted(
+    client,
+    [...groups.values()].map(({ offsets }) => ({ group: { members: [] }, offsets })),
+    { signal },
+  )
   return new Map(
-    [...groups].map(([groupId, { offsets }]) => {
+    [...groups].map(([groupId, { offsets }], index) => {
       const lags = offsets.map((row) =>
         computeLag({ kind: 'consumer' }, row, ends.get(partitionKey(row)) ?? null),
       )
-      return [groupId, sumLags(lags, Date.now())]
+      return [groupId, sumLags(lags, Date.now(), uncommitted[index])]
     }),
   )
 }

@@ -60,7 +60,7 @@ const COLUMNS: readonly Column<ConnectorRow>[] = [
   {
     id: 'state',
     header: 'State',
-    width: 150,
+    width: 190,
     cell: (row) => <ConnectorState {...row} />,
     sortBy: ({ state }) => state,
   },

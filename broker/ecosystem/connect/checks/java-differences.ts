@@ -402,6 +402,34 @@ export const JAVA_DIFFERENCES = {
       },
     ]),
   },
+  maskedTombstone: {
+    level: 'export',
+    text: 'On Java, `MaskField$Value` fails the task at a tombstone.',
+    find: ({ config, connector, steps }) => {
+      const unwrapped = steps.find(({ shortName }) => UNWRAP.test(shortName))
+      const hasTombstones =
+        CAPTURE.test(connector.shortName) &&
+        !isSetTo(config['tombstones.on.delete'], 'false') &&
+        !['drop', 'rewrite'].includes(unwrapped?.own[DELETE_MODE] ?? '')
+      const names = new Set([...splitList(config['predicates'] ?? ''), 'isTombstone'])
+      return steps
+        .filter(
+          ({ shortName, own }) =>
+            hasTombstones && shortName === 'MaskField$Value' && own['predicate'] === undefined,
+        )
+        .map(({ setting, prefix }) => ({
+          setting,
+          message:
+            'On Java, MaskField fails the task at the first deleted row, unless a predicate skips tombstones.',
+          fix: {
+            [`${prefix}predicate`]: 'isTombstone',
+            [`${prefix}negate`]: 'true',
+            predicates: [...names].join(','),
+            'predicates.isTombstone.type': 'org.apache.kafka.connect.transforms.predicates.RecordIsTombstone',
+          },
+        }))
+    },
+  },
   ownSettings: {
     level: 'export',
     text: 'Java ignores the settings that start with `loupe.`.',
@@ -429,6 +457,10 @@ export const JAVA_DIFFERENCES = {
     level: 'data',
     text: 'On Java, either of two masks of one kind can apply to a column that both match.',
     matcher: /\.value/,
+  },
+  maskedDecimal: {
+    level: 'data',
+    text: 'On Java, MaskField gives a decimal another scale than its schema has, and the converter then fails the task. Remove the field with ReplaceField, or give a replacement with as many decimal places as the column has.',
   },
   scaledFloat: {
     level: 'data',

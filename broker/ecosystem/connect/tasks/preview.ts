@@ -1,10 +1,12 @@
 /** Passes a few real records through the converters and each transform, and writes nothing. */
 
 import { isUtf8 } from 'node:buffer'
+import { groupBy } from '../../../base/group-by.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import { Masker, type MaskerRules } from '../../../serde/masker.ts'
 import type { Data } from '../../../serde/model/schema.ts'
 import { writeJsonSchema, writeReadableJson } from '../../../serde/model/write-json.ts'
+import { asEnvelope } from '../connectors/debezium/extract-new-record-state.ts'
 import { describeCause } from '../errors.ts'
 import type { ConnectRecord, PluginContext, SourcePlugin } from '../plugin.ts'
 import { toConnectRecord, toEncodedRecord } from './encoded-records.ts'
@@ -15,6 +17,8 @@ import type { SampleRecord } from './task-messages.ts'
 
 /** How long a preview waits for records. */
 const READ_TIMEOUT_MS = 5_000
+/** A preview of change events shows rows of each table that it reaches within so many. */
+const MAX_SNAPSHOT_RECORDS = 5_000
 const MAX_TEXT_CHARACTERS = 20_000
 
 /** A record after one step. Keys and values are text, so that no number is rounded. */
@@ -171,16 +175,24 @@ async function readFirstRecords(connector: SourcePlugin, { pipeline, plugin, lim
     for await (const { records: batchRecords, encoded } of connector.read(pipeline.settings, context)) {
       records.push(
         ...(encoded?.records.slice(0, limit).map((record) => toConnectRecord(encoded.topic, record)) ??
-          batchRecords.slice(0, limit)),
+          batchRecords),
       )
-      if (records.length > 0) break
+      // A snapshot brings one table after the other, and a mask may be meant for a later one.
+      const isSnapshot = records[0] !== undefined && asEnvelope(records[0].value) !== null
+      if (records.length > (isSnapshot ? MAX_SNAPSHOT_RECORDS : 0)) break
     }
   } catch (error) {
     if (!stop.signal.aborted) throw error
   } finally {
     cancelTimer()
   }
-  return records
+  const tables = [...groupBy(records, ({ topic }) => topic).values()]
+  const shown = new Set(
+    Array.from({ length: limit }, (_, index) => tables.flatMap((rows) => rows[index] ?? []))
+      .flat()
+      .slice(0, limit),
+  )
+  return records.filter((record) => shown.has(record))
 }
 
 async function readNewestRecords({

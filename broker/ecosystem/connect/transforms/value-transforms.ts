@@ -20,6 +20,7 @@ import {
 } from '../../../serde/model/schema.ts'
 import { toDate } from '../../../serde/values/calendar.ts'
 import { Decimal } from '../../../serde/values/decimal.ts'
+import { JAVA_DIFFERENCES } from '../checks/java-differences.ts'
 import { ConfigError } from '../errors.ts'
 import type { NoteChange, TransformPlugin } from '../plugin.ts'
 import {
@@ -247,8 +248,22 @@ const maskField = forKeyAndValue(
         `MaskField cannot mask a ${value?.constructor.name}${replacement === '' ? '' : ' with a replacement'}.`,
       )
     }
+    const maskField =
+      (field: string): Conversion['value'] =>
+      (schema, value) => {
+        const masked = mask(schema, value)
+        if (
+          masked instanceof Decimal &&
+          schema !== null &&
+          String(masked.scale) !== schema.parameters?.['scale']
+        )
+          noteChange({ field, cause: 'java', text: JAVA_DIFFERENCES.maskedDecimal.text })
+        return masked
+      }
     return convertFields(
-      new Map(settings.list('fields').map((name) => [name, { schema: (schema) => schema, value: mask }])),
+      new Map(
+        settings.list('fields').map((name) => [name, { schema: (schema) => schema, value: maskField(name) }]),
+      ),
       fillNull,
       noteChange,
     )

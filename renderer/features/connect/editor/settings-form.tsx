@@ -18,7 +18,7 @@ import { type Draft } from './use-draft.ts'
 
 /** Settings that a plugin passes on, and that a worker therefore does not list. */
 const PASSED_ON =
-  /^((key|value|header)\.converter|transforms|predicates|(producer|consumer|admin)\.override|topic\.creation)\./
+  /^((key|value|header)\.converter|transforms|predicates|(producer|consumer|admin)\.override|topic\.creation|schema\.history\.internal|column\.(mask|truncate))\./
 const FIRST_NAMES = ['name', 'topics', 'topic', 'kafka.topic', 'topic.prefix', 'value.converter']
 /** A plugin can give them a default, such as localhost, that few users keep. */
 const SERVER_NAMES =
