@@ -45,8 +45,10 @@ export const MetricSeries = z.object({
   lineCount: z.number().int(),
   /** The current value, aggregated over all selected series. Null if there is no recent sample. */
   current: z.number().nullable(),
-  /** The lowest and highest current value of a single series, as a rule sees them. Absent if `current` is null. */
-  currentRange: z.object({ min: z.number(), max: z.number() }).optional(),
+  /** The lowest and highest current value of a single series, as a rule sees them. Absent without a sample. */
+  currentRange: z
+    .object({ min: z.number(), max: z.number(), isLowerBound: z.boolean().optional() })
+    .optional(),
 })
 export type MetricSeries = z.infer<typeof MetricSeries>
 

@@ -103,6 +103,8 @@ export const recovery = {
     output: z.object({
       /** Null if only transaction markers, or records of open or aborted transactions, follow. */
       record: RecordPreview.nullable(),
+      /** Without a record, they name the transaction that holds it back. */
+      caveats: Caveats,
       previousOffset: Offset.nullable(),
       neighbourCount: z.number().int(),
       /** Why the key or the value does not decode, or null. */

@@ -98,6 +98,11 @@ export async function planReset({ client, connectionId, options }: ClusterContex
       ? []
       : { topic, partition, offset: newOffset, metadata: '', expectedOffset: committedOffset },
   )
+  if (offsets.length === 0 && strategy.type === 'shift' && rows.length > 0)
+    throw new AppError(
+      'not-found',
+      `Group ${groupId} has no commit there, so there is nothing to shift. Name an offset instead, as in --to ${(rows[0]?.startOffset ?? 0) + Math.max(0, strategy.by)}.`,
+    )
   if (offsets.length === 0)
     throw new AppError(
       'not-found',
@@ -112,7 +117,7 @@ export async function planReset({ client, connectionId, options }: ClusterContex
     caveats: plan.caveats ?? [],
     notes: [
       ...(isNew
-        ? [await describeNewGroup({ client, connectionId, options }, groupId)]
+        ? [await describeNewGroup({ client, connectionId, options }, request)]
         : warnOfRepartitions(rows)),
       ...(selections.length === 0 ? plan.gaps.map(({ reason }) => reason) : []),
     ],
@@ -150,10 +155,13 @@ function describeRow({
   return notes.length === 0 ? null : notes.join('; ')
 }
 
-async function describeNewGroup(context: ClusterContext, groupId: string): Promise<string> {
+async function describeNewGroup(
+  context: ClusterContext,
+  { groupId, strategy }: ResetRequest,
+): Promise<string> {
   const { groups } = await context.client.groups.list({ connectionId: context.connectionId }, context.options)
   const ids = groups.map((group) => group.groupId)
   if (ids.includes(groupId)) return `The group ${groupId} has no offsets yet.`
-  const nearestId = findNearestName(groupId, ids)
+  const nearestId = strategy.type === 'group' ? null : findNearestName(groupId, ids)
   return `The group ${groupId} does not exist, so this creates it.${nearestId === null ? '' : ` Did you mean ${nearestId}?`}`
 }

@@ -75,7 +75,10 @@ export function computeSamples(
       consumedCount: null,
       producedCount,
     }))
-  const producedCount = sum([...producedByTopic.values()]) ?? (current.endOffsets.size > 0 ? null : 0)
+  // Commits and transactions write to Kafka's own topics, which nobody counts as traffic.
+  const producedCount =
+    sum([...producedByTopic].map(([topic, count]) => (topic.startsWith('__') ? 0 : count))) ??
+    (current.endOffsets.size > 0 ? null : 0)
   // Idle partitions that were read say nothing about those that were not.
   const isIdleUnproven = producedCount === 0 && producedByPartition.size < current.endOffsets.size
   const clusterSample: Sample = {

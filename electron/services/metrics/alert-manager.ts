@@ -91,6 +91,16 @@ export class AlertManager {
           : { host: new URL(url).host, encryptedUrl: await platform.secretCipher.encrypt(url) }
       settings.update(connectionId, { webhook })
       this.#webhookProblems.delete(connectionId)
+      // A new receiver would otherwise get only the end of an alert that already fires.
+      for (const { id, silencedUntilMs } of settings.get(connectionId).rules)
+        if (this.#options.clock.nowMs() >= silencedUntilMs)
+          this.#announce(
+            connectionId,
+            this.#getOrCreateChecker(connectionId).history.filter(
+              ({ ruleId, endedAtMs }) => ruleId === id && endedAtMs === null,
+            ),
+            null,
+          )
       return {}
     },
     exportRules: async ({ connectionId }) => ({
@@ -114,14 +124,17 @@ export class AlertManager {
     if (checker.history !== history) this.#saveHistory(id)
   }
 
-  /** Sends one message for alerts of one rule that have changed in the same way. The first is the worst. */
-  #announce(id: ConnectionId, alerts: readonly AlertChange[]): void {
+  /** Sends one message for alerts of one rule that have changed in the same way. The first is the worst. Without `platform`, only the webhook gets it. */
+  #announce(
+    id: ConnectionId,
+    alerts: readonly AlertChange[],
+    platform: AlertManagerOptions['platform'] | null = this.#options.platform,
+  ): void {
     const [alert] = alerts
     if (alert === undefined) return
-    const { platform, connectionNameOf } = this.#options
-    const clusterName = connectionNameOf(id)
+    const clusterName = this.#options.connectionNameOf(id)
     const { title, body } = formatNotification(alert, alerts, clusterName)
-    platform.notify?.({ title, body, connectionId: id })
+    platform?.notify?.({ title, body, connectionId: id })
     const status = alert.endedAtMs === null ? 'firing' : 'resolved'
     const message = {
       status,

@@ -63,10 +63,11 @@ export function createMetricsService(collector: Collector, activity: AppServices
           lines,
           lineCount,
           current: values.length === 0 ? null : combineValues(getMetricDefinition(query.metric), values),
-          ...(values.length > 0 && {
+          ...(samples.length > 0 && {
             currentRange: {
-              min: values.reduce((a, b) => Math.min(a, b)),
-              max: values.reduce((a, b) => Math.max(a, b)),
+              min: samples.reduce((min, { value }) => Math.min(min, value), Infinity),
+              max: samples.reduce((max, { value }) => Math.max(max, value), -Infinity),
+              ...(values.length === 0 && { isLowerBound: true }),
             },
           }),
         })

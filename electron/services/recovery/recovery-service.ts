@@ -92,7 +92,11 @@ async function explainPosition(
   const position = { type: 'offset', offset } as const
   const [earlier, later] = await Promise.all([
     collectRows(context, { ...selection, to: position, order: 'newest', limit: NEIGHBOUR_COUNT }, signal),
-    collectRows(context, { ...selection, from: position, limit: NEIGHBOUR_COUNT + 1 }, signal),
+    collectRows(
+      context,
+      { ...selection, from: position, limit: NEIGHBOUR_COUNT + 1, ignoresTransactions: false },
+      signal,
+    ),
   ])
   const [record, ...laterRows] = later.rows
   if (later.problems[0] !== undefined && record?.offset !== offset)
@@ -102,6 +106,7 @@ async function explainPosition(
     earlier.rows.length >= NEIGHBOUR_COUNT / 2 ? earlier.rows : [...earlier.rows, ...laterRows]
   return {
     record: record === undefined ? null : toPreview(record, PREVIEW_CHARACTERS),
+    caveats: record === undefined ? later.caveats : [],
     previousOffset: earlier.rows[0]?.offset ?? null,
     neighbourCount: neighbours.length,
     decodingProblem: record === undefined ? null : findDecodingProblem(record, neighbours),

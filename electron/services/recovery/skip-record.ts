@@ -28,7 +28,7 @@ export async function skipRecord(context: RecoveryContext, input: Input, signal:
     )
   const group = await readPositions(
     context.access.client(connectionId),
-    { groupId, additionalPartitions: [] },
+    { groupId, additionalPartitions: [{ topic, partition }] },
     signal,
   )
   assertGroupIsEmpty(group, groupId)

@@ -157,5 +157,5 @@ function useCurrentValueText(
   )
   const range = data?.results[0]?.currentRange
   if (range === undefined) return isPending ? 'Now: …' : 'No current value'
-  return `Now: ${formatValue(comparison === 'above' ? range.max : range.min, definition.unit)}`
+  return `Now: ${range.isLowerBound ? 'at least ' : ''}${formatValue(comparison === 'above' ? range.max : range.min, definition.unit)}`
 }

@@ -5,6 +5,7 @@ import { formatInteger, plural } from '#contract/logic/format-number'
 import { countLogOffsets } from '#contract/logic/lag'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { CompareDialog } from '../../../domain/records/compare-dialog.tsx'
@@ -101,10 +102,11 @@ export function StuckPartition({ standstill, stoodMs, onSkip }: StuckPartitionPr
         </p>
       )}
       {data === undefined && error === null && <Skeleton />}
-      {data?.record === null && (
+      <CaveatNotes caveats={data?.caveats ?? []} />
+      {data?.record === null && data.caveats.length === 0 && (
         <p>
-          No committed record follows. The remaining offsets hold transaction markers, an open or aborted
-          transaction, or nothing since compaction.
+          No committed record follows. The remaining offsets hold transaction markers, an aborted transaction,
+          or nothing since compaction.
         </p>
       )}
       {data !== undefined && record !== null && (

@@ -77,7 +77,7 @@ export function StuckTab({ detail }: { readonly detail: GroupDetail }) {
           <div className="stuck">
             <p>
               {hasMembers
-                ? `${plural(stuck.length, 'partition has', 'partitions have')} lag, but no recent commit. The consumer is stuck at or shortly after the record shown, or it commits rarely.`
+                ? `${plural(stuck.length, 'partition has', 'partitions have')} lag, but no recent commit. The consumer is stuck at or shortly after the record shown, waits for a transaction, or commits rarely.`
                 : 'The group has no members. Only a consumer that assigns partitions itself can be reading. If its consumers have crashed, the cause is at or shortly after one of these records.'}
             </p>
             {stuck.slice(0, shownCount).map((row) => (
