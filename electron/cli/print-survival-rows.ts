@@ -86,6 +86,6 @@ async function printRow(call: OutputCall, row: SurvivalRow, isFirst: boolean): P
     )
   }
   const settings = row.fixes.map((fix) => `${describeLibrary(fix)}: ${fix.setting}`).join(' | ')
-  const advice = [report.explanation, settings].filter(Boolean).join(' ')
+  const advice = [report.explanation, settings && `To prevent it: ${settings}`].filter(Boolean).join(' ')
   if (advice !== '') terminal.note(`${row.fault}: ${advice}`)
 }

@@ -160,7 +160,7 @@ function printFindings({ findings, gaps, hasSeenClient }: z.output<typeof Report
   const lineByProblem = new Map(
     findings.map((each) => [
       `${each.kind} ${each.client} ${each.subject}`,
-      `${each.severity}: ${each.client}: ${each.message} ${each.evidence}`,
+      `${each.severity}: ${each.message} ${each.evidence}`,
     ]),
   )
   for (const line of lineByProblem.values()) note(line)

@@ -85,7 +85,7 @@ export async function waitUntilCaughtUp(
   if (options.topics !== undefined) return {}
   const { signal, timeoutMs = MAX_RETRY_WAIT_MS } = options
   const deadlineMs = performance.now() + Math.min(timeoutMs, MAX_RETRY_WAIT_MS)
-  const retryGroups = (await test.kafka.admin.listGroups({ signal })).groups
+  const retryGroups = (await test.kafka.admin.listGroups(signal && { signal })).groups
     .filter(
       (each) =>
         each.state !== 'Empty' &&

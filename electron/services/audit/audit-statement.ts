@@ -264,7 +264,7 @@ function toComparableText(column: string): string {
     WHEN typeof(${column}) SIMILAR TO '(?s)STRUCT.*|MAP.*|.*\\]' THEN ${sort(`to_json(${column})::VARCHAR`)}
     WHEN typeof(${column}) LIKE 'TIMESTAMP%' THEN replace(${text}, '+00', '')
     WHEN ${text} LIKE '____-__-__%:%' AND regexp_full_match(${text}, '${ISO_TIME}')
-      THEN coalesce(CASE WHEN regexp_matches(${text}, '\\.\\d{7,9}Z?$') THEN TRY_CAST(${text} AS TIMESTAMP_NS)::VARCHAR
+      THEN coalesce(CASE WHEN regexp_matches(${text}, '\\.\\d{7,9}Z?$') THEN rtrim(rtrim(rtrim(replace(${text}, 'T', ' '), 'Z'), '0'), '.')
         WHEN NOT regexp_matches(${text}, '\\.\\d{7}') THEN replace(TRY_CAST(${text} AS TIMESTAMPTZ)::VARCHAR, '+00', '') END, ${text})
     WHEN starts_with(${text}, '{') AND json_valid(${text}) THEN ${sort(text)}
     WHEN ends_with(${text}, '0') THEN regexp_replace(${text}, '^(-?\\d+)\\.0+$', '\\1')
