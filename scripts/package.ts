@@ -16,7 +16,7 @@ import { root, runStep } from './steps.ts'
 async function main(): Promise<void> {
   const { values } = parseArgs({ options: { installers: { type: 'boolean' } } })
   // Both calls report a wrong setting before the long work starts.
-  readSigningOptions(process.env)
+  readSigningOptions(process.env, process.platform)
   const installerOptions = readInstallerOptions(process.env, INSTALLER_FOLDER)
   fs.rmSync(OUTPUT_FOLDER, { recursive: true, force: true })
   if (!(await packageApp())) process.exit(1)

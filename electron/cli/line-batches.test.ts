@@ -3,8 +3,10 @@ import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
 import { encodeBatch } from '../services/producing/record-feed.ts'
+import { TopicFitter } from '../services/shared/payloads/topic-fitter.ts'
 import { readLineBatches } from './line-batches.ts'
 
+const fitter = new TopicFitter({ topic: 'lines', partitionCount: 1, records: [], hasFailed: false })
 const LINES = ['', 'a→', 'é→😀→', '\ufeffb→b', '→c\rd', `long→${'x'.repeat(50)}`]
 const FAULTS = [
   { line: Buffer.from('z→z'), reason: null },
@@ -44,7 +46,7 @@ it.each(listSeeds(60))('gives the same records wherever the chunks end (seed %i)
         partition: null,
         hasTombstones: true,
       }
-      const { encodedRecords } = await encodeBatch({ records } as never, null)
+      const { encodedRecords } = await encodeBatch({ records } as never, null, fitter)
       expect(lineNumbers.slice(0, -1).filter((number) => lines[number - 1]?.startsWith('long'))).toEqual([])
       for (const [index, { key, value }] of encodedRecords.entries())
         found.push([lineNumbers[index], key && String(key), value && String(value)])

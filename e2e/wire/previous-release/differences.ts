@@ -10,4 +10,12 @@ export interface Difference {
 }
 
 /** By the commit of the release. */
-export const DIFFERENCES: Readonly<Record<string, readonly Difference[]>> = {}
+export const DIFFERENCES: Readonly<Record<string, readonly Difference[]>> = {
+  '1289d5d8': [
+    {
+      question: 'loupe consume orders --filter day >= "03/15/2026"',
+      why: 'It was refused, although the date has only one meaning, and 0.3.0 had answered it.',
+      changelog: 'A filter accepts the times of logs, and a date such as `03/15/2026`',
+    },
+  ],
+}

@@ -364,6 +364,7 @@ describe('reading topics', () => {
         ...CALL_CONTEXT,
         client: app.client,
         topic: 'deleted',
+        topicId: null,
         ranges: [{ partition: 0, from: 0, to: 8 }],
         visit: () => (isDeleted ? null : recreateTopic()),
       }),

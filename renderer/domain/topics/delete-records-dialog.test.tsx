@@ -15,6 +15,7 @@ it('names a missing right before the user confirms, and leaves that topic out', 
     consequence: '',
     isPermanent: true,
     command: '',
+    caveats: [],
   }
   const screen = await renderWithClient(<DeleteRecordsDialog deletions={deletions} onClose={() => {}} />, {
     changes: {

@@ -13,6 +13,7 @@ const PREVIEW = {
   consequence: '',
   isPermanent: false,
   command: '',
+  caveats: [],
   problem: null,
 }
 

@@ -14,6 +14,7 @@ const PREVIEW = {
   consequence: '',
   isPermanent: true,
   command: '',
+  caveats: [],
   problem: null,
 }
 
