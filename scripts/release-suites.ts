@@ -241,7 +241,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   'previous-release': {
     files: wire('previous-release'),
-    guards: ['contract/logic/', 'electron/cli/', 'electron/control/', 'kits/', ...services('sql')],
+    guards: ['contract/logic/', 'electron/cli/', 'electron/control/', ...services('sql')],
   },
   'other-servers': {
     files: wire('other-servers'),

@@ -2,6 +2,7 @@
  * Encrypts secrets with the keychain of the operating system. Without a keychain, falls back to a key file.
  */
 import { safeStorage } from 'electron'
+import { AppError } from '#contract/errors'
 import { createFileCipher } from '../headless/file-cipher.ts'
 import type { SecretCipher } from '../platform.ts'
 
@@ -32,7 +33,9 @@ function explainRefusal(cause: unknown): never {
     process.platform === 'darwin'
       ? 'Start Loupe again, and choose Always Allow when macOS asks about “Loupe Safe Storage”.'
       : 'Unlock it, and start Loupe again.'
-  throw new Error(`The keychain did not give Loupe the key for its passwords. ${advice}`, { cause })
+  throw new AppError('internal', `The keychain did not give Loupe the key for its passwords. ${advice}`, {
+    cause,
+  })
 }
 
 /**
