@@ -156,7 +156,7 @@ test('shows a change event as a row difference, with a readable decimal', async 
   }
   fs.appendFileSync(inFolder(dataDirectory, 'payments.jsonl'), `${JSON.stringify(event)}\n`)
   await goToRoute(page, '/c/local/topics/payments')
-  const row = page.getByRole('row', { name: /struct/ })
+  const row = page.getByRole('row', { name: /AeJA|1234.56|Update/ })
   await expect(async () => {
     await page.reload()
     await expect(row).toBeVisible({ timeout: 5_000 })
