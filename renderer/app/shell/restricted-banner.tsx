@@ -1,5 +1,6 @@
 import { GapNotice } from '../../domain/access/gap-notice.tsx'
 import { type GapSubject, useGaps } from '../../domain/access/use-gaps.ts'
+import { useOutage } from '../../domain/connection/use-outage.ts'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
 import { pageRoutes } from '../../navigation/routes.ts'
 
@@ -14,5 +15,7 @@ const SUBJECTS_BY_PATH: Readonly<Record<string, readonly GapSubject[]>> = {
 
 /** Warns that the lists and figures of a page may be incomplete, because Kafka silently omits what a login may not describe. */
 export function RestrictedBanner() {
-  return <GapNotice gaps={useGaps(SUBJECTS_BY_PATH[useCurrentPage().pathPattern] ?? [])} />
+  const gaps = useGaps(SUBJECTS_BY_PATH[useCurrentPage().pathPattern] ?? [])
+  // An outage has its own banner, and says nothing about rights.
+  return <GapNotice gaps={useOutage() === null ? gaps : []} />
 }

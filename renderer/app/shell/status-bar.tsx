@@ -30,7 +30,9 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
       {profile !== undefined && (
         <>
           <ActiveFaults />
-          {state?.state === 'connected' && <FiringAlerts connectionId={profile.id} />}
+          {(state?.state === 'connected' || state?.state === 'failed') && (
+            <FiringAlerts connectionId={profile.id} />
+          )}
           {typeof state?.kafkaVersion === 'string' && <span>Kafka {state.kafkaVersion}</span>}
           {brokerCounts.count > 0 && <span>{brokerCountText(brokerCounts.upCount, brokerCounts.count)}</span>}
           <span title={GUARD_EXPLANATIONS[guard]}>{GUARD_STATES[guard]}</span>

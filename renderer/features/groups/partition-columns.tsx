@@ -60,7 +60,7 @@ const createColumns = (
     id: 'behind',
     header: 'Delay',
     hint: 'How long the oldest unread record has waited, by the sampled offsets or by its timestamp',
-    width: 82,
+    width: 104,
     isNumeric: true,
     isAlwaysVisible: true,
     cell: ({ delay }) => <Delay delay={delay} />,
