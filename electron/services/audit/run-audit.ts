@@ -155,8 +155,12 @@ async function* runStatement(query: AuditQuery, cluster: AuditedCluster) {
       (topic) => `(SELECT count(*) FROM (SELECT _offset FROM ${quoteIdentifier(topic)} LIMIT 1))`,
     )
     const [row = []] = (yield* cluster.query(`SELECT ${counts.join(', ')}`)).rows
-    return yield* cluster.query(
-      buildAuditStatement(query, new Set(topics.filter((_, index) => row[index] === '0'))),
-    )
+    const emptyTopics = new Set(topics.filter((_, index) => row[index] === '0'))
+    if (emptyTopics.size === 0 && error.message.endsWith('Only another table has it.'))
+      throw new AppError(
+        'invalid-input',
+        `${error.message} Name both fields, as in the match in.id = out.orderId.`,
+      )
+    return yield* cluster.query(buildAuditStatement(query, emptyTopics))
   }
 }

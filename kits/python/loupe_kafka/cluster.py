@@ -111,9 +111,14 @@ class Loupe:
         return _to_records(reply)
 
     def audit(self, source: str | Sequence[str], target: str | Sequence[str], **options: object) -> dict[str, Any]:
-        """Compares input with output. `options` are fields of `POST /audit`, such as `match` and `group`."""
+        """Compares input with output. `options` are fields of `POST /audit`, such as `match` and `dead_letters`."""
         topics = [[names] if isinstance(names, str) else list(names) for names in (source, target)]
-        return self.call("POST", "/audit", {"from": topics[0], "to": topics[1], **options})
+        body: dict[str, object] = {"from": topics[0], "to": topics[1]}
+        for name, value in options.items():
+            first, *rest = name.split("_")
+            field = first + "".join(word.capitalize() for word in rest)
+            body[field] = [value] if field in ("allow", "deadLetters", "list") and isinstance(value, str) else value
+        return self.call("POST", "/audit", body)
 
     def produce(
         self,
