@@ -3,9 +3,11 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { build } from 'vite'
 import { preloadEntry } from './entries.ts'
+import { pruneTypes } from './prune-types.ts'
 import { root, runCommand } from './steps.ts'
 
-fs.rmSync(path.join(root, 'dist', 'types'), { recursive: true, force: true })
+const typesFolder = path.join(root, 'dist', 'types')
+fs.rmSync(typesFolder, { recursive: true, force: true })
 const typesBuild = runCommand(['tsc', '-p', 'broker/tsconfig.library.json'])
 await build({ configFile: 'vite.renderer.config.ts', logLevel: 'warn' })
 await build({ configFile: 'vite.main.config.ts', logLevel: 'warn' })
@@ -21,4 +23,5 @@ await build({
     rolldownOptions: { external: ['electron'] },
   },
 })
-if (!(await typesBuild)) process.exitCode = 1
+if (await typesBuild) pruneTypes(typesFolder, ['package-types', 'streams-library'])
+else process.exitCode = 1
