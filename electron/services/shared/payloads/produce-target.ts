@@ -1,5 +1,6 @@
 /** Finds out how a topic encodes its keys and values, and which records it accepts. */
 
+import { groupBy } from '#broker/base/group-by'
 import { isVendorKey } from '#broker/serde/vendor-frame'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
@@ -177,7 +178,7 @@ async function listTypes(
   context: TargetContext & { readonly latestId: number | undefined },
 ) {
   // A row does not name its message, but different messages mostly have different fields.
-  const shapes = Map.groupBy(
+  const shapes = groupBy(
     sample.filter((record) => typeof record[part].schemaKey === 'number' && record[part].kind === 'json'),
     (record) => `${record[part].schemaKey} ${[...(listFields(record[part])?.keys() ?? [])].join()}`,
   )
@@ -186,7 +187,7 @@ async function listTypes(
   const details = await Promise.all(records.map((record) => readDetail(record, context)))
   const nameOf = ({ message, subject, key }: PayloadSchema) => message ?? subject ?? String(key)
   return [
-    ...Map.groupBy(
+    ...groupBy(
       details.flatMap((detail) => detail[part].schema ?? []),
       nameOf,
     ),
