@@ -349,10 +349,7 @@ describe('reading topics', () => {
   })
 
   it('fails if the topic is deleted during the read', async () => {
-    await createTopicWithRecords(
-      'deleted',
-      Array.from({ length: 8 }, () => 'x'.repeat(700_000)),
-    )
+    await createTopicWithRecords('deleted', Array<string>(8).fill('x'.repeat(700_000)))
     let isDeleted = false
     const recreateTopic = async () => {
       await app.client.admin.deleteTopics(['deleted'])
