@@ -257,6 +257,16 @@ export type ScanEnd = z.infer<typeof ScanEnd>
 export const ScanRange = z.object({ partition: PartitionIndex, from: Offset, to: Offset })
 export type ScanRange = z.infer<typeof ScanRange>
 
+/** How much a search reads before it asks the user: bytes of batches as the broker sends them, and time. */
+export const SearchBudget = z.object({ sizeBytes: SizeBytes, durationMs: z.number().min(0) })
+export type SearchBudget = z.infer<typeof SearchBudget>
+
+/**
+ * The budget of a search that the user has not asked to read everything. The bytes protect a production cluster, whose
+ * page cache a read of old records displaces. The time protects a slow link, on which these bytes would take an hour.
+ */
+export const SEARCH_BUDGET: SearchBudget = { sizeBytes: 1_024 * 1_024 * 1_024, durationMs: 60_000 }
+
 /** Selects the records that a scan reads. */
 export const ScanInput = z.object({
   connectionId: ConnectionId,
@@ -284,6 +294,8 @@ export const ScanInput = z.object({
    * reads the whole range.
    */
   readLimit: z.number().int().min(1).nullable(),
+  /** If set, the scan ends soon after it has spent the bytes or the time. Not used for a live tail. */
+  budget: SearchBudget.optional(),
   filters: z.array(RecordFilter).max(32),
   /**
    * A condition written as a JavaScript expression. It can use only the variables `key`, `value`, `headers`,
@@ -381,11 +393,11 @@ export const ScanEvent = z.discriminatedUnion('type', [
     rest: z.array(ScanRange),
   }),
   /**
-   * The scan has finished. `reason` is `end` if the scan has read the whole range of every readable partition, or
-   * `limit` if it reached a limit first. `rest` contains the ranges that were not read, including the ranges of failed
-   * partitions.
+   * The scan has finished. `reason` is `end` if the scan has read the whole range of every readable partition,
+   * `limit` if it reached a limit first, or `budget` if it has spent `ScanInput.budget`. `rest` contains the ranges that
+   * were not read, including the ranges of failed partitions.
    */
-  z.object({ type: z.literal('done'), reason: z.enum(['end', 'limit']), rest: z.array(ScanRange) }),
+  z.object({ type: z.literal('done'), reason: z.enum(['end', 'limit', 'budget']), rest: z.array(ScanRange) }),
 ])
 export type ScanEvent = z.infer<typeof ScanEvent>
 

@@ -81,6 +81,9 @@ export class PartitionCursor {
   scannedRecords = 0
   matchedRecords = 0
   undecodedRecords = 0
+  /** Maximum number of offsets in the next windows of a newest-first scan. */
+  maxWindowSize = MAX_WINDOW_SIZE
+  #isStopped = false
   #windowStartCounts = NO_RECORDS
   readonly #direction: Direction
   readonly #bufferLimit: BufferLimit
@@ -126,9 +129,9 @@ export class PartitionCursor {
     return this.#toOffset
   }
 
-  /** True until the whole range has been read or the partition has failed. */
+  /** True until the whole range has been read, or the partition has failed or was stopped. */
   get isReading(): boolean {
-    if (this.hasFailed) return false
+    if (this.hasFailed || (this.#isStopped && this.#windowStartOffset === null)) return false
     return this.#direction === 'forward' ? !this.reader.isAtEnd : this.#unreadEndOffset > this.#fromOffset
   }
 
@@ -196,6 +199,7 @@ export class PartitionCursor {
     const hasEnough = this.#fetchesWhenEmpty && (this.rows.length > 0 || this.reader.hasBufferedBatches)
     this.reader.isPaused = this.#fetchesAhead ? !this.isReading : !needsMoreRows || hasEnough
     if (this.#direction === 'forward' || this.#windowStartOffset !== null || !needsMoreRows) return
+    this.#windowSize = Math.min(this.#windowSize, this.maxWindowSize)
     this.#windowStartOffset = Math.max(this.#fromOffset, this.#unreadEndOffset - this.#windowSize)
     this.#windowStartCounts = this.#counts
     this.#windowFirstTimestampMs = null
@@ -263,7 +267,12 @@ export class PartitionCursor {
     })
   }
 
-  /** Stops reading the partition. */
+  /** Reads no more than the open window. The buffered rows are still returned. */
+  stop(): void {
+    this.#isStopped = true
+  }
+
+  /** Stops reading the partition because of an error. */
   fail(reason: string): void {
     this.hasFailed = true
     this.error = reason

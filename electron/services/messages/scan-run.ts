@@ -39,6 +39,7 @@ import { MaskedView } from './masked-view.ts'
 import { createExcerptAdder, type ExcerptAdder } from './match-excerpt.ts'
 import { PageSizer } from './page-sizer.ts'
 import { toRecordRow } from './record-rows.ts'
+import { FIRST_BUDGET_WINDOW_OFFSETS } from './scan-budget.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
 
 /** Maximum decoding time before the scan yields to the event loop. */
@@ -554,6 +555,6 @@ function cursorOptionsFor(input: ScanInput, partitionCount: number, isBulk: bool
       bytes: Math.floor(MAX_BUFFERED_BYTES / partitionCount),
     },
     fetchesAhead: isBulk,
-    windowSize: rowsPerPartition + FIRST_WINDOW_EXTRA_OFFSETS,
+    windowSize: input.budget ? FIRST_BUDGET_WINDOW_OFFSETS : rowsPerPartition + FIRST_WINDOW_EXTRA_OFFSETS,
   }
 }

@@ -236,6 +236,34 @@ describe('a scan over several partitions', () => {
     },
   )
 
+  it.each([
+    ['newest', { sizeBytes: 2_000, durationMs: 1e9 }],
+    ['oldest', { sizeBytes: 2_000, durationMs: 1e9 }],
+    ['newest', { sizeBytes: 1e9, durationMs: 0 }],
+    ['oldest', { sizeBytes: 1e9, durationMs: 0 }],
+  ] as const)(
+    'stops at its budget, and finds each match once when resumed: %s first, %o',
+    async (order, budget) => {
+      const lengths = [450, 0, 230, 3]
+      const client = createFakeClient(
+        lengths.map((length) => ({ timestamps: Array.from({ length }, (_, index) => index) })),
+      )
+      const search = { order, budget, limit: 1_000, filters: [createSearchFilter('7')] }
+      let result = await runScan(client, search)
+      expect(result.reason).toBe('budget')
+      const recordIds = [...result.recordIds]
+      for (let round = 0; round < 200 && result.reason === 'budget'; round += 1) {
+        result = await runScan(client, { ...search, ranges: [...result.rest] })
+        recordIds.push(...result.recordIds)
+      }
+      expect(result).toMatchObject({ reason: 'end', rest: [] })
+      const allIds = lengths.flatMap((length, partition) =>
+        Array.from({ length }, (_, offset) => `${partition}@${offset}`),
+      )
+      expect(recordIds.toSorted()).toEqual(allIds.filter((id) => id.includes('7')).toSorted())
+    },
+  )
+
   it('reads exactly `readLimit` records, including a record from a very small partition', async () => {
     const partitions = [700, 0, 333, 2].map((length) => ({
       timestamps: Array.from({ length }, (_, index) => index),

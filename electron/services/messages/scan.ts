@@ -1,7 +1,7 @@
 /**
  * Scans a topic: reads and filters its records, and yields rows and progress events. Rows of all partitions
  * are merged by timestamp. The scan ends when every readable partition has been read to its end offset, when the row
- * limit is reached, or when it is cancelled. At the limit, it returns the remaining ranges, so that another scan can
+ * limit is reached, when its budget is spent, or when it is cancelled. At a limit, it returns the remaining ranges, so that another scan can
  * resume without gaps or duplicates. The scan reads only as fast as the caller consumes its events.
  */
 
@@ -12,6 +12,7 @@ import { outlastOutage } from '../shared/cluster/outage.ts'
 import { countOffsets, planScan, type ScanPlan } from '../shared/records/scan-ranges.ts'
 import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
 import { HeldWatch } from './held-watch.ts'
+import { ScanBudget } from './scan-budget.ts'
 import { listScanCaveats, type ScanProgress } from './scan-caveats.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
 import { type MergeOptions, takeMergedRows } from './scan-merge.ts'
@@ -60,14 +61,27 @@ export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
     signal: AbortSignal.any([signal, closeController.signal]),
   })
   if (input.ignoresTransactions !== true) heldWatch.start(plan.heldRanges)
+  const budget =
+    input.budget && input.from.type !== 'live' ? new ScanBudget(input.budget, options.clock) : null
   try {
-    yield* readRows(options, { run, plan, heldWatch, changeNotifier, startedAtMs })
+    for await (const event of readRows(options, {
+      run,
+      plan,
+      heldWatch,
+      changeNotifier,
+      startedAtMs,
+      budget,
+    })) {
+      const sentAtMs = options.clock.monotonicMs()
+      yield event
+      budget?.refund(options.clock.monotonicMs() - sentAtMs)
+    }
     const unfinishedCursors = run.cursors.filter(({ remainingRange }) => remainingRange !== null)
     const isAtEnd =
       unfinishedCursors.every(({ hasFailed, rows }) => hasFailed && rows.length === 0) && !plan.isLimited
     yield {
       type: 'done',
-      reason: isAtEnd ? 'end' : 'limit',
+      reason: isAtEnd ? 'end' : budget?.isSpent ? 'budget' : 'limit',
       rest: remainingRanges(run, plan),
     }
   } finally {
@@ -104,6 +118,7 @@ interface ScanState {
   readonly heldWatch: HeldWatch
   readonly changeNotifier: ChangeNotifier
   readonly startedAtMs: number
+  readonly budget: ScanBudget | null
 }
 
 /** Yields rows and progress until all records have been read and yielded, or until the row limit is reached. */
@@ -121,6 +136,7 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
   while (!signal.aborted) {
     if (run.prefetch()) await nextTurn() // yield to the event loop, so that the fetch requests are sent
     const hasUndecodedRecords = run.fetchAndDecode()
+    state.budget?.enforce(run.cursors, run.scannedBytes)
     const hasReadAll = !run.isReading // check this before `takeMergedRows`, so that the last rows are not missed
     const nowMs = clock.monotonicMs()
     let isDone = false
@@ -140,7 +156,8 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
     if (isDone || nowMs >= progressSentAtMs + PROGRESS_INTERVAL_MS) {
       progressSentAtMs = nowMs
       // An oldest-first scan that stops at its limit does not get as far as the held records.
-      if (isDone && (remainingRows > 0 || isNewestFirst(input))) await heldWatch.whenChecked()
+      if (isDone && ((remainingRows > 0 && !state.budget?.isSpent) || isNewestFirst(input)))
+        await heldWatch.whenChecked()
       else if (input.from.type === 'live') heldWatch.follow(run.cursors.map(({ reader }) => reader))
       yield createProgressEvent(state, options)
     }

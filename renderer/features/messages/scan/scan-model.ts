@@ -43,7 +43,7 @@ export interface ScanModel {
   readonly matchedRecords: number
   readonly scannedBytes: number
   readonly elapsedMs: number
-  readonly end: 'end' | 'limit' | null
+  readonly end: 'end' | 'limit' | 'budget' | null
   /**
    * The remaining offset ranges, which the next run must read. The field `confirmedRowCount` is the number of rows that
    * had arrived when the back end reported these ranges.
