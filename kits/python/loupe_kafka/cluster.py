@@ -222,12 +222,18 @@ def _to_json(data: object) -> str:
     if isinstance(data, Decimal):
         return str(data)
     if isinstance(data, Mapping):
-        return "{" + ",".join(f"{_to_json(str(name))}:{_to_json(value)}" for name, value in data.items()) + "}"
+        return "{" + ",".join(f"{_to_json_name(name)}:{_to_json(value)}" for name, value in data.items()) + "}"
     if isinstance(data, (list, tuple)):
         return "[" + ",".join(_to_json(item) for item in data) + "]"
     if isinstance(data, (date, UUID)):
         return _to_json(data.isoformat() if isinstance(data, date) else str(data))
     return json.dumps(data, ensure_ascii=False)
+
+
+def _to_json_name(name: object) -> str:
+    """Like `json.dumps`: a str Enum gives its value, and `True`, `None` and numbers give their JSON in quotation marks."""
+    text = _to_json(name if name is None or isinstance(name, (str, int, float)) else str(name))
+    return text if text.startswith('"') else f'"{text}"'
 
 
 def _warn(reply: Mapping[str, Any], stacklevel: int) -> None:
