@@ -5,6 +5,11 @@ const MAX_NOTES = 10
 
 type Fields = Record<'kind' | 'severity' | 'client' | 'subject' | 'message' | 'evidence', string>
 
+/** Most hints are about speed. A similar topic name is a hint only because it is a guess. */
+export function canExplainFailure({ severity, kind }: Pick<Fields, 'severity' | 'kind'>): boolean {
+  return severity !== 'hint' || kind === 'topic-typo'
+}
+
 /** Returns the lines for a failed test. */
 export function describeNotes(notes: readonly string[]): string[] {
   const lines = notes.slice(0, MAX_NOTES).map((note) => `note: ${note}`)

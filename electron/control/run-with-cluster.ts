@@ -13,7 +13,7 @@ import { toPrintableText } from '../cli/terminal.ts'
 import { USAGE_EXIT_CODE } from '../flags/options.ts'
 import { LONG_RUNNING_NODE_FLAGS } from '../launcher/run-program.mjs'
 import type { Baseline } from './baseline.ts'
-import { describeFindings, describeNotes } from './describe-findings.ts'
+import { canExplainFailure, describeFindings, describeNotes } from './describe-findings.ts'
 
 const HELP = `loupe run [options] -- COMMAND [ARGUMENTS]
 
@@ -147,8 +147,7 @@ function printReport(
   const effect = check ? ', so the check has seen nothing' : ''
   if (!hasSeenClient && exitCode !== NOT_FOUND_EXIT_CODE)
     note(`No client has connected${effect}. Does the command use KAFKA_BOOTSTRAP_SERVERS?`)
-  for (const line of describeFindings(findings.filter(({ severity }) => check || severity !== 'hint')))
-    note(line)
+  for (const line of describeFindings(findings.filter((each) => check || canExplainFailure(each)))) note(line)
   if (exitCode !== 0) for (const line of describeNotes(failureNotes)) note(line)
   if (check === undefined) return false
   const { hasFailed, notes } = check.judge(findings)

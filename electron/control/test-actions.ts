@@ -14,7 +14,7 @@ import { waitForMetadata } from '../services/shared/cluster/wait-for-metadata.ts
 import type { attachServices } from '../wiring/attach-services.ts'
 import { Baseline, type ClusterStart } from './baseline.ts'
 import { describeCluster } from './describe-cluster.ts'
-import { describeFindings, describeNotes } from './describe-findings.ts'
+import { canExplainFailure, describeFindings, describeNotes } from './describe-findings.ts'
 import { MAX_NAMED_ITEMS } from './group-facts.ts'
 import { keepData } from './keep-data.ts'
 import { DEFAULT_TIMEOUT_MS, runOnBrokers, type TestCluster } from './test-cluster.ts'
@@ -65,7 +65,7 @@ export function createTestActions(parts: ControlledParts, start: ClusterStart) {
   }
   const explain = async () => {
     const { findings, notes } = await observeTest(labOf(cluster))
-    const lines = describeFindings(findings.filter(({ severity }) => severity !== 'hint'))
+    const lines = describeFindings(findings.filter(canExplainFailure))
     return { lines: [...lines.slice(0, MAX_NAMED_ITEMS), ...describeNotes(notes)] }
   }
   const addFindings = async (cause: unknown, topic?: string): Promise<never> => {

@@ -41,7 +41,8 @@ export function compareFindings(a: Finding, b: Finding): number {
 }
 
 function* findRequestProblems({ application: { tallies, logins }, ledger }: View): Iterable<Draft> {
-  const typo = { kind: 'topic-typo', severity: 'warning', label: 'Misspells a topic' } as const
+  // Correct applications have topics such as `order-picked` and `order-packed` too, so this guess is no warning.
+  const typo = { kind: 'topic-typo', severity: 'hint', label: 'Misspells a topic' } as const
   for (const [subject, similarName] of ledger.misspelledTopics) {
     const source = { subject, ...tallies.total('missingTopic', subject) }
     if (source.count > 0)
