@@ -53,7 +53,7 @@ const Comparison = z.object({
   time: z.object({ instantNs: Nanoseconds, wallClockNs: Nanoseconds }).optional(),
   /** True if `value` was in quotation marks. A text of the record is then never compared as a number. */
   isText: z.boolean().optional(),
-  /** The condition as it was typed. A record that lacks the field matches if it contains this text, such as `Root=1-5f`. */
+  /** The condition as it was typed. A record that lacks the field can match by this text; see `typed-text.ts`. */
   typedText: z.string().max(10_000).optional(),
 })
 

@@ -95,6 +95,7 @@ export function createFurtherServices(
     masking: () => settings.value,
     isCommand: context.isCommand === true,
     exportSql: sql.service.export,
+    scan: (input, call) => services().messages.scan(input, call),
     jobs,
     clock,
     logger: logger.child('copy'),

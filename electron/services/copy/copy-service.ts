@@ -10,6 +10,8 @@ import type { ConnectionProfile } from '#contract/connections'
 import type { CopySpec, FileTarget } from '#contract/copy'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
+import { settleTypedTexts } from '#contract/logic/filter/typed-text'
+import type { ScanInput } from '#contract/messages'
 import type { MaskingRules } from '#contract/settings'
 import { type ConnectionId, withoutVariant } from '#contract/values'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
@@ -37,6 +39,7 @@ interface CopyServiceOptions {
   readonly isCommand?: boolean
   readonly masking: () => { readonly maskingRules: MaskingRules; readonly isMasking: boolean }
   readonly exportSql: AppServices['sql']['export']
+  readonly scan: AppServices['messages']['scan']
   readonly clock: Clock
   readonly logger: Logger
 }
@@ -166,7 +169,12 @@ export class CopyService {
   }
 
   async #plan(input: CopySpec, context: CallContext) {
-    const spec = await this.#resolve(input)
+    const scan = (probe: ScanInput) => this.#options.scan(probe, context)
+    const filters =
+      input.source.type === 'topic'
+        ? await settleTypedTexts({ ...input.source, filters: input.filters }, scan)
+        : input.filters
+    const spec = await this.#resolve({ ...input, filters })
     const { maskingRules, isMasking: isScreenMasked } = this.#options.masking()
     const settings = { spec, maskingRules, isScreenMasked }
     const { copier } = await this.#thread.client()

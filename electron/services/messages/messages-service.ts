@@ -1,7 +1,9 @@
 /** The `messages` service. Offset lookups run in this thread; a worker thread (the reader thread) reads the records. */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
-import { AUTOMATIC_FORMATS } from '#contract/messages'
+import type { CallContext } from '#contract/define'
+import { settleTypedTexts } from '#contract/logic/filter/typed-text'
+import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { locateKey } from '../shared/cluster/key-partition.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
@@ -16,11 +18,23 @@ export function createMessagesService(
   },
 ): AppServices['messages'] {
   const { records, clock } = dependencies
+  const toCall = async <Input extends ScanInput>(input: Input, context: CallContext) => {
+    const cluster = access.address(input.connectionId)
+    const filters = await settleTypedTexts(input, (probe) =>
+      records.scan({ ...cluster, input: probe }, context),
+    )
+    return { ...cluster, input: { ...input, filters } }
+  }
   return {
-    scan: (input, context) => records.scan({ ...access.address(input.connectionId), input }, context),
-    read: (input, context) => records.read({ ...access.address(input.connectionId), input }, context),
-    readLines: (input, context) =>
-      records.readLines({ ...access.address(input.connectionId), input }, context),
+    async *scan(input, context) {
+      yield* records.scan(await toCall(input, context), context)
+    },
+    async *read(input, context) {
+      yield* records.read(await toCall(input, context), context)
+    },
+    async *readLines(input, context) {
+      yield* records.readLines(await toCall(input, context), context)
+    },
     get: async ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
       records.get({ ...access.address(connectionId), address, formats }, context),
     readValue: ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>

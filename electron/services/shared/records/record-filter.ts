@@ -7,17 +7,13 @@ import { readText } from '#broker/serde/text-decoder'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
 import { findSearchAnchor } from '#contract/logic/escaped-text'
 import { ANY_CHILD, compileFieldPredicate, isIndex } from '#contract/logic/field-path'
+import { listTypedTextFilters } from '#contract/logic/filter/typed-text'
 import { readHeaderNumber } from '#contract/logic/header-number'
 import { listByteTexts, parseHexBytes, readInteger } from '#contract/logic/hex-text'
 import { findJsonRoot, readJsonScalar } from '#contract/logic/json-outline'
 import { openEnvelope } from '#contract/logic/records/wrappers'
 import { compileTextPredicate } from '#contract/logic/text-predicate'
-import {
-  createSearchFilter,
-  type FilterOperator,
-  type FilterTarget,
-  type RecordFilter,
-} from '#contract/record-filter'
+import { type FilterOperator, type FilterTarget, type RecordFilter } from '#contract/record-filter'
 import { formatHex } from '../payloads/payload-format.ts'
 import { BatchSearch } from './batch-search.ts'
 import { compileByteSearch } from './byte-search.ts'
@@ -194,7 +190,7 @@ function compileFieldTest(
   filter: RecordFilter,
   onUnreadableTime?: () => void,
 ): RecordTest {
-  const { operator, value, isCaseSensitive, typedText } = filter
+  const { operator, value, isCaseSensitive } = filter
   const matchesField = compileFieldMatcher(path, filter, onUnreadableTime)
   // An equal time can have any text.
   const isSearch = operator === 'contains' || (operator === 'equals' && filter.time === undefined)
@@ -206,14 +202,15 @@ function compileFieldTest(
     fieldName !== undefined && /^[\w-]+$/.test(fieldName)
       ? compileByteSearch(fieldName, isCaseSensitive)
       : null
-  const textSearch =
-    typedText === undefined ? null : compileTextSearch(createSearchFilter(typedText, isCaseSensitive))
+  const textTests = listTypedTextFilters(filter).map((each) => compileComparison(each))
+  const hasText: RecordTest['matches'] = (record, partition) =>
+    textTests.length > 0 && textTests.every((test) => test.matches(record, partition))
   return {
     canMatch: (bytes) => search === null || search(bytes) >= 0,
     matches: (record, partition) =>
       canContain(record, 'value')
-        ? (matchesField(record) ?? textSearch?.matches(record, partition) === true)
-        : textSearch?.matches(record, partition) === true && matchesField(record) === null,
+        ? (matchesField(record) ?? hasText(record, partition))
+        : hasText(record, partition) && matchesField(record) === null,
   }
 }
 

@@ -1,0 +1,61 @@
+/**
+ * Much that is pasted from a log has the form of a condition by chance, such as `Root=1-69a5` or `level=error`. So a record
+ * that lacks the field matches if it contains the typed text. That is a guess, and `id=1` must not find `/orders?id=17`.
+ * A short comparison therefore counts as a text only in whole words, and only in a topic whose records lack the field.
+ */
+import type { ScanEvent, ScanInput } from '../../messages.ts'
+import { createSearchFilter, type RecordFilter } from '../../record-filter.ts'
+
+/** So many of the newest records show whether a topic has a field. */
+const PROBED_RECORDS = 200
+
+/** Returns the filters that a record without the field must all pass. Without any, it does not match. */
+export function listTypedTextFilters(filter: RecordFilter): RecordFilter[] {
+  if (filter.typedText === undefined) return []
+  const search = createSearchFilter(filter.typedText, filter.isCaseSensitive)
+  // JSON escapes quotation marks and backslashes, which only the text search knows.
+  if (!isShortComparison(filter) || /["\\]/.test(filter.typedText)) return [search]
+  const text = filter.typedText.replaceAll(/[$()*+.?[\]^{|}]/g, String.raw`\$&`)
+  const value = String.raw`(?:^|\W|\\[nrt])${text}(?:$|[^\w.]|\.$|\.\D)`
+  return [search, { ...search, operator: 'matches', value }]
+}
+
+/** Returns the filters without the typed text of each short comparison whose field the topic has. */
+export function settleTypedTexts(
+  {
+    connectionId,
+    topic,
+    formats,
+    filters,
+  }: Pick<ScanInput, 'connectionId' | 'topic' | 'formats' | 'filters'>,
+  scan: (input: ScanInput) => AsyncIterable<ScanEvent>,
+): Promise<RecordFilter[]> {
+  const settle = async (filter: RecordFilter): Promise<RecordFilter> => {
+    const { typedText, ...condition } = filter
+    const { target, isCaseSensitive } = filter
+    if (typedText === undefined || target.type !== 'field' || !isShortComparison(filter)) return filter
+    const events = scan({
+      connectionId,
+      topic,
+      ...(formats && { formats }),
+      from: { type: 'earliest' },
+      to: { type: 'latest' },
+      order: 'newest',
+      partitions: [],
+      limit: 1,
+      readLimit: PROBED_RECORDS,
+      filters: [{ target, operator: 'exists', value: '', isNegated: false, isCaseSensitive }],
+      predicate: '',
+      isolation: 'readUncommitted',
+    })
+    for await (const event of events)
+      if (event.type === 'records' && event.records.length > 0) return condition
+    return filter
+  }
+  return Promise.all(filters.map(settle))
+}
+
+/** False if the value runs on like a line of a log or a query string, as in `user=ann took=5ms`. */
+function isShortComparison({ value, typedText = '' }: RecordFilter): boolean {
+  return !/[=;&]/.test(value) || typedText.endsWith(`"${value}"`)
+}
