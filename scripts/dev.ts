@@ -1,7 +1,7 @@
 /**
  * `npm run dev`: serves the UI with hot reload and connects it to the real back-end services. The back end runs from
  * source and restarts after a change. Vite serves the UI and proxies the WebSocket connection to the back end.
- * With `--real-data`, the local cluster has the topics of `electron/testing/real-data` in place of the demo.
+ * With `--real-data` or `--company`, the local cluster has that fixture of `electron/testing` in place of the demo.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import fs from 'node:fs'
@@ -17,20 +17,28 @@ const RESTART_DELAY_MS = 300
 
 const WATCHED_FOLDERS = ['contract', 'broker', 'electron', 'resources'] as const
 
-const REAL_DATA_DIRECTORY = path.join(root, '.loupe/real-data')
-const hasRealData = process.argv.includes('--real-data')
+const fixture = ['real-data', 'company'].find((name) => process.argv.includes(`--${name}`))
+const fixtureDirectory = path.join(root, '.loupe', fixture ?? '')
 const backEndArgs = process.argv
   .slice(2)
-  .flatMap((arg) => (arg === '--real-data' ? ['--no-demo', `--data-dir=${REAL_DATA_DIRECTORY}`] : arg))
+  .flatMap((arg) => (arg === `--${fixture}` ? ['--no-demo', `--data-dir=${fixtureDirectory}`] : arg))
 
 let backEnd: ChildProcess | null = null
 let isStopping = false
 
 const initialEndpoint = await startBackEnd()
-if (hasRealData)
-  spawn(process.execPath, [path.join(root, 'electron/testing/real-data/load.ts'), REAL_DATA_DIRECTORY], {
-    stdio: 'inherit',
-  })
+const appUrl = `http://127.0.0.1:${initialEndpoint.port}/#token=${initialEndpoint.token}`
+const loader =
+  fixture === undefined
+    ? null
+    : spawn(
+        process.execPath,
+        [
+          path.join(root, 'electron/testing', fixture, 'load.ts'),
+          fixture === 'company' ? appUrl : fixtureDirectory,
+        ],
+        { stdio: 'inherit' },
+      )
 const viteServer = await createServer({
   configFile: path.join(root, 'vite.renderer.config.ts'),
   server: {
@@ -46,6 +54,7 @@ watchSources()
 onStopRequest(() => {
   if (isStopping) return
   isStopping = true
+  loader?.kill('SIGTERM')
   backEnd?.kill('SIGTERM')
   void viteServer.close().then(() => process.exit(0))
 })
