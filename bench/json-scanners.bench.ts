@@ -52,13 +52,16 @@ export async function run(): Promise<readonly Metric[]> {
 async function loadScanners(folder: string): Promise<Record<string, (bytes: Buffer) => unknown>> {
   const load = (file: string) => import(pathToFileURL(path.resolve(folder, file)).href)
   const { createJsonReader } = await load('broker/ecosystem/ksql/formats/json-reader.ts')
-  const { selectJsonFields } = await load('electron/services/shared/records/json-fields.ts')
+  const { FieldSelection } = await load('broker/serde/field-selection.ts')
+  const { JsonSelector } = await load('broker/serde/json-text/select-json.ts')
   const { JsonScanner } = await load('electron/services/sql/json-scanner.ts')
   const scanner = new JsonScanner(emptyShape())
-  const names = [Buffer.from('total')]
+  const selector = new JsonSelector(
+    new FieldSelection({ wholeNames: ['total'], outerNames: [], needsSchema: false }),
+  )
   return {
     'streaming SQL: read four columns': createJsonReader({ columns: COLUMNS }),
-    'filter: select one field': (bytes) => selectJsonFields({ bytes, start: 0, end: bytes.length }, names),
+    'filter: select one field': (bytes) => selector.select(bytes, 0, bytes.length),
     'snapshot SQL: infer types': (bytes) => scanner.scan(bytes),
     'snapshot SQL: infer types of indented JSON': (bytes) => scanner.scan(bytes),
   }

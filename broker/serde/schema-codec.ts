@@ -1,6 +1,8 @@
 /**
  * The interface of schema codecs. A codec converts the payloads of one schema to JSON text, and JSON text to payloads.
  */
+
+import type { FieldSelection } from './field-selection.ts'
 import type { ReferencedSchema, SchemaType } from './schema-source.ts'
 import type { TextSchema } from './text-schema.ts'
 
@@ -14,17 +16,35 @@ export interface SchemaText {
   readonly ruleSet?: unknown
 }
 
+/**
+ * What a decoded text can contain that is not in the payload, besides the marks of JSON, numbers, literals, times and
+ * durations. All other ASCII characters are in the payload as they are, so a search can rule it out by its bytes.
+ */
+export interface GeneratedText {
+  /** Such as the names of fields, the symbols of enums, and defaults. */
+  readonly names: readonly string[]
+  /** True if a UUID can be stored as its 16 bytes. */
+  readonly hasBinaryUuids: boolean
+  /** True if the text can contain Base64, or identifiers that `names` lacks. */
+  readonly hasAnyWord: boolean
+}
+
 /** Decodes and encodes the payloads of one schema. */
 export interface SchemaCodec {
   /** Decodes the bytes after the magic byte and schema id. Numbers are not rounded. @throws PayloadError. */
   decode(bytes: Buffer): string
   /**
-   * Returns a function that reads one value from a payload. `path` lists the object keys and array indexes that lead to
-   * the value. The function returns the value as JSON text, or null if the path does not exist. It is faster than
-   * `decode`, and fails for the same payloads. Some formats do not have this method.
-   * @throws PayloadError from the returned function.
+   * Like `decode`, but a field that is not set has the default that the schema declares for it, as an application reads it.
+   * Only a Protobuf schema with such defaults has this method. Its text is for reading: encoding it would set the fields.
    */
-  compileField?(path: readonly string[]): (bytes: Buffer) => string | null
+  readonly decodeWithDefaults?: ((bytes: Buffer) => string) | undefined
+  /**
+   * Returns a function like `decode`, or with `hasDefaults` like `decodeWithDefaults`, that is faster because it can leave
+   * out the fields that are not selected. Some formats do not have this method. @throws PayloadError from the function.
+   */
+  compileSelection?(selection: FieldSelection, hasDefaults: boolean): (bytes: Buffer) => string
+  /** Says what `decode` writes of its own. Without this method, or with null, a search must decode each payload. */
+  describeGeneratedText?(): GeneratedText | null
   /**
    * Encodes JSON text. The result does not include the magic byte and schema id.
    * @throws PayloadError with the location of the invalid value.

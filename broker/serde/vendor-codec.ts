@@ -20,12 +20,18 @@ export function openCodecOfKey(key: SchemaIdOrGuid, schema: SchemaText, message?
   if (!isVendorKey(key)) return codec
   const frame = parseVendorKey(key)
   const { read, write } = findTranslation(schema, frame)
+  const { decodeWithDefaults } = codec
   const unwrap = (bytes: Buffer) => {
     const body = bytes.subarray(frame.prefix.length)
     return read(frame.isCompressed ? inflatePayload(body) : body)
   }
   return {
     decode: (bytes) => codec.decode(unwrap(bytes)),
+    decodeWithDefaults: decodeWithDefaults && ((bytes) => decodeWithDefaults(unwrap(bytes))),
+    compileSelection: (selection, hasDefaults) => {
+      const decode = codec.compileSelection?.(selection, hasDefaults) ?? ((bytes) => codec.decode(bytes))
+      return (bytes) => decode(unwrap(bytes))
+    },
     encode: (text) => {
       const body = write(codec.encode(text))
       return Buffer.concat([frame.prefix, frame.isCompressed ? zlib.deflateSync(body) : body])

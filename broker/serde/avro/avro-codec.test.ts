@@ -2,6 +2,7 @@ import avsc from 'avsc'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { pickSeed } from '../../testing/case-counts.ts'
+import { FieldSelection } from '../field-selection.ts'
 import { openAvroCodec } from './avro-codec.ts'
 
 const codecFor = (schema: unknown) => openAvroCodec({ text: JSON.stringify(schema), references: [] })
@@ -232,17 +233,19 @@ describe('reading one field', () => {
     ],
   })
   const payload = codec.encode('{"id":1,"next":{"id":2,"next":null,"tags":{}},"tags":{"a":"x","b":"y"}}')
-  const compileFieldReader = (...path: readonly string[]) => codec.compileField?.(path)
+  const compileFieldReader = (...path: readonly string[]) =>
+    codec.compileSelection?.(
+      new FieldSelection({ wholeNames: path.slice(-1), outerNames: path, needsSchema: false }),
+      false,
+    )
 
   it.each([
-    [['id'], '1'],
-    [['next', 'id'], '2'],
-    [['next', 'next'], 'null'],
-    [['next', 'next', 'id'], null],
-    [['tags', 'b'], '"y"'],
-    [['tags', 'c'], null],
-    [['tags'], '{"a":"x","b":"y"}'],
-  ])('returns the JSON text at %j', (path, text) => {
+    [['id'], '{"id":1}'],
+    [['next', 'id'], '{"id":1,"next":{"id":2,"next":null}}'],
+    [['tags', 'b'], '{"tags":{"b":"y"}}'],
+    [['tags', 'c'], '{"tags":{}}'],
+    [['tags'], '{"tags":{"a":"x","b":"y"}}'],
+  ])('returns only the fields with the names %j', (path, text) => {
     expect(compileFieldReader(...path)?.(payload)).toBe(text)
   })
 

@@ -1,17 +1,18 @@
 import { KafkaError } from '../../wire/kafka-error.ts'
+import type { FieldSelection } from '../field-selection.ts'
 import { blankComments, parseExactJson } from '../json-text/exact-json.ts'
 import { parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { SchemaCodec, SchemaText } from '../schema-codec.ts'
 import { AvroCursor } from './avro-cursor.ts'
-import { avroNames } from './avro-names.ts'
+import { avroNames, describeAvroText } from './avro-names.ts'
 import { avroTextSchema } from './avro-text-schema.ts'
 import type { AvroType } from './avro-type.ts'
 import { AvroWriter } from './avro-writer.ts'
-import { compileField } from './compile-field.ts'
 import { compileReader } from './compile-reader.ts'
 import { encodeAvro } from './encode-avro.ts'
 import { type NamedTypes, parseAvroType } from './parse-avro.ts'
+import { selectAvro } from './select-avro.ts'
 
 type AvroText = Pick<SchemaText, 'text' | 'references'>
 
@@ -36,9 +37,9 @@ export function openAvroCodec(
     const bytes = hasNoLength ? withLength(payload) : payload
     return new AvroCursor(bytes, 0, bytes.length)
   }
-  const compileFieldReader = (path: readonly string[]) => {
-    const readField = compileField(type, path)
-    return (bytes: Buffer) => readPayload(readField, toCursor(bytes))
+  const compileSelection = (selection: FieldSelection) => {
+    const readSelection = selectAvro(type, selection)
+    return (bytes: Buffer) => readPayload(readSelection, toCursor(bytes))
   }
   return {
     decode: (bytes) => readPayload(readValue, toCursor(bytes)),
@@ -49,7 +50,9 @@ export function openAvroCodec(
     describeText: () => avroTextSchema(type),
     possibleNames: () => (readerSchema === schema ? avroNames(type) : null), // the defaults of a reader schema can add any text to a decoded value, so the names are then unknown
     messageNames: [],
-    ...(readerSchema === schema ? { compileField: compileFieldReader } : {}),
+    ...(readerSchema === schema
+      ? { compileSelection, describeGeneratedText: () => describeAvroText(type) }
+      : {}),
   }
 }
 

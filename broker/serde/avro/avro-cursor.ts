@@ -1,6 +1,8 @@
 import type { Int64 } from '../../base/int64.ts'
-import { RecordCursor } from '../../wire/record.ts'
+import { corruptRecordError, RecordCursor } from '../../wire/record.ts'
 import { PayloadError } from '../payload-error.ts'
+
+const MAX_LONG_BYTES = 10
 
 /** Maximum nesting depth of records. */
 const MAX_RECORD_DEPTH = 500
@@ -25,6 +27,12 @@ export class AvroCursor extends RecordCursor {
 
   readLong(): Int64 {
     return this.readVarlong()
+  }
+
+  /** Moves past a long without computing it. A time in microseconds would need a bigint. */
+  skipLong(): void {
+    for (let count = 0; count < MAX_LONG_BYTES; count += 1) if ((this.bytes[this.skip(1)] ?? 0) < 0x80) return
+    throw corruptRecordError('a varlong is longer than ten bytes')
   }
 
   readFloat(): number {

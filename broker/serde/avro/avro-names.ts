@@ -1,3 +1,4 @@
+import type { GeneratedText } from '../schema-codec.ts'
 import { type AvroType, nameOfType } from './avro-type.ts'
 
 /**
@@ -5,6 +6,11 @@ import { type AvroType, nameOfType } from './avro-type.ts'
  * that wrap union values, as in `{"int": 1}`.
  */
 export function avroNames(type: AvroType): readonly string[] {
+  return describeAvroText(type).names
+}
+
+/** Says what the decoder writes of its own for values of this type. */
+export function describeAvroText(type: AvroType): GeneratedText {
   const names = new Set<string>()
   const visitedTypes = new Set<AvroType>()
   const visit = (currentType: AvroType) => {
@@ -22,5 +28,8 @@ export function avroNames(type: AvroType): readonly string[] {
       }
   }
   visit(type)
-  return [...names]
+  const hasBinaryUuids = [...visitedTypes].some(
+    (each) => (each.kind === 'fixed' || each.kind === 'bytes') && each.logical?.name === 'uuid',
+  )
+  return { names: [...names], hasBinaryUuids, hasAnyWord: false }
 }

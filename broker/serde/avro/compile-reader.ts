@@ -210,7 +210,8 @@ function enumReader(writerType: EnumType, readerType: EnumType): AvroReader {
   }
 }
 
-function arrayReader(readValue: AvroReader): AvroReader {
+/** Returns the read function of an array with these items. */
+export function arrayReader(readValue: AvroReader): AvroReader {
   return (cursor) => {
     let text = '['
     for (let count = cursor.readBlockCount(); count > 0; count = cursor.readBlockCount())

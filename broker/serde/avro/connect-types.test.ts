@@ -1,5 +1,6 @@
 import avsc from 'avsc'
 import { describe, expect, it } from 'vitest'
+import { FieldSelection } from '../field-selection.ts'
 import { openAvroCodec } from './avro-codec.ts'
 
 const open = (schema: unknown) => openAvroCodec({ text: JSON.stringify(schema), references: [] })
@@ -46,8 +47,8 @@ describe('the types of Connect and Debezium', () => {
     const bytes = avsc.Type.forSchema(JSON.parse(JSON.stringify(schema))).toBuffer({ a: value })
     const codec = open(schema)
     expect(codec.decode(bytes)).toBe(`{"a":${text}}`)
-    expect(codec.compileField?.(['a'])(bytes)).toBe(text)
-    expect(codec.compileField?.(['a', 'scale'])(bytes)).toBeNull()
+    const selection = new FieldSelection({ wholeNames: ['scale'], outerNames: ['a'], needsSchema: false })
+    expect(codec.compileSelection?.(selection, false)(bytes)).toBe(codec.decode(bytes))
     expect(codec.encode(`{"a":${text}}`)).toEqual(bytes)
   })
 

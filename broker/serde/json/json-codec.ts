@@ -2,10 +2,13 @@
  * The codec for JSON Schema. Payloads are plain JSON text. The encoder validates the text against the schema, and
  * writes the text unchanged.
  */
+
+import { isUtf8 } from 'node:buffer'
 import type { ErrorObject, SchemaValidateFunction } from 'ajv'
 import { Ajv2020 } from 'ajv/dist/2020.js'
 import { blankComments } from '../json-text/exact-json.ts'
 import { type JsonNode, nodeAt, parseJsonNode } from '../json-text/json-node.ts'
+import { JsonSelector } from '../json-text/select-json.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { SchemaCodec, SchemaText } from '../schema-codec.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
@@ -21,13 +24,19 @@ type Validator = (root: JsonNode) => void
 /** Creates the codec for a JSON Schema. The schema is compiled when it is first needed. */
 export function openJsonCodec(schema: SchemaText): SchemaCodec {
   let validate: Validator | null = null // compiled lazily, because compiling takes several milliseconds
+  const decode = (bytes: Buffer) => {
+    const text = readText(bytes)
+    if (typeof text !== 'string') throw new PayloadError(text.reason)
+    if (!isJson(text)) throw new PayloadError('The payload is not valid JSON.')
+    return text
+  }
   return {
-    decode: (bytes) => {
-      const text = readText(bytes)
-      if (typeof text !== 'string') throw new PayloadError(text.reason)
-      if (!isJson(text)) throw new PayloadError('The payload is not valid JSON.')
-      return text
+    decode,
+    compileSelection: (selection) => {
+      const selector = new JsonSelector(selection)
+      return (bytes) => (isUtf8(bytes) ? selector.select(bytes, 0, bytes.length) : null) ?? decode(bytes)
     },
+    describeGeneratedText: () => ({ names: [], hasBinaryUuids: false, hasAnyWord: false }),
     encode: (text) => {
       const node = parseJsonNode(text)
       validate ??= compileValidator(schema)

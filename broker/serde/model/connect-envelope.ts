@@ -2,11 +2,17 @@
  * Connect's JsonConverter writes `{"schema": …, "payload": …}`, with decimals as base64 and times as integers. This
  * module makes those values readable, and leaves all other text as it is.
  */
+
+import { isUtf8 } from 'node:buffer'
 import { int64FromJson } from '../../base/int64.ts'
 import { fieldsOf } from '../../base/objects.ts'
 import { formatTime, type TimeType } from '../avro/logical-time.ts'
+import { FieldSelection } from '../field-selection.ts'
+import { CODES } from '../json-text/json-bytes.ts'
 import { getJsonProperty, type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
+import { JsonSelector } from '../json-text/select-json.ts'
 import { PayloadError } from '../payload-error.ts'
+import { readText } from '../text-decoder.ts'
 import { Decimal } from '../values/decimal.ts'
 import {
   CONNECT_TIME_TYPES,
@@ -27,35 +33,92 @@ export type ConnectType =
 /** Maximum number of schemas that a reader remembers. The oldest is removed first. */
 const MAX_SCHEMAS = 32
 
-/** Reads the envelopes of one topic. Every record repeats its schema, so the reader parses each schema only once. */
-export class ConnectEnvelopeReader {
-  /** `prefix` is the text before the payload. */
-  readonly #schemas: { readonly prefix: string; readonly type: ConnectType | null }[] = []
+/** The start of the envelopes that have one schema, up to their payload. */
+interface KnownSchema {
+  readonly prefix: Buffer
+  readonly prefixText: string
+  /** The same without the content of the schema, which is still recognised as one. */
+  readonly shortPrefixText: string
+  readonly type: ConnectType | null
+}
 
-  /** Returns the readable text and the type of the payload. Null if the text is no envelope with logical types. */
-  read(text: string): { readonly text: string; readonly type: ConnectType } | null {
+/**
+ * The codec of the envelopes of one topic. Every record repeats its schema, which is often ten times as long as the payload. So
+ * the codec parses a schema once, and from then on knows it by its bytes.
+ */
+export class ConnectEnvelopeCodec {
+  readonly #schemas: KnownSchema[] = []
+
+  /** Returns the readable text and the type of the payload. Null if the bytes are no envelope with logical types. */
+  decode(bytes: Buffer): { readonly text: string; readonly type: ConnectType } | null {
+    const schema = this.#findSchema(bytes)
+    if (schema?.type === null) return null
+    const text = readText(schema === undefined ? bytes : bytes.subarray(schema.prefix.length, -1))
+    if (typeof text !== 'string') return null
     try {
-      const schema = this.#schemas.find(({ prefix }) => text.startsWith(prefix))
-      if (schema === undefined || !text.endsWith('}')) return this.#readWithSchema(text)
-      if (schema.type === null) return null
-      const payloadText = text.slice(schema.prefix.length, -1)
-      const readableText = convertText(payloadText, parseJsonNode(payloadText), schema.type)
-      return { text: `${schema.prefix}${readableText}}`, type: schema.type }
+      if (schema === undefined) return this.#decodeWithSchema(text)
+      return {
+        text: `${schema.prefixText}${convertText(text, parseJsonNode(text), schema.type)}}`,
+        type: schema.type,
+      }
     } catch (error) {
       if (error instanceof PayloadError) return null // the text is not valid JSON
       throw error
     }
   }
 
-  #readWithSchema(text: string): ReturnType<ConnectEnvelopeReader['read']> {
-    if (!text.includes('org.apache.kafka.connect.data.') && !text.includes('io.debezium.')) return null
+  /**
+   * Returns a function like `decode` that leaves out the fields that are not selected, and the content of the schema. It returns
+   * null if it cannot, as for a schema that `decode` has not seen yet.
+   */
+  compileSelection({ names }: FieldSelection): (bytes: Buffer) => string | null {
+    const { wholeNames, outerNames, needsSchema } = names
+    const isNamed = (pattern: RegExp) => [...wholeNames, ...outerNames].some((name) => pattern.test(name))
+    // A decimal with a variable scale is converted only if it has both of its fields.
+    const decimalNames = isNamed(/^(scale|value)$/i) ? ['scale', 'value'] : []
+    const selector = new JsonSelector(
+      new FieldSelection({ ...names, wholeNames: [...wholeNames, ...decimalNames] }),
+    )
+    if (needsSchema || wholeNames.some((name) => /^payload$/i.test(name))) return () => null
+    return (bytes) => {
+      const schema = this.#findSchema(bytes)
+      const text =
+        schema &&
+        isUtf8(bytes.subarray(schema.prefix.length)) &&
+        selector.select(bytes, schema.prefix.length, bytes.length - 1)
+      if (!text) return null
+      try {
+        return `${schema.shortPrefixText}${schema.type === null ? text : convertText(text, parseJsonNode(text), schema.type)}}`
+      } catch (error) {
+        if (error instanceof PayloadError) return null // a name is repeated
+        throw error
+      }
+    }
+  }
+
+  #findSchema(bytes: Buffer): KnownSchema | undefined {
+    if (bytes[bytes.length - 1] !== CODES.closeObject) return undefined
+    return this.#schemas.find(
+      ({ prefix }) => prefix.length < bytes.length && prefix.compare(bytes, 0, prefix.length) === 0,
+    )
+  }
+
+  #decodeWithSchema(text: string): ReturnType<ConnectEnvelopeCodec['decode']> {
+    const mayHaveTypes = text.includes('org.apache.kafka.connect.data.') || text.includes('io.debezium.')
+    // Other JSON that starts with `schema` can differ in each record, and parsing all of it would gain nothing.
+    if (!mayHaveTypes && (this.#schemas.length >= MAX_SCHEMAS || !text.startsWith('{"schema":{"type"')))
+      return null
     const root = parseJsonNode(text)
     const schema = getJsonProperty(root, 'schema')
     const payload = getJsonProperty(root, 'payload')
     if (root.kind !== 'object' || root.entries.length !== 2 || !schema || !payload) return null
-    const type = toConnectType(JSON.parse(text.slice(schema.start, schema.end)))
+    const schemaText = text.slice(schema.start, schema.end)
+    const type = toConnectType(JSON.parse(schemaText))
     if (schema.start < payload.start && text.endsWith('}')) {
-      this.#schemas.unshift({ prefix: text.slice(0, payload.start), type })
+      const prefixText = text.slice(0, payload.start)
+      const isSchema = schema.kind === 'object' && schemaText.includes('"type"')
+      const shortPrefixText = isSchema ? '{"schema":{"type":0},"payload":' : prefixText
+      this.#schemas.unshift({ prefix: Buffer.from(prefixText), prefixText, shortPrefixText, type })
       this.#schemas.length = Math.min(this.#schemas.length, MAX_SCHEMAS)
     }
     return type === null ? null : { text: convertText(text, payload, type), type }

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { FieldSelection } from '../field-selection.ts'
 import { openProtobufCodec } from './protobuf-codec.ts'
 
 const text = `syntax = "proto3"; package shop; import "google/protobuf/any.proto";
@@ -24,5 +25,6 @@ it.each([
   ])
   expect(JSON.parse(codec.decode(payload))).toEqual({ trace: 't-77', body: [{ '@type': url, ...body }] })
   expect(codec.encode(codec.decode(payload))).toEqual(payload)
-  expect(codec.compileField?.(['trace'])(payload)).toBe('"t-77"')
+  const selection = new FieldSelection({ wholeNames: ['trace'], outerNames: [], needsSchema: false })
+  expect(codec.compileSelection?.(selection, false)(payload)).toBe('{"trace":"t-77"}')
 })

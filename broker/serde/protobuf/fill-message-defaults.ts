@@ -1,19 +1,27 @@
 import protobuf from 'protobufjs'
-import { isObject } from '../../base/objects.ts'
+import protojson from 'protobufjs/ext/protojson.js'
+import { fieldsOf, isObject } from '../../base/objects.ts'
 import { shortestFloat } from '../shortest-float.ts'
 import { hasPresence } from './negative-zeros.ts'
+import { isExtension } from './protobuf-names.ts'
 
 /**
  * Adds the default-valued fields that Protobuf omits, so that users and filters see all fields. Rounds 32-bit floats to
- * their shortest decimal form.
+ * their shortest decimal form. With `hasDeclaredDefaults`, also adds the optional fields that have `[default = …]`.
  */
-export function fillMessageDefaults(type: protobuf.Type, json: unknown): unknown {
+export function fillMessageDefaults(
+  type: protobuf.Type,
+  json: unknown,
+  hasDeclaredDefaults = false,
+): unknown {
   const fields = getCachedFields(type)
   if (fields === null || !isObject(json)) return json
   const filledMessage: Record<string, unknown> = {}
-  for (const { name, field, isAlwaysShown } of fields) {
-    if (Object.hasOwn(json, name)) filledMessage[name] = fillFieldDefaults(field, json[name])
+  for (const { name, field, isAlwaysShown, declaredDefault } of fields) {
+    if (Object.hasOwn(json, name))
+      filledMessage[name] = fillFieldDefaults(field, json[name], hasDeclaredDefaults)
     else if (isAlwaysShown) filledMessage[name] = fieldDefaultValue(field)
+    else if (hasDeclaredDefaults && declaredDefault !== undefined) filledMessage[name] = declaredDefault
   }
   // Copy the remaining keys too: extension fields have different names in JSON, so the loop above misses them.
   for (const name of Object.keys(json))
@@ -25,6 +33,7 @@ interface FieldInfo {
   readonly name: string
   readonly field: protobuf.Field
   readonly isAlwaysShown: boolean
+  readonly declaredDefault: unknown
 }
 
 /**
@@ -43,17 +52,26 @@ function getCachedFields(type: protobuf.Type): readonly FieldInfo[] | null {
         name: field.jsonName,
         field,
         isAlwaysShown: showsDefaultIfMissing(field),
+        declaredDefault: readDeclaredDefault(type, field),
       }))
   fieldsByType.set(type, fields)
   return fields
 }
 
-function fillFieldDefaults(field: protobuf.Field, value: unknown): unknown {
+/** Returns the JSON value of `[default = …]`, or undefined. A member of a `oneof` that is not set does not exist. */
+export function readDeclaredDefault(type: protobuf.Type, field: protobuf.Field): unknown {
+  if (field.options?.['default'] === undefined || field.partOf || isExtension(field)) return undefined
+  const json = protojson.toJson(type, { [field.name]: field.resolve().typeDefault })
+  return fillFieldDefaults(field, fieldsOf(json)[field.jsonName], false)
+}
+
+function fillFieldDefaults(field: protobuf.Field, value: unknown, hasDeclaredDefaults: boolean): unknown {
   const { resolvedType } = field
   const isFloat = field.type === 'float'
   if (!isFloat && !(resolvedType instanceof protobuf.Type)) return value
   const fillValueDefaults = (item: unknown) => {
-    if (resolvedType instanceof protobuf.Type) return fillMessageDefaults(resolvedType, item)
+    if (resolvedType instanceof protobuf.Type)
+      return fillMessageDefaults(resolvedType, item, hasDeclaredDefaults)
     return typeof item === 'number' && item !== 0 ? Number(shortestFloat(item)) : item
   }
   if (Array.isArray(value) && field.repeated) return value.map(fillValueDefaults)

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import protobuf from 'protobufjs'
 import { describe, expect, it } from 'vitest'
 import { pickSeed } from '../../testing/case-counts.ts'
+import { FieldSelection } from '../field-selection.ts'
 import { openProtobufCodec } from './protobuf-codec.ts'
 
 const PARCEL_PROTO = `syntax = "proto3";
@@ -133,22 +134,26 @@ describe('the Protobuf codec', () => {
     )
   })
 
+  const select = (path: readonly string[], payload: Buffer) =>
+    codec.compileSelection?.(
+      new FieldSelection({ wholeNames: path.slice(-1), outerNames: path, needsSchema: false }),
+      false,
+    )(payload)
+
   it.each([
-    [['id'], '"5"'],
-    [['weight'], '0'],
-    [['parts', '1', 'sku'], '"b"'],
-    [['parts', '1', 'sku', '0'], null],
-    [['parts', 'length'], null],
-    [['note'], null],
-  ])('reads only the field at %j', (path, text) => {
-    const payload = codec.encode('{"id":5,"parts":[{"sku":"a"},{"sku":"b"}]}')
-    expect(codec.compileField?.(path)(payload)).toBe(text)
+    [['id'], '{"id":"5"}'],
+    [['weight'], '{"weight":0}'],
+    [['parts', 'sku'], '{"parts":[{"sku":"a","parts":[]},{"sku":"b","parts":[]}]}'],
+    [['note'], '{}'],
+  ])('reads only the fields with the names %j', (path, text) => {
+    expect(select(path, codec.encode('{"id":5,"parts":[{"sku":"a"},{"sku":"b"}]}'))).toBe(text)
   })
 
-  it('fails to read a field if another field is invalid', () => {
+  it('reads a field although the content of another field is invalid, but not if the message is cut', () => {
     const invalidTimestampPayload = Buffer.from('0008052a0a08808080808080808010', 'hex') // a timestamp of 2^60 seconds
     expect(() => codec.decode(invalidTimestampPayload)).toThrow(/Timestamp/)
-    expect(() => codec.compileField?.(['id'])(invalidTimestampPayload)).toThrow(/Timestamp/)
+    expect(select(['id'], invalidTimestampPayload)).toBe('{"id":"5"}')
+    expect(() => select(['id'], invalidTimestampPayload.subarray(0, -1))).toThrow(/ends before/)
   })
 
   it('decodes a message with a reader schema that differs from the writer schema', () => {

@@ -7,15 +7,16 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import { stringifyExactly, toJsonValue } from '../json-text/exact-json.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
-import type { CodecOptions, SchemaCodec, SchemaText } from '../schema-codec.ts'
+import type { CodecOptions, GeneratedText, SchemaCodec, SchemaText } from '../schema-codec.ts'
 import type { ReferencedSchema } from '../schema-source.ts'
 import { tolerateUnknownAnyTypes } from './any-types.ts'
-import { fillMessageDefaults, isWellKnown } from './fill-message-defaults.ts'
+import { fillMessageDefaults, isWellKnown, readDeclaredDefault } from './fill-message-defaults.ts'
 import { allMessages, encodeMessageIndexes, readMessageType } from './message-indexes.ts'
 import { keepNegativeZeros } from './negative-zeros.ts'
 import { type ProtoFile, parseProtoFile, parseProtoFiles } from './parse-protobuf.ts'
 import { isExtension, messagesUsedBy, protobufFieldNames, protobufNames } from './protobuf-names.ts'
 import { protobufTextSchema } from './protobuf-text-schema.ts'
+import { ProtobufSelector } from './select-protobuf.ts'
 
 /**
  * Creates the codec for a Protobuf schema. @throws InvalidSchemaError. The codec's methods throw PayloadError for an
@@ -28,14 +29,6 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
   keepNegativeZeros(allMessages([...file.types, ...(readerFile?.types ?? [])]))
   tolerateUnknownAnyTypes(file.root)
   if (readerFile !== undefined) tolerateUnknownAnyTypes(readerFile.root)
-  const compileFieldReader = (path: readonly string[]) => {
-    const readField = createPathReader(path)
-    return (bytes: Buffer) =>
-      withPayloadErrors(() => {
-        const { type, end } = findPayloadType(file, bytes)
-        return readField(type, bytes.subarray(end))
-      })
-  }
   return {
     decode: (bytes) =>
       withPayloadErrors(() => {
@@ -44,7 +37,8 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
           readerFile === undefined ? type : findMessageType(readerFile, messageFullName(type))
         return decodeToJsonText(readerType, bytes.subarray(end))
       }),
-    ...(readerFile === undefined ? { compileField: compileFieldReader } : {}),
+    ...(readerFile === undefined &&
+      createReaders(allMessages(file.types), (bytes) => findPayloadType(file, bytes))),
     encode: (json) => {
       const type = findMessageType(file, options.message)
       return Buffer.concat([encodeMessageIndexes(file, type), encodeMessage(type, parseJsonNode(json))])
@@ -76,6 +70,7 @@ export function openPlainProtobufCodec(
   tolerateUnknownAnyTypes(type.root)
   return {
     decode: (bytes) => withPayloadErrors(() => decodeToJsonText(type, bytes)),
+    ...createReaders([type], () => ({ type, end: 0 })),
     encode: (json) => Buffer.from(encodeMessage(type, parseJsonNode(json))),
     describeText: () => protobufTextSchema(type),
     possibleNames: () => protobufNames([type]),
@@ -133,43 +128,67 @@ function findMessageType(file: Pick<ProtoFile, 'types'>, name: string | undefine
   )
 }
 
-function decodeToJsonText(type: protobuf.Type, bytes: Buffer): string {
-  return stringifyExactly(fillMessageDefaults(type, protojson.toJson(type, type.decode(bytes))), true)
+function decodeToJsonText(type: protobuf.Type, bytes: Uint8Array, hasDeclaredDefaults = false): string {
+  const json = protojson.toJson(type, type.decode(bytes))
+  return stringifyExactly(fillMessageDefaults(type, json, hasDeclaredDefaults), true)
 }
 
-/**
- * Returns a function that reads the value at `path`. Conversion to JSON is the slowest step, so the function converts
- * only the fields that the path needs. The function also converts fields whose conversion can fail, such as timestamps,
- * so that it rejects the same payloads as `decode`.
- */
-function createPathReader(path: readonly string[]): (type: protobuf.Type, bytes: Buffer) => string | null {
-  const fieldNamesByType = new WeakMap<protobuf.Type, readonly string[]>()
-  return (type, bytes) => {
-    const names =
-      fieldNamesByType.get(type) ??
-      type.fieldsArray
-        .filter((field) => field.jsonName === path[0] || isExtension(field) || usesWellKnownType(field))
-        .map(({ name }) => name)
-    fieldNamesByType.set(type, names)
-    const message: Readonly<Record<string, unknown>> = type.decode(bytes)
-    const selectedFields = Object.fromEntries(
-      names.filter((name) => Object.hasOwn(message, name)).map((name) => [name, message[name]]),
-    )
-    let value = fillMessageDefaults(
-      type,
-      protojson.toJson(type, isWellKnown(type) ? message : selectedFields),
-    )
-    for (const name of path) {
-      if (typeof value !== 'object' || value === null) return null
-      if (!Object.prototype.propertyIsEnumerable.call(value, name)) return null // excludes the length of an array
-      value = Reflect.get(value, name)
-    }
-    return stringifyExactly(value, true)
+/** Returns the methods for conditions and searches. `findType` gives the type of a payload, and where its message starts. */
+function createReaders(
+  types: readonly protobuf.Type[],
+  findType: (bytes: Buffer) => ReturnType<typeof readMessageType>,
+): Pick<SchemaCodec, 'decodeWithDefaults' | 'compileSelection' | 'describeGeneratedText'> {
+  const decodeWithDefaults = (bytes: Buffer) =>
+    withPayloadErrors(() => {
+      const { type, end } = findType(bytes)
+      return decodeToJsonText(type, bytes.subarray(end), true)
+    })
+  const declaresDefaults = [...messagesUsedBy(types)].some(({ fieldsArray }) =>
+    fieldsArray.some(({ options }) => options?.['default'] !== undefined),
+  )
+  return {
+    decodeWithDefaults: declaresDefaults ? decodeWithDefaults : undefined,
+    compileSelection: (selection, hasDeclaredDefaults) => {
+      const selector = new ProtobufSelector({
+        selection,
+        fieldNames: protobufFieldNames(types),
+        hasDeclaredDefaults,
+        decodeWhole: (type, bytes) => decodeToJsonText(type, bytes, hasDeclaredDefaults),
+      })
+      return (bytes) =>
+        withPayloadErrors(() => {
+          const { type, end } = findType(bytes)
+          return selector.select(type, bytes, end)
+        })
+    },
+    describeGeneratedText: () => describeProtobufText(types),
   }
 }
 
-function usesWellKnownType({ resolvedType }: protobuf.Field): boolean {
-  return resolvedType instanceof protobuf.Type && [...messagesUsedBy([resolvedType])].some(isWellKnown)
+/** An `Any` can hold each message of the schema's files, and extensions have names of their own. */
+function describeProtobufText(types: readonly protobuf.Type[]): GeneratedText | null {
+  const usedTypes = [...messagesUsedBy(types)]
+  if (usedTypes.some(({ fullName }) => fullName === '.google.protobuf.FieldMask')) return null // its paths change their case
+  const anyType = usedTypes.find(({ fullName }) => fullName === '.google.protobuf.Any')
+  const names: string[] = []
+  let hasAnyWord = false
+  for (const type of anyType === undefined ? usedTypes : listMessagesIn(anyType.root))
+    for (const field of type.fieldsArray) {
+      const { jsonName, resolvedType } = field
+      hasAnyWord ||= field.type === 'bytes' || isExtension(field)
+      names.push(jsonName, JSON.stringify(readDeclaredDefault(type, field)) ?? '')
+      // An option can change the name of a value in JSON.
+      if (resolvedType instanceof protobuf.Enum)
+        names.push(...Object.keys(resolvedType.values), JSON.stringify(resolvedType.valuesOptions ?? {}))
+    }
+  return { names: [...new Set([...names, '@type'])], hasBinaryUuids: false, hasAnyWord }
+}
+
+function listMessagesIn({ nestedArray }: protobuf.Namespace): protobuf.Type[] {
+  return nestedArray.flatMap((child) => [
+    ...(child instanceof protobuf.Type ? [child] : []),
+    ...(child instanceof protobuf.Namespace ? listMessagesIn(child) : []),
+  ])
 }
 
 /**

@@ -4,9 +4,9 @@
  */
 
 import type { RecordPreview } from '../../messages.ts'
-import { ANY_CHILD, isIndex } from '../field-path.ts'
 import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '../json-outline.ts'
 import { findNearestName } from '../nearest-name.ts'
+import { ANY_CHILD, isIndex } from './value-view.ts'
 import { findUnionValue, findWrappedPath, openEnvelope, readEmbeddedJson } from './wrappers.ts'
 
 /** A field of the sampled records. */

@@ -3,10 +3,10 @@
 import type { CallOptions } from '../../define.ts'
 import type { RecordPreview, ScanEvent, ScanInput } from '../../messages.ts'
 import { createSearchFilter, type RecordFilter } from '../../record-filter.ts'
-import { ANY_CHILD } from '../field-path.ts'
 import { type Condition, toRecordFilter } from '../filter/condition.ts'
 import { parseExpression } from '../filter/parse-expression.ts'
 import { SEARCH_READ_LIMIT } from './scan-request.ts'
+import { ANY_CHILD } from './value-view.ts'
 import { OPERATIONS, openEnvelope } from './wrappers.ts'
 
 /** `messages.scan` of a client. */

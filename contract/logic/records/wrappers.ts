@@ -20,8 +20,22 @@ const TELEMETRY_LISTS = [
   ['resourceMetrics', 'scopeMetrics', 'metrics'],
 ]
 
-/** A primitive type of Avro, or the full name of a type. */
-const BRANCH_NAME = /^(?:boolean|int|long|float|double|bytes|string|array|map|(?:[a-z_]\w*\.)+[A-Z]\w*)$/
+const UNNAMED_TYPES = ['boolean', 'int', 'long', 'float', 'double', 'bytes', 'string', 'array', 'map']
+
+/** A type of Avro that has no name, or the full name of a type. */
+export const BRANCH_NAME = new RegExp(String.raw`^(?:${UNNAMED_TYPES.join('|')}|(?:[a-z_]\w*\.)+[A-Z]\w*)$`)
+
+/** All names by which this file recognises a wrapper, except the full names of types. */
+export const WRAPPER_NAMES: readonly string[] = [
+  'schema',
+  'payload',
+  'op',
+  'source',
+  'before',
+  'after',
+  ...TELEMETRY_LISTS.flat(),
+  ...UNNAMED_TYPES,
+]
 
 /** Returns all children of an object or array, and none of a scalar. */
 export function listChildren(text: string, span: JsonSpan): readonly JsonChild[] {
@@ -58,16 +72,17 @@ export function openEnvelope(text: string): string {
 }
 
 /** Returns the value inside the wrapper of a union, such as `{"long": 5}`. */
-export function findUnionValue(children: readonly JsonChild[]): JsonChild | undefined {
+export function findUnionValue<Child extends JsonChild>(children: readonly Child[]): Child | undefined {
   return children.length === 1 && BRANCH_NAME.test(children[0]?.name ?? '') ? children[0] : undefined
 }
 
-/** Returns the content of a string that holds a JSON object or array, or null. */
+/** Returns the content of a string that holds a JSON object or array, also after white space or in a further string, or null. */
 export function readEmbeddedJson(text: string, { type, start, end }: JsonSpan): string | null {
-  if (type !== 'string' || !'{['.includes(text.charAt(start + 1))) return null
+  if (type !== 'string' || !'{[ \\\ufeff'.includes(text.charAt(start + 1))) return null
   try {
     const content = String(JSON.parse(text.slice(start, end)))
-    JSON.parse(content)
+    if (!/^\s*(?:[\\"]*"\s*)?[{[]/.test(content)) return null
+    JSON.parse(content.replace(/^\ufeff/, ''))
     return content
   } catch {
     return null // an ordinary text, such as `[INFO] started`

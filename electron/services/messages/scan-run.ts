@@ -6,7 +6,6 @@
  */
 
 import {
-  type BatchFilter,
   type BatchHeader,
   KafkaError,
   type PartitionReader,
@@ -29,13 +28,13 @@ import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { type SchemaLoader, waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
 import type { TransactionAdmin } from '../shared/records/held-records.ts'
+import { MaskedView } from '../shared/records/masked-view.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { planRecoveredPartition, type ScanPlan } from '../shared/records/scan-ranges.ts'
 import { compileTimeRange, type MarginSource } from '../shared/records/time-range.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
 import { maskRow } from './mask-records.ts'
-import { MaskedView } from './masked-view.ts'
 import { createExcerptAdder, type ExcerptAdder } from './match-excerpt.ts'
 import { PageSizer } from './page-sizer.ts'
 import { toRecordRow } from './record-rows.ts'
@@ -349,15 +348,13 @@ export class ScanRun {
     }
   }
 
-  /**
-   * Reads until the time slice ends, the cursor’s buffer is full, a schema must be loaded, or the filter has excluded a
-   * batch.
-   */
+  /** Reads until the time slice ends, the cursor’s buffer is full, or a schema must be loaded. */
   #readRecords(cursor: PartitionCursor, deadlineMs: number): void {
     let recordsSinceCheck = 0
     let bytesSinceCheck = 0
     let lastBatch: BatchHeader | null = null
     const { formats = AUTOMATIC_FORMATS } = this.#input
+    const { decoder } = this.#decodedRecord
     const hasTimeLeft = () => {
       if (recordsSinceCheck < CLOCK_CHECK_RECORDS && bytesSinceCheck < CLOCK_CHECK_BYTES) return true
       recordsSinceCheck = 0
@@ -367,7 +364,8 @@ export class ScanRun {
     const isOutside = (timestampMs: Int64) => this.#isInTimeRange?.(timestampMs) === false
     const visit: RecordVisitor = (record, batch, isAborted) => {
       const isInRange = !isOutside(record.timestampMs)
-      const missingSchema = isInRange ? this.#decodedRecord.resolveSchemasOrGetMissingId(record) : null
+      const canMatch = isInRange && (this.#filterMasker !== null || this.#matcher.canMatch(record, decoder))
+      const missingSchema = canMatch ? this.#decodedRecord.resolveSchemasOrGetMissingId(record) : null
       if (missingSchema !== null) {
         this.#loadSchema(missingSchema, cursor)
         return 'again'
@@ -382,11 +380,11 @@ export class ScanRun {
       if (!isInRange) return hasTimeLeft()
       cursor.scannedRecords += 1
       cursor.trackTimestamp(record.timestampMs)
+      if (!canMatch) return hasTimeLeft()
       const decodedRecord = this.#decodedRecord.decodedView(record)
       const isMatch =
         this.#filterMasker === null
-          ? (decodedRecord !== record || this.#matcher.canMatchRecord(record)) &&
-            this.#matcher.matches(decodedRecord, cursor.partition)
+          ? this.#matcher.matches(decodedRecord, cursor.partition)
           : this.#matchesMasked(new MaskedView(decodedRecord, this.#filterMasker), cursor.partition)
       const undecodedReason =
         decodedRecord === record ? null : findDecodingFailure(this.#decodedRecord, isMatch)
@@ -408,16 +406,7 @@ export class ScanRun {
       }
       return hasTimeLeft()
     }
-    const filter: BatchFilter = (batchBytes, batch) => {
-      // Records outside the time range do not count as read, so such a batch is read record by record.
-      if (isOutside(batch.baseTimestampMs) || isOutside(batch.maxTimestampMs)) return true
-      if (this.#matcher.canMatch(batchBytes) || this.#decodedRecord.mayNeedDecoding(batchBytes)) return true
-      this.scannedBytes += batch.sizeBytes
-      cursor.scannedRecords += batch.recordCount
-      cursor.trackTimestamp(this.#isBackward ? batch.baseTimestampMs : batch.maxTimestampMs)
-      return false
-    }
-    cursor.reader.read(visit, this.#matcher.isFiltering && this.#filterMasker === null ? filter : undefined)
+    cursor.reader.read(visit)
   }
 
   #matchesMasked(record: MaskedView, partition: number): boolean {
@@ -532,7 +521,7 @@ export function isNewestFirst({ from, order }: Pick<ScanInput, 'from' | 'order'>
 /** Returns why the key or value of the current record cannot be decoded, or null. */
 function findDecodingFailure(record: DecodedRecord, isMatch: boolean): string | null {
   for (const part of ['value', 'key'] as const) {
-    if (record.envelopeOf(part) !== null) continue // an envelope that does not decode is shown as text
+    if (record.decoder.envelopeOf(part) !== null) continue // an envelope that does not decode is shown as text
     // Filters rule out most records without decoding them, and decoding them here would undo that gain.
     const schema = isMatch || record.isDecoded(part) ? null : record.getPayloadWithDecoder(part)
     const payload = schema === null || 'reason' in schema.decoder ? record.getDecodedPayload(part) : null

@@ -66,12 +66,11 @@ it.each(listSeeds(12))('rules out records, but none that matches (seed %i)', (se
   const { bytes, batches } = generateBatches(new SeededRandom(seed))
   const filter = { ...createSearchFilter(['ab', 'a/b'][seed % 3] ?? 'xA'), isCaseSensitive: seed % 2 === 0 }
   const matcher = new RecordMatcher({ filters: [filter], predicate: '' })
+  const { decoder } = new DecodedRecord()
   let ruledOutCount = 0
   for (const batch of batches)
     forEachRecord(bytes, batch, (record) => {
-      const canMatch =
-        matcher.canMatchRecord(record) && (record.offset % 3 > 0 || matcher.canMatch(record.bytes))
-      if (canMatch) return
+      if (matcher.canMatch(record, decoder)) return
       ruledOutCount += 1
       expect(matcher.matches(record, 0)).toBe(false)
     })

@@ -3,6 +3,7 @@
  * class, so they show the same text.
  */
 
+import { BoundedCache } from '#broker/base/bounded-cache'
 import { isAvroContainer } from '#broker/serde/avro/avro-container'
 import {
   decodeInternalRecord,
@@ -17,13 +18,22 @@ import {
   type WindowFormat,
   windowSizeBytes,
 } from '#broker/serde/formats/windowed-key'
-import { ConnectEnvelopeReader } from '#broker/serde/model/connect-envelope'
+import { ConnectEnvelopeCodec } from '#broker/serde/model/connect-envelope'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import { readText } from '#broker/serde/text-decoder'
-import { RecordCursor, RecordView, readRecord } from '#broker/wire/record'
+import { readMessageName } from '#broker/serde/vendor-frame'
+import type { RecordView } from '#broker/wire/record'
 import type { PayloadFormat, PayloadFormats } from '#contract/messages'
 import { type DecoderContext, isDecoder } from './decoder-plugin.ts'
-import { decodeAs, decodeDetectedKey, decodeDetectedValue, isUtf8, tryDecode } from './payload-format.ts'
+import {
+  decodeAs,
+  decodeDetectedKey,
+  decodeDetectedValue,
+  isUtf8,
+  openSchemaFiles,
+  tryDecode,
+} from './payload-format.ts'
+import type { SchemaDecoder } from './schema-decoders.ts'
 import { type PayloadWithDecoder, SchemaMatcher, type Schemas } from './schema-matcher.ts'
 import { type DecodedPayload, decodeWithSchema, hasSchemaHeader, type PayloadPart } from './schema-payload.ts'
 
@@ -32,9 +42,29 @@ export interface TopicFormats extends PayloadFormats {
   readonly topic?: string
 }
 
+/**
+ * How the text of a payload comes from its bytes. `plain`: the bytes are the text. `envelope`: they are too, except for the
+ * decimals and times of Connect's envelope. Otherwise, the codec decodes the bytes after a schema id.
+ */
+export type Storage = 'plain' | 'envelope' | SchemaCodec
+
+/** A schema that has decoded a payload of the topic. */
+interface ProvenSchema {
+  readonly decoder: Extract<SchemaDecoder, { readonly codec: SchemaCodec }>
+  readonly isCertain: boolean
+}
+
+/** Maximum number of proven schemas of the keys, and of the values. */
+const MAX_PROVEN_SCHEMAS = 1_000
+/** A magic byte and an id. */
+const FRAME_BYTES = 5
+const LONG_BYTES = 8
+
 /** The key or the value of the current record. */
 interface PartState {
   readonly matcher: SchemaMatcher | null
+  /** By id. A payload with one of these skips the tests that tell an id from other bytes. */
+  readonly provenSchemas: BoundedCache<number, ProvenSchema>
   format: PayloadFormat
   bytes: Buffer | null
   window: WindowFormat | null
@@ -56,7 +86,7 @@ export class RecordDecoder {
   /** True if only records that `mayBeEncoded` accepts need decoding. */
   readonly #isAutomatic: boolean
   readonly #parts: Readonly<Record<PayloadPart, PartState>>
-  readonly #envelopeReader = new ConnectEnvelopeReader()
+  readonly envelopes = new ConnectEnvelopeCodec()
 
   constructor({ topic, ...formats }: TopicFormats, schemas: Schemas | null) {
     this.#formats = formats
@@ -67,7 +97,8 @@ export class RecordDecoder {
       const format = formats[part]
       const matcher =
         schemas && new SchemaMatcher(schemas, part, format === 'registry' ? null : (topic ?? null))
-      return { matcher, format, bytes: null, window: null, schema: null, decoded: null }
+      const provenSchemas = new BoundedCache<number, ProvenSchema>(MAX_PROVEN_SCHEMAS)
+      return { matcher, provenSchemas, format, bytes: null, window: null, schema: null, decoded: null }
     }
     this.#parts = { key: createPart('key'), value: createPart('value') }
   }
@@ -115,20 +146,39 @@ export class RecordDecoder {
     return !this.isPlain && this.#parts[part].window !== null
   }
 
+  /** Returns the codec whose text `decode` returns for the current record, if the payload is valid, and the bytes for it. */
+  codecOf(part: PayloadPart): { readonly codec: SchemaCodec; readonly bytes: Buffer } | null {
+    const { schema, window, format, bytes } = this.#parts[part]
+    if (this.isPlain || bytes === null || window !== null) return null
+    if (schema !== null)
+      return 'codec' in schema.decoder ? { codec: schema.decoder.codec, bytes: schema.payload.bytes } : null
+    // Files that cannot be parsed throw, but have then not decoded the payload either.
+    const hasProtoFiles = typeof format === 'object' && 'files' in format
+    return hasProtoFiles && 'text' in (this.decode(part) ?? {})
+      ? { codec: openSchemaFiles(format), bytes }
+      : null
+  }
+
   /**
-   * Returns true if a record in the decompressed batch might need decoding. This is much faster than decoding the
-   * records. @throws KafkaError with `CORRUPT_MESSAGE`.
+   * Says how a key or value is stored, or returns null if only decoding can tell. It needs no `prepare`, and it allocates next
+   * to nothing, because a search asks it for every record.
    */
-  mayNeedDecoding(batchBytes: Buffer): boolean {
-    if (!this.#isAutomatic) return true
-    const cursor = new RecordCursor(batchBytes, 0, batchBytes.length)
-    const view = new RecordView()
-    view.bytes = batchBytes
-    while (cursor.position < cursor.limit) {
-      readRecord(cursor, PLACEHOLDER_BATCH, view)
-      if (mayBeEncoded(view)) return true
-    }
-    return false
+  storageOf(record: RecordView, part: PayloadPart): Storage | null {
+    const { bytes } = record
+    const start = part === 'key' ? record.keyStart : record.valueStart
+    const end = part === 'key' ? record.keyEnd : record.valueEnd
+    const format = this.#formats[part]
+    if (start < 0 || format === 'text') return 'plain'
+    if (this.#topicFormat !== null || !isUtf8(format) || hasSchemaHeader(record)) return null
+    if (part === 'key' && detectWindowFormat(bytes, start, end) !== null) return null
+    if (!startsLikeEncoded(bytes, start, end)) return 'plain'
+    if (startsLikeEnvelope(bytes, start, end)) return 'envelope'
+    const state = this.#parts[part]
+    if (state.matcher === null) return (bytes[start] ?? 0) <= MAX_FRAME_BYTE ? 'plain' : null
+    return (
+      findProvenSchema(state, readPlainId(bytes, start, end), bytes[start + FRAME_BYTES])?.decoder.codec ??
+      null
+    )
   }
 
   /** Applications have topics such as `heartbeats` too, so a record of MirrorMaker must also have the right key. */
@@ -155,6 +205,13 @@ export class RecordDecoder {
     state.window = isWindowFormat(format) ? format : null
     if (bytes === null || !(format === 'auto' || format === 'registry' || state.window !== null)) return null
     if (part === 'key') state.window ??= detectWindowFormat(bytes, 0, bytes.length)
+    const id = state.window === null && !hasSchemaHeader(record) ? readPlainId(bytes, 0, bytes.length) : NO_ID
+    const proven = findProvenSchema(state, id, bytes[FRAME_BYTES])
+    if (proven !== undefined) {
+      const payload = { key: id, bytes: bytes.subarray(FRAME_BYTES), rawBytes: bytes, isInHeader: false }
+      state.schema = { payload, decoder: proven.decoder, isCertain: proven.isCertain }
+      return null
+    }
     const payload = state.matcher?.findPayload(record, state.window !== null) ?? null
     if (payload === null) return null
     const schema = state.matcher?.match(
@@ -163,6 +220,11 @@ export class RecordDecoder {
     )
     if (schema === undefined) return payload.key
     state.schema = schema
+    // If the registry is the wrong one, no payload decodes. A search must then say so, and not just find nothing in the bytes.
+    if (schema?.payload.key === id && 'codec' in schema.decoder && this.decode(part)?.key === id) {
+      const { decoder, isCertain } = schema
+      if ('text' in (state.decoded ?? {})) state.provenSchemas.set(id, { decoder, isCertain })
+    }
     return null
   }
 
@@ -188,8 +250,7 @@ export class RecordDecoder {
   }
 
   #decodeEnvelope(bytes: Buffer): DecodedPayload | null {
-    const text = readText(bytes)
-    const envelope = typeof text === 'string' ? this.#envelopeReader.read(text) : null
+    const envelope = this.envelopes.decode(bytes)
     return envelope && { format: 'connect', kind: 'json', text: envelope.text, connectType: envelope.type }
   }
 }
@@ -209,8 +270,25 @@ function decodeSchemaPart(
   return { ...result, key: payload.key, format: windowFormat }
 }
 
-/** Placeholder batch header values for `readRecord`. `mayNeedDecoding` does not use offsets or timestamps. */
-const PLACEHOLDER_BATCH = { baseOffset: 0, baseTimestampMs: 0, logAppendTimeMs: 0 }
+/** Apicurio can write Avro as JSON, which only the first byte after the id shows. */
+function findProvenSchema({ provenSchemas }: PartState, id: number, firstByte = 0): ProvenSchema | undefined {
+  const schema = id === NO_ID ? undefined : provenSchemas.get(id)
+  return firstByte === 0x7b && schema?.decoder.schema.type === 'AVRO' ? undefined : schema
+}
+
+const NO_ID = -1
+/** The frames of schema ids start with 0, 1 or 3. */
+const MAX_FRAME_BYTE = 3
+
+/**
+ * Returns the id of a payload that can only have Confluent's frame, or `NO_ID`. Eight bytes can also be a Long. After the id,
+ * Apicurio's serializers can write the name of a message.
+ */
+function readPlainId(bytes: Buffer, start: number, end: number): number {
+  if (bytes[start] !== 0 || end - start <= FRAME_BYTES || end - start === LONG_BYTES) return NO_ID
+  if (readMessageName(bytes, start + FRAME_BYTES) !== null) return NO_ID
+  return bytes.readInt32BE(start + 1) || NO_ID
+}
 
 /** Returns false for nearly all text and JSON. It runs for every record, so it allocates nothing. */
 function mayBeEncoded(record: RecordView): boolean {
@@ -226,9 +304,9 @@ function mayBeEncoded(record: RecordView): boolean {
 function startsLikeEncoded(bytes: Buffer, start: number, end: number): boolean {
   if (start < 0 || start >= end) return false
   const first = bytes[start] ?? 0
-  // The frames of schema ids start with 0, 1 or 3, and gzip with 0x1f.
+  // gzip starts with 0x1f.
   return (
-    first <= 3 ||
+    first <= MAX_FRAME_BYTE ||
     first === 0x1f ||
     first > 0x80 ||
     startsLikeEnvelope(bytes, start, end) ||

@@ -1,10 +1,12 @@
 /** Finds and decodes payloads that use a registered schema. */
 
 import { describeError } from '#broker/base/logger'
+import { hasTextAt } from '#broker/serde/json-text/json-bytes'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import { readSchemaFrame, SCHEMA_HEADERS, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { readHeaderKey, readVendorKey } from '#broker/serde/vendor-frame'
-import type { RecordView } from '#broker/wire/record'
+import { KafkaError } from '#broker/wire/kafka-error'
+import { RecordCursor, type RecordView } from '#broker/wire/record'
 import type { AvroSchema } from '#contract/avro-schema'
 import type { DecodedFormat } from '#contract/messages'
 import type { SchemaDecoder } from './schema-decoders.ts'
@@ -37,8 +39,8 @@ export type DecodedPayload = {
 )
 
 /** The name suffix of the headers that contain a schema id. */
-const SCHEMA_HEADER_SUFFIX = Buffer.from('_schema_id')
-const APICURIO_HEADER_PREFIX = Buffer.from('apicurio.')
+const SCHEMA_HEADER_SUFFIX = '_schema_id'
+const APICURIO_HEADER_PREFIX = 'apicurio.'
 
 /**
  * Splits a key or value into its schema id and its encoded bytes. Returns null if the payload has no schema id. As in
@@ -81,8 +83,23 @@ function findByHeader(record: RecordView, part: PayloadPart, bytes: Buffer): Sch
 /** Returns true if a header of the record may contain a schema id. */
 export function hasSchemaHeader({ headerCount, bytes, headersStart, end }: RecordView): boolean {
   if (headerCount === 0) return false
-  const headerBytes = bytes.subarray(headersStart, end)
-  return headerBytes.includes(SCHEMA_HEADER_SUFFIX) || headerBytes.includes(APICURIO_HEADER_PREFIX)
+  // A scan asks this for every record, so the names are compared where they are.
+  const cursor = new RecordCursor(bytes, headersStart, end)
+  try {
+    for (let index = 0; index < headerCount; index += 1) {
+      const start = cursor.skip(Math.max(0, cursor.readVarint()))
+      const suffixStart = Math.max(start, cursor.position - SCHEMA_HEADER_SUFFIX.length)
+      if (
+        hasTextAt(bytes, start, APICURIO_HEADER_PREFIX) ||
+        hasTextAt(bytes, suffixStart, SCHEMA_HEADER_SUFFIX)
+      )
+        return true
+      cursor.skip(Math.max(0, cursor.readVarint()))
+    }
+  } catch (error) {
+    if (!(error instanceof KafkaError)) throw error // whoever reads damaged headers reports them
+  }
+  return false
 }
 
 /**

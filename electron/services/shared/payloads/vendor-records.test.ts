@@ -4,7 +4,8 @@ import { fieldsOf } from '#broker/base/objects'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { openCodecOfKey } from '#broker/serde/vendor-codec'
 import { isVendorKey } from '#broker/serde/vendor-frame'
-import { RecordView } from '#broker/wire/record'
+import { readBatchHeader } from '#broker/wire/record-batch'
+import { BatchRecordReader, encodeBatch } from '#broker/wire/record-batch-records'
 import { SchemaMatcher } from './schema-matcher.ts'
 import { decodeWithSchema } from './schema-payload.ts'
 
@@ -168,15 +169,10 @@ function openRecord(hex: string, headerText: string, schema: SchemaText) {
     key: `apicurio.${name}`,
     value: Buffer.from(value, 'hex'),
   }))
-  const headerBytes = Buffer.from(headers.map(({ key }) => key).join())
-  const record = Object.assign(new RecordView(), {
-    bytes: headerBytes,
-    headersStart: 0,
-    end: headerBytes.length,
-    headerCount: headers.length,
-    headers: () => headers,
-    value: () => bytes,
-  })
+  const batch = encodeBatch({ records: [{ timestampMs: 0, key: null, value: bytes, headers }] })
+  const reader = new BatchRecordReader(batch, readBatchHeader(batch, 0))
+  reader.next()
+  const record = reader.view
   const find = (key: string | number) => ({ schema, codec: openCodecOfKey(key, schema, 'shop.Order') })
   const payload = new SchemaMatcher({ find, serves: () => true }, 'value', null).findPayload(record, false)
   if (payload === null) throw new TypeError('the record has an id')

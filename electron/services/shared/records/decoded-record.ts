@@ -12,14 +12,14 @@ import type { DecodedPayload, PayloadPart } from '../payloads/schema-payload.ts'
  */
 export class DecodedRecord extends RecordView {
   readonly #formats: PayloadFormats
-  readonly #decoder: RecordDecoder
+  readonly decoder: RecordDecoder
   /** The record whose schemas were resolved since the last call of `decodedView`. */
   #preparedRecord: RecordView | null = null
 
   constructor(formats: TopicFormats = AUTOMATIC_FORMATS, schemas: Schemas | null = null) {
     super()
     this.#formats = formats
-    this.#decoder = new RecordDecoder(formats, schemas)
+    this.decoder = new RecordDecoder(formats, schemas)
   }
 
   /**
@@ -28,47 +28,34 @@ export class DecodedRecord extends RecordView {
    */
   resolveSchemasOrGetMissingId(record: RecordView): SchemaIdOrGuid | null {
     this.#preparedRecord = record
-    return this.#decoder.prepare(record)
+    return this.decoder.prepare(record)
   }
 
   /** Returns a decoded view of `record`, or `record` itself if it needs no decoding. */
   decodedView(record: RecordView): RecordView {
-    if (this.#preparedRecord !== record) this.#decoder.prepare(record)
+    if (this.#preparedRecord !== record) this.decoder.prepare(record)
     this.#preparedRecord = null
-    if (this.#decoder.isPlain) return record
+    if (this.decoder.isPlain) return record
     this.copyFrom(record)
     return this
   }
 
   /** Returns the schema of a payload whose text comes from the schema alone, so that filters can take shortcuts. */
   getPayloadWithDecoder(part: PayloadPart): PayloadWithDecoder | null {
-    return this.#decoder.mayBeWindowed(part) ? null : this.#decoder.schemaOf(part)
+    return this.decoder.mayBeWindowed(part) ? null : this.decoder.schemaOf(part)
   }
 
   /** Returns the schema that may decode a payload, also if the payload is a windowed key. */
   schemaOf(part: PayloadPart): PayloadWithDecoder | null {
-    return this.#decoder.schemaOf(part)
-  }
-
-  /** See `RecordDecoder`. */
-  envelopeOf(part: PayloadPart): Buffer | null {
-    return this.#decoder.envelopeOf(part)
+    return this.decoder.schemaOf(part)
   }
 
   /** Returns the decoded payload of the current record, or null if its bytes are shown as they are. */
-  readonly getDecodedPayload = (part: PayloadPart): DecodedPayload | null => this.#decoder.decode(part)
+  readonly getDecodedPayload = (part: PayloadPart): DecodedPayload | null => this.decoder.decode(part)
 
   /** Returns true if `getDecodedPayload` has already run for the current record, so that another call is free. */
   isDecoded(part: PayloadPart): boolean {
-    return this.#decoder.isDecoded(part)
-  }
-
-  /**
-   * Returns true if a record in the decompressed batch might need decoding. If no record needs decoding, filters can
-   * search the raw bytes.
-   */
-  mayNeedDecoding(bytes: Buffer): boolean {
-    return this.#decoder.mayNeedDecoding(bytes)
+    return this.decoder.isDecoded(part)
   }
 
   override key(): Buffer | null {

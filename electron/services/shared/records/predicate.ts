@@ -3,11 +3,12 @@
 import type { RecordView } from '#broker'
 import { isStackOverflow } from '#broker/base/is-stack-overflow'
 import { quoteForeign } from '#broker/base/quoted-text'
+import { FieldSelection } from '#broker/serde/field-selection'
 import { AppError } from '#contract/errors'
 import { readHeaderNumber } from '#contract/logic/header-number'
 import { checkCondition } from './check-condition.ts'
 import { createExactNumbersCode } from './exact-numbers.ts'
-import { selectJsonFields } from './json-fields.ts'
+import { FieldReader } from './field-reader.ts'
 import type { RecordTest } from './record-filter.ts'
 import { EXACT, makeOptional, rewriteCondition } from './rewrite-condition.ts'
 import { checkRunsAtOnce, compileInSandbox, getErrorMessage, isValidScript, toExpression } from './sandbox.ts'
@@ -24,10 +25,9 @@ export function compilePredicate(source: string): RecordTest {
     usesKey: /\bkey\b/.test(source),
     usesValue: /\bvalue\b/.test(source),
     usesHeaders: /\bheaders\b/.test(source),
-    fields: findUsedFields(source),
+    value: new FieldReader({ part: 'value', selection: findUsedFields(source), hasDefaults: false }),
   }
   return {
-    canMatch: () => true,
     matches: (record, partition) => {
       try {
         return test(...buildConditionArguments(record, partition, usedParts)) === true
@@ -56,8 +56,8 @@ interface UsedParts {
   readonly usesKey: boolean
   readonly usesValue: boolean
   readonly usesHeaders: boolean
-  /** The top-level fields that the condition reads, or null if it needs the whole value. */
-  readonly fields: readonly Buffer[] | null
+  /** Leaves out the fields that the condition does not read. */
+  readonly value: FieldReader
 }
 
 type ConditionArguments = readonly [
@@ -123,22 +123,30 @@ function compileCondition(source: string): (...args: ConditionArguments) => unkn
 }
 
 /**
- * Matches each reference to `value` in a condition and captures the accessed field. A field name with characters
- * outside `\w`, such as `größe` or `total$`, is not captured, so the condition receives the whole value.
+ * Matches each reference to `value` in a condition, and captures the fields that follow it. The chain ends before a name with
+ * characters outside `\w`, such as `größe` or `total$`, and before the name of a method.
  */
-const VALUE_REFERENCE_PATTERN = /\bvalue\b(?:\s*\??\.\s*([A-Za-z_]\w*)(?![\w$\\\u0080-\uffff]))?/g
+// Pattern cost: a condition has at most a few thousand characters, and each repetition starts with a dot.
+const VALUE_REFERENCE_PATTERN =
+  /\bvalue\b((?:\??\.[A-Za-z_]\w*(?![\w$\\\u0080-\uffff]|\s*(?:[(`]|\/[*/]|\?\.\s*[(/])))*)/g
 
 /**
- * Returns the fields of `value` that a condition reads, such as `total` in `value.total > 100`. Returns null if the
- * condition needs the whole value.
+ * Returns the fields of `value` that a condition reads, such as `data` and its `total` in `value.data.total > 100`. Returns null
+ * if the condition needs the whole value.
  */
-function findUsedFields(source: string): readonly Buffer[] | null {
-  const fields = new Set<string>()
-  for (const [, name] of source.matchAll(VALUE_REFERENCE_PATTERN)) {
-    if (name === undefined || name in Object.prototype) return null
-    fields.add(name)
+function findUsedFields(source: string): FieldSelection | null {
+  const wholeNames: string[] = []
+  const outerNames: string[] = []
+  for (const [, chain = ''] of source.matchAll(VALUE_REFERENCE_PATTERN)) {
+    const names = chain.split(/\??\./).slice(1)
+    const inheritedIndex = names.findIndex((name) => name in Object.prototype)
+    if (inheritedIndex >= 0) names.length = inheritedIndex
+    const lastName = names.pop()
+    if (lastName === undefined) return null
+    wholeNames.push(lastName)
+    outerNames.push(...names)
   }
-  return [...fields].map((name) => Buffer.from(name))
+  return new FieldSelection({ wholeNames, outerNames, needsSchema: /\bschema\b/.test(source) })
 }
 
 function buildConditionArguments(
@@ -148,24 +156,12 @@ function buildConditionArguments(
 ): ConditionArguments {
   return [
     usedParts.usesKey ? (record.key()?.toString('utf8') ?? null) : null,
-    usedParts.usesValue ? readValueText(record, usedParts.fields) : null,
+    usedParts.usesValue ? (usedParts.value.read(record)?.replace(/^\ufeff(?=[{[])/, '') ?? null) : null,
     usedParts.usesHeaders ? headersAsJson(record) : null,
     partition,
     record.offset,
     Number(record.timestampMs),
   ]
-}
-
-/**
- * Returns the value as text. For a JSON object, the text contains only the fields that the condition uses, because
- * parsing all fields is slow.
- */
-function readValueText(record: RecordView, fields: readonly Buffer[] | null): string | null {
-  const bytes = record.value()
-  if (bytes === null) return null
-  const usedFieldsJson =
-    fields === null ? null : selectJsonFields({ bytes, start: 0, end: bytes.length }, fields)
-  return usedFieldsJson ?? bytes.toString('utf8').replace(/^\ufeff(?=[{[])/, '')
 }
 
 /** Returns the headers as a JSON object. If a key repeats, its last value is used. */

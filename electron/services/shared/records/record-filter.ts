@@ -1,12 +1,11 @@
 /**
- * Compiles the filters of a scan. Most filters test the raw bytes of a record, without decoding the record. Some
- * filters can rule out a whole batch at once, which makes searches fast.
+ * Compiles the filters of a scan. A filter first asks the bytes of a record whether it can match (`byte-clue.ts`), and then
+ * decodes only what it needs (`field-reader.ts`).
  */
 import type { RecordView } from '#broker'
 import { readText } from '#broker/serde/text-decoder'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
-import { findSearchAnchor } from '#contract/logic/escaped-text'
-import { ANY_CHILD, compileFieldPredicate, isIndex } from '#contract/logic/field-path'
+import { compileFieldPredicate } from '#contract/logic/field-path'
 import { listTypedTextFilters } from '#contract/logic/filter/typed-text'
 import { readHeaderNumber } from '#contract/logic/header-number'
 import { listByteTexts, parseHexBytes, readInteger } from '#contract/logic/hex-text'
@@ -15,17 +14,17 @@ import { openEnvelope } from '#contract/logic/records/wrappers'
 import { compileTextPredicate } from '#contract/logic/text-predicate'
 import { type FilterOperator, type FilterTarget, type RecordFilter } from '#contract/record-filter'
 import { formatHex } from '../payloads/payload-format.ts'
-import { BatchSearch } from './batch-search.ts'
+import type { Storage } from '../payloads/record-decoder.ts'
+import type { PayloadPart } from '../payloads/schema-payload.ts'
+import { type ByteClue, compileComparisonClue, compileSearchClue } from './byte-clue.ts'
 import { compileByteSearch } from './byte-search.ts'
 import { DecodedRecord } from './decoded-record.ts'
-import { compileFieldMatcher } from './field-matcher.ts'
-import { compilePayloadSearch, type PayloadSearch } from './payload-search.ts'
+import { FieldReader } from './field-reader.ts'
+import { selectPath } from './select-path.ts'
 
 export interface RecordTest {
-  /** Returns false if no record in the decompressed bytes of a batch can match. */
-  readonly canMatch: (bytes: Buffer) => boolean
-  /** The same for one record of a batch. Both are only for payloads that need no decoding. */
-  readonly canMatchRecord?: (record: RecordView) => boolean
+  /** Returns false if the stored bytes of the record prove that it does not match. Missing if they never do. */
+  readonly canMatch?: ((record: RecordView, key: Storage, value: Storage) => boolean) | undefined
   readonly matches: (record: RecordView, partition: number) => boolean
 }
 
@@ -39,7 +38,9 @@ export function compileFilter(
   if (or.length === 0) return compileComparison(filter, onUnreadableTime)
   const tests = [filter, ...or].map((comparison) => compileComparison(comparison, onUnreadableTime))
   return {
-    canMatch: (bytes) => tests.some((test) => test.canMatch(bytes)),
+    canMatch: tests.every(({ canMatch }) => canMatch !== undefined)
+      ? (record, key, value) => tests.some(({ canMatch }) => canMatch?.(record, key, value))
+      : undefined,
     matches: (record, partition) => tests.some((test) => test.matches(record, partition)),
   }
 }
@@ -49,8 +50,7 @@ function compileComparison(filter: RecordFilter, onUnreadableTime?: () => void):
   const test = isTextSearch(target, operator)
     ? compileTextSearch(filter)
     : compileTargetTest(filter, onUnreadableTime)
-  // A negated filter never excludes a batch: if the batch lacks the text, all its records match.
-  return isNegated ? { canMatch: () => true, matches: (...args) => !test.matches(...args) } : test
+  return isNegated ? { matches: (record, partition) => !test.matches(record, partition) } : test
 }
 
 function isTextSearch({ type }: FilterTarget, operator: FilterOperator): boolean {
@@ -59,32 +59,18 @@ function isTextSearch({ type }: FilterTarget, operator: FilterOperator): boolean
 
 /** Searches the key, the value and the headers separately, so that a match never spans two of them. */
 function compileTextSearch({ target, value, isCaseSensitive }: RecordFilter): RecordTest {
-  if (value === '') return { canMatch: () => true, matches: () => true }
+  if (value === '') return { matches: () => true }
   const search = compileByteSearch(value, isCaseSensitive)
   const byteSearches = listByteSearches(value)
   const contains = (bytes: Buffer) =>
     search(bytes) >= 0 || byteSearches.some(({ needle, fits }) => fits(bytes) && bytes.includes(needle))
-  const canPayloadContain = compilePayloadSearch(value, isCaseSensitive)
-  // A text that is no part of a decimal or a time, and has no mark of JSON, is in a decoded envelope only if it is in its bytes.
-  const isUnchanged = /[^\d.+tze-]/i.test(value) && !/[\s"{}[\]:,]/.test(value)
-  const canContain: PayloadSearch = (record, part) => {
-    const envelope = isUnchanged && record instanceof DecodedRecord ? record.envelopeOf(part) : null
-    return envelope === null ? canPayloadContain(record, part) : contains(envelope)
-  }
-  const anchor = findSearchAnchor(value)
-  const batchSearch = anchor === '' ? null : new BatchSearch(anchor, isCaseSensitive)
-  // Remembered for the records of the batch.
-  let batch = { bytes: NO_BYTES, hasNeedle: false }
-  const hasNeedle = (bytes: Buffer) => {
-    if (byteSearches.length > 0 && bytes !== batch.bytes)
-      batch = { bytes, hasNeedle: byteSearches.some(({ needle }) => bytes.includes(needle)) }
-    return batch.hasNeedle
-  }
+  const clue = compileSearchClue(
+    { value, isCaseSensitive },
+    byteSearches.map(({ needle }) => needle),
+  )
+  const canContain = (record: RecordView, part: PayloadPart) => isWorthDecoding(clue, record, part)
   return {
-    canMatch: (bytes) =>
-      (batchSearch?.mayBeInBatch(bytes) !== false && (anchor === value || search(bytes) >= 0)) ||
-      hasNeedle(bytes),
-    canMatchRecord: (record) => batchSearch?.mayBeIn(record) !== false || hasNeedle(record.bytes),
+    canMatch: compileCanMatch(clue, target),
     matches: (record) => {
       const containsTerm = (part: Buffer | null) => part !== null && contains(part)
       if (target.type === 'key') return canContain(record, 'key') && containsTerm(record.key())
@@ -99,7 +85,34 @@ function compileTextSearch({ target, value, isCaseSensitive }: RecordFilter): Re
   }
 }
 
-const NO_BYTES: Buffer = Buffer.alloc(0)
+/** Asks a clue about the parts of a record that a filter compares. */
+function compileCanMatch(clue: ByteClue | null, { type }: FilterTarget): RecordTest['canMatch'] {
+  if (clue === null) return undefined
+  if (type === 'key' || type === 'keyField') return (record, key) => clue(rangeOf(record, 'key'), key)
+  if (type === 'value' || type === 'field')
+    return (record, _key, value) => clue(rangeOf(record, 'value'), value)
+  if (type === 'header') return (record) => clue(rangeOf(record, 'headers'), 'plain')
+  if (type !== 'any') return undefined
+  return (record, key, value) =>
+    clue(rangeOf(record, 'key'), key) ||
+    clue(rangeOf(record, 'value'), value) ||
+    clue(rangeOf(record, 'headers'), 'plain')
+}
+
+function rangeOf(record: RecordView, part: PayloadPart | 'headers') {
+  const { bytes, keyStart, keyEnd, valueStart, valueEnd, headersStart, end } = record
+  if (part === 'headers') return { bytes, start: headersStart, end }
+  return part === 'key'
+    ? { bytes, start: keyStart < 0 ? keyEnd : keyStart, end: keyEnd }
+    : { bytes, start: valueStart < 0 ? valueEnd : valueStart, end: valueEnd }
+}
+
+/** Returns false if the part is encoded, and its bytes prove that it does not match. */
+function isWorthDecoding(clue: ByteClue | null, record: RecordView, part: PayloadPart): boolean {
+  const storage =
+    clue !== null && record instanceof DecodedRecord ? record.decoder.storageOf(record, part) : null
+  return storage === null || storage === 'plain' || clue?.(rangeOf(record, part), storage) !== false
+}
 
 /**
  * Returns the bytes that a number or hex digits stand for, and in which payloads they count. Bytes also occur in texts by
@@ -147,19 +160,16 @@ function isBinary(bytes: Buffer): boolean {
  */
 function compileTargetTest(filter: RecordFilter, onUnreadableTime?: () => void): RecordTest {
   const { target } = filter
-  if (target.type === 'field') return compileFieldTest(target.path, filter, onUnreadableTime)
-  const condition =
-    target.type === 'keyField'
-      ? compileFieldPredicate(target.path, filter, onUnreadableTime).inDocument
-      : compileTextPredicate(filter, onUnreadableTime)
+  if ('path' in target) return compileFieldTest(target, filter, onUnreadableTime)
+  const condition = compileTextPredicate(filter, onUnreadableTime)
   // A header with a null value still counts as existing.
   if (target.type === 'header' && filter.operator === 'exists')
-    return { canMatch: () => true, matches: (record) => findHeaders(record, target.name, filter).length > 0 }
+    return { matches: (record) => findHeaders(record, target.name, filter).length > 0 }
   const isNumber = JSON_NUMBER_PATTERN.test(filter.value)
   const hex = parseHexBytes(filter.value)
   const shownHex = hex !== null && filter.operator === 'equals' ? formatHex(Buffer.from(hex, 'latin1')) : null
   const test = (part: Buffer | string | null) => {
-    if (part === null || typeof part === 'string') return part !== null && condition(part) === true
+    if (part === null || typeof part === 'string') return part !== null && condition(part)
     const text = part.toString('utf8')
     const integer = isNumber ? readBinaryInteger(part) : null
     if (condition(integer ?? text)) return true
@@ -169,11 +179,15 @@ function compileTargetTest(filter: RecordFilter, onUnreadableTime?: () => void):
     // Avro's schema "string" and JSON serializers put quotation marks around a text.
     const payloadText = openEnvelope(text)
     const isWrapped = payloadText !== text || (text.startsWith('"') && text.endsWith('"'))
-    return isWrapped && condition(readJsonScalar(payloadText, findJsonRoot(payloadText))) === true
+    return isWrapped && condition(readJsonScalar(payloadText, findJsonRoot(payloadText)))
   }
-  const searchName = compileByteSearch(target.type === 'header' ? target.name : '', filter.isCaseSensitive)
+  // The value of a header can be a binary number, but its name is always there.
+  const clue =
+    target.type === 'header'
+      ? compileSearchClue({ ...filter, value: target.name })
+      : compileComparisonClue(filter)
   return {
-    canMatch: (bytes) => searchName(bytes) >= 0,
+    canMatch: target.type === 'header' && target.name === '' ? undefined : compileCanMatch(clue, target),
     matches: (record, partition) => readTarget(record, partition, filter).some(test),
   }
 }
@@ -186,29 +200,38 @@ function findHeaders(record: RecordView, name: string, { isCaseSensitive }: Reco
 }
 
 function compileFieldTest(
-  path: readonly string[],
+  target: Extract<FilterTarget, { readonly path: unknown }>,
   filter: RecordFilter,
   onUnreadableTime?: () => void,
 ): RecordTest {
-  const { operator, value, isCaseSensitive } = filter
-  const matchesField = compileFieldMatcher(path, filter, onUnreadableTime)
-  // An equal time can have any text.
-  const isSearch = operator === 'contains' || (operator === 'equals' && filter.time === undefined)
-  const canContain = compilePayloadSearch(isSearch ? value : '', isCaseSensitive)
-  const fieldName = path.findLast((name) => !isIndex(name) && name !== ANY_CHILD)
-  // Skip batches that lack the field name. Do this only if the name has no special characters, because the JSON text
-  // might contain such characters in escaped form.
-  const search =
-    fieldName !== undefined && /^[\w-]+$/.test(fieldName)
-      ? compileByteSearch(fieldName, isCaseSensitive)
-      : null
-  const textTests = listTypedTextFilters(filter).map((each) => compileComparison(each))
+  const { operator } = filter
+  const part = target.type === 'field' ? 'value' : 'key'
+  const { inDocument } = compileFieldPredicate(target.path, filter, onUnreadableTime)
+  // A field with a default has a value although it is not set, but it does not exist.
+  const reader = new FieldReader({
+    part,
+    selection: selectPath(target.path),
+    hasDefaults: operator !== 'exists',
+  })
+  /** Null if the record lacks the field. */
+  const matchesField = (record: RecordView) => {
+    const text = reader.read(record)
+    return text === null ? null : inDocument(text, reader.otherNames)
+  }
+  const clue = compileComparisonClue(filter)
+  const canFieldMatch = compileCanMatch(clue, target)
+  const textTests = part === 'key' ? [] : listTypedTextFilters(filter).map((each) => compileComparison(each))
   const hasText: RecordTest['matches'] = (record, partition) =>
     textTests.length > 0 && textTests.every((test) => test.matches(record, partition))
+  const [textSearch] = textTests
   return {
-    canMatch: (bytes) => search === null || search(bytes) >= 0,
+    canMatch:
+      canFieldMatch &&
+      ((record, key, value) =>
+        canFieldMatch(record, key, value) ||
+        (textSearch !== undefined && textSearch.canMatch?.(record, key, value) !== false)),
     matches: (record, partition) =>
-      canContain(record, 'value')
+      isWorthDecoding(clue, record, part)
         ? (matchesField(record) ?? hasText(record, partition))
         : hasText(record, partition) && matchesField(record) === null,
   }

@@ -26,10 +26,7 @@ const RECORDS: readonly TestRecord[] = [
   { key: 'gone', value: null, headers: [] },
 ]
 
-/**
- * Returns the offsets of the matching records. Also checks that `canMatch` does not reject a batch that contains a
- * match.
- */
+/** Returns the offsets of the matching records. As in a scan, `canMatch` comes first. */
 function matchingOffsets(
   { formats, ...conditions }: Partial<Pick<ScanInput, 'filters' | 'predicate' | 'formats'>>,
   testRecords: readonly TestRecord[] = RECORDS,
@@ -46,14 +43,14 @@ function matchingOffsets(
   const batchReader = new BatchRecordReader(batch, readBatchHeader(batch, 0))
   const offsets: number[] = []
   const decodedRecord = new DecodedRecord(formats)
-  const batchMayMatch =
-    matcher.canMatch(batchReader.view.bytes) || decodedRecord.mayNeedDecoding(batchReader.view.bytes)
   matcher.runWithTimeLimit(() => {
     while (batchReader.next())
-      if (matcher.matches(decodedRecord.decodedView(batchReader.view), 3))
+      if (
+        matcher.canMatch(batchReader.view, decodedRecord.decoder) &&
+        matcher.matches(decodedRecord.decodedView(batchReader.view), 3)
+      )
         offsets.push(batchReader.view.offset)
   })
-  if (offsets.length > 0) expect(batchMayMatch).toBe(true)
   return offsets
 }
 

@@ -6,6 +6,7 @@ import type { RecordView } from '#broker'
 import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import { AppError } from '#contract/errors'
 import type { RecordPlace, ScanInput } from '#contract/messages'
+import type { RecordDecoder } from '../payloads/record-decoder.ts'
 import { compilePredicate } from './predicate.ts'
 import { compileFilter, type RecordTest } from './record-filter.ts'
 
@@ -18,6 +19,7 @@ export class RecordMatcher {
   /** The first record with a value that a condition could not read as a time. */
   unreadableTime: RecordPlace | null = null
   readonly #tests: readonly RecordTest[]
+  readonly #byteTests: readonly NonNullable<RecordTest['canMatch']>[]
   readonly #timeLimit: TimeLimiter | null
   #currentPartition = -1
   #currentOffset = -1
@@ -31,6 +33,7 @@ export class RecordMatcher {
     )
     if (predicate.trim() !== '') tests.push(compilePredicate(predicate))
     this.#tests = tests
+    this.#byteTests = tests.flatMap(({ canMatch }) => canMatch ?? [])
     this.isFiltering = tests.length > 0
     const canHang =
       predicate.trim() !== '' ||
@@ -41,16 +44,16 @@ export class RecordMatcher {
   }
 
   /**
-   * Returns false if no record in the decompressed bytes of a batch can match. Use it only for batches whose payloads
-   * need no decoding.
+   * Returns false if the stored bytes of a record prove that it does not match, so that it need not be decoded. It is fastest
+   * for the records of a batch in their order.
    */
-  canMatch(bytes: Buffer): boolean {
-    return this.#tests.every((test) => test.canMatch(bytes))
-  }
-
-  /** Like `canMatch`, for one record. It is fastest for the records of a batch in their order. */
-  canMatchRecord(record: RecordView): boolean {
-    for (const test of this.#tests) if (test.canMatchRecord?.(record) === false) return false
+  canMatch(record: RecordView, decoder: Pick<RecordDecoder, 'storageOf'>): boolean {
+    if (this.#byteTests.length === 0) return true
+    // A part that does not decode must be reported, also if no condition reads it.
+    const key = decoder.storageOf(record, 'key')
+    const value = key && decoder.storageOf(record, 'value')
+    if (key === null || value === null) return true
+    for (const canMatch of this.#byteTests) if (!canMatch(record, key, value)) return false
     return true
   }
 

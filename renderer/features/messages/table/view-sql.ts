@@ -1,11 +1,11 @@
 /** Writes the SQL that applies the filter, the range and a sort or a count to the whole topic. */
 
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
-import { ANY_CHILD, isIndex } from '#contract/logic/field-path'
 import { targetText } from '#contract/logic/filter/condition'
 import { parseDurationValue } from '#contract/logic/filter/duration-value'
 import { listByteTexts, parseHexBytes } from '#contract/logic/hex-text'
 import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
+import { ANY_CHILD, isIndex } from '#contract/logic/records/value-view'
 import { findEnvelope } from '#contract/logic/records/wrappers'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
 import type { PayloadPreview, ScanInput } from '#contract/messages'

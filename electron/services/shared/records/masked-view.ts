@@ -1,14 +1,18 @@
 import { MASK, type Masker } from '#broker/serde/masker'
 import { RecordView } from '#broker/wire/record'
 
-/** A record as the filters of an assistant see it. It contains no byte of a hidden value. */
+/** A record as the filters of an assistant see it. Its key, value and headers contain no byte of a hidden value. */
 export class MaskedView extends RecordView {
   /** True if masking has hidden something in this record. */
   isChanged = false
+  readonly original: RecordView
+  readonly masker: Masker
   readonly #headers: ReturnType<RecordView['headers']>
 
   constructor(record: RecordView, masker: Masker) {
     super()
+    this.original = record
+    this.masker = masker
     const mask = (bytes: Buffer | null, isHidden = false) => {
       const maskedBytes = isHidden ? Buffer.from(MASK) : bytes && masker.maskBytes(bytes)
       this.isChanged ||= maskedBytes !== null && bytes?.equals(maskedBytes) !== true

@@ -1,32 +1,28 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { caseCount, pickSeed } from '#broker/testing/case-counts'
-import { selectJsonFields } from './json-fields.ts'
+import { caseCount, pickSeed } from '../../testing/case-counts.ts'
+import { FieldSelection } from '../field-selection.ts'
+import { isJson } from '../text-decoder.ts'
+import { JsonSelector } from './select-json.ts'
 
 const selectFields = (text: string, ...names: string[]) => {
   // The extra bytes around `text` simulate neighbouring records in the same buffer.
   const bytes = Buffer.from(`"}${text}}"`)
-  const range = { bytes, start: 2, end: bytes.length - 2 }
-  return selectJsonFields(
-    range,
-    names.map((name) => Buffer.from(name)),
-  )
+  const selection = new FieldSelection({ wholeNames: names, outerNames: ['outer', ''], needsSchema: false })
+  return new JsonSelector(selection).select(bytes, 2, bytes.length - 2)
 }
 
-function isJsonObject(text: string): boolean {
-  try {
-    const value: unknown = JSON.parse(text)
-    return typeof value === 'object' && value !== null && !Array.isArray(value)
-  } catch {
-    return false
-  }
-}
-
-describe('selectJsonFields', () => {
+describe('JsonSelector', () => {
   it('returns only the named fields, with their original text', () => {
     const text = ' {"id": 9007199254740993, "items": [{"id": 1}], "note": "a\\"b", "größe": {"x": 1e2}} '
     expect(selectFields(text, 'id', 'note')).toBe('{"id": 9007199254740993,"note": "a\\"b"}')
     expect(selectFields(text, 'none')).toBe('{}')
+  })
+
+  it('also leaves out fields inside the outer ones, and keeps the items of arrays', () => {
+    expect(selectFields('{"Outer":[{"a":{"b":1},"b":2},{"b":3},4],"b":{"a":1}}', 'a')).toBe(
+      '{"Outer":[{"a":{"b":1}},{},4]}',
+    )
   })
 
   it('keeps repeated keys, and keys with escapes', () => {
@@ -52,13 +48,11 @@ describe('selectJsonFields', () => {
     '{"a":"line\nbreak"}',
     '{"a":[1,]}',
     '{"a":[1 2]}',
-    '[1]',
-    '7',
     'text',
     '',
     '{',
-  ])('returns null for %j, which is not a JSON object', (text) => {
-    expect(isJsonObject(text)).toBe(false)
+  ])('returns null for %j, which is not JSON', (text) => {
+    expect(isJson(text)).toBe(false)
     expect(selectFields(text, 'a')).toBeNull()
   })
 
@@ -74,14 +68,14 @@ describe('selectJsonFields', () => {
     })
     fc.assert(
       fc.property(
-        fc.dictionary(fc.string(), fc.jsonValue()),
+        fc.dictionary(fc.oneof(fc.string(), fc.constant('outer')), fc.jsonValue()),
         fc.option(mutationArbitrary),
         (value, mutation) => {
           const text = JSON.stringify(value)
           const at = mutation === null ? 0 : mutation.at % text.length
           const mutatedText =
             mutation === null ? text : `${text.slice(0, at)}${mutation.character}${text.slice(at + 1)}`
-          expect(selectFields(mutatedText) !== null).toBe(isJsonObject(mutatedText))
+          expect(selectFields(mutatedText) !== null).toBe(isJson(mutatedText))
         },
       ),
       { seed: pickSeed(), numRuns: caseCount(2_000) },

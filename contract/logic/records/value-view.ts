@@ -1,0 +1,200 @@
+/**
+ * The one view of a key or value. Whatever its format, the decoder gives a payload the text of JSON, and this view says what
+ * a path means in that text. Filters, columns, the rules of copies and the trace all ask `find`, so they cannot disagree.
+ *
+ * The view is lazy: it reads one level of the text when a path enters it, and keeps what it has read. It never changes the
+ * text, so numbers keep all their digits.
+ */
+import {
+  findJsonRoot,
+  type JsonChild,
+  type JsonSpan,
+  type JsonType,
+  readJsonScalar,
+} from '../json-outline.ts'
+import { findUnionValue, findWrappedPath, listChildren, readEmbeddedJson } from './wrappers.ts'
+
+/** The path segment that selects all items of an array, or all properties of an object. */
+export const ANY_CHILD = '*'
+
+/** Maximum number of arrays and wrappers in a row that a path passes without naming them. */
+export const MAX_UNNAMED_STEPS = 8
+
+/** Returns true if the path segment is an array index. */
+export function isIndex(segment: string): boolean {
+  return /^\d+$/.test(segment)
+}
+
+/** How the names of a path are compared with those of a value. */
+export interface PathOptions {
+  /** If false, a name that an object lacks matches the properties that differ only in letter case. */
+  readonly isCaseSensitive: boolean
+  /** Further names of the properties, by their names in the text. Protobuf shows `route_id` as `routeId`. */
+  readonly otherNames?: ReadonlyMap<string, readonly string[]> | undefined
+  /**
+   * A reader wants the current value of a field, but a rule that hides it must leave no copy. If true, a path also leads to
+   * the old row of a change event, to each repetition of a name, and to each of its spellings.
+   */
+  readonly findsCopies?: boolean
+}
+
+/** A JSON value, and its place in a key or value. */
+export class ValueView implements JsonChild {
+  readonly type: JsonType
+  readonly start: number
+  readonly end: number
+  /** The name of the property, or the index in an array. It is empty for the root of a document. */
+  readonly name: string
+  /** The text that `start` and `end` refer to. JSON inside a string has a text of its own. */
+  readonly document: string
+  /** The object, array or string that contains this value. */
+  readonly parent: ValueView | null
+  #children: readonly ValueView[] | undefined
+  #embedded: ValueView | null | undefined
+
+  private constructor(document: string, span: JsonSpan & { name?: string }, parent: ValueView | null) {
+    this.type = span.type
+    this.start = span.start
+    this.end = span.end
+    this.name = span.name ?? ''
+    this.document = document
+    this.parent = parent
+  }
+
+  /** Opens a text. If it is cut or invalid, the view has the properties before the first error. */
+  static open(text: string, parent: ValueView | null = null): ValueView {
+    // Looking for the end of the usual object would read the whole text once more.
+    const isObject = text.startsWith('{') && text.endsWith('}')
+    const span = isObject ? ({ type: 'object', start: 0, end: text.length } as const) : findJsonRoot(text)
+    return new ValueView(text, span, parent)
+  }
+
+  /** The JSON of the value, as it is written. */
+  get source(): string {
+    return this.document.slice(this.start, this.end)
+  }
+
+  /** The content of a string, or the JSON of any other value. */
+  get text(): string {
+    return readJsonScalar(this.document, this)
+  }
+
+  /** The properties of an object, or the items of an array. */
+  get children(): readonly ValueView[] {
+    this.#children ??= listChildren(this.document, this).map(
+      (child) => new ValueView(this.document, child, this),
+    )
+    return this.#children
+  }
+
+  /** The JSON that a string holds, or null. */
+  get embedded(): ValueView | null {
+    if (this.#embedded === undefined) {
+      const text = readEmbeddedJson(this.document, this)
+      this.#embedded = text === null ? null : ValueView.open(text, this)
+    }
+    return this.#embedded
+  }
+
+  /** The value inside the wrapper of a union, such as `{"long": 5}`. */
+  get unionValue(): ValueView | undefined {
+    return this.type === 'object' ? findUnionValue(this.children) : undefined
+  }
+
+  /** The names that lead from this object to the data that it wraps, such as `payload`. Empty if it wraps nothing. */
+  get wrappedPath(): readonly string[] {
+    return (this.type === 'object' && findWrappedPath(this.document, this.children)) || NO_NAMES
+  }
+
+  /** The names of the properties from the root to this value, with those of the wrappers, and without indexes. */
+  get storedPath(): readonly string[] {
+    if (this.parent === null) return NO_NAMES
+    return this.parent.type === 'object' ? [...this.parent.storedPath, this.name] : this.parent.storedPath
+  }
+
+  /** Returns the strings, numbers, booleans and nulls in this value, in the order of the text. */
+  listScalars({ entersStrings }: { readonly entersStrings: boolean }): ValueView[] {
+    const scalars: ValueView[] = []
+    // A record can be nested more deeply than the call stack allows.
+    const stack: ValueView[] = [this]
+    for (let value = stack.pop(); value !== undefined; value = stack.pop()) {
+      const embedded = entersStrings ? value.embedded : null
+      if (embedded !== null) stack.push(embedded)
+      else if (value.type !== 'object' && value.type !== 'array') scalars.push(value)
+      else for (const child of value.children.toReversed()) stack.push(child)
+    }
+    return scalars
+  }
+
+  /**
+   * Returns the values at a path, the outermost first. A name applies to every item of an array, so `lines.sku` equals
+   * `lines.*.sku`. It also applies inside a wrapper (`wrappers.ts`). `log.level` is also the one name "log.level".
+   */
+  find(path: readonly string[], options: PathOptions): ValueView[] {
+    const search = { path, options, found: [] }
+    this.#collect(search, 0, 0)
+    return search.found
+  }
+
+  /** Follows the path from its segment `index`. `depth` counts the steps since the last name. */
+  #collect(search: Search, index: number, depth: number): void {
+    const { path, options, found } = search
+    const name = path[index]
+    if (name === undefined) return void found.push(this)
+    const canPass = depth < MAX_UNNAMED_STEPS
+    if (this.type === 'string') {
+      const { embedded } = this
+      if (embedded !== null && canPass) embedded.#collect(search, index, depth + 1)
+      return
+    }
+    if (this.type === 'array' && name !== ANY_CHILD && !isIndex(name)) {
+      if (canPass) for (const item of this.children) item.#collect(search, index, depth + 1)
+      return
+    }
+    const earlierCount = found.length
+    for (const child of this.#select(name, options)) child.#collect(search, index + 1, 0)
+    if (this.type !== 'object') return
+    const isLastName = index === path.length - 1
+    if (!isLastName && this.children.some((child) => child.name.includes('.')))
+      for (let end = index + 2; end <= path.length; end += 1)
+        for (const child of this.#select(path.slice(index, end).join('.'), options))
+          child.#collect(search, end, 0)
+    const isFound = found.length > earlierCount
+    // A path that names the wrapper means the stored form, if it exists there.
+    if (!canPass || (isFound && !isLastName)) return
+    const unionValue = isFound ? undefined : this.unionValue
+    if (unionValue !== undefined) unionValue.#collect(search, index, depth + 1)
+    else for (const data of this.#listWrapped(options)) data.#collect(search, index, depth + 1)
+  }
+
+  #listWrapped(options: PathOptions): readonly ValueView[] {
+    const { wrappedPath } = this
+    const [name] = wrappedPath
+    if (name === undefined) return NO_VALUES
+    const names = options.findsCopies && name === 'after' ? [name, 'before'] : [name]
+    return names
+      .flatMap((each) => this.#select(each, options))
+      .flatMap((child) => child.find(wrappedPath.slice(1), options))
+  }
+
+  #select(name: string, { isCaseSensitive, otherNames, findsCopies }: PathOptions): readonly ValueView[] {
+    const { children } = this
+    // If a key is repeated, its last value is used, as in JSON.parse.
+    for (let index = findsCopies ? -1 : children.length - 1; index >= 0; index -= 1)
+      if (children[index]?.name === name) return children.slice(index, index + 1)
+    if (name === ANY_CHILD) return children
+    const lowerCaseName = name.toLowerCase()
+    const isWanted = (each: string) =>
+      isCaseSensitive ? each === name : each.toLowerCase() === lowerCaseName
+    return children.filter((child) => isWanted(child.name) || otherNames?.get(child.name)?.some(isWanted))
+  }
+}
+
+interface Search {
+  readonly path: readonly string[]
+  readonly options: PathOptions
+  readonly found: ValueView[]
+}
+
+const NO_NAMES: readonly string[] = []
+const NO_VALUES: readonly ValueView[] = []

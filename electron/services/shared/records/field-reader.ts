@@ -1,0 +1,95 @@
+/** Gives a condition the text of a key or value, with only the fields that it needs wherever the format allows that. */
+import type { RecordView } from '#broker'
+import type { FieldSelection } from '#broker/serde/field-selection'
+import { JsonSelector } from '#broker/serde/json-text/select-json'
+import type { ConnectEnvelopeCodec } from '#broker/serde/model/connect-envelope'
+import { PayloadError } from '#broker/serde/payload-error'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
+import type { PathOptions } from '#contract/logic/records/value-view'
+import type { PayloadPart } from '../payloads/schema-payload.ts'
+import { DecodedRecord } from './decoded-record.ts'
+import { MaskedView } from './masked-view.ts'
+
+interface FieldReaderOptions {
+  readonly part: PayloadPart
+  /** Null for all fields. */
+  readonly selection: FieldSelection | null
+  /** If true, a field that is not set has the default that its schema declares. */
+  readonly hasDefaults: boolean
+}
+
+interface CodecReader {
+  readonly decode: ((bytes: Buffer) => string) | undefined
+  readonly otherNames: PathOptions['otherNames']
+}
+
+export class FieldReader {
+  /** Those of the record that was read last. */
+  otherNames: PathOptions['otherNames']
+  readonly #options: FieldReaderOptions
+  readonly #jsonSelector: JsonSelector | null
+  readonly #codecReaders = new WeakMap<SchemaCodec, CodecReader>()
+  readonly #envelopeReaders = new WeakMap<ConnectEnvelopeCodec, (bytes: Buffer) => string | null>()
+  #wholeReader: FieldReader | null = null
+
+  constructor(options: FieldReaderOptions) {
+    this.#options = options
+    this.#jsonSelector = options.selection && new JsonSelector(options.selection)
+  }
+
+  /** Returns null if the record has no such part. A payload that is not JSON, or does not decode, is returned as text. */
+  read(record: RecordView): string | null {
+    this.otherNames = undefined
+    if (record instanceof MaskedView) return this.#readMasked(record)
+    const text = record instanceof DecodedRecord ? this.#readEncoded(record) : null
+    if (text !== null) return text
+    const bytes = this.#options.part === 'key' ? record.key() : record.value()
+    return bytes && (this.#jsonSelector?.select(bytes, 0, bytes.length) ?? bytes.toString())
+  }
+
+  /** A rule of masking can depend on any part of the text, so nothing is left out before it. */
+  #readMasked(record: MaskedView): string | null {
+    this.#wholeReader ??= new FieldReader({ ...this.#options, selection: null })
+    const { original, masker } = record
+    const text = original instanceof DecodedRecord ? this.#wholeReader.#readEncoded(original) : null
+    this.otherNames = original instanceof DecodedRecord ? this.#wholeReader.otherNames : undefined
+    return (
+      (text === null ? record[this.#options.part]() : masker.maskBytes(Buffer.from(text)))?.toString() ?? null
+    )
+  }
+
+  /** Returns null if the usual text of the payload must do. */
+  #readEncoded(record: DecodedRecord): string | null {
+    const { part, selection } = this.#options
+    const { decoder } = record
+    const encoded = decoder.codecOf(part)
+    const reader = encoded && this.#readerOf(encoded.codec)
+    this.otherNames = reader?.otherNames
+    try {
+      if (encoded !== null) return reader?.decode?.(encoded.bytes) ?? null
+    } catch (error) {
+      if (error instanceof PayloadError) return null // the full decode fails too, and the scan reports that
+      throw error
+    }
+    const envelope = decoder.envelopeOf(part)
+    if (envelope === null || selection === null) return null
+    const select =
+      this.#envelopeReaders.get(decoder.envelopes) ?? decoder.envelopes.compileSelection(selection)
+    this.#envelopeReaders.set(decoder.envelopes, select)
+    return select(envelope)
+  }
+
+  #readerOf(codec: SchemaCodec): CodecReader {
+    const { selection, hasDefaults } = this.#options
+    let reader = this.#codecReaders.get(codec)
+    if (reader === undefined) {
+      const select = selection === null ? undefined : codec.compileSelection?.(selection, hasDefaults)
+      reader = {
+        decode: select ?? (hasDefaults ? codec.decodeWithDefaults : undefined),
+        otherNames: codec.fieldNames?.(),
+      }
+      this.#codecReaders.set(codec, reader)
+    }
+    return reader
+  }
+}
