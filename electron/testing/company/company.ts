@@ -96,7 +96,7 @@ async function commitOffsets(client: KafkaClient, domains: readonly string[], re
     const offsets = topics.map((topic) => ({
       topic,
       partition: 0,
-      offset: RECORDS_PER_SMALL_TOPIC - Number(index % 5 === 0),
+      offset: RECORDS_PER_SMALL_TOPIC - Number(index % 50 === 7),
     }))
     const large = largeTopicsByGroup.get(groupId)
     for (let partition = 0; large !== undefined && partition < LARGE_PARTITION_COUNT; partition++) {
