@@ -61,6 +61,8 @@ export const GroupStats = z.object({
   groupId: GroupId,
   memberCount: z.number().int().nullable(),
   topics: z.array(z.string()),
+  /** The topic with the highest lag. Absent if no topic has a known lag above 0. */
+  worstTopic: z.string().optional(),
   lag: Figure,
   /**
    * How long the oldest unread record of any partition has waited, in seconds. It is estimated from the samples, or read

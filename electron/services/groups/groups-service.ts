@@ -15,7 +15,12 @@ import {
   withAppErrors,
 } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
+import {
+  COORDINATOR_TIMEOUT_MS,
+  computeLag,
+  findWorstTopic,
+  readGroupsWithOffsets,
+} from '../shared/offsets/group-offsets.ts'
 import { readEndOffsets } from '../shared/offsets/read-offsets.ts'
 import { readUncommitted } from '../shared/offsets/uncommitted.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
@@ -117,6 +122,7 @@ async function readSummaries(
         groupId: group.groupId,
         memberCount: group.error === null ? group.members.length : null,
         topics: [...new Set([...groupOffsets.map(({ topic }) => topic), ...assignedTopics])].sort(),
+        ...findWorstTopic(groupOffsets.map(({ topic }, at) => ({ topic, lagRecords: lags[at] ?? null }))),
         lag:
           error === null
             ? withDoubt(

@@ -9,6 +9,7 @@ import { describeUncommitted, maxDelay } from '#contract/logic/lag'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { Demand } from '../shared/cluster/demand.ts'
+import { findWorstTopic } from '../shared/offsets/group-offsets.ts'
 import { type DelaySources, type PartitionDelay, readDelays } from './delays.ts'
 import { type Bucket, type BucketRange, FULL_DETAIL_SECONDS, type HistoryStore } from './history-store.ts'
 import { FORECAST_SAMPLE_COUNT, forecastLag } from './lag-forecast.ts'
@@ -269,6 +270,7 @@ export async function readGroupStats(sources: DelaySources, knownDelays?: readon
       groupId: group.groupId,
       memberCount: group.members.length,
       topics: [...new Set([...group.partitions, ...delays].map(({ topic }) => topic))].sort(),
+      ...findWorstTopic(group.partitions),
       lag,
       delay:
         delays.length === 0

@@ -94,3 +94,14 @@ export function computeLag(
   if (group.kind === 'share') return reportedLag
   return offset === null || endOffset === null ? null : Math.max(0, endOffset - clampInt64(offset))
 }
+
+/** Returns the topic whose partitions have the highest lag together, as a field for a group's summary. */
+export function findWorstTopic(
+  partitions: readonly { readonly topic: string; readonly lagRecords: number | null }[],
+): { readonly worstTopic?: string } {
+  const lagByTopic = new Map<string, number>()
+  for (const { topic, lagRecords } of partitions)
+    lagByTopic.set(topic, (lagByTopic.get(topic) ?? 0) + (lagRecords ?? 0))
+  const [worst] = [...lagByTopic].filter(([, lag]) => lag > 0).sort(([, left], [, right]) => right - left)
+  return worst === undefined ? {} : { worstTopic: worst[0] }
+}
