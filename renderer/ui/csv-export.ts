@@ -17,8 +17,8 @@ export function readShownValue(cell: Element): ShownValue {
   const collect = (node: Node): string => {
     if (!(node instanceof HTMLElement)) return node instanceof Text ? node.data : ''
     if (node.ariaHidden === 'true') return ''
-    const text = node.dataset['csv'] ?? [...node.childNodes].map(collect).join('')
-    return node.parentElement?.classList.contains('middle-truncated-text') ? text : `\0${text}\0`
+    const ownText = node.dataset['csv'] ?? (node.classList.contains('name') ? node.textContent : undefined)
+    return `\0${ownText ?? [...node.childNodes].map(collect).join('')}\0`
   }
   // Elements are separated by layout, which the text does not contain.
   const text = collect(cell)

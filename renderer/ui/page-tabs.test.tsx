@@ -27,12 +27,13 @@ function Topic({ width }: { readonly width: number }) {
 
 it.each([
   [900, 4, true],
-  [560, 4, false],
+  [560, 3, true],
   [380, 2, false],
-])('in %d px, shows %d tabs, and drops the counts before any tab', async (width, tabCount, showsCounts) => {
+])('in %d px, shows %d tabs, and drops the counts last', async (width, tabCount, showsCounts) => {
   const screen = await renderWithClient(<Topic width={width} />, {})
   await expect.poll(() => screen.getByRole('tab').elements().length).toBe(tabCount)
   await expect.poll(() => screen.getByText('48 210').element().checkVisibility()).toBe(showsCounts)
+  await expect.poll(() => screen.getByTitle(/48 210/).query() === null).toBe(showsCounts)
 })
 
 it('names the selected view on the button "More"', async () => {

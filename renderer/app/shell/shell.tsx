@@ -29,6 +29,7 @@ import { pageRoutes } from '../../navigation/routes.ts'
 import { loadTabs } from '../../navigation/tab-store.ts'
 import { useScrollPositions } from '../../navigation/use-scroll-positions.ts'
 import { InspectorPanel, useIsInspectorInShell } from '../../ui/inspector-panel.tsx'
+import { WholeNames } from '../../ui/name/whole-names.tsx'
 import { ScrollMemoryContext } from '../../ui/scroll-memory.ts'
 import { slotRefs, useInspector, useIsInspectorBelow } from '../../ui/slots.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
@@ -209,6 +210,7 @@ function ShellLayout() {
       <NodeActionDialogHost />
       <ReproduceDialogHost />
       <DemoSignals />
+      <WholeNames />
     </div>
   )
 }

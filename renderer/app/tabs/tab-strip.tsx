@@ -1,6 +1,6 @@
 import { defaultParseSearch, useRouter } from '@tanstack/react-router'
 import { ChevronDown, X } from 'lucide-react'
-import { useEffect, useRef, useState } from 'react'
+import { type CSSProperties, useEffect, useRef, useState } from 'react'
 import { useClusterIds } from '../../domain/connection/cluster-ids.ts'
 import { findLinkObstacle, formatLink } from '../../domain/links/app-link.ts'
 import { copyText } from '../../lib/clipboard.ts'
@@ -12,7 +12,7 @@ import type { OpenTab } from '../../navigation/tab-model.ts'
 import { closeOpenTab, deactivateTab, keepTabOpen, tabStore, visitPage } from '../../navigation/tab-store.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { ContextMenu, MenuButton, type MenuEntry } from '../../ui/menu.tsx'
-import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { findPageByName, findPageByPath, navEntries } from '../features.ts'
 import './tab-strip.css'
 
@@ -112,13 +112,21 @@ function Tab({ tab, isActive, onShow, onClose, onMenu }: TabProps) {
   const elementRef = useRef<HTMLLIElement>(null)
   const page = findPageByName(tab.page)
   const title = titleOf(tab)
+  const isResource = page?.isDetailPage === true
   useEffect(() => {
     if (isActive) elementRef.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [isActive])
   return (
     <li
       ref={elementRef}
-      className={cx('page-tab', isActive && 'page-tab--active', tab.isPreview && 'page-tab--preview')}
+      className={cx(
+        'page-tab',
+        isResource && 'page-tab--resource',
+        isActive && 'page-tab--active',
+        tab.isPreview && 'page-tab--preview',
+      )}
+      // The cast is safe, because a style can also have custom properties.
+      style={{ '--name-columns': title.length } as CSSProperties}
       onContextMenu={(event) => {
         event.preventDefault()
         onMenu({ x: event.clientX, y: event.clientY })
@@ -136,9 +144,7 @@ function Tab({ tab, isActive, onShow, onClose, onMenu }: TabProps) {
         onDoubleClick={() => keepTabOpen(tab.path)}
       >
         {page?.icon}
-        <span className="truncate">
-          <MiddleTruncatedText text={title} />
-        </span>
+        {isResource ? <Name text={title} /> : <span className="truncate">{title}</span>}
       </button>
       <button type="button" className="page-tab-close" aria-label={`Close ${title}`} onClick={onClose}>
         <X size={12} aria-hidden="true" />

@@ -17,6 +17,7 @@ import { Button } from '../../ui/button.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import { LoadFailure } from '../requests/describe-error.tsx'
@@ -103,20 +104,23 @@ const COLUMNS: readonly Column<MatrixRow>[] = [
     id: 'principal',
     header: 'Principal',
     width: 200,
+    nameOf: ({ principal }) => principal,
     isAlwaysVisible: true,
     sortBy: ({ principal }) => principal,
-    cell: ({ principal }) => <span className="mono truncate">{principal}</span>,
+    cell: ({ principal }) => <Name text={principal} />,
   },
   {
     id: 'allowed',
     header: 'Allowed',
     width: 220,
+    isAlwaysVisible: true,
     cell: (row) => renderTextCell(row.isSuperUser ? 'Everything' : formatOperations(row, true)),
   },
   {
     id: 'denied',
     header: 'Denied',
     width: 140,
+    isAlwaysVisible: true,
     cell: (row) =>
       formatOperations(row, false) !== '' && <Badge tone="bad">{formatOperations(row, false)}</Badge>,
   },
@@ -124,6 +128,7 @@ const COLUMNS: readonly Column<MatrixRow>[] = [
     id: 'reason',
     header: 'Reason',
     width: 400,
+    minWidth: 200,
     isFlexible: true,
     cell: ({ isSuperUser, cells }) =>
       renderTextCell(isSuperUser ? 'Super user' : [...new Set(cells.flat().map(grantReason))].join('; ')),

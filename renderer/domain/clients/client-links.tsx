@@ -5,6 +5,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
+import { Name } from '../../ui/name/name.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'
 
 const REFRESH_MS = 5_000
@@ -32,8 +33,8 @@ export function useObservedClients(): readonly Application[] {
 export function ClientLink({ name }: { readonly name: string }) {
   const text = toVisibleText(name)
   return (
-    <PageLink className="mono truncate" title={text} to={routes.client(useConnectionId(), name)}>
-      {text}
+    <PageLink className="object-link name-link" title={text} to={routes.client(useConnectionId(), name)}>
+      <Name text={text} />
     </PageLink>
   )
 }

@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import { tokenizeJson } from '../../lib/json-lossless.ts'
+import { Name } from '../../ui/name/name.tsx'
 import '../domain.css'
-import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
 
 export interface PayloadTextProps {
   readonly kind: 'null' | 'empty' | 'json' | 'text' | 'binary'
@@ -39,13 +39,11 @@ export const PayloadText = memo(function PayloadText(props: PayloadTextProps) {
   )
 })
 
-const KEY_TAIL_LENGTH = 5
-
 /** Keys often share a prefix, so a narrow column keeps their end. */
 export function KeyText({ text }: { readonly text: string }) {
   return (
     <span className="mono truncate fill" title={text}>
-      <MiddleTruncatedText text={text} tailLength={KEY_TAIL_LENGTH} />
+      <Name text={text} />
     </span>
   )
 }

@@ -1,24 +1,33 @@
 import { useQuery } from '@tanstack/react-query'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes, type TopicTab } from '../../navigation/routes.ts'
-import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import '../domain.css'
 import { useClient } from '../../bridge/client-context.tsx'
 import { groupQueries } from '../requests/queries.ts'
 
+interface LinkLook {
+  /** See `Name`. */
+  readonly wraps?: boolean | undefined
+}
+
 /** A topic name with a link to the topic. */
-export function TopicLink({ name, tab }: { readonly name: string; readonly tab?: TopicTab }) {
+export function TopicLink({
+  name,
+  tab,
+  wraps,
+}: LinkLook & { readonly name: string; readonly tab?: TopicTab }) {
   const connectionId = useConnectionId()
   return (
     <PageLink
-      className="object-link mono truncate"
+      className="object-link name-link"
       title={name}
       aria-label={name}
       to={routes.topic(connectionId, name, tab === undefined ? {} : { tab })}
       keepsTabState
     >
-      <MiddleTruncatedText text={name} />
+      <Name text={name} wraps={wraps} />
     </PageLink>
   )
 }
@@ -26,7 +35,7 @@ export function TopicLink({ name, tab }: { readonly name: string; readonly tab?:
 const OWNERS_STALE_MS = 30_000
 
 /** A link to a group. It shows the id, or the owner of a group whose id a service has chosen. */
-export function GroupLink({ groupId }: { readonly groupId: string }) {
+export function GroupLink({ groupId, wraps }: LinkLook & { readonly groupId: string }) {
   const connectionId = useConnectionId()
   const { data: ownerLabel } = useQuery({
     ...groupQueries.list(useClient(), connectionId),
@@ -34,42 +43,44 @@ export function GroupLink({ groupId }: { readonly groupId: string }) {
     staleTime: OWNERS_STALE_MS,
     select: ({ groups }) => groups.find((group) => group.groupId === groupId)?.owner?.label,
   })
-  return <OwnedGroupLink groupId={groupId} ownerLabel={ownerLabel} />
+  return <OwnedGroupLink groupId={groupId} ownerLabel={ownerLabel} wraps={wraps} />
 }
 
 /** A `GroupLink` for a caller that knows the owner, such as a long list. It does not search all groups. */
-export function OwnedGroupLink(props: { readonly groupId: string; readonly ownerLabel: string | undefined }) {
-  const { groupId, ownerLabel } = props
+export function OwnedGroupLink(
+  props: LinkLook & { readonly groupId: string; readonly ownerLabel: string | undefined },
+) {
+  const { groupId, ownerLabel, wraps } = props
   const connectionId = useConnectionId()
   return (
     <PageLink
-      className="object-link mono truncate"
+      className="object-link name-link"
       title={groupId}
       {...(groupId === '' ? {} : { 'aria-label': ownerLabel ?? groupId })}
       to={routes.group(connectionId, groupId)}
     >
-      {groupId === '' ? '(empty id)' : <MiddleTruncatedText text={ownerLabel ?? groupId} />}
+      {groupId === '' ? '(empty id)' : <Name text={ownerLabel ?? groupId} wraps={wraps} />}
     </PageLink>
   )
 }
 
-export interface SubjectLinkProps {
+export interface SubjectLinkProps extends LinkLook {
   readonly subject: string
   /** If undefined, the link opens the latest version. */
   readonly version?: number
 }
 
 /** A schema registry subject name with a link to its page. */
-export function SubjectLink({ subject, version }: SubjectLinkProps) {
+export function SubjectLink({ subject, version, wraps }: SubjectLinkProps) {
   const connectionId = useConnectionId()
   return (
     <PageLink
-      className="object-link mono truncate"
+      className="object-link name-link"
       title={subject}
       aria-label={subject}
       to={routes.schema(connectionId, subject, version === undefined ? {} : { version })}
     >
-      <MiddleTruncatedText text={subject} />
+      <Name text={subject} wraps={wraps} />
     </PageLink>
   )
 }

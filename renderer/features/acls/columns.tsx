@@ -2,30 +2,26 @@ import { ACL_WILDCARD, type Acl, resourceNoun, resourceText } from '#contract/ac
 import { Badge } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { textColumn } from '../../ui/data-table/text-column.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { type AclRow, operationsText } from './acl-row.ts'
 
 const principalColumn: Column<AclRow> = {
   id: 'principal',
   header: 'Principal',
-  width: 220,
-  minWidth: 140,
-  isFlexible: true,
+  width: 180,
+  nameOf: ({ acls: [{ principal }] }) => principal,
   isAlwaysVisible: true,
   sortBy: ({ acls: [acl] }) => `${acl.principal} ${resourceSortKey(acl)}`,
-  cell: ({ acls: [{ principal }] }) => (
-    <span className="mono truncate" title={principal}>
-      {principal}
-    </span>
-  ),
+  cell: ({ acls: [{ principal }] }) => <Name text={principal} />,
 }
 
 const resourceColumn: Column<AclRow> = {
   id: 'resource',
   header: 'Resource',
   hint: 'A trailing * matches all resources with that prefix',
-  width: 260,
-  minWidth: 160,
-  isFlexible: true,
+  width: 220,
+  besideName: 8,
+  nameOf: ({ acls: [acl] }) => resourceText(acl),
   isAlwaysVisible: true,
   sortBy: ({ acls: [acl] }) => `${resourceSortKey(acl)} ${acl.principal}`,
   cell: ({ acls: [acl] }) => <ResourceCell acl={acl} />,
@@ -36,11 +32,18 @@ const otherColumns: readonly Column<AclRow>[] = [
     id: 'permission',
     header: 'Permission',
     hint: 'Deny takes precedence over Allow',
-    width: 96,
+    width: 84,
+    isAlwaysVisible: true,
     sortBy: ({ acls: [{ permission }] }) => permission,
     cell: ({ acls: [{ permission }] }) => (permission === 'DENY' ? <Badge tone="bad">Deny</Badge> : 'Allow'),
   },
-  textColumn('Operations', operationsText, { id: 'operations', width: 190 }),
+  textColumn('Operations', operationsText, {
+    id: 'operations',
+    width: 150,
+    isFlexible: true,
+    maxWidth: 300,
+    isAlwaysVisible: true,
+  }),
   {
     id: 'host',
     header: 'Host',
@@ -78,9 +81,9 @@ function ResourceCell({ acl }: { readonly acl: Acl }) {
   const { resourceType, resourceName, pattern } = acl
   if (resourceType === 'CLUSTER') return 'Cluster'
   return (
-    <span className="truncate" title={resourceText(acl)}>
+    <span className="row fill" title={resourceText(acl)}>
       <span className="muted">{resourceNoun(resourceType)}</span>{' '}
-      <span className="mono">{pattern === 'PREFIXED' ? `${resourceName}*` : resourceName}</span>
+      <Name text={pattern === 'PREFIXED' ? `${resourceName}*` : resourceName} />
     </span>
   )
 }

@@ -16,6 +16,7 @@ import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { menuColumn } from './menu-column.tsx'
 import { PasswordDialog } from './password-dialog.tsx'
 
@@ -29,10 +30,10 @@ const columns: readonly Column<UserRow>[] = [
     id: 'name',
     header: 'User',
     width: 260,
-    isFlexible: true,
+    nameOf: ({ name }) => name,
     isAlwaysVisible: true,
     sortBy: ({ name }) => name,
-    cell: ({ name }) => <span className="mono truncate">{name}</span>,
+    cell: ({ name }) => <Name text={name} />,
   },
   {
     id: 'mechanisms',

@@ -5,7 +5,7 @@ import { connectionColor } from '../../domain/connection/environment.ts'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
-import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { parsePropertyValues } from './property-values.ts'
 import { UndoCell } from './undo-cell.tsx'
 
@@ -18,27 +18,37 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
     cell: ({ timeMs }) => <Timestamp ms={timeMs} form="timeOfDay" />,
   },
   { id: 'connection', header: 'Connection', width: 150, cell: (entry) => <ConnectionCell entry={entry} /> },
-  { id: 'action', header: 'Action', width: 140, cell: ({ action }) => action },
+  { id: 'action', header: 'Action', width: 140, isAlwaysVisible: true, cell: ({ action }) => action },
   {
     id: 'object',
     header: 'On',
-    width: 200,
-    minWidth: 140,
-    isFlexible: true,
-    cell: ({ objectName }) => (
-      <span className="mono truncate fill" title={objectName}>
-        <MiddleTruncatedText text={objectName} />
-      </span>
-    ),
+    width: 180,
+    isAlwaysVisible: true,
+    nameOf: ({ objectName }) => objectName,
+    cell: ({ objectName }) => <Name text={objectName} />,
   },
-  { id: 'values', header: 'Before and after', width: 260, cell: (entry) => <ValuesCell entry={entry} /> },
+  {
+    id: 'values',
+    header: 'Before and after',
+    width: 200,
+    isFlexible: true,
+    priority: 1,
+    cell: (entry) => <ValuesCell entry={entry} />,
+  },
   {
     id: 'result',
     header: 'Result',
     width: 170,
+    priority: 2,
     cell: (entry) => <ResultCell entry={entry} />,
   },
-  { id: 'undo', header: 'Undo', width: 76, cell: (entry) => <UndoCell entry={entry} /> },
+  {
+    id: 'undo',
+    header: 'Undo',
+    width: 76,
+    isAlwaysVisible: true,
+    cell: (entry) => <UndoCell entry={entry} />,
+  },
 ]
 
 /** The entry of a removed connection, or of a command with `--bootstrap`, shows the id, which is then an address. */

@@ -6,6 +6,7 @@ import { Bytes, Count } from '../../domain/values/values.tsx'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { numberColumn } from '../../ui/data-table/number-column.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { brokerStatus } from './broker-state.ts'
 
 /**
@@ -23,15 +24,14 @@ export const brokerColumns = (nodes: readonly LocalNode[]): readonly Column<Brok
   {
     id: 'address',
     header: 'Address',
-    width: 240,
-    minWidth: 160,
-    isFlexible: true,
+    width: 200,
+    isAlwaysVisible: true,
+    besideName: 76,
+    nameOf: ({ host, port }) => `${host}:${port}`,
     sortBy: ({ host }) => host,
     cell: ({ host, port, isController }) => (
       <span className="row">
-        <span className="mono truncate">
-          {host}:{port}
-        </span>
+        <Name text={`${host}:${port}`} />
         {isController && <Badge>controller</Badge>}
       </span>
     ),
@@ -40,6 +40,7 @@ export const brokerColumns = (nodes: readonly LocalNode[]): readonly Column<Brok
     id: 'state',
     header: 'State',
     width: 90,
+    priority: 2,
     sortBy: ({ isFenced }) => Number(isFenced),
     cell: (broker) => {
       const { tone, label } = brokerStatus(
@@ -73,6 +74,7 @@ export const brokerColumns = (nodes: readonly LocalNode[]): readonly Column<Brok
     header: 'Out of sync',
     hint: 'Replicas on this broker that are not in sync',
     width: 94,
+    priority: 1,
     isNumeric: true,
     sortBy: ({ outOfSyncCount }) => outOfSyncCount,
     cell: ({ outOfSyncCount, isFenced }) => (
@@ -101,6 +103,7 @@ export const brokerColumns = (nodes: readonly LocalNode[]): readonly Column<Brok
     id: 'free',
     header: 'Disk used',
     width: 150,
+    priority: 1,
     isNumeric: true,
     sortBy: ({ diskUsableBytes, diskTotalBytes }) =>
       diskUsableBytes === null || !diskTotalBytes ? null : 1 - diskUsableBytes / diskTotalBytes,

@@ -16,6 +16,7 @@ import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { ReplicaIcon, ReplicaLegend } from './replica-icon.tsx'
@@ -110,16 +111,14 @@ function replicaMapColumns(brokers: readonly MapBroker[]): readonly Column<Repli
     {
       id: 'topic',
       header: 'Topic',
-      width: 240,
-      minWidth: 140,
-      isFlexible: true,
-      maxWidth: 300,
+      width: 160,
+      nameOf: ({ topic }) => topic,
       isAlwaysVisible: true,
       cell: ({ topic, isFirstRowOfTopic }) =>
         isFirstRowOfTopic ? (
           <TopicLink name={topic} tab="partitions" />
         ) : (
-          <span className="mono map-again">{topic}</span>
+          <Name text={topic} className="map-again" />
         ),
     },
     {
@@ -162,6 +161,7 @@ function replicaMapColumns(brokers: readonly MapBroker[]): readonly Column<Repli
       id: 'state',
       header: 'State',
       width: 170,
+      priority: 2,
       cell: (row) => <RowState row={row} />,
     },
   ]

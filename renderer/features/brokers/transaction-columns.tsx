@@ -5,17 +5,15 @@ import { Age } from '../../domain/values/age.tsx'
 import { Count, Duration, OffsetText, Timestamp } from '../../domain/values/values.tsx'
 import { Badge, StateDot, type StateTone } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
+import { nameColumn } from '../../ui/data-table/name-column.tsx'
 import { numberColumn } from '../../ui/data-table/number-column.tsx'
-import { textColumn } from '../../ui/data-table/text-column.tsx'
+import { Name } from '../../ui/name/name.tsx'
 
 export const transactionColumns: readonly Column<Transaction>[] = [
-  textColumn('Transactional id', ({ transactionalId }) => transactionalId, {
+  nameColumn('Transactional id', ({ transactionalId }) => transactionalId, {
     id: 'id',
-    width: 260,
-    minWidth: 140,
-    isFlexible: true,
+    width: 200,
     isAlwaysVisible: true,
-    isData: true,
   }),
   {
     id: 'state',
@@ -86,9 +84,8 @@ export const producerColumns: readonly Column<Producer>[] = [
   {
     id: 'topic',
     header: 'Topic',
-    width: 220,
-    minWidth: 140,
-    isFlexible: true,
+    width: 160,
+    nameOf: ({ topic }) => topic,
     isAlwaysVisible: true,
     sortBy: ({ topic }) => topic,
     cell: ({ topic }) => <TopicLink name={topic} tab="partitions" />,
@@ -153,7 +150,7 @@ function OpenTransaction({ producer }: { readonly producer: Producer }) {
   return (
     <span className="row">
       <StateDot tone="busy" label="Open" />
-      <span className="mono truncate">{transactionalId}</span>
+      <Name text={transactionalId ?? ''} />
     </span>
   )
 }

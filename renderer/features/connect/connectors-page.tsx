@@ -22,6 +22,7 @@ import { numberColumn } from '../../ui/data-table/number-column.tsx'
 import { textColumn } from '../../ui/data-table/text-column.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { Page } from '../../ui/page.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
@@ -45,10 +46,11 @@ const COLUMNS: readonly Column<ConnectorRow>[] = [
     id: 'name',
     header: 'Connector',
     width: 190,
+    nameOf: ({ title }) => title,
     isAlwaysVisible: true,
     cell: ({ title, link }) => (
-      <PageLink className="object-link mono truncate" to={link}>
-        {title}
+      <PageLink className="object-link name-link" to={link}>
+        <Name text={title} />
       </PageLink>
     ),
     sortBy: ({ name }) => name,
@@ -56,7 +58,8 @@ const COLUMNS: readonly Column<ConnectorRow>[] = [
   {
     id: 'state',
     header: 'State',
-    width: 190,
+    width: 170,
+    priority: 4,
     cell: (row) => <ConnectorState {...row} />,
     sortBy: ({ state }) => state,
   },
@@ -71,6 +74,7 @@ const COLUMNS: readonly Column<ConnectorRow>[] = [
     header: 'Rate',
     hint: 'Records written per second',
     width: 96,
+    priority: 1,
     isNumeric: true,
     cell: ({ recordsPerSec }) =>
       recordsPerSec === null ? <MissingValue reason="not reported yet" /> : <Rate value={recordsPerSec} />,
@@ -81,6 +85,7 @@ const COLUMNS: readonly Column<ConnectorRow>[] = [
     header: 'Lag',
     hint: 'Records whose offsets a sink has not committed',
     width: 76,
+    priority: 2,
     isNumeric: true,
     cell: ({ groupId, lag }) => groupId !== null && <LagBadge value={lag} />,
     sortBy: ({ lag }) => numberOf(lag),
@@ -89,16 +94,18 @@ const COLUMNS: readonly Column<ConnectorRow>[] = [
     id: 'details',
     header: 'Topics or failure',
     width: 200,
-    minWidth: 140,
+    priority: 3,
+    minWidth: 200,
     isFlexible: true,
-    cell: (row) => (
-      <span
-        className={findConnectorProblem(row) === null ? 'mono truncate' : 'truncate'}
-        title={detailsOf(row)}
-      >
-        {detailsOf(row)}
-      </span>
-    ),
+    nameOf: (row) => (findConnectorProblem(row) === null ? detailsOf(row) : null),
+    cell: (row) =>
+      findConnectorProblem(row) === null ? (
+        <Name text={detailsOf(row)} />
+      ) : (
+        <span className="truncate" title={detailsOf(row)}>
+          {detailsOf(row)}
+        </span>
+      ),
   },
 ]
 

@@ -32,7 +32,9 @@ const COLUMNS: readonly Column<Row>[] = [
   {
     id: 'from',
     header: 'From',
-    width: 220,
+    width: 200,
+    besideName: 20,
+    nameOf: ({ from }) => from.name,
     isAlwaysVisible: true,
     cell: ({ from }) => <NodeName kind={from.kind} name={from.name} />,
     sortBy: ({ from }) => from.name,
@@ -40,7 +42,9 @@ const COLUMNS: readonly Column<Row>[] = [
   {
     id: 'to',
     header: 'To',
-    width: 220,
+    width: 200,
+    besideName: 20,
+    nameOf: ({ to }) => to?.name,
     isAlwaysVisible: true,
     cell: ({ to }) =>
       to === null ? <span className="muted">Not connected</span> : <NodeName kind={to.kind} name={to.name} />,
@@ -71,6 +75,7 @@ const COLUMNS: readonly Column<Row>[] = [
     id: 'lag',
     header: 'Lag',
     width: 90,
+    priority: 2,
     isNumeric: true,
     cell: ({ from, edge }) => edge && from.kind === 'topic' && <LagBadge value={edge.lag} />,
     sortBy: ({ edge }) => numberOf(edge?.lag),
@@ -79,6 +84,8 @@ const COLUMNS: readonly Column<Row>[] = [
     id: 'problem',
     header: 'Problem',
     width: 200,
+    minWidth: 150,
+    priority: 1,
     isFlexible: true,
     cell: (row) => {
       const tone = toneOf(row)

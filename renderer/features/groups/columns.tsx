@@ -22,9 +22,8 @@ export const groupColumns: readonly Column<GroupRow>[] = [
   {
     id: 'group',
     header: 'Group',
-    width: 300,
-    minWidth: 170,
-    isFlexible: true,
+    width: 220,
+    nameOf: ({ group }) => group.owner?.label ?? group.groupId,
     isAlwaysVisible: true,
     sortBy: ({ group }) => group.groupId,
     cell: ({ group }) => <OwnedGroupLink groupId={group.groupId} ownerLabel={group.owner?.label} />,
@@ -33,7 +32,8 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     id: 'lag',
     header: 'Lag',
     hint: 'Log end offsets minus committed offsets, summed over all partitions. For share groups: the number of unprocessed records',
-    width: 84,
+    width: 72,
+    priority: 5,
     isNumeric: true,
     sortBy: (row) => numberOf(lagOfRow(row)),
     cell: (row) => <StatsCell row={row}>{() => <LagBadge value={lagOfRow(row)} />}</StatsCell>,
@@ -42,7 +42,8 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     id: 'behind',
     header: 'Delay',
     hint: 'How long the oldest unread record of any partition has waited',
-    width: 108,
+    width: 100,
+    priority: 4,
     isNumeric: true,
     sortBy: ({ sampledStats }) => numberOf(sampledStats?.delay),
     cell: ({ sampledStats, summary }) => (
@@ -79,9 +80,8 @@ export const groupColumns: readonly Column<GroupRow>[] = [
   {
     id: 'state',
     header: 'State',
-    width: 156,
-    minWidth: 104,
-    isFlexible: true,
+    width: 100,
+    priority: 3,
     sortBy: ({ group }) => groupStateIndicator(group.state).label,
     cell: ({ group }) => <StateDot {...groupStateIndicator(group.state)} />,
   },
@@ -89,19 +89,22 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     id: 'members',
     header: 'Members',
     width: 82,
+    priority: 1,
     isNumeric: true,
     sortBy: ({ summary, sampledStats }) => summary?.memberCount ?? sampledStats?.memberCount ?? null,
     cell: (row) => <StatsCell row={row}>{({ memberCount }) => <Count value={memberCount} />}</StatsCell>,
   },
   {
     id: 'topics',
-    header: 'Topics',
-    hint: 'Topics with a committed offset, a share group start offset, or an assignment',
-    width: 260,
-    minWidth: 124,
-    isFlexible: true,
-    sortBy: ({ summary, sampledStats }) => (sampledStats ?? summary)?.topics.join(' ') ?? null,
-    cell: (row) => <StatsCell row={row}>{({ topics }) => <TopicNames names={topics} />}</StatsCell>,
+    header: 'Most behind on',
+    plainHeader: 'Topics',
+    hint: 'The topic with the highest lag, and the number of the group’s other topics',
+    width: 300,
+    priority: 2,
+    besideName: 28,
+    nameOf: ({ summary, sampledStats }) => findWorstTopic(summary ?? sampledStats),
+    sortBy: ({ summary, sampledStats }) => findWorstTopic(sampledStats ?? summary) ?? null,
+    cell: (row) => <StatsCell row={row}>{(stats) => <WorstTopic stats={stats} />}</StatsCell>,
   },
   {
     id: 'kind',
@@ -164,9 +167,11 @@ function RateNumber({ value }: { readonly value: number | null }) {
   )
 }
 
+type RowStats = Pick<GroupStats, 'memberCount' | 'topics' | 'worstTopic'>
+
 interface StatsCellProps {
   readonly row: GroupRow
-  readonly children: (stats: Pick<GroupStats, 'memberCount' | 'topics'>) => ReactNode
+  readonly children: (stats: RowStats) => ReactNode
 }
 
 /**
@@ -178,19 +183,18 @@ function StatsCell({ row: { summary, sampledStats }, children }: StatsCellProps)
   return stats === undefined ? <Skeleton width={40} height={8} /> : children(stats)
 }
 
-const MAX_LISTED_TOPICS = 3
+function findWorstTopic(stats: RowStats | undefined): string | undefined {
+  return stats?.worstTopic ?? stats?.topics[0]
+}
 
-function TopicNames({ names }: { readonly names: readonly string[] }) {
-  if (names.length === 0) return <MissingValue reason="none" />
+function WorstTopic({ stats }: { readonly stats: RowStats }) {
+  const { topics } = stats
+  const name = findWorstTopic(stats)
+  if (name === undefined) return <MissingValue reason="none" />
   return (
-    <span className="group-topics" title={names.join('\n')} data-csv={names.join(', ')}>
-      {names.slice(0, MAX_LISTED_TOPICS).map((name, index) => (
-        // With the position as its key, a link is reused with its row.
-        <TopicLink key={index} name={name} />
-      ))}
-      {names.length > MAX_LISTED_TOPICS && (
-        <span className="muted nowrap">+{names.length - MAX_LISTED_TOPICS}</span>
-      )}
+    <span className="row" title={topics.join('\n')} data-csv={topics.join(', ')}>
+      <TopicLink name={name} />
+      {topics.length > 1 && <span className="muted nowrap">+{topics.length - 1}</span>}
     </span>
   )
 }

@@ -22,9 +22,8 @@ const createColumns = (
     header: 'Topic, partition',
     plainHeader: 'Partition',
     width: 130,
-    minWidth: 112,
-    isFlexible: true,
-    maxWidth: 260,
+    besideName: 20,
+    nameOf: (row) => (row.kind === 'topic' ? row.topic : null),
     isAlwaysVisible: true,
     cell: (row) =>
       row.kind === 'topic' ? (
@@ -91,6 +90,7 @@ const createColumns = (
     header: offsetText.header,
     hint: offsetText.hint,
     width: 108,
+    priority: 3,
     isNumeric: true,
     cell: (row) =>
       row.kind === 'topic' ? null : row.partition.committedOffset === null ? (
@@ -106,6 +106,7 @@ const createColumns = (
     header: 'End',
     hint: 'The offset of the next record that will be written',
     width: 100,
+    priority: 1,
     isNumeric: true,
     cell: (row) =>
       row.kind === 'topic' ? null : row.partition.endOffset === null ? (
@@ -123,7 +124,8 @@ const createColumns = (
       ? 'Members that receive records of the partition'
       : 'The member that the partition is assigned to',
     width: 160,
-    minWidth: 110,
+    priority: 2,
+    minWidth: 160,
     isFlexible: true,
     maxWidth: 300,
     cell: (row) =>

@@ -95,7 +95,6 @@ export function OverviewPage() {
             <>
               {!hasOutage && <AttentionList items={items} caveats={facts?.caveats ?? []} />}
               <div className="overview-columns">
-                <BrokerTable brokers={summary?.brokers} />
                 <GroupTable
                   stats={groupStats.data}
                   error={groupStats.error}
@@ -104,6 +103,7 @@ export function OverviewPage() {
                   gaps={gaps}
                   maxRows={Math.max(MIN_GROUP_ROWS, summary?.brokers.length ?? 0)}
                 />
+                <BrokerTable brokers={summary?.brokers} />
               </div>
               <TopicTable
                 topics={nonInternalTopics}

@@ -13,9 +13,8 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
   {
     id: 'subject',
     header: 'Subject',
-    width: 300,
-    minWidth: 180,
-    isFlexible: true,
+    width: 260,
+    nameOf: ({ subject }) => subject,
     isAlwaysVisible: true,
     sortBy: ({ subject }) => subject,
     cell: ({ subject, match, details }) => (
@@ -30,6 +29,7 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     id: 'type',
     header: 'Type',
     width: 76,
+    priority: 3,
     sortBy: ({ details }) => details?.type ?? null,
     cell: (row) => <DetailsCell row={row}>{({ type }) => TYPE_LABELS[type]}</DetailsCell>,
   },
@@ -37,6 +37,7 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     id: 'versions',
     header: 'Versions',
     width: 76,
+    priority: 2,
     isNumeric: true,
     sortBy: ({ details }) => details?.versionCount ?? null,
     cell: (row) => <DetailsCell row={row}>{({ versionCount }) => formatInteger(versionCount)}</DetailsCell>,
@@ -46,6 +47,7 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     header: 'Compatibility',
     hint: 'Subjects without their own level use the registry default, which is shown in grey',
     width: 170,
+    priority: 1,
     sortBy: ({ details }) => details?.compatibility ?? null,
     cell: (row) => (
       <DetailsCell row={row}>{(details) => <CompatibilityCell details={details} />}</DetailsCell>
@@ -55,7 +57,9 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     id: 'topics',
     header: 'Topics',
     hint: 'Topics that map to this subject under the default naming strategy (TopicNameStrategy)',
-    width: 190,
+    width: 240,
+    besideName: 28,
+    nameOf: ({ details }) => details?.topics[0],
     sortBy: ({ details }) => details?.topics[0] ?? null,
     cell: (row) => <DetailsCell row={row}>{(details) => <UsageCell details={details} />}</DetailsCell>,
   },
@@ -101,8 +105,6 @@ function CompatibilityCell({ details }: { readonly details: SubjectDetails }) {
   )
 }
 
-const MAX_LISTED_TOPICS = 2
-
 function UsageCell({ details: { topics, referencedByCount } }: { readonly details: SubjectDetails }) {
   if (topics.length === 0) {
     return referencedByCount > 0 ? (
@@ -112,13 +114,9 @@ function UsageCell({ details: { topics, referencedByCount } }: { readonly detail
     )
   }
   return (
-    <span className="row" title={topics.join('\n')}>
-      {topics.slice(0, MAX_LISTED_TOPICS).map((name) => (
-        <TopicLink key={name} name={name} />
-      ))}
-      {topics.length > MAX_LISTED_TOPICS && (
-        <span className="muted">+{topics.length - MAX_LISTED_TOPICS}</span>
-      )}
+    <span className="row" title={topics.join('\n')} data-csv={topics.join(', ')}>
+      <TopicLink name={topics[0] ?? ''} />
+      {topics.length > 1 && <span className="muted nowrap">+{topics.length - 1}</span>}
     </span>
   )
 }

@@ -5,6 +5,7 @@ import { MissingValue } from '../../domain/values/values.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { buildFieldRows, type FieldRow } from './field-rows.ts'
 import { changeLabel } from './schema-text.ts'
 import { useComparisonOptions } from './use-comparison-options.ts'
@@ -14,21 +15,19 @@ const fieldColumns: readonly Column<FieldRow>[] = [
   {
     id: 'path',
     header: 'Field',
-    width: 200,
-    minWidth: 120,
-    isFlexible: true,
+    width: 140,
+    nameOf: ({ path }) => path,
     isAlwaysVisible: true,
     sortBy: ({ path }) => path,
     cell: ({ path, isRemoved }) => (
-      <span className={isRemoved ? 'mono truncate muted' : 'mono truncate'} title={path}>
-        {path === '' ? 'value' : path}
-      </span>
+      <Name text={path === '' ? 'value' : path} className={isRemoved ? 'muted' : undefined} />
     ),
   },
   {
     id: 'type',
     header: 'Type',
     width: 150,
+    priority: 2,
     cell: ({ type, isRemoved }) => (
       <span className={isRemoved ? 'truncate muted' : 'truncate'} title={type}>
         {type}
@@ -39,6 +38,7 @@ const fieldColumns: readonly Column<FieldRow>[] = [
     id: 'changes',
     header: 'Change',
     width: 130,
+    priority: 1,
     cell: ({ changes }) => {
       const text = changes.map(changeLabel).join(', ')
       return (

@@ -7,6 +7,7 @@ import { Bytes, Count, Duration, MissingValue, roundForCsv, Timestamp } from '..
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Sparkline } from '../../ui/charts/sparkline.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
+import { MAX_NAME_COLUMNS } from '../../ui/data-table/fit-columns.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { PartitionCount, StagedBadge } from './staged-badge.tsx'
 import { getTopicHealth, replicationText, TopicHealth } from './topic-health.tsx'
@@ -16,9 +17,9 @@ export const topicColumns: readonly Column<TopicRow>[] = [
   {
     id: 'name',
     header: 'Name',
-    width: 300,
-    minWidth: 220,
-    isFlexible: true,
+    width: 260,
+    besideName: 16,
+    nameOf: ({ topic }) => `${topic.name} ${topic.isInternal ? 'internal' : describeOwner(topic)}`,
     isAlwaysVisible: true,
     sortBy: ({ topic }) => topic.name,
     cell: ({ topic }) => (
@@ -29,8 +30,8 @@ export const topicColumns: readonly Column<TopicRow>[] = [
           <Badge>internal</Badge>
         ) : (
           topic.owner && (
-            <span className="muted truncate" title={`Belongs to: ${topic.owner.label}`}>
-              {topic.owner.label}
+            <span className="muted nowrap" title={`Belongs to: ${topic.owner.label}`}>
+              {describeOwner(topic)}
             </span>
           )
         )}
@@ -50,7 +51,8 @@ export const topicColumns: readonly Column<TopicRow>[] = [
   {
     id: 'partitions',
     header: 'Partitions',
-    width: 84,
+    width: 80,
+    priority: 2,
     isNumeric: true,
     sortBy: ({ topic }) => topic.partitionCount,
     cell: ({ topic }) => <PartitionCount topic={topic.name} count={topic.partitionCount} />,
@@ -60,6 +62,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     header: 'RF',
     hint: 'Replication factor',
     width: 48,
+    priority: 1,
     isNumeric: true,
     sortBy: ({ topic }) => topic.replicationFactor,
     cell: ({ topic }) => replicationText(topic),
@@ -97,7 +100,8 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     id: 'records',
     header: 'Records',
     hint: 'End offsets minus start offsets. ≤ means that the topic is compacted or has transactions, so its offsets have gaps. ≥ means that some partitions could not be read.',
-    width: 104,
+    width: 92,
+    priority: 5,
     isNumeric: true,
     sortBy: ({ stats }) => numberOf(stats?.records),
     cell: (row) => <StatsCell row={row}>{(stats) => <RecordCount figure={stats.records} />}</StatsCell>,
@@ -107,6 +111,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     header: 'Size',
     hint: 'Size of the leader replicas',
     width: 78,
+    priority: 4,
     isNumeric: true,
     sortBy: ({ stats }) => numberOf(stats?.size),
     cell: (row) => (
@@ -120,7 +125,8 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     header: 'Rec/s (last hour)',
     plainHeader: 'Rec/s',
     hint: 'Records per second. The chart’s vertical axis starts at zero and is scaled separately for each topic.',
-    width: 142,
+    width: 132,
+    priority: 1,
     isNumeric: true,
     sortBy: ({ stats }) => stats?.recordsPerSec ?? null,
     cell: (row) => (
@@ -150,6 +156,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     header: 'Worst lag',
     hint: 'Highest lag of a group on this topic, in records',
     width: 80,
+    priority: 3,
     isNumeric: true,
     sortBy: ({ lag }) => numberOf(lag?.lag),
     cell: ({ lag, lagGap }) =>
@@ -164,7 +171,9 @@ export const topicColumns: readonly Column<TopicRow>[] = [
   {
     id: 'group',
     header: 'Group with worst lag',
-    width: 170,
+    width: 220,
+    besideName: 28,
+    nameOf: ({ lag }) => lag?.groupId,
     sortBy: ({ lag }) => lag?.groupId ?? null,
     cell: ({ lag }) =>
       lag === undefined || lag === null ? null : (
@@ -218,6 +227,12 @@ export const STATS_COLUMN_IDS: ReadonlySet<string> = new Set([
   'lastWrite',
   'retention',
 ])
+
+/** Beside a long name, only the kind of the owner fits, such as "query". */
+function describeOwner({ name, owner }: TopicRow['topic']): string {
+  const label = owner?.label ?? ''
+  return name.length + label.length > MAX_NAME_COLUMNS ? (label.split(' ')[0] ?? '') : label
+}
 
 function RateSparkline({ rates }: { readonly rates: TopicRow['rates'] }) {
   if (rates === undefined || rates.recordsPerSec === null) return null

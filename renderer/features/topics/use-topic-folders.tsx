@@ -5,6 +5,7 @@ import { asBoolean, asStringList, readStored, writeStored } from '../../lib/loca
 import { usePageState } from '../../navigation/page-state.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
+import { Name } from '../../ui/name/name.tsx'
 import { topicColumns } from './columns.tsx'
 import { isUnhealthy } from './topic-filter.ts'
 import { foldTopics, isFolder, type ListRow, type TopicFolder } from './topic-folders.ts'
@@ -48,7 +49,7 @@ export function useTopicFolders(topics: readonly TopicRow[], isFiltered: boolean
 }
 
 function toListColumn(topicColumn: Column<TopicRow>, toggle: (folder: TopicFolder) => void): Column<ListRow> {
-  const { cell, sortBy, plainValue: _, ...column } = topicColumn
+  const { cell, sortBy, nameOf, plainValue: _, ...column } = topicColumn
   const renderFolder = (folder: TopicFolder) => {
     if (column.id === 'name') return <FolderName folder={folder} onToggle={() => toggle(folder)} />
     return (
@@ -58,6 +59,7 @@ function toListColumn(topicColumn: Column<TopicRow>, toggle: (folder: TopicFolde
   }
   return {
     ...column,
+    ...(nameOf && { nameOf: (row: ListRow) => (isFolder(row) ? null : indent(nameOf(row), row.depth)) }),
     ...(sortBy && { sortBy: (row: ListRow) => (isFolder(row) ? null : sortBy(row)) }),
     cell: (row) => (
       <>
@@ -68,6 +70,11 @@ function toListColumn(topicColumn: Column<TopicRow>, toggle: (folder: TopicFolde
       </>
     ),
   }
+}
+
+/** An indent is at most as wide as three characters. */
+function indent(name: string | null | undefined, depth = 0): string {
+  return '   '.repeat(depth) + (name ?? '')
 }
 
 /** A closed folder must not hide a problem. */
@@ -85,7 +92,7 @@ function FolderName({ folder, onToggle }: { readonly folder: TopicFolder; readon
         onDoubleClick={(event) => event.stopPropagation()}
       >
         <Chevron size={12} aria-hidden="true" />
-        <span className="mono truncate">{folder.prefix}</span>
+        <Name text={folder.prefix} />
       </button>
       <span className="muted nowrap">{plural(folder.topics.length, 'topic')}</span>
       {unhealthyCount > 0 && <StateDot tone="notice" label={`${formatInteger(unhealthyCount)} unhealthy`} />}

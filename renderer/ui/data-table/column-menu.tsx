@@ -1,4 +1,5 @@
 import { Columns3 } from 'lucide-react'
+import { plural } from '#contract/logic/format-number'
 import { Button } from '../button.tsx'
 import { findListExport } from '../csv-export.ts'
 import { MenuButton, type MenuEntry } from '../menu.tsx'
@@ -11,13 +12,15 @@ export function columnMenuEntries<Row>(
   preferences: TablePreferences,
 ): readonly MenuEntry[] {
   const visibilityToggles = columns
-    .filter((column) => column.isAlwaysVisible !== true)
+    .filter((column) => column.isAlwaysVisible !== true && column.header !== '')
     .map((column): MenuEntry => {
-      const isChecked = isColumnVisible(column, preferences.layout)
+      const isSqueezed = preferences.squeezedIds.includes(column.id)
+      const isChecked = isColumnVisible(column, preferences.layout) && !isSqueezed
       return {
         id: column.id,
         label: column.header,
         isChecked,
+        detail: isSqueezed ? 'no room' : undefined,
         onSelect: () =>
           preferences.setLayout((layout) => ({
             ...layout,
@@ -37,10 +40,29 @@ export function exportEntry(onSelect: () => void): MenuEntry {
   return { id: 'export-csv', label: 'Export the list as CSV', onSelect }
 }
 
-export function ColumnsButton<Row>(props: {
+interface ColumnsButtonProps<Row> {
   readonly columns: readonly Column<Row>[]
   readonly preferences: TablePreferences
-}) {
+}
+
+/** Stands at the end of the header of a table without a `ColumnsButton`, while columns are hidden for lack of room. */
+export function HiddenColumnsSign<Row>({ columns, preferences }: ColumnsButtonProps<Row>) {
+  const count = preferences.squeezedIds.length
+  if (count === 0) return null
+  const label = `${plural(count, 'column')} hidden`
+  return (
+    <div role="columnheader" className="table-hidden-sign">
+      <MenuButton entries={columnMenuEntries(columns, preferences)} position="bottom-end" label="Columns">
+        <button type="button" aria-label={label} title={label}>
+          +{count}
+        </button>
+      </MenuButton>
+    </div>
+  )
+}
+
+export function ColumnsButton<Row>(props: ColumnsButtonProps<Row>) {
+  const count = props.preferences.squeezedIds.length
   return (
     <MenuButton
       entries={[
@@ -50,7 +72,15 @@ export function ColumnsButton<Row>(props: {
       position="bottom-end"
       label="Columns"
     >
-      <Button icon={<Columns3 size={14} aria-hidden="true" />}>Columns</Button>
+      <Button icon={<Columns3 size={14} aria-hidden="true" />}>
+        Columns
+        {count > 0 && (
+          <span className="muted" title={`${plural(count, 'column')} hidden`}>
+            {' '}
+            +{count}
+          </span>
+        )}
+      </Button>
     </MenuButton>
   )
 }

@@ -12,13 +12,20 @@ export interface Column<Row> {
   /** A second line in the header of a sheet, such as the type. */
   readonly detail?: string
   readonly width: number
+  /** For a flexible column or one of names: its width while room is short. Default: `width`. */
   readonly minWidth?: number
-  /**
-   * If true, the column grows to fill the remaining width, up to `maxWidth`. Set it on only one or two columns per
-   * table.
-   */
+  /** If true, the column grows into the room that no name needs, up to `maxWidth`. It is for sentences and bars. */
   readonly isFlexible?: boolean
   readonly maxWidth?: number
+  /**
+   * Returns the name that the cell shows with `Name`. The column then grows to fit the longest one. If it is always
+   * visible, it identifies the row, and lesser columns give way to it.
+   */
+  readonly nameOf?: (row: Row) => string | null | undefined
+  /** The pixels that the cell needs beside its name, for example for an icon. */
+  readonly besideName?: number
+  /** While room is short, the column with the lowest priority is hidden first, and among equals the rightmost. Default: 0. */
+  readonly priority?: number
   /** If true, the cells are right-aligned. */
   readonly isNumeric?: boolean
   readonly cell: (row: Row) => ReactNode
@@ -26,7 +33,7 @@ export interface Column<Row> {
   readonly sortBy?: (row: Row) => SortValue
   /** If true, the column is hidden until the user enables it in the Columns menu. */
   readonly isHiddenByDefault?: boolean
-  /** If true, the user cannot hide the column. */
+  /** If true, neither the user nor a lack of room hides the column. */
   readonly isAlwaysVisible?: boolean
   /** The value for the clipboard and for CSV. Without it, CSV has the text that the cell shows. */
   readonly plainValue?: (row: Row) => PlainValue
@@ -61,12 +68,7 @@ export interface ColumnLayout {
 export const DEFAULT_LAYOUT: ColumnLayout = { widths: {}, visibility: {} }
 
 export const SELECT_COLUMN_WIDTH = 34
-const MIN_COLUMN_WIDTH = 44
-/**
- * Maximum width of a flexible column. If a name column were wider, the other cells of a row would be too far from the
- * name.
- */
-const MAX_FLEXIBLE_WIDTH = 560
+export const MIN_COLUMN_WIDTH = 44
 
 export function visibleColumns<Row>(
   columns: readonly Column<Row>[],
@@ -81,28 +83,20 @@ export function isColumnVisible<Row>(column: Column<Row>, layout: ColumnLayout):
   )
 }
 
-/**
- * Returns the CSS `grid-template-columns` value and the minimum width of the table. The table scrolls horizontally if
- * its container is narrower than the minimum width.
- */
+/** Returns the CSS `grid-template-columns` value, and the width below which the table scrolls sideways. */
 export function gridTemplate<Row>(
   columns: readonly Column<Row>[],
   layout: ColumnLayout,
   hasSelection: boolean,
 ): { readonly template: string; readonly minWidth: number } {
-  const tracks = hasSelection ? [`${SELECT_COLUMN_WIDTH}px`] : []
-  let minWidth = hasSelection ? SELECT_COLUMN_WIDTH : 0
-  for (const column of columns) {
-    const isFlexible = column.isFlexible === true && layout.widths[column.id] === undefined
-    const width = columnWidth(column, layout)
-    const minTrackWidth = isFlexible ? (column.minWidth ?? column.width) : width
-    tracks.push(
-      isFlexible ? `minmax(${minTrackWidth}px, ${column.maxWidth ?? MAX_FLEXIBLE_WIDTH}px)` : `${width}px`,
-    )
-    minWidth += minTrackWidth
+  const widths = [
+    ...(hasSelection ? [SELECT_COLUMN_WIDTH] : []),
+    ...columns.map((each) => columnWidth(each, layout)),
+  ]
+  return {
+    template: [...widths.map((width) => `${width}px`), 'minmax(0, 1fr)'].join(' '),
+    minWidth: widths.reduce((sum, width) => sum + width, 0),
   }
-  tracks.push('minmax(0, 1fr)')
-  return { template: tracks.join(' '), minWidth }
 }
 
 export function columnWidth<Row>(column: Column<Row>, layout: ColumnLayout): number {

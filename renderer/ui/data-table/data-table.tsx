@@ -1,6 +1,6 @@
 /**
  * The table component that every page uses. It is virtualized and sortable, and has keyboard navigation and row menus.
- * The user can resize and hide columns. The grid element keeps the focus and reports the active row through
+ * `fit-columns.ts` gives the columns their widths, and the user can resize and hide them. The grid element keeps the focus and reports the active row through
  * aria-activedescendant, because rows are added and removed while scrolling.
  */
 
@@ -25,6 +25,7 @@ import { useExportRequest } from '../csv-export.ts'
 import type { MenuEntry } from '../menu.tsx'
 import { Notice } from '../notice.tsx'
 import { useScrollMemory } from '../scroll-memory.ts'
+import { HiddenColumnsSign } from './column-menu.tsx'
 import {
   type CellPoint,
   type Column,
@@ -43,6 +44,7 @@ import type { RowActions, RowTone } from './table-row.tsx'
 import { TableSkeleton } from './table-skeleton.tsx'
 import { useCellSelection } from './use-cell-selection.ts'
 import { useColumnWindow } from './use-column-window.ts'
+import { useFittedColumns } from './use-fitted-columns.ts'
 import { createGridKeyHandler } from './use-grid-keys.ts'
 import { type Selection, useGridRows, useVisibleRows } from './use-grid-rows.ts'
 import { listCopyEntries, type Point, useTableMenus } from './use-table-menus.tsx'
@@ -73,7 +75,7 @@ export interface DataTableProps<Row> {
   readonly storageKey: string
   readonly defaultSort?: Sort
   /** The saved column layout and sort order. Pass this prop if a `ColumnsButton` must use the same preferences. */
-  readonly preferences?: TablePreferences
+  readonly preferences?: Omit<TablePreferences, 'squeezedIds' | 'setSqueezedIds'>
   /** Called when the user presses Enter or double-clicks a row. */
   readonly onOpen?: (row: Row) => void
   /** Called when the user presses Space. */
@@ -117,6 +119,8 @@ export interface DataTableProps<Row> {
   /** Called with the visible rows and a few around them, after scrolling stops. */
   readonly onVisibleRows?: (rows: readonly Row[]) => void
   readonly sheet?: Sheet<Row> | undefined
+  /** Whether lesser columns are hidden while room is short. Default: true, but a sheet scrolls sideways. */
+  readonly hidesColumns?: boolean
   /**
    * Changes the export as CSV, which has the visible columns of all rows. It is false if the page has its own export.
    * `isIncomplete` is true if the list may lack rows. `readAll` loads the values of all rows, if the page does not keep them.
@@ -139,8 +143,9 @@ const SHEET_HEADER_HEIGHT = 40
 export function DataTable<Row>(props: DataTableProps<Row>) {
   const { rows, rowKey, selection, sheet } = props
   const table = useDataTable(props)
-  const { id, scroller, preferences, grid, displayedColumns, cells, menus, rowActions } = table
-  const { layout, sort } = preferences
+  const { id, scroller, preferences, grid, fitted, cells, menus, rowActions } = table
+  const { layout, columns: displayedColumns } = fitted
+  const { sort } = preferences
   const { sortedRows, activeIndex, virtualizer } = grid
   const renderedColumns = useColumnWindow(displayedColumns, layout, {
     scroller,
@@ -191,6 +196,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           } as CSSProperties
         }
       >
+        <span ref={fitted.ruler} className="table-ruler mono" aria-hidden="true" />
         <TableHeader
           columns={renderedColumns}
           sort={sort}
@@ -202,6 +208,9 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
             selection === undefined ? null : (
               <SelectAll selection={selection} rows={sortedRows} rowKey={rowKey} />
             )
+          }
+          hiddenSign={
+            hasHiddenSign(props) && <HiddenColumnsSign columns={props.columns} preferences={preferences} />
           }
           onContextMenu={menus.onHeaderContextMenu}
           sheetActions={sheet && { onMenu: menus.openColumnMenu, onMoveColumn: sheet.onMoveColumn }}
@@ -235,7 +244,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           label={props.label}
           isIncomplete={(props.csv || undefined)?.isIncomplete}
           rows={(props.csv || undefined)?.rows ?? sortedRows}
-          columns={displayedColumns}
+          columns={table.chosenColumns}
           readAll={(props.csv || undefined)?.readAll}
           onFail={table.setProblem}
           onEnd={() => table.setExporting(false)}
@@ -256,7 +265,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
 function useDataTable<Row>(props: DataTableProps<Row>) {
   const { rows, rowKey, columns, selection, sheet } = props
   const defaultPreferences = useTablePreferences(props.storageKey, props.defaultSort ?? null)
-  const preferences = props.preferences ?? defaultPreferences
+  const preferences = { ...defaultPreferences, ...props.preferences }
   const { layout } = preferences
   const scroller = useRef<HTMLDivElement>(null)
   const [isExporting, setExporting] = useState(false)
@@ -275,7 +284,15 @@ function useDataTable<Row>(props: DataTableProps<Row>) {
     headerHeight: sheet === undefined ? HEADER_HEIGHT : SHEET_HEADER_HEIGHT,
   })
   const { sortedRows, activeIndex, activate, withRow } = grid
-  const displayedColumns = useMemo(() => visibleColumns(columns, layout), [columns, layout])
+  const chosenColumns = useMemo(() => visibleColumns(columns, layout), [columns, layout])
+  const fitted = useFittedColumns(chosenColumns, {
+    rows,
+    scroller,
+    preferences,
+    hasSelection: selection !== undefined,
+    mayHide: props.hidesColumns ?? sheet === undefined,
+    hasHiddenSign: hasHiddenSign(props),
+  })
   useVisibleRows(props.onVisibleRows, sortedRows, grid.virtualizer.calculateRange())
   useImperativeHandle(props.ref, () => ({
     focus: () => {
@@ -301,8 +318,8 @@ function useDataTable<Row>(props: DataTableProps<Row>) {
   const cellSelection = useCellSelection({
     grid,
     rowKey,
-    columns: displayedColumns,
-    layout,
+    columns: fitted.columns,
+    layout: fitted.layout,
     scroller,
     onHeaderMenu: menus.openColumnMenu,
     onProblem: setProblem,
@@ -346,7 +363,8 @@ function useDataTable<Row>(props: DataTableProps<Row>) {
     scroller,
     preferences,
     grid,
-    displayedColumns,
+    chosenColumns,
+    fitted,
     cells,
     menus,
     rowActions,
@@ -357,6 +375,11 @@ function useDataTable<Row>(props: DataTableProps<Row>) {
     problem,
     setProblem,
   }
+}
+
+/** A page that passes the whole result of `useTablePreferences` has a `ColumnsButton`, which counts the hidden columns. */
+function hasHiddenSign<Row>({ preferences }: DataTableProps<Row>): boolean {
+  return preferences === undefined || !('squeezedIds' in preferences)
 }
 
 /** Prevents text selection on a double click, because a double click opens the row. */

@@ -11,6 +11,7 @@ export interface TableHeaderProps<Row> {
   readonly onResize: (columnId: string, width: number | null) => void
   /** The check box that selects all rows. */
   readonly selectAll: ReactNode | null
+  readonly hiddenSign: ReactNode
   readonly onContextMenu: (event: MouseEvent) => void
   /** Set for a sheet. */
   readonly sheetActions: SheetHeaderActions | undefined
@@ -33,6 +34,7 @@ export function TableHeader<Row>(props: TableHeaderProps<Row>) {
             <HeaderCell key={column.id} {...props} column={column} />
           ),
         )}
+        {props.hiddenSign}
       </div>
     </div>
   )

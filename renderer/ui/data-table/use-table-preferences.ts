@@ -7,6 +7,9 @@ export interface TablePreferences {
   readonly sort: Sort | null
   readonly setLayout: (change: (layout: ColumnLayout) => ColumnLayout) => void
   readonly setSort: (sort: Sort | null) => void
+  /** The columns that the table hides for lack of room. They are not stored. */
+  readonly squeezedIds: readonly string[]
+  readonly setSqueezedIds: (ids: readonly string[]) => void
 }
 
 /** Column widths, visibility and sort order of a table, stored under `storageKey`. */
@@ -32,7 +35,12 @@ export function useTablePreferences(storageKey: string, defaultSort: Sort | null
     },
     [storageKey],
   )
-  return { layout, sort, setLayout, setSort }
+  const [squeezedIds, setSqueezedState] = useState<readonly string[]>([])
+  const setSqueezedIds = useCallback(
+    (ids: readonly string[]) => setSqueezedState((old) => (old.join('\n') === ids.join('\n') ? old : ids)),
+    [],
+  )
+  return { layout, sort, setLayout, setSort, squeezedIds, setSqueezedIds }
 }
 
 function asLayout(value: unknown): ColumnLayout | null {

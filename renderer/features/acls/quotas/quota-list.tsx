@@ -19,6 +19,7 @@ import type { Column } from '../../../ui/data-table/columns.ts'
 import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import type { MenuEntry } from '../../../ui/menu.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 import { Notice } from '../../../ui/notice.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'
 import { menuColumn } from '../menu-column.tsx'
@@ -173,12 +174,11 @@ function createColumns(resolveQuota: QuotaResolver): readonly Column<EntityQuota
     {
       id: 'entity',
       header: 'Entity',
-      width: 260,
-      minWidth: 160,
-      isFlexible: true,
+      width: 180,
+      nameOf: ({ entity }) => formatQuotaEntity(entity),
       isAlwaysVisible: true,
       sortBy: ({ entity }) => formatQuotaEntity(entity),
-      cell: ({ entity }) => <span className="truncate">{formatQuotaEntity(entity)}</span>,
+      cell: ({ entity }) => <Name text={formatQuotaEntity(entity)} />,
     },
     ...QuotaName.options.map(
       (name): Column<EntityQuotas> => ({
@@ -187,6 +187,7 @@ function createColumns(resolveQuota: QuotaResolver): readonly Column<EntityQuota
         hint: `${name} on each broker. A value in parentheses comes from the quota of another entity`,
         width: name === 'controller_mutation_rate' ? 140 : 116,
         isNumeric: true,
+        isAlwaysVisible: true,
         sortBy: ({ entity }) => resolveQuota(entity, name)?.value ?? null,
         cell: ({ entity, values }) => {
           const limit = resolveQuota(entity, name)

@@ -11,6 +11,7 @@ import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { DataTable } from '../../../ui/data-table/data-table.tsx'
+import { nameColumn } from '../../../ui/data-table/name-column.tsx'
 import { textColumn } from '../../../ui/data-table/text-column.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import type { MenuEntry } from '../../../ui/menu.tsx'
@@ -20,7 +21,7 @@ import { RoleDialog, RoleEffect } from './role-dialog.tsx'
 type RoleRow = Role & { readonly driftCount: number }
 
 const COLUMNS = [
-  textColumn<RoleRow>('Role', ({ name }) => name, { width: 160, isData: true }),
+  nameColumn<RoleRow>('Role', ({ name }) => name, { width: 160, isAlwaysVisible: true }),
   textColumn<RoleRow>('Permissions', ({ definition }) => formatPermissions(definition), { width: 260 }),
   textColumn<RoleRow>('Bound to', ({ definition }) => formatBindings(definition), {
     width: 300,

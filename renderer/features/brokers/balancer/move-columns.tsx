@@ -30,9 +30,9 @@ export const PARTITION_COLUMNS: readonly Column<Pick<Place, 'topic' | 'partition
   {
     id: 'topic',
     header: 'Topic',
-    width: 180,
-    minWidth: 110,
-    isFlexible: true,
+    width: 140,
+    isAlwaysVisible: true,
+    nameOf: ({ topic }) => topic,
     cell: ({ topic }) => <TopicLink name={topic} />,
     sortBy: ({ topic }) => topic,
   },

@@ -4,6 +4,7 @@ import { formatJson, parseJson } from '../../../lib/json-lossless.ts'
 import { Badge } from '../../../ui/badge.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import { DataTable, type DataTableProps } from '../../../ui/data-table/data-table.tsx'
+import { nameColumn } from '../../../ui/data-table/name-column.tsx'
 import { textColumn } from '../../../ui/data-table/text-column.tsx'
 import { SplitPane } from '../../../ui/split-pane.tsx'
 
@@ -40,7 +41,7 @@ export function DifferenceTable({
       cell: (row) => <Badge tone={TONES[effectOf(row)]}>{effectOf(row)}</Badge>,
     }),
     column('Kind', ({ kind }) => KIND_LABELS[kind], { width: 84 }),
-    column('Name', ({ name }) => name, { width: 170, minWidth: 120, isFlexible: true, isData: true }),
+    nameColumn<ClusterDifference>('Name', ({ name }) => name, { width: 140 }),
     column('Property', ({ property }) => property, { width: 130 }),
     ...(['source', 'target'] as const).map((id) =>
       column(names[id], (row) => row[id] ?? '–', {

@@ -2,15 +2,12 @@ import { memo, type ReactNode } from 'react'
 import { readInteger } from '#contract/logic/hex-text'
 import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { PayloadPreview } from '#contract/messages'
-import { MiddleTruncatedText } from '../../../ui/middle-truncated-text.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 import { useFilterActions } from '../filter-actions.ts'
 import { type Highlighter, type Match, previewStartIndex } from './highlight.ts'
 
 /** Maximum number of characters in a cell. More characters would not be visible. */
 const MAX_CELL_CHARACTERS = 280
-
-/** Keys such as order ids differ only at the end, which therefore stays visible in a narrow column. */
-const KEY_TAIL_LENGTH = 5
 
 const PUNCTUATION = /[{}[\]",:]+/g
 
@@ -46,7 +43,7 @@ export const PreviewText = memo(function PreviewText({ payload, part, highlight 
   if (isPlainKey && matchesInPreview.length === 0) {
     return (
       <span className="preview mono truncate fill" title={payload.undecodedReason ?? payload.text}>
-        <MiddleTruncatedText text={toSingleLine(payload.text)} tailLength={KEY_TAIL_LENGTH} />
+        <Name text={toSingleLine(payload.text)} />
       </span>
     )
   }

@@ -10,7 +10,7 @@ import { StateDot, type StateDotProps } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import type { Column } from '../../../ui/data-table/columns.ts'
 import { DataTable } from '../../../ui/data-table/data-table.tsx'
-import { textColumn } from '../../../ui/data-table/text-column.tsx'
+import { nameColumn } from '../../../ui/data-table/name-column.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { ENGINE_LABELS } from './remote-engines.ts'
 import { useConfirmedStatement } from './use-catalog-actions.ts'
@@ -33,7 +33,7 @@ const TONES: Readonly<Record<string, StateDotProps['tone']>> = {
 const labelOf = ({ state }: EngineJob) => state.charAt(0) + state.slice(1).toLowerCase()
 
 const COLUMNS: readonly Column<EngineJob>[] = [
-  textColumn('Job', ({ id }) => id, { id: 'id', width: 260, isAlwaysVisible: true, isData: true }),
+  nameColumn('Job', ({ id }) => id, { id: 'id', width: 260, isAlwaysVisible: true }),
   {
     id: 'state',
     header: 'State',
@@ -41,7 +41,7 @@ const COLUMNS: readonly Column<EngineJob>[] = [
     cell: (job) => <StateDot tone={TONES[job.state] ?? 'busy'} label={labelOf(job)} />,
     sortBy: labelOf,
   },
-  textColumn('Name', ({ name }) => name, { id: 'name', width: 200, isData: true }),
+  nameColumn('Name', ({ name }) => name, { id: 'name', width: 200 }),
 ]
 const START_COLUMN: Column<EngineJob> = {
   id: 'start',
@@ -72,6 +72,7 @@ export function EngineJobs({ server }: { readonly server: RemoteEngine }) {
     id: 'stop',
     header: 'Action',
     width: 90,
+    isAlwaysVisible: true,
     cell: ({ stopStatement }) =>
       stopStatement !== null && (
         <Button

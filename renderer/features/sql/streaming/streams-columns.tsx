@@ -11,7 +11,9 @@ import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot, type StateDotProps } from '../../../ui/badge.tsx'
 import type { Column } from '../../../ui/data-table/columns.ts'
+import { nameColumn } from '../../../ui/data-table/name-column.tsx'
 import { textColumn } from '../../../ui/data-table/text-column.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 
 export const QUERY_STATES: Readonly<Record<KsqlQuery['state'], StateDotProps>> = {
   starting: { tone: 'busy', label: 'Starting' },
@@ -23,8 +25,8 @@ export const QUERY_STATES: Readonly<Record<KsqlQuery['state'], StateDotProps>> =
 
 function QueryLink({ id, sink }: KsqlQuery) {
   return (
-    <PageLink className="object-link mono truncate" title={id} to={routes.streamQuery(useConnectionId(), id)}>
-      {queryNameOf({ id, sink })}
+    <PageLink className="object-link name-link" title={id} to={routes.streamQuery(useConnectionId(), id)}>
+      <Name text={queryNameOf({ id, sink })} />
     </PageLink>
   )
 }
@@ -45,42 +47,52 @@ function numberColumn(
 }
 
 export const QUERY_COLUMNS: readonly Column<KsqlQuery>[] = [
-  textColumn<KsqlQuery>('Query', queryNameOf, {
-    width: 240,
+  nameColumn<KsqlQuery>('Query', queryNameOf, {
+    width: 200,
     cell: (query) => <QueryLink {...query} />,
     isAlwaysVisible: true,
   }),
   {
     id: 'state',
     header: 'State',
-    width: 120,
+    width: 130,
+    priority: 3,
     cell: (query) => (
       <StateDot {...((query.state === 'running' && findQueryProblem(query)) || QUERY_STATES[query.state])} />
     ),
     sortBy: ({ state }) => state,
   },
   { ...numberColumn('Rate', 'recordsPerSec', Rate), hint: 'Records written per second' },
-  { ...numberColumn('Lag', 'lagRecords', LagBadge), hint: 'Records that the query has not read yet' },
+  {
+    ...numberColumn('Lag', 'lagRecords', LagBadge),
+    hint: 'Records that the query has not read yet',
+    priority: 2,
+  },
   {
     ...numberColumn('State size', 'stateBytes', Bytes),
     hint: 'An estimate of the memory for tables, windows and joins',
   },
   { ...numberColumn('Late', 'lateCount', Count), hint: 'Records dropped as late since the query started' },
-  { ...numberColumn('Errors', 'errorCount', Count), hint: 'Errors in records since the query started' },
+  {
+    ...numberColumn('Errors', 'errorCount', Count),
+    hint: 'Errors in records since the query started',
+    priority: 1,
+  },
   textColumn(
     'Flow or failure',
     ({ problem, warnings, sources, sink }) =>
       problem ?? warnings[0] ?? `${sources.join(', ')} → ${sink ?? 'its state'}`,
-    { width: 240, minWidth: 160, isFlexible: true, isData: true },
+    { width: 240, isFlexible: true, maxWidth: 900, isData: true, priority: 2 },
   ),
 ]
 
 export const SOURCE_COLUMNS: readonly Column<KsqlSource>[] = [
-  textColumn('Name', ({ name }) => name, { width: 240, isAlwaysVisible: true, isData: true }),
+  nameColumn('Name', ({ name }) => name, { width: 200, isAlwaysVisible: true }),
   {
     id: 'topic',
     header: 'Topic',
-    width: 200,
+    width: 260,
+    nameOf: ({ topic }) => topic,
     cell: ({ topic }) => <TopicLink name={topic} />,
     sortBy: ({ topic }) => topic,
   },
