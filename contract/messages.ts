@@ -142,8 +142,6 @@ export const PayloadPreview = z.object({
   /** At most `PREVIEW_CHARACTERS` or `WIDE_PREVIEW_CHARACTERS` characters. Binary payloads are shown as lower-case hex pairs. */
   text: z.string(),
   isTruncated: z.boolean(),
-  /** The text around the first match of a search, if the match lies beyond the end of `text`. */
-  excerpt: z.string().optional(),
   /** Set only if the payload has a schema. `text` is then the decoded payload as JSON. */
   schemaKey: SchemaKey.optional(),
   /** The selected or detected format. Absent for UTF-8 text, raw bytes, and payloads that need only a schema. */
@@ -183,6 +181,19 @@ export const Payload = z.object({
 })
 export type Payload = z.infer<typeof Payload>
 
+/** Where a record has matched a search, with the text around that place. */
+export const RecordMatch = z.object({
+  part: z.enum(['key', 'value', 'header']),
+  /** The field or the header; empty if the key or value has no fields. */
+  name: z.string(),
+  /** Set if a condition has compared this field. The path starts inside Connect's envelope. */
+  path: z.array(z.string()).optional(),
+  before: z.string(),
+  text: z.string(),
+  after: z.string(),
+})
+export type RecordMatch = z.infer<typeof RecordMatch>
+
 /** A record as shown in a row of the message grid. */
 export const RecordPreview = z.object({
   /** Distinguishes a topic from a deleted topic with the same name. Null when the cluster has no topic ids. */
@@ -199,6 +210,8 @@ export const RecordPreview = z.object({
    * records. A live tail cannot detect that a record’s transaction was aborted.
    */
   isAborted: z.boolean().optional(),
+  /** Only in a search with `readsWideValues`. A condition such as `a != 1` or `partition = 2` has no place. */
+  match: RecordMatch.optional(),
   /** Uncompressed size of key, value and headers. */
   sizeBytes: SizeBytes,
 })
@@ -452,7 +465,8 @@ export type RangeInput = z.infer<typeof RangeInput>
 export const MAX_HISTOGRAM_BUCKETS = 200
 
 /**
- * The number of records over time. It is estimated from offset lookups by timestamp (ListOffsets); no records are read.
+ * The number of records over time. It is estimated from offset lookups by timestamp (ListOffsets). A few
+ * batches are read only if one bar has many of the records, to find those whose timestamps are out of order.
  */
 export const Histogram = z.object({
   /** Start of the first bar and end of the last bar, in Unix milliseconds. Equal when the range is empty. */
@@ -523,7 +537,7 @@ export const messages = {
     maxUnread: 4,
   }),
   histogram: query({
-    doc: 'Estimates the number of records over time. Reads only offsets, not records.',
+    doc: 'Estimates the number of records over time. Reads offsets, and a few batches if timestamps can be out of order.',
     input: RangeInput.extend({ bucketCount: z.number().int().min(1).max(MAX_HISTOGRAM_BUCKETS) }),
     output: Histogram,
   }),

@@ -36,6 +36,8 @@ export const DeadLetter = RecordPreview.extend({
   /** Usually the class of the exception. */
   cause: z.string().nullable(),
   message: z.string().nullable(),
+  /** The innermost exception of the stack trace. `cause` and `message` often name only what a framework put around it. */
+  rootCause: z.object({ name: z.string(), message: z.string() }).optional(),
   /** The last time that this installation sent the record back. */
   sent: z.object({ topic: z.string(), atMs: TimestampMs }).nullable(),
 })

@@ -18,8 +18,8 @@ export const MessagesView = z.object({
   predicate: z.string().max(20_000),
   range: Range,
   /**
-   * How much a search reads. With `newest`, it reads only the first `SEARCH_READ_LIMIT` records in the selected sort
-   * order. With `all`, it reads the whole range.
+   * How much a search reads. With `newest`, it reads in the selected order until it has spent `SEARCH_BUDGET`. With
+   * `all`, it reads the whole range.
    */
   scope: z.enum(['newest', 'all']),
   isLive: z.boolean(),

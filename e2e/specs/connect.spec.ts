@@ -162,7 +162,7 @@ test('shows a change event as a row difference, with a readable decimal', async 
     await expect(row).toBeVisible({ timeout: 5_000 })
   }).toPass()
   await row.click()
-  await expect(page.getByRole('table', { name: 'Row change' }).locator('ins')).toContainText('1234.56')
+  await expect(page.getByRole('region', { name: 'Row change' }).locator('ins')).toContainText('1234.56')
   await expect(page.getByText('Unchanged TOAST value')).toBeVisible()
   await saveScreenshotVariants(page, 'connect-event')
 })

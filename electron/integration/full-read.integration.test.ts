@@ -169,8 +169,12 @@ function toScan(topic: string, question: Question, readsToLogEnd = false): ScanI
     },
   )
   assert(request.isReady, JSON.stringify(request))
-  // A small limit makes the search continue, as that of a large topic does.
-  return { ...request.input, readLimit: request.input.readLimit && 25, waitsForRegistry: true }
+  // A small budget makes the search continue, as that of a large topic does.
+  return {
+    ...request.input,
+    budget: request.input.budget && { sizeBytes: 2_000, durationMs: 60_000 },
+    waitsForRegistry: true,
+  }
 }
 
 /** Reads as the table does, and presses "Read more" until nothing is left. */

@@ -1,4 +1,5 @@
 /** Tests the message browser with a real cluster: transactions, and topics that change during a scan. */
+import kafkajs from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
@@ -34,6 +35,7 @@ beforeAll(async () => {
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
   messagesService = createMessagesService(connections, {
+    random: systemRuntime.random,
     records: readerThread.records,
     clock: systemRuntime.clock,
   })
@@ -332,17 +334,49 @@ describe('a value of 100 MB', () => {
   })
 })
 
+it('spreads the histogram of an import over the times of its records, although its markers are new', async () => {
+  await createTopic('imported')
+  const producer = new kafkajs.Kafka({ brokers: cluster.bootstrap.split(','), logLevel: kafkajs.logLevel.NOTHING }).producer({
+    createPartitioner: kafkajs.Partitioners.DefaultPartitioner,
+    transactionalId: 'import',
+    idempotent: true,
+    maxInFlightRequests: 1,
+  })
+  await producer.connect()
+  // Four hours of records, of which the third is empty.
+  const startMs = Date.now() - 10 * 3_600_000
+  for (const hour of [0, 1, 3]) {
+    const transaction = await producer.transaction()
+    for (let minute = 0; minute < 60; minute += 10) {
+      const toMessage = (index: number) => ({ value: 'v', timestamp: String(startMs + (hour * 60 + minute) * 60_000 + index * 6_000) })
+      await transaction.send({ topic: 'imported', messages: Array.from({ length: 100 }, (_, index) => toMessage(index)) })
+    }
+    await transaction.commit()
+  }
+  await producer.disconnect()
+  const input = { ...scanInput('imported', { isolation: 'readUncommitted' }), bucketCount: 8 }
+  const { fromMs, toMs, counts } = await messagesService.histogram(input, context())
+  expect([fromMs, toMs]).toEqual([startMs, startMs + 4 * 3_600_000 - 5_999])
+  expect(counts.map((count) => Math.round(count / 100))).toEqual([3, 3, 3, 3, 0, 0, 3, 3])
+})
+
 describe('a search', () => {
-  it('returns an excerpt if the match lies beyond the preview', async () => {
+  it('says where the match is, also beyond the preview', async () => {
     await createTopic('long')
-    await produce('long', [`{"text":"${'ä'.repeat(3_000)}","note":"Needle ${'b'.repeat(3_000)}"}`])
+    await produce('long', [`{"text":"${'ä'.repeat(40_000)}","note":"Needle ${'b'.repeat(3_000)}"}`])
     const rows: RecordPreview[] = []
-    const input = scanInput('long', { filters: [createSearchFilter('needle')] })
+    const input = scanInput('long', { filters: [createSearchFilter('needle')], readsWideValues: true })
     for await (const event of messagesService.scan(input, context())) {
       if (event.type === 'records') rows.push(...event.records)
     }
     expect(rows[0]?.value.text).not.toContain('Needle')
-    expect(rows[0]?.value.excerpt).toMatch(/^ä+","note":"Needle b+$/)
+    expect(rows[0]?.match).toEqual({
+      part: 'value',
+      name: 'note',
+      before: '',
+      text: 'Needle',
+      after: ` ${'b'.repeat(59)}…`,
+    })
   })
 
   it('reports the same record size, including headers, in the list and in the inspector', async () => {

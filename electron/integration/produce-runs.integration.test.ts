@@ -94,6 +94,7 @@ describe('a produce run', () => {
     expect(status.samples.length).toBeGreaterThan(0)
     const partition = status.partitionCounts.findIndex((count) => count > 0)
     const messagesService = createMessagesService(connections, {
+      random: systemRuntime.random,
       records: readerThread.records,
       clock,
     })

@@ -73,6 +73,7 @@ beforeAll(async () => {
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
   messages = createMessagesService(connections, {
+    random: systemRuntime.random,
     records: readerThread.records,
     clock: systemRuntime.clock,
   })

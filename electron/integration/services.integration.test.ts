@@ -42,6 +42,7 @@ beforeAll(async () => {
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
   topicsService = protectServices(connections, { topics: createTopicsService(connections, clock) }).topics
   messagesService = createMessagesService(connections, {
+    random: systemRuntime.random,
     records: readerThread.records,
     clock: systemRuntime.clock,
   })

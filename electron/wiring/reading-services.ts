@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { LoginPrompts } from '#broker/http/login-prompts'
+import { systemRuntime } from '#broker'
 import type { AppServices } from '#contract'
 import { OWN_WORKER } from '#contract/connect'
 import { splitConnectUrls } from '#contract/connections'
@@ -43,7 +44,7 @@ export function createReadingServices(context: AppContext, core: Core, services:
   const areas = {
     topics: owners.withTopicOwners(createTopicsService(connections, clock)),
     groups: owners.withGroupOwners(createGroupsService(connections, clock)),
-    messages: createMessagesService(connections, { records: reader.records, clock }),
+    messages: createMessagesService(connections, { records: reader.records, clock, random: systemRuntime.random }),
     access: createAccessService({
       access: connections,
       clock,

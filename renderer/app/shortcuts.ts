@@ -1,3 +1,4 @@
+import { isLetterKey, isTyping } from '../lib/keys.ts'
 /** The list of keyboard shortcuts for the help dialog. */
 export interface Shortcut {
   readonly keys: string
@@ -43,6 +44,13 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
       { keys: 'mod+c', description: 'Copy the selected cells for a spreadsheet' },
       { keys: 'alt+↓', description: 'Open the menu of the column' },
       { keys: 'alt+Enter', description: 'Exclude a value in the menu of the column' },
+    ],
+  },
+  {
+    title: 'An open record',
+    shortcuts: [
+      { keys: 'mod+f', description: 'Find a name or a value; Enter goes to the next match' },
+      { keys: 'F', description: 'Use the whole page, or show the list too' },
     ],
   },
   {
@@ -109,18 +117,5 @@ export function matchesShortcut(event: KeyboardEvent, keys: string): boolean {
   // On a Mac, Option types characters: Option+8 is `{` on a German keyboard.
   if (event.altKey && isTyping(event)) return false
   if (/^\d$/.test(key)) return event.code === `Digit${key}`
-  // Cyrillic layouts and Option report no Latin letter. Unlike `code`, `keyCode` then still follows the layout.
-  return (
-    /^[a-z]$/.test(key) && !/^[ -~]$/.test(event.key) && event.keyCode === key.toUpperCase().charCodeAt(0)
-  )
-}
-
-/** Whether the event comes from a text field. */
-export function isTyping(event: KeyboardEvent): boolean {
-  const target = event.target
-  if (!(target instanceof HTMLElement)) return false
-  return (
-    target.isContentEditable ||
-    target.closest('input:not([type="checkbox"]), textarea, select, .monaco-editor') !== null
-  )
+  return /^[a-z]$/.test(key) && isLetterKey(event, key)
 }

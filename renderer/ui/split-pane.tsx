@@ -6,9 +6,11 @@ import './split-pane.css'
 export interface SplitPaneProps {
   /** The pane that uses the remaining space. */
   readonly main: ReactNode
-  /** The pane with a fixed size in pixels. Null hides the pane. */
+  /** The pane with a fixed size. Null hides the pane. */
   readonly side: ReactNode | null
   readonly sidePosition?: 'right' | 'left' | 'bottom'
+  /** The unit of the sizes. A percentage of the width follows the window. Default: pixels. */
+  readonly unit?: 'px' | '%'
   readonly initialSize: number
   readonly minSize: number
   readonly maxSize: number
@@ -18,7 +20,7 @@ export interface SplitPaneProps {
   readonly storageKey: string
 }
 
-const KEYBOARD_STEP_PX = 16
+const KEYBOARD_STEPS = { px: 16, '%': 2 }
 
 /**
  * Two panes with a divider. The user moves the divider with the mouse or the arrow keys. A double click restores the
@@ -26,6 +28,7 @@ const KEYBOARD_STEP_PX = 16
  */
 export function SplitPane(props: SplitPaneProps) {
   const { main, side, sidePosition = 'right', initialSize, minSize, maxSize, label, storageKey } = props
+  const { unit = 'px' } = props
   // Keep one size per storage key, because the caller can change `storageKey` when it moves the side pane to another
   // position.
   const [sizes, setSizes] = useState<Readonly<Record<string, number>>>({})
@@ -33,16 +36,17 @@ export function SplitPane(props: SplitPaneProps) {
   const isVertical = sidePosition === 'bottom'
   const sign = sidePosition === 'left' ? 1 : -1
   const resize = (requestedSize: number) => {
-    const clampedSize = Math.round(Math.min(maxSize, Math.max(minSize, requestedSize)))
+    const clampedSize = Math.round(10 * Math.min(maxSize, Math.max(minSize, requestedSize))) / 10
     setSizes((current) => ({ ...current, [storageKey]: clampedSize }))
     writeStored(`split.${storageKey}`, clampedSize)
   }
   const onPointerDown = (event: PointerEvent<HTMLDivElement>) => {
     const handle = event.currentTarget
     const startPosition = isVertical ? event.clientY : event.clientX
+    const scale = unit === '%' ? 100 / (handle.parentElement?.clientWidth ?? 100) : 1
     handle.setPointerCapture(event.pointerId)
     handle.onpointermove = (moveEvent) =>
-      resize(size + sign * ((isVertical ? moveEvent.clientY : moveEvent.clientX) - startPosition))
+      resize(size + sign * scale * ((isVertical ? moveEvent.clientY : moveEvent.clientX) - startPosition))
     handle.onpointerup = () => {
       handle.onpointermove = null
       handle.onpointerup = null
@@ -53,11 +57,11 @@ export function SplitPane(props: SplitPaneProps) {
     const backKey = isVertical ? 'ArrowUp' : 'ArrowLeft'
     if (event.key !== forwardKey && event.key !== backKey) return
     event.preventDefault()
-    resize(size + sign * (event.key === forwardKey ? KEYBOARD_STEP_PX : -KEYBOARD_STEP_PX))
+    resize(size + sign * (event.key === forwardKey ? 1 : -1) * KEYBOARD_STEPS[unit])
   }
   const sidePane =
     side === null ? null : (
-      <div className="split-side" style={isVertical ? { height: size } : { width: size }}>
+      <div className="split-side" style={{ [isVertical ? 'height' : 'width']: `${size}${unit}` }}>
         {side}
       </div>
     )

@@ -1,6 +1,6 @@
 /** Builds the scan request from the filter and range settings of the message browser (`MessagesView`). */
 
-import type { PayloadFormats, ScanInput } from '../../messages.ts'
+import { type PayloadFormats, type ScanInput, SEARCH_BUDGET } from '../../messages.ts'
 import type { RecordFilter } from '../../record-filter.ts'
 import type { ConnectionId } from '../../values.ts'
 import { isFiltered, MAX_CONDITIONS, type MessagesView } from '../../views.ts'
@@ -8,7 +8,7 @@ import { type Condition, toRecordFilter } from '../filter/condition.ts'
 import { parsePartitions } from './partition-text.ts'
 import { parseEnd, parseStart, withLogEnd } from './range.ts'
 
-/** Maximum number of records that a search reads, unless the user chooses to search the whole range. */
+/** Maximum number of records that a search reads which the user has not asked for, such as one for a hint. */
 export const SEARCH_READ_LIMIT = 10_000
 
 /** A search stops after this many matches. The user can then continue it. */
@@ -66,7 +66,8 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
       partitions: [...partitions],
       ...(context.keyPartition !== null && { firstPartition: context.keyPartition }),
       limit: hasConditions ? MAX_MATCHES : context.rowLimit,
-      readLimit: hasConditions && view.scope === 'newest' ? SEARCH_READ_LIMIT : null,
+      readLimit: null,
+      ...(hasConditions && view.scope === 'newest' && !view.isLive && { budget: SEARCH_BUDGET }),
       filters: filters as RecordFilter[], // safe: any error string caused an early return above
       predicate: view.predicate,
       isolation: view.hasUncommitted ? 'readUncommitted' : 'readCommitted',

@@ -1,4 +1,5 @@
 /** Creates the rows of `readRows`. */
+import { cutToRootCause, isStackTraceHeader } from '#contract/logic/records/stack-trace'
 import type { PayloadPreview } from '#contract/messages'
 import type { RowContent } from '../shared/records/header-rows.ts'
 import { toExportRow } from './export-row.ts'
@@ -8,7 +9,13 @@ import { toRecordRow } from './record-rows.ts'
 export const HEADER_ROW_CREATORS: Readonly<Record<RowContent, typeof toExportRow>> = {
   preview: (record, batch, source) => ({
     ...toRecordRow(record, batch, source),
-    headers: record.headers().map(({ key, value }) => ({ key, value: toPayloadPreview(value) })),
+    headers: record.headers().map(({ key, value }) => ({
+      key,
+      // The root cause is at the end of a stack trace, which a preview would cut off.
+      value: toPayloadPreview(
+        value && isStackTraceHeader(key) ? Buffer.from(cutToRootCause(value.toString())) : value,
+      ),
+    })),
   }),
   whole: (record, batch, source) => {
     const preview = toRecordRow(record, batch, source)

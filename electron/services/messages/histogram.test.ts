@@ -1,12 +1,14 @@
 import { describe, expect, it, vi } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
+import { SeededRandom } from '#broker/base/random'
 import type { RangeInput } from '#contract/messages'
-import type { OffsetSource } from '../shared/cluster/outage.ts'
+import { createFakeClient as createScanClient } from '../../testing/scan-fixture.ts'
 import { estimateHistogram } from './histogram.ts'
 
 /** Returns a fake client for one topic. Each record has only a timestamp. */
-function createFakeClient(timestampsByPartition: readonly (readonly number[])[]): OffsetSource {
+function createFakeClient(timestampsByPartition: readonly (readonly number[])[]): Parameters<typeof estimateHistogram>[0] {
   return {
+    ...createScanClient(timestampsByPartition.map((timestamps) => ({ timestamps }))),
     metadata: async () =>
       ({
         topics: new Map([
@@ -61,6 +63,7 @@ const estimate = (partitions: readonly (readonly number[])[], overrides: Partial
     {
       signal: new AbortController().signal,
       clock: new ManualClock(),
+      random: new SeededRandom(1),
     },
   )
 
@@ -77,7 +80,7 @@ describe('the histogram of a topic', () => {
   it('skips the offset lookups for time ranges without records', async () => {
     const client = createFakeClient([[1_000, 100_999], [1_000]])
     const listOffsets = vi.spyOn(client.admin, 'listOffsets')
-    const options = { signal: new AbortController().signal, clock: new ManualClock() }
+    const options = { signal: new AbortController().signal, clock: new ManualClock(), random: new SeededRandom(1) }
     const { counts } = await estimateHistogram(client, { ...INPUT, bucketCount: 100 }, options)
     expect(counts).toEqual([2, ...Array.from({ length: 98 }, () => 0), 1])
     expect(listOffsets.mock.calls.length).toBeLessThan(15)

@@ -1,13 +1,14 @@
 /**
  * Estimates the number of records over time without reading records. ListOffsets returns the first offset at or after a
- * timestamp. The number of records in a bucket is the difference between the offsets at its two boundaries.
+ * timestamp. The number of records in a bucket is the difference between the offsets at its two boundaries. If that puts
+ * records into a bucket although they are older, the histogram comes from samples instead (`histogram-samples.ts`).
  */
 import type { OffsetRange } from '#broker'
-import type { Clock } from '#broker/base/clock'
 import type { Histogram, RangeInput, ScanInput } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import { countOffsets, planScan } from '../shared/records/scan-ranges.ts'
+import { probeForOlderBatch, type SampleContext, sampleStretches } from './histogram-samples.ts'
 
 /** Maximum number of parallel requests to each leader. */
 const MAX_PARALLEL_LOOKUPS = 8
@@ -28,6 +29,12 @@ const MIN_FILLED_FRACTION = 0.25
 /** Maximum number of counting rounds. Each round narrows the time range. */
 const MAX_ROUNDS = 4
 
+/** A bucket with at least this share of the records, and this many offsets of one partition, is probed for older ones. */
+const MIN_SPIKE_SHARE = 0.05
+const MIN_SPIKE_OFFSETS = 20
+/** The clocks and the retries of producers make records this late in any topic. */
+const MAX_USUAL_LATENESS_MS = 10_000
+
 type ListedOffset = Awaited<ReturnType<typeof listOffsetsAt>>[number]
 
 interface LookupContext {
@@ -39,9 +46,9 @@ interface LookupContext {
 
 /** @throws AppError with code `not-found` or `invalid-input`, or KafkaError if a request fails. */
 export async function estimateHistogram(
-  client: OffsetSource,
+  client: OffsetSource & SampleContext['client'],
   input: RangeInput & { readonly bucketCount: number },
-  { signal, clock }: { readonly signal: AbortSignal; readonly clock: Pick<Clock, 'nowMs'> },
+  { signal, ...runtime }: SampleContext['runtime'] & { readonly signal: AbortSignal },
 ): Promise<Histogram> {
   const plan = await planScan(client, toScanInput(input), signal)
   const nonEmptyRanges = plan.ranges.filter(({ from, to }) => from < to)
@@ -50,23 +57,76 @@ export async function estimateHistogram(
   const histogramWithoutBuckets = { fromMs: 0, toMs: 0, counts: [], recordCount, missingPartitions }
   if (recordCount === 0) return histogramWithoutBuckets
   const lookup = { client, input, signal, ranges: samplePartitions(nonEmptyRanges) }
-  let span = await findTimeSpan(lookup, clock.nowMs())
+  let span = await findTimeSpan(lookup, runtime.clock.nowMs())
   if (span.fromMs > MAX_DATE_MS) return histogramWithoutBuckets
-  let counts = await countPerBucket(lookup, bucketBoundaries(span, input.bucketCount))
+  let buckets = await splitIntoBuckets(lookup, bucketBoundaries(span, input.bucketCount))
   for (let round = 1; round < MAX_ROUNDS; round += 1) {
-    const narrowedSpan = narrowSpan(span, counts)
+    const narrowedSpan = narrowSpan(span, buckets.map(countOffsets))
     if (narrowedSpan === null) break
     span = narrowedSpan
-    counts = await countPerBucket(lookup, bucketBoundaries(span, input.bucketCount))
+    buckets = await splitIntoBuckets(lookup, bucketBoundaries(span, input.bucketCount))
   }
+  const sampled = await sampleIfUnordered({ client, topic: input.topic, runtime, signal }, lookup, {
+    span,
+    buckets,
+  })
+  const counts = sampled?.counts ?? buckets.map(countOffsets)
   const sampledCount = counts.reduce((sum, count) => sum + count, 0)
   const factor = recordCount / Math.max(1, sampledCount)
   return {
-    ...span,
-    counts: counts.map((count) => Math.round(count * factor)),
+    ...(sampled?.span ?? span),
+    counts: counts.map((count) => (count > 0 ? Math.max(1, Math.round(count * factor)) : 0)),
     recordCount,
     missingPartitions,
   }
+}
+
+/** Returns null if the fullest bucket has its own records, as far as two of its batches tell. */
+async function sampleIfUnordered(
+  context: SampleContext,
+  { input: { from, to }, ranges }: LookupContext,
+  {
+    span: listedSpan,
+    buckets,
+  }: { readonly span: TimeSpan; readonly buckets: readonly (readonly OffsetRange[])[] },
+): Promise<{ readonly span: TimeSpan; readonly counts: readonly number[] } | null> {
+  const listedCounts = buckets.map(countOffsets)
+  const spikeCount = Math.max(...listedCounts)
+  const spikeIndex = listedCounts.indexOf(spikeCount)
+  const [spike] =
+    buckets[spikeIndex]?.toSorted((left, right) => countOffsets([right]) - countOffsets([left])) ?? []
+  if (
+    !spike ||
+    countOffsets([spike]) < MIN_SPIKE_OFFSETS ||
+    spikeCount < MIN_SPIKE_SHARE * countOffsets(ranges)
+  )
+    return null
+  const listedWidthMs = (listedSpan.toMs - listedSpan.fromMs) / buckets.length
+  const batchBytes = await probeForOlderBatch(
+    context,
+    spike,
+    listedSpan.fromMs + (spikeIndex - 1) * listedWidthMs - MAX_USUAL_LATENESS_MS,
+  )
+  if (batchBytes === null) return null
+  const minMs = from.type === 'timestamp' ? Number(from.timestampMs) : 0
+  const maxMs = to.type === 'timestamp' ? Number(to.timestampMs) : MAX_DATE_MS
+  const stretches = (await sampleStretches(context, ranges, batchBytes)).filter(
+    ({ fromMs, toMs }) => toMs >= minMs && fromMs < maxMs,
+  )
+  if (stretches.length === 0) return null
+  const span = {
+    fromMs: Math.max(minMs, Math.min(...stretches.map(({ fromMs }) => fromMs))),
+    toMs: Math.min(maxMs, Math.max(...stretches.map(({ toMs }) => toMs)) + 1),
+  }
+  const widthMs = (span.toMs - span.fromMs) / buckets.length
+  const counts = buckets.map((_, index) => {
+    const startMs = span.fromMs + index * widthMs
+    return stretches.reduce((sum, { fromMs, toMs, count }) => {
+      const overlapMs = Math.min(toMs + 1, startMs + widthMs) - Math.max(fromMs, startMs)
+      return sum + (count * Math.max(0, overlapMs)) / (toMs + 1 - fromMs)
+    }, 0)
+  })
+  return { span, counts }
 }
 
 function toScanInput(input: RangeInput): ScanInput {
@@ -128,11 +188,11 @@ function bucketBoundaries({ fromMs, toMs }: TimeSpan, bucketCount: number): read
   return Array.from({ length: bucketCount - 1 }, (_, index) => Math.round(fromMs + width * (index + 1)))
 }
 
-/** Returns the record count of each bucket, summed over the sampled partitions. */
-async function countPerBucket(
+/** Returns the offsets of each bucket in each sampled partition. */
+async function splitIntoBuckets(
   lookup: LookupContext,
   boundaries: readonly number[],
-): Promise<readonly number[]> {
+): Promise<readonly (readonly OffsetRange[])[]> {
   const { ranges } = lookup
   const offsetsByTime = await findOffsets(lookup, [...new Set(boundaries)])
   const offsets = boundaries.map((boundary) =>
@@ -141,7 +201,11 @@ async function countPerBucket(
   const starts = [ranges.map(({ from }) => from), ...offsets]
   const ends = [...offsets, ranges.map(({ to }) => to)]
   return starts.map((start, bucket) =>
-    start.reduce((sum, offset, index) => sum + Math.max(0, (ends[bucket]?.[index] ?? offset) - offset), 0),
+    ranges.map(({ partition }, index) => ({
+      partition,
+      from: start[index] ?? 0,
+      to: ends[bucket]?.[index] ?? 0,
+    })),
   )
 }
 

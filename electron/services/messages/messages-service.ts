@@ -1,5 +1,6 @@
 /** The `messages` service. Offset lookups run in this thread; a worker thread (the reader thread) reads the records. */
 import type { Clock } from '#broker/base/clock'
+import type { Random } from '#broker/base/random'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { settleTypedTexts } from '#contract/logic/filter/typed-text'
@@ -15,9 +16,10 @@ export function createMessagesService(
   dependencies: {
     readonly records: RecordsService
     readonly clock: Clock
+    readonly random: Random
   },
 ): AppServices['messages'] {
-  const { records, clock } = dependencies
+  const { records, clock, random } = dependencies
   const toCall = async <Input extends ScanInput>(input: Input, context: CallContext) => {
     const cluster = access.address(input.connectionId)
     const filters = await settleTypedTexts(input, (probe) =>
@@ -44,7 +46,7 @@ export function createMessagesService(
       records.fields({ ...access.address(connectionId), schemaKey, names }, context),
     histogram: (input, { signal }) =>
       withAppErrors(`Reading the offsets of ${input.topic}`, () =>
-        estimateHistogram(access.client(input.connectionId), input, { signal, clock }),
+        estimateHistogram(access.client(input.connectionId), input, { signal, clock, random }),
       ),
     partitionOfKey: (input, { signal }) =>
       withAppErrors(`Finding the partition of a key in ${input.topic}`, async () => {

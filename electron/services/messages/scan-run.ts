@@ -34,8 +34,8 @@ import { planRecoveredPartition, type ScanPlan } from '../shared/records/scan-ra
 import { compileTimeRange, type MarginSource } from '../shared/records/time-range.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
+import { createMatchLocator, type MatchLocator } from './locate-match.ts'
 import { maskRow } from './mask-records.ts'
-import { createExcerptAdder, type ExcerptAdder } from './match-excerpt.ts'
 import { PageSizer } from './page-sizer.ts'
 import { toRecordRow } from './record-rows.ts'
 import { FIRST_BUDGET_WINDOW_OFFSETS } from './scan-budget.ts'
@@ -135,7 +135,7 @@ export class ScanRun {
   readonly #toRow: typeof toRecordRow
   readonly #masker: Masker | null
   readonly #filterMasker: Masker | null
-  readonly #addExcerpt: ExcerptAdder | null
+  readonly #locateMatch: MatchLocator | null
   readonly #cursorOptions: CursorOptions
   /** Null unless the scan reads a page from a remote cluster. */
   readonly #sizer: PageSizer | null
@@ -188,7 +188,7 @@ export class ScanRun {
     this.#masker = options.masker ?? null
     this.#filterMasker = options.isAssistant === true && this.#matcher.isFiltering ? this.#masker : null
     this.#toRow = options.toRow ?? toRecordRow
-    this.#addExcerpt = options.toRow === undefined ? createExcerptAdder(input.filters) : null
+    this.#locateMatch = input.readsWideValues ? createMatchLocator(input.filters, this.#masker) : null
     // A bulk read is a long, unfiltered read of whole records, oldest first.
     const isBulk =
       options.toRow !== undefined &&
@@ -428,17 +428,12 @@ export class ScanRun {
     })
   }
 
-  /** Adds search excerpts, and flags records of aborted transactions. */
+  /** Adds the place of the match, masks the row, and flags records of aborted transactions. */
   #completeRow(row: RecordPreview, record: RecordView, isAborted: boolean): RecordPreview {
     const flaggedRow = isAborted ? { ...row, isAborted } : row
-    // Masked rows get no excerpt, because an excerpt could start inside a masked field and reveal it.
-    if (this.#masker !== null) return maskRow(flaggedRow, this.#masker)
-    if (this.#addExcerpt === null) return flaggedRow
-    return {
-      ...flaggedRow,
-      key: this.#addExcerpt(row.key, record.key(), 'key'),
-      value: this.#addExcerpt(row.value, record.value(), 'value'),
-    }
+    const match = this.#locateMatch?.(row, record)
+    const locatedRow = match === undefined ? flaggedRow : { ...flaggedRow, match }
+    return this.#masker === null ? locatedRow : maskRow(locatedRow, this.#masker)
   }
 
   /**

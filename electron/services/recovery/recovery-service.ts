@@ -5,6 +5,7 @@ import { MASK } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
+import { isStackTraceHeader, readRootCause } from '#contract/logic/records/stack-trace'
 import { type PayloadPreview, PREVIEW_CHARACTERS, type RecordPreview } from '#contract/messages'
 import { DEAD_LETTER_PAGE_RECORDS, type DeadLetter } from '#contract/recovery'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
@@ -66,6 +67,8 @@ async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLet
           : value.text.slice(0, hasLongMessages ? PREVIEW_CHARACTERS : LIST_CHARACTERS),
     }))
     const description = describeDeadLetter(headers, headerNames)
+    const trace = headers.findLast(({ key }) => isStackTraceHeader(key))?.value
+    const rootCause = readRootCause(trace ?? '')
     // A hidden message must not look like a missing one.
     const maskedHeaders = row.headers.map(({ key, value }) => ({
       key,
@@ -74,6 +77,7 @@ async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLet
     return {
       ...toPreview(row, LIST_CHARACTERS),
       ...description,
+      ...(rootCause !== null && !headerNames?.cause && !headerNames?.message && { rootCause }),
       message: description.message ?? describeDeadLetter(maskedHeaders, headerNames).message,
       sent: sent?.get(positionKey(row)) ?? null,
     }

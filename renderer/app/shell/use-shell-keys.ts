@@ -1,11 +1,12 @@
 import { useRouter } from '@tanstack/react-router'
 import { useLayoutEffect, useRef } from 'react'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
+import { isTyping } from '../../lib/keys.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { closeOpenTab, popClosedTab, tabStore } from '../../navigation/tab-store.ts'
 import type { ShellActions } from '../command-palette/use-shell-commands.ts'
-import { isTyping, matchesShortcut } from '../shortcuts.ts'
+import { matchesShortcut } from '../shortcuts.ts'
 
 export interface ShellKeyHandlers extends ShellActions {
   readonly openPalette: () => void

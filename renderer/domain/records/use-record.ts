@@ -20,7 +20,7 @@ export function formatLocation({
   partition,
   offset,
 }: Pick<RecordLocation, 'topic' | 'partition' | 'offset'>): string {
-  return `${topic}-${partition} @ ${offset}`
+  return `${topic}, partition ${partition}, offset ${offset}`
 }
 
 /** Loads a record. Of a large value, only the beginning is loaded. */

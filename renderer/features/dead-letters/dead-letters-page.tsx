@@ -1,7 +1,6 @@
 import { RefreshCw, Undo2 } from 'lucide-react'
 import { useState } from 'react'
 import { formatInteger, plural } from '#contract/logic/format-number'
-import type { DeadLetter } from '#contract/recovery'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -12,6 +11,7 @@ import { routes } from '../../navigation/routes.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { InspectorBeside } from '../../ui/inspector-panel.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
 import { useInspector } from '../../ui/slots.tsx'
 import { CauseList } from './cause-list.tsx'
@@ -40,13 +40,14 @@ function DeadLetters({ topic }: { readonly topic: string }) {
   const [sentCount, setSentCount] = useState(0)
   const [causeId, setCauseId] = useState<string | null>(null)
   const [selected, setSelected] = useState(NO_KEYS)
-  const [active, setActive] = useState<DeadLetter | null>(null)
+  const [activeKey, setActiveKey] = useState<string | null>(null)
   const [request, setRequest] = useState<SendBackRequest | null>(null)
   const [isNamingHeaders, setNamingHeaders] = useState(false)
   // After a send, the loaded records lack their marks until they are read again.
   const isRecounting = sentCount > 0 && (query.isFetching || query.isError)
   const cause = causes.find(({ id }) => id === causeId)
   const rows = cause?.letters ?? letters
+  const active = rows.find((row) => letterKey(row) === activeKey) ?? null
   const lettersToSend = rows.filter((row) =>
     selected.size > 0 ? selected.has(letterKey(row)) : row.sent === null,
   )
@@ -105,38 +106,38 @@ function DeadLetters({ topic }: { readonly topic: string }) {
           Records that a consumer writes to {topic} appear here, grouped by cause.
         </EmptyState>
       ) : (
-        <div className="dead-letters">
-          <CauseList
-            causes={causes}
-            value={cause?.id ?? null}
-            onChange={(id) => {
-              setCauseId(id)
-              setSelected(NO_KEYS)
-            }}
-          />
-          <DataTable
-            label={`Dead letters of ${topic}`}
-            storageKey="dead-letters"
-            rows={rows}
-            rowKey={letterKey}
-            columns={LETTER_COLUMNS}
-            isLoading={query.isPending}
-            selection={{ selected, onChange: setSelected }}
-            onActiveChange={(row) => {
-              setActive(row)
-              if (row !== null && active === null) inspector.setOpen(true)
-            }}
-            onOpen={() => inspector.setOpen(true)}
-            onPreview={inspector.toggle}
-          />
-        </div>
+        <InspectorBeside>
+          <div className="dead-letters">
+            <CauseList
+              causes={causes}
+              value={cause?.id ?? null}
+              onChange={(id) => {
+                setCauseId(id)
+                setSelected(NO_KEYS)
+              }}
+            />
+            <DataTable
+              label={`Dead letters of ${topic}`}
+              storageKey="dead-letters"
+              rows={rows}
+              rowKey={letterKey}
+              columns={LETTER_COLUMNS}
+              isLoading={query.isPending}
+              selection={{ selected, onChange: setSelected }}
+              onActiveChange={(row) => {
+                setActiveKey(row && letterKey(row))
+                if (row !== null && active === null) inspector.setOpen(true)
+              }}
+              onOpen={() => inspector.setOpen(true)}
+              onPreview={inspector.toggle}
+            />
+          </div>
+        </InspectorBeside>
       )}
       {active !== null && (
         <LetterInspector
           location={{ ...active, connectionId, topic, formats }}
-          onSend={(edit) =>
-            setRequest({ letters: letters.filter((row) => letterKey(row) === letterKey(active)), edit })
-          }
+          onSend={(edit) => setRequest({ letters: [active], edit })}
         />
       )}
       {request !== null && (

@@ -1,10 +1,13 @@
 import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
 import type { Payload } from '#contract/messages'
+import type { DeadLetter } from '#contract/recovery'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
-import { PayloadText } from '../../domain/records/payload-text.tsx'
 import { useMasking } from '../../domain/records/use-masking.ts'
 import { formatLocation, type RecordLocation, useRecord } from '../../domain/records/use-record.ts'
+import { FailureSummary } from '../../domain/records/view/failure-summary.tsx'
+import { RecordTitle, RecordView } from '../../domain/records/view/record-view.tsx'
 import { openReproduce } from '../../domain/reproduce/reproduce-host.tsx'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
@@ -12,16 +15,16 @@ import { Skeleton } from '../../ui/skeleton.tsx'
 import { Inspector } from '../../ui/slots.tsx'
 import type { EditedValue } from './send-back-dialog.tsx'
 
-const MAX_SHOWN_CHARACTERS = 20_000
-
 interface LetterInspectorProps {
-  readonly location: RecordLocation
+  readonly location: RecordLocation & DeadLetter
   readonly onSend: (edit?: EditedValue) => void
 }
 
-/** Shows the value and all headers of a dead letter, including its stack trace. */
+/** Shows why a dead letter failed, and the whole record. */
 export function LetterInspector({ location, onSend }: LetterInspectorProps) {
   const { data: record, error, refetch } = useRecord(location)
+  const { cause, message } = location
+  const [query, onQuery] = useState('')
   const { readOnlyReason } = useGuardedAction()
   const { isMasking } = useMasking()
   const client = useClient()
@@ -39,61 +42,47 @@ export function LetterInspector({ location, onSend }: LetterInspectorProps) {
       ? 'This value cannot be edited as text.'
       : null
   return (
-    <Inspector title={<span className="mono">{formatLocation(location)}</span>}>
+    <Inspector title={<RecordTitle row={location} />}>
       {error !== null ? (
         <LoadFailure what="The record" error={error} onRetry={() => void refetch()} />
       ) : record === undefined ? (
         <Skeleton />
       ) : (
-        <div className="dead-letter">
-          <div className="row">
-            <Button isSmall disabledReason={readOnlyReason} onClick={() => onSend()}>
-              Send back…
-            </Button>
-            <Button
-              isSmall
-              disabledReason={readOnlyReason ?? editProblem}
-              onClick={() => edit !== null && onSend(edit)}
-            >
-              Edit and send back…
-            </Button>
-            <Button isSmall isBusy={reproduce.isPending} onClick={() => reproduce.mutate()}>
-              Reproduce locally…
-            </Button>
-          </div>
-          {reproduce.isError && <p role="alert">{errorMessage(reproduce.error)}</p>}
-          <dl>
-            <Entry name="Value" payload={record.value} />
-            <Entry name="Key" payload={record.key} />
-            {record.headers.map(({ key, value }, index) => (
-              <Entry key={index} name={key} payload={value} />
-            ))}
-          </dl>
-        </div>
+        <RecordView
+          key={formatLocation(location)}
+          {...{ record, query, onQuery }}
+          actions={
+            <span className="dead-letter-actions row">
+              <Button isSmall disabledReason={readOnlyReason} onClick={() => onSend()}>
+                Send back…
+              </Button>
+              <Button
+                isSmall
+                disabledReason={readOnlyReason ?? editProblem}
+                onClick={() => edit !== null && onSend(edit)}
+              >
+                Edit and send back…
+              </Button>
+              <Button isSmall isBusy={reproduce.isPending} onClick={() => reproduce.mutate()}>
+                Reproduce locally…
+              </Button>
+            </span>
+          }
+          summary={
+            <>
+              {reproduce.isError && <p role="alert">{errorMessage(reproduce.error)}</p>}
+              <FailureSummary
+                record={record}
+                fallback={
+                  (cause ?? message) === null ? null : { name: cause ?? 'Error', message: message ?? '' }
+                }
+              />
+            </>
+          }
+          valueNote={record.value.isPartial && <span>Only its beginning is shown and searched.</span>}
+        />
       )}
     </Inspector>
-  )
-}
-
-function Entry({ name, payload }: { readonly name: string; readonly payload: Payload }) {
-  const { kind, text, sizeBytes, undecodedReason, isPartial } = payload
-  return (
-    <div>
-      <dt>{name}</dt>
-      <dd>
-        {kind === 'binary' ? (
-          <span className="payload-word">
-            {sizeBytes} bytes. {undecodedReason}
-          </span>
-        ) : (
-          <PayloadText
-            kind={kind}
-            text={text?.slice(0, MAX_SHOWN_CHARACTERS) ?? ''}
-            isTruncated={isPartial === true || (text?.length ?? 0) > MAX_SHOWN_CHARACTERS}
-          />
-        )}
-      </dd>
-    </div>
   )
 }
 

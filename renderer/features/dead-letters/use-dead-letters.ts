@@ -3,6 +3,7 @@ import { useMemo, useState } from 'react'
 import { z } from 'zod'
 import { groupBy } from '#broker/base/group-by'
 import { mergeCaveats } from '#contract/caveat'
+import { dropListenerWords, shortenClassName } from '#contract/logic/records/stack-trace'
 import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
 import { type DeadLetter, DeadLetterHeaders } from '#contract/recovery'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -50,7 +51,7 @@ export function useDeadLetters(topic: string) {
     meta: HAS_RECORDS_META,
   })
   const pages = query.data?.pages
-  const letters = useMemo(() => pages?.flatMap((page) => page.letters) ?? [], [pages])
+  const letters = useMemo(() => pages?.flatMap((page) => page.letters.map(withRootCause)) ?? [], [pages])
   return {
     query,
     letters,
@@ -83,7 +84,17 @@ function groupByCause(letters: readonly DeadLetter[]): Cause[] {
     .sort((left, right) => right.letters.length - left.letters.length)
 }
 
-/** Removes the package from the name of a Java class. */
+/** Returns the error as the page shows it: the root cause, or without a stack trace what the other headers say. */
+function withRootCause(letter: DeadLetter): DeadLetter {
+  const { rootCause, cause, message } = letter
+  // Many exceptions have no message of their own.
+  return {
+    ...letter,
+    cause: rootCause?.name ?? cause,
+    message: rootCause?.message || (message && dropListenerWords(message)),
+  }
+}
+
 export function shortenCause(cause: string | null): string {
-  return cause?.replace(/^([a-z]\w*\.)+(?=[A-Z])/, '') ?? 'Unknown cause'
+  return cause === null ? 'Unknown cause' : shortenClassName(cause)
 }

@@ -34,8 +34,8 @@ export function hasRecordsFromOtherDays(
 /** Number of rows that determine the width and the alignment of a column. */
 const SAMPLED_ROW_COUNT = 200
 
-/** The key column fits 12 characters at least, and a UUID at most. */
-const KEY_LENGTHS = [12, 16, 20, 24, 30, 36] as const
+/** The key column fits 12 characters at least, and two UUIDs at most. */
+const KEY_LENGTHS = [12, 16, 20, 24, 30, 36, 48, 60, 72] as const
 const CHARACTER_WIDTH = 7.3
 const CELL_PADDING = 20
 
@@ -46,7 +46,7 @@ export function measureKeyWidth(records: readonly RecordPreview[]): number {
   )
 }
 
-export function widthOfKeys(maxLength: number): number {
+function widthOfKeys(maxLength: number): number {
   const length = KEY_LENGTHS.find((candidate) => candidate >= maxLength) ?? Math.max(...KEY_LENGTHS)
   return Math.ceil(length * CHARACTER_WIDTH) + CELL_PADDING
 }

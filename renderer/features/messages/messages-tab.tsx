@@ -8,10 +8,8 @@ import { RUN_HEADER } from '#contract/producing'
 import { DEFAULT_VIEW, isFiltered, MAX_CONDITIONS, type MessagesView } from '#contract/views'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
-import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import type { MessagesTabProps } from '../../navigation/feature.ts'
 import { useSearchState } from '../../navigation/navigation.tsx'
-import { usePageState } from '../../navigation/page-state.ts'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { InspectorBeside } from '../../ui/inspector-panel.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -29,7 +27,7 @@ import { RecordGrid } from './record-grid.tsx'
 import { RecreatedTopicNote } from './recreated-topic-note.tsx'
 import { storeScanSpeed } from './run/scan-speed.ts'
 import { ScanStatusBar } from './run/scan-status-bar.tsx'
-import { ScanNotes, UnreadTailNote } from './scan-notes.tsx'
+import { DeadLettersNote, LiveGapNote, ScanNotes, UnreadTailNote } from './scan-notes.tsx'
 import { formatScanSummary } from './scan-summary.ts'
 import { removeField, setVisible } from './table/arrange-columns.ts'
 import { ColumnsButton } from './table/columns-button.tsx'
@@ -39,6 +37,7 @@ import { UnknownFieldNotes } from './unknown-field-note.tsx'
 import { useComparison } from './use-comparison.tsx'
 import { useCopyAs, useWholeRecord } from './use-copy-as.ts'
 import { type MessageBrowserState, useMessages } from './use-messages.ts'
+import { useOpenRecord } from './use-open-record.ts'
 import './messages.css'
 import './table/table.css'
 
@@ -65,10 +64,7 @@ function MessageBrowser({
   const { topic, partitionCount } = props
   const [{ produce }, setSearch] = useSearchState(SearchParams)
   const { view, scan, refresh, change } = messages
-  const [activeRow, setActiveRow] = usePageState<RecordPreview | null>(
-    `messages.record${useMaskingKey()}`,
-    null,
-  )
+  const { selectedRow, openRow, select } = useOpenRecord(messages)
   // The record that was just produced. It is shown only until the filter or range changes.
   const [justSent, setJustSent] = useState<{
     readonly row: RecordPreview
@@ -79,7 +75,7 @@ function MessageBrowser({
   // Do not focus the Produce panel while a dialog is asking whether to replace the draft.
   const producePanelRef = useFocusOnOpen(produce && dialog === false)
   const gridRef = useRef<DataTableHandle>(null)
-  const { table, actions } = useTableWithActions(messages, setActiveRow)
+  const { table, actions } = useTableWithActions(messages, select)
   useStopShortcut(messages)
   useSaveScanSpeed(messages)
   useScrollToTop(view, gridRef)
@@ -112,8 +108,8 @@ function MessageBrowser({
             actions={actions}
             gridRef={gridRef}
             opensInspector={hasRoomForInspector}
-            active={activeRow}
-            onActive={setActiveRow}
+            active={selectedRow}
+            onActive={select}
             justSent={justSent?.view === view ? justSent.row : null}
             onProduce={openProducePanel}
             onEditAsNew={editAsNew}
@@ -159,7 +155,7 @@ function MessageBrowser({
       <StatusBarText>
         <span>{formatScanSummary(scan, partitionCount)}</span>
       </StatusBarText>
-      <RecordInspector topic={topic} row={activeRow} onEditAsNew={editAsNew} />
+      <RecordInspector topic={topic} row={openRow} onEditAsNew={editAsNew} />
       {dialog}
     </FilterActionsContext>
   )
@@ -258,6 +254,8 @@ function RecordsPane({
       </ScanStatusBar>
       <CaveatNotes caveats={[scan.model.heldBack ?? [], scan.model.deleted ?? []].flat()} />
       <UnreadTailNote scan={scan} onReadAll={messages.readToLogEnd} />
+      <LiveGapNote scan={scan} />
+      <DeadLettersNote topic={topic} />
       <FieldNotes messages={messages} table={table} />
       <UnknownFieldNotes scan={scan} conditions={view.conditions} onChange={change} />
       <InspectorBeside>

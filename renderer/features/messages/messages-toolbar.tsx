@@ -3,7 +3,6 @@ import { useCallback, useRef, useState } from 'react'
 import { convertRange, pinTime, unpinTime } from '#contract/logic/filter/pinned-time'
 import { type FieldSamples, sampleFields } from '#contract/logic/records/field-samples'
 import { rangeLabel } from '#contract/logic/records/range'
-import { SEARCH_READ_LIMIT } from '#contract/logic/records/scan-request'
 import { isFiltered } from '#contract/views'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -141,7 +140,6 @@ function useSearchCost({ view, scan, histogram }: MessageBrowserState): SearchCo
     ms: estimateScanDurationMs(connectionId, estimatedBytes),
     rangeLabel: rangeLabel(convertRange(view.range, unpinTime, timeZone)),
     isLive: view.isLive,
-    readLimit: SEARCH_READ_LIMIT,
     order: view.order,
   }
 }

@@ -1,8 +1,11 @@
 import { type Condition, conditionText } from '#contract/logic/filter/condition'
+import { formatBytes } from '#contract/logic/format-bytes'
+import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger, plural } from '#contract/logic/format-number'
 import { RefusalState } from '../../domain/access/refusal-state.tsx'
 import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { SearchMoreButton } from './run/scan-status-bar.tsx'
 import { failedPartitions, getSkippedPartitions, hasOmissions } from './scan/scan-model.ts'
 import type { Scan } from './scan/use-scan.ts'
 
@@ -40,7 +43,13 @@ export function NoRecords(props: NoRecordsProps) {
       </EmptyState>
     )
   }
-  if (state === 'running') return <EmptyState title="Reading">No matching records yet.</EmptyState>
+  if (state === 'running') {
+    return (
+      <EmptyState title={props.isFiltered ? 'Searching' : 'Reading'}>
+        No match in the {input?.order} {plural(model.scannedRecords, 'record')} so far.
+      </EmptyState>
+    )
+  }
   const partitionsWithErrors = failedPartitions(model)
   const { from } = input ?? {}
   const highestOffset = Math.max(-1, ...model.partitions.map(({ toOffset }) => toOffset - 1))
@@ -108,6 +117,20 @@ function NoMatch({
   failedPartitionCount,
   onRemoveCondition,
 }: NoRecordsProps & { readonly failedPartitionCount: number }) {
+  const { model, state, input } = scan
+  if (model.end !== 'end' && model.rest.length > 0 && state === 'ended' && input?.from.type !== 'live') {
+    const spent = `${formatBytes(model.scannedBytes)} in ${formatDuration(Math.round(model.elapsedMs / 1_000) * 1_000)}`
+    return (
+      <EmptyState
+        title={`No match in the ${input?.order ?? 'newest'} ${plural(model.scannedRecords - model.restScannedRecords, 'record')}`}
+        action={<SearchMoreButton scan={scan} />}
+      >
+        {model.end === 'budget'
+          ? `The search has stopped after ${spent}, to spare the cluster and the network.`
+          : 'The search was stopped.'}
+      </EmptyState>
+    )
+  }
   const scopeSuffix = failedPartitionCount > 0 ? ' in the partitions that could be read' : ''
   return (
     <EmptyState
@@ -138,5 +161,5 @@ function explainNoMatch(model: Scan['model']): string {
     return 'Some values could not be read as times, so the answer is incomplete.'
   return end === 'end' && !hasOmissions(model)
     ? 'The selected range was read completely.'
-    : 'Only part of the range was read. Search the rest, or choose another range.'
+    : 'Only part of the range was read.'
 }

@@ -29,6 +29,7 @@ import { NoRecords, type NoRecordsProps } from './no-records.tsx'
 import { type RecordMenuActions, recordMenu } from './record-menu.ts'
 import { moveColumn } from './table/arrange-columns.ts'
 import { describeFieldless } from './table/field-cell.tsx'
+import { MATCH_COLUMN_ID, MATCH_MENU, measureMatches, withMatchColumn } from './table/match-column.tsx'
 import { useHeaderMenu } from './table/use-header-menu.tsx'
 import type { RecordTable } from './table/use-record-table.ts'
 import { useFrozenRows } from './use-frozen-rows.ts'
@@ -61,7 +62,7 @@ export function RecordGrid(props: RecordGridProps) {
   // Dims the previous results while the filter is invalid, and while a search has not found its first row.
   const isFilterInvalid = hasFailed && scan.error?.code === 'invalid-input'
   const isOutdated = visibleRows !== model.rows && !scan.staleRowsMatchFilter && props.isFiltered
-  const frozenRows = useFrozenRows(visibleRows, { isLive, receivedCount: model.matchedRecords })
+  const frozenRows = useFrozenRows(visibleRows, { input: scan.input, receivedCount: model.matchedRecords })
   const { freeze, unfreeze } = frozenRows
   // A sort covers all loaded rows, also those that a frozen tail has not shown yet.
   const unsortedRows = table.sort === null ? frozenRows.rows : visibleRows
@@ -76,6 +77,12 @@ export function RecordGrid(props: RecordGridProps) {
     justSent,
   })
   const sheetProps = useSheetProps(props, justSent)
+  const matchLength = useMemo(
+    () => (props.isFiltered ? measureMatches(visibleRows) : 0),
+    [props.isFiltered, visibleRows],
+  )
+  const ownColumns = table.isTable ? table.columns : columns
+  const shownColumns = useMemo(() => withMatchColumn(ownColumns, matchLength), [ownColumns, matchLength])
   const { selectionEntries, selectionProps } = useRecordSelection(topic, rows)
   const { deletionEntry, deletionDialog } = useRecordDeletion(topic)
   const rowMenu = useCallback(
@@ -110,11 +117,13 @@ export function RecordGrid(props: RecordGridProps) {
           label={`Records of ${topic}`}
           rows={rows}
           rowKey={recordRowKey}
-          columns={columns}
+          columns={shownColumns}
           rowTone={(row) => (row === justSent?.row ? 'good' : undefined)}
           shouldReuseRowElements
           storageKey="records"
-          isLoading={isBusy && rows.length === 0 && !isLive && props.problem === null}
+          isLoading={
+            isBusy && rows.length === 0 && !isLive && props.problem === null && model.scannedRecords === 0
+          }
           initialActiveKey={storedKey}
           onScroll={(scrollTop) => {
             if (scrollTop > 0) freeze()
@@ -157,19 +166,19 @@ export function RecordGrid(props: RecordGridProps) {
 function useSheetProps({ messages, table }: RecordGridProps, justSent: RecordColumnOptions['justSent']) {
   const { columns, layout, setLayout, sort } = table
   const { highlight } = useFilterActions()
+  const headerMenu = useHeaderMenu(messages, table)
   return {
-    columns,
     isSorted: true,
     onVisibleRows: table.onVisibleRows,
     csv: { isIncomplete: !table.isComplete },
     preferences: {
       layout,
       sort,
-      setSort: messages.setSort,
+      setSort: (next) => next?.columnId !== MATCH_COLUMN_ID && messages.setSort(next),
       setLayout: (change) => setLayout({ ...layout, ...change(layout) }),
     },
     sheet: {
-      headerMenu: useHeaderMenu(messages, table),
+      headerMenu: (columnId) => (columnId === MATCH_COLUMN_ID ? MATCH_MENU : headerMenu(columnId)),
       onMoveColumn: (columnId, targetId) =>
         setLayout(
           moveColumn(

@@ -6,9 +6,13 @@
 import { useState } from 'react'
 import { describeUnreadableTime } from '#contract/logic/filter/time-value'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { DEAD_LETTER_TOPIC_PATTERN } from '#contract/logic/health/workload-problems'
 import { formatPartitions } from '#contract/logic/records/partition-text'
 import { describeUnreadTail } from '#contract/logic/records/range'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage, useIsOutageError } from '../../domain/requests/describe-error.tsx'
+import { PageLink } from '../../navigation/navigation.tsx'
+import { routes } from '../../navigation/routes.ts'
 import { Button } from '../../ui/button.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { failedPartitions, getSkippedPartitions, type ScanModel } from './scan/scan-model.ts'
@@ -144,6 +148,33 @@ function FailedPartitionsNote({
           Try again
         </Button>
       )}
+    </Notice>
+  )
+}
+
+/** Says that a live tail lacks its oldest records. */
+export function LiveGapNote({ scan: { model } }: { readonly scan: Scan }) {
+  if (!model.omittedLiveCount) return null
+  return (
+    <Notice tone="neutral" role="note">
+      Up to {plural(model.omittedLiveCount, 'older record')} since the start of Live are not listed. Turn Live
+      off to search them.
+    </Notice>
+  )
+}
+
+/** Offers the page of dead letters on a topic that is named like theirs. */
+export function DeadLettersNote({ topic }: { readonly topic: string }) {
+  const connectionId = useConnectionId()
+  if (!DEAD_LETTER_TOPIC_PATTERN.test(topic)) return null
+  return (
+    <Notice tone="neutral">
+      <span>
+        This looks like a topic of dead letters.{' '}
+        <PageLink to={routes.deadLetters(connectionId, topic)}>
+          Show them by cause, and send them back
+        </PageLink>
+      </span>
     </Notice>
   )
 }

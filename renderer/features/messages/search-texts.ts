@@ -1,8 +1,9 @@
-/** Labels for the two search options: the newest records only, or the whole range with its estimated cost. */
+/** Labels for the two search options: up to the budget, or the whole range with its estimated cost. */
 
 import { formatBytes } from '#contract/logic/format-bytes'
 import { formatDuration } from '#contract/logic/format-duration'
 import { plural } from '#contract/logic/format-number'
+import { SEARCH_BUDGET } from '#contract/messages'
 import type { SearchTexts } from '../../domain/record-filter/suggestion-list.tsx'
 
 /** The estimated cost of searching the whole range. Unknown values are null. */
@@ -13,8 +14,6 @@ export interface SearchCost {
   /** The label of the selected range, for example `Last 7 days`. */
   readonly rangeLabel: string
   readonly isLive: boolean
-  /** Number of records that a search reads unless the user chooses the whole range. */
-  readonly readLimit: number
   readonly order: 'newest' | 'oldest'
 }
 
@@ -26,9 +25,10 @@ export function searchTexts(cost: SearchCost): SearchTexts {
   }
 }
 
-function limitedSearchLabel({ isLive, readLimit, order }: SearchCost): string {
+function limitedSearchLabel({ isLive, order }: SearchCost): string {
   if (isLive) return 'New records'
-  return `${order === 'newest' ? 'Newest' : 'First'} ${plural(readLimit, 'record')}`
+  const { sizeBytes, durationMs } = SEARCH_BUDGET
+  return `${order === 'newest' ? 'Newest' : 'Oldest'} first, up to ${formatBytes(sizeBytes)} or ${formatDuration(durationMs)}`
 }
 
 function wholeRangeLabel({ rangeLabel }: SearchCost): string {

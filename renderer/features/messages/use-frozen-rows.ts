@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react'
-import type { RecordPreview } from '#contract/messages'
+import type { RecordPreview, ScanInput } from '#contract/messages'
 
 export interface FrozenRows {
   readonly rows: readonly RecordPreview[]
@@ -16,26 +16,22 @@ export interface FrozenRows {
  */
 export function useFrozenRows(
   rows: readonly RecordPreview[],
-  { isLive, receivedCount }: { readonly isLive: boolean; readonly receivedCount: number },
+  { input, receivedCount }: { readonly input: ScanInput | null; readonly receivedCount: number },
 ): FrozenRows {
   const [frozenState, setFrozenState] = useState<{
+    readonly input: ScanInput
     readonly rows: readonly RecordPreview[]
     readonly receivedCount: number
   } | null>(null)
-  // If `receivedCount` has decreased, a new scan has started and the frozen rows are obsolete.
-  const activeFrozenState =
-    isLive && frozenState !== null && receivedCount >= frozenState.receivedCount ? frozenState : null
+  // The frozen rows of another scan do not fit the filter.
+  const activeFrozenState = frozenState?.input === input ? frozenState : null
   return {
     rows: activeFrozenState?.rows ?? rows,
     newRowCount: activeFrozenState === null ? null : receivedCount - activeFrozenState.receivedCount,
     freeze: useCallback(() => {
-      if (isLive)
-        setFrozenState((currentState) =>
-          currentState !== null && receivedCount >= currentState.receivedCount
-            ? currentState
-            : { rows, receivedCount },
-        )
-    }, [isLive, rows, receivedCount]),
+      if (input?.from.type === 'live')
+        setFrozenState((state) => (state?.input === input ? state : { input, rows, receivedCount }))
+    }, [input, rows, receivedCount]),
     unfreeze: useCallback(() => setFrozenState(null), []),
   }
 }

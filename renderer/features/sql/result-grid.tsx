@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 import { classifySqlType, formatRowAsJson } from '#contract/logic/sql-text'
 import type { SqlColumn, SqlRow } from '#contract/sql'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
-import { JsonTree } from '../../domain/records/json-tree.tsx'
+import { JsonTree, showLetters } from '../../domain/records/json-tree.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { formatDateTime } from '../../lib/format-time.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
@@ -114,7 +114,7 @@ export function ResultGrid({
           title={`Row ${openRowIndex + 1}`}
           onClose={() => setOpenRowIndex(null)}
         >
-          <JsonTree text={getRowJson(openRowIndex)} />
+          <JsonTree text={showLetters(getRowJson(openRowIndex))} />
         </Dialog>
       )}
     </div>

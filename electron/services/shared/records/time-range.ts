@@ -107,7 +107,7 @@ async function usesAppendTime({ admin }: MarginSource, { input, signal }: Margin
 }
 
 /** Returns the first batch of the longest tail, or null if it cannot be read. */
-async function readFirstBatch(
+function readFirstBatch(
   client: MarginSource,
   tails: readonly OffsetRange[],
   { input: { topic }, runtime, signal }: MarginOptions,
@@ -115,7 +115,16 @@ async function readFirstBatch(
   const tail = tails.reduce((longest, other) =>
     other.to - other.from > longest.to - longest.from ? other : longest,
   )
-  const polls = pollRanges(client, [{ ...tail, topic }], {
+  return readBatchAt(client, { ...tail, topic }, { runtime, signal })
+}
+
+/** Returns the first batch with records in a range, or null if there is none or it cannot be read. */
+export async function readBatchAt(
+  client: Parameters<typeof pollRanges>[0],
+  range: OffsetRange & { readonly topic: string },
+  { runtime, signal }: Pick<MarginOptions, 'runtime' | 'signal'>,
+): Promise<BatchHeader | null> {
+  const polls = pollRanges(client, [range], {
     runtime,
     signal,
     isolation: 'readUncommitted',

@@ -1,12 +1,7 @@
 /** Finds the filter matches to highlight in record keys and values. */
-import { buildSearchPattern } from '#contract/logic/escaped-text'
 import { alternativesOf, type Condition } from '#contract/logic/filter/condition'
-
-/** The range of a match in the text: `start` is inclusive, `end` is exclusive. */
-export interface Match {
-  readonly start: number
-  readonly end: number
-}
+import { findMatches, type Match, toSearchSource } from '#contract/logic/records/text-matches'
+import type { RecordMatch } from '#contract/messages'
 
 /** Maximum number of highlighted matches in one text. */
 const MAX_MATCHES = 50
@@ -20,35 +15,31 @@ interface HighlightPattern {
 }
 
 /** Returns the matches in a text, in order. */
-export type Highlighter = (text: string, part: 'key' | 'value') => readonly Match[]
+export type Highlighter = (text: string, part: RecordMatch['part']) => readonly Match[]
 
 export const NO_HIGHLIGHT: Highlighter = () => []
 
-/** Creates a highlighter from the free-text searches and from the conditions that target the record key or value. */
+/** Creates a highlighter from the free-text searches and from the conditions that target the key, the value or a header. */
 export function createHighlighter(conditions: readonly Condition[], isCaseSensitive: boolean): Highlighter {
   const patterns = {
     key: listPatterns(conditions, 'key', isCaseSensitive),
     value: listPatterns(conditions, 'value', isCaseSensitive),
+    header: listPatterns(conditions, 'header', isCaseSensitive),
   }
-  if (patterns.key.length === 0 && patterns.value.length === 0) return NO_HIGHLIGHT
+  if (Object.values(patterns).flat().length === 0) return NO_HIGHLIGHT
   return (text, part) => {
     const sources = patterns[part]
       .filter(({ maxLength }) => text.length <= maxLength)
       .map(({ source }) => source)
-    const pattern = sources.length === 0 ? null : compile(sources.join('|'), isCaseSensitive)
-    if (pattern === null) return []
-    const matches: Match[] = []
-    for (const { index, 0: matchedText } of text.matchAll(pattern)) {
-      if (matchedText !== '') matches.push({ start: index, end: index + matchedText.length })
-      if (matches.length >= MAX_MATCHES) break
-    }
-    return matches
+    return sources.length === 0
+      ? []
+      : findMatches(text, sources.join('|'), { isCaseSensitive, limit: MAX_MATCHES })
   }
 }
 
 function listPatterns(
   conditions: readonly Condition[],
-  part: 'key' | 'value',
+  part: RecordMatch['part'],
   isCaseSensitive: boolean,
 ): HighlightPattern[] {
   return conditions
@@ -58,20 +49,11 @@ function listPatterns(
     .filter(({ maxLength }) => maxLength >= 1)
 }
 
-function compile(source: string, isCaseSensitive: boolean): RegExp | null {
-  try {
-    // Pattern cost: `findMaxLength` limits the texts for a user's pattern, and the other sources are escaped.
-    return new RegExp(source, isCaseSensitive ? 'gu' : 'giu')
-  } catch {
-    return null // the scan reports invalid regular expressions to the user
-  }
-}
-
 function patternsOf({ operator, value }: Condition, isCaseSensitive: boolean): HighlightPattern[] {
   if (value === '') return []
   if (operator === 'matches') return [{ source: `(?:${value})`, maxLength: findMaxLength(value) }]
   if (operator !== 'contains' && operator !== 'equals') return []
-  const source = buildSearchPattern(value, isCaseSensitive) ?? escapePattern(value)
+  const source = toSearchSource(value, isCaseSensitive)
   return [{ source, maxLength: Number.POSITIVE_INFINITY }]
 }
 
@@ -95,10 +77,6 @@ function findMaxLength(pattern: string): number {
   // A short fixed count has one way, and the search never returns to a repetition at the end.
   const openCount = repeatCount - count(/\{\d\d?\}|[*+]$/g)
   return (MAX_STEPS / wayCount) ** (1 / (openCount + 1))
-}
-
-function escapePattern(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`)
 }
 
 /** Maximum number of characters between a match and the start of its JSON property. */

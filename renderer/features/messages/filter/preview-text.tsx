@@ -1,10 +1,11 @@
 import { memo, type ReactNode } from 'react'
 import { readInteger } from '#contract/logic/hex-text'
+import type { Match } from '#contract/logic/records/text-matches'
 import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { PayloadPreview } from '#contract/messages'
 import { Name } from '../../../ui/name/name.tsx'
 import { useFilterActions } from '../filter-actions.ts'
-import { type Highlighter, type Match, previewStartIndex } from './highlight.ts'
+import { type Highlighter, previewStartIndex } from './highlight.ts'
 
 /** Maximum number of characters in a cell. More characters would not be visible. */
 const MAX_CELL_CHARACTERS = 280
@@ -34,39 +35,36 @@ export const PreviewText = memo(function PreviewText({ payload, part, highlight 
         {integer} <Placeholder>{payload.sizeBytes === 8 ? 'Long' : 'Integer'}</Placeholder>
       </span>
     )
-  const matchesInPreview = highlight(payload.text, part)
+  const matches = highlight(payload.text, part)
   const isPlainKey =
     part === 'key' &&
     (kind === 'text' || (kind === 'json' && !/^\s*[[{]/.test(payload.text))) &&
     !isTruncated &&
     payload.text.length <= MAX_CELL_CHARACTERS
-  if (isPlainKey && matchesInPreview.length === 0) {
+  if (isPlainKey && matches.length === 0) {
     return (
       <span className="preview mono truncate fill" title={payload.undecodedReason ?? payload.text}>
         <Name text={toSingleLine(payload.text)} />
       </span>
     )
   }
-  const excerpt = matchesInPreview.length === 0 ? payload.excerpt : undefined
-  const isExcerpt = excerpt !== undefined
-  const text = excerpt ?? payload.text
-  const matches = isExcerpt ? highlight(text, part) : matchesInPreview
+  const { text } = payload
   // Of Connect's envelope, only the payload is shown, unless the search has found nothing but its schema.
-  const payloadSpan = isExcerpt ? undefined : findEnvelope(text)?.payload
+  const payloadSpan = findEnvelope(text)?.payload
   const payloadMatch = matches.find((match) => match.start >= (payloadSpan?.start ?? 0))
   const shown =
     payloadSpan && (payloadMatch || matches.length === 0) ? payloadSpan : { start: 0, end: text.length }
   const start = Math.max(shown.start, previewStartIndex(text, payloadMatch ?? matches[0]))
   const end = Math.min(shown.end, start + MAX_CELL_CHARACTERS)
-  const showsTrailingEllipsis = end < shown.end || (isTruncated && !isExcerpt)
+  const showsTrailingEllipsis = end < shown.end || isTruncated
   return (
     <span className="preview mono truncate" title={payload.undecodedReason}>
       {kind === 'binary' && (
         <Placeholder>{payload.undecodedReason === undefined ? 'binary ' : 'not decoded '}</Placeholder>
       )}
-      {(start > shown.start || isExcerpt) && <Placeholder>…</Placeholder>}
-      {/* The context menu uses `data-start` to find the clicked JSON field. It is not set for an excerpt, whose start index is unknown. */}
-      <span data-start={isExcerpt ? undefined : start}>
+      {start > shown.start && <Placeholder>…</Placeholder>}
+      {/* The context menu uses `data-start` to find the clicked JSON field. */}
+      <span data-start={start}>
         {renderWithMatches(text, { start, end }, { matches, isJson: kind === 'json' })}
       </span>
       {showsTrailingEllipsis && <Placeholder>…</Placeholder>}

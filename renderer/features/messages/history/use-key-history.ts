@@ -1,11 +1,10 @@
 import { useEffect, useState } from 'react'
 import { AppError } from '#contract/errors'
-import { readInteger } from '#contract/logic/hex-text'
 import type { RecordDetail, RecordPreview, ScanInput } from '#contract/messages'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { readKeyText } from '../../../domain/records/view/record-texts.ts'
 import { useFilterActions } from '../filter-actions.ts'
-import { decodeBase64, hexRow } from '../inspector/hex.ts'
 
 /** Maximum number of records that are listed for a key. */
 export const MAX_HISTORY_RECORDS = 50
@@ -19,15 +18,7 @@ export interface KeyHistoryState {
   readonly hasMore: boolean
 }
 
-const LONG_BYTES = 8
-
 const INITIAL_STATE: KeyHistoryState = { rows: [], state: 'reading', error: null, hasMore: false }
-
-/** Returns what a filter on this key compares with: its text, or the number of a Long or an Integer. */
-export function readKeyText({ text, base64, sizeBytes }: RecordDetail['key']): string | null {
-  if (text !== null || base64 === null || sizeBytes > LONG_BYTES) return text
-  return readInteger(hexRow(decodeBase64(base64), 0, LONG_BYTES).hex)
-}
 
 /**
  * Reads the records that have the same key as this record. Scans only the record's partition, because the same key

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
+import { userEvent } from 'vitest/browser'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import type { Payload, RecordDetail, RecordPreview } from '#contract/messages'
@@ -42,7 +43,7 @@ async function renderInspector(
   readValue: AppClient['messages']['readValue'] | null = null,
 ) {
   const address = { topicId: null, partition: 2, offset }
-  const row = { ...address } as RecordPreview // the inspector uses only the address
+  const row = { ...address, timestampMs: 0 } as RecordPreview // the inspector uses only these fields
   const client: ClientOverrides = {
     messages: {
       get: async () => ({ ...RECORD, offset, ...overrides }),
@@ -64,24 +65,42 @@ async function renderInspector(
 }
 
 describe('the record inspector', () => {
-  it('shows value, key, time and headers in one view, side by side when there is space', async () => {
-    const { screen } = await renderInspector(1, {})
-    const headerName = screen.getByText('traceparent:')
-    await expect.element(headerName).toBeVisible()
-    const tree = screen.getByRole('tree', { name: 'JSON' })
-    await expect.element(tree).toBeVisible()
-    expect(headerName.element().getBoundingClientRect().left).toBeGreaterThan(
-      tree.element().getBoundingClientRect().right,
-    )
-    const narrowInspector = await renderInspector(1, {}, 380)
-    await expect.element(narrowInspector.screen.getByText('traceparent:')).toBeVisible()
-    const treeTop = narrowInspector.screen
-      .getByRole('tree', { name: 'JSON' })
-      .element()
-      .getBoundingClientRect().top
-    expect(
-      narrowInspector.screen.getByText('traceparent:').element().getBoundingClientRect().top,
-    ).toBeGreaterThan(treeTop)
+  it('shows the key, the unfolded value and the headers below each other, and breaks no UUID', async () => {
+    const id = '42e3b08e-0f56-4297-98da-ac9d678c7aca'
+    const value = JSON.stringify({ data: { order: { note: `The order has the id ${id}`, id } } })
+    const { screen } = await renderInspector(1, { value: textPayload('json', value) }, 380)
+    await expect.element(screen.getByText('traceparent:')).toBeVisible()
+    const elements = [screen.getByText('c-15').element(), ...screen.getByText(id, { exact: true }).elements(), screen.getByText('traceparent:').element()]
+    const tops = elements.map((element) => element.getBoundingClientRect().top)
+    expect(tops).toEqual(tops.toSorted((left, right) => left - right))
+    expect(elements.map((element) => element.getClientRects().length)).toEqual([1, 1, 1, 1])
+  })
+
+  it.each([
+    ['a tree of 500 kB', 9_000],
+    ['a text that is too large for a tree', 12_000],
+  ])('finds names and values with Ctrl+F in %s', async (_, count) => {
+    const items = Array.from({ length: count }, (_, index) => ({ sku: `item-${index}`, customs: { origin: 'Leipzig, DE' } }))
+    const value = JSON.stringify({ items: [...items.slice(0, 700), { deep: { tariffNumber: 1 } }, ...items.slice(700)], last: 'TARIFF' })
+    const { screen } = await renderInspector(8, { value: textPayload('json', value) })
+    await expect.element(screen.getByText('c-15')).toBeVisible()
+    await userEvent.keyboard('{Control>}f{/Control}tariff')
+    const current = () => document.querySelector<HTMLElement>('mark[aria-current="true"]')
+    for (const [position, text] of [['1 of 2', 'tariff'], ['2 of 2', 'TARIFF'], ['1 of 2', 'tariff']]) {
+      await expect.element(screen.getByText(String(position))).toBeVisible()
+      await expect.poll(() => current()?.textContent).toBe(text)
+      await expect.element(current()).toBeInViewport()
+      await userEvent.keyboard('{Enter}')
+    }
+  })
+
+  it('shows the root cause of a dead letter, and each frame on one line', async () => {
+    const frame = '\tat org.springframework.kafka.listener.KafkaMessageListenerContainer$ListenerConsumer.run(KafkaMessageListenerContainer.java:12)'
+    const trace = ['a.ListenerException: Listener failed', frame, 'Caused by: a.b.StockException: no lamp', frame].join('\n')
+    const headers = [{ key: 'kafka_dlt-exception-stacktrace', value: textPayload('text', trace) }]
+    const { screen } = await renderInspector(9, { headers }, 500)
+    await expect.element(screen.getByRole('region', { name: 'Root cause' })).toHaveTextContent(/^StockException.*no lamp$/)
+    expect([...document.querySelectorAll('.stack-frame')].map(({ clientHeight }) => clientHeight)).toEqual([19, 19])
   })
 
   it('stops showing a record after its topic was deleted and created again', async () => {
@@ -107,7 +126,7 @@ describe('the record inspector', () => {
         },
       },
     }
-    const row = { topicId: 'old', partition: 2, offset: 1 } as RecordPreview // the inspector uses only the address
+    const row = { topicId: 'old', partition: 2, offset: 1, timestampMs: 0 } as RecordPreview // the inspector uses only these fields
     const screen = await renderWithClient(
       <>
         <div ref={slotRefs.inspector} style={{ display: 'flex', width: 1_000, height: 400 }} />
@@ -123,8 +142,8 @@ describe('the record inspector', () => {
 
   it('explains how the value was decoded', async () => {
     const { screen } = await renderInspector(2, { value: payload('binary', null, '/wA=') })
-    await screen.getByRole('button', { name: 'why' }).click()
-    await expect.element(screen.getByText('The bytes are not valid UTF-8.').first()).toBeVisible()
+    await screen.getByRole('button', { name: /^Details/ }).click()
+    await expect.element(screen.getByText('The bytes are not valid UTF-8.').last()).toBeVisible()
   })
 
   it.each([

@@ -1,24 +1,32 @@
 import { useQuery } from '@tanstack/react-query'
-import { ChevronDown, CopyPlus, GitCompareArrows } from 'lucide-react'
-import { useEffect, useState } from 'react'
+import { ChevronDown, GitCompareArrows } from 'lucide-react'
+import { useEffect, useMemo, useState } from 'react'
 import { formatBytes } from '#contract/logic/format-bytes'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import type { RenderScalarActions } from '../../../domain/records/json-tree.tsx'
+import { FailureSummary } from '../../../domain/records/view/failure-summary.tsx'
+import { savePayload } from '../../../domain/records/view/payload-body.tsx'
+import { readKeyText } from '../../../domain/records/view/record-texts.ts'
+import { fileNameOf, RecordTitle, RecordView } from '../../../domain/records/view/record-view.tsx'
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { copyText } from '../../../lib/clipboard.ts'
 import { timestampAsText } from '../../../lib/record-time.ts'
-import { Button, IconButton } from '../../../ui/button.tsx'
+import { PageLink } from '../../../navigation/navigation.tsx'
+import { routes } from '../../../navigation/routes.ts'
+import { Button, IconButton, LinkButton } from '../../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
 import { Skeleton, useDelayedFlag } from '../../../ui/skeleton.tsx'
 import { Inspector } from '../../../ui/slots.tsx'
 import { useFilterActions } from '../filter-actions.ts'
+import { KeyHistory } from '../history/key-history.tsx'
 import { useComparison } from '../use-comparison.tsx'
 import { copyAsEntries, TOO_MANY_HEADERS_REASON, useCopyAs } from '../use-copy-as.ts'
-import { PayloadView, savePayload } from './payload-view.tsx'
-import { type HistoryChoice, RecordProperties } from './record-properties.tsx'
+import { FieldActions } from './field-actions.tsx'
+import { FormatNote, RecordDetails } from './record-details.tsx'
 import { partialRecordQuery, type RecordAddress, recordQuery } from './record-query.ts'
 import { RowChange } from './row-change.tsx'
 import './inspector.css'
@@ -29,28 +37,29 @@ export interface RecordInspectorProps {
   readonly onEditAsNew: (record: RecordDetail) => void
 }
 
-/** Shows the selected record: its value on one side, and its key, timestamp and headers on the other. */
+/** What stays while the user selects other records: the text to find, and the key whose history is open. */
+interface Reading {
+  readonly query: string
+  readonly historyKey: string | null
+}
+
+/** Shows the selected record, with the actions of the message browser. */
 export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProps) {
-  const [keyText, show] = useState<string | null>(null)
+  const [reading, setReading] = useState<Reading>({ query: '', historyKey: null })
   if (row === null) return null
   return (
-    <Inspector
-      title={
-        <span className="mono">
-          {topic}-{row.partition} @ {row.offset}
-        </span>
-      }
-    >
+    <Inspector title={<RecordTitle row={row} />}>
       <LoadedRecord
         key={`${row.partition}@${row.offset}`}
-        topic={topic}
-        row={row}
-        history={{ keyText, show }}
-        onEditAsNew={onEditAsNew}
+        {...{ topic, row, reading, setReading, onEditAsNew }}
       />
     </Inspector>
   )
 }
+
+const renderFieldActions: RenderScalarActions = (path, value, isString) => (
+  <FieldActions {...{ path, value, isString }} />
+)
 
 /**
  * Above this size, the full value is loaded only on request, because rendering needs several times the size of the
@@ -73,12 +82,18 @@ function useRefetchIfTopicReplaced({ topic, topicId }: RecordAddress, refetch: (
 function LoadedRecord({
   topic,
   row,
-  history,
+  reading,
+  setReading,
   onEditAsNew,
-}: RecordInspectorProps & { readonly row: RecordPreview; readonly history: HistoryChoice }) {
+}: RecordInspectorProps & {
+  readonly row: RecordPreview
+  readonly reading: Reading
+  readonly setReading: (reading: Reading) => void
+}) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const { formats } = useFilterActions()
+  const { formats, highlight } = useFilterActions()
+  const search = useMemo(() => ({ highlight, match: row.match }), [highlight, row.match])
   const copyAs = useCopyAs(topic, formats)
   const comparison = useComparison(topic, formats)
   const { topicId, partition, offset } = row
@@ -104,13 +119,45 @@ function LoadedRecord({
   const record = fullRecordQuery.data ?? partialQuery.data
   const isIncomplete = record.value.isPartial === true
   const incompleteReason = isIncomplete ? 'Only part of the value is loaded.' : null
+  const keyText = readKeyText(record.key)
+  const showsHistory = keyText !== null && keyText === reading.historyKey
   return (
-    <div className="record">
-      <div className="record-columns">
-        <div className="record-value">
+    <RecordView
+      record={record}
+      query={reading.query}
+      onQuery={(query) => setReading({ ...reading, query })}
+      search={search}
+      fieldActions={renderFieldActions}
+      actions={
+        <>
+          <Button
+            isSmall
+            disabledReason={
+              record.omittedHeaderCount === undefined ? incompleteReason : TOO_MANY_HEADERS_REASON
+            }
+            onClick={() => onEditAsNew(record)}
+          >
+            Edit as new
+          </Button>
+          <MenuButton
+            position="bottom-end"
+            label="Copy"
+            entries={copyMenuEntries(record, copyAsEntries(row, copyAs))}
+          >
+            <Button isSmall disabledReason={incompleteReason}>
+              Copy <ChevronDown size={12} />
+            </Button>
+          </MenuButton>
+          <MenuButton position="bottom-end" label="Compare" entries={comparison.menuEntries(row)}>
+            <IconButton isSmall label="Compare with another record" icon={<GitCompareArrows size={14} />} />
+          </MenuButton>
+        </>
+      }
+      summary={
+        <>
           {isIncomplete && !shouldLoadFullValue && (
             <p className="record-notice" role="note">
-              Only the beginning of the value is shown.
+              Only the beginning of the value is shown and searched.
               <Button isSmall onClick={() => setFullValueRequested(true)}>
                 Load all {formatBytes(record.value.sizeBytes)}
               </Button>
@@ -124,52 +171,29 @@ function LoadedRecord({
               </Button>
             </p>
           )}
+          {showsHistory && <KeyHistory record={record} />}
+          <FailureSummary record={record}>
+            <PageLink to={routes.deadLetters(connectionId, topic)}>Show all by cause</PageLink>
+          </FailureSummary>
           <RowChange payload={record.value} />
-          <PayloadView
-            payload={record.value}
-            partLabel="value"
-            fileName={fileNameOf(record)}
-            actions={
-              <>
-                <MenuButton
-                  position="bottom-end"
-                  label="Copy"
-                  entries={copyMenuEntries(record, copyAsEntries(row, copyAs))}
-                >
-                  <Button isSmall disabledReason={incompleteReason}>
-                    Copy <ChevronDown size={12} />
-                  </Button>
-                </MenuButton>
-                <MenuButton position="bottom-end" label="Compare" entries={comparison.menuEntries(row)}>
-                  <IconButton
-                    isSmall
-                    label="Compare with another record"
-                    icon={<GitCompareArrows size={14} />}
-                  />
-                </MenuButton>
-                <Button
-                  isSmall
-                  icon={<CopyPlus size={13} />}
-                  disabledReason={
-                    record.omittedHeaderCount === undefined ? incompleteReason : TOO_MANY_HEADERS_REASON
-                  }
-                  onClick={() => onEditAsNew(record)}
-                >
-                  Edit as new
-                </Button>
-              </>
-            }
-          />
-        </div>
-        <RecordProperties record={record} fileName={fileNameOf(record)} history={history} />
-      </div>
+        </>
+      }
+      keyNote={
+        <>
+          <FormatNote payload={record.key} part="key" />
+          {keyText !== null && keyText !== '' && (
+            <LinkButton onClick={() => setReading({ ...reading, historyKey: showsHistory ? null : keyText })}>
+              {showsHistory ? 'Hide the other records' : 'Records with this key'}
+            </LinkButton>
+          )}
+        </>
+      }
+      valueNote={<FormatNote payload={record.value} part="value" />}
+    >
+      <RecordDetails record={record} />
       {comparison.dialog}
-    </div>
+    </RecordView>
   )
-}
-
-function fileNameOf({ topic, partition, offset }: RecordDetail): string {
-  return `${topic}-${partition}-${offset}`
 }
 
 function copyMenuEntries(record: RecordDetail, formatEntries: readonly MenuEntry[]): readonly MenuEntry[] {

@@ -17,6 +17,7 @@ import { Button } from '../../../ui/button.tsx'
 import { liveBars, recentRate } from '../scan/live-series.ts'
 import {
   calculateLag,
+  countRest,
   failedPartitions,
   hasOmissions,
   hasReadNothing,
@@ -87,17 +88,23 @@ export function ScanStatusBar(props: ScanStatusBarProps) {
   )
 }
 
-/** A button that continues a scan that the user stopped or that reached its limit. */
-function ReadMoreButton({ scan, isFiltered }: ScanStatusBarProps) {
-  const { model, input } = scan
-  const remainingCount = model.rest.reduce((sum, { from, to }) => sum + to - from, 0)
-  const hasHitSearchLimit = isFiltered && input?.readLimit !== null && model.end === 'limit'
-  if (hasHitSearchLimit) {
-    return <Button onClick={scan.readMore}>Search {formatInteger(remainingCount)} more</Button>
-  }
+/** A button that continues a scan that the user stopped or that reached a limit. */
+function ReadMoreButton({ scan }: ScanStatusBarProps) {
+  const { model } = scan
+  // An empty list has this button in its middle.
+  if (model.end === 'budget') return model.rows.length > 0 && <SearchMoreButton scan={scan} />
   return (
     <Button icon={model.end === null ? <Play size={13} /> : undefined} onClick={scan.readMore}>
       {model.end === null ? 'Continue' : 'Read more'}
+    </Button>
+  )
+}
+
+/** The main button of a search that has stopped before the end of its range. */
+export function SearchMoreButton({ scan }: { readonly scan: Scan }) {
+  return (
+    <Button variant="primary" onClick={scan.readMore}>
+      Search {formatInteger(countRest(scan.model))} more
     </Button>
   )
 }
@@ -187,9 +194,9 @@ function formatLag(lagRecords: number): string {
 
 /** Shows the scan progress, for example `1 305 885 of 2 418 306 read · 2 s left`. */
 function ReadProgress({ scan, isFiltered, histogram, newerRecordCount }: ScanStatusBarProps) {
-  const { model, state, input } = scan
+  const { model, state } = scan
   const readCountText = formatInteger(model.scannedRecords)
-  const restCount = model.rest.reduce((sum, { from, to }) => sum + to - from, 0)
+  const restCount = countRest(model)
   const plannedCount =
     model.partitions.length === 0
       ? histogram?.recordCount
@@ -212,14 +219,10 @@ function ReadProgress({ scan, isFiltered, histogram, newerRecordCount }: ScanSta
       : `${readCountText} read · up to ${formatInteger(newerRecordCount)} newer not read`
   }
   if (rangeRecordCount === null) return `${readCountText} read`
-  const recordsToRead =
-    input?.readLimit === null || state !== 'running'
-      ? rangeRecordCount
-      : Math.max(model.scannedRecords, Math.min(rangeRecordCount, input?.readLimit ?? rangeRecordCount))
-  const progress = `${readCountText} of ${formatInteger(recordsToRead)} read`
+  const progress = `${readCountText} of ${formatInteger(rangeRecordCount)} read`
   // Without a record there is no speed, for example while the link is down.
   if (model.scannedRecords === 0) return progress
-  const remainingMs = (model.elapsedMs * (recordsToRead - model.scannedRecords)) / model.scannedRecords
+  const remainingMs = (model.elapsedMs * (rangeRecordCount - model.scannedRecords)) / model.scannedRecords
   const showsTimeLeft =
     state === 'running' && model.elapsedMs > MIN_ELAPSED_MS_FOR_ESTIMATE && remainingMs >= 1_000
   return showsTimeLeft

@@ -76,8 +76,8 @@ export function continueWithAddedFilters(
 }
 
 /**
- * Returns the state from which a live tail can continue with new filters, or null if it must restart. The live tail
- * resumes at its current offsets, so it does not miss any records.
+ * Returns the state from which a live tail can continue with new filters, or null if it must read its records again.
+ * It can continue only if the loaded rows have every match of the new filters.
  */
 export function continueLiveTail(
   model: ScanModel,
@@ -90,11 +90,13 @@ export function continueLiveTail(
     ({ partition, offset }) => offset < (nextOffsets.get(partition) ?? Number.POSITIVE_INFINITY),
   )
   const matchResult = filterLoadedRows(rowsBeforeResumeOffset, previousInput, nextInput)
-  if (matchResult === null || model.rest.length === 0) return null
+  if (matchResult?.isComplete !== true || model.rest.length === 0) return null
   const { rows } = matchResult
   return {
     model: {
       ...EMPTY_SCAN,
+      topicId: model.topicId,
+      omittedLiveCount: model.omittedLiveCount,
       rows,
       matchedRecords: rows.length,
       previousTotals: { ...EMPTY_SCAN.previousTotals, rowCount: rows.length, matchedRecords: rows.length },

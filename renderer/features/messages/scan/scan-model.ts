@@ -63,6 +63,8 @@ export interface ScanModel {
   readonly heldBack?: Caveat | undefined
   /** Set if retention has deleted records before the scan reached them. */
   readonly deleted?: Caveat | undefined
+  /** At most this many of the oldest records of a live tail are missing from `rows`. */
+  readonly omittedLiveCount?: number | undefined
   /** The topic that `rest` belongs to. */
   readonly topicId?: string | null | undefined
   /** The highest end offset of each partition in all runs. */
@@ -100,7 +102,7 @@ export const EMPTY_SCAN: ScanModel = {
 export function applyEvents(
   model: ScanModel,
   events: readonly ScanEvent[],
-  input: Pick<ScanInput, 'from' | 'firstPartition'> & Partial<Pick<ScanInput, 'order'>>,
+  input: Pick<ScanInput, 'from' | 'firstPartition'> & Partial<Pick<ScanInput, 'order' | 'budget'>>,
 ): ScanModel {
   const newRows = events.flatMap((event) => (event.type === 'records' ? event.records : []))
   let nextModel = newRows.length === 0 ? model : addRows(model, newRows, input)
@@ -140,8 +142,9 @@ export function applyEvents(
             : { ...event.undecoded, count: event.undecoded.count + (previousTotals.undecoded?.count ?? 0) },
       }
     } else {
-      const rows =
-        input.firstPartition === undefined ? nextModel.rows : mergeByTime(nextModel.rows, input.order)
+      // A run that ends at its budget lists its matches although other partitions have not come as far.
+      const isMerged = input.firstPartition === undefined && input.budget === undefined
+      const rows = isMerged ? nextModel.rows : mergeByTime(nextModel.rows, input.order)
       nextModel = { ...nextModel, rows, end: event.reason, rest: event.rest, confirmedRowCount: rowCount }
     }
   }
@@ -173,6 +176,11 @@ export function modelForResuming(model: ScanModel): ScanModel {
     restScannedRecords: 0,
     previousTotals,
   }
+}
+
+/** Returns the number of offsets that a further run would read. */
+export function countRest({ rest }: ScanModel): number {
+  return rest.reduce((sum, { from, to }) => sum + to - from, 0)
 }
 
 /** Returns the number of records that a live tail has not read yet. */
@@ -225,7 +233,7 @@ export function hasReadNothing({ partitions, scannedRecords }: ScanModel): boole
   return scannedRecords === 0 && partitions.length > 0 && partitions.every(({ error }) => error !== null)
 }
 
-/** Puts the rows of a partition that was read first among the others. The rows of one partition keep their order. */
+/** Puts the rows of a partition that was read ahead among the others. The rows of one partition keep their order. */
 function mergeByTime(rows: readonly RecordPreview[], order: ScanInput['order'] | undefined): RecordPreview[] {
   const sign = order === 'oldest' ? 1 : -1
   const reachedByPartition = new Map<number, number>()
@@ -263,8 +271,7 @@ function addRows(
   const excessIndex = rows.findIndex(
     ({ value }) => (characterCount += value.text.length) > MAX_LIVE_CHARACTERS,
   )
-  return {
-    ...model,
-    rows: rows.slice(0, Math.min(MAX_LIVE_ROWS, excessIndex < 0 ? rows.length : excessIndex)),
-  }
+  const keptCount = Math.min(MAX_LIVE_ROWS, excessIndex < 0 ? rows.length : excessIndex)
+  const omittedLiveCount = (model.omittedLiveCount ?? 0) + rows.length - keptCount
+  return { ...model, rows: rows.slice(0, keptCount), omittedLiveCount }
 }

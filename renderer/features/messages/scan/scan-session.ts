@@ -14,8 +14,9 @@ import {
   continueWithAddedFilters,
   filterLoadedRows,
 } from './filter-loaded-rows.ts'
+import { extendLiveExtent, type LiveExtent, planReread } from './live-extent.ts'
 import { addSample, type LiveSample } from './live-series.ts'
-import { applyEvents, EMPTY_SCAN, modelForResuming, type ScanModel } from './scan-model.ts'
+import { applyEvents, calculateLag, EMPTY_SCAN, modelForResuming, type ScanModel } from './scan-model.ts'
 
 /** Minimum time between two updates of the page. */
 const RENDER_INTERVAL_MS = 120
@@ -62,6 +63,8 @@ export class ScanSession {
    * unreachable.
    */
   #lastLoadedRows: { readonly rows: readonly RecordPreview[]; readonly input: ScanInput } | null = null
+  /** Empty unless the scan is a live tail that has found its offsets. */
+  #liveExtent: LiveExtent = new Map()
   #abortController = new AbortController()
   #gate = new Gate()
 
@@ -77,7 +80,17 @@ export class ScanSession {
     const { model, staleRows, input: previousInput, state } = this.store.get()
     if (previousInput !== null && model.rows.length > 0)
       this.#lastLoadedRows = { rows: model.rows, input: previousInput }
-    if (!isSameRange || previousInput === null || this.#lastLoadedRows === null) {
+    if (isSameRange && previousInput !== null && this.#liveExtent.size > 0) {
+      this.#refilterLiveTail(client, previousInput, input)
+      return
+    }
+    this.#liveExtent = new Map()
+    if (
+      !isSameRange ||
+      previousInput === null ||
+      this.#lastLoadedRows === null ||
+      input.from.type === 'live'
+    ) {
       this.#lastLoadedRows = null
       this.#startRun(client, {
         ...IDLE_SNAPSHOT,
@@ -86,8 +99,7 @@ export class ScanSession {
       })
       return
     }
-    const continueScan = input.from.type === 'live' ? continueLiveTail : continueWithAddedFilters
-    const continuation = state === 'failed' ? null : continueScan(model, previousInput, input)
+    const continuation = state === 'failed' ? null : continueWithAddedFilters(model, previousInput, input)
     if (continuation !== null) {
       this.#continueWithNewFilters(client, input, continuation)
       return
@@ -109,7 +121,6 @@ export class ScanSession {
     const initialSnapshot = { ...IDLE_SNAPSHOT, input, model: modelForResuming(model) }
     this.#startRun(client, initialSnapshot, {
       ...input,
-      readLimit: null,
       ranges: remainingRanges,
       topicId: model.topicId,
     })
@@ -140,22 +151,43 @@ export class ScanSession {
   clear(): void {
     this.stop()
     this.#key = null
+    this.#liveExtent = new Map()
     this.#lastLoadedRows = null
     this.store.set(IDLE_SNAPSHOT)
   }
 
-  /**
-   * Resumes a scan with new filters. If no offset ranges are left to read, or the scan has a read limit, this method
-   * filters the loaded rows and reads nothing more.
-   */
+  /** Changes the filter of a live tail, so that its rows are those that it would have with this filter from its start. */
+  #refilterLiveTail(client: AppClient, previousInput: ScanInput, input: ScanInput): void {
+    const { model, state } = this.store.get()
+    const continuation = state === 'failed' ? null : continueLiveTail(model, previousInput, input)
+    if (continuation !== null) {
+      this.#continueWithNewFilters(client, input, continuation)
+      return
+    }
+    const { ranges, omittedCount } = planReread(this.#liveExtent, input.partitions)
+    const { topicId } = model
+    const staleRows = filterLoadedRows(model.rows, previousInput, input)?.rows ?? []
+    this.#startRun(
+      client,
+      {
+        ...IDLE_SNAPSHOT,
+        input,
+        model: { ...EMPTY_SCAN, topicId, omittedLiveCount: omittedCount },
+        staleRows,
+        staleRowsMatchFilter: true,
+      },
+      ranges.length === 0 ? input : { ...input, ranges, topicId },
+    )
+  }
+
+  /** Resumes a scan with new filters. If no offset ranges are left to read, the filtered rows are the result. */
   #continueWithNewFilters(client: AppClient, input: ScanInput, { model, ranges }: Continuation): void {
-    const isFinished = ranges.length === 0
-    if (isFinished || (input.readLimit !== null && input.from.type !== 'live')) {
+    if (ranges.length === 0) {
       this.stop()
       this.store.set({
         ...IDLE_SNAPSHOT,
         input,
-        model: { ...model, end: isFinished ? 'end' : 'limit', rest: ranges },
+        model: { ...model, end: 'end', rest: ranges },
         state: 'ended',
       })
     } else
@@ -204,6 +236,8 @@ export class ScanSession {
     try {
       for await (const event of events) {
         pendingEvents.push(event)
+        if (event.type === 'progress' && run.input.from.type === 'live' && !run.signal.aborted)
+          this.#liveExtent = extendLiveExtent(this.#liveExtent, event.partitions)
         // The first rows do not wait for the interval.
         if (event.type === 'records' && this.store.get().model.rows.length === 0) flush()
         else timer ??= setTimeout(flush, RENDER_INTERVAL_MS)
@@ -225,10 +259,12 @@ function applyEventsToSnapshot(
 ): ScanSnapshot {
   const model = applyEvents(snapshot.model, events, input)
   const hasLiveProgress = input.from.type === 'live' && events.some(({ type }) => type === 'progress')
+  // A live tail has no end at which the stale rows would go.
+  const isUpToDate = hasLiveProgress && calculateLag(model.partitions) === 0
   return {
     ...snapshot,
     model,
-    staleRows: canDropStaleRows(snapshot, model.rows.length) ? [] : snapshot.staleRows,
+    staleRows: isUpToDate || canDropStaleRows(snapshot, model.rows.length) ? [] : snapshot.staleRows,
     samples: hasLiveProgress
       ? addSample(
           snapshot.samples,

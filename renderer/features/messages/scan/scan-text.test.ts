@@ -77,7 +77,7 @@ describe('the record count shown for an incomplete scan', () => {
   })
 
   it('does not count the previous rows after a stop, because the list no longer shows them', () => {
-    expect(formatResultCount({ ...scan, state: 'ended', error: null }, true)).toBe('0 matches')
+    expect(formatResultCount({ ...scan, state: 'ended', error: null }, true)).toBe('No match so far')
   })
 
   it('calls the matches loaded while a search has read nothing', () => {

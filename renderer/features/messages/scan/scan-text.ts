@@ -5,7 +5,13 @@ import { formatInteger, plural } from '#contract/logic/format-number'
 import { formatPartitions } from '#contract/logic/records/partition-text'
 import type { PartitionProgress } from '#contract/messages'
 import { nowMs } from '../../../lib/now.ts'
-import { failedPartitions, hasReadNothing, type SkippedPartition } from './scan-model.ts'
+import {
+  countRest,
+  failedPartitions,
+  hasOmissions,
+  hasReadNothing,
+  type SkippedPartition,
+} from './scan-model.ts'
 import type { ScanSnapshot } from './scan-session.ts'
 
 /** Maximum number of partitions to list. Any further partitions are shown as a count. */
@@ -28,7 +34,13 @@ export function formatResultCount(scan: Omit<ScanSnapshot, 'samples'>, isFiltere
   if (hasReadNothing(model) || (state === 'failed' && model.scannedRecords === 0 && model.rows.length === 0))
     return isFiltered ? 'Not searched' : 'Not read'
   const matchCount = Math.max(staleCount, model.matchedRecords)
-  if (isFiltered) return plural(matchCount, 'match', 'matches')
+  if (isFiltered) {
+    const isLive = scan.input?.from.type === 'live'
+    const isOpen = model.end !== 'end' && (matchCount === 0 || (!isLive && state !== 'running'))
+    const count = matchCount === 0 ? 'No match' : plural(matchCount, 'match', 'matches')
+    if (isOpen) return `${count} so far`
+    return matchCount === 0 && (hasOmissions(model) || model.undecoded) ? 'No match in what was read' : count
+  }
   return plural(scan.input?.from.type === 'live' ? matchCount : model.rows.length, 'record')
 }
 
@@ -42,12 +54,11 @@ export function countRange(
 ): Figure | null {
   const isPage = input !== null && input.from.type !== 'live' && state === 'ended' && model.end === 'limit'
   if (!isPage || failedPartitions(model).length > 0) return null
-  const restCount = model.rest.reduce((sum, { from, to }) => sum + to - from, 0)
   const hasTime = input.from.type === 'timestamp' || input.to.type === 'timestamp'
   const timeReason = hasTime ? 'These are offsets, whose records can lie outside the time range.' : null
   const tailReason =
     model.unreadTailOffsets === undefined ? (model.heldBack?.message ?? null) : 'Late records can be missing.'
-  const offsets = exactFigure(model.rows.length + restCount, nowMs() - model.elapsedMs)
+  const offsets = exactFigure(model.rows.length + countRest(model), nowMs() - model.elapsedMs)
   return withDoubt(withDoubt(offsets, 'atMost', timeReason ?? offsetGapReason), 'atLeast', tailReason)
 }
 

@@ -4,8 +4,14 @@
  */
 
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
-import { findJsonRoot, type JsonSpan, listJsonChildren } from '#contract/logic/json-outline'
-import { type Cell, fieldColumnId, listOpenedFields, readFieldCell } from '#contract/logic/records/cells'
+import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
+import {
+  type Cell,
+  fieldColumnId,
+  listOpenedFields,
+  type OpenedField,
+  readFieldCell,
+} from '#contract/logic/records/cells'
 import { parseInstant } from '#contract/logic/records/sort-records'
 import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { RecordPreview, SchemaKey } from '#contract/messages'
@@ -27,12 +33,17 @@ export interface SeenField {
   readonly kinds: ReadonlySet<SeenKind>
   /** Characters of the longest value. */
   readonly textLength: number
+  /** The value of the first row. Null once another row has another value, or none. */
+  readonly constantText: string | null
 }
 
 export interface SeenFields {
   /** By column id, in the order in which they were found. */
   readonly fields: ReadonlyMap<string, SeenField>
   readonly schemaKeys: readonly SchemaKey[]
+  /** True once enough objects were seen to tell which fields are the same in all of them. */
+  readonly hasEnoughRows: boolean
+  readonly hasKeys: boolean
   readonly keyLength: number
   readonly positionLength: number
   /** True if most of the first values were JSON objects. Null until a record has a value that decodes. */
@@ -53,6 +64,8 @@ export class FieldCatalog {
   #seen: SeenFields = {
     fields: new Map(),
     schemaKeys: [],
+    hasEnoughRows: false,
+    hasKeys: false,
     keyLength: 0,
     positionLength: 0,
     isStructured: null,
@@ -60,6 +73,8 @@ export class FieldCatalog {
   }
   #observedRows = new WeakSet<RecordPreview>()
   #addedFields: readonly FieldPath[] = []
+  /** The first objects, by their position. Another scan lists the same records again. */
+  readonly #firstObjects = new Set<string>()
   readonly #idsByName = new Map<string, string>()
 
   /** Returns the same object as before if the rows have nothing new. */
@@ -94,26 +109,38 @@ export class FieldCatalog {
         return
       const kinds = new Set([...(field?.kinds ?? []), ...(kind === null ? [] : [kind])])
       const textLength = Math.max(length, field?.textLength ?? 0)
-      fields.set(id, { path, storedPath: field?.storedPath ?? storedPath, kinds, textLength })
+      const firstText = this.#firstObjects.size === 0 && cell.type !== 'unread' ? cell.text : null
+      const constantText = field === undefined ? firstText : field.constantText
+      fields.set(id, { path, storedPath: field?.storedPath ?? storedPath, kinds, textLength, constantText })
       hasChanged = true
     }
     const counts = { objects: 0, others: 0 }
-    for (const { value } of rows) {
-      const openedFields = listOpenedFields(value)
+    for (const { value, partition, offset } of rows) {
+      const openedFields = listColumnFields(value)
       if (openedFields !== null) counts.objects += 1
       else if (value.kind !== 'null' && value.kind !== 'empty' && value.undecodedReason === undefined)
         counts.others += 1
+      const cells = new Map<string, Cell>()
       for (const field of openedFields ?? []) {
         const id = this.#idOf(field.path)
         if (id === null) hasOmittedFields = true
-        else note(id, field, readFieldCell(value, field.path))
+        else note(id, field, field.cell)
+        if (id !== null) cells.set(id, field.cell)
+      }
+      if (openedFields !== null) {
+        for (const [id, field] of fields) {
+          if (field.constantText === null || cells.get(id)?.text === field.constantText) continue
+          fields.set(id, { ...field, constantText: null })
+          hasChanged = true
+        }
+        if (this.#firstObjects.size < MIN_COMPARED_ROWS) this.#firstObjects.add(`${partition}@${offset}`)
       }
       for (const path of this.#addedFields) note(fieldColumnId(path), { path }, readFieldCell(value, path))
     }
     const longest = (known: number, lengthOf: (row: RecordPreview) => number) =>
       known > 0 && !canWiden
         ? known
-        : rows.reduce((max, row) => Math.max(max, Math.min(MAX_TEXT_LENGTH, lengthOf(row))), known)
+        : rows.reduce((max, row) => Math.max(max, Math.min(MAX_KEY_LENGTH, lengthOf(row))), known)
     const schemaKeys = [
       ...new Set([
         ...before.schemaKeys,
@@ -123,6 +150,8 @@ export class FieldCatalog {
     const next: SeenFields = {
       fields: hasChanged ? fields : before.fields,
       schemaKeys: schemaKeys.length > before.schemaKeys.length ? schemaKeys : before.schemaKeys,
+      hasEnoughRows: this.#firstObjects.size >= MIN_COMPARED_ROWS,
+      hasKeys: before.hasKeys || rows.some(({ key }) => key.kind !== 'null'),
       keyLength: longest(before.keyLength, ({ key }) => Math.max(1, openEnvelope(key.text).length)),
       positionLength: longest(
         before.positionLength,
@@ -153,7 +182,42 @@ export class FieldCatalog {
 const ROW_CHARACTERS = 100
 /** A longer value does not widen its column. It fits a UUID. */
 const MAX_TEXT_LENGTH = 36
+const MAX_KEY_LENGTH = 72
 const MAX_NAME_LENGTH = 1_000
+const MIN_COMPARED_ROWS = 3
+
+const MAX_CONTENT_DEPTH = 4
+
+interface FoundField extends OpenedField {
+  readonly cell: Cell
+}
+
+/** Returns the fields that get a column by themselves: those of `listOpenedFields`, and the content inside them. */
+function listColumnFields(value: RecordPreview['value']): FoundField[] | null {
+  const open = (field: FoundField, isOnlyChild: boolean): FoundField[] => {
+    const { path, storedPath, cell } = field
+    // In `data: { order: {…} }`, the only field is the content.
+    const isContent = isOnlyChild || isContentName(path.at(-1) ?? '')
+    if (!isContent || cell.type !== 'object' || path.length >= MAX_CONTENT_DEPTH) return [field]
+    const { children } = listJsonChildren(cell.text, findJsonRoot(cell.text), MAX_FIELD_COLUMNS)
+    const inner = children.map((child) => ({
+      path: [...path, child.name],
+      storedPath: [...storedPath, child.name],
+      cell: { type: child.type, text: readJsonScalar(cell.text, child) },
+    }))
+    return [...inner.flatMap((child) => open(child, inner.length === 1)), field]
+  }
+  return (
+    listOpenedFields(value)?.flatMap((field) =>
+      open({ ...field, cell: readFieldCell(value, field.path) }, false),
+    ) ?? null
+  )
+}
+
+/** Returns true for the names under which events keep their content. */
+export function isContentName(name: string): boolean {
+  return /^(data|payload)$/i.test(name)
+}
 
 function kindOf({ type, text }: Cell): SeenKind | null {
   if (type === 'null' || type === 'missing' || type === 'unread') return null

@@ -9,7 +9,7 @@ import { Timestamp } from '../../../domain/values/values.tsx'
 import { formatIso, type TimeZone } from '../../../lib/format-time.ts'
 import type { PlainValue } from '../../../lib/sheet-text.ts'
 import type { Column } from '../../../ui/data-table/columns.ts'
-import { type RecordColumnOptions, recordColumns, widthOfKeys } from '../columns.tsx'
+import { type RecordColumnOptions, recordColumns } from '../columns.tsx'
 import { toPlainValue } from './cell-text.ts'
 import { FieldCell } from './field-cell.tsx'
 import type { TableField } from './table-fields.ts'
@@ -29,11 +29,9 @@ const MAX_NAME_WIDTH = 560
 const MIN_RECORD_WIDTH = 108
 /** Fits `2023-11-14 22:13:20`. */
 const SHORT_TIME_WIDTH = 156
-/** In a narrow window, a key has room for this many characters at most. */
-const SHORT_KEY_LENGTH = 10
 
 export interface TableColumnOptions extends Pick<RecordColumnOptions, 'zone' | 'hasDates' | 'highlight'> {
-  /** True if the window is narrow. The time and the key then leave their room to the fields. */
+  /** True if the window is narrow. The time then leaves some of its room to the fields. */
   readonly isNarrow: boolean
   readonly keyLength: number
   readonly fields: readonly TableField[]
@@ -49,12 +47,7 @@ export function widthOfText(length: number): number {
 export function tableColumns(options: TableColumnOptions): readonly Column<RecordPreview>[] {
   const { fields, timeZone, zone, positionLength, showsAborted, keyLength } = options
   const isCompact = options.isNarrow && fields.length > 0
-  const keyWidth = isCompact
-    ? Math.max(
-        MIN_FIELD_WIDTH,
-        widthOfText(Math.min(keyLength || SHORT_KEY_LENGTH, SHORT_KEY_LENGTH)) - CELL_PADDING / 4,
-      )
-    : widthOfKeys(keyLength)
+  const keyWidth = Math.max(MIN_FIELD_WIDTH, widthOfText(keyLength) - CELL_PADDING / 4)
   const plainColumns = recordColumns({ ...options, keyWidth, fields: [], numericFlags: [], justSent: null })
   const reuse = (id: string, changes: Partial<Column<RecordPreview>>): Column<RecordPreview>[] => {
     const read = compileCellReader(id)

@@ -1,7 +1,14 @@
 /** Joins the fields of the loaded records, their schemas and the user's layout into the field columns. */
 import { fieldColumnId } from '#contract/logic/records/cells'
 import type { DeclaredField } from '#contract/messages'
-import type { FieldPath, SeenField, SeenKind } from './field-catalog.ts'
+import type { SavedView } from '#contract/views'
+import {
+  type FieldPath,
+  isContentName,
+  type SeenField,
+  type SeenFields,
+  type SeenKind,
+} from './field-catalog.ts'
 
 export interface TableField extends Omit<DeclaredField, 'path'> {
   readonly id: string
@@ -34,7 +41,9 @@ export function listTableFields(
   wantedFields: readonly FieldPath[],
 ): TableField[] {
   const declarations = Map.groupBy(schemas.flat(), ({ path }) => fieldColumnId(path))
-  const openedFields = [...seenFields.values()].filter(({ storedPath }) => storedPath !== undefined)
+  const openedFields = putContentFirst(
+    [...seenFields.values()].filter(({ storedPath }) => storedPath !== undefined),
+  )
   // A Protobuf record can have another message than the declared one.
   const doSchemasFit = openedFields.every(({ storedPath = [] }) =>
     declarations.has(fieldColumnId(storedPath.slice(0, 1))),
@@ -64,6 +73,42 @@ export function listTableFields(
       isKnown: seen !== undefined || declarations.has(id),
     }
   })
+}
+
+const isInContent = ({ path }: Pick<SeenField, 'path'>) => path.length > 1 && isContentName(path[0] ?? '')
+
+/** People tell events apart by their type and their content, and seldom by the id, time or version around them. */
+function putContentFirst(fields: readonly SeenField[]): readonly SeenField[] {
+  if (!fields.some(isInContent)) return fields
+  const rankOf = (field: SeenField) =>
+    isInContent(field)
+      ? 1
+      : /^(op|action|event|(event|message|detail)?[_-]?type|event_?name)$/i.test(field.path[0] ?? '')
+        ? 0
+        : 2
+  return fields.toSorted((left, right) => rankOf(left) - rankOf(right))
+}
+
+/**
+ * Returns the columns that are hidden until the user shows them: fields that are the same in every row, an object whose
+ * fields have columns, and a key that no record has. A saved table keeps the columns that it had.
+ */
+export function listQuietColumns(
+  { fields, hasEnoughRows, hasKeys }: Pick<SeenFields, 'fields' | 'hasEnoughRows' | 'hasKeys'>,
+  addedFields: readonly FieldPath[],
+  savedView: SavedView | null,
+): string[] {
+  const opened = [...fields].filter(([, { storedPath }]) => storedPath !== undefined)
+  const contentFields = opened.filter(([, field]) => isInContent(field))
+  const parentIds = contentFields.map(([, { path }]) => fieldColumnId(path.slice(0, -1)))
+  const constantIds = opened.filter(([, { constantText }]) => constantText !== null).map(([id]) => id)
+  const canCompare = hasEnoughRows && constantIds.length < opened.length
+  const ids = [...parentIds, ...(canCompare ? constantIds : []), ...(canCompare && !hasKeys ? ['key'] : [])]
+  const savedIds = savedView?.layout.mode === 'table' ? savedView.columns : null
+  const keptIds = new Set([...addedFields.map(fieldColumnId), ...(savedIds ?? [])])
+  return [...new Set([...ids, ...(savedIds ? contentFields.map(([id]) => id) : [])])].filter(
+    (id) => !keptIds.has(id),
+  )
 }
 
 /** Returns null if the schemas disagree with each other or with the values. */

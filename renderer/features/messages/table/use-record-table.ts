@@ -22,7 +22,7 @@ import type { MessageBrowserState } from '../use-messages.ts'
 import { addFields, orderColumns } from './arrange-columns.ts'
 import { FieldCatalog, type FieldPath, type SeenFields } from './field-catalog.ts'
 import { tableColumns } from './table-columns.tsx'
-import { listTableFields, type TableField } from './table-fields.ts'
+import { listQuietColumns, listTableFields, type TableField } from './table-fields.ts'
 
 /** How much text is searched for fields in one update. Rows that become visible are searched in any case. */
 const MAX_OBSERVED_CHARACTERS = { live: 30_000, running: 200_000, ended: 2_000_000 }
@@ -77,6 +77,8 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
     schemaKeys,
     keyLength,
     positionLength,
+    hasEnoughRows,
+    hasKeys,
     ...facts
   } = useMemo(() => {
     if (visible.catalog !== catalog) return seen
@@ -92,6 +94,10 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
       savedView?.columns.flatMap((id) => [pathOfColumn(id) ?? []]).filter((path) => path.length > 0) ?? []
     return listTableFields(seenFields, schemas, [...addedFields, ...savedFields])
   }, [seenFields, schemas, addedFields, savedView])
+  const quietIds = useMemo(
+    () => new Set(listQuietColumns({ fields: seenFields, hasEnoughRows, hasKeys }, addedFields, savedView)),
+    [seenFields, hasEnoughRows, hasKeys, addedFields, savedView],
+  )
   const hasDates = useStickyFlag(
     useMemo(() => hasRecordsFromOtherDays(rows, timeZone, nowMs()), [rows, timeZone]),
     isLive,
@@ -107,10 +113,21 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
         zone: columnZoneLabel(timeZone, nowMs()),
         keyLength,
         isNarrow,
-      }),
+      }).map((column) => (quietIds.has(column.id) ? { ...column, isHiddenByDefault: true } : column)),
       layout.order,
     )
-  }, [fields, timeZone, hasDates, highlight, positionLength, showsAborted, keyLength, isNarrow, layout.order])
+  }, [
+    fields,
+    timeZone,
+    hasDates,
+    highlight,
+    positionLength,
+    showsAborted,
+    keyLength,
+    isNarrow,
+    quietIds,
+    layout.order,
+  ])
   const isTable = layout.mode === null ? facts.isStructured === true : layout.mode === 'table'
   const sort = isTable ? messages.sort : null
   return {
@@ -156,9 +173,9 @@ function useDeclaredFields(
   seenFields: SeenFields['fields'],
 ): readonly (readonly DeclaredField[])[] {
   // The first names tell which message of a Protobuf schema the records have.
-  const names = [...seenFields.values()]
-    .slice(0, MESSAGE_NAME_COUNT)
-    .flatMap(({ storedPath }) => storedPath?.[0] ?? [])
+  const names = [
+    ...new Set([...seenFields.values()].flatMap(({ storedPath }) => storedPath?.[0] ?? [])),
+  ].slice(0, MESSAGE_NAME_COUNT)
   const client = useClient()
   const connectionId = useConnectionId()
   return useQueries({

@@ -1,0 +1,63 @@
+/** The column that shows where each record has matched the search. It belongs to the search, so no layout stores it. */
+import type { RecordMatch, RecordPreview } from '#contract/messages'
+import type { Column } from '../../../ui/data-table/columns.ts'
+import type { MenuEntry } from '../../../ui/menu.tsx'
+import { widthOfText } from './table-columns.tsx'
+
+export const MATCH_COLUMN_ID = 'match'
+
+export const MATCH_MENU: readonly MenuEntry[] = [
+  { id: 'hide', label: 'Hide this column', disabledReason: 'It goes with the filter.', onSelect: () => {} },
+]
+
+/** The column fits these numbers of characters, so that its width rarely changes while matches arrive. */
+const LENGTH_STEP = 8
+const MAX_LENGTH = 56
+const SAMPLED_ROW_COUNT = 50
+
+function nameOf({ part, name }: RecordMatch): string {
+  return part === 'value' ? name : `${part} ${name}`.trim()
+}
+
+function toText(match: RecordMatch): string {
+  return `${nameOf(match)} ${match.before}${match.text}${match.after}`.trim()
+}
+
+/** Returns the characters that the column needs, or 0 if no row has a place. */
+export function measureMatches(rows: readonly RecordPreview[]): number {
+  const lengths = rows.slice(0, SAMPLED_ROW_COUNT).map(({ match }) => (match ? toText(match).length : 0))
+  return Math.min(MAX_LENGTH, Math.ceil(Math.max(0, ...lengths) / LENGTH_STEP) * LENGTH_STEP)
+}
+
+/** Returns the columns with that of the matches after the time. */
+export function withMatchColumn(
+  columns: readonly Column<RecordPreview>[],
+  length: number,
+): readonly Column<RecordPreview>[] {
+  if (length === 0) return columns
+  return columns.toSpliced(columns.findIndex(({ id }) => id === 'timestamp') + 1, 0, {
+    id: MATCH_COLUMN_ID,
+    header: 'Match',
+    detail: 'where the search has matched',
+    width: Math.max(widthOfText(length), 180),
+    isAlwaysVisible: true,
+    plainValue: ({ match }) => (match ? { text: toText(match) } : null),
+    cell: ({ match }) =>
+      match && (
+        <span className="match-cell mono" title={toText(match)}>
+          {nameOf(match) !== '' && (
+            <span className="match-name json-key">
+              <bdi>{nameOf(match)}</bdi>
+            </span>
+          )}
+          {match.before !== '' && (
+            <span className="match-before">
+              <bdi>{match.before.replace(/\s/g, ' ')}</bdi>
+            </span>
+          )}
+          <mark>{match.text.replace(/\s/g, ' ')}</mark>
+          <span className="match-after">{match.after.replace(/\s/g, ' ')}</span>
+        </span>
+      ),
+  })
+}

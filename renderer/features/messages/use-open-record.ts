@@ -1,0 +1,45 @@
+/** The record that the inspector shows. It closes when the list no longer has it. */
+import { useCallback, useMemo, useState } from 'react'
+import type { RecordPreview } from '#contract/messages'
+import { useMaskingKey } from '../../domain/records/use-masking.ts'
+import { usePageState } from '../../navigation/page-state.ts'
+import type { MessageBrowserState } from './use-messages.ts'
+
+export interface OpenRecord {
+  /** The record that the user has selected last. It opens again if it returns to the list. */
+  readonly selectedRow: RecordPreview | null
+  readonly openRow: RecordPreview | null
+  readonly select: (row: RecordPreview | null) => void
+}
+
+export function useOpenRecord({ scan, view }: MessageBrowserState): OpenRecord {
+  const [selectedRow, setSelectedRow] = usePageState<RecordPreview | null>(
+    `messages.record${useMaskingKey()}`,
+    null,
+  )
+  const { input, state, model, staleRows, staleRowsMatchFilter } = scan
+  const [origin, setOrigin] = useState<{ readonly input: typeof input; readonly view: typeof view } | null>(
+    null,
+  )
+  const listedRow = useMemo(() => {
+    if (selectedRow === null) return undefined
+    const isSelected = ({ partition, offset, topicId }: RecordPreview) =>
+      offset === selectedRow.offset && partition === selectedRow.partition && topicId === selectedRow.topicId
+    const showsStaleRows = staleRowsMatchFilter || state === 'failed'
+    return model.rows.find(isSelected) ?? (showsStaleRows ? staleRows.find(isSelected) : undefined)
+  }, [selectedRow, model.rows, staleRows, staleRowsMatchFilter, state])
+  // A record that was chosen during this scan can come from the history of a key, or from a frozen live tail. During a
+  // refresh, the record is about to be listed again.
+  const isKept = origin !== null && (origin.input === input || (origin.view === view && state === 'running'))
+  return {
+    selectedRow,
+    openRow: listedRow ?? (isKept ? selectedRow : null),
+    select: useCallback(
+      (row) => {
+        setSelectedRow(row)
+        setOrigin({ input, view })
+      },
+      [setSelectedRow, input, view],
+    ),
+  }
+}
