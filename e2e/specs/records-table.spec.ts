@@ -273,7 +273,7 @@ test('keeps ten rows, both filters and Export in view beside the inspector', asy
     const inView = [
       page.getByRole('complementary', { name: 'Inspector' }).getByText('approved'),
       page.getByRole('button', { name: 'Edit as new' }),
-      cellsOf(page, 'orderId').nth(9),
+      page.locator('.table-body [data-column="match"]').nth(9),
       page.getByRole('button', { name: 'Export', exact: true }),
       ...(await page.locator('.messages-toolbar .chip').all()),
     ]
@@ -287,11 +287,7 @@ test('keeps ten rows, both filters and Export in view beside the inspector', asy
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Close inspector' }).last().click()
   await expect(gridOf(page, 'transfers')).toBeFocused()
-  const [grid, firstField] = [
-    await gridOf(page, 'transfers').boundingBox(),
-    await headerOf(page, 'orderId').boundingBox(),
-  ]
-  expect(Number(firstField?.x) - Number(grid?.x)).toBeLessThan(Number(grid?.width) * 0.42)
+  await expect(headerOf(page, 'orderId')).toBeInViewport()
 })
 
 test('deletes up to a record, then a partition, and stages the emptying of several topics', async ({

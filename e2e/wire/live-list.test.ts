@@ -61,7 +61,9 @@ async function openBrowser(topic: string, random: SeededRandom) {
       const partition = random.below(PARTITION_COUNT)
       const level = ['info', 'warn', 'error'][random.below(3)] ?? ''
       const source = random.below(2) === 0 ? 'app' : 'job'
-      return { partition, offset: ends[partition]++, level, n: random.below(10), source }
+      const offset = ends[partition] ?? 0
+      ends[partition] = offset + 1
+      return { partition, offset, level, n: random.below(10), source }
     })
     written.push(...records)
     return app.produce(
@@ -96,64 +98,112 @@ async function openBrowser(topic: string, random: SeededRandom) {
   }
   const isUpToDate = () => {
     const { partitions } = session.store.get().model
-    return partitions.length > 0 && calculateLag(partitions) === 0 && partitions.every(({ partition, position }) => position === ends[partition])
+    return (
+      partitions.length > 0 &&
+      calculateLag(partitions) === 0 &&
+      partitions.every(({ partition, position }) => position === ends[partition])
+    )
   }
   return { session, client, written, ends, write, show, isUpToDate }
 }
 
 const toId = ({ partition, offset }: Pick<Written, 'partition' | 'offset'>) => `${partition}@${offset}`
 
-it.concurrent.for(listSeeds(6))('lists what a full read would, after random steps (seed %i)', { timeout: 120_000 }, async (seed, { expect }) => {
-  const random = new SeededRandom(seed)
-  const { session, client, written, ends, write, show, isUpToDate } = await openBrowser(`steps-${seed}`, random)
-  await write(60)
-  let [texts, predicate, isLive, fromOffset, refreshCount] = [[] as string[], '', false, 0, 0]
-  /** The ends of the partitions when Live found them. A partition that a condition has left out joins later. */
-  let liveStarts = new Map<number, number>()
-  const steps: string[] = []
-  const apply = () => show(texts, { predicate, isLive, range: { from: fromOffset ? `offset ${fromOffset}` : '', to: '' } }, refreshCount)
-  const check = async () => {
-    session.continue()
-    if (isLive) await expect.poll(isUpToDate, WAIT).toBe(true)
-    else {
-      // Without Live, the page says that it has not read the newer records.
-      await expect.poll(() => session.store.get().state, WAIT).toBe('ended')
-      while (session.store.get().model.rest.length > 0) {
-        session.readMore(client)
+it.concurrent.for(listSeeds(6))(
+  'lists what a full read would, after random steps (seed %i)',
+  { timeout: 120_000 },
+  async (seed, { expect }) => {
+    const random = new SeededRandom(seed)
+    const { session, client, written, ends, write, show, isUpToDate } = await openBrowser(
+      `steps-${seed}`,
+      random,
+    )
+    await write(60)
+    let [texts, predicate, isLive, fromOffset, refreshCount] = [[] as string[], '', false, 0, 0]
+    /** The ends of the partitions when Live found them. A partition that a condition has left out joins later. */
+    let liveStarts = new Map<number, number>()
+    const steps: string[] = []
+    const apply = () =>
+      show(
+        texts,
+        { predicate, isLive, range: { from: fromOffset ? `offset ${fromOffset}` : '', to: '' } },
+        refreshCount,
+      )
+    const check = async () => {
+      session.continue()
+      if (isLive) await expect.poll(isUpToDate, WAIT).toBe(true)
+      else {
+        // Without Live, the page says that it has not read the newer records.
         await expect.poll(() => session.store.get().state, WAIT).toBe('ended')
+        while (session.store.get().model.rest.length > 0) {
+          session.readMore(client)
+          await expect.poll(() => session.store.get().state, WAIT).toBe('ended')
+        }
       }
+      const { model, staleRows } = session.store.get()
+      if (isLive)
+        for (const { partition, fromOffset: start } of model.partitions)
+          liveStarts.set(partition, Math.min(start, liveStarts.get(partition) ?? start))
+      const isInRange = ({ partition, offset }: Written) =>
+        isLive
+          ? offset >= (liveStarts.get(partition) ?? 0)
+          : offset >= fromOffset && offset < (model.endOffsets.get(partition) ?? ends[partition] ?? 0)
+      const expected = written.filter(
+        (record) =>
+          isInRange(record) &&
+          texts.every((text) => CONDITIONS[text]?.(record)) &&
+          (predicate === '' || record.n % 2 === 0),
+      )
+      expect(model.rows.map(toId).sort(), steps.join(', ')).toEqual(expected.map(toId).sort())
+      expect(staleRows, steps.join(', ')).toEqual([])
     }
-    const { model, staleRows } = session.store.get()
-    if (isLive) for (const { partition, fromOffset: start } of model.partitions) liveStarts.set(partition, Math.min(start, liveStarts.get(partition) ?? start))
-    const isInRange = ({ partition, offset }: Written) =>
-      isLive ? offset >= (liveStarts.get(partition) ?? 0) : offset >= fromOffset && offset < (model.endOffsets.get(partition) ?? ends[partition])
-    const expected = written.filter((record) => isInRange(record) && texts.every((text) => CONDITIONS[text]?.(record)) && (predicate === '' || record.n % 2 === 0))
-    expect(model.rows.map(toId).sort(), steps.join(', ')).toEqual(expected.map(toId).sort())
-    expect(staleRows, steps.join(', ')).toEqual([])
-  }
-  try {
-    for (let count = 0; count < 40; count += 1) {
-      const choice = count === 2 ? 'live' : (['filter', 'filter', 'filter', 'filter', 'write', 'write', 'write', 'script', 'pause', 'wait', 'check', 'check', 'range', 'live'] as const)[random.below(14)]
-      const text = Object.keys(CONDITIONS)[random.below(5)] ?? ''
-      steps.push(choice === 'filter' ? text : String(choice))
-      if (choice === 'filter') texts = texts.includes(text) ? texts.filter((other) => other !== text) : [...texts.slice(-1), text]
-      if (choice === 'script') predicate = predicate === '' ? 'value.n % 2 === 0' : ''
-      if (choice === 'range' && !isLive) [fromOffset, refreshCount] = [random.below(30), refreshCount + 1]
-      if (choice === 'live') [isLive, liveStarts] = [!isLive, new Map()]
-      apply()
-      // More than the records with which a tail starts, so that a new tail cannot hide a loss.
-      if (choice === 'write') await write(1 + random.below(120))
-      if (choice === 'pause') session.pause()
-      if (choice === 'wait') await sleep(random.below(300))
-      if (choice === 'check' || choice === 'live') await check()
+    try {
+      for (let count = 0; count < 40; count += 1) {
+        const choice =
+          count === 2
+            ? 'live'
+            : (
+                [
+                  'filter',
+                  'filter',
+                  'filter',
+                  'filter',
+                  'write',
+                  'write',
+                  'write',
+                  'script',
+                  'pause',
+                  'wait',
+                  'check',
+                  'check',
+                  'range',
+                  'live',
+                ] as const
+              )[random.below(14)]
+        const text = Object.keys(CONDITIONS)[random.below(5)] ?? ''
+        steps.push(choice === 'filter' ? text : String(choice))
+        if (choice === 'filter')
+          texts = texts.includes(text) ? texts.filter((other) => other !== text) : [...texts.slice(-1), text]
+        if (choice === 'script') predicate = predicate === '' ? 'value.n % 2 === 0' : ''
+        if (choice === 'range' && !isLive) [fromOffset, refreshCount] = [random.below(30), refreshCount + 1]
+        if (choice === 'live') [isLive, liveStarts] = [!isLive, new Map()]
+        apply()
+        // More than the records with which a tail starts, so that a new tail cannot hide a loss.
+        if (choice === 'write') await write(1 + random.below(120))
+        if (choice === 'pause') session.pause()
+        if (choice === 'wait') await sleep(random.below(300))
+        if (choice === 'check' || choice === 'live') await check()
+      }
+      await check()
+    } finally {
+      session.clear()
     }
-    await check()
-  } finally {
-    session.clear()
-  }
-})
+  },
+)
 
-it('says how many records it lacks if a removed condition had hidden more than the list holds', { timeout: 120_000 }, async () => {
+it('says how many records it lacks if a removed condition had hidden more than the list holds', {
+  timeout: 120_000,
+}, async () => {
   const { session, write, show, isUpToDate } = await openBrowser('many', new SeededRandom(1))
   try {
     show(['n >= 10'], { isLive: true })

@@ -336,7 +336,10 @@ describe('a value of 100 MB', () => {
 
 it('spreads the histogram of an import over the times of its records, although its markers are new', async () => {
   await createTopic('imported')
-  const producer = new kafkajs.Kafka({ brokers: cluster.bootstrap.split(','), logLevel: kafkajs.logLevel.NOTHING }).producer({
+  const producer = new kafkajs.Kafka({
+    brokers: cluster.bootstrap.split(','),
+    logLevel: kafkajs.logLevel.NOTHING,
+  }).producer({
     createPartitioner: kafkajs.Partitioners.DefaultPartitioner,
     transactionalId: 'import',
     idempotent: true,
@@ -348,8 +351,14 @@ it('spreads the histogram of an import over the times of its records, although i
   for (const hour of [0, 1, 3]) {
     const transaction = await producer.transaction()
     for (let minute = 0; minute < 60; minute += 10) {
-      const toMessage = (index: number) => ({ value: 'v', timestamp: String(startMs + (hour * 60 + minute) * 60_000 + index * 6_000) })
-      await transaction.send({ topic: 'imported', messages: Array.from({ length: 100 }, (_, index) => toMessage(index)) })
+      const toMessage = (index: number) => ({
+        value: 'v',
+        timestamp: String(startMs + (hour * 60 + minute) * 60_000 + index * 6_000),
+      })
+      await transaction.send({
+        topic: 'imported',
+        messages: Array.from({ length: 100 }, (_, index) => toMessage(index)),
+      })
     }
     await transaction.commit()
   }

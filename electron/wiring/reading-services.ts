@@ -1,8 +1,8 @@
 /** The services that list topics and groups and read records. Every command loads them, so keep their imports few. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { LoginPrompts } from '#broker/http/login-prompts'
 import { systemRuntime } from '#broker'
+import { LoginPrompts } from '#broker/http/login-prompts'
 import type { AppServices } from '#contract'
 import { OWN_WORKER } from '#contract/connect'
 import { splitConnectUrls } from '#contract/connections'
@@ -44,7 +44,11 @@ export function createReadingServices(context: AppContext, core: Core, services:
   const areas = {
     topics: owners.withTopicOwners(createTopicsService(connections, clock)),
     groups: owners.withGroupOwners(createGroupsService(connections, clock)),
-    messages: createMessagesService(connections, { records: reader.records, clock, random: systemRuntime.random }),
+    messages: createMessagesService(connections, {
+      records: reader.records,
+      clock,
+      random: systemRuntime.random,
+    }),
     access: createAccessService({
       access: connections,
       clock,

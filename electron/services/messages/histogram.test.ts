@@ -6,7 +6,9 @@ import { createFakeClient as createScanClient } from '../../testing/scan-fixture
 import { estimateHistogram } from './histogram.ts'
 
 /** Returns a fake client for one topic. Each record has only a timestamp. */
-function createFakeClient(timestampsByPartition: readonly (readonly number[])[]): Parameters<typeof estimateHistogram>[0] {
+function createFakeClient(
+  timestampsByPartition: readonly (readonly number[])[],
+): Parameters<typeof estimateHistogram>[0] {
   return {
     ...createScanClient(timestampsByPartition.map((timestamps) => ({ timestamps }))),
     metadata: async () =>
@@ -80,7 +82,11 @@ describe('the histogram of a topic', () => {
   it('skips the offset lookups for time ranges without records', async () => {
     const client = createFakeClient([[1_000, 100_999], [1_000]])
     const listOffsets = vi.spyOn(client.admin, 'listOffsets')
-    const options = { signal: new AbortController().signal, clock: new ManualClock(), random: new SeededRandom(1) }
+    const options = {
+      signal: new AbortController().signal,
+      clock: new ManualClock(),
+      random: new SeededRandom(1),
+    }
     const { counts } = await estimateHistogram(client, { ...INPUT, bucketCount: 100 }, options)
     expect(counts).toEqual([2, ...Array.from({ length: 98 }, () => 0), 1])
     expect(listOffsets.mock.calls.length).toBeLessThan(15)

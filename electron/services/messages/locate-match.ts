@@ -4,16 +4,11 @@
  */
 import type { RecordView } from '#broker'
 import type { Masker } from '#broker/serde/masker'
-import { ANY_CHILD } from '#contract/logic/field-path'
 import { pathText } from '#contract/logic/filter/condition'
-import {
-  findJsonPathAtPosition,
-  findJsonRoot,
-  type JsonSpan,
-  readJsonScalar,
-} from '#contract/logic/json-outline'
+import { findJsonPathAtPosition, findJsonRoot, readJsonScalar } from '#contract/logic/json-outline'
 import { findMatches, type Match, toSearchSource } from '#contract/logic/records/text-matches'
-import { findWrappedPath, listChildren, openEnvelope } from '#contract/logic/records/wrappers'
+import { ValueView } from '#contract/logic/records/value-view'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import { compileTextPredicate } from '#contract/logic/text-predicate'
 import type { RecordMatch, RecordPreview } from '#contract/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
@@ -21,8 +16,6 @@ import { toPayloadPreview } from './payload.ts'
 
 /** Characters before a match, of the match, and after it. A cell shows no more. */
 const CONTEXT = { before: 24, match: 200, after: 60 } as const
-/** Names of a path that a condition may leave out, such as wrappers, unions and the items of lists. */
-const MAX_SKIPPED_NAMES = 8
 /** The path of a match is looked up level by level, which in a larger value would slow the search down. */
 const MAX_OUTLINED_CHARACTERS = 2_000_000
 
@@ -90,16 +83,26 @@ function compileLocator(filter: RecordFilter): Locator | null {
   const test = compileTextPredicate(filter)
   if ('path' in target) {
     const part = target.type === 'field' ? 'value' : 'key'
-    const names = target.path.filter((name) => name !== ANY_CHILD).map(normalize)
+    // Protobuf shows `route_id` as `routeId`.
+    const shownPath = target.path.map((name) =>
+      name.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase()),
+    )
     return (source) => {
-      const { text } = source
-      if (source.part !== part || !source.isJson || text.length > MAX_OUTLINED_CHARACTERS) return undefined
-      const accepts = (span: JsonSpan) => operator === 'exists' || test(readJsonScalar(text, span)) === true
-      const field = findField({ text, accepts }, findJsonRoot(text), { names: names.join(''), skipCount: 0 })
+      if (source.part !== part || !source.isJson || source.text.length > MAX_OUTLINED_CHARACTERS)
+        return undefined
+      const root = ValueView.open(source.text)
+      const fields = [target.path, shownPath].flatMap((path) => root.find(path, { isCaseSensitive }))
+      const field =
+        operator === 'exists'
+          ? fields[0]
+          : fields
+              .flatMap((each) => each.listScalars({ entersStrings: false }))
+              .find(({ text }) => test(text) === true)
       if (field === undefined) return undefined
-      const scalar = readJsonScalar(text, field.span)
-      const place = (isSearch ? find(scalar) : undefined) ?? { start: 0, end: scalar.length }
-      return { part, name: pathText(field.path), path: field.path, ...cutAround(scalar, place) }
+      const { text } = field
+      const path = pathOf(field)
+      const place = (isSearch ? find(text) : undefined) ?? { start: 0, end: text.length }
+      return { part, name: pathText(path), path, ...cutAround(text, place) }
     }
   }
   return ({ part, name, text, isJson }) => {
@@ -133,33 +136,11 @@ function compileLocator(filter: RecordFilter): Locator | null {
   }
 }
 
-/** A name with dots equals a path, and Protobuf's `route_id` equals `routeId`. */
-function normalize(name: string): string {
-  return `${name.toLowerCase().replaceAll('_', '')}.`
-}
-
-/** Finds an accepted value whose path has the `names` in their order. The exact path and the wrapped data come first. */
-function findField(
-  search: { readonly text: string; readonly accepts: (span: JsonSpan) => boolean },
-  span: JsonSpan,
-  { names, skipCount }: { readonly names: string; readonly skipCount: number },
-): { readonly path: string[]; readonly span: JsonSpan } | undefined {
-  const isLeaf = span.type !== 'object' && span.type !== 'array'
-  if (names === '' && search.accepts(span)) return { path: [], span }
-  if (isLeaf || skipCount > MAX_SKIPPED_NAMES) return undefined
-  const children = listChildren(search.text, span)
-  const wrappedName = findWrappedPath(search.text, children)?.[0]
-  const rank = ({ name }: { name: string }) =>
-    names.startsWith(normalize(name)) ? 0 : name === wrappedName ? 1 : 2
-  for (const child of children.toSorted((left, right) => rank(left) - rank(right))) {
-    const isNamed = rank(child) === 0
-    const rest = isNamed
-      ? { names: names.slice(normalize(child.name).length), skipCount }
-      : { names, skipCount: skipCount + 1 }
-    const found = findField(search, child, rest)
-    if (found !== undefined) return { ...found, path: [child.name, ...found.path] }
-  }
-  return undefined
+/** Returns the names that lead to a value, or to the string that holds its JSON. */
+function pathOf({ parent, name }: ValueView): string[] {
+  const path = parent === null ? [] : pathOf(parent)
+  for (let outer = parent; outer !== null; outer = outer.parent) if (outer.type === 'string') return path
+  return parent === null ? path : [...path, name]
 }
 
 function cutAround(text: string, { start, end }: Match, bounds: Match = { start: 0, end: text.length }) {

@@ -1,4 +1,5 @@
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { Name } from '../../ui/name/name.tsx'
 import { type Cause, shortenCause } from './use-dead-letters.ts'
 
 const MAX_LISTED_CAUSES = 200
@@ -34,9 +35,8 @@ export function CauseList({ causes, value, onChange }: CauseListProps) {
                 {message}
               </small>
             )}
-            <small className="truncate">
-              from{' '}
-              {originalTopic === null ? 'an unknown topic' : <span className="mono">{originalTopic}</span>}
+            <small>
+              from {originalTopic === null ? 'an unknown topic' : <Name text={originalTopic} wraps />}
               {unsentCount < letters.length && `, ${formatInteger(letters.length - unsentCount)} sent back`}
             </small>
           </button>

@@ -4,6 +4,7 @@ import { OffsetText, Timestamp } from '../../domain/values/values.tsx'
 import { Badge } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { numberColumn } from '../../ui/data-table/number-column.tsx'
+import { shortenCause } from './use-dead-letters.ts'
 
 export const LETTER_COLUMNS: readonly Column<DeadLetter>[] = [
   {
@@ -18,14 +19,17 @@ export const LETTER_COLUMNS: readonly Column<DeadLetter>[] = [
   numberColumn('Offset', (row) => row.offset, { id: 'offset', width: 76, Cell: OffsetText }),
   {
     id: 'time',
+    priority: 2,
     header: 'Time',
-    width: 116,
-    cell: (row) => <Timestamp ms={row.timestampMs} />,
+    width: 156,
+    cell: (row) => <Timestamp ms={row.timestampMs} form="short" />,
     sortBy: (row) => Number(row.timestampMs),
   },
 
   {
     id: 'key',
+    priority: 1,
+    nameOf: ({ key }) => (key.kind === 'text' ? key.text : null),
     header: 'Key',
     width: 120,
     cell: ({ key }) =>
@@ -38,10 +42,11 @@ export const LETTER_COLUMNS: readonly Column<DeadLetter>[] = [
   },
   {
     id: 'message',
+    isAlwaysVisible: true,
     header: 'Error',
     width: 236,
     isFlexible: true,
-    cell: ({ message, sent }) => (
+    cell: ({ cause, message, sent }) => (
       <span className="row">
         {sent !== null && (
           <Badge tone="good" title={`To ${sent.topic}, ${new Date(sent.atMs).toLocaleString()}`}>
@@ -49,7 +54,7 @@ export const LETTER_COLUMNS: readonly Column<DeadLetter>[] = [
           </Badge>
         )}
         <span className="truncate" title={message ?? undefined}>
-          {message}
+          {message || shortenCause(cause)}
         </span>
       </span>
     ),

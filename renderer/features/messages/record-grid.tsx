@@ -16,6 +16,7 @@ import { usePageState } from '../../navigation/page-state.ts'
 import type { CellPoint } from '../../ui/data-table/columns.ts'
 import type { DataTableProps } from '../../ui/data-table/data-table.tsx'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
+import { useInspector } from '../../ui/slots.tsx'
 import {
   hasRecordsFromOtherDays,
   isNumericField,
@@ -54,6 +55,7 @@ const NO_ROWS: readonly RecordPreview[] = []
 export function RecordGrid(props: RecordGridProps) {
   const { scan, topic, gridRef, table, menu, onActive } = props
   const { highlight } = useFilterActions()
+  const inspector = useInspector()
   const { model, state } = scan
   const isLive = scan.input?.from.type === 'live'
   const isBusy = state === 'running' || state === 'idle'
@@ -120,6 +122,7 @@ export function RecordGrid(props: RecordGridProps) {
           columns={shownColumns}
           rowTone={(row) => (row === justSent?.row ? 'good' : undefined)}
           shouldReuseRowElements
+          hidesColumns={!table.isTable || (inspector.isOpen && inspector.hasPageContent)}
           storageKey="records"
           isLoading={
             isBusy && rows.length === 0 && !isLive && props.problem === null && model.scannedRecords === 0

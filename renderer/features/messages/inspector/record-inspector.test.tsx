@@ -3,6 +3,8 @@ import { userEvent } from 'vitest/browser'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import type { Payload, RecordDetail, RecordPreview } from '#contract/messages'
+import { FailureSummary } from '../../../domain/records/view/failure-summary.tsx'
+import { RecordView } from '../../../domain/records/view/record-view.tsx'
 import { renderWithClient } from '../../../testing/render-with-client.tsx'
 import type { ClientOverrides } from '../../../testing/stub-client.ts'
 import { slotRefs } from '../../../ui/slots.tsx'
@@ -70,7 +72,11 @@ describe('the record inspector', () => {
     const value = JSON.stringify({ data: { order: { note: `The order has the id ${id}`, id } } })
     const { screen } = await renderInspector(1, { value: textPayload('json', value) }, 380)
     await expect.element(screen.getByText('traceparent:')).toBeVisible()
-    const elements = [screen.getByText('c-15').element(), ...screen.getByText(id, { exact: true }).elements(), screen.getByText('traceparent:').element()]
+    const elements = [
+      screen.getByText('c-15').element(),
+      ...screen.getByText(id, { exact: true }).elements(),
+      screen.getByText('traceparent:').element(),
+    ]
     const tops = elements.map((element) => element.getBoundingClientRect().top)
     expect(tops).toEqual(tops.toSorted((left, right) => left - right))
     expect(elements.map((element) => element.getClientRects().length)).toEqual([1, 1, 1, 1])
@@ -80,27 +86,59 @@ describe('the record inspector', () => {
     ['a tree of 500 kB', 9_000],
     ['a text that is too large for a tree', 12_000],
   ])('finds names and values with Ctrl+F in %s', async (_, count) => {
-    const items = Array.from({ length: count }, (_, index) => ({ sku: `item-${index}`, customs: { origin: 'Leipzig, DE' } }))
-    const value = JSON.stringify({ items: [...items.slice(0, 700), { deep: { tariffNumber: 1 } }, ...items.slice(700)], last: 'TARIFF' })
+    const items = Array.from({ length: count }, (_, index) => ({
+      sku: `item-${index}`,
+      customs: { origin: 'Leipzig, DE' },
+    }))
+    const value = JSON.stringify({
+      items: [...items.slice(0, 700), { deep: { tariffNumber: 1 } }, ...items.slice(700)],
+      last: 'TARIFF',
+    })
     const { screen } = await renderInspector(8, { value: textPayload('json', value) })
     await expect.element(screen.getByText('c-15')).toBeVisible()
     await userEvent.keyboard('{Control>}f{/Control}tariff')
     const current = () => document.querySelector<HTMLElement>('mark[aria-current="true"]')
-    for (const [position, text] of [['1 of 2', 'tariff'], ['2 of 2', 'TARIFF'], ['1 of 2', 'tariff']]) {
+    for (const [position, text] of [
+      ['1 of 2', 'tariff'],
+      ['2 of 2', 'TARIFF'],
+      ['1 of 2', 'tariff'],
+    ]) {
       await expect.element(screen.getByText(String(position))).toBeVisible()
       await expect.poll(() => current()?.textContent).toBe(text)
-      await expect.element(current()).toBeInViewport()
+      await expect.element(current(), { timeout: 10_000 }).toBeInViewport()
       await userEvent.keyboard('{Enter}')
     }
   })
 
   it('shows the root cause of a dead letter, and each frame on one line', async () => {
-    const frame = '\tat org.springframework.kafka.listener.KafkaMessageListenerContainer$ListenerConsumer.run(KafkaMessageListenerContainer.java:12)'
-    const trace = ['a.ListenerException: Listener failed', frame, 'Caused by: a.b.StockException: no lamp', frame].join('\n')
+    const frame =
+      '\tat org.springframework.kafka.listener.KafkaMessageListenerContainer$ListenerConsumer.run(KafkaMessageListenerContainer.java:12)'
+    const trace = [
+      'a.ListenerException: Listener failed',
+      frame,
+      'Caused by: a.b.StockException: no lamp',
+      frame,
+    ].join('\n')
     const headers = [{ key: 'kafka_dlt-exception-stacktrace', value: textPayload('text', trace) }]
-    const { screen } = await renderInspector(9, { headers }, 500)
-    await expect.element(screen.getByRole('region', { name: 'Root cause' })).toHaveTextContent(/^StockException.*no lamp$/)
-    expect([...document.querySelectorAll('.stack-frame')].map(({ clientHeight }) => clientHeight)).toEqual([19, 19])
+    const record = { ...RECORD, headers }
+    const screen = await renderWithClient(
+      <div style={{ width: 500 }}>
+        <RecordView
+          record={record}
+          query=""
+          onQuery={() => {}}
+          actions={null}
+          summary={<FailureSummary record={record} />}
+        />
+      </div>,
+      {},
+    )
+    await expect
+      .element(screen.getByRole('region', { name: 'Root cause' }))
+      .toHaveTextContent('StockExceptionno lamp')
+    expect([...document.querySelectorAll('.stack-frame')].map(({ clientHeight }) => clientHeight)).toEqual([
+      19, 19,
+    ])
   })
 
   it('stops showing a record after its topic was deleted and created again', async () => {

@@ -13,6 +13,9 @@ export const MATCH_MENU: readonly MenuEntry[] = [
 /** The column fits these numbers of characters, so that its width rarely changes while matches arrive. */
 const LENGTH_STEP = 8
 const MAX_LENGTH = 56
+/** In pixels: what the header needs, and what is left beside an open record in a small window. */
+const MIN_WIDTH = 180
+const MAX_CLAIMED_WIDTH = 370
 const SAMPLED_ROW_COUNT = 50
 
 function nameOf({ part, name }: RecordMatch): string {
@@ -35,11 +38,15 @@ export function withMatchColumn(
   length: number,
 ): readonly Column<RecordPreview>[] {
   if (length === 0) return columns
+  const width = Math.max(widthOfText(length), MIN_WIDTH)
   return columns.toSpliced(columns.findIndex(({ id }) => id === 'timestamp') + 1, 0, {
     id: MATCH_COLUMN_ID,
     header: 'Match',
     detail: 'where the search has matched',
-    width: Math.max(widthOfText(length), 180),
+    width,
+    minWidth: Math.min(width, MAX_CLAIMED_WIDTH),
+    maxWidth: width,
+    isFlexible: true,
     isAlwaysVisible: true,
     plainValue: ({ match }) => (match ? { text: toText(match) } : null),
     cell: ({ match }) =>

@@ -8,13 +8,22 @@ import { listQuietColumns, listTableFields } from './table-fields.ts'
 function listColumns(values: readonly object[], savedNames: readonly string[] | null = null): string[] {
   const rows = values.map(
     (value, offset) =>
-      ({ partition: 0, offset, key: { kind: 'text', text: 'k' }, value: { kind: 'json', text: JSON.stringify(value) } }) as RecordPreview,
+      ({
+        partition: 0,
+        offset,
+        key: { kind: 'text', text: 'k' },
+        value: { kind: 'json', text: JSON.stringify(value) },
+      }) as RecordPreview,
   )
   const seen = new FieldCatalog().observe(rows, { addedFields: [], maxCharacters: 1e9, canWiden: true })
   const columns = savedNames?.map((name) => fieldColumnId([name]))
-  const view = columns ? ({ columns, layout: { ...DEFAULT_RECORD_LAYOUT, mode: 'table' } } as unknown as SavedView) : null
+  const view = columns
+    ? ({ columns, layout: { ...DEFAULT_RECORD_LAYOUT, mode: 'table' } } as unknown as SavedView)
+    : null
   const quietIds = listQuietColumns(seen, [], view)
-  return listTableFields(seen.fields, [], []).flatMap(({ id }) => (quietIds.includes(id) ? [] : columnName(id)))
+  return listTableFields(seen.fields, [], []).flatMap(({ id }) =>
+    quietIds.includes(id) ? [] : columnName(id),
+  )
 }
 
 const EVENTS = [1, 2, 3].map((n) => ({
@@ -29,7 +38,10 @@ it('starts with the type and the content, and leaves out what is the same in eve
 })
 
 it('leads through an object that is all the content', () => {
-  expect(listColumns([1, 2, 3].map((id) => ({ payload: { order: { id, n: id } } })))).toEqual(['payload.order.id', 'payload.order.n'])
+  expect(listColumns([1, 2, 3].map((id) => ({ payload: { order: { id, n: id } } })))).toEqual([
+    'payload.order.id',
+    'payload.order.n',
+  ])
 })
 
 it('keeps a field that only some rows have, whichever row comes first', () => {
@@ -37,7 +49,12 @@ it('keeps a field that only some rows have, whichever row comes first', () => {
 })
 
 it('hides nothing if there are too few rows, or if all are the same', () => {
-  expect(listColumns([{ a: 1, b: 1 }, { a: 2, b: 1 }])).toEqual(['a', 'b'])
+  expect(
+    listColumns([
+      { a: 1, b: 1 },
+      { a: 2, b: 1 },
+    ]),
+  ).toEqual(['a', 'b'])
   expect(listColumns([{ a: 1 }, { a: 1 }, { a: 1 }])).toEqual(['a'])
 })
 
