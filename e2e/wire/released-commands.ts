@@ -130,7 +130,7 @@ export const COMMAND_FLAGS = {
     ...FORMAT,
     ...CHANGE,
     ...AUDIT_RULE,
-    ...words('control-port= fault= timeout= command= fail-on='),
+    ...words('control-port= fault= timeout= command= fail-on= allow='),
   ],
   audit: [
     ...CLUSTER,

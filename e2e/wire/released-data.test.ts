@@ -202,9 +202,15 @@ describe.each([
     entryCount: 22,
     queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
   },
+  {
+    commit: '1a961a41',
+    clusterId: 'YpNq4ylVRZCR2UcQ-kICAQ',
+    entryCount: 22,
+    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
+  },
 ])('the data of release $commit', ({ commit, clusterId, entryCount, queryIds }) => {
   const dataDirectory = useReleasedData(commit)
-  const hasExactCopy = commit === '5259485f' || commit === '1289d5d8'
+  const hasExactCopy = ['5259485f', '1289d5d8', '1a961a41'].includes(commit)
   let app: App
   let client: KafkaClient
   const readStatus = () => app.services.localCluster.status({}, CALL_CONTEXT)
@@ -222,6 +228,16 @@ describe.each([
     await client.close()
     await app.dispose()
   })
+
+  if (commit === '1a961a41')
+    it("has the user's alert rule", async () => {
+      const { rules } = await app.services.metrics.listAlerts(
+        { connectionId: LOCAL_CONNECTION_ID },
+        CALL_CONTEXT,
+      )
+      const rule = { name: 'Dialler is behind', item: 'dial*', threshold: 5000, forMs: 60_000 }
+      expect(rules).toContainEqual(expect.objectContaining(rule))
+    })
 
   it('starts the same cluster with its activity log, and sets no file aside', async () => {
     const { activity, system } = app.services

@@ -1,7 +1,7 @@
 /**
  * The names that users' programs and scripts rely on, from the releases at the commits c451160c, 4e2c4201, 92823404,
- * c39e5ace, 5259485f and 1289d5d8. `released-commands.ts` and `released-routes.ts` continue the lists. Add the names of
- * each new release. Never remove or change a name: keep it working instead.
+ * c39e5ace, 5259485f, 1289d5d8 and 1a961a41. `released-commands.ts` and `released-routes.ts` continue the lists. Add the
+ * names of each new release. Never remove or change a name: keep it working instead.
  */
 
 export const words = (text: string) => text.trim().split(/\s+/)
@@ -201,7 +201,7 @@ export const MCP_TOOLS = {
   list_clients: words('connection! client'),
   add_fault: words('connection! fault!'),
   remove_faults: words('connection! id'),
-  test_survival: words('connection! client! faults timeoutMs'),
+  test_survival: words('connection! client! faults timeoutMs allow'),
   describe_my_access: words('connection! checkAgain'),
   audit_topics: words('connection! from! to! match where deadLetters outputsPerInput group since waitMs'),
 }

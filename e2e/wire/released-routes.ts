@@ -33,6 +33,7 @@ export const CONTROL_PORT_ROUTES: Routes = {
   '/topics/{topic}/compact': ['POST'],
   '/topics/{topic}/retention': ['POST'],
   '/findings': ['GET'],
+  '/explanation': ['GET'],
   '/reset': ['POST'],
   '/baseline': ['POST'],
   '/keep': ['POST'],
