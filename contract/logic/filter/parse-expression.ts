@@ -23,7 +23,6 @@ const COMMA = /,/y
 const LIST_START = /(?<!\s)\s+(not\s+)?in\s*[([](?=..)/is
 const SPACES = /\s+/y
 const LONG_ID = /^(?=.*[a-f])[\da-f-]{16,}$/i
-const OUTER_LINE_BREAKS = /^[\r\n]+|(?<![\r\n])[\r\n]+$/g
 
 /** A record must satisfy one comparison of each clause. */
 type Clauses = readonly (readonly Comparison[])[]
@@ -31,8 +30,9 @@ type Clauses = readonly (readonly Comparison[])[]
 /** Reads what a user has typed or pasted into a filter: conditions, or else a text to search for. A string is an error. */
 export function parseFilterText(text: string): readonly Condition[] | string {
   const trimmedText = text.trim() || text
-  // Spaces keep ` 500 ` apart from `1500ms`, as with grep. Around a long id, they were only copied with it.
-  const searchText = LONG_ID.test(trimmedText) ? trimmedText : text.replace(OUTER_LINE_BREAKS, '') || text
+  // Spaces keep ` 500 ` apart from `1500ms`, as with grep. Around a long id or a whole line, they were only copied with it.
+  const isPasted = LONG_ID.test(trimmedText) || /[\r\n]/.test(text.replace(trimmedText, ''))
+  const searchText = isPasted ? trimmedText : text
   const conditions = trimmedText.length > MAX_VALUE_LENGTH ? null : parseExpression(trimmedText)
   if (conditions === null) return [toTextSearch(searchText)]
   return typeof conditions === 'string' ? conditions : withTypedText(conditions, trimmedText)

@@ -29,7 +29,7 @@ it.each([
 it.each([
   [' 500 ', ' 500 '],
   ['ERROR ', 'ERROR '],
-  ['order 17\r\n', 'order 17'],
+  [' order 17\r\n', 'order 17'],
   ['\n', '\n'],
   [' 3f2b8c1e-7a4d-4e9b-b6c0-5d1e8f7a2c94 ', '3f2b8c1e-7a4d-4e9b-b6c0-5d1e8f7a2c94'],
 ])('searches %j as %j', (typed, value) => {
