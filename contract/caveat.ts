@@ -27,6 +27,10 @@ export const CaveatCode = z.enum([
   'unknown',
   /** The input did not say which of several meanings is right, so Loupe chose one. */
   'assumed',
+  /** A write follows the topic's records in its key, its value or its partition. The user can turn each off. */
+  'guessed-key',
+  'guessed-value',
+  'guessed-partitioner',
   /** A part of the input has no effect. */
   'ignored',
   /** A value was converted, and is no longer the same. */

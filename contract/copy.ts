@@ -18,6 +18,7 @@ import {
   TimestampMs,
   TopicName,
 } from './values.ts'
+import { Partitioner, WritePlan } from './write-plan.ts'
 
 /** Maximum number of records that a copy can name one by one. */
 export const MAX_SELECTED_RECORDS = 100_000
@@ -141,6 +142,10 @@ export const TopicTarget = z.object({
   topic: TopicName,
   /** `auto` keeps the partition if the target has the partitions of the source, and no rule changes the key. */
   partitioning: z.enum(['auto', 'same', 'key']).default('auto'),
+  /** Places the records that go by key. Without it, an import follows the topic's records, and a copy uses murmur2. */
+  partitioner: Partitioner.optional(),
+  /** The parts of a file's rows that are written as they are, whatever the topic's records and schemas are. */
+  textParts: z.array(z.enum(['key', 'value'])).optional(),
   /** For a new topic. The default is the number of partitions in the source. */
   partitionCount: z.number().int().min(1).max(10_000).optional(),
   timestamps: z.enum(['keep', 'now']).default('keep'),
@@ -254,6 +259,8 @@ export const CopyPlan = z.object({
       hasTransactions: z.boolean(),
       /** The subjects whose latest schemas encode the text of a file. */
       encodingSubjects: z.array(z.string()),
+      /** For an import. Pass it to `start`, which then writes exactly what the rows show. */
+      writePlan: WritePlan.optional(),
     })
     .nullable(),
   schemas: z.array(SchemaMapping),
@@ -300,6 +307,7 @@ const StartInput = CopySpec.extend({
    * start. A command needs this, because a connection from its flags ends with its process.
    */
   resumes: z.string().optional(),
+  writePlan: WritePlan.optional(),
 })
 
 /** The `copy` service. */

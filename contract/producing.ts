@@ -17,6 +17,7 @@ import {
   SizeBytes,
   TimestampMs,
 } from './values.ts'
+import { WritePlan } from './write-plan.ts'
 
 /** Maximum number of types of one topic among which a text chooses. */
 export const MAX_RECORD_TYPES = 8
@@ -52,8 +53,17 @@ export const PartEncoding = z.object({
   description: z.string(),
   /** Set if text in the format `auto` is completed like the topic's records, or differs from them. */
   habit: z.string().optional(),
+  /** Why the encoding is not known. Only for `isLenient`. */
+  problem: z.string().optional(),
 })
 export type PartEncoding = z.infer<typeof PartEncoding>
+
+/** All that one sample has decided about a write. */
+export const PlannedTopic = z.object({ key: PartEncoding, value: PartEncoding, plan: WritePlan })
+export type PlannedTopic = z.infer<typeof PlannedTopic>
+
+/** The plan of `target` that the user has seen. A call without one makes its own. */
+const ShownPlan = WritePlan.optional()
 
 /** The key, value or header to produce: null, empty, text, or bytes. Without a schema or format, text is sent as UTF-8. */
 export const PayloadInput = z.discriminatedUnion('type', [
@@ -89,6 +99,7 @@ export const ProduceInput = z.object({
   headers: HeaderInputs,
   /** If null, the current time is used. */
   timestampMs: RecordTimestamp.nullable(),
+  plan: ShownPlan,
   compression: Compression,
   confirmation: Confirmation,
 })
@@ -150,6 +161,7 @@ export const RunInput = z.object({
   headers: HeaderInputs,
   /** If true, template expressions such as `{{uuid}}` are expanded. If false, the text is sent unchanged. */
   fillsTemplates: z.boolean(),
+  plan: ShownPlan,
   compression: Compression,
   confirmation: Confirmation,
 })
@@ -175,7 +187,7 @@ export const RunStatus = z.object({
   /** Cancelling this job stops the run. */
   jobId: z.string(),
   state: z.enum(['running', 'paused', 'done', 'stopped', 'failed']),
-  input: RunInput.omit({ confirmation: true }),
+  input: RunInput.omit({ confirmation: true, plan: true }),
   startedAtMs: TimestampMs,
   /** Number of records sent so far, which is also the index of the next record. */
   sentCount: z.number().int(),
@@ -231,6 +243,7 @@ export const BatchInput = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
   records: z.array(BatchRecord).max(MAX_BATCH_RECORDS).or(LineRecords),
+  plan: ShownPlan,
 })
 export type BatchInput = z.infer<typeof BatchInput>
 
@@ -250,16 +263,18 @@ export type BatchProblem = z.infer<typeof BatchProblem>
 /** The `producing` service. */
 export const producing = {
   target: query({
-    doc: 'Finds out how a topic encodes its keys and values. Fails with `not-found`, so that a typo cannot create a topic.',
+    doc: 'Makes the plan for a write from the newest records of a topic. Fails with `not-found`, so that a typo cannot create a topic.',
     input: z.object({
       connectionId: ConnectionId,
       topic: z.string(),
       formats: PayloadFormats,
       ignoreRules: IgnoredRules,
+      /** If true, a key or value whose schema cannot be found gets a `problem`, so that it does not fail the other. */
+      isLenient: z.boolean().optional(),
     }),
-    output: z.object({
-      key: PartEncoding,
-      value: PartEncoding,
+    output: PlannedTopic.extend({
+      /** What the plan guesses. A send reports those that it has used as its caveats. */
+      guesses: Caveats,
       /** Null if the user may not read the configs. */
       maxMessageBytes: SizeBytes.nullable(),
     }),
@@ -274,7 +289,7 @@ export const producing = {
   checkBatch: query({
     doc: 'Encodes records and checks their partitions without producing them, and returns the first problem.',
     input: BatchInput,
-    output: BatchProblem.nullable(),
+    output: z.object({ problem: BatchProblem.nullable(), caveats: Caveats }),
   }),
   sendBatch: mutation({
     doc: 'Produces records in order with acks=all. Stops before the first record that cannot be encoded.',
@@ -326,6 +341,7 @@ export const producing = {
       key: true,
       value: true,
       headers: true,
+      plan: true,
     }),
     output: z.string(),
   }),
@@ -335,6 +351,7 @@ export const producing = {
       connectionId: ConnectionId,
       topic: z.string(),
       keys: z.array(PayloadInput).max(100),
+      plan: ShownPlan,
     }),
     output: z.array(PartitionIndex.nullable()),
   }),

@@ -6,6 +6,7 @@ import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { CsvForm } from './logic/csv-text.ts'
+import { PlannedTopic } from './producing.ts'
 import { Confirmation, ConnectionId, IgnoredRules, TimestampMs, TopicName } from './values.ts'
 
 /** The size of the chunks in which `addFile` receives a file. */
@@ -147,6 +148,8 @@ export const SqlProducePlan = z.object({
   timestamp: z.enum(['column', 'now', 'broker']),
   /** The beginning of the first value, before it is encoded. */
   example: z.string().nullable(),
+  /** Pass it to `produce`, which then writes exactly what this plan describes. */
+  planned: PlannedTopic,
   options: SqlProduceOptions,
   /** Number of rows to which `writesTombstones` applies. */
   emptyRowCount: z.number(),
@@ -164,6 +167,9 @@ const ProduceRowsInput = z.object({
   topic: TopicName,
   options: SqlProduceOptions.optional(),
   ignoreRules: IgnoredRules,
+  /** If true, text gets no envelope, type header or binary integer, and keys go by Kafka's default. */
+  isLiteral: z.boolean().optional(),
+  planned: PlannedTopic.optional(),
 })
 
 const EmptyObject = z.object({})

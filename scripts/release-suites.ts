@@ -247,6 +247,10 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     files: wire('previous-release'),
     guards: ['contract/logic/', 'electron/cli/', 'electron/control/', ...services('sql')],
   },
+  'write-judges': {
+    files: wire('write-judges'),
+    guards: ['broker/serde/model/', ...services('producing', 'shared/payloads')],
+  },
   'other-servers': {
     files: wire('other-servers'),
     fullFiles: app('managed-services'),

@@ -70,7 +70,14 @@ export interface TestControl {
   records(topic: string, query?: RecordQuery): Promise<readonly TestRecord[]>
   /** Compares the input of an application with its output. Here, `waitMs` defaults to 30 s. */
   audit(options: AuditOptions & Pick<WaitOptions, 'signal'>): Promise<AuditReport>
-  produce(topic: string, records: readonly NewTestRecord[]): Promise<void>
+  /** A key goes where the topic's producers would put it, unless `partitioner` names another way. */
+  produce(
+    topic: string,
+    records: readonly NewTestRecord[],
+    options?: {
+      readonly partitioner?: 'auto' | 'murmur2' | 'crc32' | 'fnv1a' | 'streams-window' | 'kafkajs-legacy'
+    },
+  ): Promise<void>
   createTopic(
     topic: string,
     options?: {

@@ -156,6 +156,12 @@ export class RegistryClient extends ServiceClient {
     return list(`schemas/ids/${first.id}/versions?subject=${encodeURIComponent(`:${first.context}:`)}`)
   }
 
+  /** Returns the id of the schema with this GUID in the default context, or null if it has none there. */
+  async findIdOfGuid(guid: string): Promise<number | null> {
+    const ids = await this.request(ContextIds, { path: `schemas/guids/${guid}/ids` })
+    return ids.find(({ context }) => context === '.' || context === '')?.id ?? null
+  }
+
   /** Resolves references transitively. */
   async references(references: readonly Reference[]): Promise<ResolvedSchema['references']> {
     const resolved: ResolvedSchema['references'] = []

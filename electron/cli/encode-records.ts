@@ -2,12 +2,20 @@
 import type { AppClient } from '#contract'
 import type { PayloadFormat } from '#contract/messages'
 import type { PartEncoding, PayloadInput } from '#contract/producing'
+import { PartitionerChoice } from '#contract/write-plan'
+import { choiceFlag } from './flags.ts'
 import type { ClusterContext } from './read-cluster.ts'
 import { chooseFormats, withTopicSuggestion } from './read-records.ts'
 
+export const PARTITIONER_FLAG = choiceFlag(
+  "how a key chooses its partition; auto follows the topic's records",
+  PartitionerChoice.options,
+  'auto',
+)
+
 export type TopicEncoding = Awaited<ReturnType<AppClient['producing']['target']>>
 
-/** Uses the chosen format, or else the subject of the topic, or else the format of its newest record. */
+/** Returns the plan for a write. It uses the chosen format, or else the subject of the topic, or else the format of its newest record. */
 export async function findTopicEncoding(
   { client, connectionId, options }: ClusterContext,
   topic: string,

@@ -3,10 +3,13 @@ import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
 import { encodeBatch } from '../services/producing/record-feed.ts'
+import { planWrite } from '../services/shared/payloads/plan-write.ts'
 import { TopicFitter } from '../services/shared/payloads/topic-fitter.ts'
 import { readLineBatches } from './line-batches.ts'
 
-const fitter = new TopicFitter({ topic: 'lines', partitionCount: 1, records: [], hasFailed: false })
+const fitter = new TopicFitter(
+  planWrite({ topic: 'lines', partitionCount: 1, records: [], hasFailed: false }),
+)
 const LINES = ['', 'a→', 'é→😀→', '\ufeffb→b', '→c\rd', `long→${'x'.repeat(50)}`]
 const FAULTS = [
   { line: Buffer.from('z→z'), reason: null },

@@ -7,6 +7,7 @@ import { AppError } from '#contract/errors'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
 import type { ScanInput, WholeRecord } from '#contract/messages'
 import type { PayloadInput } from '#contract/producing'
+import { type PartitionerChoice, withPartitioner } from '#contract/write-plan'
 import { asSentence } from '../services/shared/runtime/sentence.ts'
 import { findTopicEncoding, type TopicEncoding, toPayloadInput } from './encode-records.ts'
 import type { ClusterContext } from './read-cluster.ts'
@@ -43,27 +44,32 @@ export async function produceTextRecords(
   {
     records,
     isLiteral = false,
+    partitioner,
   }: {
     readonly records: readonly z.output<typeof RecordInput>[]
     /** If true, plain text gets no envelope and no header: a test can leave them out on purpose. */
     readonly isLiteral?: boolean
+    readonly partitioner?: PartitionerChoice | undefined
   },
 ) {
   const found = await findTopicEncoding(target, topic)
   const choose = (part: 'key' | 'value') =>
-    isLiteral && found[part].format === 'auto' ? { ...found[part], format: 'text' as const } : found[part]
+    isLiteral && found[part].format === 'auto' && found[part].schema === null
+      ? { ...found[part], format: 'text' as const, description: 'UTF-8 text' }
+      : found[part]
   const encoding = { ...found, key: choose('key'), value: choose('value') }
   const batch = {
     connectionId: target.connectionId,
     topic,
+    plan: withPartitioner(found.plan, partitioner),
     records: records.map((record) => toBatchRecord(record, encoding)),
   }
   const { producing } = target.client
-  const invalid = await producing.checkBatch(batch, target.options)
-  const { writtenCount, problem } =
-    invalid === null
+  const check = await producing.checkBatch(batch, target.options)
+  const { writtenCount, problem, caveats } =
+    check.problem === null
       ? await producing.sendBatch({ ...batch, feedId: randomUUID(), isLast: true, compression: 'none' })
-      : { writtenCount: 0, problem: invalid }
+      : { ...check, writtenCount: 0 }
   const hasBase64Text = batch.records
     .flatMap(({ key, value, headers }) => [key, value, ...headers.map((header) => header.value)])
     .some((part) => part.type === 'text' && part.text.startsWith('base64:'))
@@ -71,7 +77,13 @@ export async function produceTextRecords(
     'Text that starts with base64: was written as text. To write bytes, list the part in binaryParts.',
   ]
   if (problem === null)
-    return { writtenCount, valueEncoding: encoding.value.description, ...(hasBase64Text && { warnings }) }
+    return {
+      writtenCount,
+      valueEncoding: encoding.value.description,
+      partitioner: batch.plan.placement.partitioner,
+      ...(hasBase64Text && { warnings }),
+      ...(caveats.length > 0 && { caveats }),
+    }
   throw new AppError(
     'invalid-input',
     `records[${problem.index}]: ${asSentence(problem.message)} Records written: ${writtenCount}.`,

@@ -6,6 +6,12 @@ import { fieldsOf } from '#broker/base/objects'
 import type { AppClient } from '#contract'
 import { type Caveat, Caveats, mergeCaveats, withSubject } from '#contract/caveat'
 
+const OFF_FLAGS: Partial<Record<Caveat['code'], string>> = {
+  'guessed-key': '--key-format text',
+  'guessed-value': '--value-format text',
+  'guessed-partitioner': '--partitioner murmur2',
+}
+
 type Method = (input: unknown, options?: unknown) => Promise<unknown> | AsyncIterable<unknown>
 
 export interface WatchedClient {
@@ -55,6 +61,8 @@ function findCaveats(value: unknown): readonly Caveat[] {
 /** Returns the sentence of a caveat, with the next step. `readToEnd` names the flag or argument that reads late records. */
 export function describeCaveat({ code, message }: Caveat, readToEnd = '--read-to-end'): string {
   if (code === 'late') return `${message} ${readToEnd} reads them.`
+  const offFlag = OFF_FLAGS[code]
+  if (offFlag !== undefined) return `${message} ${offFlag} turns this off.`
   return code === 'held-back' ? `${message} "loupe transactions list" shows the open transactions.` : message
 }
 

@@ -27,7 +27,7 @@ export async function openTestControl(
       toRecords(await (await load()).waitForRecords({ ...options, topic })),
     records: async (topic, query) => toRecords(await (await load()).records({ ...query, topic })),
     audit: async (options) => (await load()).audit(options),
-    produce: async (topic, records) => (await load()).produce({ topic, records }),
+    produce: async (topic, records, options) => (await load()).produce({ ...options, topic, records }),
     createTopic: async (topic, options) => (await load()).createTopic({ ...options, topic }),
     compact: async (topic) => (await load()).compact({ topic }),
     applyRetention: async (topic) => (await load()).applyRetention({ topic }),

@@ -9,6 +9,7 @@ import { labOf } from '#broker/launch/labs'
 import { AUDIT_FIELDS } from '#contract/audit'
 import { AppError } from '#contract/errors'
 import { TopicName } from '#contract/values'
+import { PartitionerChoice } from '#contract/write-plan'
 import { runAudit } from '../cli/run-audit.ts'
 import { waitForMetadata } from '../services/shared/cluster/wait-for-metadata.ts'
 import type { attachServices } from '../wiring/attach-services.ts'
@@ -114,8 +115,9 @@ export function createTestActions(parts: ControlledParts, start: ClusterStart) {
           startOffsets: [...(await baseline.listStartOffsets()), ...(options.startOffsets ?? [])],
         }),
     ),
-    produce: action({ topic: TopicName, records: NewRecords }, ({ topic, records }) =>
-      produce(test, topic, records),
+    produce: action(
+      { topic: TopicName, records: NewRecords, partitioner: PartitionerChoice.optional() },
+      ({ topic, ...options }) => produce(test, topic, options),
     ),
     createTopic: action(
       { topic: TopicName, partitions: z.int().min(1).default(-1), configs: Configs.default({}) },

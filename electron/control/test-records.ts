@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { planRanges } from '#broker'
+import { BoundedCache } from '#broker/base/bounded-cache'
 import { describeError } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import type { TopicPartition } from '#broker/client/index'
@@ -8,6 +9,7 @@ import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { plural } from '#contract/logic/format-number'
 import { MAX_BATCH_RECORDS } from '#contract/producing'
+import type { PartitionerChoice } from '#contract/write-plan'
 import { parseFilters } from '../cli/read-records.ts'
 import { produceTextRecords, RecordInput, readRecords, toTextRecord } from '../cli/text-records.ts'
 import { describeHeldRanges } from '../services/shared/records/held-records.ts'
@@ -128,12 +130,31 @@ export async function hasRecordFrom(
   return records.length > 0 || !isAtEnd
 }
 
+/** The notes that each cluster has printed. The kits write one record at a time, and would repeat them for each. */
+const printedNotes = new WeakMap<TestCluster, BoundedCache<string, true>>()
+const MAX_PRINTED_NOTES = 1_000
+
+/** A guess is said on stderr, which every kit passes on. A warning would fail the tests of a strict project. */
 export async function produce(
   test: TestCluster,
   topic: string,
-  records: z.output<typeof NewRecords>,
+  options: {
+    readonly records: z.output<typeof NewRecords>
+    readonly partitioner?: PartitionerChoice | undefined
+  },
 ): Promise<void> {
-  await produceTextRecords(await test.reachApp(), topic, { records, isLiteral: true })
+  const { caveats = [] } = await produceTextRecords(await test.reachApp(), topic, {
+    ...options,
+    isLiteral: true,
+  })
+  const printed = printedNotes.get(test) ?? new BoundedCache<string, true>(MAX_PRINTED_NOTES)
+  printedNotes.set(test, printed)
+  for (const { code, message } of caveats) {
+    const offText = code === 'guessed-partitioner' ? ' The partitioner "murmur2" turns this off.' : ''
+    const note = `loupe: ${topic}: ${message}${offText}\n`
+    if (!printed.has(note)) process.stderr.write(note)
+    printed.set(note, true)
+  }
 }
 
 function toTextParts(record: unknown): unknown {

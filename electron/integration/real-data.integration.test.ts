@@ -323,7 +323,10 @@ describe('what Loupe sends', () => {
       value: toPayloadInput(value, target.value),
       ...({ headers: [], partition: null, timestampMs: null, compression: 'none' } as const),
     }
-    const produced = await producing.send({ ...address, ...record, headers: [], ...more }, CALL_CONTEXT)
+    const produced = await producing.send(
+      { ...address, ...record, plan: target.plan, headers: [], ...more },
+      CALL_CONTEXT,
+    )
     return { ...(await get(topic, produced)), caveats: produced.caveats ?? [] }
   }
 
@@ -424,7 +427,7 @@ describe('what Loupe sends', () => {
     for (let count = 0; count < 21; count += 1)
       await send('json.stock', 'other', '{"sku":"x"}', { partition: 2 })
     expect(await send('json.stock', 'moved', null)).toMatchObject({ partition: 2 })
-    expect((await send('json.stock', 'moved ', null)).caveats.at(-1)?.message).toContain('deletes nothing')
+    expect((await send('json.stock', 'moved ', null)).caveats[0]?.message).toContain('deletes nothing')
   })
 
   it("has Spring's type header, unless the user chooses the format", async () => {
@@ -448,7 +451,12 @@ describe('what Loupe sends', () => {
     await expect(send('avro.accounts', 'a', '{"other":1}')).rejects.toThrow(
       /shop.Credited.*shop.Opened|shop.Opened.*shop.Credited/,
     )
-    await expect(send('cdc.public.invoices', '1001', null)).rejects.toThrow('the type struct')
+  })
+
+  it('is sent as it is, with a note, if it does not fit a guessed envelope', async () => {
+    const sent = await send('cdc.public.invoices', '1001', null)
+    expect(sent.key.text).toBe('1001')
+    expect(sent.caveats[0]?.message).toContain('the type struct')
   })
 
   it(

@@ -23,6 +23,7 @@ import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { changeCommand, clusterCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
+import { PARTITIONER_FLAG } from '../encode-records.ts'
 import {
   choiceFlag,
   type FlagValues,
@@ -84,6 +85,7 @@ const PIPELINE_FLAGS = {
 
 const TARGET_FLAGS = {
   partitioning: choiceFlag('keep the partition, or choose it by key', ['auto', 'same', 'key'], 'auto'),
+  partitioner: PARTITIONER_FLAG,
   partitions: integerFlag('the number of partitions, if the target is new', { min: 1, max: 10_000 }),
   timestamps: choiceFlag('the timestamps to write', ['keep', 'now'], 'keep'),
   schemas: choiceFlag('map schema ids, keep the bytes, or write JSON', ['map', 'keep', 'json'], 'map'),
@@ -155,6 +157,8 @@ export const importRecords = changeCommand({
     'headers-column': textFlag('NAME', 'the same for the headers'),
     'timestamp-column': textFlag('NAME', 'the same for the timestamp'),
     'partition-column': textFlag('NAME', 'the same for the partition'),
+    'key-format': choiceFlag("text ignores the topic's schema and its records", ['auto', 'text'], 'auto'),
+    'value-format': choiceFlag('the same for values', ['auto', 'text'], 'auto'),
     ...PIPELINE_FLAGS,
     ...TARGET_FLAGS,
   },
@@ -187,8 +191,9 @@ export const importRecords = changeCommand({
         type: parseChoice(type, ColumnType.options, `The type of ${name}`),
       })),
     }
+    const textParts = (['key', 'value'] as const).filter((part) => flags[`${part}-format`] === 'text')
     return withInputFile(call, { file, isResumed: flags.resume !== undefined }, (filePath) =>
-      copyToTopic(call, { source: { ...source, path: filePath }, connection, topic }),
+      copyToTopic(call, { source: { ...source, path: filePath }, connection, topic, textParts }),
     )
   },
 })
@@ -269,7 +274,9 @@ async function copyToTopic(
     source,
     connection,
     topic,
+    textParts = [],
   }: {
+    readonly textParts?: TopicTarget['textParts']
     readonly source: CopySpecInput['source']
     readonly connection: ConnectionProfile
     readonly topic: string
@@ -285,6 +292,8 @@ async function copyToTopic(
     connectionId,
     topic,
     partitioning,
+    ...(flags.partitioner !== 'auto' && { partitioner: flags.partitioner }),
+    ...(textParts.length > 0 && { textParts }),
     partitionCount: flags.partitions,
     timestamps,
     schemas,
@@ -337,7 +346,13 @@ async function copyToTopic(
     { rows, notes, caveats: plan?.caveats ?? [], objectName: topic },
   )
   if (confirmation === null) return 0
-  const { id } = await client.copy.start({ ...spec, connectionId, confirmation, resumes: flags.resume })
+  const { id } = await client.copy.start({
+    ...spec,
+    connectionId,
+    confirmation,
+    resumes: flags.resume,
+    writePlan: plan?.topic?.writePlan,
+  })
   return followCopy(call, id)
 }
 

@@ -3,16 +3,16 @@
 import { randomUUID } from 'node:crypto'
 import { countOf } from '#broker/base/count-of'
 import { describeError } from '#broker/base/logger'
-import type { Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { FormatName } from '#contract/messages'
 import { Compression } from '#contract/producing'
+import { withPartitioner } from '#contract/write-plan'
 import { UsageError } from '../../flags/options.ts'
 import { asSentence } from '../../services/shared/runtime/sentence.ts'
 import type { ChangeCall } from '../call.ts'
 import { changeCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
-import { findTopicEncoding, type TopicEncoding } from '../encode-records.ts'
+import { findTopicEncoding, PARTITIONER_FLAG, type TopicEncoding } from '../encode-records.ts'
 import { FeedWindow } from '../feed-window.ts'
 import { choiceFlag, IGNORE_RULE_FLAG, integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
 import { OWN_FORMAT_FLAGS, readFormatFlags } from '../format-flags.ts'
@@ -34,6 +34,7 @@ const FLAGS = {
     ...integerFlag('the partition (default: by key)', { min: 0, max: 2_147_483_647 }),
     short: 'p',
   },
+  partitioner: PARTITIONER_FLAG,
   compression: choiceFlag('the compression', Compression.options, 'none'),
   'key-format': choiceFlag(
     'how to encode keys, where text ignores the schema',
@@ -105,7 +106,8 @@ interface Feed {
  */
 async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: Feed) {
   const { client, connectionId, flags, terminal } = call
-  const feed = { connectionId, topic, feedId: randomUUID(), compression: flags.compression }
+  const plan = withPartitioner(encoding.plan, flags.partitioner)
+  const feed = { connectionId, topic, plan, feedId: randomUUID(), compression: flags.compression }
   const separator = flags['key-separator']?.replaceAll('\\t', '\t')
   const sharedFields = {
     keyEncoding: { format: encoding.key.format, schema: encoding.key.schema ?? undefined },
@@ -123,8 +125,8 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
     const send = async () => {
       if (confirmation !== null)
         return client.producing.sendBatch({ ...batch, isLast: lines === '', confirmation })
-      const problem = await client.producing.checkBatch(batch)
-      return { writtenCount: problem?.index ?? lineNumbers.length, problem, caveats: Array.of<Caveat>() }
+      const result = await client.producing.checkBatch(batch)
+      return { ...result, writtenCount: result.problem?.index ?? lineNumbers.length }
     }
     const { writtenCount, problem, caveats } = await waitForRegistry(terminal, () =>
       terminal.signal.aborted ? send() : terminal.withoutInterruption(send),

@@ -5,8 +5,8 @@ import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange, toStagedChange } from '#contract/logic/change-batches'
 import { requireAllDone } from '#contract/logic/change-results'
-
 import { TopicName } from '#contract/values'
+import { PartitionerChoice } from '#contract/write-plan'
 import { planReset, planTopicChanges } from '../plan-changes.ts'
 import { parseResetTarget } from '../read-cluster.ts'
 import { produceTextRecords, RecordInput } from '../text-records.ts'
@@ -118,18 +118,25 @@ export const CHANGE_TOOLS: readonly Tool[] = [
     name: 'produce_records',
     description:
       'Produces records to a topic of a throw-away cluster or of the local cluster. If the topic has a schema, pass JSON, which is encoded with it. Remote clusters refuse this.',
-    effect: 'change',
+    effect: 'destroy', // a tombstone deletes its key, and a newer value replaces an older one
     input: {
       topic: z.string(),
       records: z.array(AssistantRecord).min(1).max(MAX_PRODUCED_RECORDS),
+      partitioner: PartitionerChoice.default('auto').describe("auto follows the topic's records"),
+      literal: z
+        .boolean()
+        .default(false)
+        .describe("Add no envelope or type header that the topic's records have"),
     },
-    run: async ({ topic, records }, target) => {
+    run: async ({ topic, records, partitioner, literal }, target) => {
       if (target.access !== 'apply')
         throw new AppError(
           'read-only',
           `Assistants cannot produce to ${target.name}, because records cannot be staged.`,
         )
       return produceTextRecords({ ...target, connectionId: target.writableId }, topic, {
+        partitioner,
+        isLiteral: literal,
         records: records.map((record) => ({
           ...record,
           key: toText(record.key),

@@ -168,7 +168,7 @@ export class CopyService {
     })
   }
 
-  async #plan(input: CopySpec, context: CallContext) {
+  async #plan({ writePlan, ...input }: CopySpec & Pick<PlanCall, 'writePlan'>, context: CallContext) {
     const scan = (probe: ScanInput) => this.#options.scan(probe, context)
     const filters =
       input.source.type === 'topic'
@@ -184,12 +184,12 @@ export class CopyService {
     const leavesProduction = isProduction(source) && !isProduction(target)
     return {
       ...settings,
-      ...(await copier.plan({ ...this.#createCall(settings), leavesProduction }, context)),
+      ...(await copier.plan({ ...this.#createCall(settings), leavesProduction, writePlan }, context)),
     }
   }
 
   async #start(
-    { resumes, ...input }: CopySpec & { readonly resumes?: string | undefined },
+    { resumes, ...input }: CopySpec & Pick<PlanCall, 'writePlan'> & { readonly resumes?: string | undefined },
     context: CallContext,
   ): Promise<StoredCopy> {
     if (resumes !== undefined) return this.#resumeWith(resumes, input)

@@ -12,12 +12,13 @@ import type { TextPayload } from '#contract/logic/record-text'
 import { describeUnreadTail } from '#contract/logic/records/range'
 import { PREVIEW_CHARACTERS } from '#contract/messages'
 import { formatHex } from '../shared/payloads/payload-format.ts'
-import { openTopicFitter } from '../shared/payloads/topic-fitter.ts'
+import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
 import { createLineConverter, toTextRecord } from './files/export-line.ts'
 import { requireDuckDb } from './files/parquet.ts'
+import { planImport } from './files/plan-import.ts'
 import { listReadableFields } from './list-readable-fields.ts'
 import { maskBeforeScripts } from './mask-before-scripts.ts'
 import { type Clients, describeRegistries, openSource } from './open-source.ts'
@@ -62,10 +63,20 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
           client: context.clients.of(call.targetAddress),
         })
       : null
+  const registries = describeRegistries(call)
+  const writePlan =
+    target.type === 'topic' && spec.source.type === 'file' && topicPlan?.decisions.newTopic === null
+      ? (call.writePlan ??
+        (await planImport(target, {
+          client: context.clients.of(call.targetAddress),
+          registry: registries.registry,
+          signal: context.signal,
+        })))
+      : undefined
   const converter =
     target.type === 'topic' && topicPlan !== null
       ? new RecordConverter({
-          ...describeRegistries(call),
+          ...registries,
           findClusterId: () => context.clients.readClusterId(call.targetAddress, context.signal),
           ...topicPlan.decisions,
           topic: topicPlan.topic,
@@ -73,10 +84,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
           compression,
           payloads,
           isDryRun: true,
-          fitter:
-            call.spec.source.type === 'file' && topicPlan.decisions.newTopic === null
-              ? await openTopicFitter(context.clients.of(call.targetAddress), target.topic, context.signal)
-              : null,
+          fitter: writePlan ? new TopicFitter(writePlan) : null,
         })
       : null
   if (target.type === 'file' && target.format === 'parquet') (await requireDuckDb()).close()
@@ -158,6 +166,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       partitioning: topicPlan.decisions.partitioning,
       hasTransactions: topicPlan.decisions.hasTransactions,
       encodingSubjects: converter?.encodingSubjects ?? [],
+      writePlan,
     },
     schemas,
     caveats: mergeCaveats([
@@ -182,6 +191,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     targetClusterId: await context.clients.readClusterId(call.targetAddress, context.signal),
     compression,
     plainParts: call.spec.source.type === 'file' ? await converter?.listPlainParts() : undefined,
+    writePlan,
     valueSchemaIds: isExact ? (converter?.mapper?.valueIds ?? []) : [],
   }
   return { plan, decisions }

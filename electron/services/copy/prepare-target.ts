@@ -2,8 +2,9 @@
 
 import { assert } from '#broker/base/assert'
 import { AppError } from '#contract/errors'
-import { openTopicFitter } from '../shared/payloads/topic-fitter.ts'
+import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
+import { planImport } from './files/plan-import.ts'
 import { type Clients, describeRegistries, type openSource } from './open-source.ts'
 import { RecordConverter } from './record-converter.ts'
 import type { SchemaMapper } from './schema-mapper.ts'
@@ -60,18 +61,20 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     signal,
   })
   const { reader, payloads } = await open(sink.start)
+  const registries = describeRegistries(call)
+  const needsPlan = call.spec.source.type === 'file' && decisions.newTopic === null && !call.isCancelled
+  const writePlan = needsPlan
+    ? (decisions.writePlan ?? (await planImport(target, { client, registry: registries.registry, signal })))
+    : null
   const converter = new RecordConverter({
     ...decisions,
-    ...describeRegistries(call),
+    ...registries,
     findClusterId: async () => decisions.targetClusterId,
     target,
     topic,
     payloads,
     isDryRun: false,
-    fitter:
-      call.spec.source.type === 'file' && decisions.newTopic === null && !call.isCancelled
-        ? await openTopicFitter(client, name, signal)
-        : null,
+    fitter: writePlan && new TopicFitter(writePlan),
   })
   if (
     converter.mapper !== null &&

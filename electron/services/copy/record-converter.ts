@@ -1,6 +1,6 @@
 /** Converts records for a topic: their schema ids, partitions and timestamps. Refuses records that the broker would. */
 
-import { type BatchRecord, partitionForKey, systemRuntime } from '#broker'
+import { type BatchRecord, systemRuntime } from '#broker'
 import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import { readSchemaFrame, SCHEMA_HEADERS, withSchemaFrame } from '#broker/serde/schema-frame'
@@ -10,6 +10,7 @@ import type { RecordHeader } from '#broker/wire/record'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import { approximate, type Caveat } from '#contract/caveat'
 import type { SchemaMapping, TopicTarget } from '#contract/copy'
+import { PARTITIONERS } from '../shared/cluster/key-partition.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
@@ -201,12 +202,12 @@ export class RecordConverter {
       const { fitter } = this.#options
       if (fitter === null || record.partition !== null || encoded !== bytes || target.schemas !== 'map')
         return
-      if (part === 'value') content.headers = fitter.completeHeaders(bytes.toString(), content.headers)
-      if (fitter.describe(part) === null) return
-      const fitted = fitter.encodeText(bytes.toString(), part)
-      if (!Buffer.isBuffer(fitted))
-        throw new BadRecordError(`The ${part} does not fit ${target.topic}. ${fitted.message}`)
-      content[part] = fitted
+      if (fitter.isPlain || target.textParts?.includes(part)) return
+      const text = bytes.toString()
+      content.headers = fitter.completeHeaders(text, part, content.headers)
+      const fitted = fitter.encodeText(text, part)
+      if (Buffer.isBuffer(fitted)) content[part] = fitted
+      else fitter.reportMisfit(part, fitted.message)
       return
     }
     if (!this.#readsSchemas) return
@@ -245,7 +246,9 @@ export class RecordConverter {
   /** Encodes the text of a file with the first type of the target that fits, if it has a schema. */
   #encodeText(bytes: Buffer, part: PayloadPart, cell: Cell): Buffer {
     const encodings =
-      this.#targetSchemas === null || this.#options.plainParts?.includes(part)
+      this.#targetSchemas === null ||
+      this.#options.plainParts?.includes(part) ||
+      this.#options.target.textParts?.includes(part)
         ? []
         : this.#encodings.get(part)
     if (encodings === undefined)
@@ -280,9 +283,10 @@ export class RecordConverter {
     const { partitioning, topic, target, fitter } = this.#options
     const { partitionCount } = topic
     const samePartition = details?.targetPartition ?? partition
+    const chosen = target.partitioner ?? 'murmur2'
     if (partitioning === 'key' || samePartition === null) {
       if (key !== null)
-        return fitter?.place({ key, value, partition: null }) ?? partitionForKey(key, partitionCount)
+        return fitter?.place({ key, value, partition: null }) ?? PARTITIONERS[chosen](key, partitionCount)
       return samePartition === null ? null : samePartition % partitionCount // keeps the order of records without a key
     }
     if (samePartition < partitionCount) return samePartition

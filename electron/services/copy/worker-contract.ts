@@ -16,6 +16,7 @@ import {
 } from '#contract/copy'
 import { query, stream } from '#contract/define'
 import type { MaskingRules } from '#contract/settings'
+import { WritePlan } from '#contract/write-plan'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { RuleSettings } from './transform/compile-rule.ts'
 
@@ -56,6 +57,8 @@ export const Decisions = z.object({
   valueSchemaIds: z.array(z.number().int()),
   /** The parts that had no subject in the target. Their text stays text, also after the import has registered the file's schemas. */
   plainParts: z.array(z.enum(['key', 'value'])).optional(),
+  /** Only for an import into a topic that exists. An import that 0.5.0 or an earlier release has started lacks it. */
+  writePlan: WritePlan.optional(),
 })
 export type Decisions = z.infer<typeof Decisions>
 
@@ -70,6 +73,8 @@ export interface PlanCall extends RuleSettings {
   readonly screenMasking: MaskingRules | undefined
   /** If true, a plan lists the readable fields also if nothing masks them. */
   readonly leavesProduction?: boolean
+  /** The plan of an import that the user has seen. */
+  readonly writePlan?: WritePlan | undefined
 }
 
 export interface RunCall extends PlanCall {

@@ -4,13 +4,14 @@
  */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
+import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { MAX_UNCONFIRMED_RECORDS, type RunInput } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
 import { createPayloadEncoder } from '../shared/payloads/payload-encoder.ts'
 import type { SchemaCache } from '../shared/payloads/schema-decoders.ts'
-import { openTopicFitter } from '../shared/payloads/topic-fitter.ts'
+import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import { readTopicMetadata } from '../shared/payloads/topic-sample.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
@@ -56,8 +57,8 @@ export class ProduceRunManager {
 
   /** @throws AppError with code `confirmation-required`, `already-exists` or `not-found`; KafkaError. */
   async start(
-    { confirmation, ...input }: RunInput,
-    signal: AbortSignal,
+    { confirmation, plan: _plan, ...input }: RunInput,
+    { signal, openFitter }: { readonly signal: AbortSignal; readonly openFitter: () => Promise<TopicFitter> },
   ): Promise<{ id: string; jobId: string }> {
     const { connectionId, topic, partition } = input
     if (input.total > MAX_UNCONFIRMED_RECORDS && !confirmation) {
@@ -71,7 +72,7 @@ export class ProduceRunManager {
     if (partition !== null && partition >= partitions.length) {
       throw new AppError('invalid-input', `Topic ${topic} has no partition ${partition}.`)
     }
-    const fitter = await openTopicFitter(client, topic, signal)
+    const fitter = await openFitter()
     const runKey = toRunKey(input)
     if (this.#runs.get(runKey)?.run.isActive === true) {
       throw new AppError(
@@ -102,7 +103,10 @@ export class ProduceRunManager {
           context.report({ ...run.progress, unit: 'records', isPaused: run.isPaused }),
         )
         this.#notifyListeners() // a short run can end between two intervals
-        return summarizeRun(run)
+        return [
+          summarizeRun(run),
+          ...listMessages(fitter.caveats.filter(({ effect }) => effect !== 'advice')),
+        ].join(' ')
       },
       setPaused: (isPaused) => {
         run.change({ isPaused })

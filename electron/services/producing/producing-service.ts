@@ -7,21 +7,22 @@ import { KIB } from '#broker/base/units'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
-import type { Compression, PartEncoding } from '#contract/producing'
+import { advice } from '#contract/caveat'
+import type { Compression, PartEncoding, ProduceInput } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import { type LoggedChange, runLoggedChange } from '../shared/changes/logged-change.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { openEncoding } from '../shared/payloads/open-encoding.ts'
 import { createPayloadEncoder, encodeText, openTypes } from '../shared/payloads/payload-encoder.ts'
+import { planWrite } from '../shared/payloads/plan-write.ts'
 import { findProduceTarget } from '../shared/payloads/produce-target.ts'
 import {
   createSchemaCache,
   type SchemaCache,
   type SchemaDecoders,
 } from '../shared/payloads/schema-decoders.ts'
-import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
-import { readTopicMetadata, readTopicSample, type TopicSample } from '../shared/payloads/topic-sample.ts'
-import { placeTombstone } from './place-tombstone.ts'
+import { listGuesses, TopicFitter } from '../shared/payloads/topic-fitter.ts'
+import { readKeyPlaces, readTopicMetadata, readTopicSample } from '../shared/payloads/topic-sample.ts'
 import { DELIVERY_TIMEOUT_MS, produceRecord, toUnsentError } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { readDescriptorSet } from './read-descriptor-set.ts'
@@ -31,11 +32,11 @@ import { writeCurl } from './write-curl.ts'
 /** Large batches save requests. This is half of the default `max.message.bytes`; the producer splits a refused batch. */
 const BATCH_BYTES = 512 * KIB
 
-/** The panel asks for the partition at each key press, so the last sample is kept for this long. */
-const SAMPLE_TTL_MS = 5_000
+/** A batch of a feed cannot be cancelled. */
+const NEVER = new AbortController().signal
 
-type OtherServices = Pick<AppServices, 'topics' | 'schemas' | 'messages'>
-type TopicAddress = { readonly connectionId: ConnectionId; readonly topic: string }
+type OtherServices = Pick<AppServices, 'topics' | 'schemas'>
+type WriteAddress = Pick<ProduceInput, 'connectionId' | 'topic' | 'plan'>
 type ProduceService = AppServices['producing']
 
 export class ProducingService implements ProduceService {
@@ -49,15 +50,13 @@ export class ProducingService implements ProduceService {
   readonly #feeds: RecordFeeds
   readonly #restProxyOf: (connectionId: ConnectionId) => string | null
   readonly #services: (() => OtherServices) | undefined
-  #lastSample: { readonly name: string; readonly sample: TopicSample; readonly expiresAtMs: number } | null =
-    null
 
   constructor(
     access: ClusterAccess,
     dependencies: {
       readonly clock: Clock
       readonly startJob: StartJob
-      /** Only `target` and a tombstone need them. */
+      /** Only `target` needs them. */
       readonly services?: () => OtherServices
       /** The URL of the REST proxy of a local cluster. */
       readonly restProxyOf?: (connectionId: ConnectionId) => string | null
@@ -74,24 +73,22 @@ export class ProducingService implements ProduceService {
 
   readonly target: ProduceService['target'] = async (input, { signal }) => {
     assert(this.#services !== undefined, 'the producing service has the services that it calls')
-    const { key, value, configs } = await findProduceTarget({ ...input, services: this.#services(), signal })
-    const fitter = await this.#openFitter(input, { signal, isForPreview: true })
-    const describe = (encoding: PartEncoding, part: 'key' | 'value'): PartEncoding => {
-      const names =
-        encoding.schema && 'id' in encoding.schema
-          ? encoding.schema.types?.map(({ name }) => name)
-          : undefined
-      if (names !== undefined)
-        return { ...encoding, description: `the first that fits of ${names.join(', ')}` }
-      const habit = encoding.format === 'auto' && encoding.schema === null ? fitter.describe(part) : null
-      return habit === null ? encoding : { ...encoding, habit, description: habit }
-    }
-    const maxMessageBytes = Number(configs['max.message.bytes']) || null
-    return { key: describe(key, 'key'), value: describe(value, 'value'), maxMessageBytes }
+    const { key, value, plan, configs } = await findProduceTarget({
+      ...input,
+      services: this.#services(),
+      client: this.#access.client(input.connectionId),
+      schemas: this.#schemaDecodersFor(input.connectionId),
+      signal,
+    })
+    const isAutomatic = ({ format, schema }: PartEncoding) => format === 'auto' && schema === null
+    const guesses = listGuesses(plan, { key: isAutomatic(key), value: isAutomatic(value) })
+    return { key, value, plan, guesses, maxMessageBytes: Number(configs['max.message.bytes']) || null }
   }
 
   readonly startRun: ProduceService['startRun'] = (input, { signal }) =>
-    withAppErrors(`Producing to ${input.topic}`, () => this.#runManager.start(input, signal))
+    withAppErrors(`Producing to ${input.topic}`, () =>
+      this.#runManager.start(input, { signal, openFitter: () => this.#openFitter(input, signal) }),
+    )
 
   readonly changeRun: ProduceService['changeRun'] = (input, context) =>
     this.#runManager.change(input, context)
@@ -113,47 +110,58 @@ export class ProducingService implements ProduceService {
         },
       }
       return runLoggedChange(this.#access, change, async () => {
-        const fitter = await this.#openFitter(input, { signal })
-        const record = fitter.encode(input, encode)
-        const messages = this.#services?.().messages
-        const place =
-          record.value === null && record.key !== null && messages
-            ? await placeTombstone(record.key, input, { messages, signal })
-            : null
+        const fitter = await this.#openFitter(input, signal)
+        const { key, value, headers } = fitter.encodeParts(input, encode)
+        if (key !== null && value === null) {
+          const { places, isComplete } = await this.#findOlderKeys(input, { fitter, signal })
+          const place =
+            input.partition === null ? input.topic : `partition ${input.partition} of ${input.topic}`
+          if (isComplete && !places.has(key.toString('latin1')))
+            fitter.report(
+              advice(`No record in ${place} has a key with these bytes, so the tombstone deletes nothing.`),
+            )
+        }
+        const partition = fitter.place({ key, value, partition: input.partition })
         const producedRecord = await produceRecord({
           client: this.#access.client(input.connectionId),
           producer: () => this.#getOrCreateProducer(input.connectionId, input.compression),
-          input: { ...input, ...record, partition: place?.partition ?? record.partition },
+          input: { ...input, key, value, headers, partition },
           clock: this.#clock,
           signal,
         })
-        return { ...producedRecord, caveats: [...fitter.caveats, ...(place?.caveats ?? [])] }
+        return { ...producedRecord, caveats: fitter.caveats }
       })
     })
 
   readonly checkBatch: ProduceService['checkBatch'] = async (input, { signal }) => {
     const { connectionId, topic } = input
-    const fitter = await this.#openFitter(input, { signal, isForPreview: true })
+    const fitter = await this.#openFitter(input, signal)
     const { encodedRecords, problem } = await encodeBatch(
       input,
       this.#schemaDecodersFor(connectionId),
       fitter,
     )
-    if (encodedRecords.every(({ partition }) => partition === null)) return problem
+    const { caveats } = fitter
+    const { partitionCount } = fitter.plan.placement
+    if (encodedRecords.every(({ partition }) => (partition ?? 0) < partitionCount))
+      return { problem, caveats }
+    // The plan can come from cached metadata.
     const { partitions } = await withAppErrors(`Reading the partitions of ${topic}`, () =>
       readTopicMetadata({ client: this.#access.client(connectionId), topic, signal, isFresh: true }),
     )
     const index = encodedRecords.findIndex(({ partition }) => (partition ?? 0) >= partitions.length)
-    if (index < 0) return problem
+    if (index < 0) return { problem, caveats }
     const message = `Topic ${topic} has no partition ${encodedRecords[index]?.partition}; the last partition is ${partitions.length - 1}.`
-    return { index, message }
+    return { problem: { index, message }, caveats }
   }
 
   readonly sendBatch: ProduceService['sendBatch'] = (input) =>
     this.#feeds.send(input, {
       producer: this.#getOrCreateProducer(input.connectionId, input.compression),
       schemas: this.#schemaDecodersFor(input.connectionId),
-      openFitter: () => this.#openFitter(input, { signal: new AbortController().signal }),
+      openFitter: () => this.#openFitter(input, NEVER),
+      findOlderKeys: (fitter) =>
+        this.#findOlderKeys({ ...input, partition: null }, { fitter, signal: NEVER }),
     })
 
   readonly curl: ProduceService['curl'] = (input, { signal }) =>
@@ -164,10 +172,10 @@ export class ProducingService implements ProduceService {
         this.#schemaDecodersFor(connectionId),
       )
       const { clusterId } = await this.#access.client(connectionId).metadata({ topics: [], signal })
-      const fitter = await this.#openFitter(input, { signal, isForPreview: true })
+      const fitter = await this.#openFitter(input, signal)
       const { key, partition } = fitter.encode(input, encode)
       // The proxy places a key as Java does.
-      const isJavas = key !== null && partition === partitionForKey(key, fitter.partitionCount)
+      const isJavas = key !== null && partition === partitionForKey(key, fitter.plan.placement.partitionCount)
       return writeCurl({ ...input, ...fitter.complete(input), ...(!isJavas && { partition }) }, encode, {
         address: this.#access.address(connectionId),
         clusterId: clusterId ?? '',
@@ -175,10 +183,10 @@ export class ProducingService implements ProduceService {
       })
     })
 
-  readonly partitionsOf: ProduceService['partitionsOf'] = ({ connectionId, topic, keys }, { signal }) =>
+  readonly partitionsOf: ProduceService['partitionsOf'] = ({ connectionId, topic, keys, plan }, { signal }) =>
     withAppErrors(`Reading the partitions of ${topic}`, async () => {
       const encode = await createPayloadEncoder(keys, this.#schemaDecodersFor(connectionId))
-      const fitter = await this.#openFitter({ connectionId, topic }, { signal, isForPreview: true })
+      const fitter = await this.#openFitter({ connectionId, topic, plan }, signal)
       return keys.map(
         (key) =>
           fitter.encode({ key, value: { type: 'empty' }, headers: [], partition: null }, encode).partition,
@@ -211,24 +219,33 @@ export class ProducingService implements ProduceService {
       : { sizeBytes: null, problem: result }
   }
 
-  /** A record that is really sent always gets a fresh sample. */
-  async #openFitter(
-    { connectionId, topic }: TopicAddress,
-    { signal, isForPreview = false }: { readonly signal: AbortSignal; readonly isForPreview?: boolean },
-  ): Promise<TopicFitter> {
-    const name = `${connectionId}/${topic}`
-    const last = this.#lastSample
-    if (isForPreview && last?.name === name && this.#clock.monotonicMs() < last.expiresAtMs)
-      return new TopicFitter(last.sample)
-    const sample = await withAppErrors(`Producing to ${topic}`, () =>
+  /** Only a caller that has shown no plan gets a new one. */
+  async #openFitter({ connectionId, topic, plan }: WriteAddress, signal: AbortSignal): Promise<TopicFitter> {
+    if (plan !== undefined) return new TopicFitter(plan)
+    const sample = await this.#readBeforeSend(topic, () =>
       readTopicSample(this.#access.client(connectionId), topic, signal),
-    ).catch((error: unknown) => {
+    )
+    return new TopicFitter(planWrite(sample))
+  }
+
+  /** Lets the tombstones of a fitter follow keys that are older than the sample of its plan. */
+  async #findOlderKeys(
+    { connectionId, topic, partition }: Pick<ProduceInput, 'connectionId' | 'topic' | 'partition'>,
+    { fitter, signal }: { readonly fitter: TopicFitter; readonly signal: AbortSignal },
+  ) {
+    const found = await this.#readBeforeSend(topic, () =>
+      readKeyPlaces(this.#access.client(connectionId), { topic, partition }, signal),
+    )
+    if (fitter.plan.placement.reason !== 'chosen')
+      for (const [key, place] of found.places)
+        fitter.placer.addOlderKey(Buffer.from(key, 'latin1'), place.partition)
+    return found
+  }
+
+  #readBeforeSend<Result>(topic: string, read: () => Promise<Result>): Promise<Result> {
+    return withAppErrors(`Producing to ${topic}`, read).catch((error: unknown) => {
       throw toUnsentError(error)
     })
-    this.#lastSample = isForPreview
-      ? { name, sample, expiresAtMs: this.#clock.monotonicMs() + SAMPLE_TTL_MS }
-      : null
-    return new TopicFitter(sample)
   }
 
   #schemaDecodersFor(connectionId: ConnectionId): SchemaDecoders | null {

@@ -31,6 +31,8 @@ interface Feed {
   readonly input: Pick<FeedInput, 'connectionId' | 'topic'>
   /** One for the whole feed, whose own records must not change what it learns of the topic. */
   readonly fitter: TopicFitter
+  /** True once a tombstone has made the feed look for older keys. */
+  readonly knowsOlderKeys: boolean
   readonly writtenCount: number
   readonly cancelTimer: CancelTimer
 }
@@ -69,6 +71,18 @@ function encodePlainTexts({ records }: BatchInput) {
   )
   if (!isPlain || headers.length > 0) return null
   return splitLines(records)
+}
+
+function hasUnplacedTombstones({ records }: BatchInput): boolean {
+  if (Array.isArray(records))
+    return records.some(
+      ({ key, value, partition }) => partition === null && key.type !== 'null' && value.type === 'null',
+    )
+  return (
+    records.hasTombstones &&
+    records.partition === null &&
+    splitLines(records).some(({ value }) => value === null)
+  )
 }
 
 function listRecords({ records }: BatchInput) {
@@ -129,14 +143,22 @@ export class RecordFeeds {
       producer,
       schemas,
       openFitter,
+      findOlderKeys,
     }: {
       readonly producer: Producer
       readonly schemas: SchemaDecoders | null
       readonly openFitter: () => Promise<TopicFitter>
+      readonly findOlderKeys: (fitter: TopicFitter) => Promise<unknown>
     },
   ) {
     const { feedId, connectionId, topic } = input
     const fitter = this.#feeds.get(feedId)?.fitter ?? (await openFitter())
+    let knowsOlderKeys = this.#feeds.get(feedId)?.knowsOlderKeys ?? false
+    const { partitionCount, reason } = fitter.plan.placement
+    if (!knowsOlderKeys && partitionCount > 1 && reason !== 'chosen' && hasUnplacedTombstones(input)) {
+      await findOlderKeys(fitter)
+      knowsOlderKeys = true
+    }
     const batch = await encodeBatch(input, schemas, fitter)
     let problem: BatchProblem | null = batch.problem
     let failure: WriteFailure | undefined = problem ?? undefined
@@ -156,6 +178,7 @@ export class RecordFeeds {
     this.#feeds.set(feedId, {
       input: { connectionId, topic },
       fitter,
+      knowsOlderKeys,
       writtenCount: writtenCount + (earlierFeed?.writtenCount ?? 0),
       cancelTimer: this.#clock.after(IDLE_LOG_DELAY_MS, () => this.#log(feedId)),
     })

@@ -2,11 +2,11 @@
 import { unreachable } from '#broker/base/assert'
 import { isInternalFormat } from '#broker/serde/formats/internal-records'
 import { AppError } from '#contract/errors'
+import type { PartEncoding } from '#contract/producing'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { type EncodingProblem, type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { openTypes } from '../shared/payloads/payload-encoder.ts'
 import { decodeAs, isUtf8 } from '../shared/payloads/payload-format.ts'
-import type { PartEncoding } from '../shared/payloads/produce-target.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
@@ -24,7 +24,9 @@ export class PartEncoder {
   readonly description: string
   /** True if the topic has neither a schema nor a chosen format, so its newest records show how text is written. */
   readonly isAutomatic: boolean
-  readonly #part: string
+  readonly #part: PayloadPart
+  /** Set if the encoding is only a guess, which never refuses a text. */
+  readonly #onMisfit: ((reason: string) => void) | null
   readonly #encoding: TextEncoding
   /** One for each type of the topic. The first that fits is used. */
   readonly #encoders: readonly Encode[]
@@ -38,16 +40,17 @@ export class PartEncoder {
     }: { readonly types: readonly Pick<TextEncoding, 'schema'>[]; readonly fitter: TopicFitter },
   ) {
     this.isAutomatic = format === 'auto' && schema === null
-    const habit = this.isAutomatic ? fitter.describe(part) : null
-    this.description = habit ?? description
+    this.description = description
+    const isGuess = schema === null && (this.isAutomatic || fitter.plan[part].guess !== null)
+    this.#onMisfit = isGuess ? (reason) => fitter.reportMisfit(part, reason) : null
     this.#part = part
     this.#encoding = { format, schema: types[0]?.schema }
     this.#encoders = types.map(
       (type): Encode =>
         (text) =>
-          habit === null
-            ? tryEncodeText(text, { format, schema: type.schema })
-            : fitter.encodeText(text, part),
+          this.isAutomatic
+            ? fitter.encodeText(text, part)
+            : tryEncodeText(text, { format, schema: type.schema }),
     )
   }
 
@@ -82,7 +85,9 @@ export class PartEncoder {
    * @throws AppError with code `invalid-input`.
    */
   encodeCell(text: string): Buffer {
-    for (const each of /^[[{]/.test(text) ? [text] : [text, JSON.stringify(text)])
+    for (const each of /^[[{]/.test(text) || (/^-?\d+$/.test(text) && this.isAutomatic)
+      ? [text]
+      : [text, JSON.stringify(text)])
       for (const encode of this.#encoders) {
         const result = encode(each)
         if (Buffer.isBuffer(result)) return result
@@ -95,16 +100,26 @@ export class PartEncoder {
    * @throws AppError with code `invalid-input`.
    */
   encodeObject(json: string): { readonly bytes: Buffer; readonly omitsFields: boolean } {
-    let firstError: AppError | undefined
+    let firstMisfit: { readonly place: string; readonly message: string } | undefined
     for (const encode of this.#encoders) {
       const result = this.#encodeWith(encode, json)
-      if (!(result instanceof AppError)) return result
-      firstError ??= result
+      if ('bytes' in result) return result
+      firstMisfit ??= result
     }
-    throw firstError ?? unreachable('a part has an encoder')
+    const { place, message } = firstMisfit ?? unreachable('a part has an encoder')
+    if (this.#onMisfit === null)
+      throw new AppError(
+        'invalid-input',
+        `The ${this.#part} does not fit (${this.description}) at ${place}. ${message}`,
+      )
+    this.#onMisfit(message)
+    return { bytes: Buffer.from(json), omitsFields: false }
   }
 
-  #encodeWith(encode: Encode, json: string) {
+  #encodeWith(
+    encode: Encode,
+    json: string,
+  ): { bytes: Buffer; omitsFields: boolean } | { place: string; message: string } {
     let text = json
     for (let omittedCount = 0; ; omittedCount += 1) {
       const result = encode(text)
@@ -113,10 +128,10 @@ export class PartEncoder {
       const excerpt = text.slice(start, end)
       const key = KEY_BEFORE_VALUE.exec(text.slice(0, start))?.[1]
       if (excerpt !== 'null' || key === undefined || omittedCount === MAX_OMITTED_FIELDS)
-        return new AppError(
-          'invalid-input',
-          `The ${this.#part} does not fit (${this.description}) at ${key === undefined ? '' : `${key}: `}${excerpt.slice(0, MAX_QUOTED_CHARACTERS)}. ${message}`,
-        )
+        return {
+          place: `${key === undefined ? '' : `${key}: `}${excerpt.slice(0, MAX_QUOTED_CHARACTERS)}`,
+          message,
+        }
       const before = text.slice(0, start - key.length - 1)
       text = before.endsWith(',')
         ? before.slice(0, -1) + text.slice(end)

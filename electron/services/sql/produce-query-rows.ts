@@ -6,7 +6,7 @@ import { AppError } from '#contract/errors'
 import type { SqlProducePlan, SqlRow } from '#contract/sql'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import { openTopicFitter } from '../shared/payloads/topic-fitter.ts'
+import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import type { ProduceCall } from './engine-contract.ts'
 import { PartEncoder } from './part-encoder.ts'
 import { RowRecords } from './row-records.ts'
@@ -79,6 +79,7 @@ export async function planProduce(
     hasHeaders: records.hasColumn('_headers'),
     timestamp: usesAppendTime ? 'broker' : records.hasColumn('_timestamp') ? 'column' : 'now',
     example,
+    planned: { key: target.key, value: target.value, plan: target.plan },
     options,
     emptyRowCount: counts.withoutValues,
     hexRowCount: counts.withHex,
@@ -122,11 +123,9 @@ export async function* produceQueryRows(
 
 async function openRowRecords(
   { result, target, options }: ProduceCall,
-  { client, schemas, signal }: ProduceDependencies,
+  { schemas }: ProduceDependencies,
 ): Promise<RowRecords> {
-  const fitter = await withAppErrors(`Reading ${target.topic}`, () =>
-    openTopicFitter(client, target.topic, signal),
-  )
+  const fitter = new TopicFitter(target.plan)
   const key = await PartEncoder.open('key', target.key, { schemas, fitter })
   const value = await PartEncoder.open('value', target.value, { schemas, fitter })
   return new RowRecords(result.columns, { key, value, fitter }, options)

@@ -5,6 +5,7 @@ import type { ProducerRecord } from '#broker'
 import { groupBy } from '#broker/base/group-by'
 import { quoteValue } from '#broker/base/quoted-text'
 import { parseJsonNode } from '#broker/serde/json-text/json-node'
+import type { RecordHeader } from '#broker/wire/record'
 import type { Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { parseIsoTimeMs } from '#contract/logic/filter/time-value'
@@ -88,7 +89,10 @@ export class RowRecords {
     if (this.#hasHex) this.counts.withHex += 1
     const { fitter, value } = this.#encoders
     const isText = value.isAutomatic && record.value !== null && this.#cell(row, '_bytes') === null
-    const headers = isText ? fitter.completeHeaders(String(record.value), record.headers) : record.headers
+    let headers: readonly RecordHeader[] = record.headers
+    if (this.#encoders.key.isAutomatic && record.key !== null)
+      headers = fitter.completeHeaders(String(record.key), 'key', headers)
+    if (isText) headers = fitter.completeHeaders(String(record.value), 'value', headers)
     return { ...record, headers, partition: fitter.place({ ...record, partition: null }) }
   }
 

@@ -33,7 +33,9 @@ import {
   describeLostEncoding,
   findProduceTarget,
   type ProduceTarget,
+  withoutHabits,
 } from '../shared/payloads/produce-target.ts'
+import { createSchemaCache, type SchemaCache } from '../shared/payloads/schema-decoders.ts'
 import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
@@ -102,6 +104,7 @@ export class SqlService {
   readonly #settings: EngineSettings
   readonly #thread: ServiceThread<typeof engineContract>
   readonly #history: RunHistory
+  #schemaCache: SchemaCache | null = null
 
   constructor(dependencies: SqlServiceDependencies) {
     const folder = path.join(dependencies.dataDirectory, 'sql')
@@ -409,28 +412,28 @@ export class SqlService {
   }
 
   async #createProduceCall(
-    { runId, connectionId, topic, options, ignoreRules }: Parameters<AppServices['sql']['planProduce']>[0],
+    {
+      runId,
+      connectionId,
+      topic,
+      options,
+      isLiteral,
+      ...choices
+    }: Parameters<AppServices['sql']['planProduce']>[0],
     { signal }: CallContext,
   ): Promise<ProduceCall> {
-    const { access, clock, services } = this.#dependencies
+    const { access, clock } = this.#dependencies
     const result = this.#getVisibleResult(runId)
     if (this.#history.runs.some(({ id, maskingId }) => id === runId && maskingId !== undefined))
       throw new AppError(
         'invalid-input',
         'This result can contain masked values. Turn masking off and run the query again.',
       )
-    const formats = await this.#readFormats(connectionId, topic)
+    const target = await this.#findTarget({ ...choices, connectionId, topic }, signal)
     return {
       result,
       address: access.address(connectionId),
-      target: await findProduceTarget({
-        services: services(),
-        connectionId,
-        topic,
-        formats,
-        ignoreRules,
-        signal,
-      }),
+      target: isLiteral === true ? withoutHabits(target) : target,
       options: options ?? {
         writesTombstones: result.columns.some(({ name }) => name === '_offset' || name === '_value'),
         writesHexAsBytes: true,
@@ -463,16 +466,29 @@ export class SqlService {
     const { tables } = await this.#resolveTables(SqlStatement.parse(run), this.#settings.filesFolder, context)
     const topics = [...tables.values()].flatMap((table) => ('state' in table ? [] : table))
     return Promise.all(
-      topics.slice(0, MAX_COMPARED_TOPICS).map(async ({ connectionId, topic }) =>
-        findProduceTarget({
-          services: this.#dependencies.services(),
-          connectionId,
-          topic,
-          formats: await this.#readFormats(connectionId, topic),
-          signal: context.signal,
-        }),
-      ),
+      topics
+        .slice(0, MAX_COMPARED_TOPICS)
+        .map(({ connectionId, topic }) => this.#findTarget({ connectionId, topic }, context.signal)),
     )
+  }
+
+  async #findTarget(
+    input: Pick<
+      Parameters<AppServices['sql']['planProduce']>[0],
+      'connectionId' | 'topic' | 'ignoreRules' | 'planned'
+    >,
+    signal: AbortSignal,
+  ): Promise<ProduceTarget> {
+    const { access, clock, services } = this.#dependencies
+    this.#schemaCache ??= createSchemaCache(clock)
+    return findProduceTarget({
+      ...input,
+      services: services(),
+      client: access.client(input.connectionId),
+      schemas: this.#schemaCache(access.address(input.connectionId)),
+      formats: await this.#readFormats(input.connectionId, input.topic),
+      signal,
+    })
   }
 
   async #produce(input: Parameters<AppServices['sql']['produce']>[0], context: CallContext) {

@@ -129,8 +129,12 @@ class Loupe:
         headers: Mapping[str, str | bytes | None] | Sequence[tuple[str, str | bytes | None]] = (),
         partition: int | None = None,
         timestamp_ms: int | None = None,
+        partitioner: str = "auto",
     ) -> None:
-        """Encodes text and JSON data with the topic's schema. Bytes are written as they are."""
+        """Encodes text and JSON data with the topic's schema. Bytes are written as they are.
+
+        A key goes where the topic's producers would put it, unless `partitioner` names a way, such as "murmur2" or "crc32".
+        """
         binary_parts: list[str] = []
 
         def encode(part: str, data: object) -> object:
@@ -150,7 +154,9 @@ class Loupe:
             "partition": partition,
             "timestampMs": timestamp_ms,
         }
-        self.call("POST", f"/topics/{quote(topic)}/records", {"records": [record]})
+        # The kit can be newer than the command, which refuses an unknown field.
+        options = {} if partitioner == "auto" else {"partitioner": partitioner}
+        self.call("POST", f"/topics/{quote(topic)}/records", {"records": [record], **options})
 
     def create_topic(self, topic: str, partitions: int = 1, configs: Mapping[str, object] | None = None) -> None:
         self.call("POST", "/topics", {"topic": topic, "partitions": partitions, "configs": dict(configs or {})})

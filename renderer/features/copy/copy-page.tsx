@@ -2,8 +2,8 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, skipToken, useMutation, useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
 import { useEffect, useMemo } from 'react'
-import type { Copy, CopySpec } from '#contract/copy'
-import { type Figure, formatFigure } from '#contract/figure'
+import type { Copy, CopyPlan, CopySpec } from '#contract/copy'
+import { formatFigure } from '#contract/figure'
 import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
@@ -91,7 +91,7 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
           icon={<Play size={13} aria-hidden="true" />}
           isBusy={start.isPending}
           disabledReason={disabledReason}
-          onClick={() => typeof spec !== 'string' && start.mutate({ spec, recordCount: plan?.recordCount })}
+          onClick={() => typeof spec !== 'string' && start.mutate({ spec, plan })}
         >
           Start copying
         </Button>
@@ -155,13 +155,8 @@ function useStart(draft: CopyDraft, onStarted: (copyId: string) => void) {
   const client = useClient()
   const { confirm, readOnlyReason } = useGuardedAction(draft.topicTarget.connectionId)
   const start = useMutation({
-    mutationFn: async ({
-      spec,
-      recordCount,
-    }: {
-      readonly spec: CopySpec
-      readonly recordCount: Figure | undefined
-    }) => {
+    mutationFn: async ({ spec, plan }: { readonly spec: CopySpec; readonly plan: CopyPlan | undefined }) => {
+      const recordCount = plan?.recordCount
       const { target } = spec
       if (target.type === 'file') {
         rememberFolder(draft.fileTarget)
@@ -173,7 +168,16 @@ function useStart(draft: CopyDraft, onStarted: (copyId: string) => void) {
         confirmLabel: 'Start copying',
         objectName: target.topic,
       })
-      return answer && client.copy.start({ ...spec, target, connectionId: target.connectionId, ...answer })
+      return (
+        answer &&
+        client.copy.start({
+          ...spec,
+          target,
+          connectionId: target.connectionId,
+          writePlan: plan?.topic?.writePlan,
+          ...answer,
+        })
+      )
     },
     onSuccess: (started) => started && onStarted(started.id),
   })

@@ -34,7 +34,8 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
   const [topic, setTopic] = useState('')
   const [options, setOptions] = useState<SqlProduceOptions>()
   const [ignoreRules, setIgnoreRules] = useState<string[]>()
-  const input = { runId, connectionId, topic, ignoreRules, ...(options && { options }) }
+  const [isLiteral, setLiteral] = useState(false)
+  const input = { runId, connectionId, topic, ignoreRules, isLiteral, ...(options && { options }) }
   const isExistingTopic = topics.includes(topic)
   const planQuery = useQuery({
     queryKey: ['sql', 'produce', input],
@@ -58,7 +59,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
   const disabledReason = planReason ?? (isConfirmed ? null : `Type ${topic} to continue.`)
   const recordCountText = plural(rowCount, 'record')
   const { mutate, reset, isPending, error } = useSqlMutation(async () => {
-    await client.sql.produce({ ...input, confirmation: topic })
+    await client.sql.produce({ ...input, planned: plan?.planned, confirmation: topic })
     onDone(`Started a job that produces ${recordCountText} to ${topic}. The Activity page shows its result.`)
   })
   const problem = planProblem ?? (error && errorMessage(error))
@@ -86,6 +87,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
           setTopic(name)
           setOptions(undefined)
           setIgnoreRules(undefined)
+          setLiteral(false)
           reset()
         }}
         suggestions={isExistingTopic ? topics.filter((name) => name !== topic) : topics}
@@ -107,6 +109,14 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
           ? `Checking ${plural(rowCount, 'row')}…`
           : planReason === null && 'All rows fit the topic.'}
       </p>
+      {(isLiteral || plan?.caveats.some(({ code }) => code.startsWith('guessed'))) && (
+        <Checkbox
+          label="Do not follow the topic's records"
+          help="Text is written as it is, and keys go by murmur2, Kafka's default."
+          isChecked={isLiteral}
+          onChange={setLiteral}
+        />
+      )}
       {guard === 'typed' && isExistingTopic && (
         <TextField
           isData
@@ -138,7 +148,9 @@ function PlanSummary({ plan }: { readonly plan: SqlProducePlan }) {
       <dt>Timestamp</dt>
       <dd>{TIMESTAMP_TEXTS[plan.timestamp]}</dd>
       <dt>Partition</dt>
-      <dd>{plan.key === null ? 'Any' : 'By the hash of the key'}</dd>
+      <dd>
+        {plan.key === null ? 'Any' : `By the hash of the key (${plan.planned.plan.placement.partitioner})`}
+      </dd>
       {plan.caveats.length > 0 && <dt>Note</dt>}
       {listMessages(plan.caveats).map((note) => (
         <dd key={note} data-tone="notice">

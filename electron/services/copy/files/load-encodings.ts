@@ -3,9 +3,9 @@ import { findSubject } from '#broker/registry-client/find-subject'
 import { withConditions } from '#broker/registry-client/write-rules'
 import { parseAvroSchema } from '#broker/serde/avro/avro-codec'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
-import { PayloadError } from '#broker/serde/payload-error'
 import type { TopicTarget } from '#contract/copy'
 import { MAX_RECORD_TYPES } from '#contract/producing'
+import type { PartPlan } from '#contract/write-plan'
 import { checkWriteRules } from '../../shared/payloads/check-write-rules.ts'
 import type { SchemaDecoders } from '../../shared/payloads/schema-decoders.ts'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
@@ -14,10 +14,7 @@ import type { TargetSchema } from './fit-schema.ts'
 
 export type Encoding = TargetSchema & { readonly subject: string }
 
-interface UsedType {
-  readonly subject?: string | undefined
-  readonly message?: string | undefined
-}
+type UsedType = NonNullable<PartPlan['types']>[number]
 
 const NO_TYPES: readonly UsedType[] = [{}]
 
@@ -38,7 +35,7 @@ export async function loadEncodings(part: PayloadPart, context: EncodingContext)
   const ownSubject =
     chosenSubject ?? (await findSubject(schemas.registry, { topic: target.topic, part, findClusterId }))
   const ownId = await schemas.findLatestId(ownSubject)
-  const usedTypes = chosenSubject === undefined ? await listUsedTypes(part, context) : []
+  const usedTypes = chosenSubject === undefined ? (context.fitter?.plan[part].types ?? []) : []
   const encodings = new Map<string, Encoding>()
   for (const { subject: usedSubject, message } of usedTypes.length > 0 ? usedTypes : NO_TYPES) {
     const subject = ownId === null ? usedSubject : ownSubject
@@ -52,21 +49,4 @@ export async function loadEncodings(part: PayloadPart, context: EncodingContext)
     encodings.set(`${subject} ${message}`, { subject, id, codec, avroType })
   }
   return [...encodings.values()]
-}
-
-async function listUsedTypes(part: PayloadPart, { schemas, fitter }: EncodingContext) {
-  const types: UsedType[] = []
-  for (const { id, bytes } of fitter?.listSchemaPayloads(part) ?? []) {
-    const decoder = await schemas.load(id)
-    if ('reason' in decoder) continue
-    try {
-      types.push({
-        subject: schemas.findSubjects(id)?.names?.[0],
-        message: decoder.codec.messageNameOf?.(bytes),
-      })
-    } catch (error) {
-      if (!(error instanceof PayloadError)) throw error
-    }
-  }
-  return types
 }

@@ -1,16 +1,29 @@
-/** Finds the partition of a key, so that a search for the key can read that partition first. */
+/** Computes the partition of a key as the common clients do, and finds out which of them has written a topic. */
 import { crc32 } from 'node:zlib'
 import { partitionForKey } from '#broker'
-import type { KeyPartitioner } from '#contract/messages'
+import { detectWindowFormat, windowSizeBytes } from '#broker/serde/formats/windowed-key'
+import { KeyPartitioner } from '#contract/messages'
+import { Partitioner } from '#contract/write-plan'
 
-/**
- * Minimum number of distinct sample keys that are needed to detect the partitioner. With fewer keys, a partitioner
- * could match by chance.
- */
-const MIN_SAMPLES = 8
+export const PARTITIONERS: Readonly<Record<Partitioner, (key: Buffer, partitionCount: number) => number>> = {
+  murmur2: partitionForKey,
+  crc32: (key, count) => crc32(key) % count,
+  fnv1a: (key, count) => Math.abs(fnv1a(key) % count),
+  'streams-window': (key, count) => partitionForKey(withoutWindow(key), count),
+  'kafkajs-legacy': (key, count) => (roundedMurmur2(key) & 0x7fff_ffff) % count,
+}
 
-export interface KeySample {
-  readonly key: string
+/** Fewer keys can fit a partitioner by chance, or come from a smoke test with another tool than the application's. */
+export const MIN_KEYS = 8
+/** Some records can come from a second producer, or from a tool. */
+const MIN_FITTING_SHARE = 0.8
+/** Maximum number of earlier partition counts that are tried. */
+const MAX_EARLIER_COUNTS = 64
+/** With keys that do not all fit, the others must fit by chance in at most one of so many topics. */
+const MIN_ODDS = 200
+
+export interface KeySample<Key = string> {
+  readonly key: Key
   readonly partition: number
 }
 
@@ -19,7 +32,42 @@ export interface KeyLocation {
   readonly partitioner: KeyPartitioner | null
 }
 
-/** Returns the partition of a key. If no partitioner is given, the partitioner is detected from the samples. */
+export interface Detection {
+  readonly partitioner: Partitioner
+  /** `grown`: all keys fit, but some only with an earlier number of partitions. Adding partitions moves no record. */
+  readonly fit: 'all' | 'grown' | 'most'
+}
+
+/**
+ * Returns the first partitioner that explains where the keys are, or null. The keys must differ. The caller decides whether
+ * they are enough, except that fewer than `MIN_KEYS` must all fit.
+ */
+export function detectPartitioner(
+  samples: readonly KeySample<Buffer>[],
+  partitionCount: number,
+): Detection | null {
+  const find = (fit: Detection['fit'], maxMissCount: number, counts: readonly number[]) => {
+    const partitioner = Partitioner.options.find(
+      (name) =>
+        samples.filter(({ key, partition }) =>
+          counts.every((count) => PARTITIONERS[name](key, count) !== partition),
+        ).length <= maxMissCount,
+    )
+    return partitioner === undefined ? null : { partitioner, fit }
+  }
+  let detection = find('all', 0, [partitionCount])
+  if (samples.length < MIN_KEYS) return detection
+  for (let count = 1; count < Math.min(partitionCount, MAX_EARLIER_COUNTS); count += 1)
+    detection ??= find('grown', 0, [partitionCount, count])
+  const missCount = Math.floor(samples.length * (1 - MIN_FITTING_SHARE) + 1e-9)
+  const hasOdds = partitionCount ** (samples.length - missCount) >= MIN_ODDS
+  return detection ?? (hasOdds ? find('most', missCount, [partitionCount]) : null)
+}
+
+/**
+ * Returns the partition that a search for a key reads first. If no partitioner is given, it is detected, and every sample
+ * must fit it.
+ */
 export function locateKey(
   query: {
     readonly key: string
@@ -28,30 +76,43 @@ export function locateKey(
   },
   partitionCount: number,
 ): KeyLocation {
-  const partitioner = query.partitioner ?? detectPartitioner(query.samples, partitionCount)
-  if (partitioner === null) return { partition: null, partitioner }
-  return { partition: computePartition(query.key, partitionCount, partitioner), partitioner }
+  const places = new Map(query.samples.map(({ key, partition }) => [key, partition]))
+  const samples = [...places].map(([key, partition]) => ({ key: Buffer.from(key), partition }))
+  const detection = samples.length < MIN_KEYS ? null : detectPartitioner(samples, partitionCount)
+  const partitioner =
+    query.partitioner ??
+    KeyPartitioner.options.find((name) => detection?.fit === 'all' && name === detection.partitioner) ??
+    null
+  return {
+    partition: partitioner && PARTITIONERS[partitioner](Buffer.from(query.key), partitionCount),
+    partitioner,
+  }
+}
+
+/** Returns a signed integer of 32 bits. */
+function fnv1a(bytes: Buffer): number {
+  return bytes.reduce((hash, byte) => Math.imul(hash ^ byte, 0x0100_0193), 0x811c_9dc5 | 0)
+}
+
+function withoutWindow(key: Buffer): Buffer {
+  const format = detectWindowFormat(key, 0, key.length)
+  return format === null ? key : key.subarray(0, -windowSizeBytes(format))
 }
 
 /**
- * Returns the partitioner that maps every sample key to the partition in which the key was found. Returns null if there
- * is none, or if there are too few samples.
+ * KafkaJS's `LegacyPartitioner` differs from murmur2 in two ways. It multiplies doubles, which rounds the low bits away. And
+ * it mixes the last one to three bytes in twice: as a word that is filled with zeros, and then as murmur2's tail.
  */
-function detectPartitioner(samples: readonly KeySample[], partitionCount: number): KeyPartitioner | null {
-  const partitionByKey = new Map(samples.map(({ key, partition }) => [key, partition]))
-  if (partitionByKey.size < MIN_SAMPLES) return null
-  const matchesAllSamples = (partitioner: KeyPartitioner) =>
-    [...partitionByKey].every(
-      ([key, partition]) => computePartition(key, partitionCount, partitioner) === partition,
-    )
-  return (['murmur2', 'crc32'] as const).find(matchesAllSamples) ?? null
-}
-
-/**
- * Returns the partition that the partitioner selects for a key. Java clients use murmur2. librdkafka and the clients
- * based on it use CRC-32 by default (`consistent_random`).
- */
-function computePartition(key: string, partitionCount: number, partitioner: KeyPartitioner): number {
-  const bytes = Buffer.from(key, 'utf8')
-  return partitioner === 'murmur2' ? partitionForKey(bytes, partitionCount) : crc32(bytes) % partitionCount
+function roundedMurmur2(key: Buffer): number {
+  const factor = 0x5bd1_e995
+  const words = Buffer.alloc(Math.ceil(key.length / 4) * 4)
+  key.copy(words)
+  let hash = 0x9747_b28c ^ key.length
+  for (let position = 0; position < words.length; position += 4) {
+    const product = words.readInt32LE(position) * factor
+    hash = (hash * factor) ^ ((product ^ (product >>> 24)) * factor)
+  }
+  if (words.length > key.length) hash = (hash ^ words.readInt32LE(words.length - 4)) * factor
+  hash = (hash ^ (hash >>> 13)) * factor
+  return hash ^ (hash >>> 15)
 }

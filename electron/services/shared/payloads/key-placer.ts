@@ -3,88 +3,109 @@
  * tombstone deletes its key, only within one partition.
  */
 import { crc32 } from 'node:zlib'
-import { partitionForKey } from '#broker'
+import { murmur2 } from '#broker'
 import { assert } from '#broker/base/assert'
-import { detectWindowFormat, windowSizeBytes } from '#broker/serde/formats/windowed-key'
-import { approximate, type Caveat } from '#contract/caveat'
+import { groupBy } from '#broker/base/group-by'
+import { advice, approximate, type Caveat } from '#contract/caveat'
+import type { Placement } from '#contract/write-plan'
+import { detectPartitioner, MIN_KEYS, PARTITIONERS } from '../cluster/key-partition.ts'
 import type { TopicSample } from './topic-sample.ts'
 
-type Partitioner = (key: Buffer, partitionCount: number) => number
+/**
+ * A topic with few keys can be in real use too, such as one with a key for each country. Its keys count if it has more
+ * records than a smoke test, and if they would fit by chance in at most one of `MIN_ODDS` topics.
+ */
+const MIN_BUSY_KEYS = 3
+const MIN_BUSY_RECORDS = 20
+const MIN_ODDS = 200
 
-/** The defaults of the clients. The first that fits wins. */
-const PARTITIONERS: readonly Partitioner[] = [
-  partitionForKey, // Java, KafkaJS, franz-go and kafka-python
-  (key, count) => crc32(key) % count, // librdkafka
-  (key, count) => Math.abs(fnv1a(key) % count), // Sarama and kafka-go
-  (key, count) => partitionForKey(withoutWindow(key), count), // Kafka Streams
-]
+const KEPT_KEY = advice('A key that the topic already has goes to its partition.', 'guessed-partitioner')
+const MOVED_KEY = approximate(
+  'risk',
+  'An earlier record with the same key is in another partition, so a consumer can read the two in any order.',
+)
 
-/** A partitioner other than the first counts only if it fits by chance in at most one of so many topics. */
-const MIN_ODDS = 30
-/** With fewer keys that fit no partitioner, someone has only chosen partitions by hand. */
-const MIN_KEYS_FOR_DOUBT = 8
-/** Some records can come from a second producer, or from a tool. */
-const MIN_FITTING_SHARE = 0.8
-/** Maximum number of earlier partition counts that are tried. */
-const MAX_EARLIER_COUNTS = 64
-
-export interface KeyPlace {
-  readonly partition: number
-  readonly caveat?: Caveat
+export function planPlacement({ topic, partitionCount, records }: TopicSample): Placement {
+  assert(partitionCount > 0, 'a topic has partitions', { topic })
+  // A tombstone says nothing about the place of the values.
+  const keyed = records.flatMap(({ key, value, partition }) =>
+    key?.length && value ? { key, partition } : [],
+  )
+  const histories = [...groupBy(keyed, ({ key }) => key.toString('latin1')).values()]
+  const newest = histories.flatMap((history) => history.slice(0, 1))
+  const isBusy =
+    newest.length >= MIN_BUSY_KEYS &&
+    keyed.length >= MIN_BUSY_RECORDS &&
+    partitionCount ** newest.length >= MIN_ODDS
+  const found = detectPartitioner(newest, partitionCount)
+  const detection = newest.length >= MIN_KEYS || isBusy ? found : null
+  const partitioner = detection?.partitioner ?? 'murmur2'
+  const strayKeys = histories.flatMap(([record, ...older]) => {
+    if (record === undefined) return []
+    const home = PARTITIONERS[partitioner](record.key, partitionCount)
+    if (home === record.partition) return []
+    // Either partitions were added, or only the newest record was misplaced, for example by hand.
+    const hasMoved =
+      detection !== null && (detection.fit === 'grown' || older.some((each) => each.partition === home))
+    return { digest: digestKey(record.key), partition: record.partition, hasMoved }
+  })
+  const doubt = strayKeys.length === 0 ? 'default' : newest.length < MIN_KEYS ? 'few-keys' : 'no-fit'
+  return { partitionCount, partitioner, reason: detection === null ? doubt : 'detected', strayKeys }
 }
 
-export type KeyPlacer = (key: Buffer, isTombstone: boolean) => KeyPlace
+/** Returns what a user must know about the place of a new key. Nothing needs to be said of Kafka's default. */
+export function describePlacement({ partitioner, reason }: Placement): Caveat | null {
+  const fallback = `so new keys go by ${partitioner}, Kafka's default. To be sure, choose the partitioner.`
+  if (reason === 'few-keys')
+    return advice(`The topic has too few keys to show its partitioner, ${fallback}`, 'assumed')
+  if (reason === 'no-fit')
+    return approximate('assumed', `The topic's keys fit no known partitioner, ${fallback}`)
+  return reason === 'detected' && partitioner !== 'murmur2'
+    ? advice(`Keys go by the partitioner ${partitioner}, like the topic's.`, 'guessed-partitioner')
+    : null
+}
 
-export function createKeyPlacer({ topic, partitionCount, records, hasFailed }: TopicSample): KeyPlacer {
-  assert(partitionCount > 0, 'a topic has partitions', { topic })
-  // The newest record of a key wins, and a tombstone says nothing about the place of the values.
-  const places = new Map(
-    records
-      .toReversed()
-      .flatMap(({ key, value, partition }) =>
-        key?.length && value ? [[key.toString('latin1'), partition] as const] : [],
-      ),
-  )
-  const samples = [...places].map(([text, partition]) => ({ key: Buffer.from(text, 'latin1'), partition }))
-  const countFits = (partitioner: Partitioner, earlierCount: number) =>
-    samples.filter(({ key, partition }) =>
-      [partitionCount, earlierCount].some((count) => partitioner(key, count) === partition),
-    ).length
-  const candidates = partitionCount ** samples.length >= MIN_ODDS ? PARTITIONERS : PARTITIONERS.slice(0, 1)
-  const findPartitioner = (earlierCount: number, share: number) =>
-    candidates.find((candidate) => countFits(candidate, earlierCount) >= share * samples.length)
-  const hasManyKeys = samples.length >= MIN_KEYS_FOR_DOUBT
-  let partitioner = findPartitioner(partitionCount, 1)
-  // Adding partitions moves no record.
-  for (let count = 1; hasManyKeys && count < Math.min(partitionCount, MAX_EARLIER_COUNTS); count += 1)
-    partitioner ??= findPartitioner(count, 1)
-  if (hasManyKeys) partitioner ??= findPartitioner(partitionCount, MIN_FITTING_SHARE)
-  const isInDoubt = partitionCount > 1 && (hasFailed || (partitioner === undefined && hasManyKeys))
-  const doubt = approximate(
-    'assumed',
-    `${hasFailed ? `The records of ${topic} could not be read` : `The keys of ${topic} fit no known partitioner`}, so Loupe used Java's. Other records with the same key can be in another partition. To be sure, choose the partition.`,
-  )
-  const move = approximate(
-    'risk',
-    `An earlier record with the same key is in another partition of ${topic}, so a consumer can read the two in any order.`,
-  )
-  return (key, isTombstone) => {
-    const partition = (partitioner ?? partitionForKey)(key, partitionCount)
-    const knownPartition = places.size === 0 ? undefined : places.get(key.toString('latin1'))
-    if (knownPartition === undefined) return isInDoubt ? { partition, caveat: doubt } : { partition }
-    // Only a producer that is known can have moved on from the place of a key.
-    if (knownPartition === partition || isTombstone || isInDoubt || partitioner === undefined)
-      return { partition: knownPartition }
-    return { partition, caveat: move }
+export class KeyPlacer {
+  readonly #placement: Placement
+  readonly #caveat: Caveat | null
+  readonly #report: (caveat: Caveat) => void
+  readonly #strayKeys: Map<string, Omit<Placement['strayKeys'][number], 'digest'>>
+
+  constructor(placement: Placement, report: (caveat: Caveat) => void) {
+    this.#placement = placement
+    this.#caveat = describePlacement(placement)
+    this.#report = report
+    this.#strayKeys = new Map(placement.strayKeys.map((stray) => [stray.digest, stray]))
+  }
+
+  /** Lets tombstones follow a key that is older than the plan's sample. The place of its values stays as planned. */
+  addOlderKey(key: Buffer, partition: number): void {
+    const digest = digestKey(key)
+    if (partition !== this.#findHome(key) && !this.#strayKeys.has(digest))
+      this.#strayKeys.set(digest, { partition, hasMoved: true })
+  }
+
+  place(key: Buffer, isTombstone: boolean): number {
+    const digest = this.#strayKeys.size === 0 ? '' : digestKey(key)
+    const stray = this.#strayKeys.get(digest)
+    if (stray !== undefined && (isTombstone || !stray.hasMoved)) {
+      this.#report(KEPT_KEY)
+      return stray.partition
+    }
+    if (stray !== undefined) {
+      this.#report(MOVED_KEY)
+      this.#strayKeys.delete(digest) // a later tombstone must delete this record
+    }
+    if (this.#caveat !== null) this.#report(this.#caveat)
+    return this.#findHome(key)
+  }
+
+  #findHome(key: Buffer): number {
+    return PARTITIONERS[this.#placement.partitioner](key, this.#placement.partitionCount)
   }
 }
 
-/** Returns a signed integer of 32 bits. */
-function fnv1a(bytes: Buffer): number {
-  return bytes.reduce((hash, byte) => Math.imul(hash ^ byte, 0x0100_0193), 0x811c_9dc5 | 0)
-}
-
-function withoutWindow(key: Buffer): Buffer {
-  const format = detectWindowFormat(key, 0, key.length)
-  return format === null ? key : key.subarray(0, -windowSizeBytes(format))
+/** Two hashes give 64 bits, which tell the keys of a sample from all others without showing them. */
+function digestKey(key: Buffer): string {
+  return `${murmur2(key)} ${crc32(key)}`
 }

@@ -1,7 +1,7 @@
 /** Encodes the payloads from the UI as bytes. */
 
 import { jsonPathAtRange, parseJsonNode } from '#broker/serde/json-text/json-node'
-import { writeEnvelope } from '#broker/serde/model/write-envelope'
+import { type Envelope, hasNumericDecimals, writeEnvelope } from '#broker/serde/model/write-envelope'
 import { PayloadError } from '#broker/serde/payload-error'
 import { approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
@@ -77,7 +77,17 @@ export function encodeText(
   types: readonly OpenedType[] = [{ schema: undefined }],
   report?: (caveat: Caveat) => void,
 ): Buffer | EncodingProblem {
-  if (envelope !== undefined && types[0]?.schema === undefined) return encodeInEnvelope(envelope, text)
+  if (envelope !== undefined && types[0]?.schema === undefined) {
+    const result = encodeInEnvelope(
+      { model: envelope, hasNumericDecimals: hasNumericDecimals(envelope) },
+      text,
+    )
+    if (Buffer.isBuffer(result)) return result
+    return {
+      ...result,
+      message: `${result.message} The record has Connect's envelope; the format Text sends a text as it is.`,
+    }
+  }
   if (types.length === 1) return tryEncodeText(text, { format, schema: types[0]?.schema })
   const results = types.map(({ name, schema }) => ({ name, result: tryEncodeText(text, { format, schema }) }))
   const [first, second] = results.filter(({ result }) => Buffer.isBuffer(result))
@@ -94,13 +104,12 @@ export function encodeText(
   return first?.result ?? { message: reasons.join(' '), start: 0, end: text.length }
 }
 
-function encodeInEnvelope(envelope: string, text: string): Buffer | EncodingProblem {
+export function encodeInEnvelope(envelope: Envelope, text: string): Buffer | EncodingProblem {
   try {
     return Buffer.from(writeEnvelope(envelope, text))
   } catch (error) {
     if (!(error instanceof PayloadError)) throw error
-    const message = `${error.message} The topic has envelopes of Connect; the format Text sends a text as it is.`
-    return { message, start: 0, end: text.length, ...error.range }
+    return { message: error.message, start: 0, end: text.length, ...error.range }
   }
 }
 

@@ -1,26 +1,24 @@
-/** Finds out how a topic encodes its keys and values, and which records it accepts. */
+/** Makes the plan for a write from one sample: how a topic encodes its keys and values, and which records it accepts. */
 
+import type { KafkaClient } from '#broker'
 import { groupBy } from '#broker/base/group-by'
 import { isVendorKey } from '#broker/serde/vendor-frame'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { HEADER_ID_REFUSAL } from '#contract/direct-schema'
 import { AppError } from '#contract/errors'
-import { listFields } from '#contract/logic/records/cells'
-import type {
-  FormatName,
-  PayloadFormat,
-  PayloadFormats,
-  PayloadSchema,
-  RecordDetail,
-  RecordPreview,
-} from '#contract/messages'
-import { type PartEncoding as Encoding, MAX_RECORD_TYPES } from '#contract/producing'
+import type { FormatName, PayloadFormat, PayloadFormats } from '#contract/messages'
+import { MAX_RECORD_TYPES, type PartEncoding, type PlannedTopic } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
+import { withPartitioner } from '#contract/write-plan'
+import { withAppErrors } from '../cluster/cluster-access.ts'
 import { isUtf8 } from './payload-format.ts'
-
-/** Number of newest records that show the format of a topic. Some of them can be tombstones or lack a key. */
-const SAMPLE_RECORDS = 20
+import { planWrite } from './plan-write.ts'
+import { readSampledPayloads, type SampledPayload, type UsedSchema } from './read-sampled-payloads.ts'
+import type { SchemaDecoders } from './schema-decoders.ts'
+import type { PayloadPart } from './schema-payload.ts'
+import { describeHabit } from './topic-fitter.ts'
+import { readTopicSample, type TopicSample } from './topic-sample.ts'
 
 const SCHEMA_TYPE_NAMES = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON' } as const
 
@@ -44,36 +42,78 @@ const FORMAT_NAMES: Partial<Record<FormatName, string>> = {
   'window-store': 'a window store key',
 }
 
-export type PartEncoding = Encoding
-
-export interface ProduceTarget extends Readonly<Record<'key' | 'value', PartEncoding>> {
+export interface ProduceTarget extends PlannedTopic {
   readonly topic: string
   /** The configs of the topic by name. Empty if the user may not read them. */
   readonly configs: Readonly<Record<string, string | null>>
 }
 
 interface TargetContext extends CallContext {
-  readonly services: Pick<AppServices, 'topics' | 'schemas' | 'messages'>
+  readonly services: Pick<AppServices, 'topics' | 'schemas'>
+  readonly client: KafkaClient
+  readonly schemas: SchemaDecoders | null
   readonly connectionId: ConnectionId
   readonly topic: string
   /** The formats that the user has selected in the message browser. */
   readonly formats: PayloadFormats
   readonly ignoreRules?: string[] | undefined
+  /** If true, a part whose encoding cannot be found has a `problem`, and the call does not fail. */
+  readonly isLenient?: boolean | undefined
+  /** What an earlier call has found and the user has seen. The records are then not read again. */
+  readonly planned?: PlannedTopic | undefined
 }
+
+/** `isGuess` is true if the format or the schema comes from the newest record. */
+type FoundEncoding = PartEncoding & { readonly isGuess?: boolean }
 
 /** @throws AppError with code `not-found` if the topic does not exist, so that a typo cannot auto-create one. */
 export async function findProduceTarget(context: TargetContext): Promise<ProduceTarget> {
   const { services, connectionId, topic } = context
   await services.topics.get({ connectionId, name: topic }, context)
-  const configs = await services.topics
-    .configs({ connectionId, name: topic }, context)
-    .catch(ifCode(['broker-error'], []))
-  const sample = await readNewestRecords(context).catch(ifCode(['broker-error'], []))
+  const [configs, planned] = await Promise.all([
+    services.topics.configs({ connectionId, name: topic }, context).catch(ifCode(['broker-error'], [])),
+    context.planned ?? planTopic(context),
+  ])
+  return { ...planned, topic, configs: Object.fromEntries(configs.map(({ name, value }) => [name, value])) }
+}
+
+async function planTopic(context: TargetContext): Promise<PlannedTopic> {
+  const { client, topic, signal } = context
+  const sample = await withAppErrors(`Reading ${topic}`, () => readTopicSample(client, topic, signal))
+  const plan = planWrite(sample)
+  const planPart = async (part: PayloadPart) => {
+    const { isGuess, ...found } = await findEncoding(part, sample, context).catch(
+      (error: unknown): FoundEncoding => {
+        if (context.isLenient !== true || !(error instanceof AppError)) throw error
+        return { format: 'text', schema: null, description: 'unknown', problem: error.message }
+      },
+    )
+    const { format, schema } = found
+    const names = schema && 'id' in schema ? schema.types?.map(({ name }) => name) : undefined
+    const habit = format === 'auto' && schema === null ? describeHabit(plan[part], part) : null
+    const description = names ? `the first that fits of ${names.join(', ')}` : (habit ?? found.description)
+    const guess = isGuess ? { format, hasSchema: schema !== null, description } : null
+    return {
+      encoding: { ...found, description, ...(habit !== null && { habit }) },
+      plan: { ...plan[part], guess },
+    }
+  }
+  const [key, value] = await Promise.all([planPart('key'), planPart('value')])
+  return { key: key.encoding, value: value.encoding, plan: { ...plan, key: key.plan, value: value.plan } }
+}
+
+/** Returns the target for text that is sent as it is, and for keys that go by Kafka's default. A schema stays. */
+export function withoutHabits(target: ProduceTarget): ProduceTarget {
+  const toText = (part: PayloadPart): PartEncoding => {
+    const { schema, habit } = target[part]
+    const isGuessed = schema === null && (habit !== undefined || target.plan[part].guess !== null)
+    return isGuessed ? { format: 'text', schema, description: 'UTF-8 text' } : target[part]
+  }
   return {
-    topic,
-    configs: Object.fromEntries(configs.map(({ name, value }) => [name, value])),
-    key: await findEncoding('key', sample, context),
-    value: await findEncoding('value', sample, context),
+    ...target,
+    key: toText('key'),
+    value: toText('value'),
+    plan: withPartitioner(target.plan, 'murmur2'),
   }
 }
 
@@ -97,43 +137,45 @@ export function describeLostEncoding(
 
 /** The selected format comes first, then the subject of the topic, and then the format of its newest record. */
 async function findEncoding(
-  part: 'key' | 'value',
-  sample: readonly RecordPreview[],
+  part: PayloadPart,
+  sample: TopicSample,
   context: TargetContext,
-): Promise<PartEncoding> {
-  const { services, connectionId, topic, formats, ignoreRules } = context
+): Promise<FoundEncoding> {
+  const { services, schemas, connectionId, topic, formats, ignoreRules } = context
   const selectedFormat = formats[part]
   if (typeof selectedFormat === 'object')
     return { format: 'auto', schema: selectedFormat, description: describeOwnFormat(selectedFormat) }
-  // Bytes that nothing decodes, such as a poison pill, do not tell the format.
-  const record = sample.find(
-    ({ [part]: { kind, schemaKey } }) => kind === 'json' || kind === 'text' || schemaKey !== undefined,
-  )
-  const detectedFormat = record?.[part].format === 'connect' ? undefined : record?.[part].format
+  const payloads: SampledPayload[] = []
+  for await (const payload of readSampledPayloads(sample, part, { format: selectedFormat, schemas })) {
+    payloads.push(payload)
+    if (payloads[0]?.schema === undefined && selectedFormat !== 'avro-container') break
+  }
+  const [newest] = payloads
+  const detectedFormat = newest?.format === 'connect' ? undefined : newest?.format
   const format = selectedFormat === 'auto' ? (detectedFormat ?? 'auto') : selectedFormat
+  const isGuess = format !== selectedFormat
   const isAutomatic = format === 'auto' || format === 'registry'
   const withoutSchema = {
     format,
     schema: null,
     description: FORMAT_NAMES[format] ?? format.toUpperCase(),
+    isGuess,
   }
-  if (format === 'avro-container') {
-    const container = sample.find((each) => each[part].format === format && each[part].kind === 'json')
-    const schema = container && (await readDetail(container, context))[part].directSchema
-    if (schema)
-      return { format, schema, description: 'an Avro container with the schema of the newest record' }
-  }
+  const avroSchema = payloads.find((each) => each.avroSchema)?.avroSchema
+  if (format === 'avro-container' && avroSchema)
+    return {
+      format,
+      schema: avroSchema,
+      description: 'an Avro container with the schema of the newest record',
+      isGuess,
+    }
   if (!isAutomatic && !format.includes('window')) return withoutSchema
-  const usedSchema =
-    record?.[part].schemaKey === undefined ? undefined : (await readDetail(record, context))[part].schema
+  const usedSchema = newest?.schema
   const message = usedSchema?.message ?? null
   if (usedSchema !== undefined && isVendorKey(usedSchema.key)) {
     if (usedSchema.isInHeader) throw new AppError('unsupported', HEADER_ID_REFUSAL)
-    return {
-      format,
-      schema: { vendorKey: usedSchema.key, message },
-      description: `the schema ${usedSchema.key}, as in the newest record`,
-    }
+    const description = `the schema ${usedSchema.key}, as in the newest record`
+    return { format, schema: { vendorKey: usedSchema.key, message }, description, isGuess: true }
   }
   const subject = await services.schemas
     .subjectOf({ connectionId, topic, part }, context)
@@ -146,8 +188,12 @@ async function findEncoding(
   const suffix = `${message === null ? '' : `, message ${message}`}${isAutomatic ? '' : `, in a ${format} key`}`
   // One subject has several types only in Protobuf.
   const mayHaveTypes = usedSchema !== undefined && (latest === undefined || latest.type === 'PROTOBUF')
-  const types = mayHaveTypes ? await listTypes(part, sample, { ...context, latestId: latest?.id }) : []
-  const choice = types.length > 1 ? { message, ignoreRules, types } : { message, ignoreRules }
+  const types = mayHaveTypes ? await listTypes(payloads, { schemas, subject, latestId: latest?.id }) : []
+  const choice = {
+    message,
+    ignoreRules,
+    ...(types.length > 1 && { types: types.map(({ id, message, name }) => ({ id, message, name })) }),
+  }
   if (latest !== undefined)
     return {
       format,
@@ -157,45 +203,54 @@ async function findEncoding(
       description: `${SCHEMA_TYPE_NAMES[latest.type]} schema ${subject}, version ${latest.version}${suffix}`,
     }
   if (usedSchema === undefined) return withoutSchema
-  if (typeof usedSchema.key !== 'number' || usedSchema.type === null)
+  const [type] = types
+  if (type?.key !== usedSchema.key || usedSchema.type === null)
     throw new AppError(
       'unsupported',
       `The ${part}s of ${topic} use the schema ${usedSchema.key}, with which Loupe cannot encode. Register it as the subject ${subject}.`,
     )
   return {
     format,
-    schema: { id: usedSchema.key, ...choice },
-    ...(usedSchema.subject !== null &&
-      usedSchema.version !== null && { subject: usedSchema.subject, version: usedSchema.version }),
-    description: `${SCHEMA_TYPE_NAMES[usedSchema.type]} schema ${usedSchema.subject ?? usedSchema.key}, as in the newest record${suffix}`,
+    schema: { id: type.id, ...choice },
+    ...type.registration,
+    description: `${SCHEMA_TYPE_NAMES[usedSchema.type]} schema ${type.registration?.subject ?? type.id}, as in the newest record${suffix}`,
+    isGuess: true,
   }
 }
 
-/** Returns the subjects and Protobuf messages of the sample, the newest first. `latestId` replaces the ids of the records. */
+/**
+ * Returns the subjects and Protobuf messages of the payloads, the newest first. `latestId` replaces the ids of the records. A GUID
+ * becomes its id, because every deserializer that reads a GUID from a header also reads an id from the payload.
+ */
 async function listTypes(
-  part: 'key' | 'value',
-  sample: readonly RecordPreview[],
-  context: TargetContext & { readonly latestId: number | undefined },
+  payloads: readonly SampledPayload[],
+  {
+    schemas,
+    subject,
+    latestId,
+  }: Pick<TargetContext, 'schemas'> & { readonly subject: string; readonly latestId: number | undefined },
 ) {
-  // A row does not name its message, but different messages mostly have different fields.
-  const shapes = groupBy(
-    sample.filter((record) => typeof record[part].schemaKey === 'number' && record[part].kind === 'json'),
-    (record) => `${record[part].schemaKey} ${[...(listFields(record[part])?.keys() ?? [])].join()}`,
+  const usedSchemas = payloads.flatMap(({ schema }) =>
+    schema?.type && !isVendorKey(schema.key) ? schema : [],
   )
-  if (shapes.size < 2) return []
-  const records = [...shapes.values()].flatMap((group) => group.slice(0, 1)).slice(0, MAX_RECORD_TYPES)
-  const details = await Promise.all(records.map((record) => readDetail(record, context)))
-  const nameOf = ({ message, subject, key }: PayloadSchema) => message ?? subject ?? String(key)
-  return [
-    ...groupBy(
-      details.flatMap((detail) => detail[part].schema ?? []),
-      nameOf,
-    ),
-  ].map(([name, [schema]]) => ({
-    id: context.latestId ?? Number(schema?.key),
-    message: schema?.message ?? null,
-    name,
-  }))
+  const describe = async ({ key, message }: UsedSchema) => {
+    if (schemas === null) return []
+    const id = latestId ?? (typeof key === 'number' ? key : await schemas.registry.findIdOfGuid(key))
+    if (id === null) return []
+    // A schema can encode without a subject, and not every user may list them.
+    const versions =
+      latestId === undefined ? await schemas.registry.listSubjectVersions(id).catch(() => []) : []
+    const found = versions.findLast((each) => each.subject === subject) ?? versions[0]
+    const registration = found && { subject: found.subject, version: found.version }
+    return [{ key, id, message, name: message ?? found?.subject ?? String(id), registration }]
+  }
+  const distinctSchemas = keepFirsts(usedSchemas, ({ key, message }) => `${key} ${message}`)
+  const types = await Promise.all(distinctSchemas.slice(0, MAX_RECORD_TYPES).map(describe))
+  return keepFirsts(types.flat(), ({ name }) => name)
+}
+
+function keepFirsts<Item>(items: readonly Item[], nameOf: (item: Item) => string): Item[] {
+  return [...groupBy(items, nameOf).values()].flatMap((group) => group.slice(0, 1))
 }
 
 function describeOwnFormat(format: Exclude<PayloadFormat, string>): string {
@@ -203,36 +258,6 @@ function describeOwnFormat(format: Exclude<PayloadFormat, string>): string {
   if ('files' in format) return `Protobuf ${format.message ?? 'message'} of the .proto files`
   const name = format.message ?? format.avroFiles[0]?.name
   return `Avro ${name}, ${format.container === undefined ? 'without a schema id' : 'in a container'}`
-}
-
-async function readNewestRecords(context: TargetContext): Promise<readonly RecordPreview[]> {
-  const { services, connectionId, topic, formats } = context
-  const records: RecordPreview[] = []
-  const events = services.messages.scan(
-    {
-      connectionId,
-      topic,
-      formats,
-      from: { type: 'earliest' },
-      to: { type: 'latest' },
-      order: 'newest',
-      partitions: [],
-      limit: SAMPLE_RECORDS,
-      readLimit: null,
-      filters: [],
-      predicate: '',
-      isolation: 'readCommitted',
-      ignoresTransactions: true,
-    },
-    context,
-  )
-  for await (const event of events) if (event.type === 'records') records.push(...event.records)
-  return records.toSorted((a, b) => Number(b.timestampMs) - Number(a.timestampMs))
-}
-
-function readDetail({ partition, offset }: RecordPreview, context: TargetContext): Promise<RecordDetail> {
-  const { services, connectionId, topic, formats } = context
-  return services.messages.get({ connectionId, topic, topicId: null, partition, offset, formats }, context)
 }
 
 /** Returns an error handler that replaces errors with these codes by `fallback`. */

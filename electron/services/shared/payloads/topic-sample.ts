@@ -4,11 +4,11 @@ import {
   KafkaError,
   planRanges,
   pollRanges,
-  type RecordView,
   systemRuntime,
   type TopicMetadata,
 } from '#broker'
 import { KIB } from '#broker/base/units'
+import { RecordView } from '#broker/wire/record'
 import { AppError } from '#contract/errors'
 import { toOperations } from '../rights/rights.ts'
 
@@ -18,7 +18,11 @@ const MAX_SAMPLED_PARTITIONS = 16
 const RECORDS_PER_PARTITION = 20
 const FETCH_BYTES = 128 * KIB
 /** A record does not wait longer for the sample. */
-const SAMPLE_TIMEOUT_MS = 5_000
+const SAMPLE_TIMEOUT_MS = 8_000
+/** A tombstone's key is looked up in so many of the newest records, for so long. Then the plan decides. */
+const SEARCHED_RECORDS = 10_000
+const SEARCH_TIMEOUT_MS = 3_000
+const SEARCH_FETCH_BYTES = 1_024 * KIB
 
 export interface SampledRecord {
   readonly partition: number
@@ -26,6 +30,8 @@ export interface SampledRecord {
   readonly key: Buffer | null
   readonly value: Buffer | null
   readonly headers: ReturnType<RecordView['headers']>
+  /** The same record, for a decoder. */
+  readonly view: RecordView
 }
 
 export interface TopicSample {
@@ -43,49 +49,109 @@ export async function readTopicSample(
   topic: string,
   signal: AbortSignal,
 ): Promise<TopicSample> {
+  const records: SampledRecord[] = []
+  const { partitionCount, hasFailed } = await readNewest(client, topic, {
+    signal,
+    timeoutMs: SAMPLE_TIMEOUT_MS,
+    fetchBytes: FETCH_BYTES,
+    limit: (ranges) =>
+      ranges.slice(0, MAX_SAMPLED_PARTITIONS).map((range) => keepNewest(range, RECORDS_PER_PARTITION)),
+    onRecord: (record, partition) => {
+      const view = detach(record)
+      const timestampMs = Number(view.timestampMs)
+      records.push({
+        partition,
+        timestampMs,
+        key: view.key(),
+        value: view.value(),
+        headers: view.headers(),
+        view,
+      })
+    },
+  })
+  return {
+    topic,
+    partitionCount,
+    records: records.reverse().sort((left, right) => right.timestampMs - left.timestampMs),
+    hasFailed: hasFailed && records.length === 0,
+  }
+}
+
+/**
+ * A tombstone deletes only a key with the same bytes in the same partition. Returns the partition of the newest value of each
+ * key, by its bytes as Latin-1. `isComplete` is true if the topic, or the given partition, has no other key.
+ */
+export async function readKeyPlaces(
+  client: KafkaClient,
+  { topic, partition = null }: { readonly topic: string; readonly partition?: number | null },
+  signal: AbortSignal,
+) {
+  const places = new Map<string, { readonly partition: number; readonly timestampMs: number }>()
+  let isCut = false
+  const { hasFailed } = await readNewest(client, topic, {
+    signal,
+    timeoutMs: SEARCH_TIMEOUT_MS,
+    fetchBytes: SEARCH_FETCH_BYTES,
+    limit: (allRanges) => {
+      const ranges = allRanges.filter((range) => range.partition === (partition ?? range.partition))
+      isCut = ranges.reduce((sum, { from, to }) => sum + to - from, 0) > SEARCHED_RECORDS
+      return isCut
+        ? ranges.map((range) => keepNewest(range, Math.ceil(SEARCHED_RECORDS / ranges.length)))
+        : ranges
+    },
+    onRecord: (record, index) => {
+      const key = record.valueStart < 0 ? undefined : record.key()?.toString('latin1')
+      const timestampMs = Number(record.timestampMs)
+      if (key !== undefined && timestampMs >= (places.get(key)?.timestampMs ?? timestampMs))
+        places.set(key, { partition: index, timestampMs })
+    },
+  })
+  return { places, isComplete: !isCut && !hasFailed }
+}
+
+interface NewestRead {
+  readonly signal: AbortSignal
+  readonly timeoutMs: number
+  readonly fetchBytes: number
+  /** Chooses what to read of the partitions that have records. */
+  readonly limit: (ranges: readonly Range[]) => readonly Range[]
+  readonly onRecord: (record: RecordView, partition: number) => void
+}
+
+type Range = Awaited<ReturnType<typeof planRanges>>['ranges'][number]
+
+async function readNewest(client: KafkaClient, topic: string, read: NewestRead) {
+  const { signal, timeoutMs } = read
   const { partitions, authorizedOperations } = await readTopicMetadata({ client, topic, signal })
+  const partitionCount = partitions.length
   // The brokers would log each refused fetch.
   if (authorizedOperations !== undefined && !toOperations(authorizedOperations).includes('READ'))
-    return { topic, partitionCount: partitions.length, records: [], hasFailed: true }
-  const records: SampledRecord[] = []
+    return { partitionCount, hasFailed: true }
   let hasFailed = false
-  const timeout = AbortSignal.timeout(SAMPLE_TIMEOUT_MS)
+  const timeout = AbortSignal.timeout(timeoutMs)
   const options = { signal: AbortSignal.any([signal, timeout]), isolation: 'readUncommitted' } as const
   try {
-    const query = {
-      ...options,
-      topic,
-      partitions,
-      start: { type: 'earliest' },
-      end: { type: 'latest' },
-    } as const
-    const ranges = (await planRanges(client, query, options)).ranges
-      .filter(({ from, to }) => to > from)
-      .slice(0, MAX_SAMPLED_PARTITIONS)
-      .map((range) => ({ ...range, topic, from: Math.max(range.from, range.to - RECORDS_PER_PARTITION) }))
-    const polls = pollRanges(client, ranges, {
+    const bounds = { start: { type: 'earliest' }, end: { type: 'latest' } } as const
+    const { ranges } = await planRanges(client, { ...options, ...bounds, topic, partitions }, options)
+    const chosenRanges = read
+      .limit(ranges.filter(({ from, to }) => to > from))
+      .map((range) => ({ ...range, topic }))
+    const polls = pollRanges(client, chosenRanges, {
       ...options,
       runtime: systemRuntime,
       outOfRange: 'continue',
       maxWaitMs: 0,
-      maxFailureMs: SAMPLE_TIMEOUT_MS,
-      sizeFetch: () => FETCH_BYTES,
+      maxFailureMs: timeoutMs,
+      sizeFetch: () => read.fetchBytes,
       onFailure: (_partition, { isPermanent }) => {
         hasFailed ||= isPermanent
         return isPermanent ? 'skip' : 'retry'
       },
     })
-    const copy = (bytes: Buffer | null) => bytes && Buffer.from(bytes)
     for await (const readers of polls)
       for (const reader of readers)
         reader.read((record) => {
-          records.push({
-            partition: reader.partition,
-            timestampMs: Number(record.timestampMs),
-            key: copy(record.key()),
-            value: copy(record.value()),
-            headers: record.headers().map(({ key, value }) => ({ key, value: copy(value) })),
-          })
+          read.onRecord(record, reader.partition)
           return true
         })
   } catch (error) {
@@ -94,12 +160,22 @@ export async function readTopicSample(
     if (!timeout.aborted && !(error instanceof KafkaError)) throw error
     hasFailed = true
   }
-  return {
-    topic,
-    partitionCount: partitions.length,
-    records: records.reverse().sort((left, right) => right.timestampMs - left.timestampMs),
-    hasFailed: hasFailed && records.length === 0,
-  }
+  return { partitionCount, hasFailed }
+}
+
+function keepNewest(range: Range, count: number): Range {
+  return { ...range, from: Math.max(range.from, range.to - count) }
+}
+
+/** Returns a view with its own copy of the record, because the buffer of a fetch is used again. */
+function detach(record: RecordView): RecordView {
+  const view = new RecordView()
+  view.copyFrom(record)
+  const start = [record.keyStart, record.valueStart].find((position) => position >= 0) ?? record.headersStart
+  view.bytes = Buffer.from(record.bytes.subarray(start, record.end))
+  for (const name of ['keyStart', 'keyEnd', 'valueStart', 'valueEnd', 'headersStart', 'end'] as const)
+    view[name] = Math.max(-1, view[name] - start)
+  return view
 }
 
 /** @throws AppError with code `not-found`; KafkaError. */

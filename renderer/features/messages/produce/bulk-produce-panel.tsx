@@ -23,7 +23,8 @@ import { useDraft } from './draft-store.ts'
 import { EncodingPickers } from './encoding-pickers.tsx'
 import { useKeyPattern, usesPrefix } from './key-pattern.ts'
 import { NextRecords } from './next-records.tsx'
-import { usePayloadEncoding } from './payload-schema.ts'
+import { usePayloadEncoding, useShownPlan } from './payload-schema.ts'
+import { PlanLine } from './plan-line.tsx'
 import { prepareRecord } from './prepare-record.ts'
 import type { ProducePanelProps } from './produce-panel-props.ts'
 import { RecordPreviewPane } from './record-preview.tsx'
@@ -47,6 +48,7 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
   const key = usePayloadEncoding(topic, 'key', { ...draft.key, mode: 'text' })
   const value = usePayloadEncoding(topic, 'value', draft.value)
   const keyPattern = useKeyPattern(key)
+  const shownPlan = useShownPlan(props, draft.partitioner)
   const preparedText = useMemo(
     () =>
       prepareRecord(withEncodings(draft, { key: key.encoding, value: value.encoding }), {
@@ -60,6 +62,7 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
     const id = await control.start(async () => ({
       draft: withEncodings(draft, { key: key.encoding, value: await value.load() }),
       keyPattern: settings.distribution === 'none' ? undefined : await keyPattern.load(),
+      plan: shownPlan.read(),
     }))
     if (id !== null) onFollowRun(id)
   }
@@ -94,6 +97,9 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
           {control.problem}
         </Notice>
       )}
+      {!isActive && (
+        <PlanLine {...{ shownPlan, draft }} hasKey={settings.distribution !== 'none'} onChange={setDraft} />
+      )}
       <div className="fill-row">
         <div className="produce-main fill-column">
           <BulkSettingsForm settings={settings} isRunning={isActive} onChange={updateSettings}>
@@ -126,6 +132,7 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
           <NextRecords
             topic={topic}
             partition={draft.partition}
+            plan={shownPlan.plan}
             keySettings={settings}
             keyPattern={isActive ? run?.input.keyPattern : keyPattern.pattern}
             seed={settings.seed}

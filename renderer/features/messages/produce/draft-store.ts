@@ -8,6 +8,7 @@ import { DirectSchema } from '#contract/direct-schema'
 import { FormatName } from '#contract/messages'
 import { Compression, RunKeys } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
+import { Partitioner } from '#contract/write-plan'
 import { createStore, useStore } from '../../../lib/create-store.ts'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 import { EMPTY_DRAFT, hasContent, hasSameContent, type ProduceDraft } from './draft.ts'
@@ -47,6 +48,7 @@ export const StoredDraft = z.object({
   value: StoredPayload,
   headers: z.array(z.object({ id: z.number(), key: z.string(), value: StoredPayload })),
   partition: z.number().nullable(),
+  partitioner: Partitioner.optional(),
   compression: Compression,
   fillsTemplates: z.boolean(),
   sentCount: z.number(),

@@ -6,6 +6,7 @@ import { findEnvelope, openEnvelope } from '#contract/logic/records/wrappers'
 import { hasTemplateExpression } from '#contract/logic/template'
 import type { FormatName, Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
+import type { Partitioner } from '#contract/write-plan'
 import { bytesToHex, decodeUtf8 } from '../../../lib/bytes.ts'
 import { formatJson, parseJson } from '../../../lib/json-lossless.ts'
 import { MAX_CHECKED_CHARACTERS } from './json-problem.ts'
@@ -62,6 +63,8 @@ export interface ProduceDraft {
   readonly headers: readonly HeaderDraft[]
   /** The target partition, or null to let the partitioner choose. */
   readonly partition: number | null
+  /** Undefined follows the topic's records. */
+  readonly partitioner?: Partitioner | undefined
   readonly compression: Compression
   /** If false, placeholders such as `{{uuid}}` are sent literally instead of being expanded. */
   readonly fillsTemplates: boolean

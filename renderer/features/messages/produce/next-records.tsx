@@ -3,6 +3,7 @@ import { useMemo } from 'react'
 import { createRunKeyInput, generateRunKey } from '#contract/logic/run-keys'
 import { parseTemplate, type TemplateExpression } from '#contract/logic/template'
 import type { PayloadInput, RunKeys } from '#contract/producing'
+import type { WritePlan } from '#contract/write-plan'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
@@ -17,6 +18,7 @@ export interface NextRecordsProps {
   readonly topic: string
   /** The target partition, or null to let the partitioner choose. */
   readonly partition: number | null
+  readonly plan: WritePlan | undefined
   readonly keySettings: RunKeys
   readonly keyPattern: PayloadInput | undefined
   readonly seed: number
@@ -35,6 +37,7 @@ export function NextRecords({
   seed,
   index,
   template,
+  plan,
 }: NextRecordsProps) {
   const columns = useMemo(() => createPlaceholderColumns(template), [template])
   const records = Array.from({ length: RECORD_COUNT }, (_, rowIndex) => {
@@ -46,7 +49,7 @@ export function NextRecords({
     }
   })
   const partitions = usePartitionsForKeys(
-    topic,
+    { topic, plan },
     records.map(({ keyInput }) => keyInput),
   )
   return (
@@ -107,19 +110,21 @@ function createPlaceholderColumns(template: string): readonly PlaceholderColumn[
 }
 
 function usePartitionsForKeys(
-  topic: string,
+  { topic, plan }: Pick<NextRecordsProps, 'topic' | 'plan'>,
   keys: readonly PayloadInput[],
 ): readonly (number | null)[] | undefined {
   const client = useClient()
   const connectionId = useConnectionId()
   const { data } = useQuery({
-    queryKey: [...connectionKey(connectionId), 'partitions-of-keys', topic, keys],
+    queryKey: [...connectionKey(connectionId), 'partitions-of-keys', topic, keys, plan],
+    enabled: plan !== undefined,
     queryFn: ({ signal }) =>
       client.producing.partitionsOf(
         {
           connectionId,
           topic,
           keys: [...keys],
+          plan,
         },
         { signal },
       ),

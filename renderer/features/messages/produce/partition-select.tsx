@@ -1,9 +1,11 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import type { PayloadInput } from '#contract/producing'
+import { Partitioner, type WritePlan } from '#contract/write-plan'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
+import type { ProduceDraft } from './draft.ts'
 
 /** The dropdown shows a search field if the topic has more partitions than this. */
 const MAX_PARTITIONS_WITHOUT_SEARCH = 12
@@ -11,14 +13,25 @@ const MAX_PARTITIONS_WITHOUT_SEARCH = 12
 /** For keys longer than this, the dropdown does not show which partition the key hashes to. */
 const MAX_KEY_CHARACTERS = 100_000
 
+/** The clients whose default each partitioner is. */
+const CLIENTS: Readonly<Record<Partitioner, string>> = {
+  murmur2: 'Java',
+  crc32: 'librdkafka',
+  fnv1a: 'Sarama',
+  'streams-window': 'Kafka Streams',
+  'kafkajs-legacy': 'KafkaJS 1',
+}
+
+type PartitionChoice = Pick<ProduceDraft, 'partition' | 'partitioner'>
+
 export interface PartitionSelectProps {
   readonly topic: string
   readonly partitionCount: number
   /** The key that will be sent. */
   readonly keyInput: PayloadInput
-  /** The target partition, or null to let the partitioner choose. */
-  readonly value: number | null
-  readonly onChange: (partition: number | null) => void
+  readonly plan: WritePlan | undefined
+  readonly value: PartitionChoice
+  readonly onChange: (choice: PartitionChoice) => void
 }
 
 /**
@@ -28,24 +41,34 @@ export interface PartitionSelectProps {
 export function PartitionSelect(props: PartitionSelectProps) {
   const { partitionCount, value, onChange } = props
   const keyPartition = usePartitionForKey(props)
-  const defaultOptionLabel =
-    props.keyInput.type === 'null'
-      ? 'Any partition'
-      : `By key hash${typeof keyPartition === 'number' ? ` → partition ${keyPartition}` : ''}`
+  const choice = value.partition === null ? (value.partitioner ?? 'key') : String(value.partition)
+  const toOption = (name: string, label: string) => ({
+    value: name,
+    label:
+      name === choice && typeof keyPartition === 'number' ? `${label} → partition ${keyPartition}` : label,
+  })
   return (
     <SelectField
       ariaLabel="Partition"
-      width={190}
+      width={value.partitioner === undefined ? 190 : 290}
       isSearchable={partitionCount > MAX_PARTITIONS_WITHOUT_SEARCH}
-      value={value === null ? 'key' : String(value)}
+      value={choice}
       options={[
-        { value: 'key', label: defaultOptionLabel },
+        props.keyInput.type === 'null'
+          ? { value: 'key', label: 'Any partition' }
+          : toOption('key', 'By key hash'),
         ...Array.from({ length: partitionCount }, (_, partition) => ({
           value: String(partition),
           label: `Partition ${partition}`,
         })),
+        ...Partitioner.options.map((name) => toOption(name, `${name} (${CLIENTS[name]})`)),
       ]}
-      onChange={(next) => onChange(next === 'key' ? null : Number(next))}
+      onChange={(next) =>
+        onChange({
+          partition: /^\d+$/.test(next) ? Number(next) : null,
+          partitioner: Partitioner.options.find((name) => name === next),
+        })
+      }
     />
   )
 }
@@ -54,16 +77,21 @@ function usePartitionForKey({
   topic,
   partitionCount,
   keyInput,
+  plan,
   value,
 }: PartitionSelectProps): number | null | undefined {
   const client = useClient()
   const connectionId = useConnectionId()
   const keyLength = keyInput.type === 'text' ? keyInput.text.length : 0
   const { data } = useQuery({
-    queryKey: [...connectionKey(connectionId), 'partition-of-key', topic, partitionCount, keyInput],
+    queryKey: [...connectionKey(connectionId), 'partition-of-key', topic, partitionCount, keyInput, plan],
     queryFn: ({ signal }) =>
-      client.producing.partitionsOf({ connectionId, topic, keys: [keyInput] }, { signal }),
-    enabled: value === null && keyInput.type !== 'null' && keyLength <= MAX_KEY_CHARACTERS,
+      client.producing.partitionsOf({ connectionId, topic, keys: [keyInput], plan }, { signal }),
+    enabled:
+      plan !== undefined &&
+      value.partition === null &&
+      keyInput.type !== 'null' &&
+      keyLength <= MAX_KEY_CHARACTERS,
     placeholderData: keepPreviousData,
     staleTime: 10_000,
     gcTime: 10_000,

@@ -1,15 +1,20 @@
 /** Asks the service which format and schema encode a key or value in the Produce panel, unless the user has chosen. */
 
-import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { useCallback, useMemo } from 'react'
+import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useCallback, useEffect, useMemo } from 'react'
+import type { Caveat } from '#contract/caveat'
 import type { DirectSchema } from '#contract/direct-schema'
+import { AppError } from '#contract/errors'
+import type { PayloadFormats } from '#contract/messages'
 import type { PartEncoding } from '#contract/producing'
+import { type Partitioner, type WritePlan, withPartitioner } from '#contract/write-plan'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { schemaQueries } from '../../../domain/requests/queries.ts'
 import { useFilterActions } from '../filter-actions.ts'
 import { isWindowFormat } from '../payload-formats.ts'
 import type { DraftEncoding, PayloadDraft } from './draft.ts'
+import type { ProducePanelProps } from './produce-panel-props.ts'
 
 export type SchemaPart = 'key' | 'value'
 
@@ -36,31 +41,70 @@ export function useDirectSchema(part: SchemaPart): DirectSchema | undefined {
   return typeof format === 'object' ? format : undefined
 }
 
+/** The plan that the panel shows, and with which it sends. */
+export interface ShownPlan {
+  /** Undefined until the service has answered. */
+  readonly plan: WritePlan | undefined
+  readonly guesses: readonly Caveat[]
+  /** Like `plan`, but also has an answer that has come since the last rendering. */
+  readonly read: () => WritePlan | undefined
+  /** Asks for a new plan, because the topic has changed. */
+  readonly renew: () => void
+}
+
+export function useShownPlan(
+  { topic, partitionCount }: Pick<ProducePanelProps, 'topic' | 'partitionCount'>,
+  partitioner: Partitioner | undefined,
+): ShownPlan {
+  const queryClient = useQueryClient()
+  const query = usePlanQuery(topic, useFilterActions().formats)
+  const { data, refetch } = useQuery(query)
+  const hasGrown = data !== undefined && data.plan.placement.partitionCount < partitionCount
+  useEffect(() => {
+    if (hasGrown) void refetch()
+  }, [hasGrown, refetch])
+  const toPlan = (target: typeof data) => target && withPartitioner(target.plan, partitioner)
+  return {
+    plan: toPlan(data),
+    guesses: data?.guesses ?? [],
+    read: () => toPlan(queryClient.getQueryData(query.queryKey)),
+    renew: () => void queryClient.invalidateQueries({ queryKey: query.queryKey }),
+  }
+}
+
+/** The key, the value and the partition share this query, so that one sample decides all three. */
+function usePlanQuery(topic: string, formats: PayloadFormats) {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  return queryOptions({
+    queryKey: [...schemaQueries.all(connectionId), 'encoding', topic, formats],
+    queryFn: () => client.producing.target({ connectionId, topic, formats, isLenient: true }),
+    staleTime: CACHE_TTL_MS,
+    // A panel that opens again must not send with the plan of an earlier day.
+    gcTime: CACHE_TTL_MS,
+    retry: false,
+  })
+}
+
 export function usePayloadEncoding(
   topic: string,
   part: SchemaPart,
   { mode, format: draftFormat, schema: draftSchema }: Pick<PayloadDraft, 'mode' | 'format' | 'schema'>,
 ): PayloadEncodingState {
-  const client = useClient()
-  const connectionId = useConnectionId()
   const queryClient = useQueryClient()
-  const topicFormat = useFilterActions().formats[part]
-  const format = draftFormat ?? topicFormat
+  const { formats } = useFilterActions()
+  const format = draftFormat ?? formats[part]
   const namedFormat =
     typeof format === 'object' || format === 'auto' || format === 'registry' ? undefined : format
   const canHaveSchema =
     namedFormat === undefined || namedFormat === 'avro-container' || isWindowFormat(namedFormat)
   const needsService = mode === 'text' && draftSchema === undefined && canHaveSchema
-  // The other part is text, so that its schema cannot fail this one.
-  const formats = { key: 'text', value: 'text', [part]: format } as const
-  const query = {
-    queryKey: [...schemaQueries.all(connectionId), 'encoding', topic, formats],
-    queryFn: async () => (await client.producing.target({ connectionId, topic, formats }))[part],
-    staleTime: CACHE_TTL_MS,
-    retry: false,
-  }
+  const query = usePlanQuery(topic, { ...formats, [part]: format })
   const asksService = needsService || (mode === 'text' && format === 'auto')
-  const { data, isError } = useQuery({ ...query, enabled: asksService })
+  const result = useQuery({ ...query, enabled: asksService })
+  const problem = result.data?.[part].problem
+  const data = problem === undefined ? result.data?.[part] : undefined
+  const isError = result.isError || problem !== undefined
   const combine = useCallback(
     (found: PartEncoding | undefined): DraftEncoding => {
       const topicEncoding =
@@ -76,7 +120,13 @@ export function usePayloadEncoding(
   )
   return {
     encoding: useMemo(() => combine(data), [combine, data]),
-    load: async () => combine(needsService ? await queryClient.fetchQuery(query) : data),
+    load: async () => {
+      // What the panel shows is sent, however old it is.
+      if (!needsService || data !== undefined) return combine(data)
+      const found = (await queryClient.fetchQuery({ ...query, staleTime: 0 }))[part]
+      if (found.problem !== undefined) throw new AppError('unsupported', found.problem)
+      return combine(found)
+    },
   }
 }
 

@@ -1,12 +1,24 @@
 import { describe, expect, it } from 'vitest'
 import { userEvent } from 'vitest/browser'
 import type { AppClient } from '#contract'
+import { advice, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { Payload, RecordDetail } from '#contract/messages'
+import type { WritePlan } from '#contract/write-plan'
 import { renderWithClient } from '../../../testing/render-with-client.tsx'
 import type { ClientOverrides } from '../../../testing/stub-client.ts'
 import { ProducePanel } from './produce-panel.tsx'
 import { useCopyToDraft } from './use-copy-to-draft.tsx'
+
+const TEXT = { format: 'auto', schema: null, description: 'UTF-8 text' } as const
+const PART = { guess: null, integerFormat: null, envelope: null, springType: null, doubt: null }
+const PLAN: WritePlan = {
+  key: PART,
+  value: PART,
+  hasEvents: false,
+  isBlind: false,
+  placement: { partitionCount: 6, partitioner: 'crc32', reason: 'detected', strayKeys: [] },
+}
 
 const textPayload = (content: string): Payload => ({
   kind: 'text',
@@ -22,11 +34,22 @@ const textPayload = (content: string): Payload => ({
  */
 async function renderProducePanel(
   topic: string,
-  options: { readonly sendError?: AppError; readonly recordOverrides?: Partial<RecordDetail> } = {},
+  options: {
+    readonly sendError?: AppError
+    readonly recordOverrides?: Partial<RecordDetail>
+    readonly guesses?: readonly Caveat[]
+  } = {},
 ) {
   const sendRequests: Parameters<AppClient['producing']['send']>[0][] = []
   const client: ClientOverrides = {
     producing: {
+      target: async () => ({
+        key: TEXT,
+        value: TEXT,
+        plan: PLAN,
+        guesses: options.guesses ?? [],
+        maxMessageBytes: null,
+      }),
       partitionsOf: async ({ keys }) =>
         keys.map((keyInput) => (keyInput.type === 'text' ? keyInput.text.length % 6 : null)),
       send: async (input) => {
@@ -219,4 +242,19 @@ describe('the Produce panel', () => {
     await screen.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
     await expect.element(screen.getByRole('combobox', { name: 'Key', exact: true })).toHaveValue('mine')
   })
+})
+
+it('says a guess before it sends, sends with the same plan, and lets the user turn it off', async () => {
+  const guesses = [advice('Keys go by crc32.', 'guessed-partitioner')]
+  const { screen, sendRequests } = await renderProducePanel('guessed', { guesses })
+  const send = () => screen.getByRole('button', { name: /^Send/ }).first().click()
+  await expect.element(screen.getByText('Keys go by crc32.')).toBeVisible()
+  await send()
+  await expect.poll(() => sendRequests[0]?.plan).toEqual(PLAN)
+  await screen.getByRole('button', { name: 'Turn off' }).click()
+  await expect.element(screen.getByText('Keys go by crc32.')).not.toBeInTheDocument()
+  await send()
+  await expect
+    .poll(() => sendRequests[1]?.plan?.placement)
+    .toMatchObject({ partitioner: 'murmur2', reason: 'chosen' })
 })

@@ -23,7 +23,8 @@ import { useNamedRecords } from './named-store.ts'
 import { PartitionSelect } from './partition-select.tsx'
 import { PayloadLineEditor } from './payload-input.tsx'
 import { PayloadModes } from './payload-modes.tsx'
-import { usePayloadEncoding } from './payload-schema.ts'
+import { usePayloadEncoding, useShownPlan } from './payload-schema.ts'
+import { listOpenGuesses, PlanLine } from './plan-line.tsx'
 import { type Problem, prepareRecord } from './prepare-record.ts'
 import type { ProducePanelProps } from './produce-panel-props.ts'
 import { RecordPreviewPane } from './record-preview.tsx'
@@ -125,8 +126,9 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
               topic={topic}
               partitionCount={partitionCount}
               keyInput={prepared.record.key}
-              value={draft.partition}
-              onChange={(partition) => setDraft({ ...draft, partition })}
+              plan={form.shownPlan.plan}
+              value={draft}
+              onChange={(choice) => setDraft({ ...draft, ...choice })}
             />
           </div>
           <ValueEditor
@@ -178,13 +180,14 @@ function createSeed(): number {
  * Returns the state of the form for a single record: the draft, the prepared record, and the function that sends the
  * record.
  */
-function useRecordForm({ topic, onSent }: ProducePanelProps) {
+function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
   const client = useClient()
   const connectionId = useConnectionId()
   const { readOnlyReason } = useGuardedAction()
   const { draft, setDraft, markSent } = useDraft(connectionId, topic)
   const keyState = usePayloadEncoding(topic, 'key', draft.key)
   const valueState = usePayloadEncoding(topic, 'value', draft.value)
+  const shownPlan = useShownPlan({ topic, partitionCount }, draft.partitioner)
   const sentList = useSentList(connectionId, topic)
   const sender = useSend(topic, sentList)
   const [seed, setSeed] = useState(createSeed)
@@ -213,7 +216,8 @@ function useRecordForm({ topic, onSent }: ProducePanelProps) {
     setBlockingProblems(problems)
     sender.setProblem(problems[0]?.message ?? null)
     if (problems.length > 0) return
-    const producedRecord = await sender.send({ prepared: finalRecord, draft })
+    const producedRecord = await sender.send({ prepared: finalRecord, draft, plan: shownPlan.read() })
+    shownPlan.renew()
     if (producedRecord === null) return
     markSent(draft)
     setSeed(createSeed())
@@ -224,7 +228,7 @@ function useRecordForm({ topic, onSent }: ProducePanelProps) {
     const { record, problems } = prepareRecord(withEncodings(draft, { key, value }), { seed, nowMs: nowMs() })
     const problem = problems.find(({ canSendAsText }) => !canSendAsText)
     if (problem !== undefined) throw new AppError('invalid-input', problem.message)
-    return client.producing.curl({ ...record, connectionId, topic })
+    return client.producing.curl({ ...record, connectionId, topic, plan: shownPlan.read() })
   }
   const keyText = prepared.record.key.type === 'text' ? prepared.record.key.text : ''
   return {
@@ -236,6 +240,7 @@ function useRecordForm({ topic, onSent }: ProducePanelProps) {
       setDraft(next)
     },
     prepared,
+    shownPlan,
     keyEncoding: keyState.encoding,
     valueEncoding: valueState.encoding,
     sender,
@@ -250,7 +255,9 @@ function useRecordForm({ topic, onSent }: ProducePanelProps) {
       }),
     sendAgain: async ({ record, sizeBytes }: Pick<SentEntry, 'record' | 'sizeBytes'>) => {
       const producedRecord =
-        record === null ? null : await sender.send({ prepared: { record, sizeBytes }, draft: null })
+        record === null
+          ? null
+          : await sender.send({ prepared: { record, sizeBytes }, draft: null, plan: shownPlan.read() })
       if (producedRecord !== null && record !== null) onSent(createSentRow(record, producedRecord))
     },
     suggest: draft.fillsTemplates
@@ -284,7 +291,10 @@ function Notices({
   readonly readOnlyReason: string | null
   readonly form: RecordForm
 }) {
-  const { draft, setDraft, sender, isBlockedByJson, submit } = form
+  const { draft, setDraft, sender, isBlockedByJson, submit, shownPlan } = form
+  const planLine = { shownPlan, draft, hasKey: form.prepared.record.key.type !== 'null' }
+  const saidMessages = listOpenGuesses(planLine).map(({ message }) => message)
+  const caveats = sender.producedRecord?.caveats?.filter(({ message }) => !saidMessages.includes(message))
   return (
     <>
       {readOnlyReason !== null && <Notice role="note">{readOnlyReason}</Notice>}
@@ -298,7 +308,8 @@ function Notices({
           )}
         </Notice>
       )}
-      <CaveatNotes caveats={sender.producedRecord?.caveats ?? []} />
+      <PlanLine {...planLine} onChange={setDraft} />
+      <CaveatNotes caveats={caveats ?? []} />
       {!draft.fillsTemplates && (
         <Notice role="note">
           <span>The copied record contains {'{{…}}'}. It is sent literally, not as a template.</span>

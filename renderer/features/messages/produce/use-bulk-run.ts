@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger } from '#contract/logic/format-number'
 import { MAX_UNCONFIRMED_RECORDS, type PayloadInput, type RunStatus } from '#contract/producing'
+import type { WritePlan } from '#contract/write-plan'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useContractStream } from '../../../bridge/contract-requests.ts'
 import { useLatest } from '../../../bridge/use-stream.ts'
@@ -16,6 +17,7 @@ import { prepareRecord, toUnexpandedInput } from './prepare-record.ts'
 interface RunDraft {
   readonly draft: ProduceDraft
   readonly keyPattern: PayloadInput | undefined
+  readonly plan: WritePlan | undefined
 }
 
 export interface RunControl {
@@ -65,7 +67,7 @@ export function useBulkRun(topic: string): RunControl {
   const start = async (loadDraft: () => Promise<RunDraft>) => {
     const runDraft = await callAndShowError(loadDraft)
     if (runDraft === null) return null
-    const { draft, keyPattern } = runDraft
+    const { draft, keyPattern, plan } = runDraft
     const { ratePerSecond, total, seed, ...keys } = draft.many
     const { problems, value } = prepareRecord(draft, { seed, nowMs: nowMs() })
     const firstProblem =
@@ -94,6 +96,7 @@ export function useBulkRun(topic: string): RunControl {
         partition: draft.partition,
         value: toUnexpandedInput(draft.value),
         headers: draft.headers.map(({ key, value }) => ({ key, value: toUnexpandedInput(value) })),
+        plan,
         fillsTemplates: draft.fillsTemplates,
         compression: draft.compression,
         ...confirmationResult,

@@ -26,6 +26,7 @@ export interface SendRequest {
   readonly prepared: Pick<PrepareResult, 'record' | 'sizeBytes'>
   /** The draft to restore if the broker rejects the record. Null for a resend. */
   readonly draft: ProduceDraft | null
+  readonly plan: ProduceInput['plan']
 }
 
 export interface Sender {
@@ -48,7 +49,7 @@ export function useSend(topic: string, sentList: SentList): Sender {
   const produceMutation = useProduce()
   const [outcome, setOutcome] = useState<Outcome>(NO_OUTCOME)
   const inFlightRequest = useRef<AbortController | null>(null)
-  const send = async ({ prepared, draft }: SendRequest) => {
+  const send = async ({ prepared, draft, plan }: SendRequest) => {
     if (inFlightRequest.current !== null) return null
     const abortController = new AbortController()
     inFlightRequest.current = abortController
@@ -56,7 +57,7 @@ export function useSend(topic: string, sentList: SentList): Sender {
     try {
       const confirmation = await confirm()
       if (confirmation === null) return null
-      const input = { ...prepared.record, connectionId, topic, ...confirmation }
+      const input = { ...prepared.record, connectionId, topic, plan, ...confirmation }
       const producedRecord = await produceMutation.mutateAsync({ input, signal: abortController.signal })
       sentList.add(
         createSentEntry(prepared, { atMs: nowMs(), stored: producedRecord, problem: null, draft: null }),

@@ -139,6 +139,12 @@ public final class Loupe implements AutoCloseable {
     write(topic, JsonObject.builder().value("key", key).value("value", value).object("headers", headers).done());
   }
 
+  /** Places the key with a partitioner such as {@code murmur2} or {@code crc32}, and not as the topic's producers do. */
+  public void produce(String topic, String key, String value, Map<String, String> headers, String partitioner) {
+    var record = JsonObject.builder().value("key", key).value("value", value).object("headers", headers).done();
+    post("/topics/" + escape(topic) + "/records", Map.of("records", List.of(record), "partitioner", partitioner));
+  }
+
   /** Writes the value as it is, for example one that no consumer can decode. */
   public void produceBytes(String topic, String key, byte[] value) {
     var text = Base64.getEncoder().encodeToString(value);

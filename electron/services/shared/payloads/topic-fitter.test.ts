@@ -1,0 +1,92 @@
+import { expect, it } from 'vitest'
+import { RecordView } from '#broker/wire/record'
+import type { PayloadInput } from '#contract/producing'
+import type { WritePlan } from '#contract/write-plan'
+import { createPayloadEncoder } from './payload-encoder.ts'
+import { planWrite } from './plan-write.ts'
+import { TopicFitter } from './topic-fitter.ts'
+
+const encode = await createPayloadEncoder([], null)
+const envelop = (payload: string, field: object = { type: 'int16' }) =>
+  `{"schema":${JSON.stringify({ type: 'struct', fields: [{ ...field, field: 'n' }] })},"payload":${payload}}`
+const DECIMAL = { type: 'bytes', name: 'org.apache.kafka.connect.data.Decimal', parameters: { scale: '2' } }
+const LIST = { __TypeId__: 'java.util.ArrayList', __ContentTypeId__: 'shop.Line' }
+
+function plan(count: number, value: string | Buffer, headers: Record<string, string> = {}): WritePlan {
+  const record = {
+    key: null,
+    value: Buffer.from(value),
+    headers: Object.entries(headers).map(([key, text]) => ({ key, value: Buffer.from(text) })),
+    partition: 0,
+    timestampMs: 0,
+    view: new RecordView(),
+  }
+  return planWrite({ topic: 't', partitionCount: 1, records: Array(count).fill(record), hasFailed: false })
+}
+
+function send(writePlan: WritePlan, text: string, more: Partial<PayloadInput> = {}, names: string[] = []) {
+  const fitter = new TopicFitter(writePlan)
+  const input = { type: 'text', text, format: 'auto', ...more } as PayloadInput
+  const given = names.map((key) => ({ key, value: { type: 'empty' } as const }))
+  const { value, headers } = fitter.encode(
+    { key: { type: 'null' }, value: input, headers: given, partition: null },
+    encode,
+  )
+  return [
+    value?.toString('latin1'),
+    headers.map(({ key }) => key).join(),
+    fitter.caveats.map(({ code }) => code).join(),
+  ]
+}
+
+const LONG = Buffer.from('000000000000002a', 'hex')
+
+it.each([1, 2])('adds nothing on the evidence of %i records, and says so', (count) => {
+  expect(send(plan(count, envelop('{"n":1}')), '{"n":2}')).toEqual(['{"n":2}', '', 'assumed'])
+  expect(send(plan(count, '[]', LIST), '[1]')).toEqual(['[1]', '', 'assumed'])
+  expect(send(plan(count, LONG), '42')).toEqual(['42', '', 'risk'])
+})
+
+it('follows three records, and says so', () => {
+  expect(send(plan(3, envelop('{"n":1}')), '{"n":2}')).toEqual([envelop('{"n":2}'), '', 'guessed-value'])
+  expect(send(plan(3, '[]', LIST), '[1]')).toEqual(['[1]', '__TypeId__,__ContentTypeId__', 'guessed-value'])
+  expect(send(plan(3, LONG), '42')).toEqual([LONG.toString('latin1'), '', 'guessed-value'])
+  expect(send(plan(3, envelop('{"n":1.50}', DECIMAL)), '{"n":"2"}')[0]).toBe(envelop('{"n":2.00}', DECIMAL))
+  expect(send(plan(3, envelop('{"n":"AA=="}', DECIMAL)), '{"n":19.99}')[0]).toBe(
+    envelop('{"n":"B88="}', DECIMAL),
+  )
+})
+
+it('says nothing of an ordinary topic, of a chosen format, and of a text that has its envelope', () => {
+  expect(send(plan(9, '{}'), '{}')).toEqual(['{}', '', ''])
+  expect(send(plan(9, envelop('{"n":1}')), '{}', { format: 'text' })).toEqual(['{}', '', ''])
+  expect(send(plan(9, envelop('{"n":1}')), envelop('5'))).toEqual([envelop('5'), '', ''])
+  expect(send(plan(9, '[]', LIST), '{}', {}, ['__TypeId__'])).toEqual(['{}', '__TypeId__', ''])
+})
+
+it.each(['not json', '{"n":1.5}', '{"n":32768}', '{"m":1}', '{}'])(
+  'sends %s as it is, unless the envelope is chosen',
+  (text) => {
+    const writePlan = plan(3, envelop('{"n":1}'))
+    expect(send(writePlan, text)).toEqual([text, '', 'risk'])
+    expect(() => send(writePlan, text, { envelope: envelop('{"n":1}') })).toThrow('does not match')
+  },
+)
+
+it('sends as it is what does not fit a Long, a class or the format of the newest record', () => {
+  expect(send(plan(3, LONG), '9223372036854775808')).toEqual(['9223372036854775808', '', 'risk'])
+  expect(send(plan(3, '[]', LIST), '{}')).toEqual(['{}', '', 'risk'])
+  const plain = plan(0, '')
+  const guess = { format: 'cbor', hasSchema: false, description: 'CBOR' } as const
+  expect(send({ ...plain, value: { ...plain.value, guess } }, '{', { format: 'cbor' })).toEqual([
+    '{',
+    '',
+    'risk',
+  ])
+  expect(() => send(plain, '{', { format: 'cbor' })).toThrow('does not match')
+})
+
+it('says that the records could not be read, and keeps no payload in a plan', () => {
+  expect(send({ ...plan(0, ''), isBlind: true }, 'x')).toEqual(['x', '', 'assumed'])
+  expect(JSON.stringify(plan(3, envelop('{"n":"secret"}', { type: 'string' })))).not.toContain('secret')
+})
