@@ -1,6 +1,7 @@
 /**
- * Programs keep working: this version and the previous release get the same questions, and must give the same exit codes
- * and JSON. New fields and other sentences are allowed. `LOUPE_PREVIOUS_RELEASE` names the commit of another release.
+ * Programs keep working: this version and the two previous releases get the same questions, and must give the same exit codes
+ * and JSON. New fields and other sentences are allowed. Where the releases disagree, the older one is right, unless
+ * `differences.ts` has a correction. The newer one is then right.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -10,9 +11,10 @@ import { skipUnless } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { askRelease, buildRelease, hasCommit, listExamples, ROOT } from './previous-release/ask-release.ts'
 import { DIFFERENCES } from './previous-release/differences.ts'
+import { RECORDS } from './previous-release/questions.ts'
 
-/** Version 0.4.0. */
-const commit = process.env['LOUPE_PREVIOUS_RELEASE'] ?? '1289d5d8'
+/** Versions 0.4.0 and 0.5.0. */
+const [OLDER, NEWER] = ['1289d5d8', '1a961a41'] as const
 /** These fields differ between two runs of one version, or are sentences for a person. */
 const FREE_FIELD =
   /^(topicId|port|identity|sizeBytes|bytes|steps|stepMs|warnings|notes?|consequence|summary|problem|fix)$/
@@ -35,25 +37,44 @@ function compare(old: unknown, now: unknown, place: string): string[] {
   return [`${place} was ${JSON.stringify(old).slice(0, 300)}, and is ${JSON.stringify(now)?.slice(0, 300)}`]
 }
 
-it(`answers as ${commit} does, unless that was wrong`, {
-  timeout: scaleTimeout(1_200_000),
-  ...skipUnless(hasCommit(commit), `the repository lacks the commit ${commit}; fetch its whole history`),
+it(`answers as ${OLDER} and ${NEWER} do, unless that was wrong`, {
+  timeout: scaleTimeout(1_800_000),
+  ...skipUnless(
+    [OLDER, NEWER].every(hasCommit),
+    'the repository lacks an earlier release; fetch its whole history',
+  ),
 }, async () => {
-  const folder = buildRelease(commit)
-  const examples = listExamples(folder)
+  const [olderFolder, newerFolder] = [buildRelease(OLDER), buildRelease(NEWER)]
+  const examples = listExamples(olderFolder)
   expect(examples.length).toBeGreaterThan(10)
-  const [old, now] = await Promise.all([askRelease(folder, examples), askRelease(ROOT, examples)])
-  const successCount = [...old.values()].filter(({ status }) => status === 0 || status === 200).length
-  expect(successCount).toBeGreaterThan(0.7 * old.size)
-  const differences = new Map(
-    [...old]
-      .map(([question, answer]) => [question, compare(answer, now.get(question), '')] as const)
-      .filter(([, places]) => places.length > 0),
-  )
-  const changelog = fs.readFileSync(path.join(ROOT, 'CHANGELOG.md'), 'utf8').replaceAll(/\s+/g, ' ')
-  for (const entry of DIFFERENCES[commit] ?? []) {
-    expect.soft(differences.delete(entry.question), `${entry.question} no longer differs`).toBe(true)
-    expect.soft(changelog.includes(entry.changelog), `the changelog lacks "${entry.changelog}"`).toBe(true)
-  }
-  expect(Object.fromEntries(differences)).toEqual({})
+  const ask = (folder: string) => askRelease(folder, examples)
+  const [older, newer, now] = await Promise.all([ask(olderFolder), ask(newerFolder), ask(ROOT)])
+  const successCount = [...older.values()].filter(({ status }) => status === 0 || status === 200).length
+  expect(successCount).toBeGreaterThan(0.7 * older.size)
+  // On an empty topic, all versions would agree.
+  expect(older.get('loupe consume orders')?.json).toHaveLength(RECORDS.length)
+  const selections = [...older].filter(([question]) => question.startsWith('search for'))
+  expect(new Set(selections.map(([, { json }]) => json)).size).toBeGreaterThan(20)
+  const isCorrected = (commit: string, question: string) =>
+    DIFFERENCES[commit]?.some(({ questions }) => questions.test(question)) === true
+  const differences = [...older].flatMap(([question, olderAnswer]) => {
+    const fromOlder = compare(olderAnswer, now.get(question), `${question}, in ${OLDER}: `)
+    const fromNewer = compare(newer.get(question), now.get(question), `${question}, in ${NEWER}: `)
+    if (isCorrected(NEWER, question)) return []
+    if (!isCorrected(OLDER, question))
+      return fromOlder.length > 0 || isGenerated(question) ? fromOlder : fromNewer
+    // The newer release has stopped at a line that did not fit its guess.
+    return newer.get(question)?.status === 1 && now.get(question)?.status === 0 ? [] : fromNewer
+  })
+  const notes = ['CHANGELOG.md', 'docs/upgrading.md']
+    .map((name) => fs.readFileSync(path.join(ROOT, name), 'utf8').replaceAll(/\s+/g, ' '))
+    .join()
+  for (const { entry } of Object.values(DIFFERENCES).flat())
+    expect.soft(notes.includes(entry), `the notes for an upgrade lack "${entry}"`).toBe(true)
+  expect(differences).toEqual([])
 })
+
+/** Only these questions make a release guess. Any other answer must also keep the fields that the newer release has added. */
+function isGenerated(question: string): boolean {
+  return /«| writes /.test(question)
+}

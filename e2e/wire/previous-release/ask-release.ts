@@ -5,12 +5,18 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import readline from 'node:readline'
+import { text } from 'node:stream/consumers'
 import { Client } from '@modelcontextprotocol/client'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
+import { assert } from '#broker/base/assert'
+import { GENERATED_FILTERS, MIXED_RECORDS, WRITE_TOPICS, WRITTEN_RECORDS } from './generated.ts'
+import { LIBRARY_PROGRAM, PYTHON_PROGRAM } from './kit-programs.ts'
 import { COMMANDS, KIT_CALLS, SCHEMA, TOOL_CALLS } from './questions.ts'
 
 export const ROOT = path.resolve(import.meta.dirname, '../../..')
-const COMMAND_TIMEOUT_MS = 120_000
+const COMMAND_TIMEOUT_MS = 300_000
+/** So many of the generated filters also go through a wait of the kits. */
+const WAIT_COUNT = 60
 
 /** An exit code or an HTTP status, and the JSON. */
 export interface Answer {
@@ -85,9 +91,28 @@ export async function askRelease(
     for (const args of [...COMMANDS, ...examples]) {
       const connection = ['--bootstrap', bootstrap, '--schema-registry', schemaRegistry, '--format', 'json']
       const { status, stdout } = await run([script, ...args, ...connection], { env, cwd: home })
-      const text = args[0] === 'consume' ? `[${stdout.trim().split('\n').join()}]` : stdout
-      answers.set(`loupe ${args.join(' ')}`, { status, ...(text !== '' && { json: JSON.parse(text) }) })
+      const output = args[0] === 'consume' ? `[${stdout.trim().split('\n').join()}]` : stdout
+      answers.set(`loupe ${args.join(' ')}`, { status, ...(output !== '' && { json: JSON.parse(output) }) })
     }
+    const callKit = async (route: string, body?: object) => {
+      const init = body && { method: 'POST', body: JSON.stringify(body) }
+      return JSON.parse(await (await fetch(`http://127.0.0.1:${controlPort}${route}`, init)).text())
+    }
+    await callKit('/topics', { topic: 'mixed', partitions: 2 })
+    await callKit('/topics/mixed/records', { records: MIXED_RECORDS })
+    for (const filter of GENERATED_FILTERS.slice(0, WAIT_COUNT)) {
+      const { records } = await callKit('/wait/records', { topic: 'mixed', filter, count: 1, timeoutMs: 0 })
+      answers.set(`wait for «${filter}»`, toSelection(records))
+    }
+    const input = WRITTEN_RECORDS.map(({ key, value }) => `${key}|${value}\n`).join('')
+    for (const { topic, partitions, records } of WRITE_TOPICS) {
+      await callKit('/topics', { topic, partitions })
+      if (records.length > 0) await callKit(`/topics/${topic}/records`, { records })
+      await run([script, 'produce', topic, '-K', '|', '-b', bootstrap, '--yes'], { env, cwd: home, input })
+      addWrites(answers, 'the command', { [topic]: (await callKit(`/topics/${topic}/records`)).records })
+    }
+    for (const [way, topics] of await writeWithKits(folder, { env, cwd: home }))
+      addWrites(answers, way, topics)
     await assistant.connect(
       new StdioClientTransport({ command: process.execPath, args: [script, 'mcp'], env }),
     )
@@ -101,6 +126,12 @@ export async function askRelease(
     }
     const { connection } = (await call('start_cluster', {})).json
     for (const [name, input] of TOOL_CALLS) answers.set(name, await call(name, { connection, ...input }))
+    await call('create_topic', { connection, topic: 'mixed', partitions: 2 })
+    await call('produce_records', { connection, topic: 'mixed', records: MIXED_RECORDS })
+    for (const filter of GENERATED_FILTERS) {
+      const { json } = await call('search_records', { connection, topic: 'mixed', filters: [filter] })
+      answers.set(`search for «${filter}»`, toSelection(json?.records))
+    }
     return answers
   } finally {
     await assistant.close()
@@ -110,17 +141,70 @@ export async function askRelease(
   }
 }
 
+type Place = Readonly<Record<'partition' | 'offset', number>>
+type Topics = Readonly<
+  Record<string, readonly (Place & Record<'key' | 'value' | 'headers' | 'timestampMs', unknown>)[]>
+>
+
+interface RunOptions {
+  readonly env: NodeJS.ProcessEnv
+  readonly cwd: string
+  readonly input?: string
+  /** The default is Node. */
+  readonly program?: string
+}
+
+function toSelection(records: readonly Place[] | undefined): Answer {
+  const places = records?.map(({ partition, offset }) => `${partition}@${offset}`)
+  return places === undefined ? { status: 1 } : { status: 0, json: places.sort().join(' ') }
+}
+
+/** The place and the content of each record are two answers, so that a difference in one cannot hide one in the other. */
+function addWrites(answers: Map<string, Answer>, way: string, topics: Topics): void {
+  for (const [topic, records] of Object.entries(topics)) {
+    const times = new Set(
+      WRITE_TOPICS.find((each) => each.topic === topic)?.records.map((each) => each.timestampMs),
+    )
+    for (const key of [...WRITTEN_RECORDS.map((each) => each.key), ...(way === 'Python' ? ['new-5'] : [])]) {
+      const record = records.find((each) => each.key === key && !times.has(Number(each.timestampMs)))
+      const status = record === undefined ? 1 : 0
+      answers.set(`${way} writes ${key} to ${topic}: partition`, { status, json: record?.partition ?? null })
+      answers.set(`${way} writes ${key} to ${topic}: content`, {
+        status,
+        json: JSON.stringify([record?.value, record?.headers]),
+      })
+    }
+  }
+}
+
+async function writeWithKits(folder: string, { env, cwd }: RunOptions): Promise<[string, Topics][]> {
+  const input = JSON.stringify({ topics: WRITE_TOPICS, written: WRITTEN_RECORDS })
+  // The kit asks for the version of its package.
+  fs.mkdirSync(path.join(cwd, 'loupe_kafka-0.dist-info'))
+  fs.writeFileSync(path.join(cwd, 'loupe_kafka-0.dist-info/METADATA'), 'Name: loupe-kafka\nVersion: 0\n')
+  const PYTHONPATH = [path.join(folder, 'kits/python'), cwd].join(path.delimiter)
+  fs.writeFileSync(path.join(cwd, 'library.mjs'), LIBRARY_PROGRAM)
+  const library = await run(['library.mjs', folder], { env, cwd, input })
+  const python = await run(['-B', '-c', PYTHON_PROGRAM, folder], {
+    env: { ...env, PYTHONPATH, NODE: process.execPath },
+    cwd,
+    input,
+    program: 'python3',
+  })
+  assert(library.status === 0, 'the program of the library ends well', { stderr: library.stderr })
+  assert(python.status === 0, 'the program of the Python kit ends well', { stderr: python.stderr })
+  return [
+    ['the library', JSON.parse(library.stdout)],
+    ['Python', JSON.parse(python.stdout)],
+  ]
+}
+
 async function run(
   args: readonly string[],
-  options: { readonly env: NodeJS.ProcessEnv; readonly cwd: string },
+  { input = '', program = process.execPath, ...options }: RunOptions,
 ) {
-  const child = spawn(process.execPath, args, {
-    ...options,
-    stdio: ['ignore', 'pipe', 'ignore'],
-    timeout: COMMAND_TIMEOUT_MS,
-  })
-  let stdout = ''
-  child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text))
-  await once(child, 'close')
-  return { status: child.exitCode, stdout }
+  const child = spawn(program, args, { ...options, timeout: COMMAND_TIMEOUT_MS })
+  child.stdin.on('error', () => {}).end(input) // a command can end without reading it
+  const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
+  return { status: child.exitCode, stdout, stderr }
 }

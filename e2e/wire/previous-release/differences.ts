@@ -1,21 +1,37 @@
 /** The answers that differ from those of a release on purpose. */
 
 export interface Difference {
-  /** The question, as the test prints it. */
-  readonly question: string
+  /** Matches the questions, as the test prints them. */
+  readonly questions: RegExp
   /** Why the old answer was wrong. */
   readonly why: string
-  /** Words of the entry in `CHANGELOG.md`. */
-  readonly changelog: string
+  /** Words of the entry in `CHANGELOG.md` or `docs/upgrading.md`. */
+  readonly entry: string
 }
+
+/** A topic is named after its client and its number of records, and `new-…` is a key that it lacks. */
+const OF_040: readonly Difference[] = [
+  {
+    questions: /^loupe consume orders --filter day >= "03\/15\/2026"$/,
+    why: 'It was refused, although the date has only one meaning, and 0.3.0 had answered it.',
+    entry: 'A filter accepts the times of logs, and a date such as `03/15/2026`',
+  },
+  {
+    questions: /^the command writes \S+ to (?:Connect|Spring|Streams)-(?:[3-9]|\d\d): content$/,
+    why: 'The consumers of the topic could not read the record.',
+    entry: '0.4.0 wrote what their consumers could not read',
+  },
+  {
+    questions: / writes (?:k-1 to kcat-\d+|\S+ to kcat-(?:[89]|\d\d)): partition$/,
+    why: "The key went to another partition than with the topic's producer.",
+    entry: 'or put a key into a second partition',
+  },
+]
+
+const OF_050: readonly Difference[] = []
 
 /** By the commit of the release. */
 export const DIFFERENCES: Readonly<Record<string, readonly Difference[]>> = {
-  '1289d5d8': [
-    {
-      question: 'loupe consume orders --filter day >= "03/15/2026"',
-      why: 'It was refused, although the date has only one meaning, and 0.3.0 had answered it.',
-      changelog: 'A filter accepts the times of logs, and a date such as `03/15/2026`',
-    },
-  ],
+  '1289d5d8': OF_040,
+  '1a961a41': OF_050,
 }

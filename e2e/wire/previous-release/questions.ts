@@ -1,5 +1,11 @@
 /** What two releases are asked. Everything here was released in 0.3.0, so any later pair of releases can answer it. */
 
+const DAY_MS = 86_400_000
+/** The start of yesterday. A broker refuses a record that is over an hour ahead, and retention deletes an old one. */
+export const START_MS = (Math.floor(Date.now() / DAY_MS) - 1) * DAY_MS
+/** A time between the records. */
+export const MIDDLE_TIME = new Date(START_MS + 150_000).toISOString()
+
 const VALUES = [
   {
     id: 1,
@@ -36,7 +42,7 @@ export const RECORDS = [...VALUES, '{"id":9007199254740993,"total":0.1}', 'plain
     value,
     headers: { source: index % 2 === 0 ? 'web' : 'app' },
     partition: index % 2,
-    timestampMs: 1_900_000_000_000 + index * 60_000,
+    timestampMs: START_MS + index * 60_000,
   }),
 )
 
@@ -107,7 +113,7 @@ const STATEMENTS = [
   'SELECT id, total FROM orders ORDER BY _timestamp',
   "SELECT customer.city, _headers['source'] AS source FROM orders WHERE customer IS NOT NULL",
   'SELECT count(*) AS n FROM orders o JOIN invoices i USING (_key)',
-  "SELECT _offset FROM orders WHERE _timestamp > '2030-03-17 17:48:00' ORDER BY ALL",
+  `SELECT _offset FROM orders WHERE _timestamp > '${MIDDLE_TIME}' ORDER BY ALL`,
   'SELECT topic, partitions, records FROM kafka.topics WHERE NOT is_internal ORDER BY ALL',
   'SELECT * FROM kafka.group_offsets ORDER BY ALL',
   'SELECT nothing FROM orders',
