@@ -76,9 +76,9 @@ export function QueryLayout(props: QueryLayoutProps) {
             label="Resize tables"
             storageKey="sql-side"
             sidePosition="left"
-            initialSize={220}
+            initialSize={320}
             minSize={160}
-            maxSize={480}
+            maxSize={640}
             side={isNarrow ? null : props.side}
             main={
               <SplitPane

@@ -5,13 +5,14 @@ import type { SqlColumn } from '#contract/sql'
 import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
+import { foldTree } from '../../domain/lists/fold-tree.ts'
+import { NameTree, type TreeRow } from '../../domain/lists/name-tree.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
 import { copyText } from '../../lib/clipboard.ts'
 import { asStringList } from '../../lib/local-store.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { quoteIfNeeded, shortTypeName } from './completion.ts'
-import { NameTree, type TreeRow } from './name-tree.tsx'
 import { sqlQueries } from './queries.ts'
 import { useAddFile } from './use-add-file.ts'
 
@@ -102,25 +103,31 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
       detail: 'state',
       isOpen: isOpen(`${id} kafka`) || filter !== '',
     }
+    const createTopicRows = (topic: string, depth: number) => {
+      const columnsQuery =
+        columnQueries[expandedTopics.findIndex((each) => each.id === id && each.topic === topic)]
+      return createTableRows({
+        id: `${id}/${topic}`,
+        depth,
+        label: topic,
+        topic: id === currentId ? topic : undefined,
+        name: prefix + quoteIfNeeded(topic),
+        columns: columnsQuery?.data,
+        error: columnsQuery?.error,
+      })
+    }
+    const topicNames = topics
+      .filter((topic) => !isPlumbing(topic) && (filter === '' || createTopicRows(topic.name, 1).length > 0))
+      .map((topic) => topic.name)
     return [
       row,
-      ...topics
-        .filter((topic) => !isPlumbing(topic))
-        .flatMap((topic) => {
-          const columnsQuery =
-            columnQueries[
-              expandedTopics.findIndex((candidate) => candidate.id === id && candidate.topic === topic.name)
-            ]
-          return createTableRows({
-            id: `${id}/${topic.name}`,
-            depth: 1,
-            label: topic.name,
-            topic: id === currentId ? topic.name : undefined,
-            name: prefix + quoteIfNeeded(topic.name),
-            columns: columnsQuery?.data,
-            error: columnsQuery?.error,
-          })
-        }),
+      ...foldTree(topicNames, {
+        id,
+        depth: 1,
+        // The stored ids are those of the folders that the user has toggled.
+        isOpen: (folderId, isOpenByDefault) => filter !== '' || isOpen(folderId) !== isOpenByDefault,
+        toRows: createTopicRows,
+      }),
       clusterStateRow,
       ...(clusterStateRow.isOpen ? (catalog?.kafkaTables ?? []) : []).flatMap((table) =>
         createTableRows({

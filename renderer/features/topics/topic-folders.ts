@@ -1,7 +1,6 @@
 /** Folds the topic list by the prefixes of the names, such as `shop.` and `shop.eu.`. */
+import { groupByPrefix } from '../../lib/name-prefixes.ts'
 import type { TopicRow } from './topic-row.ts'
-
-const SEPARATOR = /[._-]/g
 
 /** A prefix that at least two topics share. */
 export interface TopicFolder {
@@ -22,31 +21,12 @@ export const listRowKey = (row: ListRow): string => (isFolder(row) ? `${row.pref
 /** A folder stands where its first topic would, so the rows keep their sort. */
 export function foldTopics(rows: readonly TopicRow[], isOpen: (prefix: string) => boolean): ListRow[] {
   const fold = (members: readonly TopicRow[], start: number, depth: number): ListRow[] =>
-    [
-      ...Map.groupBy(members, ({ topic }) => nextPrefix(topic.name, start) ?? `${topic.name}*`).values(),
-    ].flatMap((topics) => {
-      if (topics.length === 1) return topics.map((row) => (depth === 0 ? row : { ...row, depth }))
-      const prefix = sharedPrefix(topics, start)
+    groupByPrefix(members, ({ topic }) => topic.name, start).flatMap(({ prefix, items: topics }) => {
+      if (prefix === null) return topics.map((row) => (depth === 0 ? row : { ...row, depth }))
       const folder = { prefix, topics, isOpen: isOpen(prefix), depth }
       return [folder, ...(folder.isOpen ? fold(topics, prefix.length, depth + 1) : [])]
     })
   return fold(rows, 0, 0)
-}
-
-/** Returns the name up to the first separator that follows a word after `start`. */
-function nextPrefix(name: string, start: number): string | null {
-  const wordIndex = name.slice(start).search(/[^._-]/)
-  SEPARATOR.lastIndex = start + wordIndex
-  const match = wordIndex < 0 ? null : SEPARATOR.exec(name)
-  return match === null ? null : name.slice(0, match.index + 1)
-}
-
-/** Skips the levels that would hold only one folder. */
-function sharedPrefix(topics: readonly TopicRow[], start: number): string {
-  const firstName = topics[0]?.topic.name ?? ''
-  const prefix = nextPrefix(firstName, start)
-  const isShared = prefix !== null && topics.every(({ topic }) => topic.name.startsWith(prefix))
-  return isShared ? sharedPrefix(topics, prefix.length) : firstName.slice(0, start)
 }
 
 /** Returns the keys of the selected topics, and of the folders whose topics are all selected. */

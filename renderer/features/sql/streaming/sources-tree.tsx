@@ -6,11 +6,11 @@ import { matchesFilter } from '#contract/logic/list-filter'
 import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { NameTree, type TreeRow } from '../../../domain/lists/name-tree.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { asStringList, asText } from '../../../lib/local-store.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
 import { FilterBox } from '../../../ui/filter-box.tsx'
-import { NameTree, type TreeRow } from '../name-tree.tsx'
 
 interface SourcesTreeProps {
   /** What a topic becomes: a stream, or a table of Flink. */

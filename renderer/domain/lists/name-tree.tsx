@@ -2,9 +2,11 @@ import { useVirtualizer } from '@tanstack/react-virtual'
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
 import { formatCompact } from '#contract/logic/format-number'
-import { useTopicStats } from '../../domain/topics/use-topic-stats.ts'
-import { FigureValue } from '../../domain/values/figure-value.tsx'
 import { cx } from '../../lib/cx.ts'
+import { Name } from '../../ui/name/name.tsx'
+import { useTopicStats } from '../topics/use-topic-stats.ts'
+import { FigureValue } from '../values/figure-value.tsx'
+import './name-tree.css'
 import { ContextMenu, type MenuAction } from '../../ui/menu.tsx'
 import { useScrollMemory } from '../../ui/scroll-memory.ts'
 
@@ -20,6 +22,12 @@ export interface TreeRow {
   readonly topic?: string | undefined
   readonly hint?: string
   readonly kind?: 'name' | 'message' | 'link'
+  /** True if a single click runs the first action, as for a `link`. */
+  readonly isChoice?: boolean
+  /** True for the choice that the page shows. */
+  readonly isCurrent?: boolean
+  /** True for a prefix, whose `detail` counts its names. */
+  readonly isFolder?: boolean
   /** Undefined for a row without children. */
   readonly isOpen?: boolean
   /**
@@ -77,6 +85,7 @@ export function NameTree({
       [' ', activeRow.isOpen ? 'ArrowLeft' : 'ArrowRight'].includes(event.key)
     )
       onToggle(activeRow.id)
+    else if (event.key === 'Enter' && activeRow.isFolder) onToggle(activeRow.id)
     else if (event.key === 'Enter') activeRow.getActions?.()[0]?.onSelect()
     else if (nextIndex !== undefined && rows[nextIndex] !== undefined) {
       setActiveId(rows[nextIndex].id)
@@ -87,7 +96,7 @@ export function NameTree({
   return (
     <>
       <div
-        className="sql-tree"
+        className="name-tree"
         ref={element}
         role="tree"
         aria-label={label}
@@ -113,25 +122,23 @@ export function NameTree({
                 aria-level={row.depth + 1}
                 aria-expanded={row.isOpen}
                 aria-selected={rowIndex === activeIndex}
+                aria-current={row.isCurrent}
                 title={row.hint ?? row.label}
                 style={{ top: start, height: ROW_HEIGHT, paddingLeft: 8 + row.depth * INDENT }}
                 onPointerDown={() => setActiveId(row.id)}
                 onClick={({ detail: clickCount }) => {
                   if (row.isOpen !== undefined) onToggle(row.id)
-                  if (clickCount === (row.kind === 'link' ? 1 : 2)) row.getActions?.()[0]?.onSelect()
+                  if (clickCount === (row.kind === 'link' || row.isChoice ? 1 : 2))
+                    row.getActions?.()[0]?.onSelect()
                 }}
               >
                 <Chevron size={12} visibility={row.isOpen === undefined ? 'hidden' : 'visible'} />
-                <span
-                  className={cx(
-                    'truncate fill',
-                    row.kind === 'name' && 'mono',
-                    row.kind === 'message' && 'secondary',
-                  )}
-                >
-                  {row.label}
-                </span>{' '}
-                <span className="secondary nowrap">
+                {row.kind === 'name' || row.topic !== undefined ? (
+                  <Name text={row.label} className={row.isFolder ? 'secondary' : undefined} />
+                ) : (
+                  <span className={cx('truncate', row.kind === 'message' && 'secondary')}>{row.label}</span>
+                )}{' '}
+                <span className="secondary nowrap name-tree-detail">
                   {records === undefined ? (
                     row.detail
                   ) : (
