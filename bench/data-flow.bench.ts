@@ -23,6 +23,8 @@ export function run(): Promise<readonly Metric[] | null> {
       await page.waitForFunction(() => document.querySelector('[data-node]') !== null)
     })
     await page.getByText(`${GROUP_COUNT} groups`).waitFor()
+    await page.getByRole('button', { name: 'Whole map' }).click()
+    await page.locator('[data-fold]').first().waitFor()
     const nodeCount = await page.locator('[data-node]').count()
     return [
       { metric: 'Data flow of 2,000 topics and 500 groups: open', unit: 'ms', value: openMs, budget: 2_000 },

@@ -24,6 +24,7 @@ import { FlowTable } from './flow-table.tsx'
 import { FlowToolbar } from './flow-toolbar.tsx'
 import { NodeDetails } from './node-details.tsx'
 import { findNodePage } from './node-kinds.ts'
+import { TopicList } from './topic-list.tsx'
 import { TracePanel } from './trace-panel.tsx'
 import { type FlowView, useFlowView } from './use-flow-view.ts'
 
@@ -55,6 +56,7 @@ export function DataFlowPage() {
     },
     onFocusPath: ({ id, fold }: GraphNode) => {
       if (fold !== undefined) return view.setSearchText(fold.prefix)
+      if (view.centreId !== null) return view.centreOn(id)
       view.setSearchText('')
       setParams({ focus: id === params.focus ? undefined : id })
     },
@@ -62,6 +64,7 @@ export function DataFlowPage() {
   const reveal = (node: GraphNode) => {
     select(node.id)
     if (drawn.nodes.some(({ id }) => id === node.id)) return
+    if (view.isLarge && params.view === 'map') return view.centreOn(node.id)
     view.setSearchText('')
     setParams({ focus: node.id })
   }
@@ -80,6 +83,7 @@ export function DataFlowPage() {
         ref={map}
         graph={drawn}
         selectedId={selectedId}
+        centreId={view.centreId ?? params.focus}
         matchIds={view.scope.matchIds}
         marks={view.marks}
         {...actions}
@@ -122,7 +126,22 @@ export function DataFlowPage() {
     >
       <Notices view={view} />
       <SplitPane
-        main={main}
+        main={
+          <SplitPane
+            main={main}
+            side={
+              view.isLarge && params.view === 'map' && control.trace === null ? (
+                <TopicList view={view} />
+              ) : null
+            }
+            sidePosition="left"
+            initialSize={280}
+            minSize={160}
+            maxSize={640}
+            label="Resize the list of topics"
+            storageKey="flow-topics"
+          />
+        }
         side={side || null}
         sidePosition="bottom"
         initialSize={270}

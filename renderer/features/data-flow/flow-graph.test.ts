@@ -37,6 +37,7 @@ describe('a cycle', () => {
   it('is laid out with one backward edge, also if nothing leads to it', () => {
     const { nodes, edges } = layOut({
       isTopic: [false, true, false, true],
+      heights: [false, true, false, true].map(() => 38),
       edges: repeat(4, (index) => [index, (index + 1) % 4] as const),
     })
     expect(nodes.map(({ column }) => column)).toEqual([4, 1, 2, 3])

@@ -1,7 +1,7 @@
 /** Selects the part of the flow that the page shows. Every walk visits a node once, so cycles are safe. */
 
 import { groupBy } from '#broker/base/group-by'
-import { type Figure, sumFigures } from '#contract/figure'
+import { type Figure, numberOf, sumFigures } from '#contract/figure'
 import type { FlowEdge, FlowNode } from '#contract/flow'
 import { matchesFilter } from '#contract/logic/list-filter'
 
@@ -36,6 +36,27 @@ export function filterGraph(
   if (searchText === '') return { ...result, matchIds: new Set() }
   const matchIds = result.nodes.filter(({ name }) => matchesFilter(name, searchText)).map(({ id }) => id)
   return { ...keepAround(result, matchIds, SEARCH_HOPS), matchIds: new Set(matchIds) }
+}
+
+/** Returns the topics with their highest lag: those with a problem first, then by lag, and then by their number of edges. */
+export function rankTopics({
+  nodes,
+  edges,
+}: FlowGraph): { readonly node: GraphNode; readonly lag: number }[] {
+  const [reads, writes] = [groupBy(edges, ({ from }) => from), groupBy(edges, ({ to }) => to)]
+  return nodes
+    .filter(({ kind }) => kind === 'topic')
+    .map((node) => ({
+      node,
+      lag: (reads.get(node.id) ?? []).reduce((most, { lag }) => Math.max(most, numberOf(lag) ?? 0), 0),
+      edgeCount: (reads.get(node.id)?.length ?? 0) + (writes.get(node.id)?.length ?? 0),
+    }))
+    .sort(
+      (a, b) =>
+        Number(b.node.problem !== undefined) - Number(a.node.problem !== undefined) ||
+        b.lag - a.lag ||
+        b.edgeCount - a.edgeCount,
+    )
 }
 
 export function keepNodes(graph: FlowGraph, isKept: (node: GraphNode) => boolean): FlowGraph {

@@ -31,6 +31,8 @@ export interface FlowMapHandle {
 interface FlowMapProps {
   readonly graph: FlowGraph
   readonly selectedId: string | null
+  /** This node, or else the first topic, is brought into view when it appears. */
+  readonly centreId: string
   readonly matchIds: ReadonlySet<string>
   readonly marks: TraceMarks
   readonly onSelect: (id: string | null) => void
@@ -42,6 +44,7 @@ interface FlowMapProps {
 export function FlowMap({
   graph,
   selectedId,
+  centreId,
   matchIds,
   marks,
   onSelect,
@@ -58,7 +61,10 @@ export function FlowMap({
     () => (result === null || width === 0 ? null : placeGraph(result, width)),
     [result, width],
   )
-  const { zoom, zoomBy, fit } = useZoom(scroller, placed, width)
+  const { zoom, zoomBy, fit } = useZoom(scroller, placed, {
+    availableWidth: width,
+    isCentred: centreId !== '',
+  })
   const nodes = placed?.nodes ?? []
   const tabStop =
     nodes.find(({ node }) => node.id === selectedId) ??
@@ -89,6 +95,17 @@ export function FlowMap({
     if (wantsFocus.current) elementOf(tabStopId.current)?.focus()
     wantsFocus.current = false
   }, [layout])
+  const topics = nodes.filter(({ node }) => node.kind === 'topic').sort((a, b) => a.top - b.top)
+  const firstId = (nodes.find(({ node }) => node.id === centreId || matchIds.has(node.id)) ?? topics[0])?.node
+    .id
+  // Many readers or writers make a column so tall that its middle, where the topic stands, is out of view.
+  const centreLayout = firstId === centreId ? layout : null
+  useEffect(() => {
+    elementOf(firstId)?.scrollIntoView({
+      block: centreLayout ? 'center' : 'nearest',
+      inline: centreLayout ? 'center' : 'nearest',
+    })
+  }, [firstId, centreLayout])
   useEffect(() => {
     elementOf(selectedId)?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [selectedId, layout])

@@ -2,6 +2,7 @@ import { Maximize, Minus, Plus, X } from 'lucide-react'
 import type { RefObject } from 'react'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { Checkbox } from '../../ui/text-field.tsx'
 import type { FlowMapHandle } from './flow-map.tsx'
 import { TraceField } from './trace-field.tsx'
@@ -44,8 +45,22 @@ export function FlowToolbar({ view, map, onFocusResults }: FlowToolbarProps) {
           title="Show all nodes"
           onClick={() => setParams({ focus: undefined })}
         >
-          <span className="truncate">Focus: {focusName}</span>
+          Focus: <Name text={focusName} />
           <X size={12} aria-hidden="true" />
+        </Button>
+      )}
+      {view.centreId !== null && (
+        <Button
+          isSmall
+          disabledReason={view.grow === null ? 'Nothing else is upstream or downstream.' : null}
+          onClick={() => view.grow?.()}
+        >
+          One step further
+        </Button>
+      )}
+      {view.centreId !== null && (
+        <Button isSmall variant="quiet" onClick={() => setParams({ whole: true })}>
+          Whole map
         </Button>
       )}
       <span className="flow-legend fill">

@@ -4,11 +4,11 @@
  * runs backward.
  */
 
-export const NODE_HEIGHT = 38
 /** The space for the label of one incoming edge. */
 const PORT_HEIGHT = 16
 /** A node grows for this many incoming edges. With more, they share its height and have no label there. */
 export const MAX_LABELLED_PORTS = 6
+const LANE_HEIGHT = 2
 const GAP = 14
 const SWEEP_COUNT = 8
 /** Further long edges run straight, behind the nodes. */
@@ -17,6 +17,8 @@ const MAX_LANES = 20_000
 /** Edges are pairs of indexes into `isTopic`, which has one entry per node. */
 export interface LayoutInput {
   readonly isTopic: readonly boolean[]
+  /** The height that each node needs for its text. */
+  readonly heights: readonly number[]
   readonly edges: readonly (readonly [number, number])[]
 }
 
@@ -38,16 +40,16 @@ interface Box {
   readonly after: Box[]
 }
 
-const createBox = (column: number, isLane: boolean): Box => ({
+const createBox = (column: number, height: number): Box => ({
   column,
   y: 0,
-  height: isLane ? 2 : NODE_HEIGHT,
+  height,
   before: [],
   after: [],
 })
 
-export function layOut({ isTopic, edges }: LayoutInput): Layout {
-  const nodes = isTopic.map((each) => createBox(each ? 1 : 0, false))
+export function layOut({ isTopic, heights, edges }: LayoutInput): Layout {
+  const nodes = isTopic.map((each, index) => createBox(each ? 1 : 0, heights[index] ?? 0))
   const links = edges.flatMap(([fromIndex, toIndex]): Link[] => {
     const [from, to] = [nodes[fromIndex], nodes[toIndex]]
     return from && to ? [{ from, to, isBackward: false, lanes: [], fromY: 0, toY: 0 }] : []
@@ -60,7 +62,7 @@ export function layOut({ isTopic, edges }: LayoutInput): Layout {
   }
   const columnCount = assignColumns(nodes, outgoing, incoming)
   for (const [node, { length }] of incoming)
-    node.height = Math.max(NODE_HEIGHT, Math.min(length, MAX_LABELLED_PORTS) * PORT_HEIGHT)
+    node.height = Math.max(node.height, Math.min(length, MAX_LABELLED_PORTS) * PORT_HEIGHT)
   addLanes(links)
   const columns = Array.from({ length: columnCount }, (): Box[] => [])
   const boxes = [...nodes, ...links.flatMap(({ lanes }) => lanes)]
@@ -126,7 +128,8 @@ function addLanes(links: readonly Link[]): void {
   for (const { from, to, lanes } of links.filter(({ isBackward }) => !isBackward)) {
     laneCount += to.column - from.column - 1
     if (laneCount <= MAX_LANES)
-      for (let column = from.column + 1; column < to.column; column += 1) lanes.push(createBox(column, true))
+      for (let column = from.column + 1; column < to.column; column += 1)
+        lanes.push(createBox(column, LANE_HEIGHT))
     let previous = from
     for (const box of [...lanes, to]) {
       previous.after.push(box)

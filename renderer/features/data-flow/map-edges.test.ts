@@ -18,6 +18,7 @@ it.each([false, true])('labels a cycle only on a map without folds (has a fold: 
   ]
   const layout = layOut({
     isTopic: [true, false],
+    heights: [true, false].map(() => 38),
     edges: [
       [0, 1],
       [1, 0],

@@ -4,9 +4,10 @@ import { groupBy } from '#broker/base/group-by'
 import type { FlowEdge } from '#contract/flow'
 import { edgeKey, type GraphNode } from './flow-graph.ts'
 import { MAX_LABELLED_PORTS } from './layout.ts'
+import { sizeNodes } from './node-size.ts'
 import type { LaidOutGraph } from './use-layout.ts'
 
-const NODE_WIDTH = { min: 156, max: 250 }
+const MAX_NODE_WIDTH = 300
 const GAP_WIDTH = { min: 104, max: 260 }
 /** An edge into a topic has only a rate as its label, so it needs this part of the gap before a reader. */
 const WRITE_GAP_SHARE = 0.6
@@ -23,6 +24,8 @@ export interface PlacedNode {
   readonly left: number
   readonly top: number
   readonly height: number
+  /** True if the node has the height for its whole name. */
+  readonly wraps: boolean
 }
 
 export interface PlacedEdge {
@@ -44,7 +47,8 @@ export interface PlacedEdge {
 export function placeGraph({ graph, layout }: LaidOutGraph, availableWidth: number) {
   const { columnCount } = layout
   const innerWidth = availableWidth - 2 * MARGIN
-  const nodeWidth = clamp((innerWidth * 0.58) / columnCount, NODE_WIDTH)
+  const { minWidth, lineCounts } = sizeNodes(graph.nodes.map(({ name }) => name))
+  const nodeWidth = clamp((innerWidth * 0.62) / columnCount, { min: minWidth, max: MAX_NODE_WIDTH })
   const countGaps = (column: number) => Math.floor(column / 2) + Math.ceil(column / 2) * WRITE_GAP_SHARE
   const gap = clamp(
     (innerWidth - columnCount * nodeWidth) / Math.max(1, countGaps(columnCount - 1)),
@@ -53,7 +57,14 @@ export function placeGraph({ graph, layout }: LaidOutGraph, availableWidth: numb
   const leftOf = (column: number) => MARGIN + column * nodeWidth + Math.floor(countGaps(column) * gap)
   const nodes = graph.nodes.map((node, index): PlacedNode => {
     const { column = 0, y = 0, height = 0 } = layout.nodes[index] ?? {}
-    return { node, column, left: leftOf(column), top: TOP + y - height / 2, height }
+    return {
+      node,
+      column,
+      left: leftOf(column),
+      top: TOP + y - height / 2,
+      height,
+      wraps: lineCounts[index] !== 0,
+    }
   })
   const nodeById = new Map(nodes.map((placed) => [placed.node.id, placed]))
   const incoming = groupBy(graph.edges, ({ to }) => to)

@@ -1,6 +1,7 @@
 import { memo } from 'react'
 import { StateDot } from '../../ui/badge.tsx'
 import { GraphNode } from '../../ui/graph.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import type { PlacedNode } from './map-geometry.ts'
 import { NODE_KINDS } from './node-kinds.ts'
 import type { NodeMark } from './trace-steps.ts'
@@ -43,7 +44,9 @@ export const MapNode = memo(function MapNode({
       data-trace={mark?.state}
     >
       <Icon size={12} aria-hidden="true" />
-      <span className="flow-node-name truncate">{node.name}</span>
+      <span className="flow-node-name">
+        <Name text={node.name} wraps={placed.wraps} />
+      </span>
       {tone === undefined ? (
         <span>
           <span className="visually-hidden">{noun}</span>

@@ -16,6 +16,7 @@ import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { TimeSeriesChart } from '../../ui/charts/time-series-chart.tsx'
 import { Figure, Figures } from '../../ui/figure.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { Properties } from '../../ui/page.tsx'
 import {
   createWalker,
@@ -96,9 +97,7 @@ export function NodeDetails({
   return (
     <section className="flow-details" aria-label="Details of the node">
       <header className="flow-pane-header">
-        <h2 className={kind === 'unknown' ? 'truncate' : 'mono truncate'} title={node.name}>
-          {node.name}
-        </h2>
+        <h2 className="name-link">{kind === 'unknown' ? node.name : <Name text={node.name} />}</h2>
         {kind !== 'unknown' && <Badge>{fold ? node.detail : capitalize(NODE_KINDS[kind].noun)}</Badge>}
         <span className="fill" />
         {fold === undefined && (

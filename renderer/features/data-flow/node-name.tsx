@@ -1,4 +1,5 @@
 import type { FlowNodeKind } from '#contract/flow'
+import { Name } from '../../ui/name/name.tsx'
 import { NODE_KINDS } from './node-kinds.ts'
 
 /** The icon and the name of a node. Screen readers get its kind as a word. */
@@ -8,7 +9,7 @@ export function NodeName({ kind, name }: { readonly kind: FlowNodeKind; readonly
     <span className="flow-name" title={name}>
       <Icon size={12} aria-hidden="true" />
       {kind !== 'unknown' && <span className="visually-hidden">{noun} </span>}
-      <span className={kind === 'unknown' ? 'truncate' : 'mono truncate'}>{name}</span>
+      {kind === 'unknown' ? <span className="truncate">{name}</span> : <Name text={name} />}
     </span>
   )
 }

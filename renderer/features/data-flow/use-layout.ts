@@ -1,6 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { edgeKey, type FlowGraph } from './flow-graph.ts'
 import type { Layout, LayoutInput } from './layout.ts'
+import { LINE_HEIGHT, sizeNodes } from './node-size.ts'
+
+/** The line below a node's name, with the padding. */
+const STATUS_HEIGHT = 22
 
 export interface LaidOutGraph {
   readonly graph: FlowGraph
@@ -54,6 +58,9 @@ function toInput({ nodes, edges }: FlowGraph): LayoutInput {
   const indexById = new Map(nodes.map(({ id }, index) => [id, index]))
   return {
     isTopic: nodes.map(({ kind }) => kind === 'topic'),
+    heights: sizeNodes(nodes.map(({ name }) => name)).lineCounts.map(
+      (lineCount) => Math.max(1, lineCount) * LINE_HEIGHT + STATUS_HEIGHT,
+    ),
     edges: edges.map(({ from, to }) => [indexById.get(from) ?? -1, indexById.get(to) ?? -1]),
   }
 }

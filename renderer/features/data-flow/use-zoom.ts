@@ -5,6 +5,8 @@ export const ZOOM_STEP = 1.25
 const MIN_ZOOM = 0.1
 /** Until the user zooms, the content shrinks to the available width, but not below this. */
 const MIN_READABLE_ZOOM = 0.7
+/** The neighbours of one node are there to be read, and not for an overview. */
+const MIN_CENTRED_ZOOM = 0.9
 const MAX_ZOOM = 2
 /** The wheel distance that doubles the zoom. */
 const WHEEL_PIXELS = 400
@@ -13,11 +15,12 @@ const WHEEL_PIXELS = 400
 export function useZoom(
   scroller: RefObject<HTMLElement | null>,
   content: { readonly width: number; readonly height: number } | null,
-  availableWidth: number,
+  { availableWidth, isCentred }: { readonly availableWidth: number; readonly isCentred: boolean },
 ) {
   const [chosenZoom, setZoom] = useState<number | null>(null)
   const fittingZoom = content === null || availableWidth === 0 ? 1 : availableWidth / content.width
-  const zoom = chosenZoom ?? Math.min(1, Math.max(MIN_READABLE_ZOOM, fittingZoom))
+  const zoom =
+    chosenZoom ?? Math.min(1, Math.max(isCentred ? MIN_CENTRED_ZOOM : MIN_READABLE_ZOOM, fittingZoom))
   const zoomBy = useCallback(
     (factor: number, point = { x: 0, y: 0 }) => {
       const element = scroller.current

@@ -76,9 +76,8 @@ function muteLesserParts(name: string, parts: readonly NamePart[], render: (text
   })
 }
 
-/** A browser breaks a line after a hyphen by itself. */
 function addLineBreaks(text: string): ReactNode {
-  return text.split(/(?<=[._:/,])/).map((word, index) => (
+  return text.split(/(?<=[._:/,-])/).map((word, index) => (
     <Fragment key={index}>
       {index > 0 && <wbr />}
       {word}
