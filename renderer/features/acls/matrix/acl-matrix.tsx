@@ -12,7 +12,6 @@ import {
   resourceNoun,
 } from '#contract/acls'
 import { plural } from '#contract/logic/format-number'
-import { matchesFilter } from '#contract/logic/list-filter'
 import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { aclQueries } from '../../../domain/acls/acl-queries.ts'
@@ -27,6 +26,7 @@ import { Segmented } from '../../../ui/segmented.tsx'
 import { Skeleton } from '../../../ui/skeleton.tsx'
 import { FindingList } from './finding-list.tsx'
 import { findAclProblems } from './findings.ts'
+import { filterAxes, orderAxes } from './matrix-axes.ts'
 import { MatrixGrid, type MatrixGridProps } from './matrix-grid.tsx'
 import './matrix.css'
 import { Notice } from '../../../ui/notice.tsx'
@@ -78,7 +78,11 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
     const sortedNames = [...new Set(namesByResourceType[type])]
       .filter(Boolean)
       .sort((a, b) => Number(a.startsWith('_')) - Number(b.startsWith('_')))
-    return filterAxes({ names: sortedNames, principals: listPrincipals(listing) }, appliedFilter)
+    const axes = filterAxes({ names: sortedNames, principals: listPrincipals(listing) }, appliedFilter)
+    return orderAxes(
+      axes,
+      listing.acls.filter(({ resourceType }) => resourceType === type),
+    )
   }, [listing, topics, groups, type, appliedFilter])
   const matrixQuery = useQuery({
     ...aclQueries.matrix(client, connectionId, {
@@ -116,7 +120,7 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
         </div>
       </div>
       {isCut && (
-        <Notice>
+        <Notice tone="neutral">
           The matrix shows {Math.min(MAX_ROWS, principals.length)} of {plural(principals.length, 'principal')}{' '}
           and {Math.min(MAX_COLUMNS, names.length)} of {plural(names.length, noun)}. Use the filter to see the
           others.
@@ -147,22 +151,4 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
       <FindingList findings={findings} onDelete={onDelete} />
     </div>
   )
-}
-
-interface Axes {
-  readonly names: readonly string[]
-  readonly principals: readonly string[]
-}
-
-/**
- * Filters principals and resources separately. If only principals match, all resources stay visible, and vice versa.
- */
-function filterAxes(axes: Axes, filter: string): Axes {
-  const words = filter.toLowerCase().split(/\s+/).filter(Boolean)
-  if (words.length === 0) return axes
-  const isMatch = (text: string) => words.some((word) => matchesFilter(text, word))
-  const names = axes.names.filter(isMatch)
-  const principals = axes.principals.filter(isMatch)
-  if (principals.length === 0) return { ...axes, names }
-  return { principals, names: names.length === 0 ? axes.names : names }
 }

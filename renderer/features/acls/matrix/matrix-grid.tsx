@@ -9,6 +9,7 @@ import {
   toKafkaCliName,
 } from '#contract/acls'
 import { grantReason } from '../../../domain/acls/resource-access.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
 import type { PermissionCheckForm } from '../permission-check.ts'
 
@@ -68,14 +69,8 @@ export function MatrixGrid({
             <tr>
               <th scope="col">Principal</th>
               {names.map((name) => (
-                <th
-                  key={name}
-                  scope="col"
-                  className="mono truncate"
-                  title={name}
-                  data-asked={name === selectedName}
-                >
-                  {name}
+                <th key={name} scope="col" title={name} data-asked={name === selectedName}>
+                  <Name text={name} wraps />
                 </th>
               ))}
             </tr>
@@ -83,8 +78,8 @@ export function MatrixGrid({
           <tbody>
             {regularUserRows.map(({ principal, cells }, row) => (
               <tr key={principal}>
-                <th scope="row" className="mono truncate" title={principal}>
-                  {principal}
+                <th scope="row" title={principal}>
+                  <Name text={principal} />
                 </th>
                 {names.map((resourceName, column) => {
                   const grants = cells[column] ?? []
@@ -115,8 +110,8 @@ export function MatrixGrid({
               .filter(({ isSuperUser }) => isSuperUser)
               .map(({ principal }) => (
                 <tr key={principal}>
-                  <th scope="row" className="mono truncate">
-                    {principal}
+                  <th scope="row">
+                    <Name text={principal} />
                   </th>
                   <td colSpan={names.length} className="acl-super">
                     Super user: everything is allowed
