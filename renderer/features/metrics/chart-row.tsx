@@ -5,22 +5,26 @@ import { isLocalId } from '#contract/values'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'
-import { Button } from '../../ui/button.tsx'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
 import { nearestIndex } from '../../ui/charts/time-series.ts'
+import { Name } from '../../ui/name/name.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { type ChartContext, timeAxisPercent } from './chart-context.ts'
 import { ChartMenu } from './chart-menu.tsx'
 import { ChartPlot } from './chart-plot.tsx'
 import { findChartRuleState } from './chart-rule-state.ts'
 import { type Chart, formatChartTitle } from './dashboards.ts'
-import { type ChartData, useChartData } from './use-chart-data.ts'
+import { type ChartData, type ChartSeries, useChartData } from './use-chart-data.ts'
 
 interface ChartRowProps {
   readonly chart: Chart
   readonly chartContext: ChartContext
   readonly crosshair: CrosshairStore
 }
+
+/** The characters that the legend holds in a window of the default size. */
+const LEGEND_COLUMNS = 100
+const MIN_LEGEND_NAMES = 3
 
 const AGGREGATE_LABELS = { sum: 'total', max: 'highest', min: 'lowest' } as const
 
@@ -104,16 +108,6 @@ function NoSamples({ chart: { definition, item, queries }, chartContext }: Omit<
   const { status } = chartContext
   const { source } = definition
   const connectionId = useConnectionId()
-  if (source !== undefined && status?.endpoints.length === 0) {
-    return (
-      <>
-        <p>This chart needs Jolokia or Prometheus.</p>
-        <Button isSmall onClick={chartContext.editEndpoints}>
-          Add a metrics endpoint
-        </Button>
-      </>
-    )
-  }
   const endpointProblems = status?.endpoints.map(({ problem }) => problem) ?? []
   const problem =
     source === undefined ? status?.clusterProblem : endpointProblems.every(Boolean) && endpointProblems[0]
@@ -145,15 +139,18 @@ function ChartLegend({ chart, chartContext, crosshair, data }: ChartRowProps & {
   const formatSample = (value: number | null = null) =>
     value === null ? 'no sample' : formatValue(value, chart.definition.unit)
   const primarySeries = data.series.filter(({ isDashed }) => !isDashed)
-  // The legend has room for only four topic or group names with values, so show the four series with the highest
-  // values.
-  const topSeries = primarySeries
-    .toSorted((a, b) => (b.values[sampleIndex] ?? -1) - (a.values[sampleIndex] ?? -1))
-    .slice(0, 4)
-  const legendSeries =
-    atMs !== null && chart.queries[0]?.by === 'item'
-      ? primarySeries.filter((line) => topSeries.includes(line))
-      : primarySeries
+  const isByItem = chart.queries[0]?.by === 'item'
+  // The legend names as many topics or groups as can be read, beginning with the highest values.
+  const valueOf = ({ values }: ChartSeries) =>
+    (atMs === null ? values.findLast((value) => value !== null) : values[sampleIndex]) ?? -1
+  const longestName = Math.max(...primarySeries.map(({ name }) => name.length))
+  const legendCount = Math.max(
+    MIN_LEGEND_NAMES,
+    Math.floor(LEGEND_COLUMNS / (longestName + (atMs === null ? 3 : 12))),
+  )
+  const topSeries = primarySeries.toSorted((a, b) => valueOf(b) - valueOf(a)).slice(0, legendCount)
+  const legendSeries = isByItem ? primarySeries.filter((line) => topSeries.includes(line)) : primarySeries
+  const otherCount = data.otherCount + primarySeries.length - legendSeries.length
   return (
     <div className="metric-readout">
       <i style={{ flexBasis: `${atMs === null ? 0 : timeAxisPercent(atMs, chartContext.range)}%` }} />
@@ -170,7 +167,7 @@ function ChartLegend({ chart, chartContext, crosshair, data }: ChartRowProps & {
           {brokerId === null && name !== chart.title && (
             <>
               <span className="series-color" style={{ background: color }} />
-              <span className="truncate">{name}</span>
+              {isByItem ? <Name text={name} /> : <span className="truncate">{name}</span>}
             </>
           )}
           {atMs !== null && <b>{formatSample(values[sampleIndex])}</b>}
@@ -179,10 +176,10 @@ function ChartLegend({ chart, chartContext, crosshair, data }: ChartRowProps & {
             `vs ${formatSample(data.series.find((line) => line.name === `${name}, compared`)?.values[sampleIndex])}`}
         </span>
       ))}
-      {atMs === null && data.otherCount > 0 && (
+      {atMs === null && otherCount > 0 && (
         <span className="metric-more">
           <span className="series-color" />
-          {data.otherCount} more
+          {otherCount} more
         </span>
       )}
     </div>

@@ -1,11 +1,12 @@
 import { type PointerEvent, useRef, useState } from 'react'
 import { createStore, type Store, useStore } from '../../lib/create-store.ts'
+import { Button } from '../../ui/button.tsx'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
 import { useScrollMemory } from '../../ui/scroll-memory.ts'
 import { type ChartContext, timeAxisPercent } from './chart-context.ts'
 import { ChartRow } from './chart-row.tsx'
-import type { Chart } from './dashboards.ts'
+import { type Chart, formatChartTitle } from './dashboards.ts'
 import { TimeHeader } from './time-header.tsx'
 
 /** Minimum drag distance, as a fraction of the axis. A shorter drag counts as a click. */
@@ -28,7 +29,10 @@ export function ChartStack({
   const [dragStart] = useState(() => createStore<number | null>(null))
   const scroller = useRef<HTMLDivElement>(null)
   useScrollMemory(scroller, `metrics.${name}`)
-  const { range } = chartContext
+  const { range, status } = chartContext
+  const waitingCharts = charts.filter(
+    ({ definition }) => definition.source !== undefined && status?.endpoints.length === 0,
+  )
   const spanMs = range.toMs - range.fromMs
   const timeAtPointer = ({ currentTarget, clientX }: PointerEvent) => {
     const { left, width } = currentTarget.getBoundingClientRect()
@@ -46,9 +50,11 @@ export function ChartStack({
     <div className="metric-scroll" ref={scroller}>
       <TimeHeader chartContext={chartContext} crosshair={crosshair} />
       <div className="metric-rows">
-        {charts.map((chart) => (
-          <ChartRow key={`${chart.id} ${chart.item}`} {...{ chart, chartContext, crosshair }} />
-        ))}
+        {charts
+          .filter((chart) => !waitingCharts.includes(chart))
+          .map((chart) => (
+            <ChartRow key={`${chart.id} ${chart.item}`} {...{ chart, chartContext, crosshair }} />
+          ))}
         <div
           className="metric-overlay"
           aria-hidden="true"
@@ -73,6 +79,14 @@ export function ChartStack({
           <Crosshair {...{ crosshair, dragStart, range }} />
         </div>
       </div>
+      {waitingCharts.length > 0 && (
+        <p className="row metric-waiting">
+          <span>Jolokia or Prometheus adds: {waitingCharts.map(formatChartTitle).join(', ')}.</span>
+          <Button isSmall onClick={chartContext.editEndpoints}>
+            Add a metrics endpoint
+          </Button>
+        </p>
+      )}
     </div>
   )
 }

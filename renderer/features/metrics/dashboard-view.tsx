@@ -87,7 +87,7 @@ function ItemFilter({
     <SelectField
       isSearchable
       ariaLabel={filter.label}
-      width={220}
+      width={Math.min(560, Math.max(220, 56 + 7 * Math.max(0, ...itemNames.map(({ length }) => length))))}
       value={item || ALL_OPTION}
       options={options}
       onChange={(value) => onChange(value === ALL_OPTION ? '' : value)}
