@@ -6,7 +6,7 @@ import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { NumberField, TextArea, TextField } from '../../ui/text-field.tsx'
-import { LOCAL_RETENTION_OPTIONS, RETENTION_OPTIONS } from './create-topic-form.ts'
+import { LOCAL_RETENTION_OPTIONS, listRetentionOptions } from './create-topic-form.ts'
 import { type TopicTemplate, useCreateTopicForm } from './use-create-topic-form.ts'
 import './topics.css'
 import { forOwnShell } from '../../domain/values/shell-text.ts'
@@ -106,7 +106,7 @@ export function CreateTopicDialog({ template, onClose }: CreateTopicDialogProps)
           label="Retention"
           value={draft.retention}
           onChange={(retention) => updateDraft({ retention })}
-          options={RETENTION_OPTIONS}
+          options={listRetentionOptions(draft.retention)}
         />
       </div>
       <SelectField

@@ -1,4 +1,5 @@
 import { toRawConfigValue } from '#contract/logic/config-units'
+import { formatDuration } from '#contract/logic/format-duration'
 import { plural } from '#contract/logic/format-number'
 import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell-command'
 import { checkTopicName } from '#contract/logic/topic-name'
@@ -19,7 +20,7 @@ export interface TopicDraft {
 export type DraftProblems = Readonly<Partial<Record<keyof TopicDraft, string>>>
 
 /** The options for `retention.ms`. An empty value means the broker default. */
-export const RETENTION_OPTIONS = [
+const RETENTION_OPTIONS = [
   { value: '', label: 'Broker default' },
   { value: '3600000', label: '1 hour' },
   { value: '86400000', label: '1 day' },
@@ -91,6 +92,32 @@ export function configOverrides(draft: TopicDraft): Record<string, string> {
     ...(draft.minInSyncReplicas === null ? {} : { 'min.insync.replicas': String(draft.minInSyncReplicas) }),
     ...Object.fromEntries(extraConfigs),
   }
+}
+
+/** Puts each config of an existing topic into its field of the form, and the others into "More configs". */
+export function toDraftFields(configs: Readonly<Record<string, string>>): Partial<TopicDraft> {
+  const {
+    'retention.ms': retention = '',
+    'min.insync.replicas': minInSync,
+    'cleanup.policy': policy,
+    ...others
+  } = configs
+  const [compacts, deletes] = [policy?.includes('compact') === true, policy?.includes('delete') === true]
+  return {
+    retention,
+    minInSyncReplicas: minInSync === undefined ? null : Number(minInSync),
+    cleanupPolicy: compacts ? (deletes ? 'compact,delete' : 'compact') : 'delete',
+    // An empty policy, which neither deletes nor compacts, has no option.
+    moreConfigs: Object.entries(policy === '' ? { ...others, 'cleanup.policy': policy } : others)
+      .map(([name, value]) => `${name}=${value}`)
+      .join('\n'),
+  }
+}
+
+/** Returns the usual options, and the current value if it is none of them. */
+export function listRetentionOptions(retention: string): readonly { value: string; label: string }[] {
+  if (RETENTION_OPTIONS.some(({ value }) => value === retention)) return RETENTION_OPTIONS
+  return [...RETENTION_OPTIONS, { value: retention, label: formatDuration(Number(retention)) }]
 }
 
 /** The equivalent kafka-topics.sh command. */

@@ -11,6 +11,7 @@ import {
   configOverrides,
   createTopicCommand,
   type TopicDraft,
+  toDraftFields,
   validateTopicDraft,
 } from './create-topic-form.ts'
 import { useCreateTopic } from './queries.ts'
@@ -32,17 +33,15 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
   const client = useClient()
   const connection = useConnection()
   const brokerCount = useQuery(brokerQueries.summary(client, connection.id)).data?.brokers.length ?? null
-  const [isReplicationFactorEdited, setIsReplicationFactorEdited] = useState(template !== undefined)
   const [wasSubmitted, setWasSubmitted] = useState(false)
-  const [enteredDraft, setEnteredDraft] = useState<TopicDraft>(() => createInitialDraft(template))
-  const templateConfigs = useTemplateConfigs(template)
+  const [edits, setEdits] = useState<Partial<TopicDraft>>({})
   const draft: TopicDraft = {
-    ...enteredDraft,
-    replicationFactor: isReplicationFactorEdited
-      ? enteredDraft.replicationFactor
-      : Math.min(DEFAULT_REPLICATION_FACTOR, brokerCount ?? DEFAULT_REPLICATION_FACTOR),
-    moreConfigs:
-      enteredDraft.moreConfigs === '' && !wasSubmitted ? templateConfigs : enteredDraft.moreConfigs,
+    ...createInitialDraft(template),
+    replicationFactor:
+      template?.replicationFactor ??
+      Math.min(DEFAULT_REPLICATION_FACTOR, brokerCount ?? DEFAULT_REPLICATION_FACTOR),
+    ...toDraftFields(useTemplateConfigs(template)),
+    ...edits,
   }
   const createMutation = useCreateTopic()
   const topics = useQuery(topicQueries.list(client, connection.id)).data
@@ -50,8 +49,8 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
   // Skip the duplicate check once creation has started, because the topic list may already contain the new topic.
   const shouldCheckDuplicates = createMutation.isIdle || createMutation.isError
   const name = useMemo(
-    () => checkTopicName(enteredDraft.name, shouldCheckDuplicates ? existingNames : NO_NAMES),
-    [enteredDraft.name, existingNames, shouldCheckDuplicates],
+    () => checkTopicName(draft.name, shouldCheckDuplicates ? existingNames : NO_NAMES),
+    [draft.name, existingNames, shouldCheckDuplicates],
   )
   const submit = useSubmit(createMutation)
   return {
@@ -66,12 +65,10 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
       getClientConfigFolder(connection.profile),
     ),
     updateDraft: (changes: Partial<TopicDraft>) => {
-      if (changes.replicationFactor !== undefined) setIsReplicationFactorEdited(true)
-      setEnteredDraft((current) => ({ ...current, moreConfigs: draft.moreConfigs, ...changes }))
+      setEdits((current) => ({ ...current, ...changes }))
       createMutation.reset()
     },
     submit: () => {
-      setEnteredDraft(draft)
       setWasSubmitted(true)
       if (Object.keys(validateTopicDraft(draft, brokerCount, existingNames)).length === 0) submit(draft)
     },
@@ -98,28 +95,25 @@ function useSubmit(createMutation: ReturnType<typeof useCreateTopic>): (draft: T
   }
 }
 
-/**
- * Returns the config overrides of the template topic as `name=value` lines, or an empty string if there is no template.
- */
-function useTemplateConfigs(template: TopicTemplate | undefined): string {
+/** Returns the config overrides of the template topic. */
+function useTemplateConfigs(template: TopicTemplate | undefined): Record<string, string> {
   const client = useClient()
   const connection = useConnection()
   const { data } = useQuery({
     ...topicQueries.configs(client, connection.id, template?.name ?? ''),
     enabled: template !== undefined,
   })
-  if (template === undefined) return ''
-  return (data ?? [])
-    .filter(({ source, value }) => source === 'topic' && value !== null)
-    .map(({ name, value }) => `${name}=${value}`)
-    .join('\n')
+  return Object.fromEntries(
+    (template === undefined ? [] : (data ?? [])).flatMap(({ name, source, value }) =>
+      source === 'topic' && value !== null ? [[name, value]] : [],
+    ),
+  )
 }
 
-function createInitialDraft(template: TopicTemplate | undefined): TopicDraft {
+function createInitialDraft(template: TopicTemplate | undefined): Omit<TopicDraft, 'replicationFactor'> {
   return {
     name: '',
     partitionCount: template?.partitionCount ?? DEFAULT_PARTITION_COUNT,
-    replicationFactor: template?.replicationFactor ?? DEFAULT_REPLICATION_FACTOR,
     cleanupPolicy: 'delete',
     retention: '',
     localRetention: '',
