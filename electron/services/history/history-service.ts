@@ -61,6 +61,9 @@ export interface HistoryDependencies {
   readonly demand?: Pick<Demand, 'note'>
 }
 
+/** The time that a page's request can take to reach this service. */
+const MAX_REQUEST_DELAY_MS = 5_000
+
 export function createHistoryService(dependencies: HistoryDependencies): AppServices['history'] {
   const { store, clock, latestSnapshot, demand } = dependencies
   /** The statistics of all groups, computed once per snapshot. */
@@ -105,9 +108,15 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
     },
     group: async (input) => {
       demand?.note(input.connectionId, { groupId: input.groupId })
+      const askedAtMs = clock.nowMs()
       // The stored history is worth showing while the cluster does not answer.
       await dependencies.sampleNow?.(input.connectionId, { groupId: input.groupId }).catch(() => {})
-      return readGroupHistory(dependencies, input)
+      // A range that ends at the time of the question must contain the sample that the question has caused.
+      const isUpToNow = Math.abs(askedAtMs - input.toMs) < MAX_REQUEST_DELAY_MS
+      return readGroupHistory(
+        dependencies,
+        isUpToNow ? { ...input, toMs: Math.max(input.toMs, clock.nowMs()) } : input,
+      )
     },
     members: async ({ connectionId, groupId, fromMs, toMs }) => {
       const range = { fromSeconds: Math.floor(fromMs / 1_000), toSeconds: Math.ceil(toMs / 1_000) }

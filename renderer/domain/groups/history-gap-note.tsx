@@ -3,12 +3,15 @@ import { Button } from '../../ui/button.tsx'
 import { useConnection } from '../connection/connection-context.tsx'
 import { useKeepHistory } from '../connection/use-connection-actions.ts'
 
-/** Returns true if a value is missing between two known ones. */
+/** The newest points can be empty, because their sample is not due yet. */
+const MAX_PENDING_POINTS = 6
+
+/** Returns true if a value is missing between two known ones, or many after the last. */
 export function hasGap(values: readonly (number | null)[]): boolean {
   const isKnown = (value: number | null) => value !== null
-  return values
-    .slice(Math.max(0, values.findIndex(isKnown)), values.findLastIndex(isKnown) + 1)
-    .includes(null)
+  const lastIndex = values.findLastIndex(isKnown)
+  if (lastIndex >= 0 && values.length - 1 - lastIndex > MAX_PENDING_POINTS) return true
+  return values.slice(Math.max(0, values.findIndex(isKnown)), lastIndex + 1).includes(null)
 }
 
 /** Says why a chart has a gap. */
