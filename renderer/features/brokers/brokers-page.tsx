@@ -128,7 +128,7 @@ export function BrokersPage() {
                 onOpen={({ id }) => setSearch({ broker: id })}
                 onPreview={({ id }) => (search.broker === id ? closeConfigs() : setSearch({ broker: id }))}
                 onActiveChange={(row) => {
-                  if (search.broker !== undefined && row !== null) setSearch({ broker: row.id })
+                  if (row !== null) setSearch({ broker: row.id })
                 }}
                 rowTone={({ isFenced }) => (isFenced ? 'bad' : undefined)}
                 rowMenu={({ id, host, port }) => [
