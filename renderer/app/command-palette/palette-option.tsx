@@ -25,7 +25,7 @@ export function PaletteOption({ id, row, isActive, onHover, onChoose }: PaletteO
       onPointerMove={isActive ? undefined : onHover}
       onClick={onChoose}
     >
-      <span className={cx('truncate', 'fill', !PROPORTIONAL_FONT_KINDS.has(row.kind) && 'mono')}>
+      <span className={cx('palette-label', 'fill', !PROPORTIONAL_FONT_KINDS.has(row.kind) && 'mono')}>
         <HighlightedText text={row.label} positions={row.positions} />
       </span>
       {isDisabled && <span className="palette-kind truncate">{row.disabledReason}</span>}

@@ -30,11 +30,11 @@ export function useObservedClients(): readonly Application[] {
   return query.data?.clients.filter(({ isOwn }) => !isOwn) ?? []
 }
 
-export function ClientLink({ name }: { readonly name: string }) {
+export function ClientLink({ name, wraps }: { readonly name: string; readonly wraps?: boolean }) {
   const text = toVisibleText(name)
   return (
     <PageLink className="object-link name-link" title={text} to={routes.client(useConnectionId(), name)}>
-      <Name text={text} />
+      <Name text={text} wraps={wraps} />
     </PageLink>
   )
 }
@@ -48,7 +48,7 @@ export function ClientLinks({ topic, group }: { readonly topic?: string; readonl
   )
   if (clients.length === 0) return null
   return (
-    <span className="row muted truncate page-extra">
+    <span className="row muted page-extra">
       {topic === undefined ? 'Read by' : 'From'}
       {clients.slice(0, MAX_LINKS).map(({ name }) => (
         <ClientLink key={name} name={name} />

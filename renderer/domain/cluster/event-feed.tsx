@@ -8,6 +8,7 @@ import { useStream } from '../../bridge/use-stream.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { VirtualList } from '../../ui/virtual-list.tsx'
@@ -91,9 +92,7 @@ function EventRow({ event }: { readonly event: ClusterEvent }) {
     <div className="event-line">
       <Timestamp ms={event.timeMs} />
       <StateDot tone={description.tone} label={description.label} />
-      <span className="mono truncate" title={description.subject}>
-        {description.subject}
-      </span>
+      <Name text={description.subject} />
       <span className="truncate" title={description.text}>
         {description.text}
       </span>

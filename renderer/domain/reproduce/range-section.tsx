@@ -4,6 +4,7 @@ import { formatBytes } from '#contract/logic/format-bytes'
 import { formatInteger, plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
+import { Name } from '../../ui/name/name.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
@@ -133,8 +134,8 @@ function RangeBars({ topics, focus }: Pick<ExactCopyPlan, 'topics' | 'focus'>) {
       >
         {rows.slice(0, MAX_SHOWN_PARTITIONS).map((row) => (
           <tr key={`${row.name}-${row.partition}`} data-focus={row.isFocus || undefined}>
-            <td className="mono truncate" title={row.name}>
-              {row.name}-{row.partition}
+            <td>
+              <Name text={`${row.name}-${row.partition}`} />
             </td>
             <td aria-hidden="true">
               <span className="reproduce-track">

@@ -7,6 +7,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button, LinkButton } from '../../ui/button.tsx'
 import { DialogProblem } from '../../ui/dialog.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { useSettings } from '../app-state/settings-context.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
@@ -119,8 +120,8 @@ function FieldList({ rows, isOpen }: { readonly rows: readonly FieldRow[]; reado
         const { topic, path } = splitField(field)
         return (
           <li key={field} className="row">
-            <span className="mono truncate fill" title={path}>
-              {path}
+            <span className="fill">
+              <Name text={path} />
             </span>
             <span className="muted truncate">{topic}</span>
             <span className="secondary nowrap">{state}</span>

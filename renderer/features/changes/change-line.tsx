@@ -3,6 +3,7 @@ import type { ChangePreview } from '#contract/changes'
 import { ValueChange } from '../../domain/changes/value-change.tsx'
 import { cx } from '../../lib/cx.ts'
 import { StateDot } from '../../ui/badge.tsx'
+import { Name } from '../../ui/name/name.tsx'
 
 export interface ChangeLineProps {
   readonly preview: ChangePreview
@@ -25,9 +26,7 @@ export function ChangeLine(props: ChangeLineProps) {
   return (
     <li className={cx('change-line', isMuted === true && 'muted')}>
       {leadingContent}
-      <span className="mono truncate" title={preview.objectName}>
-        {preview.objectName}
-      </span>
+      <Name text={preview.objectName} />
       <span className={cx('truncate', isDeletion && 'change-line-deletion')}>
         {isDeletion ? preview.action : preview.property}
       </span>

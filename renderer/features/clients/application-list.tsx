@@ -5,7 +5,7 @@ import { formatInteger } from '#contract/logic/format-number'
 import { matchesFilter } from '#contract/logic/list-filter'
 import { FaultText } from '../../domain/clients/active-faults.tsx'
 import { ClientLink, toVisibleText } from '../../domain/clients/client-links.tsx'
-import { GroupLink } from '../../domain/topics/topic-link.tsx'
+import { GroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { cx } from '../../lib/cx.ts'
 import { useFilterText } from '../../navigation/use-filter-text.ts'
@@ -14,6 +14,7 @@ import { Sparkline } from '../../ui/charts/sparkline.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
 import { Fold } from '../../ui/fold.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -30,6 +31,7 @@ const OBSERVED_HEADERS = [
   'Errors',
   'Findings',
 ]
+const MAX_LISTED_TOPICS = 2
 const ROLES = [
   { value: 'all', label: 'All' },
   { value: 'writes', label: 'Writing' },
@@ -127,8 +129,8 @@ function ObservedRow({ application }: { readonly application: Application }) {
   const realError = errors.find(({ isInjected }) => !isInjected)
   return (
     <tr>
-      <th scope="row">
-        <ClientLink name={name} />
+      <th scope="row" data-wraps>
+        <ClientLink name={name} wraps />
         <small>
           {software.join(', ') || 'Software not reported'}
           {instanceCount === 0 && (
@@ -139,8 +141,8 @@ function ObservedRow({ application }: { readonly application: Application }) {
         </small>
       </th>
       <td data-numeric>{instanceCount || '–'}</td>
-      <td title={listTopics(writes)}>
-        <span className="mono">{listTopics(writes)}</span>
+      <td data-wraps>
+        <TopicNames uses={writes} />
         {writes.length > 0 && (
           <small>
             acks {settings.acks?.join(' and ')},{' '}
@@ -149,9 +151,11 @@ function ObservedRow({ application }: { readonly application: Application }) {
         )}
       </td>
       <td data-numeric>{writes.length > 0 && formatRateNumber(application.writtenPerSec)}</td>
-      <td title={listTopics(reads)}>
-        <span className="mono">{listTopics(reads)}</span>
-        <small>{toVisibleText(groups.join(', '))}</small>
+      <td data-wraps>
+        <TopicNames uses={reads} />
+        <small>
+          <Name text={toVisibleText(groups.join(', '))} wraps />
+        </small>
       </td>
       <td data-numeric>{reads.length > 0 && formatRateNumber(application.readPerSec)}</td>
       <td>
@@ -184,21 +188,38 @@ function MemberRow({
 }) {
   return (
     <tr>
-      <th scope="row" className="mono">
-        {toVisibleText(name)}
+      <th scope="row" data-wraps>
+        <Name text={toVisibleText(name)} wraps />
       </th>
       <td data-numeric>{instanceCount}</td>
-      <td className="mono" title={listTopics(reads)}>
-        {listTopics(reads)}
+      <td data-wraps>
+        <TopicNames uses={reads} />
       </td>
-      <td>
-        <span className="row">
-          {groups.map((groupId) => (
-            <GroupLink key={groupId} groupId={groupId} />
-          ))}
-        </span>
+      <td data-wraps>
+        {groups.map((groupId) => (
+          <div key={groupId}>
+            <GroupLink groupId={groupId} wraps />
+          </div>
+        ))}
       </td>
     </tr>
+  )
+}
+
+function TopicNames({ uses }: { readonly uses: readonly TopicUse[] }) {
+  if (uses.length === 0) return '–'
+  const names = listTopics(uses)
+  return (
+    <div title={names} data-csv={names}>
+      {uses.slice(0, MAX_LISTED_TOPICS).map(({ topic }) => (
+        <div key={topic}>
+          <TopicLink name={topic} wraps />
+        </div>
+      ))}
+      {uses.length > MAX_LISTED_TOPICS && (
+        <small>{formatInteger(uses.length - MAX_LISTED_TOPICS)} more</small>
+      )}
+    </div>
   )
 }
 

@@ -25,6 +25,7 @@ import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import type { TimeSpan } from './client-timeline.tsx'
 import { RecordLinks } from './finding-list.tsx'
@@ -44,15 +45,22 @@ const keyOf = ({ id }: KeptRequest) => id
 const COLUMNS: readonly Column<KeptRequest>[] = [
   { id: 'time', header: 'Time', width: 118, cell: ({ atMs }) => <Timestamp ms={atMs} form="timeOfDay" /> },
   { id: 'broker', header: 'To', width: 44, cell: ({ brokerId }) => <BrokerChip id={brokerId} /> },
-  { id: 'api', header: 'Request', width: 105, cell: ({ api }) => api },
+  { id: 'api', header: 'Request', width: 105, isAlwaysVisible: true, cell: ({ api }) => api },
   {
     id: 'about',
     header: 'About',
     width: 110,
-    isFlexible: true,
-    cell: (request) => <span className="truncate">{describeSubject(request)}</span>,
+    priority: 3,
+    nameOf: describeSubject,
+    cell: (request) => <Name text={describeSubject(request)} />,
   },
-  { id: 'answer', header: 'Answer', width: 130, cell: (request) => <AnswerText request={request} /> },
+  {
+    id: 'answer',
+    header: 'Answer',
+    width: 130,
+    priority: 4,
+    cell: (request) => <AnswerText request={request} />,
+  },
   {
     id: 'duration',
     header: 'ms',

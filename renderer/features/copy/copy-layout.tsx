@@ -1,4 +1,5 @@
 /** The frame of the page, before and after the start: the header, the form, and the pane beside it. */
+
 import { ArrowRight, ChevronDown } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Copy, CopyState } from '#contract/copy'
@@ -15,6 +16,7 @@ import { linkTo } from '../../navigation/routes.ts'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { Page } from '../../ui/page.tsx'
 import type { SectionProps } from './form-parts.tsx'
 import { FilterAndRules } from './rules-section.tsx'
@@ -124,7 +126,7 @@ function End({ connectionId, name }: { readonly connectionId?: ConnectionId; rea
   return (
     <span className="copy-end" title={profile?.name}>
       {profile !== undefined && <i style={{ background: connectionColor(profile) }} />}
-      <span className="mono truncate">{name || '…'}</span>
+      <Name text={name || '…'} />
     </span>
   )
 }

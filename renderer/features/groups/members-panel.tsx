@@ -8,6 +8,7 @@ import { copyText } from '../../lib/clipboard.ts'
 import { cx } from '../../lib/cx.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { ContextMenu } from '../../ui/menu.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { type AssignmentStatus, assignmentStatuses } from './assignment-changes.ts'
 import { type GroupChange, GroupChangeDialog } from './group-change-dialog.tsx'
 import {
@@ -194,9 +195,7 @@ function MemberDetails({
       ) : (
         topics.map(({ topic, partitions: topicPartitions }) => (
           <div key={topic} className="assignment">
-            <span className="truncate" title={topic}>
-              {topic}
-            </span>
+            <Name text={topic} className="muted" />
             <span className="assignment-chips">
               {topicPartitions.slice(0, MAX_LISTED_PARTITIONS).map(({ partition, status }) => (
                 <AssignmentChip key={partition} partition={partition} status={status} />

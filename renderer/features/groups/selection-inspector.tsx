@@ -8,6 +8,7 @@ import { Count, MissingValue, OffsetText } from '../../domain/values/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes, type Target } from '../../navigation/routes.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { Properties } from '../../ui/page.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { Inspector } from '../../ui/slots.tsx'
@@ -304,11 +305,10 @@ function LagList({
           <tr key={`${partition.topic}/${partition.partition}`}>
             <th scope="row">
               <PageLink
-                className="object-link mono truncate"
+                className="object-link name-link"
                 to={linkToCommittedRecords(connectionId, partition)}
               >
-                {showsTopic && `${partition.topic} / `}
-                {partition.partition}
+                <Name text={`${showsTopic ? `${partition.topic} / ` : ''}${partition.partition}`} />
               </PageLink>
             </th>
             <td>

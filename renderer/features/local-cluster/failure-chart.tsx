@@ -4,6 +4,7 @@ import { formatDuration } from '#contract/logic/format-duration'
 import { plural } from '#contract/logic/format-number'
 import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
 import { cx } from '../../lib/cx.ts'
+import { Name } from '../../ui/name/name.tsx'
 import { buildChartRows, type ChartRow, SEVERAL_LEADERS } from './chart-rows.ts'
 import type { Failure, LaneSpan } from './failure.ts'
 import { RecordRateChart } from './record-rate-chart.tsx'
@@ -143,9 +144,7 @@ function LaneRow({ row, axisFractionOf, laneHeight, isTallest }: LaneRowProps) {
   return (
     <div className="lanes-row">
       <span className="lanes-label">
-        <span className="mono truncate" title={row.label}>
-          {row.label}
-        </span>
+        <Name text={row.label} />
         <span className="muted">{row.partitionsLabel}</span>
       </span>
       <div>

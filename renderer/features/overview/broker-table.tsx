@@ -7,6 +7,7 @@ import { Bytes, Count, MissingValue } from '../../domain/values/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { RatioBar } from '../../ui/progress.tsx'
 import { SkeletonRows } from './skeleton-rows.tsx'
@@ -52,11 +53,11 @@ function BrokerRow({ broker }: { readonly broker: Broker }) {
         <span className="row">
           <BrokerChip id={id} state={isFenced ? 'offline' : 'inSync'} />
           <PageLink
-            className="object-link mono truncate"
+            className="object-link name-link"
             title={`${host}:${port}`}
             to={routes.brokers(connectionId, { broker: id })}
           >
-            {host}:{port}
+            <Name text={`${host}:${port}`} />
           </PageLink>
           {isFenced && <span className="overview-bad">down</span>}
         </span>

@@ -10,6 +10,7 @@ import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { LinkButton } from '../../ui/button.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { Properties } from '../../ui/page.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { Section } from '../../ui/section.tsx'
@@ -145,8 +146,8 @@ function FieldsSection({ subject, latest, previous }: FieldsSectionProps) {
     >
       {rows.slice(0, MAX_LISTED_FIELDS).map(({ path, type, isRemoved, changes }) => (
         <tr key={`${path} ${isRemoved}`} className={isRemoved ? 'muted' : undefined}>
-          <th scope="row" className="mono truncate" title={path}>
-            {path === '' ? 'value' : path}
+          <th scope="row" title={path}>
+            <Name text={path === '' ? 'value' : path} />
           </th>
           <td className="secondary truncate" title={type}>
             {type}

@@ -11,6 +11,7 @@ import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
+import { Name } from '../../ui/name/name.tsx'
 
 const HEADINGS = {
   running: ['good', 'A cluster is running on this machine'],
@@ -45,8 +46,8 @@ export function StartCard({ status }: { readonly status: LocalClusterStatus }) {
       {isUp ? (
         <div className="row">
           <div className="row fill welcome-address">
-            <span className="mono truncate fill" title={bootstrapServers}>
-              {bootstrapServers}
+            <span className="fill">
+              <Name text={bootstrapServers} />
             </span>
             <CopyButton isSmall text={bootstrapServers} what="bootstrap servers" />
             <Button isSmall variant="quiet" onClick={() => setCodeOpen(true)}>

@@ -10,6 +10,7 @@ import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorHandle } from '../../../ui/code-editor/code-editor-props.ts'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 import { Notice } from '../../../ui/notice.tsx'
 import { draftStore, editFile, mayContainSecret, type OpenFile } from './files-draft.ts'
 import { findLine } from './find-line.ts'
@@ -85,7 +86,9 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
   return (
     <div className="configuration-editor" onKeyDownCapture={saveOnShortcut}>
       <div className="configuration-bar">
-        <span className="mono truncate fill">{file.name}</span>
+        <span className="fill">
+          <Name text={file.name} />
+        </span>
         <Button variant="quiet" disabledReason={disabledReason} onClick={() => setIsDiscarding(true)}>
           {savedText === undefined ? 'Close file' : 'Discard edits'}
         </Button>

@@ -7,6 +7,7 @@ import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Badge, StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { EmptyState, ErrorState } from '../../../ui/empty-state.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 import { Notice } from '../../../ui/notice.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
@@ -117,7 +118,9 @@ function PlanLines({
             <Badge tone={preview.destroysData || /^(Delete|Drop)/.test(preview.action) ? 'bad' : 'neutral'}>
               {preview.action}
             </Badge>
-            <span className="mono truncate fill">{preview.objectName}</span>
+            <span className="fill">
+              <Name text={preview.objectName} />
+            </span>
             <span className="muted truncate">{source}</span>
           </span>
           <span className="row">

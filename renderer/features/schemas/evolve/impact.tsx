@@ -10,6 +10,7 @@ import { useMasking } from '../../../domain/records/use-masking.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { cx } from '../../../lib/cx.ts'
 import { StateDot } from '../../../ui/badge.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
 import type { SubjectUsage } from '../queries.ts'
 import { GroupImpact } from './group-impact.tsx'
@@ -108,8 +109,8 @@ function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly
       )}
       {fields.map(({ path, effect, records, example }) => (
         <tr key={`${path} ${effect}`}>
-          <th scope="row" className="mono truncate" title={path}>
-            {path}
+          <th scope="row" title={path}>
+            <Name text={path} />
           </th>
           <td title={isMasking ? undefined : (example ?? undefined)}>
             <span className="truncate result-text">

@@ -11,6 +11,7 @@ import { schemaQueries } from '../../../domain/requests/queries.ts'
 import { parseJson } from '../../../lib/json-lossless.ts'
 import { IconButton } from '../../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../../ui/dialog.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
 import { TYPE_LABELS } from '../schema-text.ts'
@@ -118,9 +119,7 @@ function ReferenceRow(props: {
   ])
   return (
     <div className="reference-row">
-      <span className="mono truncate" title={subject}>
-        {subject}
-      </span>
+      <Name text={subject} />
       <SelectField
         ariaLabel={`Version of ${subject}`}
         value={String(version)}

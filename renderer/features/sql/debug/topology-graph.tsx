@@ -4,10 +4,15 @@ import { formatInteger } from '#contract/logic/format-number'
 import type { Stage } from '#contract/query-stages'
 import { StateDot } from '../../../ui/badge.tsx'
 import { GraphArrow, GraphNode } from '../../../ui/graph.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 import { DROP_LABELS, isUnexpected, listDrops } from './debug-text.ts'
 
-const BOX = { width: 140, height: 64 }
-const PITCH = { x: 182, y: 86 }
+const BOX_HEIGHT = 64
+const ROW_PITCH = 86
+const ARROW_WIDTH = 42
+/** The boxes are wide if a name has more than this many characters. */
+const MAX_SHORT_NAME = 16
+const BOX_WIDTHS = { narrow: 140, wide: 226 }
 const ICONS = {
   source: Rows3,
   repartition: Shuffle,
@@ -26,11 +31,12 @@ interface TopologyGraphProps {
 
 /** The stages of a query from left to right. Each is a button, so Tab follows the records. */
 export function TopologyGraph({ stages, selectedId, onSelect }: TopologyGraphProps) {
-  const places = placeStages(stages)
+  const width = BOX_WIDTHS[stages.some(({ title }) => title.length > MAX_SHORT_NAME) ? 'wide' : 'narrow']
+  const places = placeStages(stages, width + ARROW_WIDTH)
   const placeOf = (id: string) => places.get(id) ?? { x: 0, y: 0 }
   const size = {
-    width: Math.max(0, ...[...places.values()].map(({ x }) => x)) + BOX.width,
-    height: Math.max(0, ...[...places.values()].map(({ y }) => y)) + PITCH.y,
+    width: Math.max(0, ...[...places.values()].map(({ x }) => x)) + width,
+    height: Math.max(0, ...[...places.values()].map(({ y }) => y)) + ROW_PITCH,
   }
   return (
     <div className="topology">
@@ -38,8 +44,8 @@ export function TopologyGraph({ stages, selectedId, onSelect }: TopologyGraphPro
         <svg {...size} aria-hidden="true">
           {stages.flatMap(({ id, inputs }) =>
             inputs.map((input) => {
-              const [x, y] = [placeOf(input).x + BOX.width, placeOf(input).y + BOX.height / 2]
-              const [endX, endY] = [placeOf(id).x - 1, placeOf(id).y + BOX.height / 2]
+              const [x, y] = [placeOf(input).x + width, placeOf(input).y + BOX_HEIGHT / 2]
+              const [endX, endY] = [placeOf(id).x - 1, placeOf(id).y + BOX_HEIGHT / 2]
               const rate = stages.find((stage) => stage.id === input)?.recordsPerSec
               return (
                 <g key={`${input} ${id}`}>
@@ -61,7 +67,7 @@ export function TopologyGraph({ stages, selectedId, onSelect }: TopologyGraphPro
           <div
             key={stage.id}
             className="topology-stage"
-            style={{ left: placeOf(stage.id).x, top: placeOf(stage.id).y, width: BOX.width }}
+            style={{ left: placeOf(stage.id).x, top: placeOf(stage.id).y, width }}
           >
             <StageBox stage={stage} isSelected={stage.id === selectedId} onSelect={() => onSelect(stage)} />
           </div>
@@ -82,6 +88,7 @@ function StageBox({
 }) {
   const { kind, title, detail, inCount, outCount, stateBytes, lagRecords, nsPerRecord } = stage
   const Icon = ICONS[kind]
+  const isNamed = kind === 'source' || kind === 'sink'
   const drops = listDrops(stage)
   const dropText = drops
     .map(({ type, count }) => `${formatInteger(count)} ${DROP_LABELS[type].toLowerCase()}`)
@@ -95,7 +102,7 @@ function StageBox({
     <>
       <GraphNode
         isSelected={isSelected}
-        style={{ height: BOX.height }}
+        style={{ height: BOX_HEIGHT }}
         title={[
           `${title}: ${detail}`,
           `${formatInteger(inCount)} in, ${formatInteger(outCount)} out`,
@@ -108,10 +115,12 @@ function StageBox({
       >
         <span className="row">
           <Icon size={13} aria-hidden="true" />
-          <strong className="truncate fill">{title}</strong>
+          <strong className="name-link">{isNamed ? <Name text={title} /> : title}</strong>
         </span>
         <span className="row">
-          <span className="secondary truncate fill">{detail}</span>
+          <span className={isNamed ? 'secondary fill' : 'secondary truncate fill'}>
+            {isNamed ? <Name text={detail} /> : detail}
+          </span>
           <span className="secondary nowrap">{time}</span>
         </span>
         <span className="row">
@@ -131,15 +140,15 @@ function StageBox({
 }
 
 /** The stages form a tree whose root is the last one. Each source gets a row, and any other stage stands between its inputs. */
-function placeStages(stages: readonly Stage[]): Map<string, { x: number; y: number }> {
+function placeStages(stages: readonly Stage[], pitch: number): Map<string, { x: number; y: number }> {
   const places = new Map<string, { x: number; y: number }>()
   let rowCount = 0
   const place = (id: string, depth: number): number => {
     const inputRows =
       stages.find((stage) => stage.id === id)?.inputs.map((input) => place(input, depth + 1)) ?? []
     const y =
-      inputRows.length === 0 ? PITCH.y * rowCount++ : (Math.min(...inputRows) + Math.max(...inputRows)) / 2
-    places.set(id, { x: -depth * PITCH.x, y })
+      inputRows.length === 0 ? ROW_PITCH * rowCount++ : (Math.min(...inputRows) + Math.max(...inputRows)) / 2
+    places.set(id, { x: -depth * pitch, y })
     return y
   }
   place(stages.at(-1)?.id ?? '', 0)

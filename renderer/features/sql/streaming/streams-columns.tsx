@@ -78,12 +78,14 @@ export const QUERY_COLUMNS: readonly Column<KsqlQuery>[] = [
     hint: 'Errors in records since the query started',
     priority: 1,
   },
-  textColumn(
-    'Flow or failure',
-    ({ problem, warnings, sources, sink }) =>
-      problem ?? warnings[0] ?? `${sources.join(', ')} → ${sink ?? 'its state'}`,
-    { width: 240, isFlexible: true, maxWidth: 900, isData: true, priority: 2 },
-  ),
+  {
+    id: 'sources',
+    header: 'Reads',
+    width: 240,
+    nameOf: ({ sources }) => sources.join(', '),
+    sortBy: ({ sources }) => sources.join(', '),
+    cell: ({ sources }) => <Name text={sources.join(', ')} />,
+  },
 ]
 
 export const SOURCE_COLUMNS: readonly Column<KsqlSource>[] = [

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import { type KsqlQuery, type KsqlSource, queryNameOf } from '#contract/ksql'
 import { plural } from '#contract/logic/format-number'
 import { matchesFilter } from '#contract/logic/list-filter'
 import { useClient } from '../../../bridge/client-context.tsx'
@@ -18,6 +18,7 @@ import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { FilterBox } from '../../../ui/filter-box.tsx'
 import type { MenuAction } from '../../../ui/menu.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 import { Page } from '../../../ui/page.tsx'
 import { PageTabs } from '../../../ui/page-tabs.tsx'
 import { SplitPane } from '../../../ui/split-pane.tsx'
@@ -34,6 +35,7 @@ import { Notice } from '../../../ui/notice.tsx'
 import { QueryNotices } from './query-notices.tsx'
 
 const POLL_INTERVAL_MS = 2_000
+const MAX_SHOWN_PROBLEMS = 3
 
 /** Lists the persistent queries, streams and tables. */
 export function StreamsPage() {
@@ -131,6 +133,7 @@ export function StreamsPage() {
       }
     >
       {notice && <Notice role="alert">{errorMessage(notice)}</Notice>}
+      {tab === 'queries' && <QueryProblems queries={queries} />}
       <TabPanel id="streams" value={tab}>
         {server !== undefined ? (
           <EngineJobs key={server} server={server} />
@@ -153,6 +156,21 @@ export function StreamsPage() {
   )
 }
 
+/** A cell would cut these sentences. The other queries with a problem show theirs when they are selected. */
+function QueryProblems({ queries }: { readonly queries: readonly KsqlQuery[] }) {
+  return queries
+    .filter(({ problem, warnings }) => problem !== null || warnings.length > 0)
+    .sort((left, right) => Number(right.problem !== null) - Number(left.problem !== null))
+    .slice(0, MAX_SHOWN_PROBLEMS)
+    .map((query) => (
+      <Notice key={query.id} tone={query.state === 'failed' ? 'bad' : 'notice'}>
+        <span>
+          <Name text={queryNameOf(query)} wraps />: {query.problem ?? query.warnings[0]}
+        </span>
+      </Notice>
+    ))
+}
+
 function Details({
   object,
   actions,
@@ -164,7 +182,9 @@ function Details({
   return (
     <section className="sql-page sql-column" aria-label="Details">
       <div className="sql-bar">
-        <strong className="mono truncate fill">{isQuery ? object.id : object.name}</strong>
+        <strong className="fill">
+          <Name text={isQuery ? object.id : object.name} />
+        </strong>
         {actions.map(({ id, label, disabledReason, onSelect }) => (
           <Button key={id} isSmall disabledReason={disabledReason ?? null} onClick={onSelect}>
             {label}
