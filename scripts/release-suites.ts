@@ -84,7 +84,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   themes: {
     files: specs('dialogs'),
-    fullFiles: specs('screens'),
+    fullFiles: specs('screens', 'company'),
     guards: ['renderer/styles/', 'renderer/ui/'],
   },
   java: {

@@ -1,0 +1,162 @@
+/**
+ * Reads the screens of a company's cluster as a person does, in the default window and in a large one. It fails on two names
+ * that look the same, on text that is cut without a sign, and on a name that is cut beside unused room. A full run also
+ * opens the other views of each page.
+ */
+import type { Page } from '@playwright/test'
+import { IS_FULL_RUN } from '#broker/testing/full-run'
+import { scaleTimeout } from '#broker/testing/time-limits'
+import { openAppCluster } from '../../electron/testing/company/app-cluster.ts'
+import { COMPANY_SIZES, FURTHEST_BEHIND_GROUP, fillCompany } from '../../electron/testing/company/company.ts'
+import { LARGE_TOPICS } from '../../electron/testing/company/large-topics.ts'
+import {
+  RUNNING_GROUP,
+  RUNNING_PRODUCER,
+  runCompanyClients,
+} from '../../electron/testing/company/running-clients.ts'
+import { expect, test } from '../fixtures.ts'
+import { findUnreadable } from '../screens/names.ts'
+import { saveScreenshot } from '../screens/screenshot.ts'
+import { goToRoute, openView, waitForLocalCluster } from '../screens/shell.ts'
+
+test.describe.configure({ mode: 'serial' })
+test.use({ sampleSeconds: 2 })
+
+const DEFAULT_WINDOW = { width: 1280, height: 773 }
+const LARGE_WINDOW = { width: 1920, height: 1080 }
+const TOPIC = 'prod.eu-west-1.billing.payment-authorization-events.v1'
+const CONNECTOR = 'prod-eu-west-1-billing-customer-account-events-to-datalake-sink'
+const TABLE = 'BILLING_PAYMENT_AUTHORIZATIONS_BY_EVENTTYPE_TOTALS'
+
+/** Each route, a text that appears when its data has loaded, and its views with names. */
+const SCREENS: readonly (readonly [route: string, text: string, views?: readonly string[]])[] = [
+  ['overview', FURTHEST_BEHIND_GROUP],
+  ['topics', LARGE_TOPICS.avro],
+  [`topics/${TOPIC}?tab=consumers`, RUNNING_GROUP, ['Partitions', 'Messages']],
+  ['groups', LARGE_TOPICS.json],
+  [`groups/${RUNNING_GROUP}`, TOPIC, ['Why stuck?', 'Access']],
+  [`groups/${FURTHEST_BEHIND_GROUP}?view=reset`, 'Earliest'],
+  ['clients', RUNNING_PRODUCER],
+  [`clients/${RUNNING_PRODUCER}`, 'Records per batch', ['Details']],
+  ['brokers?view=map', LARGE_TOPICS.avro, ['Events']],
+  ['schemas', 'snapshots.v1-value'],
+  ['acls', 'CN=billing-service-reader', ['List']],
+  ['connect', CONNECTOR],
+  [`connect/${CONNECTOR}`, 'Last record'],
+  ['streams', TABLE, ['Tables']],
+  [`streams/CTAS_${TABLE}_1`, 'Topology'],
+  ['sql', 'prod.eu-west-1.billing.'],
+  ['data-flow', 'One step further'],
+  ['metrics?view=groups', 'listener'],
+]
+
+const stopClients = new AbortController()
+let whenClientsEnd: Promise<void> = Promise.resolve()
+
+test.afterAll(async () => {
+  stopClients.abort()
+  await whenClientsEnd
+})
+
+async function open(page: Page, route: string, text: string): Promise<void> {
+  await goToRoute(page, `#/c/local/${route}`)
+  const loaded = page.locator('main .page').getByText(text).filter({ visible: true }).first()
+  await expect(loaded, route).toBeVisible({ timeout: scaleTimeout(30_000) })
+}
+
+async function expectReadable(page: Page, name: string): Promise<void> {
+  for (const size of [LARGE_WINDOW, DEFAULT_WINDOW]) {
+    await page.setViewportSize(size)
+    await expect(page.locator('main .skeleton').filter({ visible: true })).toHaveCount(0)
+    await page.evaluate(
+      () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+    )
+    await expect
+      .configure({ soft: true })
+      .poll(() => findUnreadable(page), { message: `${name} at ${size.width}`, timeout: scaleTimeout(1_000) })
+      .toEqual([])
+    await saveScreenshot(page, `company-${name.replaceAll(/\W+/g, '-').slice(-60)}-${size.width}`)
+  }
+}
+
+test('shows the names of a company so that they can be read', async ({ loupe: { page } }) => {
+  test.setTimeout(scaleTimeout(300_000))
+  await waitForLocalCluster(page)
+  const cluster = await openAppCluster(
+    await page.evaluate(() => `${location.origin}/#token=${sessionStorage.getItem('loupe.token')}`),
+  )
+  await fillCompany(cluster, COMPANY_SIZES.small)
+  whenClientsEnd = runCompanyClients(cluster, stopClients.signal)
+  for (const [route, text, views = []] of SCREENS) {
+    await open(page, route, text)
+    await expectReadable(page, route)
+    for (const view of IS_FULL_RUN ? views : []) {
+      await openView(page, view)
+      await expectReadable(page, `${route} ${view}`)
+    }
+  }
+})
+
+test('notices names that look the same, a cut without a sign, and a cut beside unused room', async ({
+  loupe: { page },
+}) => {
+  await open(page, 'topics', LARGE_TOPICS.avro)
+  const faults = [
+    [
+      '.table .name > span { display: block; max-width: 20ch; overflow: hidden; text-overflow: ellipsis }',
+      'same look: ',
+    ],
+    ['.table .name > span { margin-left: -4ch }', 'no sign: '],
+    ['.table-row { --columns: 34px 250px 400px repeat(7, 40px) 1fr }', 'unused room: '],
+  ] as const
+  for (const [content, problem] of faults) {
+    const style = await page.addStyleTag({ content })
+    await expect.poll(async () => (await findUnreadable(page)).join('\n')).toContain(problem)
+    await style.evaluate((element) => element.parentNode?.removeChild(element))
+  }
+})
+
+test('names the topic of the group that is furthest behind, and gives a cut name whole', async ({
+  loupe: { page },
+}) => {
+  await open(page, 'groups', LARGE_TOPICS.json)
+  const grid = page.getByRole('grid', { name: 'Consumer groups' })
+  await expect(grid.getByRole('row').nth(1)).toContainText(FURTHEST_BEHIND_GROUP)
+  await expect(grid.getByRole('row').nth(1).getByRole('link').last()).toHaveText(LARGE_TOPICS.json)
+
+  const lastRow = grid.getByRole('row').last()
+  await grid.press('End')
+  const cutName = lastRow.locator('.name[data-cut]')
+  const whole = (await cutName.getAttribute('title')) ?? ''
+  expect(whole).toMatch(/^prod\.eu-west-1\./)
+  await grid.press('End')
+  await expect(page.locator('.whole-names')).toHaveText(whole)
+  await cutName.selectText()
+  expect(await page.evaluate(() => getSelection()?.toString().trim())).toBe(whole)
+
+  await page.getByRole('button', { name: /^Columns \+\d/ }).click()
+  await page.getByRole('menuitemcheckbox', { name: 'Kind' }).click()
+  await page.keyboard.press('Escape')
+  await expect(grid.getByRole('columnheader', { name: 'Kind' })).toBeInViewport()
+})
+
+test('starts Data flow at the topic with the highest lag, and grows from a chosen one', async ({
+  loupe: { page },
+}) => {
+  await open(page, 'data-flow', 'One step further')
+  await expect(page.locator(`[data-node="topic:${LARGE_TOPICS.json}"]`)).toBeInViewport({ ratio: 1 })
+  await page.getByRole('textbox', { name: 'Find a node' }).fill(TOPIC)
+  await page.getByRole('treeitem', { name: TOPIC }).first().click()
+  await expect(page.locator(`[data-node="group:${RUNNING_GROUP}"]`)).toBeInViewport()
+  await expect(page.locator(`[data-node="topic:${TABLE}"]`)).toHaveCount(0)
+  await page.getByRole('button', { name: 'One step further' }).click()
+  await expect(page.locator(`[data-node="topic:${TABLE}"]`)).toBeVisible()
+})
+
+test('shows the retention of the topic that a new one is similar to', async ({ loupe: { page } }) => {
+  await open(page, `topics/${LARGE_TOPICS.json}?tab=partitions`, 'Leader')
+  await page.getByRole('button', { name: 'Topic actions' }).click()
+  await page.getByRole('menuitem', { name: /similar/ }).click()
+  await expect(page.getByRole('dialog').getByLabel('Retention')).toHaveValue('5 d')
+  await expect(page.getByRole('dialog').getByLabel('More configs')).toHaveValue('')
+})
