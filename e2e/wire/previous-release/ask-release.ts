@@ -129,7 +129,12 @@ export async function askRelease(
     await call('create_topic', { connection, topic: 'mixed', partitions: 2 })
     await call('produce_records', { connection, topic: 'mixed', records: MIXED_RECORDS })
     for (const filter of GENERATED_FILTERS) {
-      const { json } = await call('search_records', { connection, topic: 'mixed', filters: [filter] })
+      const { json } = await call('search_records', {
+        connection,
+        topic: 'mixed',
+        filters: [filter],
+        limit: 20,
+      })
       answers.set(`search for «${filter}»`, toSelection(json?.records))
     }
     return answers

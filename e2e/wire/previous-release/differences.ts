@@ -17,6 +17,16 @@ const OF_040: readonly Difference[] = [
     entry: 'A filter accepts the times of logs, and a date such as `03/15/2026`',
   },
   {
+    questions: /«(?:.*\W)?value ?(?:[<>=!~≠≥]|(?:not )?in )/,
+    why: 'The value "paid" of a JSON serializer was not equal to paid, although the table shows it so.',
+    entry: 'A key or value that is a JSON string is compared without its quotation marks',
+  },
+  {
+    questions: /«id=17&status»/,
+    why: 'A pasted part of a URL found nothing, although a record contains it.',
+    entry: 'A pasted text that only looks like a condition',
+  },
+  {
     questions: /^the command writes \S+ to (?:Connect|Spring|Streams)-(?:[3-9]|\d\d): content$/,
     why: 'The consumers of the topic could not read the record.',
     entry: '0.4.0 wrote what their consumers could not read',
