@@ -1,6 +1,6 @@
 /** Changes the fields of JSON text. All other values keep their exact text. */
 import type { JsonNode } from '#broker/serde/json-text/json-node'
-import { ANY_CHILD, isIndex } from '#contract/logic/field-path'
+import { ANY_CHILD, isIndex } from '#contract/logic/records/value-view'
 import { parseEmbedded } from '../embedded-json.ts'
 
 export interface FieldEdit {
