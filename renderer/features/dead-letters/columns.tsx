@@ -28,7 +28,7 @@ export const LETTER_COLUMNS: readonly Column<DeadLetter>[] = [
 
   {
     id: 'key',
-    priority: 1,
+    isAlwaysVisible: true,
     nameOf: ({ key }) => (key.kind === 'text' ? key.text : null),
     header: 'Key',
     width: 120,
@@ -45,6 +45,7 @@ export const LETTER_COLUMNS: readonly Column<DeadLetter>[] = [
     isAlwaysVisible: true,
     header: 'Error',
     width: 236,
+    minWidth: 180,
     isFlexible: true,
     cell: ({ cause, message, sent }) => (
       <span className="row">
