@@ -255,6 +255,27 @@ test('displays and filters 64-bit integers without rounding', async ({ loupe }) 
   await filterField(page).press('Backspace')
 })
 
+test('gives a record the whole page, and closes it when a search no longer lists it', async ({
+  loupe: { page },
+}) => {
+  const grid = recordGrid(page, 'e2e.numbers')
+  const inspector = page.getByRole('complementary', { name: 'Inspector' })
+  const readWidth = async () => (await inspector.boundingBox())?.width ?? 0
+  await grid.getByText('0 @ 2').click()
+  await expect(inspector).toContainText('Partition 0, offset 2')
+  const halfWidth = await readWidth()
+  await page.keyboard.press('f')
+  await expect.poll(readWidth).toBeGreaterThan(1.9 * halfWidth)
+  await page.keyboard.press('ArrowDown')
+  await expect(inspector).toContainText('Partition 0, offset 1')
+  await page.keyboard.press('f')
+  await filterField(page).fill('id < 0')
+  await filterField(page).press('Enter')
+  await expect(grid.locator('.match-cell')).toHaveText('id-9223372036854775808')
+  await expect(inspector).toBeHidden()
+  await filterField(page).press('Backspace')
+})
+
 test('shows either the inspector or the Produce panel in a small window, but not both', async ({ loupe }) => {
   const { page } = loupe
   await goToRoute(page, ORDERS_ROUTE)

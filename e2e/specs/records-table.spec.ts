@@ -57,7 +57,7 @@ test('opens mixed schemas, a tombstone and a broken record as typed columns', as
     await encode('payments-value', FIELDS),
   ]
   const payment = (index: number, rest = '') =>
-    `{"paidAt":"2026-12-29T10:00:00.000Z","orderId":${9007199254740992n + BigInt(index)},"amount":${(index * 37) % 300}.50,"method":"${index % 3 ? 'card' : 'wallet'}","note":${index % 2 ? '"=1+1"' : '"007"'},"payer":{"customer":"c-${index}","country":"CH"}${rest}}`
+    `{"paidAt":"2026-12-29T10:00:0${index % 10}.000Z","orderId":${9007199254740992n + BigInt(index)},"amount":${(index * 37) % 300}.50,"method":"${index % 3 ? 'card' : 'wallet'}","note":${index % 2 ? '"=1+1"' : '"007"'},"payer":{"customer":"c-${index}","country":"CH"}${rest}}`
   const values = Array.from({ length: 600 }, (_, index) => current(payment(index, ',"approved":true')))
   await withKafkaClient(bootstrap, async (client) => {
     await createTopic(client, {

@@ -222,7 +222,7 @@ releaseTest('produces a container with the schema of the newest record', async (
   await goToRoute(page, '#/c/local/topics/boxes?tab=messages')
   await page.reload()
   await page.getByRole('grid', { name: 'Records of boxes' }).getByRole('row', { name: /0 @ 1/ }).click()
-  await expect(page.getByText('Avro object container,')).toBeVisible()
+  await expect(page.getByText('Avro object container', { exact: true })).toBeVisible()
 })
 
 releaseTest(
@@ -259,7 +259,9 @@ releaseTest(
       .getByRole('row', { name: / 7( |$)/ })
       .first()
       .click()
-    await expect(page.getByText('MessagePack, why')).toBeVisible()
+    await expect(
+      page.getByRole('complementary', { name: 'Inspector' }).getByText('MessagePack', { exact: true }),
+    ).toBeVisible()
   },
 )
 

@@ -16,7 +16,6 @@ import { usePageState } from '../../navigation/page-state.ts'
 import type { CellPoint } from '../../ui/data-table/columns.ts'
 import type { DataTableProps } from '../../ui/data-table/data-table.tsx'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
-import { useInspector } from '../../ui/slots.tsx'
 import {
   hasRecordsFromOtherDays,
   isNumericField,
@@ -33,6 +32,7 @@ import { describeFieldless } from './table/field-cell.tsx'
 import { MATCH_COLUMN_ID, MATCH_MENU, measureMatches, withMatchColumn } from './table/match-column.tsx'
 import { useHeaderMenu } from './table/use-header-menu.tsx'
 import type { RecordTable } from './table/use-record-table.ts'
+import { useColumnRoom } from './use-column-room.ts'
 import { useFrozenRows } from './use-frozen-rows.ts'
 import type { MessageBrowserState } from './use-messages.ts'
 import { useRecordDeletion } from './use-record-deletion.tsx'
@@ -55,7 +55,7 @@ const NO_ROWS: readonly RecordPreview[] = []
 export function RecordGrid(props: RecordGridProps) {
   const { scan, topic, gridRef, table, menu, onActive } = props
   const { highlight } = useFilterActions()
-  const inspector = useInspector()
+  const columnRoom = useColumnRoom()
   const { model, state } = scan
   const isLive = scan.input?.from.type === 'live'
   const isBusy = state === 'running' || state === 'idle'
@@ -101,6 +101,7 @@ export function RecordGrid(props: RecordGridProps) {
     event.currentTarget.closest('.record-grid')?.querySelector('[role="grid"]')?.scrollTo({ top: 0 })
   }
   const onKeyDown = (event: KeyboardEvent) => {
+    columnRoom.onKeyDown(event)
     if (event.key !== 'Home' || frozenRows.newRowCount === null) return
     event.preventDefault()
     event.stopPropagation()
@@ -112,7 +113,11 @@ export function RecordGrid(props: RecordGridProps) {
         className={cx('record-grid', (isFilterInvalid || isOutdated) && 'record-grid--earlier')}
         onKeyDownCapture={onKeyDown}
         // Freeze the rows of a live tail. Otherwise new rows would move the clicked row before the click ends.
-        onPointerDownCapture={(event) => isInTableBody(event.target) && freeze()}
+        onPointerDownCapture={(event) => {
+          if (!isInTableBody(event.target)) return
+          freeze()
+          columnRoom.onPointerDown(event)
+        }}
       >
         <DataTable
           ref={gridRef}
@@ -122,7 +127,7 @@ export function RecordGrid(props: RecordGridProps) {
           columns={shownColumns}
           rowTone={(row) => (row === justSent?.row ? 'good' : undefined)}
           shouldReuseRowElements
-          hidesColumns={!table.isTable || (inspector.isOpen && inspector.hasPageContent)}
+          hidesColumns={!table.isTable || columnRoom.hidesColumns}
           storageKey="records"
           isLoading={
             isBusy && rows.length === 0 && !isLive && props.problem === null && model.scannedRecords === 0
