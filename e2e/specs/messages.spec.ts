@@ -18,6 +18,8 @@ const recordGrid = (page: Page, topic = 'orders') => page.getByRole('grid', { na
 const filterChip = (page: Page, name: string | RegExp) =>
   page.locator('.filter-field').getByRole('button', { name })
 const matchCountStatus = (page: Page) => page.getByRole('region', { name: 'Progress' }).getByRole('status')
+/** An open record hides some columns, which the next test may need. */
+const closeRecord = (page: Page) => page.getByRole('button', { name: 'Close inspector' }).last().click()
 
 test('finds a record using only the keyboard', { tag: '@electron' }, async ({ loupe }) => {
   const { page } = loupe
@@ -38,6 +40,7 @@ test('finds a record using only the keyboard', { tag: '@electron' }, async ({ lo
   await page.keyboard.press('ArrowDown')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('orderId')
+  await closeRecord(page)
 })
 
 test('suggests the values of a field, and combines two conditions', async ({ loupe }) => {
@@ -133,6 +136,7 @@ test('does not scroll the live tail while a record is selected', async ({ loupe 
   const grid = recordGrid(page, 'clicks')
   await expect(grid.getByRole('row').nth(5)).toBeVisible()
   await grid.getByRole('row').nth(3).click()
+  await expect(page.getByRole('button', { name: 'Edit as new' })).toBeVisible()
   const firstRowText = await grid.getByRole('row').nth(1).textContent()
   const newerRecordsButton = page.getByRole('button', { name: /newer records?$/ })
   await expect(newerRecordsButton).toBeVisible()
@@ -181,6 +185,7 @@ test('lists the changes between records with the same key, and filters by a fiel
   await field.getByRole('button', { name: 'Include' }).click()
   await expect(filterChip(page, /^Remove updatedAt/)).toBeVisible()
   await expect(matchCountStatus(page)).toHaveText(/[1-9][0-9]* match/)
+  await closeRecord(page)
   await filterChip(page, /^Remove updatedAt/).click()
 })
 
