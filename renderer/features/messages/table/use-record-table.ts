@@ -77,7 +77,6 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
     schemaKeys,
     keyLength,
     positionLength,
-    hasEnoughRows,
     hasKeys,
     ...facts
   } = useMemo(() => {
@@ -94,6 +93,11 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
       savedView?.columns.flatMap((id) => [pathOfColumn(id) ?? []]).filter((path) => path.length > 0) ?? []
     return listTableFields(seenFields, schemas, [...addedFields, ...savedFields])
   }, [seenFields, schemas, addedFields, savedView])
+  // In the matches of a filter, a field can be the same only because of the filter.
+  const isUnfiltered =
+    scan.input?.filters.length === 0 && scan.input.predicate === '' && model.rows.length > 0
+  const hasSeenUnfiltered = useStickyFlag(isUnfiltered, true)
+  const hasEnoughRows = facts.hasEnoughRows && hasSeenUnfiltered
   const quietIds = useMemo(
     () => new Set(listQuietColumns({ fields: seenFields, hasEnoughRows, hasKeys }, addedFields, savedView)),
     [seenFields, hasEnoughRows, hasKeys, addedFields, savedView],
@@ -194,7 +198,7 @@ function listLoadedSchemas(
   return results.flatMap(({ data }) => (data === undefined ? [] : [data]))
 }
 
-/** Stays true during a live tail, whose old rows are dropped. */
+/** Stays true while `isSticky`, as during a live tail, whose old rows are dropped. */
 function useStickyFlag(isOn: boolean, isSticky: boolean): boolean {
   const [wasOn, setWasOn] = useState(isOn)
   const staysOn = isOn || (wasOn && isSticky)
