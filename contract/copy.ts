@@ -20,6 +20,9 @@ import {
 } from './values.ts'
 import { Partitioner, WritePlan } from './write-plan.ts'
 
+/** The start of the transactional id and of the group of each copy. */
+export const COPY_ID_PREFIX = 'loupe-copy-'
+
 /** Maximum number of records that a copy can name one by one. */
 export const MAX_SELECTED_RECORDS = 100_000
 
@@ -264,6 +267,8 @@ export const CopyPlan = z.object({
     })
     .nullable(),
   schemas: z.array(SchemaMapping),
+  /** True if a rule that hides data finds nothing in the sample. A caveat names it, and the user must confirm the copy. */
+  hasUnusedMask: z.boolean(),
   caveats: Caveats,
   /** Why the copy cannot start, or null. */
   problem: z.string().nullable(),

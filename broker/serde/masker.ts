@@ -69,6 +69,13 @@ export class Masker {
     return isHidden
   }
 
+  /** Like `hidesField`, for a name in JSON. Protobuf shows `card_number` as `cardNumber`, and a rule can have either name. */
+  hidesProperty(name: string): boolean {
+    return (
+      this.hidesField(name) || (/[A-Z]/.test(name) && this.hidesField(name.replace(/(?<=.)[A-Z]/g, '_$&')))
+    )
+  }
+
   /** Returns true if the whole value of a header with this name is hidden. */
   hidesHeader(name: string): boolean {
     if (!this.hidesField(name)) return this.#fields.length > 0 && ERROR_MESSAGE_HEADER.test(name)
@@ -128,7 +135,7 @@ export class Masker {
     for (let start = 0, end = 0; start < text.length; start = end) {
       end = findTokenEnd(text, start)
       const token = text.slice(start, end)
-      if (token === ':' && (this.hidesField(lastString) || (isConfig && isSecretSetting(lastString)))) {
+      if (token === ':' && (this.hidesProperty(lastString) || (isConfig && isSecretSetting(lastString)))) {
         end = findValueEnd(text, end)
         maskedText += `:${this.#replacements.json(text.slice(start + 1, end))}`
       } else if (token.startsWith('"')) {

@@ -37,6 +37,7 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
           readerFile === undefined ? type : findMessageType(readerFile, messageFullName(type))
         return decodeToJsonText(readerType, bytes.subarray(end))
       }),
+    fieldNames: () => protobufFieldNames(allMessages(file.types)),
     ...(readerFile === undefined &&
       createReaders(allMessages(file.types), (bytes) => findPayloadType(file, bytes))),
     encode: (json) => {
@@ -45,7 +46,6 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
     },
     describeText: () => protobufTextSchema(findMessageType(file, options.message)),
     possibleNames: () => (readerFile === undefined ? protobufNames(allMessages(file.types)) : null),
-    fieldNames: () => protobufFieldNames(allMessages(file.types)),
     messageNames: allMessages(file.types).map(messageFullName),
     messageNameOf: (bytes) => withPayloadErrors(() => messageFullName(findPayloadType(file, bytes).type)),
     hasUnknownFields: (bytes) => {
@@ -74,7 +74,6 @@ export function openPlainProtobufCodec(
     encode: (json) => Buffer.from(encodeMessage(type, parseJsonNode(json))),
     describeText: () => protobufTextSchema(type),
     possibleNames: () => protobufNames([type]),
-    fieldNames: () => protobufFieldNames([type]),
     messageNames: allMessages(types).map(messageFullName),
     hasUnknownFields: (bytes) => hasUnknownFields(type, bytes),
   }
@@ -137,7 +136,7 @@ function decodeToJsonText(type: protobuf.Type, bytes: Uint8Array, hasDeclaredDef
 function createReaders(
   types: readonly protobuf.Type[],
   findType: (bytes: Buffer) => ReturnType<typeof readMessageType>,
-): Pick<SchemaCodec, 'decodeWithDefaults' | 'compileSelection' | 'describeGeneratedText'> {
+): Pick<SchemaCodec, 'fieldNames' | 'decodeWithDefaults' | 'compileSelection' | 'describeGeneratedText'> {
   const decodeWithDefaults = (bytes: Buffer) =>
     withPayloadErrors(() => {
       const { type, end } = findType(bytes)
@@ -146,12 +145,15 @@ function createReaders(
   const declaresDefaults = [...messagesUsedBy(types)].some(({ fieldsArray }) =>
     fieldsArray.some(({ options }) => options?.['default'] !== undefined),
   )
+  let cachedNames: ReturnType<typeof protobufFieldNames> | null = null
+  const fieldNames = () => (cachedNames ??= protobufFieldNames(types))
   return {
+    fieldNames,
     decodeWithDefaults: declaresDefaults ? decodeWithDefaults : undefined,
     compileSelection: (selection, hasDeclaredDefaults) => {
       const selector = new ProtobufSelector({
         selection,
-        fieldNames: protobufFieldNames(types),
+        fieldNames: fieldNames(),
         hasDeclaredDefaults,
         decodeWhole: (type, bytes) => decodeToJsonText(type, bytes, hasDeclaredDefaults),
       })

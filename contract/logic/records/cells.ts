@@ -1,14 +1,8 @@
 /** Reads the cells of the records table from a record. The UI and `loupe consume --view` share this. */
 import type { PayloadPreview, RecordPreview } from '../../messages.ts'
 import { pathText } from '../filter/condition.ts'
-import {
-  findJsonRoot,
-  type JsonChild,
-  type JsonSpan,
-  type JsonType,
-  readJsonScalar,
-} from '../json-outline.ts'
-import { findWrappedPath, listChildren, readEmbeddedJson } from './wrappers.ts'
+import type { JsonChild, JsonType } from '../json-outline.ts'
+import { ValueView } from './value-view.ts'
 
 /** A key or value, whole or only its beginning. */
 export type CellPayload = Pick<PayloadPreview, 'kind' | 'text'> & Partial<PayloadPreview>
@@ -37,7 +31,7 @@ const FIELD_PREFIX = 'field:'
 
 /** More than the rows of a screen, so that a row is parsed once for all its cells. */
 const MAX_CACHED_VALUES = 200
-const layersByValue = new Map<CellPayload, readonly Layer[]>()
+const viewsByValue = new Map<CellPayload, ValueView | null>()
 
 /** The payload of an envelope can be a change event, which wraps a row. */
 const MAX_LAYERS = 3
@@ -107,57 +101,53 @@ export function listOpenedFields(value: CellPayload): OpenedField[] | null {
 }
 
 function listLayers(value: CellPayload): readonly Layer[] {
-  const cachedLayers = layersByValue.get(value)
-  if (cachedLayers !== undefined) return cachedLayers
-  const { text } = value
   const layers: Layer[] = []
-  const isJson = value.kind === 'json' && value.undecodedReason === undefined
-  let span = isJson && (value.isTruncated === true || isValidJson(text)) ? findJsonRoot(text) : undefined
-  for (let path: string[] = []; span?.type === 'object' && layers.length < MAX_LAYERS; ) {
-    const children = listChildren(text, span)
+  let view = (value.undecodedReason === undefined && openView(value)) || undefined
+  for (let path: string[] = []; view?.type === 'object' && layers.length < MAX_LAYERS; ) {
     const storedPath = [...(layers.at(-1)?.storedPath ?? []), ...path]
-    layers.push({ fields: new Map(children.map((child) => [child.name, child])), storedPath, path })
-    const names = findWrappedPath(text, children) ?? []
+    layers.push({ fields: new Map(view.children.map((child) => [child.name, child])), storedPath, path })
+    const names = view.wrappedPath
     path = []
     if (names.length === 0) break
     for (const name of names) {
-      span = span && findChild(text, span, name)
+      view = view?.children.findLast((child) => child.name === name)
       // A row has room for one item of a list.
-      path.push(name, ...(span?.type === 'array' ? ['0'] : []))
-      if (span?.type === 'array') span = findChild(text, span, '0')
+      path.push(name, ...(view?.type === 'array' ? ['0'] : []))
+      if (view?.type === 'array') view = view.children[0]
     }
   }
-  if (layersByValue.size >= MAX_CACHED_VALUES) layersByValue.clear()
-  layersByValue.set(value, layers)
   return layers
 }
 
-function findChild(text: string, parent: JsonSpan, name: string): JsonSpan | undefined {
-  return listChildren(text, parent).findLast((child) => child.name === name)
+/** Returns the value at a path, as a condition finds it. A row has room for one, so of several it is the first. */
+export function readFieldCell(value: CellPayload, path: readonly string[]): Cell {
+  if (value.undecodedReason !== undefined) return UNREAD
+  const view = openView(value)
+  if (view === null) return MISSING
+  const find = (names: readonly string[]) => view.find(names, { isCaseSensitive: true })[0]
+  // A row does not have its schema, so only the usual spelling of a Protobuf field's other name is known.
+  const field = find(path) ?? (value.schemaKey === undefined ? undefined : find(path.map(toLowerCamelCase)))
+  const isCut = ({ document, end }: ValueView) =>
+    value.isTruncated === true && document === value.text && end >= document.length
+  if (field !== undefined) return isCut(field) ? UNREAD : { type: field.type, text: field.text }
+  const parents = path.map((_, length) => (length === 0 ? view : find(path.slice(0, length))))
+  const parent = parents.findLast((each) => each !== undefined) ?? view
+  return value.isTruncated === true && (parent === view || isCut(parent)) ? UNREAD : MISSING
 }
 
-/** Returns the value of a field. A segment of the path is a name, or an index in an array. */
-export function readFieldCell(value: CellPayload, [name = '', ...names]: readonly string[]): Cell {
-  if (value.undecodedReason !== undefined) return UNREAD
-  const { text, isTruncated = false } = value
-  const isArray = value.kind === 'json' && /^\s*\[/.test(text)
-  let span = isArray
-    ? findChild(text, findJsonRoot(text), name)
-    : listLayers(value)
-        .find(({ fields }) => fields.has(name))
-        ?.fields.get(name)
-  let isParentCut = isTruncated && value.kind === 'json'
-  for (const [index, childName] of names.entries()) {
-    if (span === undefined) break
-    const embeddedText = readEmbeddedJson(text, span)
-    if (embeddedText !== null) return readFieldCell({ kind: 'json', text: embeddedText }, names.slice(index))
-    isParentCut = isTruncated && span.end >= text.length
-    span = findChild(text, span, childName)
+function openView(value: CellPayload): ValueView | null {
+  let view = viewsByValue.get(value)
+  if (view === undefined) {
+    const { kind, text, isTruncated } = value
+    view = kind === 'json' && (isTruncated === true || isValidJson(text)) ? ValueView.open(text) : null
+    if (viewsByValue.size >= MAX_CACHED_VALUES) viewsByValue.clear()
+    viewsByValue.set(value, view)
   }
-  if (span === undefined) return isParentCut ? UNREAD : MISSING
-  return isTruncated && span.end >= text.length
-    ? UNREAD
-    : { type: span.type, text: readJsonScalar(text, span) }
+  return view
+}
+
+function toLowerCamelCase(name: string): string {
+  return name.replaceAll(/_([a-z\d])/g, (_, letter: string) => letter.toUpperCase())
 }
 
 /** Returns a function that reads the cell of a column. */

@@ -7,7 +7,8 @@ import { MASK, Masker } from '#broker/serde/masker'
 import type { CopyRule } from '#contract/copy'
 import type { MaskedFields } from '#contract/exact-copy'
 import type { TextPayload, TextRecord } from '#contract/logic/record-text'
-import { ANY_CHILD, isIndex } from '#contract/logic/records/value-view'
+import { ValueView } from '#contract/logic/records/value-view'
+import { findEnvelope } from '#contract/logic/records/wrappers'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded } from './embedded-json.ts'
 import { type Fate, FieldLists, joinPath, rootPathOf } from './field-lists.ts'
 import { toTextRecord } from './files/export-line.ts'
@@ -45,17 +46,19 @@ export async function listReadableFields(
   const isFile = target.type === 'file'
   const masker = isFile ? screen : null
   const hasScript = rules.some(({ action }) => action === 'script')
-  const replacers = rules.map(compileReplaces)
+  const ruleTests = rules.map(compileReplaces)
   const writesBytes = masker === null && (isFile || target.schemas !== 'json')
   const read = (record: SourceRecord, recordMasker: Masker | null) => {
     const texts = toTextRecord(record, payloads, recordMasker)
     const [key, value] = PARTS.map((part): TextPayload => {
-      // The decoded text of a Connect envelope lacks its schema, which is copied too.
+      // The decoded text of a Connect envelope has other decimals and times than the bytes that are copied.
       const isEnvelope = writesBytes && payloads.decode(part)?.format === 'connect'
       return isEnvelope ? { kind: 'json', text: String(record[part]()) } : texts[part]
     })
+    const shown = { ...texts, key: key ?? texts.key, value: value ?? texts.value }
     return {
-      leaves: listLeaves({ ...texts, key: key ?? texts.key, value: value ?? texts.value }, screen),
+      replacers: ruleTests.map((compile) => compile(shown, payloads)),
+      leaves: listLeaves(shown, screen),
       unknownParts: PARTS.filter((part) => {
         const bytes = record[part]()
         return bytes !== null && hasUnknownBytes(bytes, { part, payloads })
@@ -68,7 +71,7 @@ export async function listReadableFields(
     const keptParts = writesBytes ? after.unknownParts : []
     return {
       pieces: [
-        ...judge(after.leaves, { before: before.leaves, hasScript, replacers }),
+        ...judge(after.leaves, { before: before.leaves, hasScript, replacers: after.replacers }),
         ...keptParts.map((part) => ({ path: unknownBytesPath(part), fate: 'kept' as const })),
       ],
       losesUnknownBytes: before.unknownParts.some((part) => !keptParts.includes(part)),
@@ -88,29 +91,29 @@ export async function listReadableFields(
 /** Says of a changed value whether this rule explains the change. */
 type Replaces = (leaf: Leaf) => boolean
 
-function compileReplaces(rule: CopyRule): Replaces {
-  if (rule.action === 'script') return () => false
-  if (rule.action === 'maskingRules') return ({ text }) => text === '0' || text === 'false'
+/** The result must be called while `payloads` has the record open. */
+function compileReplaces(rule: CopyRule): (record: TextRecord, payloads: PayloadReader) => Replaces {
+  if (rule.action === 'script') return () => () => false
+  if (rule.action === 'maskingRules')
+    return () =>
+      ({ text }) =>
+        text === '0' || text === 'false'
   const { target } = rule
   if (target.type === 'header') {
     const matcher = new Masker({ fields: [target.name], patterns: [] })
-    return ({ names: [part, name = ''] }) => part === 'header' && matcher.hidesField(name)
+    return () =>
+      ({ names: [part, name = ''] }) =>
+        part === 'header' && matcher.hidesField(name)
   }
-  const path = 'path' in target ? target.path : []
-  const targetPart = target.type === 'field' || target.type === 'value' ? 'value' : 'key'
-  // The decoded text of a Connect envelope lacks the name `payload`.
-  const paths = path[0] === 'payload' ? [path, path.slice(1)] : [path]
-  return ({ names: [part, ...names] }) => part === targetPart && paths.some((each) => isInside(names, each))
-}
-
-/** `names` has no entry for the item of an array, so an index or `*` can stand for no name. */
-function isInside(names: readonly string[], [step, ...rest]: readonly string[]): boolean {
-  if (step === undefined) return true
-  const isNamed = step === ANY_CHILD ? names.length > 0 : names[0]?.toLowerCase() === step.toLowerCase()
-  return (
-    (isNamed && isInside(names.slice(1), rest)) ||
-    ((step === ANY_CHILD || isIndex(step)) && isInside(names, rest))
-  )
+  const part = target.type === 'field' || target.type === 'value' ? 'value' : 'key'
+  return (record, payloads) => {
+    const fields = ValueView.open(record[part].text).find(
+      'path' in target ? target.path : [],
+      payloads.pathOptionsOf(part),
+    )
+    const paths = fields.map(({ storedPath }) => [part, ...storedPath])
+    return ({ names }) => paths.some((path) => path.every((name, index) => name === names[index]))
+  }
 }
 
 function judge(
@@ -168,7 +171,7 @@ function listLeaves(record: TextRecord, screen: Masker | null): Leaf[] {
       const path = joinPath(place.path, place.isHidden ? '*' : show(key))
       const names = [...place.names, key]
       leaves.push({ path, names, text: key, isName: true })
-      visit(value, { ...place, path, names, isHidden: place.isHidden || screen?.hidesField(key) === true })
+      visit(value, { ...place, path, names, isHidden: place.isHidden || screen?.hidesProperty(key) === true })
     }
   }
   const visitPayload = (
@@ -176,7 +179,16 @@ function listLeaves(record: TextRecord, screen: Masker | null): Leaf[] {
     place: Pick<Leaf, 'path' | 'names'>,
     isHidden = false,
   ) => (kind === 'null' || kind === 'empty' ? undefined : visitText(text, { ...place, isHidden, depth: 0 }))
-  for (const part of PARTS) visitPayload(record[part], { path: rootPathOf(part), names: [part] })
+  for (const part of PARTS) {
+    const start = leaves.length
+    visitPayload(record[part], { path: rootPathOf(part), names: [part] })
+    // The schema of an envelope describes the data. Only its defaults are values, and they come after the others.
+    if (findEnvelope(record[part].text) === null) continue
+    const own = leaves.splice(start)
+    for (const leaf of own) if (leaf.names[1] !== 'schema') leaves.push(leaf)
+    for (const leaf of own)
+      if (leaf.names[1] === 'schema' && leaf.names.includes('default')) leaves.push(leaf)
+  }
   for (const { key, value } of record.headers) {
     const place = { path: `header ${show(key)}`, names: ['header', key] }
     leaves.push({ ...place, text: key, isName: true })

@@ -3,6 +3,7 @@ import type { RecordView } from '#broker'
 import { readText } from '#broker/serde/text-decoder'
 import { isVendorKey } from '#broker/serde/vendor-frame'
 import { AppError } from '#contract/errors'
+import type { PathOptions } from '#contract/logic/records/value-view'
 import { AUTOMATIC_FORMATS, type PayloadFormat, type PayloadFormats } from '#contract/messages'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { isUtf8, openOwnCodec } from '../shared/payloads/payload-format.ts'
@@ -66,6 +67,12 @@ export class PayloadReader {
   /** Returns the schema that may decode the payload, or null. */
   schemaOf(part: PayloadPart): PayloadWithDecoder | null {
     return this.#decoded.schemaOf(part)
+  }
+
+  /** Returns how the path of a rule is followed in a payload. */
+  pathOptionsOf(part: PayloadPart): PathOptions {
+    const otherNames = this.#decoded.decoder.codecOf(part)?.codec.fieldNames?.()
+    return { isCaseSensitive: false, findsCopies: true, otherNames }
   }
 
   /** Returns the schema or decoder of a payload that needs no registry, or null. */

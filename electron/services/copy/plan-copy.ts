@@ -3,13 +3,14 @@
 import { type OffsetRange, systemRuntime } from '#broker'
 import { Masker } from '#broker/serde/masker'
 import { approximate, incomplete, mergeCaveats } from '#contract/caveat'
-import type { CopyPlan, CopyRule, CopySpeed, FileLayout, SampleRecord } from '#contract/copy'
+import type { CopyPlan, CopySpeed, FileLayout, SampleRecord } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { exactFigure, withDoubt } from '#contract/figure'
 import { describeReadableFields } from '#contract/logic/describe-copy'
 import { describeLayout } from '#contract/logic/file-layout'
-import type { TextPayload } from '#contract/logic/record-text'
+import type { TextPayload, TextRecord } from '#contract/logic/record-text'
 import { describeUnreadTail } from '#contract/logic/records/range'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import { PREVIEW_CHARACTERS } from '#contract/messages'
 import { formatHex } from '../shared/payloads/payload-format.ts'
 import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
@@ -28,8 +29,10 @@ import { hasMergedKeys, planTopicTarget } from './plan-target.ts'
 import { RecordConverter, sizeOf } from './record-converter.ts'
 import { toSkippedRecord } from './skipped-record.ts'
 import { BadRecordError, type SourceRecord } from './source-record.ts'
+import { NO_SUBJECTS, planSubjects } from './target-subjects.ts'
 import { describeTopic } from './target-topic.ts'
 import { planSourceRanges, rangesOfSelection } from './topic-source.ts'
+import { describeUnusedRule } from './unused-rules.ts'
 import type { Decisions, PlanCall } from './worker-contract.ts'
 
 const SAMPLE_RECORDS = 10_000
@@ -38,6 +41,8 @@ const TRANSACTION_WAIT_MS = 2_000
 const SAMPLE_BYTES = 16 * 1024 * 1024
 const PREVIEW_ROWS = 20
 const PREVIEW_HEADERS = 50
+/** The records in which a name like that of an unused rule is sought. */
+const NAME_SAMPLE_RECORDS = 200
 const MAX_LISTED_SKIPPED = 20
 
 interface PlanContext {
@@ -110,7 +115,26 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       : written.toReversed().sort((a, b) => Number(b.before.timestampMs) - Number(a.before.timestampMs))
   const readable = await describeReadable(sample, { call, payloads, isExact })
   const rows = await describeRows(shown.slice(0, PREVIEW_ROWS), { call, payloads, masker })
-  const schemas = converter?.mappings ?? []
+  const subjects =
+    target.type === 'topic'
+      ? await planSubjects(
+          written.map(({ after }) => after),
+          {
+            ...describeRegistries(call),
+            findClusterId: () => context.clients.readClusterId(call.targetAddress, context.signal),
+            target,
+            payloads,
+          },
+        )
+      : NO_SUBJECTS
+  const schemas = [...(converter?.mappings ?? []), ...subjects.mappings]
+  const unusedRules = spec.rules.flatMap((rule, index) =>
+    'target' in rule && written.length > 0 && !pipeline.appliedRules.has(index) ? [rule] : [],
+  )
+  const namedRecords =
+    unusedRules.length === 0
+      ? []
+      : await readTexts(written.slice(-NAME_SAMPLE_RECORDS), { call, payloads, masker })
   const refused = schemas.find(({ reason }) => reason !== null)
   const emptyProblem =
     sample.length === 0 && 'layout' in reader && !reader.mayBeEmpty ? describeEmptyFile(reader.layout) : null
@@ -133,9 +157,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       hasMergedKeys(spec.rules, written) &&
       `A rule makes different keys equal, and ${target.topic} is compacted, so it keeps only the last of their records. Hash the key instead.`,
     ...((await converter?.listRuleWarnings()) ?? []),
-    ...spec.rules.flatMap((rule, index) =>
-      written.length === 0 || pipeline.appliedRules.has(index) ? [] : describeUnusedRule(rule),
-    ),
+    ...unusedRules.map((rule) => describeUnusedRule(rule, namedRecords)),
     converter?.hasVendorIds === true &&
       'Schema ids of AWS Glue and Apicurio stay as they are, so readers of the target need the registry of the source.',
     converter?.hasUnmappedSchemas === true &&
@@ -169,10 +191,12 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       writePlan,
     },
     schemas,
+    hasUnusedMask: unusedRules.some(({ action }) => action !== 'set'),
     caveats: mergeCaveats([
       ...source.caveats,
       ...reader.caveats,
       ...(converter?.caveats ?? []),
+      ...subjects.caveats,
       ...(topicPlan?.caveats ?? []),
       ...risks.map((message) => approximate('risk', message)),
     ]),
@@ -185,7 +209,8 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     ...(topicPlan?.decisions ?? { partitioning: 'same', hasTransactions: false, newTopic: null }),
     partitions: toPositions(source.ranges),
     sourceId: 'fingerprint' in reader ? reader.fingerprint : (source.sourceTopic?.topicId ?? null),
-    layoutVersion: 3,
+    layoutVersion: 4,
+    newSubjects: subjects.schemas,
     caveats: source.caveats,
     sourceClusterId: await context.clients.readClusterId(call.sourceAddress, context.signal),
     targetClusterId: await context.clients.readClusterId(call.targetAddress, context.signal),
@@ -292,8 +317,11 @@ async function describeRows(
 ): Promise<CopyPlan['rows']> {
   const show = ({ kind, text }: TextPayload) => {
     if (kind === 'null') return null
+    // The schema of an envelope would fill the preview.
     return (
-      kind === 'binary' ? formatHex(Buffer.from(text.slice(0, PREVIEW_CHARACTERS), 'base64')) : text
+      kind === 'binary'
+        ? formatHex(Buffer.from(text.slice(0, PREVIEW_CHARACTERS), 'base64'))
+        : openEnvelope(text)
     ).slice(0, PREVIEW_CHARACTERS)
   }
   const convert = (record: SourceRecord): SampleRecord => {
@@ -360,16 +388,17 @@ function describeEmptyFile(layout: FileLayout): string {
     .join(' ')
 }
 
-function describeUnusedRule(rule: CopyRule): string[] {
-  if (!('target' in rule)) return []
-  const { target } = rule
-  const name =
-    'path' in target
-      ? `the field ${target.path.join('.')}`
-      : target.type === 'header'
-        ? `the header ${target.name}`
-        : `a ${target.type}`
-  return [`No record in the sample has ${name}, so its rule changes nothing.`]
+/** Returns the records as they were before the rules. */
+async function readTexts(
+  pairs: readonly { readonly before: SourceRecord }[],
+  { call, payloads, masker }: Parameters<typeof describeRows>[1],
+): Promise<TextRecord[]> {
+  const convert = (record: SourceRecord) => toTextRecord(record, payloads, masker)
+  const pipeline = new Pipeline({ filters: [], predicate: '', rules: [] }, { ...call, payloads, convert })
+  const outcomes = await pipeline.process(pairs.map(({ before }) => before))
+  return outcomes.flatMap((outcome) =>
+    outcome === null || outcome instanceof BadRecordError ? [] : [outcome],
+  )
 }
 
 /** Names all that stays readable, if the user may expect the result to be masked. */

@@ -7,9 +7,7 @@ import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
 import { planImport } from './files/plan-import.ts'
 import { type Clients, describeRegistries, type openSource } from './open-source.ts'
 import { RecordConverter } from './record-converter.ts'
-import type { SchemaMapper } from './schema-mapper.ts'
-import { BadRecordError, LoadNeeded } from './source-record.ts'
-import type { SourceSchemas } from './source-schemas.ts'
+import { registerSubjects } from './target-subjects.ts'
 import { createTopic, describeTopic, MAX_NEW_PARTITIONS, requireSameTopic } from './target-topic.ts'
 import { openTopicWriter } from './topic-writer.ts'
 import type { RunCall } from './worker-contract.ts'
@@ -82,28 +80,21 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     call.spec.source.type === 'topic' &&
     !call.isCancelled
   )
-    for (const id of decisions.valueSchemaIds) await registerAhead(converter.mapper, payloads.schemas, id)
+    for (const id of decisions.valueSchemaIds) await converter.mapper.mapAhead(id, 'value')
+  const subjects = await registerSubjects(call.isCancelled ? [] : (decisions.newSubjects ?? []), {
+    ...describeRegistries(call),
+    findClusterId: async () => decisions.targetClusterId,
+    target,
+    payloads,
+  })
   return {
     reader,
     payloads,
     writer: {
       ...sink,
       convert: converter.convert,
-      mappings: () => converter.mappings,
-      caveats: () => converter.caveats,
+      mappings: () => [...converter.mappings, ...subjects.mappings],
+      caveats: () => [...converter.caveats, ...subjects.caveats],
     },
-  }
-}
-
-/** Takes two loads: the schema with its references, and its id in the target. */
-async function registerAhead(mapper: SchemaMapper, schemas: SourceSchemas, id: number): Promise<void> {
-  await schemas.load(id)
-  for (let loadCount = 0; loadCount < 2; loadCount += 1) {
-    try {
-      mapper.targetId(id, 'value')
-    } catch (error) {
-      if (error instanceof LoadNeeded) await error.load()
-      else if (!(error instanceof BadRecordError)) throw error // the records with this schema report the error
-    }
   }
 }

@@ -68,6 +68,21 @@ export class SchemaMapper {
     return mapping.targetId ?? 0
   }
 
+  /** Maps a schema before a record needs it. Returns undefined if the source lacks it, which its records then report. */
+  async mapAhead(id: SchemaIdOrGuid, part: PayloadPart): Promise<SchemaMapping | undefined> {
+    await this.#options.source.load(id)
+    // It takes two loads: the schema with its references, and its id in the target.
+    for (let loadCount = 0; loadCount < 2; loadCount += 1) {
+      try {
+        this.targetId(id, part)
+      } catch (error) {
+        if (error instanceof LoadNeeded) await error.load()
+        else if (!(error instanceof BadRecordError)) throw error
+      }
+    }
+    return this.#mappings[part].get(id)
+  }
+
   async #map(sourceId: SchemaIdOrGuid, schema: PortableSchema, part: PayloadPart): Promise<SchemaMapping> {
     const targetSubject = await this.#chooseSubject(schema.subject, part)
     const mapping = { sourceId, sourceSubject: schema.subject, targetSubject, reason: null }

@@ -1,6 +1,7 @@
 /** Looks up the target topic and its cluster, and creates the topic. */
 import { type KafkaClient, KafkaError, systemRuntime } from '#broker'
 import { findCoordinator } from '#broker/wire/generated/find-coordinator'
+import { COPY_ID_PREFIX } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { waitForLeaders } from '../shared/cluster/wait-for-leaders.ts'
 
@@ -16,9 +17,6 @@ const BROKER_LIMITS = {
   'message.timestamp.before.max.ms': 'log.message.timestamp.before.max.ms',
   'message.timestamp.after.max.ms': 'log.message.timestamp.after.max.ms',
 }
-
-/** The prefix of the transactional id of a copy, and of the group that stores which transaction was the last. */
-export const COPY_ID_PREFIX = 'loupe-copy-'
 
 export type TopicConfigs = Readonly<Record<string, string>>
 

@@ -9,10 +9,11 @@ import {
 } from '#broker'
 import { RefusedRecordError } from '#broker/client/producer/produce-response'
 import type { CompressionName } from '#broker/wire/compression/codec'
+import { COPY_ID_PREFIX } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import type { Checkpoint } from './checkpoint.ts'
-import { COPY_ID_PREFIX, type TopicConfigs } from './target-topic.ts'
+import type { TopicConfigs } from './target-topic.ts'
 import { RefusalError, type Writer } from './writer.ts'
 
 const BATCH_BYTES = 512 * 1024

@@ -39,7 +39,7 @@ export const Decisions = z.object({
   /**
    * A copy must continue with the rows that it has counted. In version 1, each table has a header, and neither the
    * exports of other tools nor columns in plain text are detected. Before version 3, the arrays in the lines of
-   * NDJSON are split into their objects.
+   * NDJSON are split into their objects. Before version 4, `{"Records": […]}` is one row.
    */
   layoutVersion: z.number().int().default(1),
   compression: z.enum(COMPRESSION_NAMES),
@@ -55,6 +55,10 @@ export const Decisions = z.object({
     .nullable(),
   /** The schemas of the values, oldest first, if the plan has seen all. They are registered in this order. */
   valueSchemaIds: z.array(z.number().int()),
+  /** Within one registry: the schemas for the subjects that the target lacks. See `target-subjects.ts`. */
+  newSubjects: z
+    .array(z.object({ part: z.enum(['key', 'value']), id: z.number().or(z.string()) }))
+    .optional(),
   /** The parts that had no subject in the target. Their text stays text, also after the import has registered the file's schemas. */
   plainParts: z.array(z.enum(['key', 'value'])).optional(),
   /** Only for an import into a topic that exists. An import that 0.5.0 or an earlier release has started lacks it. */

@@ -1,6 +1,7 @@
 /** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
 import type { Application } from '#broker/applications/model/application'
 import { groupBy } from '#broker/base/group-by'
+import { COPY_ID_PREFIX } from '#contract/copy'
 import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/flow'
 import type { GroupDetail } from '#contract/groups'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
@@ -75,7 +76,9 @@ class Graph {
 
   constructor({ topics, traffic }: FlowFacts) {
     this.#traffic = traffic
-    this.freeGroups = new Map(traffic.groups.map((group) => [group.groupId, group]))
+    // A copy keeps its progress in a group that reads nothing, and a stopped copy needs that group to continue.
+    const readingGroups = traffic.groups.filter(({ groupId }) => !groupId.startsWith(COPY_ID_PREFIX))
+    this.freeGroups = new Map(readingGroups.map((group) => [group.groupId, group]))
     for (const topic of topics)
       this.add({
         kind: 'topic',

@@ -1,7 +1,7 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, skipToken, useMutation, useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
-import { useEffect, useMemo } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import type { Copy, CopyPlan, CopySpec } from '#contract/copy'
 import { formatFigure } from '#contract/figure'
 import { plural } from '#contract/logic/format-number'
@@ -67,6 +67,10 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
     const file = droppedFiles.get(id)
     if (file !== undefined && droppedFiles.delete(id)) upload.open(file)
   })
+  // The consent holds for the rules that the user has seen.
+  const [acceptedRules, setAcceptedRules] = useState<string | null>(null)
+  const rulesText = JSON.stringify(draft.rules)
+  const needsConsent = plan?.hasUnusedMask === true && acceptedRules !== rulesText
   const problem = planQuery.isError ? errorMessage(planQuery.error) : (plan?.problem ?? null)
   const disabledReason =
     readOnlyReason ??
@@ -75,7 +79,8 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
       ? spec
       : plan === undefined || isOutdated
         ? (problem ?? 'The preview is not ready yet.')
-        : problem)
+        : (problem ??
+          (needsConsent ? 'A rule hides nothing. Correct it, or confirm that above the preview.' : null)))
   return (
     <CopyLayout
       {...{ draft, plan, copies, upload }}
@@ -114,6 +119,8 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
           spec={previewSpec}
           missingText={typeof spec === 'string' ? spec : null}
           isOutdated={isOutdated}
+          acceptsUnusedMask={!needsConsent}
+          onAcceptUnusedMask={(isAccepted) => setAcceptedRules(isAccepted ? rulesText : null)}
           startProblem={start.isError ? errorMessage(start.error) : null}
         />
       )}

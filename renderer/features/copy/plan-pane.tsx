@@ -14,6 +14,7 @@ import { Figure, Figures } from '../../ui/figure.tsx'
 import { Section } from '../../ui/section.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
+import { Checkbox } from '../../ui/text-field.tsx'
 import { PreviewTable } from './preview-table.tsx'
 import { Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
 
@@ -30,9 +31,11 @@ interface PlanPaneProps {
   readonly missingText: string | null
   /** Why the start has failed, or null. */
   readonly startProblem: string | null
+  readonly acceptsUnusedMask: boolean
+  readonly onAcceptUnusedMask: (isAccepted: boolean) => void
 }
 
-export function PlanPane({ plan, spec, isOutdated, startProblem, missingText }: PlanPaneProps) {
+export function PlanPane({ plan, spec, isOutdated, startProblem, missingText, ...consent }: PlanPaneProps) {
   const [view, setView] = useState<'both' | 'after'>('both')
   const { sample, durationMs } = plan
   const isWholeSource = plan.sourceRecordCount.kind === 'exact'
@@ -66,6 +69,13 @@ export function PlanPane({ plan, spec, isOutdated, startProblem, missingText }: 
           </p>
         )}
         {missingText === null && <Notices problem={startProblem ?? plan.problem} caveats={plan.caveats} />}
+        {missingText === null && plan.hasUnusedMask && (
+          <Checkbox
+            label="Copy although a rule hides nothing"
+            isChecked={consent.acceptsUnusedMask}
+            onChange={consent.onAcceptUnusedMask}
+          />
+        )}
       </div>
       <Section
         title="Preview"

@@ -1,7 +1,8 @@
 /** The sampled records before and after the rules, with one column for each field. */
 import { Fragment } from 'react'
 import type { CopyPlan, SampleRecord } from '#contract/copy'
-import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
+import { listOpenedFields } from '#contract/logic/records/cells'
+import { ValueView } from '#contract/logic/records/value-view'
 import { KeyText } from '../../domain/records/payload-text.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
@@ -110,15 +111,15 @@ function Cell({
   return <td title={text ?? undefined}>{isChanged ? <mark>{content}</mark> : content}</td>
 }
 
-/** A value that is not a JSON object is one field without a name. */
+/** The fields are those of the records table. A value that is not a JSON object is one field without a name. */
 function toCells({ timestampMs, key, value, headers }: SampleRecord) {
-  const root = findJsonRoot(value ?? '')
-  const children =
-    value !== null && root.type === 'object' ? listJsonChildren(value, root, MAX_FIELDS + 1).children : []
+  const payload = { kind: 'json', text: value ?? '', isTruncated: true } as const // a preview can be cut
+  const view = ValueView.open(payload.text)
+  const paths = (listOpenedFields(payload) ?? []).slice(0, MAX_FIELDS + 1)
   const fields = new Map<string, string | null>(
-    value === null || children.length === 0
+    paths.length === 0
       ? [['', value]]
-      : children.map((child) => [child.name, readJsonScalar(value, child)]),
+      : paths.map(({ path }) => [path.join('.'), view.find(path, { isCaseSensitive: true })[0]?.text ?? '']),
   )
   return {
     timestampMs,

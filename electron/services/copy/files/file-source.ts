@@ -54,7 +54,7 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
     tool,
     sample,
     rows: rowsInFile,
-  } = await adaptRows(rawRows, source.columns?.value !== null && options.layoutVersion !== 1)
+  } = await adaptRows(rawRows, source.columns?.value === null ? 1 : options.layoutVersion)
   const columnNames = [...new Set(sample.flatMap(({ cells }) => [...cells.keys()]))].slice(0, MAX_COLUMNS)
   const columns = chooseColumns(source, columnNames)
   const chosenTypes = new Map(
@@ -134,15 +134,27 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
   }
 }
 
-async function adaptRows(rawRows: FileRows, detectsTools: boolean) {
+const LIST_NOTE =
+  'The file is one list of records, so each item is imported. To import it as one record, take the whole row as the value.'
+
+/** Version 1 of the layout detects nothing, which is also right if the user takes whole rows as values. */
+async function adaptRows(rawRows: FileRows, layoutVersion = 4) {
+  const detectsTools = layoutVersion > 1
   const rawSample = await readFirstRows(rawRows)
-  const wrapped = detectsTools && rawSample.length === 1 && rawSample[0] ? unwrapRecords(rawSample[0]) : null
+  const wrapped =
+    detectsTools && rawSample.length === 1 && rawSample[0]
+      ? unwrapRecords(rawSample[0], layoutVersion >= 4)
+      : null
   const firstRows = wrapped?.slice(0, DETECTION_ROWS) ?? rawSample
   const tool = detectsTools ? detectTool(firstRows) : undefined
   const unwrap = (chunk: readonly FileRow[]) =>
-    wrapped === null ? chunk : chunk.flatMap((row) => unwrapRecords(row) ?? row)
+    wrapped === null ? chunk : chunk.flatMap((row) => unwrapRecords(row, layoutVersion >= 4) ?? row)
   const rows: FileRows = {
     ...rawRows,
+    get notes() {
+      const isGuess = wrapped !== null && tool === undefined
+      return [...rawRows.notes, ...(isGuess ? [LIST_NOTE] : [])]
+    },
     async *chunks() {
       for await (const chunk of rawRows.chunks()) yield unwrap(chunk).map((row) => adaptRow(row, tool))
     },

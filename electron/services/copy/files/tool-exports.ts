@@ -138,10 +138,13 @@ export function adaptRow(row: FileRow, tool: Tool | undefined): FileRow {
   }
 }
 
-/** Returns the records of a document such as `{"messages": [...]}`, or null for another row. */
-export function unwrapRecords(row: FileRow): GoodRow[] | null {
+/**
+ * Returns the records of a document such as `{"messages": [...]}`, or null for another row. With `splitsAnyRecords`, that
+ * includes several objects of any kind in a document that has nothing but `Records`, as the logs of AWS do.
+ */
+export function unwrapRecords(row: FileRow, splitsAnyRecords: boolean): GoodRow[] | null {
   if ('problem' in row) return null
-  const list = ['records', 'messages', 'results', 'data']
+  const list = ['records', 'messages', 'results', 'data', ...(splitsAnyRecords ? ['Records'] : [])]
     .map((name) => row.cells.get(name))
     .find((cell) => cell?.json?.startsWith('['))
   const rows = [...readNestedCells(list).values()].map((item) => ({
@@ -150,7 +153,12 @@ export function unwrapRecords(row: FileRow): GoodRow[] | null {
     cells: readNestedCells(item),
   }))
   const hasAddress = ['partition', 'offset', 'key'].every((name) => rows[0]?.cells.has(name))
-  return hasAddress || detectTool(rows) !== undefined ? rows : null
+  const isOnlyList =
+    row.cells.size === 1 &&
+    row.cells.has('Records') &&
+    rows.length > 1 &&
+    rows.every(({ text }) => text.startsWith('{'))
+  return hasAddress || isOnlyList || detectTool(rows) !== undefined ? rows : null
 }
 
 function readRedpandaPayload(cell: Cell): Cell {

@@ -4,11 +4,13 @@ import { MASK, Masker } from '#broker/serde/masker'
 import { PayloadError } from '#broker/serde/payload-error'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { CopyRule } from '#contract/copy'
+import { ValueView } from '#contract/logic/records/value-view'
 import type { MaskingRules } from '#contract/settings'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { BadRecordError, PARTS } from '../source-record.ts'
+import type { PartRule } from '../unused-rules.ts'
 import type { Draft } from './draft.ts'
-import { editJson, mapScalars } from './edit-json.ts'
+import { JsonEdit, mapScalars } from './edit-json.ts'
 import { Hasher } from './hasher.ts'
 import { compileScriptRule } from './script-rule.ts'
 
@@ -19,8 +21,6 @@ export interface RuleSettings {
 
 /** `absent`: the record lacks the part that the rule names. @throws BadRecordError. */
 export type RuleStep = (draft: Draft) => 'applied' | 'absent' | 'dropped'
-
-type PartRule = Extract<CopyRule, { readonly target: unknown }>
 
 /** What a rule makes of a JSON value, of text and of bytes. Null removes them. */
 interface Replacer {
@@ -42,18 +42,45 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
   if (!('path' in target))
     return (draft) => replacePart(draft, target.type, { replacer, isSet: rule.action === 'set' })
   const part = target.type === 'field' ? 'value' : 'key'
-  const missing = rule.action === 'set' ? toJson(rule.value) : undefined
   return (draft) => {
     const text = draft.readJson(part)
     if (text === null) return 'absent'
-    let isFound = missing !== undefined
-    const replace = (node: JsonNode) => {
-      isFound = true
-      return replacer.json(node)
+    parse(text) // limits the depth
+    const root = ValueView.open(text)
+    const options = draft.pathOptionsOf(part)
+    const fields = root.find(target.path, options)
+    const edit = new JsonEdit(root)
+    const keepsTypes = (rule.action === 'mask' || rule.action === 'hash') && root.wrappedPath[0] === 'payload'
+    for (const field of keepsTypes
+      ? fields.flatMap((each) => each.listScalars({ entersStrings: false }))
+      : fields) {
+      const bytes =
+        keepsTypes && isConnectBytes(field) ? replacer.bytes(Buffer.from(field.text, 'base64')) : null
+      edit.replace(
+        field,
+        bytes === null ? replacer.json(parse(field.source)) : `"${bytes.toString('base64')}"`,
+      )
     }
-    draft.write(part, editJson(text, parse(text), { path: target.path, replace, missing }))
-    return isFound ? 'applied' : 'absent'
+    if (rule.action === 'set') edit.addMissing(target.path, toJson(rule.value), options)
+    draft.write(part, edit.text)
+    return fields.length > 0 || rule.action === 'set' ? 'applied' : 'absent'
   }
+}
+
+/** In Connect's envelope, bytes and decimals are Base64. Its converter would refuse the record if a mask were other text. */
+function isConnectBytes(value: ValueView): boolean {
+  const child = (parent: ValueView | undefined, name: string) =>
+    parent?.children.find((each) => each.name === name)
+  const findSchema = ({ parent, name }: ValueView): ValueView | undefined => {
+    if (parent === null || parent.parent === null)
+      return name === 'payload' ? child(parent ?? undefined, 'schema') : undefined
+    const schema = findSchema(parent)
+    const field = child(schema, 'fields')?.children.find((each) => child(each, 'field')?.text === name)
+    return field ?? child(schema, 'items') ?? child(schema, 'values')
+  }
+  if (value.type !== 'string' || !/^[A-Za-z\d+/]+={0,2}$/.test(value.text)) return false
+  // The schema of a decimal with a variable scale lists its two fields too.
+  return child(findSchema(value), 'type')?.text === 'bytes'
 }
 
 function createReplacer(rule: PartRule, hasher: Hasher): Replacer {
@@ -154,7 +181,7 @@ function maskWithTypes(node: JsonNode, masker: Masker, isHidden: boolean): strin
   if (node.kind === 'object') {
     const fields = node.entries.map(
       ({ key, value }) =>
-        `${JSON.stringify(masker.mask(key))}:${maskWithTypes(value, masker, isHidden || masker.hidesField(key))}`,
+        `${JSON.stringify(masker.mask(key))}:${maskWithTypes(value, masker, isHidden || masker.hidesProperty(key))}`,
     )
     return `{${fields.join()}}`
   }

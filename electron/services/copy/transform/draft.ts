@@ -46,6 +46,10 @@ export class Draft {
     )
   }
 
+  pathOptionsOf(part: PayloadPart): ReturnType<PayloadReader['pathOptionsOf']> {
+    return this.#payloads.pathOptionsOf(part)
+  }
+
   /** True if the text of the part comes from a schema or a format such as MessagePack, and must stay JSON. */
   isEncodedJson(part: PayloadPart): boolean {
     const decoded = this.#payloads.decode(part)

@@ -1,63 +1,86 @@
-/** Changes the fields of JSON text. All other values keep their exact text. */
+/** Changes the values that a `ValueView` has found. All other values keep their exact text. */
 import type { JsonNode } from '#broker/serde/json-text/json-node'
-import { ANY_CHILD, isIndex } from '#contract/logic/records/value-view'
-import { parseEmbedded } from '../embedded-json.ts'
+import { ANY_CHILD, isIndex, type PathOptions, type ValueView } from '#contract/logic/records/value-view'
 
-export interface FieldEdit {
-  /** Returns the JSON that replaces a value, or null to remove it. */
-  readonly replace: (node: JsonNode) => string | null
-  /** The JSON for a field that an object lacks. Without it, a missing field stays missing. */
-  readonly missing?: string | undefined
+export class JsonEdit {
+  readonly #root: ValueView
+  /** Null removes the value. */
+  readonly #replacements = new Map<ValueView, string | null>()
+  readonly #newProperties = new Map<ValueView, string>()
+  /** The changed values, and all that contain one. */
+  readonly #touched = new Set<ValueView>()
+
+  constructor(root: ValueView) {
+    this.#root = root
+  }
+
+  /** Replaces a value with JSON, or removes it. This overrides any change inside the value. */
+  replace(value: ValueView, json: string | null): void {
+    if (json === value.source) return
+    this.#replacements.set(value, json)
+    this.#touch(value)
+  }
+
+  /** Adds a field to each object on the path that lacks it. In Connect's envelope, that is the payload. */
+  addMissing(path: readonly string[], json: string, options: PathOptions): void {
+    for (const [depth, name] of path.entries()) {
+      if (name === ANY_CHILD) continue
+      const lacks = (object: ValueView) =>
+        [[name], path.slice(depth)].every((names) => object.find(names, options).length === 0)
+      const parents = this.#root.find(path.slice(0, depth), options)
+      for (const object of parents.flatMap((parent) => listObjects(parent, name)).filter(lacks)) {
+        const [payload] = object.wrappedPath[0] === 'payload' ? object.find(['payload'], options) : []
+        const target = payload ?? object
+        if (target.type !== 'object') continue
+        const value = path
+          .slice(depth + 1)
+          .reduceRight((inner, key) => `{${JSON.stringify(key)}:${inner}}`, json)
+        this.#newProperties.set(target, `${JSON.stringify(name)}:${value}`)
+        this.#touch(target)
+      }
+    }
+  }
+
+  /** The whole text with the changes. */
+  get text(): string {
+    return this.#writeDocument(this.#root)
+  }
+
+  #touch(value: ValueView): void {
+    for (let each: ValueView | null = value; each !== null; each = each.parent) this.#touched.add(each)
+  }
+
+  #writeDocument(root: ValueView): string {
+    return root.document.slice(0, root.start) + (this.#write(root) ?? 'null') + root.document.slice(root.end)
+  }
+
+  #write(value: ValueView): string | null {
+    if (!this.#touched.has(value)) return value.source
+    const replacement = this.#replacements.get(value)
+    if (replacement !== undefined) return replacement
+    if (value.embedded !== null) return JSON.stringify(this.#writeDocument(value.embedded))
+    const parts = value.children.flatMap((child, index) => {
+      const json = this.#write(child)
+      // What stands between two values is a comma, and in an object the name and its colon.
+      const gap = value.document.slice(value.children[index - 1]?.end ?? value.start + 1, child.start)
+      const name = gap.slice(gap.indexOf('"'), gap.lastIndexOf('"') + 1)
+      return json === null ? [] : value.type === 'object' ? `${name}:${json}` : json
+    })
+    if (value.type !== 'object') return `[${parts.join(',')}]`
+    return `{${parts.concat(this.#newProperties.get(value) ?? []).join(',')}}`
+  }
 }
 
-/**
- * Paths work as in filters: a name applies to each item of an array, and `*` to each child. Letter case is ignored.
- * A path also leads into JSON that is inside a string.
- */
-export function editJson(
-  text: string,
-  root: JsonNode,
-  { path, ...edit }: FieldEdit & { readonly path: readonly string[] },
-): string {
-  const visit = (node: JsonNode, depth: number): string | null => {
-    const name = path[depth]
-    if (name === undefined) return edit.replace(node)
-    const isSelected = (key: string) => name === ANY_CHILD || key.toLowerCase() === name.toLowerCase()
-    const isNamed = name !== ANY_CHILD && !isIndex(name)
-    const source = (child: JsonNode) => text.slice(child.start, child.end)
-    if (node.kind === 'array') {
-      const items = node.items.map((item, index) =>
-        isNamed ? visit(item, depth) : isSelected(String(index)) ? visit(item, depth + 1) : source(item),
-      )
-      return node.items.every((item, index) => items[index] === source(item))
-        ? source(node)
-        : `[${items.filter((item) => item !== null).join(',')}]`
-    }
-    const inner = node.kind === 'string' ? parseEmbedded(node.value) : null
-    if (node.kind === 'string' && inner !== null) {
-      const edited = editJson(node.value, inner, { ...edit, path: path.slice(depth) })
-      return edited === node.value ? source(node) : JSON.stringify(edited)
-    }
-    if (node.kind !== 'object') return source(node)
-    let isChanged = false
-    const entries = node.entries.flatMap(({ key, keyText, value }) => {
-      const json = isSelected(key) ? visit(value, depth + 1) : source(value)
-      isChanged ||= json !== source(value)
-      return json === null ? [] : `${keyText}:${json}`
-    })
-    if (
-      edit.missing !== undefined &&
-      name !== ANY_CHILD &&
-      !node.entries.some(({ key }) => isSelected(key))
-    ) {
-      const json = path
-        .slice(depth + 1)
-        .reduceRight((inner, key) => `{${JSON.stringify(key)}:${inner}}`, edit.missing)
-      isChanged = entries.push(`${JSON.stringify(name)}:${json}`) > 0
-    }
-    return isChanged ? `{${entries.join(',')}}` : source(node)
-  }
-  return text.slice(0, root.start) + (visit(root, 0) ?? 'null') + text.slice(root.end)
+/** Returns the objects in which a path looks for a name after it has reached this value. */
+function listObjects(value: ValueView, name: string): ValueView[] {
+  if (value.type === 'array')
+    return isIndex(name) ? [] : value.children.flatMap((item) => listObjects(item, name))
+  // A branch with a full name is a record. `{"long": 5}` can also be an object that lacks the field.
+  const branch =
+    value.unionValue?.name.includes('.') && value.unionValue.name !== name ? value.unionValue : null
+  const inner = value.embedded ?? branch
+  if (inner !== null) return listObjects(inner, name)
+  return value.type === 'object' ? [value] : []
 }
 
 /** Replaces each string, number and boolean in a value. */

@@ -41,12 +41,22 @@ function compileComparison(filter: RecordFilter): RowPredicate {
     // The back end also searches a record that lacks the field for the typed text, and compares the payload of an envelope.
     const hasOtherWay =
       'path' in target
-        ? filter.typedText !== undefined && !results.includes(false)
+        ? (filter.typedText !== undefined && !results.includes(false)) ||
+          maySchemaDecide(row[target.type === 'field' ? 'value' : 'key'], results)
         : !isSubstringSearch && texts.some((text) => findEnvelope(text) !== null)
     const isMatch =
       results.includes(true) || (isComplete && !hasUnreadableTime && !hasOtherWay ? false : null)
     return isMatch === null ? null : isMatch !== filter.isNegated
   }
+}
+
+/** A Protobuf schema gives a field that the text lacks another name or a default. So it can in some items of a list. */
+function maySchemaDecide(
+  { schemaKey, sizeBytes, text }: PayloadPreview,
+  results: readonly unknown[],
+): boolean {
+  const isDecoded = schemaKey !== undefined || sizeBytes < text.length
+  return isDecoded && (results.includes(null) || text.includes('[{'))
 }
 
 interface FilterInput {
