@@ -93,6 +93,8 @@ export const TracedRecord = z.object({
   timestampMs: RecordTimestamp,
   /** For example `In the field orderId`. */
   place: z.string(),
+  /** The path of the value's field, as a filter takes it. Null for any other place. */
+  path: z.string().nullable(),
   /** Null if the key is null, binary, or the traced value itself. */
   key: z.string().nullable(),
   value: z.string(),
@@ -118,14 +120,14 @@ export type TracedTopic = z.infer<typeof TracedTopic>
 
 /** An event of a trace. `recordCount` counts the offsets of the period. */
 export const TraceEvent = z.discriminatedUnion('type', [
-  /** The first event. If `isTooLarge`, nothing follows. */
-  z.object({
-    type: z.literal('plan'),
-    topicCount: z.number(),
-    recordCount: z.number(),
-    isTooLarge: z.boolean(),
-  }),
-  z.object({ type: z.literal('progress'), readCount: z.number() }),
+  /** The first event. `topics` are those with records in the period. */
+  z.object({ type: z.literal('plan'), topicCount: z.number(), recordCount: z.number(), topics: z.array(z.string()) }),
+  /** `endedTopics` are those whose search has ended since the last such event, completely or not. */
+  z.object({ type: z.literal('progress'), readCount: z.number(), endedTopics: z.array(z.string()) }),
+  /** New matches, as soon as they are found. The event `topic` repeats them. */
+  z.object({ type: z.literal('matches'), topic: z.string(), records: z.array(TracedRecord) }),
+  /** The trace has spent its budget. The events `topic` that follow say what it has not read. */
+  z.object({ type: z.literal('budget') }),
   /** Sent for each topic with a match, a gap or a caveat. */
   TracedTopic.extend({ type: z.literal('topic') }),
 ])
@@ -139,7 +141,7 @@ export const flow = {
     output: FlowMap,
   }),
   trace: stream({
-    doc: 'Finds the committed records whose key, header value or field equals `value`, and the groups that have passed them.',
+    doc: 'Finds the committed records that contain the id `value`, newest first, and the groups that have passed them.',
     input: z.object({
       connectionId: ConnectionId,
       value: z
@@ -152,7 +154,7 @@ export const flow = {
       topics: z.array(z.string()).max(MAX_TRACE_TOPICS),
       /** Null searches whole topics. */
       fromMs: TimestampMs.min(0).nullable(),
-      /** If false, a period with very many records ends after the plan. */
+      /** If false, the trace of all topics together has the budget of one search, `SEARCH_BUDGET`. */
       allowsLarge: z.boolean(),
     }),
     item: TraceEvent,

@@ -1,6 +1,5 @@
-import { countOf } from '#broker/base/count-of'
 import { type Caveat, listMessages, withSubject } from '#contract/caveat'
-import { AppError } from '#contract/errors'
+import type { TraceEvent } from '#contract/flow'
 import { type ClusterContext, findGaps, listTopics } from './read-cluster.ts'
 import { parseTimeText } from './read-records.ts'
 
@@ -10,12 +9,13 @@ interface TraceRequest {
   readonly topics: readonly string[]
   readonly from?: string | undefined
   readonly allowsLarge: boolean
+  readonly onEvent?: (event: TraceEvent) => void
 }
 
 /** Finds a key, header or field value across topics, oldest first, for the command and for assistants. */
 export async function traceValue(
   { client, connectionId, options }: ClusterContext,
-  { from, topics, ...request }: TraceRequest,
+  { from, topics, onEvent, ...request }: TraceRequest,
 ) {
   const fromMs = from === undefined ? null : Number(parseTimeText(from))
   const names =
@@ -32,11 +32,7 @@ export async function traceValue(
   const records = []
   const failures: Caveat[] = []
   for await (const event of client.flow.trace({ connectionId, ...request, topics: names, fromMs }, options)) {
-    if (event.type === 'plan' && event.isTooLarge)
-      throw new AppError(
-        'invalid-input',
-        `The trace would read ${countOf(event.recordCount, 'record')}. Name topics or a start time.`,
-      )
+    onEvent?.(event)
     if (event.type !== 'topic') continue
     const { topic, caveats, readers } = event
     // Hidden groups are among the gaps, and are no failure of a topic.

@@ -4,24 +4,41 @@ import { readCommand } from '../command.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
 import { printRows, reportGaps } from '../output.ts'
 import { traceValue } from '../trace-value.ts'
+import { countOf } from '#broker/base/count-of'
+import { lacksNothing } from '#contract/caveat'
+import type { TraceEvent } from '#contract/flow'
 
 export const trace = readCommand({
   usage: 'trace <value>',
-  summary: 'follow a key, header or field value through the topics, and see which groups have passed it',
+  summary: 'find an id in the records of all topics, and see which groups have passed it',
   examples: ['trace order-1042 --from "2h ago"'],
   flags: {
     topic: listFlag('TOPIC', 'search only this topic'),
     from: textFlag('TIME', 'search only newer records'),
-    'allow-large': switchFlag('search however many records there are'),
+    'allow-large': switchFlag('read all records, and do not stop after 1 GiB or a minute'),
   },
   run: async (call) => {
     const { topic: topics, from, 'allow-large': allowsLarge } = call.flags
+    const { terminal } = call
+    let recordCount = 0
+    let isOverBudget = false
+    const onEvent = (event: TraceEvent) => {
+      if (event.type === 'plan') recordCount = event.recordCount
+      isOverBudget ||= event.type === 'budget'
+      if (event.type === 'progress')
+        terminal.progress(`${event.readCount.toLocaleString('en')} of ${countOf(recordCount, 'record')} read`)
+      // The table is in the order of time, so it must wait for the end. A person need not.
+      if (event.type === 'matches' && terminal.isWatched)
+        terminal.note(`Found in ${event.topic}: ${event.records.map(({ partition, offset }) => `${partition}@${offset}`).join(', ')}`)
+    }
     const { records, caveats, ...omissions } = await traceValue(call, {
       value: call.args[0] ?? '',
       topics,
       from,
       allowsLarge,
+      onEvent,
     })
+    terminal.progress('')
     const time = call.flags.format === 'table' ? 'time' : 'timestampMs'
     await printRows(
       call,
@@ -31,8 +48,10 @@ export const trace = readCommand({
         time: new Date(Number(record.timestampMs ?? Number.NaN)).toJSON(),
       })),
     )
-    if (records.length === 0) call.terminal.note(`No key, header or field equals ${call.args[0]}.`)
-    call.terminal.report(caveats)
+    if (records.length === 0)
+      terminal.note(`No key, header or field equals ${call.args[0]}${lacksNothing(caveats) ? '' : ' in the records that were read'}.`)
+    terminal.report(caveats)
+    if (isOverBudget) terminal.note('To read all records, pass --allow-large. --topic and --from read fewer.')
     return reportGaps(call, omissions)
   },
 })

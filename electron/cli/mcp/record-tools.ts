@@ -124,7 +124,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'trace_key',
     description:
-      'Follows one id through the topics: the records whose key, header or field equals it, oldest first, and the groups that have passed each.',
+      'Follows one id through the topics: the records whose key, header or field equals it, oldest first, and the groups that have passed each. It reads at most 1 GiB or a minute of the newest records, and warns of the rest.',
     effect: 'read',
     input: {
       value: z.string(),

@@ -11,7 +11,7 @@ import { describeLayout } from '#contract/logic/file-layout'
 import type { TextPayload, TextRecord } from '#contract/logic/record-text'
 import { describeUnreadTail } from '#contract/logic/records/range'
 import { openEnvelope } from '#contract/logic/records/wrappers'
-import { PREVIEW_CHARACTERS } from '#contract/messages'
+import { PREVIEW_CHARACTERS, WIDE_PREVIEW_CHARACTERS } from '#contract/messages'
 import { formatHex } from '../shared/payloads/payload-format.ts'
 import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
@@ -322,7 +322,7 @@ async function describeRows(
       kind === 'binary'
         ? formatHex(Buffer.from(text.slice(0, PREVIEW_CHARACTERS), 'base64'))
         : openEnvelope(text)
-    ).slice(0, PREVIEW_CHARACTERS)
+    ).slice(0, kind === 'json' ? WIDE_PREVIEW_CHARACTERS : PREVIEW_CHARACTERS)
   }
   const convert = (record: SourceRecord): SampleRecord => {
     const { timestampMs, key, value, headers } = toTextRecord(record, payloads, masker)

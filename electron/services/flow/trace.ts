@@ -1,15 +1,19 @@
 /**
  * Searches topics for one value with the message search, which decodes and masks records in the reader thread. A topic
  * that fails or reaches a limit is reported with the reason, and the trace continues with the others.
+ *
+ * The trace has the budget of one search, and spends it in rounds. In each round, every topic that has unread records gets an
+ * equal share of what is left, and continues from its newest unread record. So one huge topic cannot keep the others from being
+ * read, and the share that a small topic does not need goes to the large ones.
  */
 
 import { groupBy } from '#broker/base/group-by'
 import { clampInt64 } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
-import { type Caveat, incomplete } from '#contract/caveat'
+import { type Caveat, incomplete, mergeCaveats } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
-import type { PayloadFormats, ReadEvent } from '#contract/messages'
+import { type PayloadFormats, type ReadEvent, SEARCH_BUDGET, type SearchBudget } from '#contract/messages'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { Outage, outlastOutage } from '../shared/cluster/outage.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
@@ -19,12 +23,17 @@ import { asSentence } from '../shared/runtime/sentence.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
 import { type PlannedTopic, planTrace } from './plan-trace.ts'
 import { TracedValue } from './traced-value.ts'
+import { systemRuntime } from '#broker'
+import { MIB } from '#broker/base/units'
+import { countOf } from '#broker/base/count-of'
+import { countOffsets } from '../shared/records/scan-ranges.ts'
 
 const TRACE_LIMITS = {
-  /** Above this many records, the user must confirm the trace. */
-  unconfirmedRecords: 1_000_000,
-  /** Each topic gets an equal share of the records that a trace may read, if it needs one. The newest are read. */
-  readRecords: 50_000_000,
+  /** The share of a topic in one round. A smaller one is not worth a request, and a larger one delays the other topics. */
+  minRoundBytes: MIB,
+  maxRoundBytes: 256 * MIB,
+  minRoundMs: 200,
+  maxRoundMs: 15_000,
   matchesPerTopic: 100,
   matches: 1_000,
   readersPerTopic: 100,
@@ -39,6 +48,16 @@ export interface TraceContext {
   readonly readGroups: (signal: AbortSignal) => Promise<Traffic>
   readonly readFormats: (topic: string) => Promise<PayloadFormats>
   readonly signal: AbortSignal
+  /** Default: `SEARCH_BUDGET`. */
+  readonly budget?: SearchBudget
+}
+
+/** `ranges` shrinks to what is still unread. */
+interface TopicSearch extends Omit<PlannedTopic, 'ranges'> {
+  ranges: PlannedTopic['ranges']
+  readonly records: TracedRecord[]
+  readonly caveats: Caveat[]
+  wasSearched: boolean
 }
 
 export async function* trace(input: TraceInput, context: TraceContext): AsyncGenerator<TraceEvent> {
@@ -49,31 +68,29 @@ export async function* trace(input: TraceInput, context: TraceContext): AsyncGen
   )
   const topics = plan.filter(({ ranges }) => ranges.length > 0)
   const recordCount = topics.reduce((sum, topic) => sum + topic.recordCount, 0)
-  const isTooLarge = !input.allowsLarge && recordCount > TRACE_LIMITS.unconfirmedRecords
-  yield { type: 'plan', topicCount: plan.length, recordCount, isTooLarge }
-  if (isTooLarge) return
+  yield { type: 'plan', topicCount: plan.length, recordCount, topics: topics.map(({ topic }) => topic) }
   for (const { topic, ranges, problem } of plan)
     if (ranges.length === 0 && problem !== null)
       yield toTopicEvent(topic, [incomplete('unreadable', problem)])
   const controller = new AbortController()
   const signal = AbortSignal.any([context.signal, controller.signal])
-  // There is at most one event per topic, and a slow caller gets only the latest progress.
-  const topicEvents: TraceEvent[] = []
-  let progressEvents: TraceEvent[] = []
+  // The limit of matches bounds the events, and a slow caller gets only the latest progress.
+  const queuedEvents: TraceEvent[] = []
   let isDone = false
-  const start = (notify: () => void) => {
-    const run = new TraceRun(input, { ...context, signal }, (event) => {
-      if (event.type === 'progress') progressEvents = [event]
-      else topicEvents.push(event)
-      notify()
-    })
+  let notify = () => {}
+  const run = new TraceRun(input, { ...context, signal }, (event) => {
+    if (event !== null) queuedEvents.push(event)
+    notify()
+  })
+  const start = (onChange: () => void) => {
+    notify = onChange
     void run.search(topics).then(() => {
       isDone = true
       notify()
     })
     return () => controller.abort()
   }
-  const take = () => ({ events: [...topicEvents.splice(0), ...progressEvents.splice(0)], isLast: isDone })
+  const take = () => ({ events: [...queuedEvents.splice(0), run.takeProgress()], isLast: isDone })
   for await (const { events, isLast } of watchValue(take, start, signal)) {
     yield* events
     if (isLast) return
@@ -83,54 +100,76 @@ export async function* trace(input: TraceInput, context: TraceContext): AsyncGen
 class TraceRun {
   readonly #input: TraceInput
   readonly #context: TraceContext
-  readonly #emit: (event: TraceEvent) => void
+  /** Null stands for new progress. */
+  readonly #emit: (event: TraceEvent | null) => void
+  readonly #endedTopics: string[] = []
   readonly #value: TracedValue
   #groups: Promise<Traffic> | null = null
   #readCount = 0
+  #readBytes = 0
   #matchCount = 0
 
-  constructor(input: TraceInput, context: TraceContext, emit: (event: TraceEvent) => void) {
+  constructor(input: TraceInput, context: TraceContext, emit: (event: TraceEvent | null) => void) {
     this.#input = input
     this.#context = context
     this.#emit = emit
     this.#value = new TracedValue(input.value)
   }
 
-  /** Never rejects. Small topics come first, so that the large ones can share the records that remain. */
-  async search(topics: readonly PlannedTopic[]): Promise<void> {
-    let remainingCount = TRACE_LIMITS.readRecords
-    const shares = topics
-      .toSorted((a, b) => a.recordCount - b.recordCount)
-      .map((topic, index) => {
-        const readLimit = Math.min(topic.recordCount, Math.floor(remainingCount / (topics.length - index)))
-        remainingCount -= readLimit
-        return { ...topic, readLimit }
-      })
-    await inParallel(shares, TRACE_LIMITS.parallelTopics, async (topic) => {
-      if (this.#context.signal.aborted) return
-      if (this.#matchCount < TRACE_LIMITS.matches) await this.#searchTopic(topic)
-      else
-        this.#emit(
-          toTopicEvent(topic.topic, [
-            incomplete('limited', `The trace stops after ${TRACE_LIMITS.matches} matches.`),
-          ]),
-        )
-    })
+  takeProgress(): TraceEvent {
+    return { type: 'progress', readCount: this.#readCount, endedTopics: this.#endedTopics.splice(0) }
   }
 
-  async #searchTopic({
-    topic,
-    topicId,
-    ranges,
-    logStartOffsets,
-    recordCount,
-    problem,
-    readLimit,
-  }: PlannedTopic & { readLimit: number }): Promise<void> {
+  /** Never rejects. */
+  async search(topics: readonly PlannedTopic[]): Promise<void> {
+    const { signal, budget = SEARCH_BUDGET } = this.#context
+    const { minRoundBytes, maxRoundBytes, minRoundMs, maxRoundMs, parallelTopics } = TRACE_LIMITS
+    const { clock } = systemRuntime
+    const endMs = clock.monotonicMs() + budget.durationMs
+    const findRest = (): SearchBudget =>
+      this.#input.allowsLarge
+        ? { sizeBytes: Number.POSITIVE_INFINITY, durationMs: Number.POSITIVE_INFINITY }
+        : { sizeBytes: budget.sizeBytes - this.#readBytes, durationMs: endMs - clock.monotonicMs() }
+    const isSpent = () => Object.values(findRest()).some((rest) => rest <= 0)
+    const canRead = () => !signal.aborted && this.#matchCount < TRACE_LIMITS.matches && !isSpent()
+    // Small topics come first, because they end at once.
+    let searches = topics
+      .toSorted((a, b) => a.recordCount - b.recordCount)
+      .map((topic): TopicSearch => {
+        const caveats = topic.problem === null ? [] : [incomplete('unreadable', topic.problem)]
+        return { ...topic, records: [], caveats, wasSearched: false }
+      })
+    const endings: Promise<void>[] = []
+    while (searches.length > 0 && canRead()) {
+      const { sizeBytes, durationMs } = findRest()
+      const share = {
+        sizeBytes: Math.ceil(clamp(sizeBytes / searches.length, minRoundBytes, maxRoundBytes)),
+        durationMs: clamp((durationMs * parallelTopics) / Math.max(parallelTopics, searches.length), minRoundMs, maxRoundMs),
+      }
+      await inParallel(searches, parallelTopics, async (search) => {
+        if (!canRead()) return
+        await this.#readShare(search, share)
+        if (search.ranges.length === 0) endings.push(this.#endTopic(search))
+      })
+      searches = searches.filter(({ ranges }) => ranges.length > 0)
+    }
+    const isAtLimit = this.#matchCount >= TRACE_LIMITS.matches
+    if (searches.length > 0 && !isAtLimit && !signal.aborted) this.#emit({ type: 'budget' })
+    for (const search of signal.aborted ? [] : searches) {
+      const reason = isAtLimit ? `stops after ${TRACE_LIMITS.matches} matches` : 'has spent its budget'
+      const unread = `${countOf(countOffsets(search.ranges), 'record')} of ${search.recordCount.toLocaleString('en')}`
+      search.caveats.push(incomplete('limited', `The trace ${reason}, and has not read the oldest ${unread}.`))
+      endings.push(this.#endTopic(search))
+    }
+    await Promise.all(endings)
+  }
+
+  /** Continues a search. Leaves its ranges empty unless it has ended because of the budget. */
+  async #readShare(search: TopicSearch, budget: SearchBudget): Promise<void> {
     const { read, readFormats, signal } = this.#context
-    const records: TracedRecord[] = []
-    const caveats = problem === null ? [] : [incomplete('unreadable', problem)]
+    const { topic, topicId, ranges, records, caveats } = search
     let progress: Extract<ReadEvent, { type: 'progress' }> | undefined
+    search.ranges = []
     try {
       const scan = {
         connectionId: this.#input.connectionId,
@@ -143,36 +182,41 @@ class TraceRun {
         filters: this.#value.filters,
         ranges,
         topicId,
-        limit: TRACE_LIMITS.matchesPerTopic,
-        readLimit: readLimit < recordCount ? readLimit : null,
+        limit: TRACE_LIMITS.matchesPerTopic - records.length,
+        readLimit: null,
+        budget,
         formats: await readFormats(topic),
       } as const
       for await (const event of read({ ...scan, partitions: [] }, { signal })) {
-        if (event.type === 'records')
-          records.push(...event.records.map((record) => this.#value.describe(record)))
-        else if (event.type === 'progress') {
+        if (event.type === 'records') {
+          const matches = event.records.map((record) => this.#value.describe(record))
+          records.push(...matches)
+          this.#matchCount += matches.length
+          this.#emit({ type: 'matches', topic, records: matches })
+        } else if (event.type === 'progress') {
           this.#readCount += event.scannedRecords - (progress?.scannedRecords ?? 0)
+          this.#readBytes += event.scannedBytes - (progress?.scannedBytes ?? 0)
           progress = event
-          if (event.scannedRecords > 0) this.#emit({ type: 'progress', readCount: this.#readCount })
-        } else if (event.reason === 'limit' || scan.readLimit !== null)
-          caveats.push(
-            incomplete(
-              'limited',
-              records.length >= TRACE_LIMITS.matchesPerTopic
-                ? `Only the newest ${records.length} matches are shown.`
-                : `Only the newest ${readLimit} of ${recordCount} records were read.`,
-            ),
-          )
+          if (event.scannedRecords > 0) this.#emit(null)
+        } else if (event.reason !== 'end' && records.length >= TRACE_LIMITS.matchesPerTopic)
+          caveats.push(incomplete('limited', `Only the newest ${records.length} matches are shown.`))
+        else if (event.reason !== 'end') search.ranges = [...event.rest]
       }
     } catch (error) {
       caveats.push(incomplete('unreadable', describeError(error)))
     }
-    this.#matchCount += records.length
-    caveats.push(...(progress?.caveats ?? []))
-    const readers = await this.#readReaders({ topic, logStartOffsets }, records, caveats)
-    const wasSearched = records.length > 0 || (progress?.scannedRecords ?? 0) > 0
-    if (records.length > 0 || caveats.length > 0)
-      this.#emit({ ...toTopicEvent(topic, caveats), records, readers, wasSearched })
+    // The next round tries a partition that has failed again, and reports it if it fails again.
+    const isFinal = ({ code }: Caveat) => search.ranges.length === 0 || code !== 'unreadable'
+    caveats.push(...(progress?.caveats.filter(isFinal) ?? []))
+    search.wasSearched ||= records.length > 0 || (progress?.scannedRecords ?? 0) > 0
+  }
+
+  async #endTopic(search: TopicSearch): Promise<void> {
+    const { topic, records, caveats, wasSearched } = search
+    const readers = await this.#readReaders(search, records, caveats)
+    this.#endedTopics.push(topic)
+    const hasNews = records.length > 0 || caveats.length > 0
+    this.#emit(hasNews ? { ...toTopicEvent(topic, mergeCaveats(caveats)), records, readers, wasSearched } : null)
   }
 
   async #readGroups(outage: Outage): Promise<Traffic> {
@@ -232,6 +276,10 @@ class TraceRun {
       return []
     }
   }
+}
+
+function clamp(value: number, min: number, max: number): number {
+  return Math.min(max, Math.max(min, value))
 }
 
 function toTopicEvent(topic: string, caveats: readonly Caveat[]): Extract<TraceEvent, { type: 'topic' }> {

@@ -1,100 +1,154 @@
-/** Decides which records contain a traced value, and says where they contain it. */
+/**
+ * Decides which records contain a traced value, and says where they contain it. A trace is the text search of each topic, without
+ * the matches that are chance: `order-104` is not in `order-1042`, and the order 5 is not every quantity of 5.
+ */
 import type { TracedRecord } from '#contract/flow'
 import { buildEscapedTextPattern } from '#contract/logic/escaped-text'
+import { pathText } from '#contract/logic/filter/condition'
 import { listByteTexts, readInteger } from '#contract/logic/hex-text'
+import { ValueView } from '#contract/logic/records/value-view'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { WholeRecord } from '#contract/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
 
 const MAX_PREVIEW_CHARACTERS = 200
-const MAX_FIELD_NAME_CHARACTERS = 100
 
-/** A number matches only in a field with such a name, or tracing the order 5 would find every quantity of 5. */
+/** A number matches only in a field with such a name. */
 const ID_ENDING = '(?:[iI][dD]|[kK]ey|KEY|[rR]ef|REF|[nN]umber|NUMBER|[_-]no|No|_NO)'
+const ID_NAME = new RegExp(`${ID_ENDING}$`)
 /** Avro's JSON encoding wraps the value of a union in an object with the name of its type. */
 const UNION_START = String.raw`(?:\{\s*"(?:string|int|long)"\s*:\s*)?`
 /** Kafka Streams appends the start of a window to a key, as 8 bytes of milliseconds. */
 const WINDOW_START = String.raw`\x00\x00\x01`
 
-/** W3C's header `traceparent` has such an id after its version. */
-const TRACE_ID = /^[\da-f]{32}$/
-
-/** A value of this length, such as a UUID, is not part of a log line or a URL by chance. */
+/** A UUID, a hash, or the id of a trace or span. Wherever a search finds one, it is meant. Long numbers are none. */
+const RANDOM_ID = /^(?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?!\d{1,31}$)(?:[\da-f]{2}){8,})$/i
+/** A value of this length is not a word of a log line or a URL by chance. With letters and digits, or `@`, a shorter one is not. */
 const MIN_UNIQUE_CHARACTERS = 16
+const MIN_MIXED_CHARACTERS = 6
+
+type Payload = WholeRecord['key']
 
 export class TracedValue {
-  /** For the message search. The first filter rules out whole batches; the second rejects a part of a longer text. */
+  /** For the message search. The first filter rules out records by their bytes; a second one rejects matches by chance. */
   readonly filters: RecordFilter[]
-  readonly #whole: RegExp
-  readonly #field: RegExp
-  /** An element of an array, a field of JSON that is inside a string, or a long value as a word of a text. */
-  readonly #nested: RegExp
+  readonly #value: string
+  readonly #isCaseSensitive: boolean
+  /** The texts of a field that holds the value. The table shows an id of bytes in hex, and the text has it in another form. */
+  readonly #forms: readonly string[]
 
   constructor(value: string) {
-    const text = escapePattern(value)
-    const jsonText = JSON.stringify(value).slice(1, -1)
-    // The table shows an id of bytes in hex, and the decoded text has it in another form.
-    const byteTexts = listByteTexts(value).map((each) => escapePattern(JSON.stringify(each).slice(1, -1)))
-    const quoted = `"(?:${[buildEscapedTextPattern(jsonText, true) ?? escapePattern(jsonText), ...byteTexts].join('|')})"`
-    const traceParent = TRACE_ID.test(value) ? `|^00-${text}-` : ''
-    const whole = `^(?:${text}|${quoted})(?:$|${WINDOW_START})${traceParent}`
-    const field = String.raw`"\s*:\s*${UNION_START}${quoted}|(?<=${ID_ENDING})"\s*:\s*${UNION_START}${text}\s*[,}]`
-    const embedded = escapePattern(JSON.stringify(JSON.stringify(value)).slice(1, -1))
-    const nested = [
-      String.raw`[\[,]\s*${UNION_START}${quoted}\s*[,\]}]`,
-      String.raw`(?<=${ID_ENDING}[sS]?)"\s*:\s*\[(?:[^\]\["{]*,)?\s*${text}\s*[,\]]`,
-      String.raw`[:\[,]\s*${embedded}\s*[,\]}]`,
-      String.raw`(?<=${ID_ENDING})\\"\s*:\s*${text}\s*[,}]`,
-      ...(value.length < MIN_UNIQUE_CHARACTERS
-        ? []
-        : [String.raw`(?<=^|[^\p{L}\d]|\\[nrt])${text}(?![\p{L}\d])`]),
-    ].join('|')
-    // Pattern cost: the value is escaped, and each repetition follows a mark of JSON.
-    this.#nested = new RegExp(nested, 'u')
-    // Pattern cost: the value is escaped, and each repetition follows a mark of JSON.
-    this.#whole = new RegExp(whole, 'u')
-    // Pattern cost: the value is escaped, and each repetition follows a mark of JSON.
-    this.#field = new RegExp(field, 'u')
+    const isMixed = value.length >= MIN_MIXED_CHARACTERS && /\p{L}/u.test(value) && /[\d@]/.test(value)
+    const isUnique = isMixed || value.length >= MIN_UNIQUE_CHARACTERS
+    this.#value = value
+    this.#isCaseSensitive = !isUnique
+    this.#forms = [value, ...listByteTexts(value)].map((form) => this.#fold(form))
+    const search = createSearchFilter(value, this.#isCaseSensitive)
     const exact: RecordFilter = {
-      ...createSearchFilter(`${whole}|${field}|${nested}`, true),
+      ...search,
       operator: 'matches',
+      value: buildPattern(value, isUnique),
+      // A key or value can be this number as a Long.
+      ...(/^-?\d+$/.test(value) && { or: [{ ...search, operator: 'equals' }] }),
     }
-    this.filters = jsonText === value ? [createSearchFilter(value, true), exact] : [exact]
+    this.filters = RANDOM_ID.test(value) ? [search] : [search, exact]
   }
 
   /** `record` is masked already, so the value may no longer be visible in it. */
   describe({ partition, offset, timestampMs, key, value, headers }: WholeRecord): TracedRecord {
-    const isKey = this.#whole.test(
-      key.kind === 'binary' ? Buffer.from(key.text, 'base64').toString() : key.text,
-    )
+    const isKey = this.#isWhole(key)
     const header = headers.find(
-      (each) => this.#whole.test(each.value.text) || this.#field.test(each.value.text),
+      (each) =>
+        this.#isWhole(each.value) ||
+        this.#fold(each.value.text).startsWith(`00-${this.#forms[0]}-`) || // W3C's `traceparent`
+        this.#findFields(each.value).length > 0,
     )
-    const keyField = this.#findField(key.text)
-    const field = this.#findField(value.text)
+    const [keyFields = [], fields = []] = [key, value].map((payload) => this.#findFields(payload))
+    const [keyField, field] = [keyFields, fields].map((each) => each.find(({ isDirect }) => isDirect))
+    const isInText = [key, value, ...headers.map((each) => each.value)].some(
+      ({ kind, text }) => kind !== 'binary' && this.#forms.some((form) => this.#fold(text).includes(form)),
+    )
     const place =
       (isKey && 'As the key') ||
-      (keyField !== null && `In the key's field ${keyField}`) ||
-      (header !== undefined && `In the header ${shorten(header.key)}`) ||
-      (field !== null && `In the field ${field}`) ||
-      ([key, value, ...headers.map((each) => each.value)].some(({ text }) => this.#nested.test(text)) &&
-        'In an array, or inside a text') ||
-      (this.#whole.test(value.text) ? 'As the value' : 'In a masked or binary part')
+      (keyField && `In the key's field ${shorten(keyField.name)}`) ||
+      (header && `In the header ${shorten(header.key)}`) ||
+      (field && `In the field ${shorten(field.name)}`) ||
+      (this.#isWhole(value) && 'As the value') ||
+      (isInText || fields.length > 0 ? 'In an array, or inside a text' : 'In a masked or binary part')
+    const path = isKey || keyField || header ? undefined : (field ?? fields[0])?.path
     return {
       partition,
       offset,
       timestampMs,
       place,
+      path: path === undefined ? null : shorten(path),
       key: isKey || key.kind === 'null' ? null : showPayload(key, 'key'),
       value: value.kind === 'null' ? 'tombstone' : showPayload(value, 'value'),
     }
   }
 
-  #findField(text: string): string | null {
-    const end = text.search(this.#field)
-    return end < 0
-      ? null
-      : text.slice(Math.max(text.lastIndexOf('"', end - 1) + 1, end - MAX_FIELD_NAME_CHARACTERS), end)
+  #fold(text: string): string {
+    return this.#isCaseSensitive ? text : text.toLowerCase()
   }
+
+  #isWhole({ kind, text }: Payload): boolean {
+    if (kind !== 'binary') {
+      const content = kind === 'json' ? ValueView.open(openEnvelope(text)).text : text
+      return [text, content].some((each) => this.#forms.includes(this.#fold(each)))
+    }
+    const bytes = Buffer.from(text, 'base64')
+    const hex = bytes.toString('hex')
+    const startsWindowedKey = bytes.toString().startsWith(`${this.#value}\0\0\x01`)
+    return startsWindowedKey || this.#forms[0] === hex || this.#value === readInteger(hex)
+  }
+
+  /** Returns the fields that equal the value. A direct one is neither an item of an array, nor inside a string. */
+  #findFields({ kind, text }: Payload) {
+    if (kind !== 'json') return []
+    const root = ValueView.open(text)
+    return root.listScalars({ entersStrings: true }).flatMap((scalar) => {
+      if (scalar === root || !this.#forms.includes(this.#fold(scalar.text))) return []
+      const field = scalar.parent?.unionValue === scalar && scalar.parent.parent ? scalar.parent : scalar
+      const names = field.storedPath
+      const name = names.at(-1) ?? ''
+      const isItem = field.parent?.type === 'array'
+      if (scalar.type === 'number' && !ID_NAME.test(isItem ? name.replace(/s$/i, '') : name)) return []
+      // The shortest end of the stored path that a filter follows to this field, such as `email` in a change event.
+      const ends = names.map((_, index) => names.slice(names.length - 1 - index))
+      const leadsHere = (path: readonly string[]) =>
+        root.find(path, { isCaseSensitive: true }).some((each) => each === field || each === field.parent)
+      const path = ends.find(leadsHere) ?? names
+      return { name, path: path.length > 0 ? pathText(path) : undefined, isDirect: !isItem && scalar.document === text }
+    })
+  }
+}
+
+/** Returns the pattern of a text that has the value as a whole. The reader thread tests it, so that only matches leave it. */
+function buildPattern(value: string, isUnique: boolean): string {
+  const text = escapePattern(value)
+  const jsonText = JSON.stringify(value).slice(1, -1)
+  const escapedText = buildEscapedTextPattern(jsonText, !isUnique) ?? escapePattern(jsonText)
+  const byteTexts = listByteTexts(value).map((each) => escapePattern(JSON.stringify(each).slice(1, -1)))
+  const quoted = `"(?:${[escapedText, ...byteTexts].join('|')})"`
+  const embedded = escapePattern(JSON.stringify(JSON.stringify(value)).slice(1, -1))
+  // In Protobuf and Avro without a schema, any byte can follow a string, but its length stands before it.
+  const sizeBytes = Buffer.byteLength(value)
+  const lengths = [sizeBytes, 2 * sizeBytes].map((code) => `\\u{${code.toString(16)}}`).join('')
+  return [
+    `^(?:${text}|${quoted})(?:$|${WINDOW_START})`,
+    String.raw`"\s*:\s*${UNION_START}${quoted}`,
+    String.raw`(?<=${ID_ENDING})"\s*:\s*${UNION_START}${text}\s*[,}]`,
+    String.raw`[\[,]\s*${UNION_START}${quoted}\s*[,\]}]`,
+    String.raw`(?<=${ID_ENDING}[sS]?)"\s*:\s*\[(?:[^\]\["{]*,)?\s*${text}\s*[,\]]`,
+    String.raw`[:\[,]\s*${embedded}\s*[,\]}]`,
+    String.raw`(?<=${ID_ENDING})\\"\s*:\s*${text}\s*[,}]`,
+    ...(isUnique
+      ? [
+          String.raw`(?<=^|[^\p{L}\d]|\\[nrt])(?:${text}|${escapedText})(?![\p{L}\d])`,
+          String.raw`^(?=[^]*[\0-\x08\x0e-\x1f\ufffd])[^]*[${lengths}]${text}`,
+        ]
+      : []),
+  ].join('|')
 }
 
 function escapePattern(text: string): string {
@@ -105,7 +159,7 @@ function shorten(text: string): string {
   return text.length > MAX_PREVIEW_CHARACTERS ? `${text.slice(0, MAX_PREVIEW_CHARACTERS)}…` : text
 }
 
-function showPayload({ kind, text }: WholeRecord['key'], part: 'key' | 'value'): string {
-  if (kind !== 'binary') return shorten(text)
+function showPayload({ kind, text }: Payload, part: 'key' | 'value'): string {
+  if (kind !== 'binary') return shorten(openEnvelope(text))
   return readInteger(Buffer.from(shorten(text), 'base64').toString('hex')) ?? `binary ${part}`
 }

@@ -112,7 +112,9 @@ function decodePlain(bytes: Buffer, format: PayloadFormat): DecodedPayload {
   if (format === 'text') return { kind: 'text', text: bytes.toString() }
   if (!isUtf8(format)) return { reason: 'The selected format shows the raw bytes.' }
   const text = readText(bytes)
-  return typeof text === 'string' ? { kind: isJson(text) ? 'json' : 'text', text } : text
+  if (typeof text !== 'string') return text
+  // Producers in .NET can write a byte order mark before JSON.
+  return { kind: isJson(text.replace(/^\ufeff(?=\s*[{[])/, '')) ? 'json' : 'text', text }
 }
 
 /** Returns the beginning of a large value that needs no decoding. */

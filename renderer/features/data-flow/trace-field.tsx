@@ -33,8 +33,7 @@ export function TraceField({
 }) {
   // The value can be personal data, so it is neither stored nor part of the URL.
   const [text, setText] = usePageState('traceText', '')
-  const [chosenPeriod, setPeriod] = usePageState<Period | null>('tracePeriod', null)
-  const period = chosenPeriod ?? 'all'
+  const [period, setPeriod] = usePageState<Period>('tracePeriod', 'all')
   const [requestedText, setRequestedText] = usePageState<string | null>(TRACE_REQUEST_STATE_NAME, null)
   const input = useRef<HTMLInputElement>(null)
   useEffect(() => {
@@ -54,19 +53,15 @@ export function TraceField({
     const fromMs = minutes === 'all' ? null : nowMs() - Number(minutes) * 60_000
     if (value !== '') control.start({ value, topics, fromMs, allowsLarge: false })
   }
-  // Without a choice, a trace reads everything, or the shortest period on a cluster with too many records for that.
-  const isTooLarge = chosenPeriod === null && control.trace?.plan?.isTooLarge === true
   const continueTrace = useEffectEvent(() => {
     if (requestedText !== null && isReady) {
       setRequestedText(null)
       setText(requestedText)
-      start(period, requestedText, listTopics(true))
-    } else if (isTooLarge) {
-      setPeriod('15')
-      start('15', control.trace?.request.value, control.trace?.request.topics)
+      setPeriod('all')
+      start('all', requestedText, listTopics(true))
     }
   })
-  useEffect(() => continueTrace(), [requestedText, isReady, isTooLarge])
+  useEffect(() => continueTrace(), [requestedText, isReady])
   const clear = () => {
     setText('')
     control.clear()

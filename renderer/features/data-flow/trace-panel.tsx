@@ -119,7 +119,12 @@ export function TracePanel({ control, trace, steps, onSelect }: TracePanelProps)
             Stop
           </Button>
         )}
-        {trace.state !== 'running' && !trace.plan?.isTooLarge && (
+        {trace.state === 'done' && trace.isOverBudget && (
+          <Button isSmall onClick={() => control.start({ ...trace.request, allowsLarge: true })}>
+            Read all records
+          </Button>
+        )}
+        {trace.state !== 'running' && (
           <Button isSmall variant="quiet" onClick={() => control.start(trace.request)}>
             Trace again
           </Button>
@@ -136,28 +141,17 @@ export function TracePanel({ control, trace, steps, onSelect }: TracePanelProps)
         isLoading={trace.state === 'running' && steps.length === 0}
         onActiveChange={(step) => step && onSelect(step.nodeId)}
         onOpen={({ record }) => record && openPage(linkToRecord(connectionId, record))}
-        empty={<NoSteps trace={trace} control={control} />}
+        empty={<NoSteps trace={trace} />}
       />
     </section>
   )
 }
 
-function NoSteps({ trace, control }: Pick<TracePanelProps, 'trace' | 'control'>) {
+function NoSteps({ trace }: Pick<TracePanelProps, 'trace'>) {
   if (trace.error !== null) return <ErrorState title="The trace failed" message={trace.error} />
-  if (trace.plan?.isTooLarge)
-    return (
-      <EmptyState
-        title={`The period contains ${plural(trace.plan.recordCount, 'record')}`}
-        action={
-          <Button onClick={() => control.start({ ...trace.request, allowsLarge: true })}>Trace anyway</Button>
-        }
-      >
-        To read fewer, choose a shorter period or focus on a node.
-      </EmptyState>
-    )
   return (
     <EmptyState title={trace.state === 'stopped' ? 'Nothing found so far' : 'Not found'}>
-      A key, header value or field must equal the text, in the same letter case.
+      A key, header value or field must equal a short text. An id can also be part of one.
       {trace.request.fromMs !== null && ' Try a longer period.'}
     </EmptyState>
   )
@@ -168,7 +162,6 @@ function summarize({ state, plan, readCount, topics, error }: Trace, steps: read
     return plan === null
       ? 'Looking up offsets…'
       : `Read ${formatInteger(readCount)} of ${plural(plan.recordCount, 'record')}…`
-  if (plan?.isTooLarge) return 'Not started.'
   const foundCount = topics.filter(({ records }) => records.length > 0).length
   const pendingCount = new Set(steps.filter((step) => step.state === 'pending').map(({ nodeId }) => nodeId))
     .size

@@ -98,6 +98,7 @@ function listRecordSteps(topics: readonly TracedTopic[], graph: FlowGraph): Omit
     )
   return records.map(({ record, nodeId, upstream, timeMs }, index) => {
     const earlier = records.slice(0, index).filter((other) => other.nodeId !== nodeId && other.timeMs >= 0)
+    const place = record.path === null ? record.place : `In the field ${record.path}`
     const previous = earlier.findLast((other) => upstream.has(other.nodeId)) ?? earlier.at(-1)
     return {
       key: `${nodeId} ${record.partition} ${record.offset}`,
@@ -107,7 +108,7 @@ function listRecordSteps(topics: readonly TracedTopic[], graph: FlowGraph): Omit
       state: 'passed',
       record,
       delay: previous === undefined ? null : { ms: timeMs - previous.timeMs, topic: previous.record.topic },
-      text: record.key === null ? record.place : `${record.place}; the key is ${record.key}`,
+      text: record.key === null ? place : `${place}; the key is ${record.key}`,
     }
   })
 }

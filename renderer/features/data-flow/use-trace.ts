@@ -5,6 +5,7 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
+import { incomplete } from '#contract/caveat'
 
 /** The page shows the events of a running trace at most this often. */
 const RENDER_INTERVAL_MS = 150
@@ -23,6 +24,7 @@ export interface Trace {
   readonly error: string | null
   readonly plan: Extract<TraceEvent, { type: 'plan' }> | null
   readonly readCount: number
+  readonly isOverBudget: boolean
   readonly topics: readonly TracedTopic[]
 }
 
@@ -45,14 +47,25 @@ export function useTrace() {
       error: null,
       plan: null,
       readCount: 0,
+      isOverBudget: false,
       topics: [],
+    }
+    /** The topics whose search has not ended. */
+    let openTopics = new Set<string>()
+    const findTopic = (topic: string): TracedTopic =>
+      current.topics.find((each) => each.topic === topic) ?? { topic, records: [], readers: [], caveats: [], wasSearched: false }
+    const putTopic = (result: TracedTopic) => {
+      current = { ...current, topics: [...current.topics.filter(({ topic }) => topic !== result.topic), result] }
     }
     const timer = setInterval(() => setTrace(current), RENDER_INTERVAL_MS)
     const finish = (state: Trace['state'], error: string | null = null) => {
       if (controller.signal.aborted) return
       controller.abort()
       clearInterval(timer)
-      setTrace({ ...current, state, error })
+      const caveats = [incomplete('limited', 'The trace has ended before this topic was read to its start.')]
+      const unreadTopics = [...openTopics].map((topic) => ({ ...findTopic(topic), caveats }))
+      const topics = [...current.topics.filter(({ topic }) => !openTopics.has(topic)), ...unreadTopics]
+      setTrace({ ...current, topics, state, error })
     }
     stopRun.current = () => finish('stopped')
     setTrace(current)
@@ -61,9 +74,17 @@ export function useTrace() {
         { connectionId, ...request },
         { signal: controller.signal },
       )) {
-        if (event.type === 'plan') current = { ...current, plan: event }
-        else if (event.type === 'progress') current = { ...current, readCount: event.readCount }
-        else current = { ...current, topics: [...current.topics, event] }
+        if (event.type === 'plan') {
+          current = { ...current, plan: event }
+          openTopics = new Set(event.topics)
+        } else if (event.type === 'progress') {
+          current = { ...current, readCount: event.readCount }
+          for (const topic of event.endedTopics) openTopics.delete(topic)
+        } else if (event.type === 'matches') {
+          const earlier = findTopic(event.topic)
+          putTopic({ ...earlier, records: [...earlier.records, ...event.records], wasSearched: true })
+        } else if (event.type === 'budget') current = { ...current, isOverBudget: true }
+        else putTopic(event)
       }
       finish('done')
     } catch (error) {
