@@ -9,6 +9,8 @@ it.each([
   ['0f8fad5b-d9cb-469f', { log: 'GET /orders/0f8fad5b-d9cb-469f?x=1' }, true],
   ['0f8fad5b-d9cb-469f', { log: 'failed:\n0f8fad5b-d9cb-469f' }, true],
   ['0f8fad5b-d9cb-469f', { id: '0f8fad5b-d9cb-469f0' }, false],
+  ['order-104', { log: 'order-104 has failed' }, true],
+  ['order-104', { log: 'order-1042 has failed' }, false],
   ['5', { orderIds: [4, 5] }, true],
   ['5', { orderIds: [15, 51], quantities: [5] }, false],
   ['5', { after: JSON.stringify({ orderId: 5 }) }, true],

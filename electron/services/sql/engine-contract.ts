@@ -32,6 +32,8 @@ export interface SqlLimits {
   readonly diskBytes: number
   /** Maximum total size of all topic snapshots (local copies of records). 0 disables snapshots. */
   readonly snapshotBytes: number
+  /** From so many offsets on, a read decodes only the fields that the statement names. */
+  readonly partialReadOffsets: number
   readonly resultRows: number
   /** Time limit for the statement. The timer starts after the topics have been read. */
   readonly timeoutMs: number

@@ -33,7 +33,9 @@ import {
   listContentCaveats,
   type TopicContent,
 } from './topic-content.ts'
-import { addWrapperNames, listWrappedColumns, type WrappedColumn } from './wrapped-columns.ts'
+import { addWrapperNames } from './wrapped-columns.ts'
+import type { Shape } from '#broker/serde/json-text/shape'
+import { findReadNames, findSnapshot, type ReadNames, toPartialKey } from './read-names.ts'
 
 const SAMPLE_RECORD_COUNT = 200
 /** Number of places in each partition that are sampled if the newest records lack a field of the statement. */
@@ -63,7 +65,8 @@ export interface LoadTopicOptions extends TopicReader {
 export interface LoadedTable {
   readonly select: string
   readonly columnNames: readonly string[]
-  readonly wrappedColumns?: readonly WrappedColumn[]
+  /** Of the values of a topic. */
+  readonly shape?: Shape
   readonly files: readonly string[]
   readonly caveats: readonly Caveat[]
   readonly snapshotAtMs?: number
@@ -79,7 +82,7 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
     throw new AppError('not-connected', listMessages(table.caveats).join(' '), { isRetriable: true })
   return {
     ...table,
-    wrappedColumns: listWrappedColumns(content.shape),
+    shape: content.shape,
     caveats: [
       ...describeTypeConflicts(options.topic, content.shape, fields),
       ...table.caveats,
@@ -120,7 +123,7 @@ type TableWithContent = LoadedTable & { readonly content: TopicContent }
 
 async function loadTable(options: LoadTopicOptions): Promise<TableWithContent> {
   const { source, topic, scope } = options
-  const snapshot = options.snapshots.find(source.key)
+  const snapshot = findSnapshot(options.snapshots, source)
   if (scope === 'snapshot' && snapshot !== null)
     return { ...tableFromSnapshot(topic, snapshot), snapshotAtMs: snapshot.takenAtMs }
   const plan = await planScan(options, source.requirements)
@@ -150,12 +153,18 @@ async function loadPlannedTable(
   const readsWholeTopic = recordCount >= countOffsets(plan.logRanges) && plan.keys === null && needsValues
   const canSaveSnapshot =
     options.limits.snapshotBytes > 0 && countOffsets(plan.logRanges) > 0 && !isLimitedToNewest
-  if (canSaveSnapshot && (reusedSnapshot !== null || readsWholeTopic))
-    return tableFromSnapshot(topic, await refreshSnapshot(options, plan.logRanges, reusedSnapshot))
+  const isLarge = countOffsets(plan.ranges) >= options.limits.partialReadOffsets
+  const readNames = (isLarge && findReadNames(source)) || undefined
+  if (canSaveSnapshot && (reusedSnapshot !== null || readsWholeTopic)) {
+    // The first statement is answered soon. A second one with other fields shows that a whole snapshot is worth its time.
+    const isFirst = snapshot === null && options.snapshots.find(toPartialKey(source)) === null
+    const names = isFirst ? readNames : snapshot?.content.readNames
+    return tableFromSnapshot(topic, await refreshSnapshot(options, { logRanges: plan.logRanges, readNames: names }, reusedSnapshot))
+  }
 
   // The selected records may lack some fields, so also infer columns from the newest records.
   const sample = needsValues ? await sampleContent(options, plan.logRanges) : emptyContent()
-  const content = { ...emptyContent(), shape: sample.shape, hasSizes: source.hasSizes === true }
+  const content = { ...emptyContent(), shape: sample.shape, hasSizes: source.hasSizes === true, readNames }
   const ranges = isLimitedToNewest ? newestOffsetRanges(plan.ranges, NEWEST_RECORD_COUNT) : plan.ranges
   const files = await readToFiles(options, {
     ...source.requirements,
@@ -260,7 +269,7 @@ export async function sampleContent(
 
 async function refreshSnapshot(
   options: TableRead,
-  logRanges: readonly OffsetRange[],
+  { logRanges, readNames }: { readonly logRanges: readonly OffsetRange[]; readonly readNames: ReadNames | undefined },
   reusedSnapshot: Snapshot | null,
 ): Promise<Snapshot> {
   assert(
@@ -268,21 +277,23 @@ async function refreshSnapshot(
     'a snapshot finds the range of a partition by its number',
   )
   const takenAtMs = systemRuntime.clock.nowMs()
+  const { shape } = readNames && reusedSnapshot === null ? await sampleContent(options, logRanges) : emptyContent()
+  const fields = readNames ? [...readNames.whole, ...readNames.outer] : null
   const content =
     reusedSnapshot === null
-      ? { ...emptyContent(), hasSizes: options.source.hasSizes === true }
+      ? { ...emptyContent(), shape, hasSizes: options.source.hasSizes === true, readNames }
       : structuredClone(reusedSnapshot.content)
   const ranges = rangesAfterSnapshot(logRanges, reusedSnapshot)
   const isUpToDate = reusedSnapshot !== null && countOffsets(ranges) === 0
-  const files = isUpToDate ? [] : await readToFiles(options, { ranges, content, keys: null, fields: null })
+  const files = isUpToDate ? [] : await readToFiles(options, { ranges, content, keys: null, fields })
   // All files of a snapshot must have the same columns.
   if (
     reusedSnapshot !== null &&
     JSON.stringify(columnsOf(content)) !== JSON.stringify(columnsOf(reusedSnapshot.content))
   )
-    return refreshSnapshot(options, logRanges, null)
+    return refreshSnapshot(options, { logRanges, readNames }, null)
   return options.snapshots.save(
-    options.source.key,
+    readNames ? toPartialKey(options.source) : options.source.key,
     { takenAtMs, log: logRanges, content, files: reusedSnapshot?.files ?? [] },
     files,
   )

@@ -23,8 +23,10 @@ import {
   type SyntaxNode,
   tableNodes,
   usedValueFields,
+  listReadNames,
 } from './syntax-tree.ts'
 import { convertZonedTimes } from './zoned-times.ts'
+import type { ReadNames } from './read-names.ts'
 
 /** A table reference. `start` and `end` are positions in the text that `bindParameters` returns. */
 export interface TableReference {
@@ -47,6 +49,8 @@ export interface ScanRequirements {
   readonly limit?: number | undefined
   /** The lower-case names of the value fields that the statement might use. Null for all fields. */
   readonly fields: readonly string[] | null
+  /** The same in more detail. Absent if `fields` is null. */
+  readonly names?: ReadNames | undefined
   /** The position of the last condition in the original statement. Without conditions, the position of the LIMIT. */
   readonly textOffset?: number | undefined
 }
@@ -214,11 +218,13 @@ async function analyzeScanRequirements(
   for (const condition of findPushdownConditions(root, table))
     conditions.push(...(await evaluateOperands(condition, context)))
   const limit = findPushdownLimit(root, table)
+  const fields = usedValueFields(root)
   const location = conditions.at(-1)?.location ?? limit?.node.query_location
   return {
     conditions,
     limit: limit && (await areAllScalarFunctions(limit.functionNames, context)) ? limit.count : undefined,
-    fields: usedValueFields(root),
+    fields,
+    names: fields === null ? undefined : listReadNames(root),
     textOffset: location && statement.originalOffset(byteToCharOffset(statement.text, location)),
   }
 }

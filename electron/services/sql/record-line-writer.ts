@@ -15,6 +15,8 @@ import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { JsonScanner } from './json-scanner.ts'
 import { addAvroFileFields, addConnectFields, addProtoFileFields, addSchemaFields } from './schema-fields.ts'
 import type { TopicContent } from './topic-content.ts'
+import { FieldReader } from '../shared/records/field-reader.ts'
+import { selectNames } from './read-names.ts'
 
 const BUFFER_BYTES = 1024 * 1024
 const NO_SCHEMA_ID_FAILURE = {
@@ -45,6 +47,9 @@ export class RecordLineWriter {
   readonly #options: RecordLineWriterOptions
   readonly #scanner: JsonScanner
   readonly #decoder: RecordDecoder
+  readonly #fieldReader: FieldReader
+  readonly #needsKeys: boolean
+  readonly #needsHeaders: boolean
   readonly #addedSchemaKeys = new Set<string>()
   readonly #addedTypes = new WeakSet<ConnectType | AvroSchema>()
   #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
@@ -57,6 +62,11 @@ export class RecordLineWriter {
     this.#options = options
     this.#scanner = new JsonScanner(options.content.shape)
     this.#decoder = new RecordDecoder({ ...options.formats, topic: options.topic }, options.schemas)
+    const { readNames } = options.content
+    const selection = readNames ? selectNames(readNames) : null
+    this.#fieldReader = new FieldReader({ part: 'value', selection, hasDefaults: true })
+    this.#needsKeys = readNames?.whole.includes('_key') !== false || options.keys !== null
+    this.#needsHeaders = readNames?.whole.includes('_headers') !== false
     const format = options.formats.value
     if (options.needsValues && typeof format === 'object' && 'files' in format)
       addProtoFileFields(options.content.shape, format)
@@ -72,11 +82,11 @@ export class RecordLineWriter {
     const { keys, needsValues, masker, schemas, content } = this.#options
     const missingId = this.#decoder.prepare(record, needsValues)
     if (missingId !== null) return schemas?.load(missingId) ?? null
-    const key = this.#decodeKey(record, partition)
+    const key = this.#needsKeys ? this.#decodeKey(record, partition) : null
     if (masker !== null) this.#noteMasked('_key', key)
     if (keys !== null && (key === null || !keys.includes(key))) return null
     let linePrefix = `{"p":${partition},"o":${record.offset},"t":${record.timestampMs},"k":${JSON.stringify(key)}`
-    if (record.headerCount > 0) {
+    if (record.headerCount > 0 && this.#needsHeaders) {
       const headers = headersJson(record, masker)
       if (masker !== null) this.#noteMasked('_headers', headers)
       linePrefix += `,"h":${headers}`
@@ -164,6 +174,13 @@ export class RecordLineWriter {
   }
 
   #decodeValue(record: RecordView): Buffer | { readonly reason: string } | null {
+    const text = this.#fieldReader.readEncoded(this.#decoder)
+    if (text !== null) {
+      // The types of an envelope were added when its schema was new.
+      this.#schemaKey = this.#decoder.schemaOf('value')?.payload.key
+      this.#addDeclaredTypes({ kind: 'json', text, ...(this.#schemaKey !== undefined && { key: this.#schemaKey }) })
+      return Buffer.from(text)
+    }
     const decoded = this.#decoder.decode('value')
     this.#schemaKey = decoded?.key
     if (decoded !== null) {
@@ -177,7 +194,10 @@ export class RecordLineWriter {
     if (formats.value === 'hex') return Buffer.from(toHex(bytes, masker) ?? '')
     if (formats.value === 'text') return toValidUtf8(bytes)
     const startsLikeId = readSchemaFrame(bytes) !== null
-    if (bytes[0] !== 0 && !startsLikeId && isUtf8(bytes)) return bytes
+    if (bytes[0] !== 0 && !startsLikeId && isUtf8(bytes)) {
+      const selectedText = this.#fieldReader.readJson(bytes)
+      return selectedText === null ? bytes : Buffer.from(selectedText)
+    }
     return startsLikeId && schemas === null ? NO_REGISTRY_FAILURE : NO_SCHEMA_ID_FAILURE
   }
 

@@ -111,7 +111,7 @@ export async function resolveTables(
       view,
       existingView === undefined
         ? table
-        : { ...table, requirements: { conditions: [], fields: tableReference.requirements.fields } },
+        : { ...table, requirements: { conditions: [], fields: tableReference.requirements.fields, names: tableReference.requirements.names } },
     )
     edits.push({
       start,

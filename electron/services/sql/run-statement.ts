@@ -7,7 +7,7 @@ import { systemRuntime } from '#broker'
 import { warnOfRoundedColumnsSql } from '#broker/ecosystem/parquet'
 import { approximate, type Caveat, incomplete, listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { quoteIdentifier, quoteStringLiteral, tokenizeSql } from '#contract/logic/sql-text'
+import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql-text'
 import type { SqlResult, SqlRow } from '#contract/sql'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import { editText } from './edited-text.ts'
@@ -18,6 +18,7 @@ import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } 
 import { bindParameters } from './parse-statement.ts'
 import { isUnknownName, OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
 import { selectRows } from './stored-result.ts'
+import { listWrappedColumns, listWrappedNames } from './wrapped-columns.ts'
 
 /** More threads could exceed the memory limit, because each DuckDB thread has its own buffers. */
 const MAX_THREADS = 4
@@ -144,17 +145,19 @@ function loadRows({ columns, rows, caveats }: RowSource, file: string): LoadedTa
   }
 }
 
-/** Returns the statements that add those wrapped columns to the views which `text` names. */
-function listWiderViews(tables: ReadonlyMap<string, LoadedTable>, text: string): string[] {
-  const words = new Set(tokenizeSql(text).map((token) => token.text.replace(/^"(.*)"$/s, '$1').toLowerCase()))
-  return [...tables].flatMap(([view, { select, wrappedColumns = [] }]) => {
-    const columns = wrappedColumns
-      .filter(({ name }) => words.has(name.toLowerCase()))
-      .map(({ name, source }) => `${source} AS ${quoteIdentifier(name)}`)
-    return columns.length === 0
-      ? []
-      : `CREATE OR REPLACE TEMP VIEW ${view} AS SELECT ${columns.join(', ')}, * ${select}`
+/** Returns the statements that add the wrapped paths of `text` to the views, and the edits that make each path one name. */
+function widenViews(tables: ReadonlyMap<string, LoadedTable>, text: string) {
+  const edits = new Map<number, SqlSpan>()
+  const views = [...tables].flatMap(([view, { select, shape }]) => {
+    const columns = new Map<string, string>()
+    for (const { name, source, start, end } of shape === undefined ? [] : listWrappedColumns(shape, text)) {
+      columns.set(name.toLowerCase(), `${source} AS ${quoteIdentifier(name)}`)
+      if (name.includes('.') && ![...edits.values()].some((edit) => edit.start < end && start < edit.end))
+        edits.set(start, { start, end, text: quoteIdentifier(name) })
+    }
+    return columns.size === 0 ? [] : `CREATE OR REPLACE TEMP VIEW ${view} AS SELECT ${[...columns.values()].join(', ')}, * ${select}`
   })
+  return { views, edits: [...edits.values()] }
 }
 
 async function execute(
@@ -164,12 +167,15 @@ async function execute(
 ): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'isTruncated' | 'caveats'>> {
   const { resultRows, timeoutMs, diskBytes } = call.limits
   const { clock } = systemRuntime
-  const userStatement = editText(bindParameters(call.statement), call.edits)
-  const end = userStatement.text.length
-  const statement = editText(userStatement, [
-    { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
-    { start: end, end, text: `\n) LIMIT ${resultRows + 1}` },
-  ])
+  let userStatement = editText(bindParameters(call.statement), call.edits)
+  const toCreation = () => {
+    const end = userStatement.text.length
+    return editText(userStatement, [
+      { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
+      { start: end, end, text: `\n) LIMIT ${resultRows + 1}` },
+    ])
+  }
+  let statement = toCreation()
   const limitController = new AbortController()
   const timerCancellers = [
     clock.after(timeoutMs, () =>
@@ -195,8 +201,10 @@ async function execute(
           `SET errors_as_json = true; ${restrictFileAccessSql([call.filesFolder, ...new Set(folders)])}`,
         )
         const reader = await connection.runAndReadAll(statement.text).catch(async (error: unknown) => {
-          const views = isUnknownName(error) ? listWiderViews(tables, userStatement.text) : []
-          if (views.length === 0) throw error
+          const { views, edits } = widenViews(tables, userStatement.text)
+          if (!isUnknownName(error) || views.length === 0) throw error
+          userStatement = editText(userStatement, edits)
+          statement = toCreation()
           for (const view of views) await connection.run(view)
           return connection.runAndReadAll(statement.text)
         })
@@ -216,9 +224,9 @@ async function execute(
   } catch (error) {
     throw statementError(error, statement, {
       ...call,
-      columnNames: [...tables.values()].flatMap(({ columnNames, wrappedColumns = [] }) => [
+      columnNames: [...tables.values()].flatMap(({ columnNames, shape }) => [
         ...columnNames,
-        ...wrappedColumns.map(({ name }) => name),
+        ...(shape === undefined ? [] : listWrappedNames(shape)),
       ]),
       notes: listMessages([...tables.values()].flatMap((table) => table.caveats)),
     })

@@ -24,6 +24,7 @@ import { SnapshotStore } from './snapshot-store.ts'
 import { withSqlErrors } from './sql-errors.ts'
 import { exportResult, readRows } from './stored-result.ts'
 import { columnsOf } from './topic-content.ts'
+import { findSnapshot } from './read-names.ts'
 
 const PROGRESS_INTERVAL_MS = 100
 const MAX_QUEUED_TASKS = 32
@@ -152,7 +153,7 @@ export class SqlEngine {
   async #explain(reader: TopicReader, folder: string): Promise<TopicScan> {
     const { source, topic } = reader
     const plan = await planScan(reader, source.requirements)
-    const snapshot = openSnapshotStore(folder).find(source.key)
+    const snapshot = findSnapshot(openSnapshotStore(folder), source)
     const { reusedSnapshot, recordCount } = chooseReadStrategy(source, plan, snapshot)
     const totalCount = countOffsets(plan.logRanges)
     const sizeBytes =

@@ -63,6 +63,7 @@ const DEFAULT_LIMITS: SqlLimits = {
   memoryBytes: GIB,
   diskBytes: 16 * GIB,
   snapshotBytes: 4 * GIB,
+  partialReadOffsets: 50_000,
   resultRows: MAX_RESULT_ROWS,
   timeoutMs: 120_000,
 }

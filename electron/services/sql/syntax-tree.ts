@@ -1,5 +1,6 @@
 /** Finds tables and their conditions in the syntax tree of DuckDB's `json_serialize_sql`. */
 import { RECORD_COLUMNS } from './topic-content.ts'
+import type { ReadNames } from './read-names.ts'
 
 /** A node of the syntax tree. Only the properties that Loupe reads are declared. */
 export interface SyntaxNode {
@@ -132,6 +133,18 @@ export function usedValueFields(root: SyntaxNode): string[] | null {
     for (const name of [...path, ...(node.using_columns ?? [])]) fields.add(name.toLowerCase())
   }
   return [...fields]
+}
+
+/** Returns the names in all paths of a statement whose `usedValueFields` are known. */
+export function listReadNames(root: SyntaxNode): ReadNames {
+  const [whole, outer] = [new Set<string>(), new Set<string>()]
+  for (const node of allNodes(root)) {
+    const chainedColumn = node.function_name === undefined ? [] : node.qualified_name?.path?.slice(0, -1)
+    const path = node.column_names ?? chainedColumn ?? []
+    for (const name of [...path.slice(-1), ...(node.using_columns ?? [])]) whole.add(name.toLowerCase())
+    for (const name of path.slice(0, -1)) (name.startsWith('_') ? whole : outer).add(name.toLowerCase())
+  }
+  return { whole: [...whole], outer: [...outer] }
 }
 
 /** Returns the WHERE conditions that test a record metadata column, such as `_key` or `_offset`. */

@@ -11,6 +11,7 @@ import type { SqlColumn } from '#contract/sql'
 import { MAX_DATE_MS } from '#contract/values'
 import { sqlTypeOf, structTypeOf, typeConflictWarnings } from './shape.ts'
 import { addWrapperNames } from './wrapped-columns.ts'
+import type { ReadNames } from './read-names.ts'
 
 /**
  * Describes the record values that were read: the inferred field types, and the number of values that are not JSON
@@ -28,6 +29,8 @@ export interface TopicContent {
   wasRegistryFailing: boolean
   /** True if the table has the `SIZE_COLUMNS`. */
   hasSizes?: boolean
+  /** Set if only the fields with these names were read. */
+  readonly readNames?: ReadNames | undefined
   /** The columns in which masking has hidden a value. Absent in a snapshot of version 0.4.0. */
   readonly maskedColumns?: string[]
 }

@@ -9,6 +9,7 @@ import type { PathOptions } from '#contract/logic/records/value-view'
 import type { PayloadPart } from '../payloads/schema-payload.ts'
 import { DecodedRecord } from './decoded-record.ts'
 import { MaskedView } from './masked-view.ts'
+import type { RecordDecoder } from '../payloads/record-decoder.ts'
 
 interface FieldReaderOptions {
   readonly part: PayloadPart
@@ -41,27 +42,31 @@ export class FieldReader {
   read(record: RecordView): string | null {
     this.otherNames = undefined
     if (record instanceof MaskedView) return this.#readMasked(record)
-    const text = record instanceof DecodedRecord ? this.#readEncoded(record) : null
+    const text = record instanceof DecodedRecord ? this.readEncoded(record.decoder) : null
     if (text !== null) return text
     const bytes = this.#options.part === 'key' ? record.key() : record.value()
-    return bytes && (this.#jsonSelector?.select(bytes, 0, bytes.length) ?? bytes.toString())
+    return bytes && (this.readJson(bytes) ?? bytes.toString())
+  }
+
+  /** Returns null if the bytes are not JSON, or if all fields are needed. */
+  readJson(bytes: Buffer): string | null {
+    return this.#jsonSelector?.select(bytes, 0, bytes.length) ?? null
   }
 
   /** A rule of masking can depend on any part of the text, so nothing is left out before it. */
   #readMasked(record: MaskedView): string | null {
     this.#wholeReader ??= new FieldReader({ ...this.#options, selection: null })
     const { original, masker } = record
-    const text = original instanceof DecodedRecord ? this.#wholeReader.#readEncoded(original) : null
+    const text = original instanceof DecodedRecord ? this.#wholeReader.readEncoded(original.decoder) : null
     this.otherNames = original instanceof DecodedRecord ? this.#wholeReader.otherNames : undefined
     return (
       (text === null ? record[this.#options.part]() : masker.maskBytes(Buffer.from(text)))?.toString() ?? null
     )
   }
 
-  /** Returns null if the usual text of the payload must do. */
-  #readEncoded(record: DecodedRecord): string | null {
+  /** Reads the current record of the decoder. Returns null if the usual text of the payload must do. */
+  readEncoded(decoder: RecordDecoder): string | null {
     const { part, selection } = this.#options
-    const { decoder } = record
     const encoded = decoder.codecOf(part)
     const reader = encoded && this.#readerOf(encoded.codec)
     this.otherNames = reader?.otherNames
