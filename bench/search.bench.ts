@@ -59,7 +59,10 @@ export async function run(): Promise<readonly Metric[] | null> {
     const client = openClient('bench')
     try {
       reportProgress('filling the cluster')
-      await fillCompany({ openClient, registry, hasAcls: false }, { ...COMPANY_SIZES.large, recordCount: RECORD_COUNT })
+      await fillCompany(
+        { openClient, registry, hasAcls: false },
+        { ...COMPANY_SIZES.large, recordCount: RECORD_COUNT },
+      )
       const setup = { ...build, bootstrap, registry, client }
       const metrics: Metric[] = []
       for (const topic of FORMATS) metrics.push(...(await compareSearches(setup, topic)))
@@ -73,7 +76,11 @@ export async function run(): Promise<readonly Metric[] | null> {
   })
 }
 
-function toLoupe({ checkout, bootstrap, registry }: Setup, args: readonly string[], dataFolder = 'data'): string[] {
+function toLoupe(
+  { checkout, bootstrap, registry }: Setup,
+  args: readonly string[],
+  dataFolder = 'data',
+): string[] {
   const cluster = ['-b', bootstrap, '--schema-registry', registry, '--data-dir', dataFolder]
   return [process.execPath, path.join(checkout, 'dist/main/loupe.js'), ...args, ...cluster]
 }
@@ -91,28 +98,53 @@ async function timeCount({ folder }: Setup, command: string, expectedCount: numb
   return cost
 }
 
-async function compareSearches(setup: Setup, { format, label, parent, storedParent }: (typeof FORMATS)[number]) {
+async function compareSearches(
+  setup: Setup,
+  { format, label, parent, storedParent }: (typeof FORMATS)[number],
+) {
   const topic = LARGE_TOPICS[format]
   let heavyCount = 0
   for (let index = 0; index < countLargeRecords(format, RECORD_COUNT); index += 1)
     heavyCount += Number(drawFacts(index, 0).weightKg > WEIGHT_KG)
-  const toLine = (args: readonly string[], dataFolder?: string) => toLoupe(setup, args, dataFolder).map(quote).join(' ')
+  const toLine = (args: readonly string[], dataFolder?: string) =>
+    toLoupe(setup, args, dataFolder).map(quote).join(' ')
   const consume = (...flags: string[]) => `${toLine(['consume', topic, '--format', 'raw', ...flags])} | wc -l`
   const statement = `SELECT count(*) FROM "${topic}" WHERE ${parent}weightKg > ${WEIGHT_KG}`
   const searches = [
     { name: 'a text', goal: 1.5, count: 1, command: consume('--filter', ID) },
-    { name: 'a field equals a text', goal: 1.5, count: 1, command: consume('--filter', `${parent}orderId = "${ID}"`) },
-    { name: 'a field is greater', goal: 3, count: heavyCount, command: consume('--filter', `${parent}weightKg > ${WEIGHT_KG}`) },
-    { name: 'JavaScript', goal: 5, count: heavyCount, command: consume('--where', `value.${storedParent}weightKg > ${WEIGHT_KG}`) },
+    {
+      name: 'a field equals a text',
+      goal: 1.5,
+      count: 1,
+      command: consume('--filter', `${parent}orderId = "${ID}"`),
+    },
+    {
+      name: 'a field is greater',
+      goal: 3,
+      count: heavyCount,
+      command: consume('--filter', `${parent}weightKg > ${WEIGHT_KG}`),
+    },
+    {
+      name: 'JavaScript',
+      goal: 5,
+      count: heavyCount,
+      command: consume('--where', `value.${storedParent}weightKg > ${WEIGHT_KG}`),
+    },
     // A new data directory has no snapshot.
-    { name: 'the first SQL query', goal: 5, count: heavyCount, command: `rm -rf sql; ${toLine(['sql', statement, '--format', 'csv'], 'sql')} | tail -1` },
+    {
+      name: 'the first SQL query',
+      goal: 5,
+      count: heavyCount,
+      command: `rm -rf sql; ${toLine(['sql', statement, '--format', 'csv'], 'sql')} | tail -1`,
+    },
   ].map((search) => ({ ...search, rounds: [] as Round<Cost>[] })) // the cast only names the type of the items
   const timeKcat = () => timeCount(setup, `${toKcat(setup, topic)} | grep -ac ${ID}`, 1)
   await timeKcat() // warms the broker up
   for (let round = 0; round < ROUND_COUNT; round += 1) {
     reportProgress(`${label}, round ${round + 1} of ${ROUND_COUNT}`)
     const peer = await timeKcat()
-    for (const { command, count, rounds } of searches) rounds.push([await timeCount(setup, command, count), peer])
+    for (const { command, count, rounds } of searches)
+      rounds.push([await timeCount(setup, command, count), peer])
   }
   return searches.flatMap(({ name, goal, rounds }) => compareCosts(rounds, `${label}: ${name}`, goal))
 }
@@ -120,10 +152,16 @@ async function compareSearches(setup: Setup, { format, label, parent, storedPare
 /** kcat reads one topic in each process. It is spared the empty topics, as the trace spares itself. */
 async function compareTrace(setup: Setup, brokerName: string): Promise<Metric[]> {
   reportProgress('the trace')
-  const topics = [...(await setup.client.metadata({ fresh: true })).topics.values()].filter(({ name }) => !name.startsWith('_'))
-  const partitions = topics.flatMap(({ name, partitions: own }) => own.map(({ partition }) => ({ topic: name, partition, timestampMs: -1 })))
+  const topics = [...(await setup.client.metadata({ fresh: true })).topics.values()].filter(
+    ({ name }) => !name.startsWith('_'),
+  )
+  const partitions = topics.flatMap(({ name, partitions: own }) =>
+    own.map(({ partition }) => ({ topic: name, partition, timestampMs: -1 })),
+  )
   const ends = await setup.client.admin.listOffsets(partitions)
-  const filledTopics = new Set(partitions.filter((_, index) => (ends[index]?.offset ?? 0) > 0).map(({ topic }) => topic))
+  const filledTopics = new Set(
+    partitions.filter((_, index) => (ends[index]?.offset ?? 0) > 0).map(({ topic }) => topic),
+  )
   const script = [...filledTopics].map((topic) => toKcat(setup, topic)).join('\n')
   fs.writeFileSync(path.join(setup.folder, 'topics.sh'), script)
   const trace = toLoupe(setup, ['trace', ID, '--format', 'csv']).map(quote).join(' ')
@@ -139,12 +177,17 @@ async function measureMemory(setup: Setup): Promise<Metric[]> {
   reportProgress('the memory')
   const { client, bootstrap, folder } = setup
   const topic = 'many-shipments'
-  await client.admin.createTopics([{ name: topic, partitionCount: LARGE_PARTITION_COUNT, replicationFactor: 1 }])
+  await client.admin.createTopics([
+    { name: topic, partitionCount: LARGE_PARTITION_COUNT, replicationFactor: 1 },
+  ])
   await timeCommand(`${toKcat(setup, LARGE_TOPICS.json)} > shipments`, folder)
   for (let copy = 0; copy < COPY_COUNT; copy += 1)
     await timeCommand(`kcat -P -q -z lz4 -b ${bootstrap} -t ${topic} < shipments`, folder)
   const metrics: Metric[] = []
-  for (const [name, filter] of [['a text', ID], ['a field is greater', `data.weightKg > ${WEIGHT_KG}`]] as const) {
+  for (const [name, filter] of [
+    ['a text', ID],
+    ['a field is greater', `data.weightKg > ${WEIGHT_KG}`],
+  ] as const) {
     const [program = '', ...args] = toLoupe(setup, ['consume', topic, '--filter', filter])
     const child = spawn(program, args, { cwd: folder, stdio: 'ignore' })
     let peakMb = 0
@@ -160,7 +203,10 @@ async function measureMemory(setup: Setup): Promise<Metric[]> {
 
 function readPeakMemoryMb(pid: number | undefined): number {
   try {
-    return (Number(/VmHWM:\s+(\d+) kB/.exec(fs.readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) * 1_024) / 1_000_000
+    return (
+      (Number(/VmHWM:\s+(\d+) kB/.exec(fs.readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) * 1_024) /
+      1_000_000
+    )
   } catch {
     return 0 // the process has just ended
   }

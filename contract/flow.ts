@@ -121,7 +121,12 @@ export type TracedTopic = z.infer<typeof TracedTopic>
 /** An event of a trace. `recordCount` counts the offsets of the period. */
 export const TraceEvent = z.discriminatedUnion('type', [
   /** The first event. `topics` are those with records in the period. */
-  z.object({ type: z.literal('plan'), topicCount: z.number(), recordCount: z.number(), topics: z.array(z.string()) }),
+  z.object({
+    type: z.literal('plan'),
+    topicCount: z.number(),
+    recordCount: z.number(),
+    topics: z.array(z.string()),
+  }),
   /** `endedTopics` are those whose search has ended since the last such event, completely or not. */
   z.object({ type: z.literal('progress'), readCount: z.number(), endedTopics: z.array(z.string()) }),
   /** New matches, as soon as they are found. The event `topic` repeats them. */

@@ -6,12 +6,12 @@ import type { RunningCluster } from '#broker/package-types'
 import '../wiring/attach-services.ts' // Vitest needs longer to load it than a test may take
 import { Masker } from '#broker/serde/masker'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import { openBackend } from '../cli/backend.ts'
-import type { Backend } from '../cli/call.ts'
-import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
 import { readFieldCell } from '#contract/logic/records/cells'
 import type { RecordPreview } from '#contract/messages'
+import { openBackend } from '../cli/backend.ts'
+import type { Backend } from '../cli/call.ts'
 import { RECORD_TOOLS } from '../cli/mcp/record-tools.ts'
+import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
 import { parseFilters } from '../cli/read-records.ts'
 import { startCluster } from '../library.ts'
 import { toChangeEvent } from '../testing/company/change-events.ts'
@@ -37,15 +37,24 @@ beforeAll(async () => {
   app = await openSqlFixture(cluster, { limits: { partialReadOffsets: 0 } })
   await app.openCommandEndpoint()
   backend = await openBackend(app.dataDirectory, 'read')
-  await app.services.settings.update({ assistantAccess: { [app.connectionId]: 'read' } }, CALL_CONTEXT)
+  await app.services.settings.update({ maskingRules: { fields: ['iban'], patterns: [] }, assistantAccess: { [app.connectionId]: 'read' } }, CALL_CONTEXT)
   await loadRealData(app.client, cluster.schemaRegistry ?? '')
-  const id = await registerSchema(cluster.schemaRegistry ?? '', 'vehicles-value', { schema: VEHICLE, schemaType: 'PROTOBUF' })
+  const id = await registerSchema(cluster.schemaRegistry ?? '', 'vehicles-value', {
+    schema: VEHICLE,
+    schemaType: 'PROTOBUF',
+  })
   for (const topic of ['vehicles', 'customers', 'spans.binary']) await app.createTopic(topic)
   const frame = `00${id.toString(16).padStart(8, '0')}00`
   // Routes r-1, r-2 and r-3: without a status, with the default, and with another one.
   const bodies = ['0a050a03722d31', '0a050a03722d322002', '0a050a03722d332000']
-  await app.produce('vehicles', bodies.map((body) => ({ value: Buffer.from(frame + body, 'hex') })))
-  await app.produce('customers', [1, 2, 3, 4].map((index) => ({ value: Buffer.from(toChangeEvent(drawFacts(index, 0)).value ?? '') })))
+  await app.produce(
+    'vehicles',
+    bodies.map((body) => ({ value: Buffer.from(frame + body, 'hex') })),
+  )
+  await app.produce(
+    'customers',
+    [1, 2, 3, 4].map((index) => ({ value: Buffer.from(toChangeEvent(drawFacts(index, 0)).value ?? '') })),
+  )
   await app.produce('spans.binary', [{ value: Buffer.from('0a105a702cf1e2d35c4ea1b23418c9d8e71112', 'hex') }])
 })
 
@@ -60,7 +69,14 @@ const placesOf = (rows: readonly { partition: number; offset: number | string }[
 
 async function search(topic: string, ...texts: string[]): Promise<RecordPreview[]> {
   const filters = parseFilters(texts, true)
-  const input = { ...DEFAULT_SCAN_INPUT, connectionId: app.connectionId, topic, limit: 100, filters, readsWideValues: true }
+  const input = {
+    ...DEFAULT_SCAN_INPUT,
+    connectionId: app.connectionId,
+    topic,
+    limit: 100,
+    filters,
+    readsWideValues: true,
+  }
   const rows: RecordPreview[] = []
   for await (const event of app.services.messages.scan(input, CALL_CONTEXT))
     if (event.type === 'records') rows.push(...event.records)
@@ -88,7 +104,15 @@ async function trace(value: string, topics: string[]) {
 }
 
 const loupe = (line: string) =>
-  runInProcess([...line.split(' '), '-b', cluster.bootstrap, '--schema-registry', cluster.schemaRegistry ?? '', '--data-dir', folder])
+  runInProcess([
+    ...line.split(' '),
+    '-b',
+    cluster.bootstrap,
+    '--schema-registry',
+    cluster.schemaRegistry ?? '',
+    '--data-dir',
+    folder,
+  ])
 
 // In SQL, a list stays a list, and a union has a column for each branch.
 describe.each([
@@ -117,14 +141,18 @@ describe.each([
 
   beforeAll(async () => {
     const cells = (await search(topic)).map((row) => ({ ...row, cell: readFieldCell(row.value, names) }))
-    value = cells.find(({ cell }) => cell.type === 'string' || cell.type === 'number')?.cell.text ?? expect.fail('no cell')
+    value =
+      cells.find(({ cell }) => /string|number/.test(cell.type) && cell.text !== '0')?.cell.text ??
+      expect.fail('no cell')
     condition = `${field} = ${JSON.stringify(value)}`
     places = placesOf(cells.filter(({ cell }) => cell.text === value))
   })
 
   it('finds the records of its column in a filter, a wait, MCP and SQL', async () => {
     expect(placesOf(await search(topic, condition))).toEqual(places)
-    expect(placesOf(await cluster.waitForRecords(topic, { filter: condition, count: places.length }))).toEqual(places)
+    expect(
+      placesOf(await cluster.waitForRecords(topic, { filter: condition, count: places.length })),
+    ).toEqual(places)
     expect(await askAssistant(topic, condition)).toEqual(places)
     if (lacksSql) return
     expect(await selectPlaces(topic, `${field} = '${value.replaceAll("'", "''")}'`)).toEqual(places)
@@ -137,8 +165,13 @@ describe.each([
     for (const row of await search(topic, condition))
       expect(readFieldCell({ ...row.value, text: masker.mask(row.value.text) }, names).text).not.toBe(value)
     const target = `${topic}.${field}.masked`
-    const { exitCode, stderr } = await loupe(`copy ${topic} ${target} --mask ${field} --no-transactions --yes`)
-    expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: expect.not.stringContaining('changes nothing') })
+    const { exitCode, stderr } = await loupe(
+      `copy ${topic} ${target} --mask ${field} --no-transactions --yes`,
+    )
+    expect({ exitCode, stderr }).toEqual({
+      exitCode: 0,
+      stderr: expect.not.stringContaining('changes nothing'),
+    })
     expect(await search(target)).toHaveLength((await search(topic)).length)
     expect(await search(target, condition)).toEqual([])
   })
@@ -151,10 +184,14 @@ it("counts proto2's default in a filter and in SQL, although the field does not 
 })
 
 it('masks both rows of a change event, with values that its schema accepts', async () => {
-  const { stderr } = await loupe('copy customers customers.masked --mask email --hash balance --mask emial --yes')
-  expect(stderr).toContain('No record in the sample has the field emial, so its rule changes nothing. Did you mean email?')
+  const { stderr } = await loupe(
+    'copy customers customers.masked --mask email --hash balance --mask emial --yes',
+  )
+  expect(stderr).toContain(
+    'No record in the sample has the field emial, so its rule changes nothing. Did you mean email?',
+  )
   expect(stderr).toMatch(/No rule masks these fields: payload\./)
-  expect(stderr).not.toMatch(/schema\.fields|(before|after)\.(email|balance)/)
+  expect(stderr).not.toMatch(/schema\.fields|No rule.*\.(email|balance)/)
   const rows = await search('customers.masked', 'balance exists')
   expect(rows).toHaveLength(4)
   for (const { value } of rows) {
@@ -172,8 +209,12 @@ it('sets a field of a change event where it is, and adds a new one to the payloa
 })
 
 it('gives a copy within one registry its subject, and leaves a subject that exists alone', async () => {
-  const listVersions = async (subject: string) => (await fetch(`${cluster.schemaRegistry}/subjects/${subject}/versions`)).json()
-  expect(await loupe('copy cdc.avro cdc.twin --yes')).toMatchObject({ exitCode: 0, stderr: expect.stringContaining('cdc.twin-value') })
+  const listVersions = async (subject: string) =>
+    (await fetch(`${cluster.schemaRegistry}/subjects/${subject}/versions`)).json()
+  expect(await loupe('copy cdc.avro cdc.twin --yes')).toMatchObject({
+    exitCode: 0,
+    stderr: expect.stringContaining('cdc.twin-value'),
+  })
   expect(await loupe('copy events.avro cdc.twin --yes')).toMatchObject({ exitCode: 0 })
   expect(await listVersions('cdc.twin-value')).toEqual([1])
 })
@@ -181,7 +222,9 @@ it('gives a copy within one registry its subject, and leaves a subject that exis
 it('traces an id in binary OTLP, in another letter case, and as a Long, and names its path', async () => {
   expect(await trace('5A702CF1E2D35C4EA1B23418C9D8E711', ['spans.binary'])).toHaveLength(1)
   expect(await trace('1003', ['streams.visits'])).toMatchObject([{ place: 'As the key' }])
-  expect(await trace(drawFacts(2, 0).orderId.toUpperCase(), ['customers'])).toMatchObject([{ place: 'In the field orderId', offset: 1 }])
+  expect(await trace(drawFacts(2, 0).orderId.toUpperCase(), ['customers'])).toMatchObject([
+    { place: 'In the field orderId', offset: 1 },
+  ])
   expect(await trace('c14f6f8d-6f56-3f26-a7fc-56c1ee77767f', ['events.json'])).toMatchObject([{ path: 'id' }])
 })
 

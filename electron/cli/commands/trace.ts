@@ -1,12 +1,12 @@
 /** `loupe trace` */
 
+import { countOf } from '#broker/base/count-of'
+import { lacksNothing } from '#contract/caveat'
+import type { TraceEvent } from '#contract/flow'
 import { readCommand } from '../command.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
 import { printRows, reportGaps } from '../output.ts'
 import { traceValue } from '../trace-value.ts'
-import { countOf } from '#broker/base/count-of'
-import { lacksNothing } from '#contract/caveat'
-import type { TraceEvent } from '#contract/flow'
 
 export const trace = readCommand({
   usage: 'trace <value>',
@@ -29,7 +29,9 @@ export const trace = readCommand({
         terminal.progress(`${event.readCount.toLocaleString('en')} of ${countOf(recordCount, 'record')} read`)
       // The table is in the order of time, so it must wait for the end. A person need not.
       if (event.type === 'matches' && terminal.isWatched)
-        terminal.note(`Found in ${event.topic}: ${event.records.map(({ partition, offset }) => `${partition}@${offset}`).join(', ')}`)
+        terminal.note(
+          `Found in ${event.topic}: ${event.records.map(({ partition, offset }) => `${partition}@${offset}`).join(', ')}`,
+        )
     }
     const { records, caveats, ...omissions } = await traceValue(call, {
       value: call.args[0] ?? '',
@@ -49,7 +51,9 @@ export const trace = readCommand({
       })),
     )
     if (records.length === 0)
-      terminal.note(`No key, header or field equals ${call.args[0]}${lacksNothing(caveats) ? '' : ' in the records that were read'}.`)
+      terminal.note(
+        `No key, header or field equals ${call.args[0]}${lacksNothing(caveats) ? '' : ' in the records that were read'}.`,
+      )
     terminal.report(caveats)
     if (isOverBudget) terminal.note('To read all records, pass --allow-large. --topic and --from read fewer.')
     return reportGaps(call, omissions)

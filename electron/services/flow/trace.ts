@@ -7,9 +7,12 @@
  * read, and the share that a small topic does not need goes to the large ones.
  */
 
+import { systemRuntime } from '#broker'
+import { countOf } from '#broker/base/count-of'
 import { groupBy } from '#broker/base/group-by'
 import { clampInt64 } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
+import { MIB } from '#broker/base/units'
 import type { AppServices } from '#contract'
 import { type Caveat, incomplete, mergeCaveats } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
@@ -18,15 +21,12 @@ import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { Outage, outlastOutage } from '../shared/cluster/outage.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
+import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
 import { type PlannedTopic, planTrace } from './plan-trace.ts'
 import { TracedValue } from './traced-value.ts'
-import { systemRuntime } from '#broker'
-import { MIB } from '#broker/base/units'
-import { countOf } from '#broker/base/count-of'
-import { countOffsets } from '../shared/records/scan-ranges.ts'
 
 const TRACE_LIMITS = {
   /** The share of a topic in one round. A smaller one is not worth a request, and a larger one delays the other topics. */
@@ -144,7 +144,11 @@ class TraceRun {
       const { sizeBytes, durationMs } = findRest()
       const share = {
         sizeBytes: Math.ceil(clamp(sizeBytes / searches.length, minRoundBytes, maxRoundBytes)),
-        durationMs: clamp((durationMs * parallelTopics) / Math.max(parallelTopics, searches.length), minRoundMs, maxRoundMs),
+        durationMs: clamp(
+          (durationMs * parallelTopics) / Math.max(parallelTopics, searches.length),
+          minRoundMs,
+          maxRoundMs,
+        ),
       }
       await inParallel(searches, parallelTopics, async (search) => {
         if (!canRead()) return
@@ -158,7 +162,9 @@ class TraceRun {
     for (const search of signal.aborted ? [] : searches) {
       const reason = isAtLimit ? `stops after ${TRACE_LIMITS.matches} matches` : 'has spent its budget'
       const unread = `${countOf(countOffsets(search.ranges), 'record')} of ${search.recordCount.toLocaleString('en')}`
-      search.caveats.push(incomplete('limited', `The trace ${reason}, and has not read the oldest ${unread}.`))
+      search.caveats.push(
+        incomplete('limited', `The trace ${reason}, and has not read the oldest ${unread}.`),
+      )
       endings.push(this.#endTopic(search))
     }
     await Promise.all(endings)
@@ -216,7 +222,9 @@ class TraceRun {
     const readers = await this.#readReaders(search, records, caveats)
     this.#endedTopics.push(topic)
     const hasNews = records.length > 0 || caveats.length > 0
-    this.#emit(hasNews ? { ...toTopicEvent(topic, mergeCaveats(caveats)), records, readers, wasSearched } : null)
+    this.#emit(
+      hasNews ? { ...toTopicEvent(topic, mergeCaveats(caveats)), records, readers, wasSearched } : null,
+    )
   }
 
   async #readGroups(outage: Outage): Promise<Traffic> {

@@ -118,7 +118,11 @@ export class TracedValue {
       const leadsHere = (path: readonly string[]) =>
         root.find(path, { isCaseSensitive: true }).some((each) => each === field || each === field.parent)
       const path = ends.find(leadsHere) ?? names
-      return { name, path: path.length > 0 ? pathText(path) : undefined, isDirect: !isItem && scalar.document === text }
+      return {
+        name,
+        path: path.length > 0 ? pathText(path) : undefined,
+        isDirect: !isItem && scalar.document === text,
+      }
     })
   }
 }

@@ -5,6 +5,7 @@
 
 import { type OffsetRange, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
+import type { Shape } from '#broker/serde/json-text/shape'
 import type { Masker } from '#broker/serde/masker'
 import { advice, approximate, type Caveat, incomplete, listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
@@ -20,6 +21,7 @@ import type { SqlLimits, TopicSource } from './engine-contract.ts'
 import { ParquetWriter } from './parquet-writer.ts'
 import type { ScanRequirements } from './parse-statement.ts'
 import { planScan, type ScanPlan, type TopicReadContext } from './plan-scan.ts'
+import { findReadNames, findSnapshot, type ReadNames, toPartialKey } from './read-names.ts'
 import { newestOffsetRanges, readRanges } from './read-ranges.ts'
 import { RecordLineWriter } from './record-line-writer.ts'
 import { addSubjectFields } from './schema-fields.ts'
@@ -34,8 +36,6 @@ import {
   type TopicContent,
 } from './topic-content.ts'
 import { addWrapperNames } from './wrapped-columns.ts'
-import type { Shape } from '#broker/serde/json-text/shape'
-import { findReadNames, findSnapshot, type ReadNames, toPartialKey } from './read-names.ts'
 
 const SAMPLE_RECORD_COUNT = 200
 /** Number of places in each partition that are sampled if the newest records lack a field of the statement. */
@@ -159,7 +159,10 @@ async function loadPlannedTable(
     // The first statement is answered soon. A second one with other fields shows that a whole snapshot is worth its time.
     const isFirst = snapshot === null && options.snapshots.find(toPartialKey(source)) === null
     const names = isFirst ? readNames : snapshot?.content.readNames
-    return tableFromSnapshot(topic, await refreshSnapshot(options, { logRanges: plan.logRanges, readNames: names }, reusedSnapshot))
+    return tableFromSnapshot(
+      topic,
+      await refreshSnapshot(options, { logRanges: plan.logRanges, readNames: names }, reusedSnapshot),
+    )
   }
 
   // The selected records may lack some fields, so also infer columns from the newest records.
@@ -269,7 +272,10 @@ export async function sampleContent(
 
 async function refreshSnapshot(
   options: TableRead,
-  { logRanges, readNames }: { readonly logRanges: readonly OffsetRange[]; readonly readNames: ReadNames | undefined },
+  {
+    logRanges,
+    readNames,
+  }: { readonly logRanges: readonly OffsetRange[]; readonly readNames: ReadNames | undefined },
   reusedSnapshot: Snapshot | null,
 ): Promise<Snapshot> {
   assert(
@@ -277,7 +283,8 @@ async function refreshSnapshot(
     'a snapshot finds the range of a partition by its number',
   )
   const takenAtMs = systemRuntime.clock.nowMs()
-  const { shape } = readNames && reusedSnapshot === null ? await sampleContent(options, logRanges) : emptyContent()
+  const { shape } =
+    readNames && reusedSnapshot === null ? await sampleContent(options, logRanges) : emptyContent()
   const fields = readNames ? [...readNames.whole, ...readNames.outer] : null
   const content =
     reusedSnapshot === null

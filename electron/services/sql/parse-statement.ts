@@ -11,6 +11,7 @@ import type { SqlStatement } from '#contract/sql'
 import type { DuckDbSession } from './duckdb-session.ts'
 import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'
 import { parenthesizeJsonArrows } from './json-arrows.ts'
+import type { ReadNames } from './read-names.ts'
 import { addReaderOptions, findOptionsStart } from './reader-options.ts'
 import { errorAt, syntaxError } from './sql-errors.ts'
 import {
@@ -19,14 +20,13 @@ import {
   type Condition,
   findPushdownConditions,
   findPushdownLimit,
+  listReadNames,
   optionNameOf,
   type SyntaxNode,
   tableNodes,
   usedValueFields,
-  listReadNames,
 } from './syntax-tree.ts'
 import { convertZonedTimes } from './zoned-times.ts'
-import type { ReadNames } from './read-names.ts'
 
 /** A table reference. `start` and `end` are positions in the text that `bindParameters` returns. */
 export interface TableReference {

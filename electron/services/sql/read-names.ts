@@ -22,7 +22,8 @@ export function findReadNames({ requirements: { names }, address }: TopicSource)
 
 /** Also selects what `wrapped-columns.ts` needs to follow the names. */
 export function selectNames({ whole, outer }: ReadNames): FieldSelection {
-  const withCamelCase = (names: readonly string[]) => names.flatMap((name) => [name, name.replaceAll('_', '')])
+  const withCamelCase = (names: readonly string[]) =>
+    names.flatMap((name) => [name, name.replaceAll('_', '')])
   return new FieldSelection({
     wholeNames: [...withCamelCase(whole), 'op'],
     outerNames: [...withCamelCase(outer), 'payload', 'before', 'after'],

@@ -12,11 +12,11 @@ import type { PayloadFormats } from '#contract/messages'
 import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
+import { FieldReader } from '../shared/records/field-reader.ts'
 import { JsonScanner } from './json-scanner.ts'
+import { selectNames } from './read-names.ts'
 import { addAvroFileFields, addConnectFields, addProtoFileFields, addSchemaFields } from './schema-fields.ts'
 import type { TopicContent } from './topic-content.ts'
-import { FieldReader } from '../shared/records/field-reader.ts'
-import { selectNames } from './read-names.ts'
 
 const BUFFER_BYTES = 1024 * 1024
 const NO_SCHEMA_ID_FAILURE = {
@@ -178,7 +178,11 @@ export class RecordLineWriter {
     if (text !== null) {
       // The types of an envelope were added when its schema was new.
       this.#schemaKey = this.#decoder.schemaOf('value')?.payload.key
-      this.#addDeclaredTypes({ kind: 'json', text, ...(this.#schemaKey !== undefined && { key: this.#schemaKey }) })
+      this.#addDeclaredTypes({
+        kind: 'json',
+        text,
+        ...(this.#schemaKey !== undefined && { key: this.#schemaKey }),
+      })
       return Buffer.from(text)
     }
     const decoded = this.#decoder.decode('value')

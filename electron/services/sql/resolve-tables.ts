@@ -111,7 +111,14 @@ export async function resolveTables(
       view,
       existingView === undefined
         ? table
-        : { ...table, requirements: { conditions: [], fields: tableReference.requirements.fields, names: tableReference.requirements.names } },
+        : {
+            ...table,
+            requirements: {
+              conditions: [],
+              fields: tableReference.requirements.fields,
+              names: tableReference.requirements.names,
+            },
+          },
     )
     edits.push({
       start,

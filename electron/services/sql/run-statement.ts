@@ -155,7 +155,9 @@ function widenViews(tables: ReadonlyMap<string, LoadedTable>, text: string) {
       if (name.includes('.') && ![...edits.values()].some((edit) => edit.start < end && start < edit.end))
         edits.set(start, { start, end, text: quoteIdentifier(name) })
     }
-    return columns.size === 0 ? [] : `CREATE OR REPLACE TEMP VIEW ${view} AS SELECT ${[...columns.values()].join(', ')}, * ${select}`
+    return columns.size === 0
+      ? []
+      : `CREATE OR REPLACE TEMP VIEW ${view} AS SELECT ${[...columns.values()].join(', ')}, * ${select}`
   })
   return { views, edits: [...edits.values()] }
 }

@@ -19,12 +19,12 @@ import { chooseReadStrategy, rangesAfterSnapshot, sampleContent, type TopicReade
 import { bindParameters, parseStatement } from './parse-statement.ts'
 import { planScan } from './plan-scan.ts'
 import { planProduce, produceQueryRows } from './produce-query-rows.ts'
+import { findSnapshot } from './read-names.ts'
 import { runStatement } from './run-statement.ts'
 import { SnapshotStore } from './snapshot-store.ts'
 import { withSqlErrors } from './sql-errors.ts'
 import { exportResult, readRows } from './stored-result.ts'
 import { columnsOf } from './topic-content.ts'
-import { findSnapshot } from './read-names.ts'
 
 const PROGRESS_INTERVAL_MS = 100
 const MAX_QUEUED_TASKS = 32

@@ -9,9 +9,9 @@ import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
 import type { SqlColumn } from '#contract/sql'
 import { MAX_DATE_MS } from '#contract/values'
+import type { ReadNames } from './read-names.ts'
 import { sqlTypeOf, structTypeOf, typeConflictWarnings } from './shape.ts'
 import { addWrapperNames } from './wrapped-columns.ts'
-import type { ReadNames } from './read-names.ts'
 
 /**
  * Describes the record values that were read: the inferred field types, and the number of values that are not JSON

@@ -29,7 +29,9 @@ export function listWrappedColumns(shape: Shape, statement: string): WrappedColu
       const source = path.length === 0 ? null : follow({ shape, sql: '' }, path)
       if (source === null) continue
       const isStored = source.toLowerCase() === path.map(quoteIdentifier).join('.').toLowerCase()
-      return isStored ? [] : { name: path.join('.'), source, start: tokens[0]?.start ?? 0, end: tokens.at(-1)?.end ?? 0 }
+      return isStored
+        ? []
+        : { name: path.join('.'), source, start: tokens[0]?.start ?? 0, end: tokens.at(-1)?.end ?? 0 }
     }
     return []
   })
@@ -45,9 +47,14 @@ export function listWrappedNames(shape: Shape): string[] {
 /** Returns the stored columns that a statement with these lower-case names can need. */
 export function addWrapperNames(shape: Shape, names: readonly string[]): readonly string[] {
   const keys = names.map(toKey)
-  const isNamed = (name: string) => keys.includes(toKey(name.split('.')[0] ?? '')) || keys.includes(toKey(name))
+  const isNamed = (name: string) =>
+    keys.includes(toKey(name.split('.')[0] ?? '')) || keys.includes(toKey(name))
   const columns = shape.fields.map(({ name }) => name.toLowerCase()).filter(isNamed)
-  return [...names, ...columns, ...(listWrappedNames(shape).some(isNamed) ? ['payload', 'op', 'before', 'after'] : [])]
+  return [
+    ...names,
+    ...columns,
+    ...(listWrappedNames(shape).some(isNamed) ? ['payload', 'op', 'before', 'after'] : []),
+  ]
 }
 
 /** Returns the runs of names with dots between them, without the name of a function. */
@@ -69,7 +76,8 @@ function follow(place: Place, path: readonly string[]): string | null {
   const [name] = path
   const type = sql === '' ? 'STRUCT' : sqlTypeOf(shape)
   const isStruct = type.startsWith('STRUCT') && shape.kinds !== Kind.list
-  const branches = isStruct && sql !== '' && shape.fields.every((field) => BRANCH_NAME.test(field.name)) ? shape.fields : []
+  const branches =
+    isStruct && sql !== '' && shape.fields.every((field) => BRANCH_NAME.test(field.name)) ? shape.fields : []
   if (name === undefined) return sql
   if (type === 'VARCHAR' || type === 'JSON') {
     const jsonPath = `$.${path.map((each) => JSON.stringify(each)).join('.')}`
@@ -93,7 +101,9 @@ function follow(place: Place, path: readonly string[]): string | null {
     const row = rows.find((each) => each.shape.name === side)
     return row && follow(row, path)
   })
-  return (after ?? before) ? `if(${findField(place, 'op')?.sql} = 'd', ${before ?? 'NULL'}, ${after ?? 'NULL'})` : null
+  return (after ?? before)
+    ? `if(${findField(place, 'op')?.sql} = 'd', ${before ?? 'NULL'}, ${after ?? 'NULL'})`
+    : null
 }
 
 /** Protobuf's `route_id` is stored as `routeId`. */
@@ -115,11 +125,15 @@ function toPlace({ sql }: Place, field: Shape): Place {
 
 function findObject(place: Place, name: string): Place | null {
   const field = findField(place, name)
-  return field?.shape.name === name && field.shape.kinds === Kind.object && field.shape.fields.length > 0 ? field : null
+  return field?.shape.name === name && field.shape.kinds === Kind.object && field.shape.fields.length > 0
+    ? field
+    : null
 }
 
 function findPayload(place: Place): Place | null {
-  return place.shape.fields.length === 2 && findField(place, 'schema') !== null ? findObject(place, 'payload') : null
+  return place.shape.fields.length === 2 && findField(place, 'schema') !== null
+    ? findObject(place, 'payload')
+    : null
 }
 
 function listRows(event: Place): Place[] {

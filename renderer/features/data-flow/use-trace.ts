@@ -1,11 +1,11 @@
 import { useEffect, useRef } from 'react'
+import { incomplete } from '#contract/caveat'
 import type { TracedTopic, TraceEvent } from '#contract/flow'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
-import { incomplete } from '#contract/caveat'
 
 /** The page shows the events of a running trace at most this often. */
 const RENDER_INTERVAL_MS = 150
@@ -53,9 +53,18 @@ export function useTrace() {
     /** The topics whose search has not ended. */
     let openTopics = new Set<string>()
     const findTopic = (topic: string): TracedTopic =>
-      current.topics.find((each) => each.topic === topic) ?? { topic, records: [], readers: [], caveats: [], wasSearched: false }
+      current.topics.find((each) => each.topic === topic) ?? {
+        topic,
+        records: [],
+        readers: [],
+        caveats: [],
+        wasSearched: false,
+      }
     const putTopic = (result: TracedTopic) => {
-      current = { ...current, topics: [...current.topics.filter(({ topic }) => topic !== result.topic), result] }
+      current = {
+        ...current,
+        topics: [...current.topics.filter(({ topic }) => topic !== result.topic), result],
+      }
     }
     const timer = setInterval(() => setTrace(current), RENDER_INTERVAL_MS)
     const finish = (state: Trace['state'], error: string | null = null) => {

@@ -62,9 +62,30 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
       )
     }
     if (rule.action === 'set') edit.addMissing(target.path, toJson(rule.value), options)
-    draft.write(part, edit.text)
+    // Protobuf has its 64-bit integers and its bytes as strings, and these cannot hold the usual mask.
+    const strings = rule.action === 'mask' && !keepsTypes && draft.isEncodedJson(part) ? listCodedStrings(fields) : []
+    if (strings.length > 0 && !draft.accepts(part, edit.text)) draft.write(part, maskCodedStrings(root, fields))
+    else draft.write(part, edit.text)
     return fields.length > 0 || rule.action === 'set' ? 'applied' : 'absent'
   }
+}
+
+const INTEGER = /^-?\d+$/
+const BASE64 = /^(?=(?:.{4})+$)[A-Za-z\d+/]+={0,2}$/
+
+function listCodedStrings(fields: readonly ValueView[]): ValueView[] {
+  return fields
+    .flatMap((field) => field.listScalars({ entersStrings: false }))
+    .filter(({ type, text }) => type === 'string' && (INTEGER.test(text) || BASE64.test(text)))
+}
+
+/** Masks the fields, with zero for the strings that can be integers, and no bytes for those that can be Base64. */
+function maskCodedStrings(root: ValueView, fields: readonly ValueView[]): string {
+  const edit = new JsonEdit(root)
+  for (const scalar of fields.flatMap((field) => field.listScalars({ entersStrings: false })))
+    edit.replace(scalar, maskScalars(parse(scalar.source)))
+  for (const scalar of listCodedStrings(fields)) edit.replace(scalar, INTEGER.test(scalar.text) ? '"0"' : '""')
+  return edit.text
 }
 
 /** In Connect's envelope, bytes and decimals are Base64. Its converter would refuse the record if a mask were other text. */

@@ -16,7 +16,7 @@ export class JsonEdit {
 
   /** Replaces a value with JSON, or removes it. This overrides any change inside the value. */
   replace(value: ValueView, json: string | null): void {
-    if (json === value.source) return
+    if (json === value.source) return void this.#replacements.delete(value)
     this.#replacements.set(value, json)
     this.#touch(value)
   }
@@ -58,6 +58,7 @@ export class JsonEdit {
     if (!this.#touched.has(value)) return value.source
     const replacement = this.#replacements.get(value)
     if (replacement !== undefined) return replacement
+    if (value.type !== 'object' && value.type !== 'array' && value.embedded === null) return value.source
     if (value.embedded !== null) return JSON.stringify(this.#writeDocument(value.embedded))
     const parts = value.children.flatMap((child, index) => {
       const json = this.#write(child)

@@ -6,10 +6,10 @@ import type { ConnectEnvelopeCodec } from '#broker/serde/model/connect-envelope'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import type { PathOptions } from '#contract/logic/records/value-view'
+import type { RecordDecoder } from '../payloads/record-decoder.ts'
 import type { PayloadPart } from '../payloads/schema-payload.ts'
 import { DecodedRecord } from './decoded-record.ts'
 import { MaskedView } from './masked-view.ts'
-import type { RecordDecoder } from '../payloads/record-decoder.ts'
 
 interface FieldReaderOptions {
   readonly part: PayloadPart
