@@ -37,7 +37,10 @@ beforeAll(async () => {
   app = await openSqlFixture(cluster, { limits: { partialReadOffsets: 0 } })
   await app.openCommandEndpoint()
   backend = await openBackend(app.dataDirectory, 'read')
-  await app.services.settings.update({ maskingRules: { fields: ['iban'], patterns: [] }, assistantAccess: { [app.connectionId]: 'read' } }, CALL_CONTEXT)
+  await app.services.settings.update(
+    { maskingRules: { fields: ['iban'], patterns: [] }, assistantAccess: { [app.connectionId]: 'read' } },
+    CALL_CONTEXT,
+  )
   await loadRealData(app.client, cluster.schemaRegistry ?? '')
   const id = await registerSchema(cluster.schemaRegistry ?? '', 'vehicles-value', {
     schema: VEHICLE,

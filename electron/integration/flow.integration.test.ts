@@ -8,6 +8,7 @@ import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ClusterChange } from '#contract/changes'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import type { TraceEvent } from '#contract/flow'
+import { SEARCH_BUDGET } from '#contract/messages'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import type { App } from '../wiring/create-app.ts'
@@ -160,6 +161,51 @@ it('says where a trace is incomplete', async () => {
     wasSearched: false,
     caveats: [{ message: expect.stringContaining('does not exist') }],
   })
+})
+
+it('reads in rounds, newest first, sends matches at once, and lists what its budget has left unread', async () => {
+  const topics = ['long-1', 'long-2']
+  await client.admin.createTopics(topics.map((name) => ({ name, partitionCount: 1, replicationFactor: 1 })))
+  const producer = client.producer({})
+  for (const topic of topics)
+    for (let first = 0; first < 1_000; first += 100)
+      await producer.sendBatch(
+        topic,
+        Array.from({ length: 100 }, (_, index) => record(topic, index === 99 ? 'wanted' : 'k', '{}')),
+      )
+  await producer.close()
+  const { messages } = app.services
+  const { read } = { ...messages }
+  /** Each read spends its share at once, and reports that it has cost `scannedBytes`. */
+  const traceWithCost = async (scannedBytes: number, allowsLarge: boolean) => {
+    const spy = vi.spyOn(messages, 'read').mockImplementation(async function* (input, options) {
+      for await (const event of read({ ...input, budget: { sizeBytes: 1, durationMs: 0 } }, options))
+        yield event.type === 'progress' ? { ...event, scannedBytes } : event
+    })
+    const events: TraceEvent[] = []
+    const input = { connectionId, value: 'wanted', topics, fromMs: null, allowsLarge }
+    for await (const event of app.services.flow.trace(input, context)) events.push(event)
+    spy.mockRestore()
+    return events.filter(({ type }) => type !== 'progress')
+  }
+  const offsets = Array.from({ length: 10 }, (_, index) => ({ offset: 999 - 100 * index }))
+  const whole = await traceWithCost(SEARCH_BUDGET.sizeBytes, true)
+  expect(whole[1]).toMatchObject({
+    type: 'matches',
+    records: expect.arrayContaining([expect.objectContaining(offsets[0])]),
+  })
+  expect(whole.filter(({ type }) => type === 'topic')).toMatchObject(
+    topics.map(() => ({ records: offsets, caveats: [] })),
+  )
+  const cut = await traceWithCost(SEARCH_BUDGET.sizeBytes / 2, false)
+  const caveats = [
+    { code: 'limited', message: expect.stringMatching(/has not read the oldest \d+ records of 1,000/) },
+  ]
+  expect(cut.filter(({ type }) => type !== 'matches').slice(1)).toMatchObject([
+    { type: 'budget' },
+    { caveats },
+    { caveats },
+  ])
 })
 
 it('searches no further topic after a trace is stopped', async () => {

@@ -63,8 +63,10 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
     }
     if (rule.action === 'set') edit.addMissing(target.path, toJson(rule.value), options)
     // Protobuf has its 64-bit integers and its bytes as strings, and these cannot hold the usual mask.
-    const strings = rule.action === 'mask' && !keepsTypes && draft.isEncodedJson(part) ? listCodedStrings(fields) : []
-    if (strings.length > 0 && !draft.accepts(part, edit.text)) draft.write(part, maskCodedStrings(root, fields))
+    const strings =
+      rule.action === 'mask' && !keepsTypes && draft.isEncodedJson(part) ? listCodedStrings(fields) : []
+    if (strings.length > 0 && !draft.accepts(part, edit.text))
+      draft.write(part, maskCodedStrings(root, fields))
     else draft.write(part, edit.text)
     return fields.length > 0 || rule.action === 'set' ? 'applied' : 'absent'
   }
@@ -84,7 +86,8 @@ function maskCodedStrings(root: ValueView, fields: readonly ValueView[]): string
   const edit = new JsonEdit(root)
   for (const scalar of fields.flatMap((field) => field.listScalars({ entersStrings: false })))
     edit.replace(scalar, maskScalars(parse(scalar.source)))
-  for (const scalar of listCodedStrings(fields)) edit.replace(scalar, INTEGER.test(scalar.text) ? '"0"' : '""')
+  for (const scalar of listCodedStrings(fields))
+    edit.replace(scalar, INTEGER.test(scalar.text) ? '"0"' : '""')
   return edit.text
 }
 

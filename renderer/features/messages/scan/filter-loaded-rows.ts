@@ -27,7 +27,12 @@ export function filterLoadedRows(
   const addedFilterPredicates = nextInput.filters
     .filter((filter) => !previousFilters.has(JSON.stringify(filter)))
     .map(compileRowPredicate)
+  // The user's `.proto` files can give a field another name or a default, which the rows do not show.
+  const hasProtoFiles = Object.values(nextInput.formats ?? {}).some(
+    (format) => typeof format === 'object' && 'files' in format,
+  )
   let isComplete =
+    !(hasProtoFiles && addedFilterPredicates.length > 0) &&
     nextInput.predicate === previousInput.predicate &&
     [...previousFilters].every((filter) => nextFilters.has(filter))
   const keptRows = rows.filter((row) => {

@@ -51,12 +51,8 @@ function compileComparison(filter: RecordFilter): RowPredicate {
 }
 
 /** A Protobuf schema gives a field that the text lacks another name or a default. So it can in some items of a list. */
-function maySchemaDecide(
-  { schemaKey, sizeBytes, text }: PayloadPreview,
-  results: readonly unknown[],
-): boolean {
-  const isDecoded = schemaKey !== undefined || sizeBytes < text.length
-  return isDecoded && (results.includes(null) || text.includes('[{'))
+function maySchemaDecide({ schemaKey, text }: PayloadPreview, results: readonly unknown[]): boolean {
+  return schemaKey !== undefined && (results.includes(null) || text.includes('[{'))
 }
 
 interface FilterInput {
