@@ -30,9 +30,10 @@ export function readResult(root: string, name: string): BenchResult | null {
 export function generatePerformance(root: string): GeneratorOutput {
   const fillTable = (_: string, ...[mark = '', name = '', rowPattern = '']: string[]) => {
     const result = readResult(root, name)
+    if (result === null) return `${mark}\n_This benchmark has no result yet._\n<!-- end -->`
     // Pattern cost: the pattern is part of the manual, and the names are those of the benchmarks.
-    const metrics = result?.metrics.filter(({ metric }) => new RegExp(rowPattern).test(metric)) ?? []
-    assert(result !== null && metrics.length > 0, 'a table has results', { name })
+    const metrics = result.metrics.filter(({ metric }) => new RegExp(rowPattern).test(metric))
+    assert(metrics.length > 0, 'a table has results', { name })
     return `${mark}\n${formatTable(metrics.map(({ baseline: _baseline, ...metric }) => metric))}\n\n_${result.setting}._\n<!-- end -->`
   }
   const text = fs.readFileSync(path.join(root, PAGE), 'utf8').replaceAll(TABLE_PLACE, fillTable)
