@@ -8,8 +8,9 @@ import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ClusterChange } from '#contract/changes'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import type { TraceEvent } from '#contract/flow'
-import { SEARCH_BUDGET } from '#contract/messages'
+import { AUTOMATIC_FORMATS } from '#contract/messages'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { trace as runTrace } from '../services/flow/trace.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import type { App } from '../wiring/create-app.ts'
 
@@ -174,22 +175,27 @@ it('reads in rounds, newest first, sends matches at once, and lists what its bud
         Array.from({ length: 100 }, (_, index) => record(topic, index === 99 ? 'wanted' : 'k', '{}')),
       )
   await producer.close()
-  const { messages } = app.services
-  const { read } = { ...messages }
-  /** Each read spends its share at once, and reports that it has cost `scannedBytes`. */
-  const traceWithCost = async (scannedBytes: number, allowsLarge: boolean) => {
-    const spy = vi.spyOn(messages, 'read').mockImplementation(async function* (input, options) {
-      for await (const event of read({ ...input, budget: { sizeBytes: 1, durationMs: 0 } }, options))
-        yield event.type === 'progress' ? { ...event, scannedBytes } : event
-    })
+  const traceWithBudget = async (allowsLarge: boolean) => {
     const events: TraceEvent[] = []
-    const input = { connectionId, value: 'wanted', topics, fromMs: null, allowsLarge }
-    for await (const event of app.services.flow.trace(input, context)) events.push(event)
-    spy.mockRestore()
+    const run = runTrace(
+      { connectionId, value: 'wanted', topics, fromMs: null, allowsLarge },
+      {
+        ...context,
+        budget: { sizeBytes: 1, durationMs: 60_000 },
+        // The trace needs nothing else of a view for a cluster without groups.
+        client: Object.assign(client, { link: null }) as never,
+        readGroups: async () => ({ groups: [] }) as never,
+        readFormats: async () => AUTOMATIC_FORMATS,
+        // Each round ends after its first windows.
+        read: (input, options) =>
+          app.services.messages.read({ ...input, budget: { sizeBytes: 1, durationMs: 0 } }, options),
+      },
+    )
+    for await (const event of run) events.push(event)
     return events.filter(({ type }) => type !== 'progress')
   }
   const offsets = Array.from({ length: 10 }, (_, index) => ({ offset: 999 - 100 * index }))
-  const whole = await traceWithCost(SEARCH_BUDGET.sizeBytes, true)
+  const whole = await traceWithBudget(true)
   expect(whole[1]).toMatchObject({
     type: 'matches',
     records: expect.arrayContaining([expect.objectContaining(offsets[0])]),
@@ -197,7 +203,7 @@ it('reads in rounds, newest first, sends matches at once, and lists what its bud
   expect(whole.filter(({ type }) => type === 'topic')).toMatchObject(
     topics.map(() => ({ records: offsets, caveats: [] })),
   )
-  const cut = await traceWithCost(SEARCH_BUDGET.sizeBytes / 2, false)
+  const cut = await traceWithBudget(false)
   const caveats = [
     { code: 'limited', message: expect.stringMatching(/has not read the oldest \d+ records of 1,000/) },
   ]
