@@ -59,9 +59,7 @@ export class FieldReader {
     const { original, masker } = record
     const text = original instanceof DecodedRecord ? this.#wholeReader.readEncoded(original.decoder) : null
     this.otherNames = original instanceof DecodedRecord ? this.#wholeReader.otherNames : undefined
-    return (
-      (text === null ? record[this.#options.part]() : masker.maskBytes(Buffer.from(text)))?.toString() ?? null
-    )
+    return text === null ? (record[this.#options.part]()?.toString() ?? null) : masker.mask(text)
   }
 
   /** Reads the current record of the decoder. Returns null if the usual text of the payload must do. */
