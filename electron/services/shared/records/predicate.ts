@@ -126,7 +126,6 @@ function compileCondition(source: string): (...args: ConditionArguments) => unkn
  * Matches each reference to `value` in a condition, and captures the fields that follow it. The chain ends before a name with
  * characters outside `\w`, such as `größe` or `total$`, and before the name of a method.
  */
-// Pattern cost: a condition has at most a few thousand characters, and each repetition starts with a dot.
 const VALUE_REFERENCE_PATTERN =
   /\bvalue\b((?:\??\.[A-Za-z_]\w*(?![\w$\\\u0080-\uffff]|\s*(?:[(`]|\/[*/]|\?\.\s*[(/])))*)/g
 
