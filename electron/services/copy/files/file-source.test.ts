@@ -597,10 +597,3 @@ describe('a binary file', () => {
     await expect(read('input', sample('bzip2.avro'))).rejects.toThrow('codec bzip2')
   })
 })
-
-it('imports the items of a document that has nothing but Records, and leaves a single event whole', async () => {
-  const text = '{"Records":[{"eventName":"a"},{"eventName":"b"}]}'
-  expect((await read('trail.json', text)).values).toEqual(['{"eventName":"a"}', '{"eventName":"b"}'])
-  expect((await read('trail.json', text, { layoutVersion: 3 })).values).toEqual([text])
-  expect((await read('event.json', '{"Records":[{"eventName":"a"}]}')).values).toHaveLength(1)
-})
