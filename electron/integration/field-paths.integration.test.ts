@@ -125,7 +125,7 @@ describe.each([
   ['cdc.avro', 'id'],
   ['cdc.public.invoices', 'email'],
   ['cdc.public.invoices', 'details.method'],
-  ['events.avro', 'attribute.type', 'has no SQL'],
+  ['events.avro', 'attribute.type.string', 'has no SQL'],
   ['events.binary', 'zip'],
   ['events.json', 'data.zip'],
   ['json.stock', 'sku'],

@@ -21,18 +21,20 @@ import type { SqlLimits, TopicSource } from './engine-contract.ts'
 import { ParquetWriter } from './parquet-writer.ts'
 import type { ScanRequirements } from './parse-statement.ts'
 import { planScan, type ScanPlan, type TopicReadContext } from './plan-scan.ts'
-import { findReadNames, findSnapshot, type ReadNames, toPartialKey } from './read-names.ts'
+import { findReadNames, findSnapshot, toPartialKey } from './read-names.ts'
 import { newestOffsetRanges, readRanges } from './read-ranges.ts'
 import { RecordLineWriter } from './record-line-writer.ts'
 import { addSubjectFields } from './schema-fields.ts'
 import { containsField } from './shape.ts'
 import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
+
 import {
   buildReadNdjsonSql,
   columnsOf,
   describeTypeConflicts,
   emptyContent,
   listContentCaveats,
+  type ReadNames,
   type TopicContent,
 } from './topic-content.ts'
 import { addWrapperNames } from './wrapped-columns.ts'

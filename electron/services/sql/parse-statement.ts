@@ -11,7 +11,6 @@ import type { SqlStatement } from '#contract/sql'
 import type { DuckDbSession } from './duckdb-session.ts'
 import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'
 import { parenthesizeJsonArrows } from './json-arrows.ts'
-import type { ReadNames } from './read-names.ts'
 import { addReaderOptions, findOptionsStart } from './reader-options.ts'
 import { errorAt, syntaxError } from './sql-errors.ts'
 import {
@@ -26,6 +25,7 @@ import {
   tableNodes,
   usedValueFields,
 } from './syntax-tree.ts'
+import type { ReadNames } from './topic-content.ts'
 import { convertZonedTimes } from './zoned-times.ts'
 
 /** A table reference. `start` and `end` are positions in the text that `bindParameters` returns. */

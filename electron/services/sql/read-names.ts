@@ -8,12 +8,7 @@
 import { FieldSelection } from '#broker/serde/field-selection'
 import type { TopicSource } from './engine-contract.ts'
 import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
-
-/** Lower-case names, also those of `_key` and `_headers`. `outer` has those that only lead to others, as `data` in `data.total`. */
-export interface ReadNames {
-  readonly whole: readonly string[]
-  readonly outer: readonly string[]
-}
+import type { ReadNames } from './topic-content.ts'
 
 /** Returns null if the statement needs whole records. A rule of masking can depend on any part of them. */
 export function findReadNames({ requirements: { names }, address }: TopicSource): ReadNames | null {

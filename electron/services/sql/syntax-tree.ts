@@ -1,7 +1,6 @@
 /** Finds tables and their conditions in the syntax tree of DuckDB's `json_serialize_sql`. */
 
-import type { ReadNames } from './read-names.ts'
-import { RECORD_COLUMNS } from './topic-content.ts'
+import { RECORD_COLUMNS, type ReadNames } from './topic-content.ts'
 
 /** A node of the syntax tree. Only the properties that Loupe reads are declared. */
 export interface SyntaxNode {

@@ -9,7 +9,6 @@ import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
 import type { SqlColumn } from '#contract/sql'
 import { MAX_DATE_MS } from '#contract/values'
-import type { ReadNames } from './read-names.ts'
 import { sqlTypeOf, structTypeOf, typeConflictWarnings } from './shape.ts'
 import { addWrapperNames } from './wrapped-columns.ts'
 
@@ -33,6 +32,12 @@ export interface TopicContent {
   readonly readNames?: ReadNames | undefined
   /** The columns in which masking has hidden a value. Absent in a snapshot of version 0.4.0. */
   readonly maskedColumns?: string[]
+}
+
+/** Lower-case names, also those of `_key` and `_headers`. `outer` has those that only lead to others, as `data` in `data.total`. */
+export interface ReadNames {
+  readonly whole: readonly string[]
+  readonly outer: readonly string[]
 }
 
 const MAX_TYPE_CONFLICT_WARNINGS = 10
