@@ -92,7 +92,7 @@ test('keeps unsubmitted filter text after switching tabs or reloading', async ({
 test('adds a field of the selected value as a column and as a filter', async ({ loupe }) => {
   const { page } = loupe
   await filterChip(page, 'Remove c-').click()
-  await expect(recordGrid(page)).toContainText('totalCents')
+  await expect(recordGrid(page)).toContainText('orderId')
   await page.getByRole('radio', { name: 'JSON' }).click()
   const valueCell = recordGrid(page).getByRole('gridcell').filter({ hasText: '"orderId"' }).first()
   await valueCell.click({ button: 'right', position: { x: 60, y: 12 } })
