@@ -59,7 +59,11 @@ export class FieldReader {
     const { original, masker } = record
     const text = original instanceof DecodedRecord ? this.#wholeReader.readEncoded(original.decoder) : null
     this.otherNames = original instanceof DecodedRecord ? this.#wholeReader.otherNames : undefined
-    return text === null ? (record[this.#options.part]()?.toString() ?? null) : masker.mask(text)
+    // The view hides a text with control characters as binary, but Avro shows a field of bytes in that way.
+    const decoded = original instanceof DecodedRecord ? original.getDecodedPayload(this.#options.part) : null
+    const wholeText =
+      text ?? (decoded !== null && 'text' in decoded && decoded.key !== undefined ? decoded.text : null)
+    return wholeText === null ? (record[this.#options.part]()?.toString() ?? null) : masker.mask(wholeText)
   }
 
   /** Reads the current record of the decoder. Returns null if the usual text of the payload must do. */
