@@ -7,6 +7,8 @@ import { type PartitionId, partitionKey } from './draft.ts'
 
 /** Maximum number of names in a sentence. The remaining names are shown as a count. */
 const MAX_NAMES = 3
+/** Longer names would push the time of the reset out of its line. The table below lists them. */
+const MAX_SCOPE_CHARACTERS = 50
 
 /** Joins names and abbreviates a long list, for example `t0, t1, t2 and 6 more`. */
 export function joinNames(names: readonly string[]): string {
@@ -35,7 +37,9 @@ export function describeResetScope<Row extends PartitionId>(
     unchangedNames.length === 0
       ? ''
       : `; ${joinNames(unchangedNames)} ${unchangedNames.length === 1 ? 'does' : 'do'} not change`
-  return `${joinNames(changedTopics)} ${start}${unchangedSuffix}`
+  const names = joinNames(changedTopics)
+  const isTooLong = changedTopics.length > 1 && names.length > MAX_SCOPE_CHARACTERS
+  return `${isTooLong ? plural(changedTopics.length, 'topic') : names} ${start}${unchangedSuffix}`
 }
 
 /**
