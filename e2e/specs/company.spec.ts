@@ -61,7 +61,7 @@ test.afterAll(async () => {
 async function open(page: Page, route: string, text: string): Promise<void> {
   await goToRoute(page, `#/c/local/${route}`)
   const loaded = page.locator('main .page').getByText(text).filter({ visible: true }).first()
-  await expect(loaded, route).toBeVisible({ timeout: scaleTimeout(30_000) })
+  await expect(loaded, route).toBeVisible({ timeout: scaleTimeout(15_000) })
 }
 
 async function expectReadable(page: Page, name: string): Promise<void> {

@@ -80,7 +80,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
   {
     id: 'state',
     header: 'State',
-    width: 100,
+    width: 104,
     priority: 3,
     sortBy: ({ group }) => groupStateIndicator(group.state).label,
     cell: ({ group }) => <StateDot {...groupStateIndicator(group.state)} />,
@@ -99,7 +99,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     header: 'Most behind on',
     plainHeader: 'Topics',
     hint: 'The topic with the highest lag, and the number of the group’s other topics',
-    width: 300,
+    width: 264,
     priority: 2,
     besideName: 28,
     nameOf: ({ summary, sampledStats }) => findWorstTopic(summary ?? sampledStats),

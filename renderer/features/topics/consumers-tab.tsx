@@ -35,6 +35,8 @@ const columns: readonly Column<TopicConsumer>[] = [
     header: 'Group',
     width: 240,
     nameOf: ({ groupId }) => groupId,
+    // The link can show the group's owner, whose label is a little longer than the id.
+    besideName: 24,
     isAlwaysVisible: true,
     sortBy: consumerKey,
     cell: ({ groupId }) => <GroupLink groupId={groupId} />,
