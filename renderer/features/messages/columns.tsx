@@ -176,6 +176,8 @@ function fieldColumn(path: FieldPath, { highlight, timeZone }: RecordColumnOptio
     header: pathText(path),
     hint: 'A field of the JSON value. Right-click a cell to remove this column.',
     width: 110,
+    // The user has asked for this column, so the others give way first.
+    priority: 3,
     cell: ({ value }) => (
       <FieldCell cell={readFieldCell(value, path)} kind="text" timeZone={timeZone} highlight={highlight} />
     ),
