@@ -39,7 +39,15 @@ it('finds a text in JSON, in JSON inside a string, and as PHP writes it, but not
     const php = json
       .replaceAll('/', '\\/')
       .replaceAll(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
-    for (const stored of [text, json, JSON.stringify(json), php]) {
+    const nestedPhp = JSON.stringify(php)
+    for (const stored of [
+      text,
+      json,
+      JSON.stringify(json),
+      php,
+      nestedPhp,
+      nestedPhp.replaceAll('/', '\\/'),
+    ]) {
       expect(finds(text, stored), `${json} in ${stored}`).toBe(true)
       expect(finds(text, stored.replace('y', 'z'))).toBe(false)
     }
@@ -58,4 +66,9 @@ it('finds a stack trace of the greatest length that a filter takes', () => {
     .join('\n')
     .slice(0, 10_000)
   expect(finds(trace.replaceAll('\n\t', '     '), JSON.stringify(trace))).toBe(true)
+})
+
+it.each([180, 450])('finds a Cyrillic sentence that is repeated %i times', (count) => {
+  const text = 'Привет мир '.repeat(count)
+  expect(finds(text, JSON.stringify(text))).toBe(true)
 })

@@ -11,6 +11,8 @@ const VARIABLE_CHARACTERS = /[^!#-%(-*,-.\d:;?-[\]-~]+/
 
 /** Maximum length of white space that counts as one gap. */
 const MAX_GAP_LENGTH = 200
+/** A longer text is not searched with doubled `\\u` escapes, because V8 cannot compile so many alternatives. */
+const MAX_NESTED_LENGTH = 2_000
 const SPACE = String.raw`(?:[ \t\r\n]|\\{1,2}[nrt])`
 
 /**
@@ -24,12 +26,15 @@ export function buildSearchPattern(text: string, isCaseSensitive: boolean): stri
     const [before, after] = [text.charAt(index - 1), text.charAt(index + token.length)]
     const gap = (minLength: number) => `${SPACE}{${minLength},${MAX_GAP_LENGTH}}`
     if (/^[ \t\r\n]/.test(token)) return gap(isJson && (/[:,{[]/.test(before) || /[}\]]/.test(after)) ? 0 : 1)
+    // One repetition takes all backslashes before a slash. Two could share them in several ways, at an exponential cost.
+    if (token.startsWith('\\') && after === '/') return `\\\\{${token.length},${4 * token.length + 3}}`
+    if (token === '/' && before === '\\') return String.raw`(?:\/|u002[fF])`
     if (token.startsWith('\\'))
       return `(?:${[1, 2, 4].map((factor) => `\\\\{${factor * token.length}}`).join('|')})`
     if (token === '"') return String.raw`(?:\\{0,3}"|\\u0022)`
     if (token < ' ') return `(?:${token}|\\\\{1,2}${JSON.stringify(token).slice(2, -1)})`
     const literal =
-      buildEscapedTextPattern(token, isCaseSensitive) ?? token.replace(/[$()*.?[\]^{|}]/, '\\$&')
+      buildEscapedTextPattern(token, isCaseSensitive, text.length) ?? token.replace(/[$()*.?[\]^{|}]/, '\\$&')
     return isJson && /[:,]/.test(token) && /\S/.test(after) ? `${literal} ?` : literal
   })
 }
@@ -52,28 +57,35 @@ export function findSearchAnchor(text: string): string {
  * `\u00fc`. Returns null if the text contains no character whose escaping is optional. Compile the pattern
  * with the `u` flag, and add the `i` flag to ignore case.
  */
-export function buildEscapedTextPattern(text: string, isCaseSensitive: boolean): string | null {
+export function buildEscapedTextPattern(
+  text: string,
+  isCaseSensitive: boolean,
+  wholeLength = text.length,
+): string | null {
   if (!OPTIONAL_ESCAPE.test(text)) return null
+  const depths = wholeLength <= MAX_NESTED_LENGTH ? [1, 2] : [1]
   return Array.from(text, (character) => {
     const literal = character.replace(/[$()*+./?[\\\]^{|}]/, String.raw`\$&`)
     if (!OPTIONAL_ESCAPE.test(character)) return literal
     const caseVariants = isCaseSensitive ? [character] : listCaseVariants(character)
-    const escapes = [...new Set(caseVariants)].map(buildUnicodeEscapePattern)
-    if (character === '/') escapes.push(String.raw`\\\/`)
+    const escapes = [...new Set(caseVariants)].flatMap((variant) =>
+      depths.map((depth) => buildUnicodeEscapePattern(variant, depth)),
+    )
+    if (character === '/') escapes.push(String.raw`\\\/`, String.raw`\\\\\/`, String.raw`\\\\\\\/`)
     return `(?:${[literal, ...escapes].join('|')})`
   }).join('')
 }
 
 /**
  * Returns a pattern for the JSON escape of a character. JSON escapes each UTF-16 code unit separately, and the
- * hexadecimal digits can be upper or lower case.
+ * hexadecimal digits can be upper or lower case. JSON inside a string has the `depth` 2, and doubles the backslash.
  */
-function buildUnicodeEscapePattern(character: string): string {
+function buildUnicodeEscapePattern(character: string, depth: number): string {
   return character
     .split('')
     .map((unit) => {
       const digits = unit.charCodeAt(0).toString(16).padStart(4, '0')
-      return `\\\\u${digits.replaceAll(/[a-f]/g, (digit) => `[${digit}${digit.toUpperCase()}]`)}`
+      return `${'\\\\'.repeat(depth)}u${digits.replaceAll(/[a-f]/g, (digit) => `[${digit}${digit.toUpperCase()}]`)}`
     })
     .join('')
 }
