@@ -22,6 +22,7 @@ export class JsonSplitter {
   /** True between the brackets around the values. */
   isInArray = false
   readonly #mode: Mode
+  readonly #isIndented: boolean
   #column = 0
   #isLineBlank = true
   #previous = ''
@@ -31,8 +32,10 @@ export class JsonSplitter {
   #isInString = false
   #isEscaped = false
 
-  constructor(mode: Mode) {
+  /** Without `isIndented`, an object that starts a line can be a part of the current value. */
+  constructor(mode: Mode, { isIndented = true } = {}) {
     this.#mode = mode
+    this.#isIndented = isIndented
   }
 
   /** The value that has begun but not ended. */
@@ -56,7 +59,8 @@ export class JsonSplitter {
       const character = piece.charAt(index)
       if (isFile && this.#endsValue(character)) finishValue(index)
       if (this.#value === null && this.#startsValue(character)) {
-        this.#value = { text: '', line: this.line, column: this.#isLineBlank ? this.#column : -1 }
+        const column = this.#isIndented && this.#isLineBlank ? this.#column : -1
+        this.#value = { text: '', line: this.line, column }
         start = index
       }
       if (isFile) this.#trackLine(character)

@@ -66,7 +66,7 @@ export async function openRows(
     known !== undefined || layoutVersion === 1
       ? { format: plainFormat, note: null }
       : detectColumnFormat(plainFormat, { input, head: reader.head, choices })
-  const text = openText(reader, format, choices)
+  const text = openText(reader, format, { ...choices, layoutVersion })
   const rows: FileRows = {
     layout: { ...text.layout, isGzip: input.isGzip },
     chunks: () => text.chunks(),
@@ -78,19 +78,23 @@ export async function openRows(
   return { format, rows }
 }
 
-function openText(reader: TextReader, format: ImportFormat, choices: FileSource): Omit<FileRows, 'fraction'> {
+function openText(
+  reader: TextReader,
+  format: ImportFormat,
+  { layoutVersion, ...choices }: FileSource & { readonly layoutVersion: number | undefined },
+): Omit<FileRows, 'fraction'> {
   if (format === 'csv') return new CsvReader(reader, choices)
   if (format === 'console') return openConsoleRows(reader, choices.separator)
   return {
     notes: [],
     chunks: () =>
       format === 'json'
-        ? readJsonDocuments(reader)
+        ? readJsonDocuments(reader, layoutVersion)
         : readLines(reader, format === 'lines' ? 'lines' : 'ndjson'),
   }
 }
 
-function detectFormat(filePath: string, head: string, layoutVersion = 3): ImportFormat {
+function detectFormat(filePath: string, head: string, layoutVersion = 4): ImportFormat {
   const extension = path.extname(filePath).toLowerCase()
   if (/^\{"partition":-?\d+,"offset":/.test(head)) return 'ndjson' // an export, whatever its name
   if (extension === '.csv' || extension === '.tsv' || /^\s*"?partition"?[,;\t]"?offset\b/i.test(head))
@@ -100,6 +104,8 @@ function detectFormat(filePath: string, head: string, layoutVersion = 3): Import
     const hasWholeLines = lines.length > 1 && isJson(lines[0] ?? '') && layoutVersion >= 3
     return !hasWholeLines && /^\s*(\[\s*\{|\{\s*[\r\n])/.test(head) ? 'json' : 'ndjson'
   }
+  // The last item of a list has no comma, so its line alone looks like NDJSON.
+  if (layoutVersion >= 4 && lines.length > 1 && lines[0]?.startsWith('{') && isJson(head)) return 'json'
   if (lines[0]?.startsWith('{') && lines.some((line) => line.startsWith('{') && isJson(line))) return 'ndjson'
   return extension === '.json' || /^\s*(\[\s*\{|\{\s*"|\[\s*\]\s*$)/.test(head) ? 'json' : 'lines'
 }
