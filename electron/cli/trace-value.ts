@@ -46,7 +46,7 @@ export async function traceValue(
         topic,
         ...record,
         // The service leaves out a key that is the traced value, which here would read as a null key.
-        key: record.place === 'As the key' ? request.value : record.key,
+        key: record.key ?? (record.place === 'As the key' ? request.value : null),
         passedBy: groupsWith((count) => count === null),
         awaitedBy: groupsWith((count) => typeof count === 'number'),
       })

@@ -19,3 +19,17 @@ it.each([
   const pattern = new RegExp(new TracedValue(value).filters.at(-1)?.value ?? '', 'u')
   for (const indent of [0, 2]) expect(pattern.test(JSON.stringify(record, null, indent))).toBe(isFound)
 })
+
+it('names the key of a record only if its letter case differs from the traced value', () => {
+  const key = { kind: 'text', text: 'order-104' }
+  const record = {
+    partition: 0,
+    offset: 0,
+    timestampMs: 0,
+    key,
+    value: { kind: 'null', text: '' },
+    headers: [],
+  }
+  const keyFor = (value: string) => new TracedValue(value).describe(record as never).key
+  expect([keyFor('order-104'), keyFor('ORDER-104')]).toEqual([null, 'order-104'])
+})

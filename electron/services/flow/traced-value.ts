@@ -76,13 +76,15 @@ export class TracedValue {
       (this.#isWhole(value) && 'As the value') ||
       (isInText || fields.length > 0 ? 'In an array, or inside a text' : 'In a masked or binary part')
     const path = isKey || keyField || header ? undefined : (field ?? fields[0])?.path
+    const keyText = key.kind === 'null' ? null : showPayload(key, 'key')
+    const hasOtherCase = keyText !== this.#value && this.#fold(keyText ?? '') === this.#forms[0]
     return {
       partition,
       offset,
       timestampMs,
       place,
       path: path === undefined ? null : shorten(path),
-      key: isKey || key.kind === 'null' ? null : showPayload(key, 'key'),
+      key: isKey && !hasOtherCase ? null : keyText,
       value: value.kind === 'null' ? 'tombstone' : showPayload(value, 'value'),
     }
   }
