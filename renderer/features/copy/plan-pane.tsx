@@ -52,6 +52,11 @@ export function PlanPane({ plan, spec, isOutdated, startProblem, missingText, ..
           <Figure label="to write">
             <FigureValue figure={plan.sizeBytes} format={formatBytes} />
           </Figure>
+          {sample.skipped > 0 && (
+            <Figure label={`${isWholeSource ? '' : 'in the sample '}with a problem`} tone="notice">
+              {formatInteger(sample.skipped)}
+            </Figure>
+          )}
           {durationMs !== null && (
             <Figure
               label={

@@ -37,15 +37,18 @@ const createColumns = (connectionId: string): readonly Column<TraceStep>[] => [
     id: 'where',
     header: 'Where',
     width: 150,
+    besideName: 20,
+    nameOf: ({ name }) => name,
     isAlwaysVisible: true,
     cell: (step) => <NodeName kind={step.kind} name={step.name} />,
   },
   {
     id: 'time',
     header: 'Time',
-    width: 108,
+    width: 156,
+    isAlwaysVisible: true,
     cell: ({ record, kind }) =>
-      kind === 'topic' && record && <Timestamp ms={record.timestampMs} form="timeOfDay" />,
+      kind === 'topic' && record && <Timestamp ms={record.timestampMs} form="short" />,
   },
   {
     id: 'delay',
@@ -65,6 +68,7 @@ const createColumns = (connectionId: string): readonly Column<TraceStep>[] => [
     header: 'P',
     hint: 'Partition',
     width: 44,
+    isAlwaysVisible: true,
     isNumeric: true,
     cell: ({ record }) => record?.partition,
   },
@@ -72,6 +76,7 @@ const createColumns = (connectionId: string): readonly Column<TraceStep>[] => [
     id: 'offset',
     header: 'Offset',
     width: 76,
+    isAlwaysVisible: true,
     isNumeric: true,
     cell: ({ record }) =>
       record && (
@@ -84,6 +89,7 @@ const createColumns = (connectionId: string): readonly Column<TraceStep>[] => [
     id: 'text',
     header: 'What happened',
     width: 140,
+    isAlwaysVisible: true,
     isFlexible: true,
     maxWidth: 2_000,
     cell: ({ text, state, kind, record }) => (
