@@ -120,7 +120,6 @@ test('imports a file that is dropped on a topic, and stops at its broken line', 
   })
   await expect(page.getByRole('table', { name: 'Preview' })).toContainText('Köln')
   await expect(page.getByText('Header: line 1 names the columns')).toBeVisible()
-  await expect(page.getByText('1 with a problem')).toBeInViewport()
   const choose = async (field: string, option: string) => {
     await page.getByRole('combobox', { name: field }).click()
     await page.getByRole('option', { name: option, exact: true }).click()

@@ -597,12 +597,3 @@ describe('a binary file', () => {
     await expect(read('input', sample('bzip2.avro'))).rejects.toThrow('codec bzip2')
   })
 })
-
-it.each([
-  '{"Records":[\n{"id":1},\n{"id":2}\n]}\n',
-  '\ufeff{"Records":[\r\n{"id":1},\r\n{"id":2}]}',
-  '{"Records": [{"id":1},\n{"id":2}]}',
-  '{"Records": [\n  {"id":1},\n  {"id":2}\n]}',
-])('reads a list of records with one in each line: %j', async (content) => {
-  expect((await read('records.json', content)).values).toEqual(['{"id":1}', '{"id":2}'])
-})

@@ -1,6 +1,12 @@
+import fs from 'node:fs'
+import path from 'node:path'
 import { expect, it } from 'vitest'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
+import { openFileReader } from './file-source.ts'
 import { readJsonCells } from './json-rows.ts'
 import { unwrapRecords } from './tool-exports.ts'
+
+const folder = createTemporaryFolder()
 
 it.each([
   ['{"Records":[{"a":1},{"a":2}]}', true, ['{"a":1}', '{"a":2}']],
@@ -10,4 +16,22 @@ it.each([
 ])('splits %s only if it is nothing but several records (allowed: %s)', (text, isAllowed, texts) => {
   const rows = unwrapRecords({ line: 1, text, cells: readJsonCells(text) }, isAllowed)
   expect(rows?.map((row) => row.text)).toEqual(texts)
+})
+
+it.each([
+  '{"Records":[\n{"id":1},\n{"id":2}\n]}\n',
+  '\ufeff{"Records":[\r\n{"id":1},\r\n{"id":2}]}',
+  '{"Records": [{"id":1},\n{"id":2}]}',
+  '{"Records": [\n  {"id":1},\n  {"id":2}\n]}',
+])('reads a list of records with one in each line: %j', async (content) => {
+  const file = path.join(folder, 'records.json')
+  fs.writeFileSync(file, content)
+  const { signal } = new AbortController()
+  const reader = await openFileReader(
+    { type: 'file', path: file },
+    { rowCount: 0, temporaryPath: `${file}.rows`, signal },
+  )
+  const values = []
+  for await (const chunk of reader.chunks()) values.push(...chunk.map((record) => record.value()?.toString()))
+  expect(values).toEqual(['{"id":1}', '{"id":2}'])
 })
