@@ -13,6 +13,8 @@ export interface AssignedPartition extends TopicPartition {
   reader: PartitionReader | null
   /** The requested start position. It is only used while `reader` is null. */
   start: StartPosition
+  /** Set while `start` replaces a position that this broker has refused as out of range. */
+  refusal: { readonly offset: number; readonly leaderId: number } | null
   /** Leader epoch of the last returned record; -1 before the first record. */
   lastLeaderEpoch: number
   isPaused: boolean
@@ -57,6 +59,7 @@ export class AssignedPartitions {
         partition,
         start,
         reader: null,
+        refusal: null,
         lastLeaderEpoch: -1,
         isPaused: false,
         seekCount: 0,
@@ -72,6 +75,7 @@ export class AssignedPartitions {
    */
   seek(partition: AssignedPartition, start: StartPosition): void {
     partition.start = start
+    partition.refusal = null
     partition.seekCount += 1
     partition.lastLeaderEpoch = -1
     if (typeof start === 'number' && partition.reader !== null) partition.reader.seek({ offset: start })

@@ -137,7 +137,7 @@ export class ConsumerReader {
     if (failure !== null) throw failure
   }
 
-  #handleFailure(partitionReader: PartitionReader, { error, isPermanent }: ReadFailure): void {
+  #handleFailure(partitionReader: PartitionReader, { error, isPermanent, leaderId }: ReadFailure): void {
     const failedPartition = this.partitions.get(partitionReader)
     if (failedPartition?.reader !== partitionReader) return
     if (error.errorName === 'OFFSET_OUT_OF_RANGE' && this.#autoOffsetReset !== 'none') {
@@ -147,7 +147,9 @@ export class ConsumerReader {
         offset: partitionReader.offset,
         resetTo: this.#autoOffsetReset,
       })
+      const { offset } = partitionReader
       this.partitions.seek(failedPartition, this.#autoOffsetReset)
+      if (leaderId !== undefined) failedPartition.refusal = { offset, leaderId }
     } else if (error instanceof TopicReplacedError) {
       // The topic was deleted and recreated. Continue at the same offset, as the Java consumer does. If the new log
       // does not contain this offset, the next fetch fails with OFFSET_OUT_OF_RANGE, and `autoOffsetReset` applies.

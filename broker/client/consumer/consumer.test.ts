@@ -85,6 +85,28 @@ describe('a consumer with manually assigned partitions', () => {
     await client.close()
   })
 
+  it.each(['earliest', 'latest'] as const)(
+    'keeps its position if only a former leader has deleted it (%s)',
+    async (autoOffsetReset) => {
+      const clock = new ManualClock()
+      const [former, current] = [new FakeBroker({ brokerId: 1 }), new FakeBroker({ brokerId: 2 })]
+      const leaders = { t: [1] }
+      serveMetadata([former, current], leaders)
+      const formerLog = { start: 0, end: 4 }
+      serveLog(former, formerLog, clock)
+      serveLog(current, { start: 0, end: 8 }, clock)
+      const { client, runWithClock } = createTestClient([former, current], {}, clock)
+      const consumer = client.consumer({ autoOffsetReset })
+      consumer.assign([{ topic: 't', partition: 0, offset: 0 }])
+      expect(recordOffsets(await runWithClock(pollRecords(consumer, 4)))).toEqual([0, 1, 2, 3])
+      leaders.t = [2]
+      await runWithClock(client.metadata({ topics: ['t'], fresh: true }))
+      Object.assign(formerLog, { start: 6, end: 6 })
+      expect(recordOffsets(await runWithClock(pollRecords(consumer, 4)))).toEqual([4, 5, 6, 7])
+      await client.close()
+    },
+  )
+
   it('reports the partition and offset of a corrupt batch, and backs off before the next fetch', async () => {
     const clock = new ManualClock()
     const broker = new FakeBroker({ brokerId: 1 })

@@ -56,12 +56,22 @@ export async function findPositions(
   const seekCountsBefore = new Map(partitionsToReset.map((partition) => [partition, partition.seekCount]))
   const starts = partitionsToReset.map(({ topic, partition, start }) => ({ topic, partition, start }))
   const results = await findOffsets(core, starts, options)
+  const refusedTopics = partitionsToReset.flatMap(({ topic, refusal }) => (refusal === null ? [] : topic))
+  const cluster =
+    refusedTopics.length === 0 ? null : await core.metadata({ topics: [...new Set(refusedTopics)] }, scope)
   let firstError: KafkaError | null = null
   for (const [index, { offset, error }] of results.entries()) {
     const partition = partitionsToReset[index]
     if (partition === undefined || seekCountsBefore.get(partition) !== partition.seekCount) continue
     if (!partitions.isAssigned(partition)) continue
-    if (error === null) partitions.seek(partition, offset)
+    // Each replica applies retention by itself, so a later leader can still have the refused offset, and earlier ones.
+    // A reset would return those records again, and an exactly-once copy would write them twice. So only the current
+    // leader's refusal counts.
+    const { refusal } = partition
+    const leaderId = cluster?.topics.get(partition.topic)?.partitions[partition.partition]?.leaderId
+    if (refusal !== null && leaderId !== undefined && leaderId !== refusal.leaderId)
+      partitions.seek(partition, refusal.offset)
+    else if (error === null) partitions.seek(partition, offset)
     else firstError ??= error
   }
   if (firstError !== null) throw firstError

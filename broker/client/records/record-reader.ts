@@ -74,6 +74,8 @@ export interface ReadFailure {
   readonly failingForMs: number
   /** True if a retry cannot help, or if all attempts have failed for `maxFailureMs`. */
   readonly isPermanent: boolean
+  /** The broker that was asked. Absent if the partition has no leader. */
+  readonly leaderId?: number | undefined
 }
 
 /** The isolation level, time limits and callbacks of a `RecordReader`. */
@@ -149,6 +151,7 @@ interface SentFetch {
   readonly partition: PartitionReader
   readonly offset: number
   readonly seekCount: number
+  readonly leaderId?: number
 }
 
 /** Fetches records from the partition leaders and buffers them until the caller reads them. */
@@ -276,6 +279,7 @@ export class RecordReader {
         partition,
         offset: partition.fetchOffset ?? 0,
         seekCount: partition.seekCount,
+        leaderId: leader,
       }),
     )
     const bytesPerPartition = Math.floor(maxBytes / partitions.length)
@@ -350,6 +354,9 @@ export class RecordReader {
       } else if (response.error !== null) {
         if (isKafkaError(response.error, STALE_METADATA_ERRORS)) this.#needsMetadataRefresh = true
         const isOutOfRange = response.error.errorName === 'OFFSET_OUT_OF_RANGE'
+        // A former leader that is cut off from the controller still applies retention, and refuses offsets that exist. The
+        // next fetch must therefore go to the leader that the client knows by then, which also answers its ListOffsets.
+        if (isOutOfRange) this.#topics.delete(fetch.partition.topic)
         if (isOutOfRange && this.#options.outOfRange === 'continue')
           void this.#seekToNearestOffset(fetch, sentAtMs)
         else this.#failFetch(fetch, { error: explainFetchError(response.error, fetch.offset), sentAtMs })
@@ -448,7 +455,7 @@ export class RecordReader {
   }
 
   #failFetch(
-    { partition, seekCount }: SentFetch,
+    { partition, seekCount, leaderId }: SentFetch,
     failure: { readonly error: KafkaError; readonly sentAtMs: number },
   ): void {
     if (!this.#partitions.has(partition) || partition.seekCount !== seekCount) return
@@ -462,6 +469,7 @@ export class RecordReader {
       error,
       failingForMs,
       isPermanent: this.#isPermanent(error, failingForMs),
+      leaderId,
     })
   }
 
