@@ -5,7 +5,7 @@ import { decompressInPool } from './decompress-in-pool.ts'
 
 const MAX_BYTES = 32_000_000
 
-it.each(['gzip', 'lz4', 'zstd'] as const)(
+it.each(['gzip', 'zstd'] as const)(
   'gives the bytes of %s, or leaves them to the usual decoder',
   async (codec) => {
     const random = new SeededRandom(1)

@@ -2,7 +2,6 @@ import { promisify } from 'node:util'
 import zlib from 'node:zlib'
 import { MIB } from '../../base/units.ts'
 import type { CompressionName } from './codec.ts'
-import { lz4DecompressInPool } from './lz4.ts'
 
 /** zlib returns to the caller's thread after each chunk. Kafka's default limit keeps most batches below this size. */
 const MAX_CHUNK_BYTES = MIB
@@ -10,6 +9,7 @@ const MAX_CHUNK_BYTES = MIB
 /**
  * Decompresses in Node's thread pool, so that other cores do the work. Resolves with null if it cannot: for malformed or
  * unusual input, more than `maxOutputBytes`, or a codec without such a decoder. `decompress` then gives the result or the reason.
+ * lz4 stays in the caller's thread, because handing over each of its blocks of 64 KiB costs more than decoding it.
  */
 export async function decompressInPool(
   codec: CompressionName,
@@ -18,7 +18,6 @@ export async function decompressInPool(
 ): Promise<Buffer | null> {
   const options = { maxOutputLength: maxOutputBytes, chunkSize: Math.min(maxOutputBytes, MAX_CHUNK_BYTES) }
   try {
-    if (codec === 'lz4') return await lz4DecompressInPool(bytes, maxOutputBytes)
     if (codec === 'gzip') return await promisify(zlib.gunzip)(bytes, options)
     if (codec !== 'zstd' || !Object.hasOwn(zlib, 'zstdDecompress')) return null
     const result: unknown = await promisify(zlib.zstdDecompress)(bytes, { ...options, info: true })

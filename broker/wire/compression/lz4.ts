@@ -2,12 +2,7 @@ import { lz4Compress as wasmCompress } from '@platformatic/wasm-utils/bundled'
 import { KIB } from '../../base/units.ts'
 import { copyLiteral, copyMatch, readLittleEndian } from './byte-copy.ts'
 import { malformedDataError, outputTooLargeError } from './malformed.ts'
-import {
-  getNativeLz4Decoder,
-  getPooledLz4Decoder,
-  MIN_NATIVE_INPUT_BYTES,
-  releaseBlock,
-} from './native-blocks.ts'
+import { getNativeLz4Decoder, MIN_NATIVE_INPUT_BYTES, releaseBlock } from './native-blocks.ts'
 
 /**
  * The LZ4 frame format. Compression uses WebAssembly and writes independent blocks, because Java clients require them.
@@ -56,29 +51,16 @@ export function lz4Decompress(bytes: Buffer, maxOutputBytes: number, isTemporary
   if (blocks === null) return decodeInJavaScript(bytes, frame, maxOutputBytes)
   if (blocks.length === 1 && blocks[0] !== undefined && !frame.blocks[0]?.isUncompressed) return blocks[0]
   const sizeBytes = blocks.reduce((sum, block) => sum + block.length, 0)
-  if (!isTemporary || sizeBytes > MAX_REUSED_OUTPUT_BYTES) return Buffer.concat(blocks)
-  if (reusedOutput.length < sizeBytes)
+  const isReused = isTemporary && sizeBytes <= MAX_REUSED_OUTPUT_BYTES
+  if (isReused && reusedOutput.length < sizeBytes)
     reusedOutput = Buffer.allocUnsafeSlow(Math.min(2 * sizeBytes, MAX_REUSED_OUTPUT_BYTES))
+  const output = isReused ? reusedOutput.subarray(0, sizeBytes) : Buffer.allocUnsafe(sizeBytes)
   let position = 0
   for (const [index, block] of blocks.entries()) {
-    position += block.copy(reusedOutput, position)
+    position += block.copy(output, position)
     if (frame.blocks[index]?.isUncompressed === false) releaseBlock(block)
   }
-  return reusedOutput.subarray(0, sizeBytes)
-}
-
-/** Decompresses a usual frame in Node's thread pool. Resolves with null for another frame. Rejects for malformed input. */
-export async function lz4DecompressInPool(bytes: Buffer, maxOutputBytes: number): Promise<Buffer | null> {
-  const { blocks, maxBlockBytes, hasIndependentBlocks } = readFrame(bytes)
-  const decode = getPooledLz4Decoder()
-  if (decode === null || !hasIndependentBlocks || blocks.length * maxBlockBytes > maxOutputBytes) return null
-  return Buffer.concat(
-    await Promise.all(
-      blocks.map(async ({ start, end, isUncompressed }) =>
-        isUncompressed ? bytes.subarray(start, end) : decode(bytes.subarray(start, end), maxBlockBytes),
-      ),
-    ),
-  )
+  return output
 }
 
 /** The page faults of a new buffer cost as much as decoding into it. */

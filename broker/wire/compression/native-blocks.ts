@@ -35,20 +35,6 @@ export function getNativeSnappyDecoder(): BlockDecoder | null {
 let lz4Cache: { readonly decoder: BlockDecoder | null } | null = null
 let snappyCache: { readonly decoder: BlockDecoder | null } | null = null
 
-/** Like the native lz4 decoder, but in Node's thread pool. Null when the package is not available. */
-export function getPooledLz4Decoder():
-  | ((bytes: Uint8Array, maxOutputBytes: number) => Promise<Buffer>)
-  | null {
-  if (getNativeLz4Decoder() === null) return null
-  const lz4: { uncompress(input: Buffer): Promise<Buffer> } = createRequire(import.meta.url)('lz4-napi')
-  return (bytes, maxOutputBytes) => {
-    const input = Buffer.allocUnsafe(SIZE_PREFIX_BYTES + bytes.length)
-    input.writeUInt32LE(maxOutputBytes)
-    input.set(bytes, SIZE_PREFIX_BYTES)
-    return lz4.uncompress(input)
-  }
-}
-
 /**
  * Frees the output of a native decoder, which must not be used afterwards. The garbage collector would free it much later,
  * so that each block would get new pages, whose faults cost more than the decoding. Node 20 cannot do this.
