@@ -35,8 +35,13 @@ export function LongText({
   useEffect(() => {
     if (current === null || container === null) return
     const index = lineStartIndexes.findLastIndex((start) => start <= current.start)
-    container.scrollIntoView({ block: 'nearest' })
-    container.firstElementChild?.scrollTo({ top: index * LINE_HEIGHT - container.clientHeight / 2 })
+    const list = container.firstElementChild
+    const top = index * LINE_HEIGHT - container.clientHeight / 2
+    list?.scrollTo({ top })
+    // The list can be taller than the room of the record, and its first and last lines cannot move to its middle.
+    const distance = top - (list?.scrollTop ?? 0)
+    const isCentred = Math.abs(distance) < container.clientHeight / 4
+    container.scrollIntoView({ block: isCentred ? 'center' : distance < 0 ? 'start' : 'end' })
   }, [current, container, lineStartIndexes])
   return (
     <div ref={setContainer} className="payload-view-lines">
