@@ -169,12 +169,8 @@ export function DeadLettersNote({ topic }: { readonly topic: string }) {
   if (!DEAD_LETTER_TOPIC_PATTERN.test(topic)) return null
   return (
     <Notice tone="neutral">
-      <span>
-        This looks like a topic of dead letters.{' '}
-        <PageLink to={routes.deadLetters(connectionId, topic)}>
-          Show them by cause, and send them back
-        </PageLink>
-      </span>
+      <span>This looks like a topic of dead letters.</span>
+      <PageLink to={routes.deadLetters(connectionId, topic)}>Show them by cause, and send them back</PageLink>
     </Notice>
   )
 }
