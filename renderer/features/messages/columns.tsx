@@ -96,7 +96,7 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
     },
     {
       id: 'timestamp',
-      priority: 2,
+      priority: 1,
       header: `Time (${zone})`,
       hint: 'The record’s timestamp, set by its producer or by the broker',
       width: hasDates ? WIDTH_WITH_DATE : 108,
@@ -105,7 +105,7 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
     },
     {
       id: 'key',
-      priority: 1,
+      priority: 2,
       header: 'Key',
       width: keyWidth,
       minWidth: 60,

@@ -54,6 +54,11 @@ describe('fitColumns', () => {
     })
   })
 
+  it('gives the room of a wide column that does not fit to a narrower one', () => {
+    const columns = [column('time'), column('key', { width: 300 }), column('state'), column('note')]
+    expect(fit(250, {}, columns)).toEqual({ time: 100, state: 100 })
+  })
+
   it('moves nothing when the names of the last column arrive', () => {
     expect(fit(900, { nameLengths: { name: 50, topic: 60 } })).toEqual({ ...fit(900), topic: 176 })
   })

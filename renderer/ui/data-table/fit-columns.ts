@@ -36,19 +36,25 @@ export function fitColumns<Row>(
   options: FitOptions,
 ): readonly { readonly column: Column<Row>; readonly width: number }[] {
   const { layout, sortedColumnId } = options
-  let tracks = columns.map((column, index) => toTrack(column, index === 0, options))
+  const allTracks = columns.map((column, index) => toTrack(column, index === 0, options))
   const isLesser = ({ id, header, isAlwaysVisible }: Column<Row>) =>
     !isAlwaysVisible && header !== '' && id !== sortedColumnId && layout.visibility[id] !== true
   // Without a stated order, columns give way from the right.
   const lesserColumns = (options.mayHide ? columns.filter(isLesser) : [])
     .toReversed()
     .toSorted((left, right) => (left.priority ?? 0) - (right.priority ?? 0))
-  let room = options.room
-  for (const lesser of lesserColumns) {
-    if (sum(tracks.map(({ claim }) => claim)) <= room) break
-    tracks = tracks.filter(({ column }) => column !== lesser)
-    room = options.room - (options.hasHiddenSign ? HIDDEN_SIGN_WIDTH : 0)
+  const hidden = new Set<Column<Row>>()
+  const listShown = () => allTracks.filter(({ column }) => !hidden.has(column))
+  const findRoom = () => options.room - (options.hasHiddenSign && hidden.size > 0 ? HIDDEN_SIGN_WIDTH : 0)
+  const doesFit = () => sum(listShown().map(({ claim }) => claim)) <= findRoom()
+  for (const lesser of lesserColumns) if (!doesFit()) hidden.add(lesser)
+  // A wide column can leave more room than was needed. Narrower ones take it, unless a name can use it.
+  const needsRoom = listShown().some(({ column }) => column.nameOf !== undefined && !column.isAlwaysVisible)
+  for (const lesser of needsRoom ? [] : [...hidden].reverse()) {
+    hidden.delete(lesser)
+    if (!doesFit()) hidden.add(lesser)
   }
+  const [tracks, room] = [listShown(), findRoom()]
   let widths = tracks.map(({ least }) => least)
   for (const goal of ['claim', 'whole', 'most'] as const)
     widths = grow(
