@@ -7,8 +7,8 @@ import { type PartitionId, partitionKey } from './draft.ts'
 
 /** Maximum number of names in a sentence. The remaining names are shown as a count. */
 const MAX_NAMES = 3
-/** Longer names would push the time of the reset out of its line. The table below lists them. */
-const MAX_SCOPE_CHARACTERS = 50
+/** Longer names would push the rest of their sentence out of sight. The table below lists them. */
+const MAX_NAMES_CHARACTERS = 50
 
 /** Joins names and abbreviates a long list, for example `t0, t1, t2 and 6 more`. */
 export function joinNames(names: readonly string[]): string {
@@ -17,6 +17,11 @@ export function joinNames(names: readonly string[]): string {
     return names.length < 2 ? lastName : `${names.slice(0, -1).join(', ')} and ${lastName}`
   }
   return `${names.slice(0, MAX_NAMES).join(', ')} and ${formatInteger(names.length - MAX_NAMES)} more`
+}
+
+function joinOrCount(names: readonly string[], noun: string): string {
+  const text = joinNames(names)
+  return names.length > 1 && text.length > MAX_NAMES_CHARACTERS ? plural(names.length, noun) : text
 }
 
 /** Describes which topics are reset, for example `orders from 02:13:52; payments does not change`. */
@@ -36,10 +41,8 @@ export function describeResetScope<Row extends PartitionId>(
   const unchangedSuffix =
     unchangedNames.length === 0
       ? ''
-      : `; ${joinNames(unchangedNames)} ${unchangedNames.length === 1 ? 'does' : 'do'} not change`
-  const names = joinNames(changedTopics)
-  const isTooLong = changedTopics.length > 1 && names.length > MAX_SCOPE_CHARACTERS
-  return `${isTooLong ? plural(changedTopics.length, 'topic') : names} ${start}${unchangedSuffix}`
+      : `; ${joinOrCount(unchangedNames, 'other')} ${unchangedNames.length === 1 ? 'does' : 'do'} not change`
+  return `${joinOrCount(changedTopics, 'topic')} ${start}${unchangedSuffix}`
 }
 
 /**
@@ -121,7 +124,7 @@ function explainLogStartClamp(partitions: readonly PlannedOffset[], isTimeBased:
 }
 
 function partitionNamesText(partitions: readonly PlannedOffset[]): string {
-  return joinNames(partitions.map(partitionKey))
+  return joinOrCount(partitions.map(partitionKey), 'partition')
 }
 
 /** A short note for the row of a partition. */
