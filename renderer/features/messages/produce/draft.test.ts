@@ -5,6 +5,7 @@ import {
   draftFromRecord,
   EMPTY_DRAFT,
   EMPTY_PAYLOAD,
+  keepSourcePartition,
   MAX_EDITABLE_BYTES,
   type ProduceDraft,
   withMode,
@@ -218,3 +219,23 @@ it('indents a copied value only where white space is no data, and keeps its digi
   expect(copy({ format: 'gzip', isReversible: true })).toBe(text)
   expect(copy({ directSchema: { decoderVersion: 1, name: 'd.js', source: '' } })).toBe(text)
 })
+
+it.each([
+  ['no-fit', 4],
+  ['few-keys', 4],
+  ['detected', null],
+  ['default', null],
+] as const)(
+  'sends a copied record to its own partition only if the partitioner is unknown (%s)',
+  (reason, partition) => {
+    const draft = draftFromRecord(createRecord({ partition: 4, key: textPayload('c-1') }))
+    const placed = keepSourcePartition(draft, {
+      reason,
+      partitioner: 'murmur2',
+      partitionCount: 6,
+      strayKeys: [],
+    })
+    expect(placed.partition).toBe(partition)
+    expect(placed.sourcePartition).toBeUndefined()
+  },
+)

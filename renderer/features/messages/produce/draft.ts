@@ -6,7 +6,7 @@ import { findEnvelope, openEnvelope } from '#contract/logic/records/wrappers'
 import { hasTemplateExpression } from '#contract/logic/template'
 import type { FormatName, Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
-import type { Partitioner } from '#contract/write-plan'
+import type { Partitioner, Placement } from '#contract/write-plan'
 import { bytesToHex, decodeUtf8 } from '../../../lib/bytes.ts'
 import { formatJson, parseJson } from '../../../lib/json-lossless.ts'
 import { MAX_CHECKED_CHARACTERS } from './json-problem.ts'
@@ -65,6 +65,8 @@ export interface ProduceDraft {
   readonly partition: number | null
   /** Undefined follows the topic's records. */
   readonly partitioner?: Partitioner | undefined
+  /** Where the copied record is, until the plan has shown whether its key goes there by itself. */
+  readonly sourcePartition?: number | undefined
   readonly compression: Compression
   /** If false, placeholders such as `{{uuid}}` are sent literally instead of being expanded. */
   readonly fillsTemplates: boolean
@@ -186,9 +188,19 @@ export function draftFromRecord(record: RecordDetail): ProduceDraft {
     key,
     value,
     headers,
+    sourcePartition: key.mode === 'null' ? undefined : record.partition,
     compression: record.compression,
     fillsTemplates: !texts.some(hasTemplateExpression),
   }
+}
+
+/** If the topic's partitioner is unknown, only the copied record says where its key belongs. */
+export function keepSourcePartition(
+  { sourcePartition, ...draft }: ProduceDraft,
+  { reason }: Placement,
+): ProduceDraft {
+  const isUnknown = reason === 'no-fit' || reason === 'few-keys'
+  return isUnknown && sourcePartition !== undefined ? { ...draft, partition: sourcePartition } : draft
 }
 
 function toPayloadDraft(payload: Payload, name: string): PayloadDraft {

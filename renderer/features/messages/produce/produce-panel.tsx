@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { type ReactNode, useDeferredValue, useMemo, useState } from 'react'
+import { type ReactNode, useDeferredValue, useEffect, useMemo, useState } from 'react'
 import { AppError } from '#contract/errors'
 import { formatDuration } from '#contract/logic/format-duration'
 import { useClient } from '../../../bridge/client-context.tsx'
@@ -14,7 +14,7 @@ import { KeyHint } from '../../../ui/key-hint.tsx'
 import { MenuButton } from '../../../ui/menu.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { BulkProducePanel } from './bulk-produce-panel.tsx'
-import { type ProduceDraft, withEncodings, withMode } from './draft.ts'
+import { keepSourcePartition, type ProduceDraft, withEncodings, withMode } from './draft.ts'
 import { useDraft } from './draft-store.ts'
 import { EncodingPickers } from './encoding-pickers.tsx'
 import { HeaderTable } from './header-table.tsx'
@@ -188,6 +188,11 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
   const keyState = usePayloadEncoding(topic, 'key', draft.key)
   const valueState = usePayloadEncoding(topic, 'value', draft.value)
   const shownPlan = useShownPlan({ topic, partitionCount }, draft.partitioner)
+  const placement = shownPlan.plan?.placement
+  useEffect(() => {
+    if (draft.sourcePartition !== undefined && placement !== undefined)
+      setDraft(keepSourcePartition(draft, placement))
+  }, [draft, placement, setDraft])
   const sentList = useSentList(connectionId, topic)
   const sender = useSend(topic, sentList)
   const [seed, setSeed] = useState(createSeed)
