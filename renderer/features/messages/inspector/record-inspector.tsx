@@ -46,6 +46,12 @@ interface Reading {
 /** Shows the selected record, with the actions of the message browser. */
 export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProps) {
   const [reading, setReading] = useState<Reading>({ query: '', historyKey: null })
+  // A text that is left from an earlier search would hide where the new one has matched.
+  const { highlight } = useFilterActions()
+  useEffect(
+    () => setReading((current) => (current.query === '' ? current : { ...current, query: '' })),
+    [highlight],
+  )
   if (row === null) return null
   return (
     <Inspector title={<RecordTitle row={row} />}>
