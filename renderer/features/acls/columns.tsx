@@ -32,7 +32,7 @@ const otherColumns: readonly Column<AclRow>[] = [
     id: 'permission',
     header: 'Permission',
     hint: 'Deny takes precedence over Allow',
-    width: 84,
+    width: 96,
     isAlwaysVisible: true,
     sortBy: ({ acls: [{ permission }] }) => permission,
     cell: ({ acls: [{ permission }] }) => (permission === 'DENY' ? <Badge tone="bad">Deny</Badge> : 'Allow'),

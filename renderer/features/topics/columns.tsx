@@ -51,7 +51,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
   {
     id: 'partitions',
     header: 'Partitions',
-    width: 80,
+    width: 88,
     priority: 2,
     isNumeric: true,
     sortBy: ({ topic }) => topic.partitionCount,
