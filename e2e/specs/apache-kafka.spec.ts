@@ -90,7 +90,7 @@ test('connects with SCRAM and opens a topic', async ({ loupe: { page } }) => {
   await expect(page.getByRole('button', { name: 'Connection: Apache Kafka' })).toBeVisible()
   await goTo(page, 'Topics')
   await page.getByRole('link', { name: TOPIC, exact: true }).click()
-  await expect(recordGrid(page)).toContainText('Genève')
+  await expect(recordGrid(page)).toContainText(String(RECORD_COUNT - 1))
 })
 
 test('searches all records and finds the only match', async ({ loupe: { page } }) => {
@@ -118,7 +118,7 @@ test('produces a record and shows it in the live tail', async ({ loupe: { page }
 })
 
 test('exports all records without rounding large integers', async ({ loupe: { page, dataDirectory } }) => {
-  await expect(recordGrid(page)).toContainText('Genève')
+  await expect(recordGrid(page)).toContainText(String(RECORD_COUNT - 1))
   await page.getByRole('button', { name: 'Export' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel('Folder').fill(dataDirectory)
