@@ -58,6 +58,7 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     header: 'Topics',
     hint: 'Topics that map to this subject under the default naming strategy (TopicNameStrategy)',
     width: 240,
+    minWidth: 190,
     besideName: 28,
     nameOf: ({ details }) => details?.topics[0],
     sortBy: ({ details }) => details?.topics[0] ?? null,

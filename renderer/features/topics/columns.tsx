@@ -172,6 +172,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     id: 'group',
     header: 'Group with worst lag',
     width: 220,
+    minWidth: 170,
     besideName: 52,
     nameOf: ({ lag }) => lag?.groupId,
     sortBy: ({ lag }) => lag?.groupId ?? null,

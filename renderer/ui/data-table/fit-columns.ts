@@ -7,6 +7,7 @@ import { type Column, type ColumnLayout, columnWidth, MIN_COLUMN_WIDTH } from '.
 
 /** A longer name gets more room only if no other column needs it. */
 export const MAX_NAME_COLUMNS = 70
+const MAX_SHORT_NAME_COLUMNS = 36
 /** A wider column of sentences would put the other cells of a row too far apart. */
 const MAX_FLEXIBLE_WIDTH = 560
 /** The padding of a cell. The first cell has 8 px more on its left. */
@@ -36,7 +37,10 @@ export function fitColumns<Row>(
   options: FitOptions,
 ): readonly { readonly column: Column<Row>; readonly width: number }[] {
   const { layout, sortedColumnId } = options
-  const allTracks = columns.map((column, index) => toTrack(column, index === 0, options))
+  const hasLongNames = columns.some(
+    ({ id, isAlwaysVisible }) => isAlwaysVisible && (options.nameLengths[id] ?? 0) > MAX_SHORT_NAME_COLUMNS,
+  )
+  const allTracks = columns.map((column, index) => toTrack(column, index === 0, { ...options, hasLongNames }))
   const isLesser = ({ id, header, isAlwaysVisible }: Column<Row>) =>
     !isAlwaysVisible && header !== '' && id !== sortedColumnId && layout.visibility[id] !== true
   // Without a stated order, columns give way from the right.
@@ -69,12 +73,18 @@ export function fitColumns<Row>(
  * A column is never narrower than `least`. Others give way for its `claim`. Spare room first makes names `whole`, and
  * then lets flexible columns grow to their `most`.
  */
-function toTrack<Row>(column: Column<Row>, isFirst: boolean, options: FitOptions) {
-  const { layout, characterWidth, nameLengths } = options
+function toTrack<Row>(
+  column: Column<Row>,
+  isFirst: boolean,
+  options: FitOptions & { readonly hasLongNames: boolean },
+) {
+  const { layout, characterWidth, nameLengths, hasLongNames } = options
   const width = columnWidth(column, layout)
   if (layout.widths[column.id] !== undefined || (column.nameOf === undefined && !column.isFlexible))
     return { column, least: width, claim: width, whole: width, most: width }
-  const least = column.minWidth ?? width
+  // The names of a lesser column arrive later, but they are usually long if those of the rows are.
+  const expectsLongNames = column.nameOf !== undefined && !column.isAlwaysVisible && hasLongNames
+  const least = expectsLongNames ? width : (column.minWidth ?? width)
   const toWidth = (length: number) =>
     Math.ceil(length * characterWidth) +
     (isFirst ? FIRST_CELL_PADDING : CELL_PADDING) +
