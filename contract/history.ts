@@ -61,7 +61,7 @@ export const GroupStats = z.object({
   groupId: GroupId,
   memberCount: z.number().int().nullable(),
   topics: z.array(z.string()),
-  /** The topic with the highest lag. Absent if no topic has a known lag above 0. */
+  /** Among `topics`, the one with the highest lag. Absent if none has a known lag above 0. */
   worstTopic: z.string().optional(),
   lag: Figure,
   /**

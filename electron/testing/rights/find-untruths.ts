@@ -31,7 +31,7 @@ const VOLATILE =
 /** A group becomes late while the questions are asked, so only a later answer has this notice. */
 const LATE_GROUP = /"(title|problem)":"[^"]* behind"/
 /** What Loupe concludes from the entries that it sees: the worst of them, or that a group reads only plumbing. */
-const DERIVED = /\.lags\[[^\]]*\]\.groupId$|\.nodes\[.*\]\.isInternal$/
+const DERIVED = /\.lags\[[^\]]*\]\.groupId$|\.worstTopic$|\.nodes\[.*\]\.isInternal$/
 const IDENTITY = [
   'id',
   'name',
