@@ -17,6 +17,22 @@ const OF_040: readonly Difference[] = [
     entry: 'A filter accepts the times of logs, and a date such as `03/15/2026`',
   },
   {
+    questions: /^loupe consume orders --filter version = "1\.10"$/,
+    why: 'It also found version 1.1.',
+    entry: 'a number in quotation marks is a text',
+  },
+  {
+    questions: /^loupe consume orders --filter says "hi"$/,
+    why: 'It found nothing, although a record contains the text.',
+    entry: 'A search missed a text with',
+  },
+  {
+    questions:
+      /^loupe consume orders --where value\?\.(?:tags\?\.map|id === 1 && BigInt\(value\.id\) !== 1)$/,
+    why: 'JavaScript gives another answer.',
+    entry: 'JavaScript conditions follow JavaScript again',
+  },
+  {
     questions: /«(?:.*\W)?value ?(?:[<>=!~≠≥]|(?:not )?in )/,
     why: 'The value "paid" of a JSON serializer was not equal to paid, although the table shows it so.',
     entry: 'A key or value that is a JSON string is compared without its quotation marks',
@@ -38,7 +54,13 @@ const OF_040: readonly Difference[] = [
   },
 ]
 
-const OF_050: readonly Difference[] = []
+const OF_050: readonly Difference[] = [
+  {
+    questions: /^the command writes new-2 to Spring-(?:[3-9]|\d\d): content$/,
+    why: 'The header said that the number 42 is an order.',
+    entry: 'A value of another kind, such as a number among objects, gets no type header',
+  },
+]
 
 /** By the commit of the release. */
 export const DIFFERENCES: Readonly<Record<string, readonly Difference[]>> = {
