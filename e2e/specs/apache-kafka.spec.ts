@@ -90,7 +90,8 @@ test('connects with SCRAM and opens a topic', async ({ loupe: { page } }) => {
   await expect(page.getByRole('button', { name: 'Connection: Apache Kafka' })).toBeVisible()
   await goTo(page, 'Topics')
   await page.getByRole('link', { name: TOPIC, exact: true }).click()
-  await expect(recordGrid(page)).toContainText(String(RECORD_COUNT - 1))
+  // All records have one time, so the last one of any partition can come first.
+  await expect(recordGrid(page)).toContainText(/199[789]/)
 })
 
 test('searches all records and finds the only match', async ({ loupe: { page } }) => {
@@ -98,7 +99,7 @@ test('searches all records and finds the only match', async ({ loupe: { page } }
   await filter.fill('zürich')
   await filter.press('ControlOrMeta+Enter')
   await expect(matchCountStatus(page)).toHaveText('1 match')
-  await expect(recordGrid(page).locator('mark')).toHaveText('Zürich')
+  await expect(page.getByRole('gridcell', { name: 'to Zürich' }).locator('mark')).toHaveText('Zürich')
   await filter.press('Backspace')
 })
 

@@ -99,7 +99,7 @@ test('finds a record by its text', async ({ loupe }) => {
   await filter.press('Enter')
   const grid = page.getByRole('grid', { name: `Records of ${TOPIC}` })
   await expect(grid).toContainText('letter-1')
-  await expect(grid.locator('mark')).toHaveText('Zürich')
+  await expect(grid.getByRole('gridcell', { name: 'to Zürich' }).locator('mark')).toHaveText('Zürich')
 })
 
 test('shows new records in the live tail', async ({ loupe }) => {
