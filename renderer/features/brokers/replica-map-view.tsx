@@ -38,7 +38,8 @@ export function ReplicaMapView({ map }: { readonly map: ClusterMap | undefined }
   )
   const totals = useMemo(() => replicaMapTotals(rows), [rows])
   const brokers = map?.brokers
-  const columns = useMemo(() => replicaMapColumns(brokers ?? []), [brokers])
+  const hasStates = rows.some(({ problem, isLedByOtherReplica }) => problem !== null || isLedByOtherReplica)
+  const columns = useMemo(() => replicaMapColumns(brokers ?? [], hasStates), [brokers, hasStates])
   return (
     <>
       <div className="page-toolbar">
@@ -106,7 +107,10 @@ export function ReplicaMapView({ map }: { readonly map: ClusterMap | undefined }
   )
 }
 
-function replicaMapColumns(brokers: readonly MapBroker[]): readonly Column<ReplicaMapRow>[] {
+function replicaMapColumns(
+  brokers: readonly MapBroker[],
+  hasStates: boolean,
+): readonly Column<ReplicaMapRow>[] {
   return [
     {
       id: 'topic',
@@ -160,7 +164,8 @@ function replicaMapColumns(brokers: readonly MapBroker[]): readonly Column<Repli
     {
       id: 'state',
       header: 'State',
-      width: 170,
+      // On a healthy cluster the column is empty, and the names can use its room.
+      width: hasStates ? 170 : 64,
       priority: 2,
       cell: (row) => <RowState row={row} />,
     },
