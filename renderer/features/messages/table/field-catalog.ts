@@ -33,9 +33,11 @@ export interface SeenField {
   readonly kinds: ReadonlySet<SeenKind>
   /** Characters of the longest value. */
   readonly textLength: number
-  /** The value of the first row. Null once another row has another value, or none. */
+  /** The value of the first row. Null once another row has another value, or none. Masked values only look the same. */
   readonly constantText: string | null
 }
+
+export const MASK = '••••'
 
 export interface SeenFields {
   /** By column id, in the order in which they were found. */
@@ -109,7 +111,8 @@ export class FieldCatalog {
         return
       const kinds = new Set([...(field?.kinds ?? []), ...(kind === null ? [] : [kind])])
       const textLength = Math.max(length, field?.textLength ?? 0)
-      const firstText = this.#firstObjects.size === 0 && cell.type !== 'unread' ? cell.text : null
+      const isReadable = cell.type !== 'unread' && !cell.text.includes(MASK)
+      const firstText = this.#firstObjects.size === 0 && isReadable ? cell.text : null
       const constantText = field === undefined ? firstText : field.constantText
       fields.set(id, { path, storedPath: field?.storedPath ?? storedPath, kinds, textLength, constantText })
       hasChanged = true

@@ -48,6 +48,10 @@ it('keeps a field that only some rows have, whichever row comes first', () => {
   expect(listColumns([{ a: 1, b: 1 }, { a: 2 }, { a: 3, c: 1 }])).toEqual(['a', 'b', 'c'])
 })
 
+it('keeps a masked field, whose values only look the same', () => {
+  expect(listColumns([1, 2, 3].map((id) => ({ id, card: '••••', kind: 'visa' })))).toEqual(['id', 'card'])
+})
+
 it('hides nothing if there are too few rows, or if all are the same', () => {
   expect(
     listColumns([

@@ -11,12 +11,12 @@ import { parseInstant } from '#contract/logic/records/sort-records'
 import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { RecordPreview } from '#contract/messages'
 import type { FilterTarget } from '#contract/record-filter'
+import { MASK } from './field-catalog.ts'
 
 const MAX_VALUES = 8
 const RANGE_COUNT = 5
 /** The limit of a condition's value. */
 const MAX_VALUE_CHARACTERS = 10_000
-const MASK = '••••'
 
 export interface ValueCount {
   /** One value, or the lowest and the highest of a range. Empty for the records that lack the field. */
