@@ -268,7 +268,7 @@ function GroupSummaryLine({ detail }: { readonly detail: GroupDetail | undefined
         </span>
       )}
       {detail.coordinatorId !== null && (
-        <span className="row muted">
+        <span className="page-extra row muted">
           Coordinator <BrokerChip id={detail.coordinatorId} />
         </span>
       )}
