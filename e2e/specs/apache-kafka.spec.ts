@@ -119,7 +119,7 @@ test('produces a record and shows it in the live tail', async ({ loupe: { page }
 })
 
 test('exports all records without rounding large integers', async ({ loupe: { page, dataDirectory } }) => {
-  await expect(recordGrid(page)).toContainText(String(RECORD_COUNT - 1))
+  await expect(recordGrid(page)).toContainText(LARGE_INTEGER)
   await page.getByRole('button', { name: 'Export' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel('Folder').fill(dataDirectory)
