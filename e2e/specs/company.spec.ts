@@ -124,27 +124,29 @@ test('names the topic of the group that is furthest behind, and gives a cut name
   await expect(grid.getByRole('row').nth(1)).toContainText(FURTHEST_BEHIND_GROUP)
   await expect(grid.getByRole('row').nth(1).getByRole('link').last()).toHaveText(LARGE_TOPICS.json)
 
-  const lastRow = grid.getByRole('row').last()
+  // The order by lag changes while the clients run.
+  await grid.getByRole('button', { name: 'Group', exact: true }).click()
   await grid.press('End')
-  const cutName = lastRow.locator('.name[data-cut]')
+  await grid.press('ArrowUp')
+  const cutName = grid.getByRole('row').nth(-2).locator('.name[data-cut]')
   const whole = (await cutName.getAttribute('title')) ?? ''
   expect(whole).toMatch(/^prod\.eu-west-1\./)
-  await grid.press('End')
   await expect(page.locator('.whole-names')).toHaveText(whole)
   await cutName.selectText()
   expect(await page.evaluate(() => getSelection()?.toString().trim())).toBe(whole)
 
   await page.getByRole('button', { name: /^Columns \+\d/ }).click()
-  await page.getByRole('menuitemcheckbox', { name: 'Kind' }).click()
+  await page.getByRole('menuitem', { name: 'Members no room' }).click()
   await page.keyboard.press('Escape')
-  await expect(grid.getByRole('columnheader', { name: 'Kind' })).toBeInViewport()
+  await expect(grid.getByRole('columnheader', { name: 'Members' })).toBeInViewport()
 })
 
-test('starts Data flow at the topic with the highest lag, and grows from a chosen one', async ({
+test('starts Data flow at a problem or the highest lag, and grows from a chosen one', async ({
   loupe: { page },
 }) => {
   await open(page, 'data-flow', 'One step further')
-  await expect(page.locator(`[data-node="topic:${LARGE_TOPICS.json}"]`)).toBeInViewport({ ratio: 1 })
+  // While the dead letters of this topic are new, their topic comes first.
+  await expect(page.locator(`[data-node^="topic:${LARGE_TOPICS.json}"]`).first()).toBeInViewport({ ratio: 1 })
   await page.getByRole('textbox', { name: 'Find a node' }).fill(TOPIC)
   await page.getByRole('treeitem', { name: TOPIC }).first().click()
   await expect(page.locator(`[data-node="group:${RUNNING_GROUP}"]`)).toBeInViewport()
