@@ -18,7 +18,7 @@ export const Destination = z.discriminatedUnion('page', [
   z.object({ page: z.enum(['brokers', 'partitions', 'balancer', 'localCluster', 'alerts']) }),
   z.object({ page: z.literal('broker'), brokerId: z.number() }),
   z.object({ page: z.literal('client'), client: z.string() }),
-  z.object({ page: z.literal('group'), groupId: z.string() }),
+  z.object({ page: z.literal('group'), groupId: z.string(), tab: z.literal('stuck').optional() }),
   z.object({ page: z.enum(['topic', 'deadLetters']), topic: z.string() }),
   Workload,
 ])

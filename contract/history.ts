@@ -6,7 +6,9 @@
 import { z } from 'zod'
 import { query } from './define.ts'
 import { Figure } from './figure.ts'
+import { Gaps } from './gaps.ts'
 import { ConnectionId, GroupId, PartitionIndex, TimestampMs } from './values.ts'
+import { GroupVerdict, PartitionVerdict } from './verdict.ts'
 
 /** Maximum number of points in one series. */
 export const MAX_HISTORY_POINTS = 1_000
@@ -56,7 +58,7 @@ export const LagForecast = z.object({
 })
 export type LagForecast = z.infer<typeof LagForecast>
 
-/** The current lag and rates of a group, computed from its latest samples. */
+/** The current lag, rates and verdict of a group, computed from its latest samples. */
 export const GroupStats = z.object({
   groupId: GroupId,
   memberCount: z.number().int().nullable(),
@@ -71,8 +73,7 @@ export const GroupStats = z.object({
   delay: Figure,
   /** Says what can wait in partitions without a commit. Absent if there are none. */
   uncommittedText: z.string().optional(),
-  /** Set if the oldest unread record belongs to an open transaction. */
-  waitsForTransaction: z.boolean().optional(),
+  verdict: GroupVerdict,
   readPerSecond: z.number().nullable(),
   writtenPerSecond: z.number().nullable(),
   forecast: LagForecast,
@@ -92,6 +93,19 @@ export const history = {
     input: z.object({ connectionId: ConnectionId }),
     output: z.array(GroupStats),
   }),
+  verdicts: query({
+    doc: 'Like `groups`, but from a recent sample, and also in a command, where each call takes a sample. `gaps` says why groups are missing, unless `health.services` reports it.',
+    input: z.object({
+      connectionId: ConnectionId,
+      /** If it is set, only this group is read, and `partitions` has its partitions, the worst first. */
+      groupId: GroupId.optional(),
+    }),
+    output: z.object({
+      groups: z.array(GroupStats),
+      partitions: z.array(PartitionVerdict),
+      gaps: Gaps,
+    }),
+  }),
   busiestTopics: query({
     doc: 'The topics with the most records in the latest samples, and then those with the highest offsets. Empty until the first sample.',
     input: z.object({ connectionId: ConnectionId, count: z.number().int().min(1).max(MAX_HISTORY_TOPICS) }),
@@ -106,15 +120,7 @@ export const history = {
     }),
     output: z.object({
       points: z.array(GroupHistoryPoint),
-      /** The delay of each partition, as in `GroupStats`. */
-      delays: z.array(
-        z.object({
-          topic: z.string(),
-          partition: PartitionIndex,
-          /** Where the group was. */ offset: z.number().nullable(),
-          delay: Figure,
-        }),
-      ),
+      delays: z.array(PartitionVerdict),
       /** Null until the group has a sample. */
       stats: GroupStats.nullable(),
     }),

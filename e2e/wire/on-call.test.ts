@@ -180,9 +180,13 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
         items.filter(({ id }) => id.startsWith('group-')).map(({ title, reason }) => [title, reason]),
       )
       expect(reasons).toEqual({
-        [`behind is ${listWaiting('behind').length} records behind`]:
+        // Only a watch longer than a session's timeout tells a consumer that hangs from one that was killed.
+        [seconds < 70
+          ? `behind is ${listWaiting('behind').length} records behind`
+          : (Object.keys(reasons).find((title) => title.startsWith('behind is stuck at offset')) ?? 'stuck')]:
           expect.stringMatching(/^About \d+ h delay/),
-        'held is 1 record behind': expect.stringContaining('open transaction'),
+        [`held is stuck at offset ${handled.get('held')?.[0]} of held-0`]:
+          expect.stringContaining('open transaction'),
         'stuck may be stuck': expect.stringContaining(
           `Up to ${listWaiting('stuck').length} records can wait in 1 partition`,
         ),
@@ -202,9 +206,9 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
     const alone = resources.adopt(createCommandFixture(), (each) => each.remove())
     const { stdout } = await alone.run(['health', '--bootstrap', bootstrap])
     expect(stdout.match(/(?<=notice +)(behind|stuck|held|healthy|flink)/g)).toEqual([
+      'held',
       'behind',
       'stuck',
-      'held',
     ])
   })
 

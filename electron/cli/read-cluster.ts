@@ -8,6 +8,7 @@ import { AppError } from '#contract/errors'
 import { type Figure, numberOf } from '#contract/figure'
 import type { Gap, ListSubject } from '#contract/gaps'
 import { MAX_SUMMARY_GROUPS } from '#contract/groups'
+import type { GroupStats } from '#contract/history'
 import { UNKNOWN_LAG_REASON } from '#contract/logic/lag'
 import type { ResetStrategy } from '#contract/offsets'
 import type { SchemaText, SchemaType } from '#contract/schemas'
@@ -100,13 +101,19 @@ export async function listGroups(context: ClusterContext) {
     )
     return { ...listing, summaries }
   }
-  const [{ groups, unreachable, gaps, summaries }, topicGaps] = await Promise.all([
+  const [{ groups, unreachable, gaps, summaries }, topicGaps, verdicts] = await Promise.all([
     readGroups(),
     findGaps(context, 'topics'),
+    client.history.verdicts({ connectionId }, options).catch((error: unknown) => {
+      if (!(error instanceof AppError)) throw error
+      return { groups: [], problem: `The delays are unknown. ${error.message}` }
+    }),
   ])
+  const statsById = new Map(verdicts.groups.map((stats) => [stats.groupId, stats]))
   return {
     gaps: [...gaps, ...topicGaps],
     lags: summaries.map(({ lag }) => lag),
+    delays: summaries.map(({ groupId }) => statsById.get(groupId)?.delay),
     groups: summaries.map(({ groupId, memberCount, lag, error, topics }, index) => ({
       group: groupId,
       type: groups[index]?.kind ?? null,
@@ -116,8 +123,10 @@ export async function listGroups(context: ClusterContext) {
       isLagPartial: lag.kind === 'atLeast' || lacksPartitions(lag) || error !== null || topicGaps.length > 0,
       topics,
       owner: groups[index]?.owner?.label ?? null,
+      ...toVerdictFields(statsById.get(groupId)),
     })),
     warnings: [
+      ...('problem' in verdicts ? [verdicts.problem] : []),
       ...unreachable.map(
         (brokerId) => `The groups of broker ${brokerId} are missing, because it does not answer.`,
       ),
@@ -127,6 +136,16 @@ export async function listGroups(context: ClusterContext) {
           : [],
       ),
     ],
+  }
+}
+
+/** `stats` is undefined for a group that is newer than the last sample, or that could not be read. */
+export function toVerdictFields(stats: GroupStats | undefined) {
+  const seconds = numberOf(stats?.delay)
+  return {
+    delaySeconds: seconds === null ? null : Math.round(seconds),
+    delayAccuracy: stats?.delay.kind ?? 'unknown',
+    verdict: stats?.verdict.kind ?? 'unknown',
   }
 }
 

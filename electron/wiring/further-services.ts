@@ -125,6 +125,7 @@ export function createFurtherServices(
     store: historyStore,
     clock,
     peekClient: (id) => connections.peek(id) ?? undefined,
+    client: (id) => connections.client(id),
     demand,
     sampleNow: async (id, need) => {
       const isSampled = !context.isCommand && connections.profiles().some((profile) => profile.id === id)

@@ -15,7 +15,6 @@ import { createFlowService } from '../services/flow/flow-service.ts'
 import { createHealthService } from '../services/health/health-service.ts'
 import type { HistoryDependencies } from '../services/history/history-service.ts'
 import { HistoryStore } from '../services/history/history-store.ts'
-import { createLagReader } from '../services/history/read-lag.ts'
 import { createTrafficReader } from '../services/history/read-traffic.ts'
 import { HistorySampler } from '../services/history/sampler.ts'
 import type { LocalClusters } from '../services/local-cluster/local-clusters.ts'
@@ -133,11 +132,7 @@ export function createOverviews(
     ...sources,
     services,
     hasSamples: isCommand !== true,
-    readLag: createLagReader({
-      ...historySources,
-      history: () => services().history,
-      client: (id) => connections.client(id),
-    }),
+    readLag: (connectionId, signal) => services().history.verdicts({ connectionId }, { signal }),
     maskingFor: (id) => connections.maskingFor(id),
     readBalanceRun: (id, signal) => balancer.readRun(id, signal),
     listUnsampledGroups: (id) => (isLocalId(id) ? [] : (historySources.latestSnapshot(id)?.gaps ?? [])),

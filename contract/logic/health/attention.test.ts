@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Broker, ClusterSummary } from '#contract/brokers'
 import type { ClusterMap } from '#contract/cluster-map'
-import { exactFigure, unknownFigure, withDoubt } from '#contract/figure'
+import { exactFigure, withDoubt } from '#contract/figure'
 import type { GroupStats } from '#contract/history'
 import { fakeLocalNode } from '../../../renderer/testing/fake-local-node.ts'
 import {
@@ -53,11 +53,10 @@ const group = (overrides: Partial<GroupStats> = {}): GroupStats => ({
   readPerSecond: 3_500,
   writtenPerSecond: 2_480,
   forecast: { trend: 'falling', changePerSecond: -1_020, secondsUntilCaughtUp: 364 },
+  verdict: { kind: 'slow', cause: 'backlog', reason: 'catches up in about 6 min', needsAttention: true },
   sampledAtMs: 0,
   ...overrides,
 })
-
-const UNCLEAR = { trend: 'unclear', changePerSecond: 0, secondsUntilCaughtUp: null } as const
 
 const createClusterMap = (inSync: number[], leaderId = 1): ClusterMap => ({
   atMs: 0,
@@ -90,7 +89,12 @@ describe('findAttentionItems', () => {
   it('returns nothing for a healthy cluster', () => {
     expect(
       attentionItemsWith({
-        groups: [group({ lag: exactFigure(12, 0), delay: delayOf(3) })],
+        groups: [
+          group({
+            lag: exactFigure(12, 0),
+            verdict: { ...group().verdict, kind: 'keepsUp', needsAttention: false },
+          }),
+        ],
       }),
     ).toEqual([])
   })
@@ -148,31 +152,21 @@ describe('findAttentionItems', () => {
     })
   })
 
-  it.each([
-    [{ memberCount: 0, readPerSecond: 0, forecast: UNCLEAR }, 'has no members'],
-    [{ readPerSecond: 0, waitsForTransaction: true }, 'its next record is in an open transaction'],
-    [{ forecast: UNCLEAR, readPerSecond: 0 }, 'has members, but commits nothing'],
-    [{ forecast: UNCLEAR, readPerSecond: 20 }, 'consumes 20 rec/s while producers write 2\u202f480 rec/s'],
-  ])('explains the lag of a group with %j', (overrides, reason) => {
-    expect(attentionItemsWith({ groups: [group(overrides)] })[0]?.reason).toBe(`About 3 min delay, ${reason}`)
+  it('names the record of a stuck group, before a group that is further behind', () => {
+    const stuckAt = { topic: 'orders', partition: 2, offset: 7 }
+    const stuck = group({ delay: delayOf(20), verdict: { ...group().verdict, kind: 'stuck', stuckAt } })
+    expect(attentionItemsWith({ groups: [group(), stuck] })[0]).toMatchObject({
+      title: 'billing is stuck at offset 7 of orders-2',
+      destination: { tab: 'stuck' },
+    })
   })
 
-  it.each([
-    [delayOf(10, 'atLeast'), 0, 1],
-    [unknownFigure('', 0), 0, 1],
-    [delayOf(60, 'atLeast'), 1, 0],
-    [withDoubt(exactFigure(59, 0), 'atMost', ''), 0, 0],
-    [withDoubt(exactFigure(60, 0), 'atMost', ''), 1, 0],
-  ])('takes no unknown delay for fine: %j', (delay, itemCount, caveatCount) => {
-    const groups = [group({ delay, readPerSecond: null, writtenPerSecond: null })]
-    expect(attentionItemsWith({ groups })).toHaveLength(itemCount)
-    expect(findUnknownDelays(groups)).toHaveLength(caveatCount)
-  })
-
-  it('gives up on an empty group after a day, if no new records are written', () => {
-    const idleFor = (hours: number) =>
-      group({ delay: delayOf(hours * 3_600), memberCount: 0, readPerSecond: 0, writtenPerSecond: 0 })
-    expect(attentionItemsWith({ groups: [idleFor(6), idleFor(25)] })).toHaveLength(1)
+  it('takes no unknown delay for fine', () => {
+    const groups = [
+      group({ delay: delayOf(10, 'atLeast'), verdict: { ...group().verdict, needsAttention: null } }),
+    ]
+    expect(attentionItemsWith({ groups })).toEqual([])
+    expect(findUnknownDelays(groups)).toHaveLength(1)
   })
 
   it('reports a full disk beside emptier ones of the same broker or host', () => {

@@ -7,18 +7,14 @@ import type { LocalNode } from '#contract/local-cluster'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
 import type { AlertListing } from '#contract/metrics'
 import { approximate, type Caveat } from '../../caveat.ts'
-import { formatFigure, numberOf, reaches } from '../../figure.ts'
+import { formatFigure, numberOf } from '../../figure.ts'
 import type { AttentionItem } from '../../health.ts'
-import { formatBytes, formatRate } from '../format-bytes.ts'
+import { formatBytes } from '../format-bytes.ts'
 import { formatDuration } from '../format-duration.ts'
 import { formatInteger, formatPercent, plural } from '../format-number.ts'
-import { BEHIND_SECONDS } from '../lag.ts'
 import { formatExactValue, formatValue } from '../metric-value.ts'
-import { capitalize, forecastText, formatRoughDuration } from './forecast-text.ts'
+import { capitalize, formatRoughDuration } from './forecast-text.ts'
 import type { Absence, Since } from './lag-history.ts'
-
-/** A group without members whose topics get no records counts as given up after this delay. */
-const ABANDONED_SECONDS = 24 * 3_600
 
 const DISK_NOTICE_RATIO = 0.85
 const DISK_CRITICAL_RATIO = 0.95
@@ -118,24 +114,14 @@ function toneOf({ state, severity }: Pick<AlertListing['rules'][number], 'state'
   return state === 'firing' && severity === 'critical' ? 'bad' : 'notice'
 }
 
-/** `uncommitted`: old records lie in a partition without a commit. `unknown`: the delay may or may not be a problem. */
-function judgeGroup(group: GroupStats): 'fine' | 'behind' | 'uncommitted' | 'unknown' {
-  const { topics, delay, memberCount, readPerSecond, writtenPerSecond } = group
-  const isIdle = memberCount === 0 && !readPerSecond && writtenPerSecond === 0
-  if (topics.length === 0 || (isIdle && (numberOf(delay) ?? 0) > ABANDONED_SECONDS)) return 'fine'
-  const isBehind = reaches(delay, BEHIND_SECONDS)
-  if (isBehind !== null) return isBehind ? 'behind' : 'fine'
-  return delay.kind === 'atMost' ? 'uncommitted' : 'unknown'
-}
-
 /** Returns whether a group lags enough for the overview to report it. */
 export function isLagging(group: GroupStats): boolean {
-  return ['behind', 'uncommitted'].includes(judgeGroup(group))
+  return group.verdict.needsAttention === true
 }
 
 /** Names the groups that are neither known to be behind, nor known to keep up. */
 export function findUnknownDelays(groups: readonly GroupStats[]): Caveat[] {
-  const unknownGroups = groups.filter((group) => judgeGroup(group) === 'unknown')
+  const unknownGroups = groups.filter(({ verdict }) => verdict.needsAttention === null)
   const delay = unknownGroups[0]?.delay
   if (delay === undefined || delay.kind === 'exact') return []
   const names = joinNames(unknownGroups.map(({ groupId }) => groupId))
@@ -239,26 +225,32 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): Atten
 
 function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
   const byDelay = (a: GroupStats, b: GroupStats) => (numberOf(b.delay) ?? 0) - (numberOf(a.delay) ?? 0)
+  const stuckFirst = (a: GroupStats, b: GroupStats) =>
+    Number(b.verdict.kind === 'stuck') - Number(a.verdict.kind === 'stuck')
   return groups
     .filter(isLagging)
-    .toSorted(byDelay)
+    .toSorted((a, b) => stuckFirst(a, b) || byDelay(a, b))
     .map((group) => {
-      const { groupId, lag, delay, uncommittedText } = group
+      const { groupId, lag, delay, uncommittedText, verdict } = group
       const lagHistory = lagHistories?.get(groupId)
-      const isBehind = judgeGroup(group) === 'behind'
+      const { stuckAt } = verdict
+      // Only a partition without a commit gives an upper bound.
+      const isBehind = stuckAt !== undefined || delay.kind !== 'atMost'
       const delayText = formatFigure(delay, formatRoughDuration)
-      const causes = [`${delayText} delay`, absenceReason(lagHistory?.absence ?? null), catchUpReason(group)]
+      const causes = [`${delayText} delay`, absenceReason(lagHistory?.absence ?? null), verdict.reason]
       return {
         id: `group-${groupId}`,
         tone: 'notice',
-        title: isBehind
-          ? `${groupId} is ${formatFigure(lag, (count) => plural(count, 'record'))} behind`
-          : `${groupId} may be stuck`,
+        title: stuckAt
+          ? `${groupId} is stuck at offset ${stuckAt.offset} of ${stuckAt.topic}-${stuckAt.partition}`
+          : isBehind
+            ? `${groupId} is ${formatFigure(lag, (count) => plural(count, 'record'))} behind`
+            : `${groupId} may be stuck`,
         reason: isBehind
           ? capitalize(causes.filter((text) => text !== '').join(', '))
           : `${uncommittedText} The delay is ${delayText}, or none if the consumer started at the end of the log`,
         since: lagHistory?.since ?? null,
-        destination: { page: 'group', groupId: group.groupId },
+        destination: { page: 'group', groupId, ...(stuckAt && { tab: 'stuck' as const }) },
       }
     })
 }
@@ -270,16 +262,6 @@ function absenceReason(absence: Absence | null): string {
   const duration = formatDuration(Math.round((toMs - fromMs) / 1_000) * 1_000)
   if (memberCount === 0) return `had no members for ${duration}`
   return `${missingCount} of ${plural(usualMemberCount, 'member')} ${missingCount === 1 ? 'was' : 'were'} absent for ${duration}`
-}
-
-function catchUpReason(group: GroupStats): string {
-  const { memberCount, forecast, readPerSecond, writtenPerSecond } = group
-  if (group.waitsForTransaction) return 'its next record is in an open transaction'
-  if (memberCount === 0 && !readPerSecond) return 'has no members'
-  if (readPerSecond === 0) return 'has members, but commits nothing'
-  if (forecast.trend === 'falling') return forecastText(forecast)
-  if (readPerSecond === null || writtenPerSecond === null) return ''
-  return `consumes ${formatRate(readPerSecond)} while producers write ${formatRate(writtenPerSecond)}`
 }
 
 /**

@@ -2,10 +2,13 @@
 
 import { countOf } from '#broker/base/count-of'
 import { AppError } from '#contract/errors'
+import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'
+import { formatRoughDuration } from '#contract/logic/health/forecast-text'
 import { describeLagParts, describeUncommitted, isUncommitted } from '#contract/logic/lag'
 import { parseOffsetsFile } from '#contract/logic/offsets-file'
 import { requireResetResult, toResetInput } from '#contract/logic/single-change'
 import type { ResetStrategy } from '#contract/offsets'
+import { VERDICT_LABELS } from '#contract/verdict'
 import { UsageError } from '../../flags/options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
@@ -27,11 +30,12 @@ import type { Terminal } from '../terminal.ts'
 
 const list = readCommand({
   usage: 'list',
-  summary: 'list the groups with their lag',
+  summary: 'list the groups with their lag, delay and verdict',
   examples: ['groups list'],
   flags: {},
   run: async (call) => {
-    const { groups: rows, lags, warnings, gaps } = await listGroups(call)
+    const { groups: rows, lags, delays, warnings, gaps } = await listGroups(call)
+    const isTable = call.flags.format === 'table'
     await printRows(
       call,
       [
@@ -40,11 +44,17 @@ const list = readCommand({
         'state',
         'members',
         'lag',
-        'topics',
-        ...listOwnerField(call),
-        ...listJsonFields(call, 'isLagPartial'),
+        // A list of topics can be wider than its column, so it comes last.
+        ...(isTable ? (['delay', 'verdict', 'owner', 'topics'] as const) : []),
+        ...(isTable ? [] : (['topics', ...listOwnerField(call)] as const)),
+        ...listJsonFields(call, 'isLagPartial', 'delaySeconds', 'delayAccuracy', 'verdict'),
       ],
-      rows.map((row, index) => ({ ...row, lag: lags[index] ? toFigureCell(call, lags[index]) : null })),
+      rows.map((row, index) => ({
+        ...row,
+        lag: lags[index] ? toFigureCell(call, lags[index]) : null,
+        delay: toDelayCell(delays[index]),
+        verdict: isTable ? VERDICT_LABELS[row.verdict].toLowerCase() : row.verdict,
+      })),
     )
     return reportGaps(call, { warnings, gaps })
   },
@@ -159,6 +169,14 @@ export const groups: CommandGroup = {
   usage: 'groups',
   summary: 'list, describe, reset and delete consumer groups',
   commands: [list, describe, reset, remove],
+}
+
+/** Every delay is an estimate, so only a bound is marked. */
+function toDelayCell(delay: Figure | undefined): string | null {
+  const seconds = numberOf(delay)
+  if (seconds === null) return null
+  const sign = delay?.kind === 'atLeast' || delay?.kind === 'atMost' ? ACCURACY_MARKS[delay.kind].sign : ''
+  return `${sign}${seconds === 0 ? '0 s' : formatRoughDuration(seconds)}`
 }
 
 async function readStrategy(file: string, groupId: string, terminal: Terminal): Promise<ResetStrategy> {

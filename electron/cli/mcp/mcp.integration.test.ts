@@ -94,7 +94,9 @@ it('starts, uses, breaks and stops a throw-away cluster without the app', async 
   ])
   await call('reset_group_offsets', { connection, group: 'billing', to: 'earliest', topics: ['orders'] })
   expect((await call('explain_group_lag', { connection, group: 'billing', seconds: 1 })).findings).toEqual([
-    'The group has no members, and its offsets did not move in 1 s. Its lag is 1.',
+    expect.stringMatching(/^Unknown\. The lag is 1, and the delay is about /),
+    expect.stringMatching(/^Unknown in orders-0 \(offset 0\): has no members/),
+    expect.stringContaining('the group committed 0.0 records/s'),
   ])
   await call('add_fault', { connection, fault: { match: { client: 'billing' }, effect: 'disconnect' } })
   expect(await call('list_clients', { connection })).toMatchObject({

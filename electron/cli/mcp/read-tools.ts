@@ -119,7 +119,7 @@ export const READ_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'list_groups',
     description:
-      'Lists consumer groups with their state, members, topics and lag in records, largest lag first.',
+      'Lists consumer groups with their state, members, topics, lag in records, delay and verdict (keepsUp, slow, stuck, stopped or unknown), largest lag first.',
     effect: 'read',
     input: { contains: NameFilter },
     run: async (input, target) => {
@@ -131,7 +131,7 @@ export const READ_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'explain_group_lag',
     description:
-      'Explains why a consumer group is behind. Watches it for a few seconds, and returns findings (no members, partitions that do not advance, consumers slower than producers, lost records) with the offsets and members.',
+      'Explains why a consumer group is behind. Watches it for a few seconds, and returns the verdict on the group and each partition (keepsUp, slow, stuck, stopped or unknown) and findings (rates, lost records) with the offsets and members.',
     effect: 'read',
     input: {
       group: z.string(),

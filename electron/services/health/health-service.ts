@@ -3,6 +3,7 @@
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { advice, incomplete } from '#contract/caveat'
+import type { Gap } from '#contract/gaps'
 import type { GroupStats } from '#contract/history'
 import { findAttentionItems, findUnknownDelays } from '#contract/logic/health/attention'
 import { downControllersIfQuorumLost, markDownBrokers } from '#contract/logic/health/down-nodes'
@@ -31,7 +32,7 @@ interface HealthDependencies extends HealthSources {
   readonly readLag: (
     id: ConnectionId,
     signal: AbortSignal,
-  ) => Promise<{ readonly groups: readonly GroupStats[]; readonly gaps: readonly string[] }>
+  ) => Promise<{ readonly groups: readonly GroupStats[]; readonly gaps: readonly Gap[] }>
   readonly maskingFor: (id: ConnectionId) => ClusterAddress['masking']
 }
 
@@ -122,7 +123,7 @@ async function readClusterFacts(
   ])
   if (summary === undefined) return { facts: null, gaps }
   // A cluster that does not answer at all is reported once.
-  gaps.push(...(typeof lag === 'string' ? [lag] : lag.gaps.map(describeLagGap)))
+  gaps.push(...(typeof lag === 'string' ? [lag] : lag.gaps.map(({ reason }) => describeLagGap(reason))))
   const nodes = listLocalClusters().find((cluster) => cluster.connectionId === connectionId)?.nodes ?? []
   const facts = {
     summary: markDownBrokers(summary, nodes).summary,

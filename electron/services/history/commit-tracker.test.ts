@@ -13,7 +13,7 @@ it.each([
   const snapshots = offsets.map((offset, index) => {
     const endOffset = 100 + index
     const partitions = [{ topic: 'orders', partition: 0, lagRecords: endOffset - offset }]
-    return tracker.markSimpleGroups({
+    return tracker.track({
       timeMs: index * intervalMs,
       endOffsets: new Map([['orders/0', endOffset]]),
       groups: [{ groupId: 'billing', members: [], partitions }],

@@ -1,30 +1,34 @@
 /**
- * Finds groups that once had members, and whose consumers assign partitions themselves. Kafka shows no difference
+ * Follows the commits of a cluster's groups from one snapshot to the next, for their verdicts (`progress.ts`).
+ *
+ * It also finds groups that once had members, and whose consumers assign partitions themselves. Kafka shows no difference
  * between their commits and an offset reset, but only a consumer moves forward again and again.
  */
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { partitionKey } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
+import { type GroupProgress, trackProgress } from './progress.ts'
 import { type GroupSample, MAX_SAMPLED_GROUPS, type OffsetsSnapshot } from './read-snapshot.ts'
 
 const MIN_ADVANCE_COUNT = 3
 /** The count starts again after this time without an advance. */
 const MAX_PAUSE_MS = 30 * MINUTE_MS
 
-interface Progress {
+interface Advances {
   readonly offsetSum: number
   readonly advanceCount: number
   readonly movedAtMs: number
 }
 
 export class CommitTracker {
-  readonly #progressByGroup = new BoundedCache<string, Progress>(MAX_SAMPLED_GROUPS)
+  readonly #progressByGroup = new BoundedCache<string, GroupProgress>(MAX_SAMPLED_GROUPS)
+  readonly #advancesByGroup = new BoundedCache<string, Advances>(MAX_SAMPLED_GROUPS)
   /** Null while a group has no members. 0 if it had some in the first snapshot. */
   readonly #joinedAtMsByGroup = new BoundedCache<string, number | null>(MAX_SAMPLED_GROUPS)
   #hasSnapshot = false
 
-  /** Takes each snapshot of one cluster, and returns it with `isSimpleGroup` and `joinedAtMs` set. */
-  markSimpleGroups(snapshot: OffsetsSnapshot): OffsetsSnapshot {
+  /** Takes each snapshot of one cluster, and returns it with `progress`, `isSimpleGroup` and `joinedAtMs` set. */
+  track(snapshot: OffsetsSnapshot): OffsetsSnapshot {
     const groups = snapshot.groups.map((group) => {
       const joinedAtMs =
         group.members.length === 0
@@ -32,7 +36,14 @@ export class CommitTracker {
           : (this.#joinedAtMsByGroup.get(group.groupId) ?? (this.#hasSnapshot ? snapshot.timeMs : 0))
       this.#joinedAtMsByGroup.set(group.groupId, joinedAtMs)
       const isSimpleGroup = this.#countAdvances(group, snapshot) >= MIN_ADVANCE_COUNT
-      return { ...group, ...(isSimpleGroup && { isSimpleGroup }), ...(joinedAtMs ? { joinedAtMs } : {}) }
+      const progress = trackProgress(this.#progressByGroup.get(group.groupId), group, snapshot)
+      this.#progressByGroup.set(group.groupId, progress)
+      return {
+        ...group,
+        progress,
+        ...(isSimpleGroup && { isSimpleGroup }),
+        ...(joinedAtMs ? { joinedAtMs } : {}),
+      }
     })
     this.#hasSnapshot = true
     return { ...snapshot, groups }
@@ -40,7 +51,7 @@ export class CommitTracker {
 
   #countAdvances(group: GroupSample, { endOffsets, timeMs }: OffsetsSnapshot): number {
     if (group.members.length > 0 || group.isShareGroup || group.isSimpleGroup) {
-      this.#progressByGroup.delete(group.groupId)
+      this.#advancesByGroup.delete(group.groupId)
       return 0
     }
     const offsetSum = group.partitions.reduce(
@@ -48,11 +59,11 @@ export class CommitTracker {
         row.lagRecords === null ? sum : sum + (endOffsets.get(partitionKey(row)) ?? 0) - row.lagRecords,
       0,
     )
-    const last = this.#progressByGroup.get(group.groupId)
+    const last = this.#advancesByGroup.get(group.groupId)
     const recentCount = last !== undefined && timeMs - last.movedAtMs <= MAX_PAUSE_MS ? last.advanceCount : 0
     if (offsetSum === last?.offsetSum) return recentCount
     const advanceCount = last !== undefined && offsetSum > last.offsetSum ? recentCount + 1 : 0
-    this.#progressByGroup.set(group.groupId, { offsetSum, advanceCount, movedAtMs: timeMs })
+    this.#advancesByGroup.set(group.groupId, { offsetSum, advanceCount, movedAtMs: timeMs })
     return advanceCount
   }
 }

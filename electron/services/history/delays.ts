@@ -37,8 +37,11 @@ export interface DelaySources {
 export interface PartitionDelay extends TopicPartition {
   /** Where the group is, or null if that is unknown. */
   readonly offset: number | null
+  /** The first offset that can hold an unread record. Null if no record is known to wait. */
+  readonly nextOffset: number | null
   readonly delay: Figure
   readonly isHeld: boolean
+  readonly isBeyondEnd: boolean
 }
 
 /** A partition in which records can wait. `offset` and `waitingCount` leave out what is known to be no record. */
@@ -56,11 +59,12 @@ export async function readDelays(sources: DelaySources): Promise<PartitionDelay[
   const { timeMs } = snapshot
   const lists = snapshot.groups.map(({ groupId, partitions, uncommitted = [], isShareGroup = false }) => {
     const toRow = (
-      { topic, partition }: TopicPartition,
+      { topic, partition, isBeyondEnd = false }: TopicPartition & { readonly isBeyondEnd?: boolean },
       [count, endOffset]: (number | null)[],
       isCommitted: boolean,
     ) => {
-      if (typeof count !== 'number' || typeof endOffset !== 'number') return { topic, partition, lag: null }
+      if (typeof count !== 'number' || typeof endOffset !== 'number')
+        return { topic, partition, isBeyondEnd, lag: null }
       const offset = endOffset - count
       const committedOffset = isCommitted ? offset : null
       const lag: Lag = {
@@ -73,7 +77,7 @@ export async function readDelays(sources: DelaySources): Promise<PartitionDelay[
         endOffset,
         waitingCount: count,
       }
-      return { topic, partition, lag }
+      return { topic, partition, isBeyondEnd, lag }
     }
     return [
       ...listCommitted(partitions, snapshot).map((row) =>
@@ -115,10 +119,17 @@ export async function readDelays(sources: DelaySources): Promise<PartitionDelay[
   const unsettled = lags.filter(({ waitingCount, age }) => waitingCount > 0 && !isSettled(age))
   const times = await examine((view, options) => readRecordTimes(view, inTurns(unsettled), options))
   return lists.map((rows) =>
-    rows.map(({ topic, partition, lag }) => {
+    rows.map(({ lag, ...row }) => {
       const time = lag === null ? undefined : times?.get(lag)
       const delay = lag === null ? unknownFigure(UNKNOWN_LAG_REASON, timeMs) : toDelay(lag, time, timeMs)
-      return { topic, partition, offset: lag?.committedOffset ?? null, delay, isHeld: time?.isHeld === true }
+      const nextOffset = lag !== null && lag.waitingCount > 0 ? lag.offset : null
+      return {
+        ...row,
+        nextOffset,
+        offset: lag?.committedOffset ?? null,
+        delay,
+        isHeld: time?.isHeld === true,
+      }
     }),
   )
 }

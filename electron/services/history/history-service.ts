@@ -6,17 +6,26 @@ import type { AppServices } from '#contract'
 import { numberOf, unknownFigure } from '#contract/figure'
 import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import { describeUncommitted, maxDelay } from '#contract/logic/lag'
-import type { ConnectionId } from '#contract/values'
+import { type ConnectionId, withoutVariant } from '#contract/values'
+import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { Demand } from '../shared/cluster/demand.ts'
 import { findWorstTopic } from '../shared/offsets/group-offsets.ts'
-import { type DelaySources, type PartitionDelay, readDelays } from './delays.ts'
+import { CommitTracker } from './commit-tracker.ts'
+import { type DelaySources, readDelays } from './delays.ts'
 import { type Bucket, type BucketRange, FULL_DETAIL_SECONDS, type HistoryStore } from './history-store.ts'
 import { FORECAST_SAMPLE_COUNT, forecastLag } from './lag-forecast.ts'
 import { joinMemberSpans } from './member-spans.ts'
-import { type OffsetsSnapshot, sumSampledLags } from './read-snapshot.ts'
+import { trackProgress } from './progress.ts'
+import {
+  type OffsetsSnapshot,
+  readGroupsSnapshot,
+  readOffsetsSnapshot,
+  sumSampledLags,
+} from './read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from './sampler.ts'
 import { CLUSTER_SERIES, type SeriesName } from './snapshot-samples.ts'
+import { judgeGroup } from './verdicts.ts'
 
 /** Current rates are averaged over this period. */
 export const RATE_WINDOW_SECONDS = 60
@@ -57,6 +66,8 @@ export interface HistoryDependencies {
   readonly longestIntervalMs?: (connectionId: ConnectionId) => number
   /** Returns the client of a cluster that is connected. It finds the parts of a lag that are no records. */
   readonly peekClient?: (connectionId: ConnectionId) => ClusterView | undefined
+  /** Connects if necessary. It reads the verdicts of a connection that is never sampled. */
+  readonly client?: (connectionId: ConnectionId) => ClusterView
   /** Learns what the pages ask for. */
   readonly demand?: Pick<Demand, 'note'>
 }
@@ -64,12 +75,52 @@ export interface HistoryDependencies {
 /** The time that a page's request can take to reach this service. */
 const MAX_REQUEST_DELAY_MS = 5_000
 
+/** A verdict needs a new sample after this time, unless the cluster is remote and has a slower pace. */
+const MAX_VERDICT_AGE_MS = 2_000
+
 export function createHistoryService(dependencies: HistoryDependencies): AppServices['history'] {
   const { store, clock, latestSnapshot, demand } = dependencies
   /** The statistics of all groups, computed once per snapshot. */
   const statsBySnapshot = new WeakMap<OffsetsSnapshot, Promise<GroupStats[]>>()
+  /** For the connections that are never sampled. An assistant that asks again gets a surer verdict. */
+  const trackers = new WeakMap<ClusterView, CommitTracker>()
 
-  return {
+  const service: AppServices['history'] = {
+    verdicts: async ({ connectionId: viewId, groupId }, { signal }) => {
+      // An assistant has a connection of its own, and gets the samples of the app's if that is open.
+      const connectionId = dependencies.peekClient?.(withoutVariant(viewId)) ? withoutVariant(viewId) : viewId
+      const client = dependencies.client?.(connectionId)
+      assert(client !== undefined, 'verdicts have a client')
+      const paceMs = groupId === undefined ? client.roundMs : dependencies.longestIntervalMs?.(connectionId)
+      const maxAgeMs = Math.max(MAX_VERDICT_AGE_MS, paceMs ?? 0)
+      if (groupId !== undefined) demand?.note(connectionId, { groupId })
+      if (
+        await dependencies.sampleNow?.(connectionId, { maxAgeMs, ...(groupId !== undefined && { groupId }) })
+      ) {
+        if (groupId === undefined)
+          return { groups: await service.groups({ connectionId }, { signal }), partitions: [], gaps: [] }
+        const { stats, partitions = [] } = (await readSampledGroup(dependencies, connectionId, groupId)) ?? {}
+        return { groups: stats ? [stats] : [], partitions, gaps: [] }
+      }
+      return withAppErrors('Reading the lag', async () => {
+        const options = { nowMs: () => clock.nowMs(), signal }
+        const tracker = trackers.get(client) ?? new CommitTracker()
+        trackers.set(client, tracker)
+        const snapshot = tracker.track(
+          await (groupId === undefined
+            ? readOffsetsSnapshot(client, options)
+            : readGroupsSnapshot(client, [groupId], options)),
+        )
+        const results = await readGroupStats({ store: null, connectionId, snapshot, client })
+        return {
+          groups: results.map(({ stats }) => stats),
+          partitions: groupId === undefined ? [] : results.flatMap(({ partitions }) => partitions),
+          gaps: (snapshot.gaps ?? []).map(
+            (reason) => ({ subject: 'groups', extent: 'unknown', reason }) as const,
+          ),
+        }
+      })
+    },
     storageProblem: async () => store.storageProblem,
     busiestTopics: async ({ connectionId, count }) => {
       demand?.note(connectionId, 'cluster')
@@ -101,7 +152,12 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
       if (snapshot === null) return []
       const snapshotStats =
         statsBySnapshot.get(snapshot) ??
-        readGroupStats({ store, connectionId, snapshot, client: dependencies.peekClient?.(connectionId) })
+        readGroupStats({
+          store,
+          connectionId,
+          snapshot,
+          client: dependencies.peekClient?.(connectionId),
+        }).then((results) => results.map(({ stats }) => stats))
       statsBySnapshot.set(snapshot, snapshotStats)
       const stats = await snapshotStats
       return stats.toSorted((a, b) => (numberOf(b.lag) ?? -1) - (numberOf(a.lag) ?? -1))
@@ -156,30 +212,31 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
       )
     },
   }
+  return service
+}
+
+/** Returns undefined if the latest snapshot lacks the group. */
+async function readSampledGroup(
+  { store, latestSnapshot, peekClient }: HistoryDependencies,
+  connectionId: ConnectionId,
+  groupId: string,
+) {
+  const latest = latestSnapshot(connectionId, groupId)
+  if (latest === null) return undefined
+  const snapshot = { ...latest, groups: latest.groups.filter((group) => group.groupId === groupId) }
+  return (await readGroupStats({ store, connectionId, snapshot, client: peekClient?.(connectionId) }))[0]
 }
 
 async function readGroupHistory(
   dependencies: HistoryDependencies,
   { connectionId, groupId, partition, ...range }: Parameters<AppServices['history']['group']>[0],
 ) {
-  const { store, clock, latestSnapshot } = dependencies
-  const bucketRange = toBucketRange(range, clock)
+  const bucketRange = toBucketRange(range, dependencies.clock)
   const groupSeries: SeriesName = { groupId, topic: '', partition: -1 }
   const series = partition === null ? groupSeries : { groupId, ...partition }
   const points = await readPoints(dependencies, { connectionId, series, range: bucketRange })
-  const snapshot = latestSnapshot(connectionId, groupId)
-  const sample = snapshot?.groups.find((group) => group.groupId === groupId)
-  const sources =
-    snapshot === null || sample === undefined
-      ? null
-      : {
-          store,
-          connectionId,
-          snapshot: { ...snapshot, groups: [sample] },
-          client: dependencies.peekClient?.(connectionId),
-        }
-  const delays = sources === null ? [] : await readDelays(sources)
-  const [stats = null] = sources === null ? [] : await readGroupStats(sources, delays)
+  const { stats = null, partitions = [] } =
+    (await readSampledGroup(dependencies, connectionId, groupId)) ?? {}
   return {
     points: points.map(
       ({ timeMs, bucket }): GroupHistoryPoint => ({
@@ -189,7 +246,7 @@ async function readGroupHistory(
         writtenPerSecond: bucket?.producedPerSecond ?? null,
       }),
     ),
-    delays: delays.flat().map(({ topic, partition, offset, delay }) => ({ topic, partition, offset, delay })),
+    delays: partitions,
     stats,
   }
 }
@@ -244,24 +301,27 @@ async function readPoints(
   }))
 }
 
-/** Returns the statistics of the groups of a snapshot, in its order. */
-export async function readGroupStats(sources: DelaySources, knownDelays?: readonly PartitionDelay[][]) {
+/** Returns the statistics of the groups of a snapshot, in its order, with the verdicts of their partitions. */
+async function readGroupStats(sources: DelaySources) {
   const { store, connectionId, snapshot } = sources
   const { groups, timeMs } = snapshot
   const snapshotTimeSeconds = Math.round(timeMs / 1_000)
-  const groupTotalSeries = groups.map(({ groupId, joinedAtMs = 0 }) => ({
+  const groupTotalSeries = groups.map(({ groupId, joinedAtMs = 0, progress }) => ({
     ...CLUSTER_SERIES,
     groupId,
-    sinceSeconds: Math.max(snapshotTimeSeconds - RATE_WINDOW_SECONDS, Math.round(joinedAtMs / 1_000) + 1),
+    sinceSeconds: Math.max(
+      snapshotTimeSeconds - RATE_WINDOW_SECONDS,
+      Math.round(Math.max(joinedAtMs, progress?.jumpedAtMs ?? 0) / 1_000) + 1,
+    ),
   }))
-  const delayLists = knownDelays ?? (await readDelays(sources))
+  const delayLists = await readDelays(sources)
   const rates = await store?.rates(connectionId, groupTotalSeries)
   const lagSamples = await store?.readLatestLags(connectionId, {
     names: groupTotalSeries,
     sinceSeconds: snapshotTimeSeconds - FORECAST_WINDOW_SECONDS,
     count: FORECAST_SAMPLE_COUNT,
   })
-  return groups.map((group, index): GroupStats => {
+  return groups.map((group, index) => {
     const rate = rates?.get(groupTotalSeries[index])
     const consumedPerSecond =
       rate && rate.countedSeconds >= MIN_READ_RATE_SECONDS ? rate.consumedPerSecond : null
@@ -271,11 +331,13 @@ export async function readGroupStats(sources: DelaySources, knownDelays?: readon
     const delays = delayLists[index]
     assert(delays !== undefined, 'each group has delays')
     const uncommittedText = describeUncommitted(group.uncommitted ?? [])
+    const progress = group.progress ?? trackProgress(undefined, group, snapshot)
     // The snapshot itself may not be stored, for example on a full disk.
     const earlierSamples = (lagSamples?.get(groupTotalSeries[index] ?? CLUSTER_SERIES) ?? []).filter(
-      ({ timeSeconds }) => timeSeconds < snapshotTimeSeconds,
+      ({ timeSeconds }) =>
+        timeSeconds < snapshotTimeSeconds && timeSeconds >= Math.round(progress.jumpedAtMs / 1_000),
     )
-    return {
+    const figures = {
       groupId: group.groupId,
       memberCount: group.members.length,
       topics: [...new Set([...group.partitions, ...delays].map(({ topic }) => topic))].sort(),
@@ -289,7 +351,6 @@ export async function readGroupStats(sources: DelaySources, knownDelays?: readon
               timeMs,
             ),
       ...(uncommittedText !== null && { uncommittedText }),
-      ...(delays.some(({ isHeld }) => isHeld) && { waitsForTransaction: true }),
       readPerSecond: consumedPerSecond,
       writtenPerSecond: producedPerSecond,
       forecast: forecastLag(
@@ -302,5 +363,7 @@ export async function readGroupStats(sources: DelaySources, knownDelays?: readon
       ),
       sampledAtMs: timeMs,
     }
+    const { verdict, partitions } = judgeGroup({ ...group, progress }, delays, figures)
+    return { stats: { ...figures, verdict } satisfies GroupStats, partitions }
   })
 }

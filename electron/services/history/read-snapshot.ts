@@ -8,6 +8,7 @@ import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
 import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readEndOffsets, readEndOffsetsWith } from '../shared/offsets/read-offsets.ts'
 import { readUncommitted, type UncommittedPartition } from '../shared/offsets/uncommitted.ts'
+import type { GroupProgress } from './progress.ts'
 
 /** Maximum number of groups per request. */
 const GROUPS_PER_REQUEST = 500
@@ -28,6 +29,8 @@ export interface GroupPartitionSample {
   readonly topic: string
   readonly partition: number
   readonly lagRecords: number | null
+  /** Set if the committed offset is beyond the end of the log. The lag is then 0. */
+  readonly isBeyondEnd?: boolean
 }
 
 export interface GroupSample {
@@ -44,6 +47,11 @@ export interface GroupSample {
   readonly uncommitted?: readonly UncommittedPartition[]
   /** Set by `CommitTracker` if it has seen the first member join. The rates before say nothing about the consumers. */
   readonly joinedAtMs?: number
+  /** Set by `CommitTracker`. */
+  readonly progress?: GroupProgress
+  readonly memberIds?: readonly string[]
+  /** The member that has each partition, by `partitionKey`. */
+  readonly ownerIds?: ReadonlyMap<string, string>
   /** The topics that are assigned to its members. */
   readonly assignedTopics?: readonly string[]
 }
@@ -144,6 +152,14 @@ function toOffsets(
         isShareGroup: group.kind === 'share',
         isSimpleGroup: group.protocolType === '',
         members: group.members.map(({ clientId, clientHost }) => ({ clientId, host: clientHost })),
+        memberIds: group.members.map(({ memberId }) => memberId),
+        ownerIds: new Map(
+          group.members.flatMap(({ memberId, assignment }) =>
+            assignment.flatMap(({ topic, partitions }) =>
+              partitions.map((partition) => [partitionKey({ topic, partition }), memberId] as const),
+            ),
+          ),
+        ),
         assignedTopics: [
           ...new Set(group.members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic))),
         ],
@@ -152,6 +168,9 @@ function toOffsets(
           topic: offset.topic,
           partition: offset.partition,
           lagRecords: computeLag(group, offset, endOffsets.get(partitionKey(offset)) ?? null),
+          ...((offset.offset ?? 0) > (endOffsets.get(partitionKey(offset)) ?? Infinity) && {
+            isBeyondEnd: true,
+          }),
         })),
       })),
   }

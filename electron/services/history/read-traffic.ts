@@ -2,18 +2,24 @@
 
 import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
+import type { AppServices } from '#contract'
 import type { ConnectionId } from '#contract/values'
+import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
-import { RATE_WINDOW_SECONDS } from './history-service.ts'
-import type { LagSources } from './read-lag.ts'
+import { type HistoryDependencies, RATE_WINDOW_SECONDS } from './history-service.ts'
 import { readOffsetsSnapshot, sumSampledLags } from './read-snapshot.ts'
 import { CLUSTER_SERIES } from './snapshot-samples.ts'
 
 /** The sampler reads a slow cluster less often. From this age on, the result says so. */
 const OLD_SNAPSHOT_MS = 60_000
 
-export function createTrafficReader(sources: LagSources) {
+interface TrafficSources extends HistoryDependencies {
+  readonly history: () => AppServices['history']
+  readonly client: (connectionId: ConnectionId) => ClusterView
+}
+
+export function createTrafficReader(sources: TrafficSources) {
   const { store, history, clock } = sources
   return async (
     connectionId: ConnectionId,

@@ -236,15 +236,13 @@ export class HistorySampler {
     const options = { nowMs: () => clock.nowMs(), signal: this.#abortController.signal }
     try {
       if (scope !== 'cluster') {
-        const snapshot = cluster.commits.markSimpleGroups(
-          await readGroupsSnapshot(client(id), scope, options),
-        )
+        const snapshot = cluster.commits.track(await readGroupsSnapshot(client(id), scope, options))
         await this.#storeGroups(id, cluster, { groupIds: scope, snapshot })
         await this.#storeSpans(id, cluster, { scopeKey: JSON.stringify(scope), snapshot })
         return
       }
       const endMeasurement = measure?.(id, this.#intervalMs(demandOf?.(id)?.roundMs ?? 0))
-      const snapshot = cluster.commits.markSimpleGroups(await readOffsetsSnapshot(client(id), options))
+      const snapshot = cluster.commits.track(await readOffsetsSnapshot(client(id), options))
       endMeasurement?.()
       // Back off only after two slow samples in a row. A single slow sample is common during a broker failure, which is
       // when the history is most useful. A remote cluster has its rounds instead.

@@ -63,6 +63,7 @@ export function computeSamples(
       previousGroup: previousGroups.get(group.groupId),
       producedByPartition,
       isFirstSnapshot,
+      hasJumped: group.progress?.jumpedAtMs === current.timeMs,
     }),
   )
   const topicSamples = [...producedByTopic]
@@ -136,9 +137,11 @@ function computeGroupSamples(
     readonly previousGroup: GroupSample | undefined
     readonly producedByPartition: ReadonlyMap<string, number>
     readonly isFirstSnapshot: boolean
+    /** True if a reset has moved the offsets, or a commit has overwritten one. Such a move is not consumption. */
+    readonly hasJumped: boolean
   },
 ): { readonly total: Sample; readonly partitions: readonly Sample[] } {
-  const { previousGroup, producedByPartition, isFirstSnapshot } = context
+  const { previousGroup, producedByPartition, isFirstSnapshot, hasJumped } = context
   const previousLagByPartition = new Map(
     previousGroup?.partitions.map((partition) => [partitionKey(partition), partition.lagRecords]),
   )
@@ -153,7 +156,7 @@ function computeGroupSamples(
       producedCount,
     })
     const countWithoutMembers = isShareGroup || (advanceCount ?? 0) === 0 ? 0 : null
-    const consumedCount = canConsume ? advanceCount : countWithoutMembers
+    const consumedCount = canConsume ? (hasJumped ? null : advanceCount) : countWithoutMembers
     return {
       groupId,
       topic,

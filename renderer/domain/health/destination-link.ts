@@ -8,6 +8,11 @@ export function getDestinationLink(
 ): { readonly label: string; readonly target: Target } {
   switch (destination.page) {
     case 'group':
+      if (destination.tab !== undefined)
+        return {
+          label: 'Show record',
+          target: routes.group(connectionId, destination.groupId, { tab: destination.tab }),
+        }
       return { label: 'Open group', target: routes.group(connectionId, destination.groupId) }
     case 'client':
       return { label: 'Open client', target: routes.client(connectionId, destination.client) }

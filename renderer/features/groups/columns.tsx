@@ -4,9 +4,11 @@ import { explainGaps } from '#contract/gaps'
 import type { GroupStats } from '#contract/history'
 import { formatRate } from '#contract/logic/format-bytes'
 import { formatInteger } from '#contract/logic/format-number'
+import { VerdictKind } from '#contract/verdict'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { Delay } from '../../domain/groups/delay.tsx'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
+import { Verdict } from '../../domain/groups/verdict.tsx'
 import { CatchUpTime } from '../../domain/health/catch-up-time.tsx'
 import { OwnedGroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { LagBadge } from '../../domain/values/figure-value.tsx'
@@ -51,6 +53,16 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     ),
   },
   {
+    id: 'verdict',
+    header: 'Progress',
+    hint: 'Whether the group keeps up, is slow, is stuck at a record, or has stopped',
+    width: 96,
+    priority: 3,
+    sortBy: ({ sampledStats }) =>
+      sampledStats ? VerdictKind.options.indexOf(sampledStats.verdict.kind) : null,
+    cell: ({ sampledStats }) => <Verdict verdict={sampledStats?.verdict} />,
+  },
+  {
     id: 'catch-up',
     header: 'Catches up in',
     hint: 'Estimated time until the lag is 0, if the lag fell steadily during the last minute',
@@ -83,7 +95,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     id: 'state',
     header: 'State',
     width: 104,
-    priority: 3,
+    priority: 1,
     sortBy: ({ group }) => groupStateIndicator(group.state).label,
     cell: ({ group }) => <StateDot {...groupStateIndicator(group.state)} />,
   },

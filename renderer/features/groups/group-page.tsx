@@ -163,9 +163,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
         ) : tab !== 'lag' ? (
           <>
             <GroupNotice detailStream={detailStream} />
-            {detail && tab === 'stuck' && (
-              <StuckTab detail={detail} isCommitting={Boolean(groupHistory.history?.stats?.readPerSecond)} />
-            )}
+            {detail && tab === 'stuck' && <StuckTab detail={detail} />}
             {detail?.topology && tab === 'topology' && (
               <TopologyTab topology={detail.topology} members={detail.members} />
             )}

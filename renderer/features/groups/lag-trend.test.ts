@@ -19,6 +19,12 @@ const statsWith = (
 ) => ({
   readPerSecond: 100,
   forecast: { trend, changePerSecond, secondsUntilCaughtUp },
+  verdict: {
+    kind: trend === 'keepsUp' ? trend : 'unknown',
+    cause: 'none',
+    reason: '',
+    needsAttention: false,
+  } as const,
 })
 
 describe('trendText', () => {

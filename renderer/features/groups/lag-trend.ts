@@ -5,6 +5,7 @@ import type { GroupDetail, GroupPartition } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
 import { capitalize, forecastText } from '#contract/logic/health/forecast-text'
 import { countWaitingOffsets, isBeyondLogEnd, isUncommitted, maxDelay } from '#contract/logic/lag'
+import { VERDICT_LABELS } from '#contract/verdict'
 
 /**
  * Returns the number of partitions that have a committed offset but an unknown lag. The lag is unknown if the partition
@@ -19,7 +20,7 @@ export function countPartitionsWithUnknownLag(partitions: readonly GroupPartitio
 /** Returns text such as `Catches up in about 3 min`. The text is empty if the trend is unclear. */
 export function trendText(
   { kind, lag, members, partitions }: Pick<GroupDetail, 'kind' | 'lag' | 'members' | 'partitions'>,
-  stats: Pick<GroupStats, 'readPerSecond' | 'forecast' | 'waitsForTransaction'> | null,
+  stats: Pick<GroupStats, 'readPerSecond' | 'forecast' | 'verdict'> | null,
 ): string {
   if (numberOf(lag) === 0 && partitions.some(isBeyondLogEnd)) return 'An offset is out of range'
   if (isZero(lag)) return kind === 'share' ? 'All records are processed' : 'All records are read'
@@ -29,13 +30,20 @@ export function trendText(
       : 'No lag in the topics that you see'
   const isNoneWaiting = partitions.length > 0 && partitions.every((row) => !countWaitingOffsets(row))
   if (lag.kind === 'exact' && isNoneWaiting) return 'No record waits'
-  if (stats?.waitsForTransaction) return 'The next record is in an open transaction'
+  const { stuckAt, reason } = stats?.verdict ?? {}
+  if (stuckAt) return `Stuck at offset ${stuckAt.offset} of ${stuckAt.topic}-${stuckAt.partition}: ${reason}`
   if (members.length === 0 && stats?.readPerSecond)
     return ['Commits without members', forecastText(stats.forecast)].filter(Boolean).join(', ')
   if (members.length === 0)
     return stats?.forecast.trend === 'rising' ? `No members, ${forecastText(stats.forecast)}` : 'No members'
   if (stats === null || stats.readPerSecond === null) return 'Rates appear after a few samples'
-  return capitalize(forecastText(stats.forecast))
+  const { verdict, forecast } = stats
+  const trend = forecast.trend === 'keepsUp' ? '' : forecastText(forecast)
+  const words =
+    verdict.kind === 'unknown'
+      ? [trend || verdict.reason]
+      : [VERDICT_LABELS[verdict.kind], verdict.kind === 'stopped' ? verdict.reason : trend]
+  return capitalize(words.filter(Boolean).join(', '))
 }
 
 /** Returns the largest delay of the partitions, or undefined if the group has no part in any of them. */

@@ -8,6 +8,7 @@ import { isLagging } from '#contract/logic/health/attention'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { Delay } from '../../domain/groups/delay.tsx'
 import { missingGroupsText } from '../../domain/groups/missing-groups-text.ts'
+import { Verdict } from '../../domain/groups/verdict.tsx'
 import { CatchUpTime } from '../../domain/health/catch-up-time.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { GroupLink } from '../../domain/topics/topic-link.tsx'
@@ -95,7 +96,7 @@ function GroupRow({
   readonly group: GroupStats
   readonly hiddenReason: string | null
 }) {
-  const { groupId, memberCount, lag, delay, forecast } = group
+  const { groupId, memberCount, lag, delay, forecast, verdict } = group
   return (
     <tr>
       <td>
@@ -111,11 +112,17 @@ function GroupRow({
         <Delay delay={delay} hiddenReason={hiddenReason} />
       </td>
       <td>
-        <CatchUpTime
-          forecast={
-            hiddenReason !== null && forecast.trend === 'noLag' ? { ...forecast, trend: 'unclear' } : forecast
-          }
-        />
+        {verdict.kind === 'stuck' ? (
+          <Verdict verdict={verdict} />
+        ) : (
+          <CatchUpTime
+            forecast={
+              hiddenReason !== null && forecast.trend === 'noLag'
+                ? { ...forecast, trend: 'unclear' }
+                : forecast
+            }
+          />
+        )}
       </td>
     </tr>
   )

@@ -9,7 +9,6 @@ import { formatLocation, type RecordLocation } from '../../../domain/records/use
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { Checkbox, TextField } from '../../../ui/text-field.tsx'
-import { commitsWithoutMembers } from './standstills.ts'
 
 export interface SkipTarget extends RecordLocation {
   readonly expectedOffset: number
@@ -75,7 +74,8 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
         <span className="mono">{formatLocation(target)}</span>. The record stays in its topic, and you can
         undo the skip.
       </p>
-      {commitsWithoutMembers(group) && (
+      {/* A group gets its protocol type from its first member, and keeps it when the members leave. */}
+      {group.kind === 'classic' && group.protocolType === '' && (
         <p>Stop its consumer first. One without membership, such as Flink, overwrites the skip.</p>
       )}
       <Checkbox

@@ -1,13 +1,15 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { formatDuration } from '#contract/logic/format-duration'
 import { formatInteger, plural } from '#contract/logic/format-number'
+import { capitalize } from '#contract/logic/health/forecast-text'
 import { countLogOffsets } from '#contract/logic/lag'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { Delay } from '../../../domain/groups/delay.tsx'
+import { Verdict } from '../../../domain/groups/verdict.tsx'
 import { CompareDialog } from '../../../domain/records/compare-dialog.tsx'
 import { PayloadText } from '../../../domain/records/payload-text.tsx'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
@@ -21,18 +23,16 @@ import { Button } from '../../../ui/button.tsx'
 import { Properties } from '../../../ui/page.tsx'
 import { Skeleton } from '../../../ui/skeleton.tsx'
 import type { SkipTarget } from './skip-dialog.tsx'
-import type { Standstill } from './standstills.ts'
+import type { StuckRow } from './stuck-rows.ts'
 
 interface StuckPartitionProps {
-  readonly standstill: Standstill
-  /** Null if the group has no consumers. */
-  readonly stoodMs: number | null
-  readonly hasMembers: boolean
+  readonly row: StuckRow
   readonly onSkip: (target: SkipTarget) => void
 }
 
-export function StuckPartition({ standstill, stoodMs, hasMembers, onSkip }: StuckPartitionProps) {
-  const { topic, partition, offset, startOffset, lagRecords, memberIds } = standstill
+export function StuckPartition({ row: { verdict, position, isOutdated }, onSkip }: StuckPartitionProps) {
+  const { topic, partition, startOffset, lagRecords } = position
+  const offset = Number(position.committedOffset ?? startOffset)
   const connectionId = useConnectionId()
   const { readOnlyReason } = useGuardedAction()
   const [isComparing, setComparing] = useState(false)
@@ -49,33 +49,33 @@ export function StuckPartition({ standstill, stoodMs, hasMembers, onSkip }: Stuc
   const record = data?.record ?? null
   const location = data && record && { ...record, connectionId, topic, formats: data.formats }
   const previousOffset = data?.previousOffset ?? null
+  // A record that does not decode is evidence too, also where the commits tell nothing.
+  const isSuspect = verdict.isSuspect || typeof data?.decodingProblem === 'string'
   const findings = [
+    verdict.kind === 'stopped' && verdict.isSuspect
+      ? 'The group has read its other partitions further than this one.'
+      : `${capitalize(verdict.reason)}.`,
     ...(offset < (startOffset ?? 0)
       ? [`The committed offset ${offset} was deleted. The consumer follows its auto.offset.reset, or fails.`]
       : []),
-    ...(standstill.committedOffset === null
-      ? [
-          'The group has no commit here, so this is the first record. A consumer that started at the end of the log is not stuck.',
-        ]
-      : []),
-    ...(hasMembers && memberIds.length === 0 ? ['No member is assigned to this partition.'] : []),
     ...(data?.differences ?? []),
   ]
   return (
     <section className="stuck-partition" aria-label={`${topic}-${partition}`}>
       <header className="row">
+        <Verdict verdict={verdict} />
         <PageLink
           className="mono"
           to={routes.topic(connectionId, topic, { since: `offset ${offset}`, parts: String(partition) })}
         >
-          {formatLocation(location ?? standstill)}
+          {formatLocation(location ?? { topic, partition, offset })}
         </PageLink>
         <span className="muted fill">
           Lag{' '}
           {lagRecords === null
-            ? `at most ${formatInteger(countLogOffsets(standstill) ?? 0)}`
+            ? `at most ${formatInteger(countLogOffsets(position) ?? 0)}`
             : formatInteger(lagRecords)}
-          {stoodMs !== null && `, no commit for at least ${formatDuration(stoodMs)}`}
+          , delay <Delay delay={verdict.delay} hasWords />
         </span>
         {location && (
           <>
@@ -84,13 +84,15 @@ export function StuckPartition({ standstill, stoodMs, hasMembers, onSkip }: Stuc
                 Compare with previous
               </Button>
             )}
-            <Button
-              isSmall
-              disabledReason={readOnlyReason}
-              onClick={() => onSkip({ ...location, expectedOffset: offset })}
-            >
-              Skip this record…
-            </Button>
+            {isSuspect && (
+              <Button
+                isSmall
+                disabledReason={isOutdated ? 'The group no longer waits at this record' : readOnlyReason}
+                onClick={() => onSkip({ ...location, expectedOffset: offset })}
+              >
+                Skip this record…
+              </Button>
+            )}
           </>
         )}
       </header>
@@ -116,13 +118,11 @@ export function StuckPartition({ standstill, stoodMs, hasMembers, onSkip }: Stuc
           label={data.decodingProblem ?? describeComparison(data.neighbourCount, data.differences.length)}
         />
       )}
-      {findings.length > 0 && (
-        <ul>
-          {findings.map((text) => (
-            <li key={text}>{text}</li>
-          ))}
-        </ul>
-      )}
+      <ul>
+        {findings.map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
       {record !== null && (
         <Properties
           items={[

@@ -1,12 +1,15 @@
 /** Answers "Why is this group stuck?" with the record at each partition that does not advance. */
 
-import { useMutation } from '@tanstack/react-query'
-import { useState } from 'react'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useEffect, useState } from 'react'
 import { explainGaps } from '#contract/gaps'
 import type { GroupDetail } from '#contract/groups'
 import { plural } from '#contract/logic/format-number'
+import { capitalize } from '#contract/logic/health/forecast-text'
 import { describeLagParts } from '#contract/logic/lag'
+import type { GroupVerdict, VerdictKind } from '#contract/verdict'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { formatLocation } from '../../../domain/records/use-record.ts'
@@ -17,8 +20,8 @@ import { Button } from '../../../ui/button.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { PageScroll } from '../../../ui/page.tsx'
 import { SkipDialog, type SkippedRecord, type SkipTarget } from './skip-dialog.tsx'
-import { commitsWithoutMembers, STUCK_AFTER_MS, trackStandstills } from './standstills.ts'
 import { StuckPartition } from './stuck-partition.tsx'
+import { holdRows, listStuckRows, type StuckRow } from './stuck-rows.ts'
 import './stuck.css'
 import { partitionKey } from '#broker/base/partition-key'
 import { Notice } from '../../../ui/notice.tsx'
@@ -26,25 +29,38 @@ import { Notice } from '../../../ui/notice.tsx'
 /** Each shown partition reads records, so they are shown in steps. */
 const PARTITIONS_PER_STEP = 12
 
-const STUCK_TEXT =
-  'The consumer is stuck at or shortly after the record shown, waits for a transaction, or commits rarely.'
-const CHECKPOINTS_TEXT =
-  'The group commits without members, as Flink does at each checkpoint. It is stuck only if a partition stays here for longer than between two checkpoints.'
+const REFRESH_INTERVAL_MS = 10_000
+/** The back end takes a new sample for a question after two seconds. */
+const AFTER_CHANGE_MS = 2_100
 
-interface StuckTabProps {
-  readonly detail: GroupDetail
-  /** True if the offsets have advanced lately, which they also can without members. */
-  readonly isCommitting: boolean
+const HEADLINES: Readonly<Record<VerdictKind, string>> = {
+  stuck: 'The group is stuck at or shortly after the first record below.',
+  stopped:
+    'The group has stopped. If its consumers have crashed, the cause is at or shortly after one of these records.',
+  unknown: 'Loupe cannot tell yet whether the group is stuck. It waits at these records.',
+  slow: 'The group is slow. It waits at these records.',
+  keepsUp: 'The group keeps up.',
 }
 
-export function StuckTab({ detail, isCommitting }: StuckTabProps) {
-  const [tracked, setTracked] = useState({
-    detail,
-    startMs: detail.sampledAtMs,
-    standstills: trackStandstills([], detail),
+export function StuckTab({ detail }: { readonly detail: GroupDetail }) {
+  const { data, error, refetch } = useQuery({
+    ...contractQuery(useClient(), 'history.verdicts', {
+      connectionId: useConnectionId(),
+      groupId: detail.groupId,
+    }),
+    refetchInterval: REFRESH_INTERVAL_MS,
+    enabled: detail.kind !== 'share',
   })
-  if (tracked.detail !== detail)
-    setTracked({ ...tracked, detail, standstills: trackStandstills(tracked.standstills, detail) })
+  // The user stops the consumers, skips, and may undo that. Each step changes the verdict.
+  const stoppedOffsets =
+    detail.members.length === 0 && detail.partitions.map((row) => row.committedOffset).join()
+  useEffect(() => {
+    if (stoppedOffsets === false) return undefined
+    const timer = setTimeout(() => void refetch(), AFTER_CHANGE_MS)
+    return () => clearTimeout(timer)
+  }, [stoppedOffsets, refetch])
+  /** The rows at the time when the pointer entered the list. Null while it is outside. */
+  const [pointedRows, setPointedRows] = useState<readonly StuckRow[] | null>(null)
   const [shownCount, setShownCount] = useState(PARTITIONS_PER_STEP)
   const [target, setTarget] = useState<SkipTarget | null>(null)
   const [skipped, setSkipped] = useState<SkippedRecord | null>(null)
@@ -54,18 +70,18 @@ export function StuckTab({ detail, isCommitting }: StuckTabProps) {
         The broker archives a record that has reached the delivery limit.
       </EmptyState>
     )
-  const hasConsumers = detail.members.length > 0 || isCommitting
-  const isUnplaced = !hasConsumers && detail.partitions.length === 0
-  const stuck = tracked.standstills.filter(
-    ({ sinceMs }) => !hasConsumers || detail.sampledAtMs - sinceMs >= STUCK_AFTER_MS,
-  )
-  const isWatching = tracked.standstills.length > 0 && detail.sampledAtMs - tracked.startMs < STUCK_AFTER_MS
+  const isUnplaced = detail.members.length === 0 && detail.partitions.length === 0
+  const verdict = data?.groups[0]?.verdict
+  const currentRows = listStuckRows(data?.partitions ?? [], detail)
+  const stuck = pointedRows === null ? currentRows : holdRows(pointedRows, currentRows)
+  if (pointedRows !== null && stuck.length > pointedRows.length) setPointedRows(stuck)
   const unknownCount = detail.partitions.filter(({ endOffset }) => endOffset === null).length
   return (
     <>
       {skipped !== null && (
         <SkippedNotice key={skipped.result.snapshotId} skipped={skipped} groupId={detail.groupId} />
       )}
+      {error !== null && <Notice role="alert">{errorMessage(error)}</Notice>}
       {unknownCount > 0 && (
         <Notice role="status">
           {plural(unknownCount, 'partition')} cannot be checked, because the end offset is unknown.
@@ -78,31 +94,32 @@ export function StuckTab({ detail, isCommitting }: StuckTabProps) {
       ) : stuck.length === 0 ? (
         <EmptyState
           title={
-            isWatching
+            verdict === undefined || verdict.kind === 'unknown'
               ? 'Watching the commits…'
               : unknownCount > 0
                 ? 'No other partition is stuck'
                 : 'No partition is stuck'
           }
         >
-          A partition appears here if it has lag, and the group commits nothing for {STUCK_AFTER_MS / 1_000}{' '}
-          seconds. {describeLagParts(detail.partitions)} {explainGaps(detail.gaps, 'topics')}
+          {verdict && describeVerdict(verdict)} {describeLagParts(detail.partitions)}{' '}
+          {explainGaps(detail.gaps, 'topics')}
         </EmptyState>
       ) : (
         <PageScroll>
-          <div className="stuck">
-            <p>
-              {hasConsumers
-                ? `${plural(stuck.length, 'partition has', 'partitions have')} lag, but no recent commit. ${commitsWithoutMembers(detail) ? CHECKPOINTS_TEXT : STUCK_TEXT}`
-                : 'The group has no members. Only a consumer that assigns partitions itself can be reading. If its consumers have crashed, the cause is at or shortly after one of these records.'}
-            </p>
+          <div
+            className="stuck"
+            onPointerEnter={() => setPointedRows(stuck)}
+            onPointerLeave={() => setPointedRows(null)}
+          >
+            <p>{HEADLINES[verdict?.kind ?? 'unknown']}</p>
             {stuck.slice(0, shownCount).map((row) => (
               <StuckPartition
-                key={`${partitionKey(row)} ${row.offset}`}
-                standstill={row}
-                stoodMs={hasConsumers ? detail.sampledAtMs - row.sinceMs : null}
-                hasMembers={detail.members.length > 0}
-                onSkip={setTarget}
+                key={`${partitionKey(row.position)} ${row.verdict.offset}`}
+                row={row}
+                onSkip={(next) => {
+                  setPointedRows(null)
+                  setTarget(next)
+                }}
               />
             ))}
             {stuck.length > shownCount && (
@@ -118,6 +135,13 @@ export function StuckTab({ detail, isCommitting }: StuckTabProps) {
       )}
     </>
   )
+}
+
+function describeVerdict({ kind, reason }: GroupVerdict): string {
+  if (kind === 'keepsUp') return HEADLINES.keepsUp
+  if (kind === 'slow')
+    return `The group is slow, but it advances${reason && `: it ${reason}`}. A skip would not help.`
+  return kind === 'stuck' ? '' : `${capitalize(reason)}.`
 }
 
 function SkippedNotice({ skipped, groupId }: { readonly skipped: SkippedRecord; readonly groupId: string }) {

@@ -1,0 +1,55 @@
+/** The reason for a verdict, as a clause whose subject is the group. */
+import { assertNever } from '#broker/base/assert'
+import type { GroupStats } from '#contract/history'
+import { formatRate } from '#contract/logic/format-bytes'
+import { formatDuration } from '#contract/logic/format-duration'
+import { forecastText } from '#contract/logic/health/forecast-text'
+import type { VerdictCause } from '#contract/verdict'
+
+interface Evidence {
+  readonly stats: Pick<GroupStats, 'forecast' | 'readPerSecond' | 'writtenPerSecond'>
+  /** For how long Loupe has seen the next record wait. */
+  readonly waitedMs: number
+  /** The partition, such as `orders-3`. */
+  readonly name: string
+}
+
+export function explainVerdict(cause: VerdictCause, { stats, waitedMs, name }: Evidence): string {
+  const { forecast, readPerSecond, writtenPerSecond } = stats
+  const wait = () => formatDuration(Math.max(1, Math.round(waitedMs / 1_000)) * 1_000)
+  switch (cause) {
+    case 'passedOver':
+      return 'has read newer records in other partitions, but not this one'
+    case 'noProgress':
+      return `its consumer has not got past this record in ${wait()}`
+    case 'restarts':
+      return 'its consumers restart without getting past this record'
+    case 'transaction':
+      return 'its next record is in an open transaction'
+    case 'noMembers':
+      return 'has no members'
+    case 'unassigned':
+      return `no member is assigned to ${name}`
+    case 'blocked':
+      return 'its consumer is stuck in another partition'
+    case 'backlog':
+      if (forecast.trend === 'falling') return forecastText(forecast)
+      return readPerSecond === null || writtenPerSecond === null
+        ? ''
+        : `consumes ${formatRate(readPerSecond)} while producers write ${formatRate(writtenPerSecond)}`
+    case 'watching':
+      return 'not watched long enough to tell slow from stuck'
+    case 'checkpoints':
+      return 'has no members, but may commit at checkpoints, as Flink does'
+    case 'noCommit':
+      return `has no commit in ${name}: it is stuck at the first record, or started at the end of the log`
+    case 'beyondEnd':
+      return `its offset in ${name} is beyond the end of the log`
+    case 'noDelay':
+      return 'its delay is not known yet'
+    case 'none':
+      return ''
+    default:
+      return assertNever(cause)
+  }
+}
