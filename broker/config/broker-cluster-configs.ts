@@ -147,6 +147,12 @@ export const brokerClusterConfigs = [
     'Whether the broker creates a missing topic when a client requests its metadata.',
   ),
   boolean(
+    'loupe.auto.create.topics.wait',
+    false,
+    'Whether a Metadata request that creates a topic waits for its leaders, as in Redpanda. Apache Kafka answers at once with an error, and the client asks again.',
+    { listing: 'hidden', isLoupeOnly: true },
+  ),
+  boolean(
     'auto.leader.rebalance.enable',
     true,
     'Whether the controller checks all partitions at regular intervals and elects their preferred leaders.',

@@ -6,6 +6,7 @@ import { type BrokerConfigSources, resolveBrokerConfig } from './resolve.ts'
 /** The parsed configs of a broker. Contains only the configs that Loupe's broker implements. */
 export interface BrokerSettings {
   readonly autoCreateTopics: boolean
+  readonly waitsForCreatedTopics: boolean
   readonly isDeleteTopicEnabled: boolean
   readonly numPartitions: number
   readonly defaultReplicationFactor: number
@@ -149,6 +150,7 @@ export function brokerSettingsFrom(sources: BrokerConfigSources): BrokerSettings
   const readBoolean = (name: string) => isTrue(readString(name))
   return {
     autoCreateTopics: readBoolean('auto.create.topics.enable'),
+    waitsForCreatedTopics: readBoolean('loupe.auto.create.topics.wait'),
     isDeleteTopicEnabled: readBoolean('delete.topic.enable'),
     numPartitions: readNumber('num.partitions'),
     defaultReplicationFactor: readNumber('default.replication.factor'),

@@ -1,3 +1,4 @@
+import { waitUntil } from '../base/wait-until.ts'
 import type { BrokerImage } from '../metadata/brokers.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { isLegalTopicName } from '../metadata/topic-name.ts'
@@ -29,11 +30,16 @@ const FIRST_VERSION_WITH_NULL_TOPICS = 1
  */
 const FIRST_VERSION_WITH_TOPIC_IDS = 12
 
+/** A creation takes milliseconds. One that the controller refuses costs the client this time, and then gives the usual error. */
+const CREATION_WAIT = { timeoutMs: 3_000, intervalMs: 5, maxIntervalMs: 100 }
+
+const CREATION_ERRORS = [errorCode('UNKNOWN_TOPIC_OR_PARTITION'), errorCode('LEADER_NOT_AVAILABLE')]
+
 /**
  * Metadata (key 3), v0-v13. Reads this broker's metadata image. If `topics` is null (or empty in v0), the response
  * contains all topics. From v1 onwards, an empty list selects no topics. If the client and the broker allow it, the
  * controller creates missing topics. The response still reports UNKNOWN_TOPIC_OR_PARTITION for these topics, and the
- * client retries, as in Apache Kafka.
+ * client retries, as in Apache Kafka. With `loupe.auto.create.topics.wait`, the response waits for them, as in Redpanda.
  */
 export const metadataHandler = brokerHandler({
   api: metadata,
@@ -46,7 +52,7 @@ export const metadataHandler = brokerHandler({
       )
       return { brokers: [], clusterId: null, controllerId: -1, topics }
     }
-    return {
+    const respond = () => ({
       brokers: reachableBrokers(services).map((broker) => endpointOf(broker, session.listener)),
       clusterId: services.clusterId,
       controllerId: controllerIdToReport(services),
@@ -54,7 +60,16 @@ export const metadataHandler = brokerHandler({
       clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
         ? authorizedClusterOperations(session)
         : OPERATIONS_NOT_REQUESTED,
-    }
+    })
+    const response = respond()
+    const { autoCreateTopics, waitsForCreatedTopics } = services.configs.broker
+    if (!waitsForCreatedTopics || !autoCreateTopics || !request.allowAutoTopicCreation) return response
+    const createdNames = response.topics
+      .filter((topic) => CREATION_ERRORS.includes(topic.errorCode ?? 0))
+      .map(({ name }) => name ?? '')
+    if (createdNames.length === 0) return response
+    const areCreated = () => createdNames.every((name) => services.image.topics.get(name) !== undefined)
+    return waitUntil(areCreated, { ...CREATION_WAIT, clock: services.runtime.clock }).then(respond)
   },
 })
 
