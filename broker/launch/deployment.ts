@@ -15,6 +15,8 @@ export interface DeploymentAccess {
   readonly listeners: readonly ListenerSettings[]
   /** The id of a new cluster. Stored data keeps its own. */
   readonly clusterId?: string | undefined
+  /** What the image sets although the file does not. Kafka's defaults apply to all other configs. */
+  readonly imageConfigs: Readonly<Record<string, string>>
   readonly scramUsers: readonly ScramUser[]
   /** 0 selects a free port. The services ask for no login, as in a Compose file. */
   readonly servicePorts: Readonly<Partial<Record<ServiceName, number>>>

@@ -193,8 +193,8 @@ const PROTOCOLS = { ssl: 'SSL', sasl_plaintext: 'SASL_PLAINTEXT', sasl_ssl: 'SAS
 /** Kafka's default replication factor for internal topics. A cluster with fewer brokers uses one replica per broker. */
 const INTERNAL_REPLICATION_FACTOR = 3
 
-/** Returns the configs that override Kafka's defaults in a small local cluster. */
-function localClusterConfigs(brokerCount: number): Readonly<Record<string, string>> {
+/** Returns the configs without which a small cluster could not create its internal topics. */
+function replicationConfigs(brokerCount: number): Readonly<Record<string, string>> {
   const internalReplicationFactor = String(Math.min(INTERNAL_REPLICATION_FACTOR, brokerCount))
   return {
     'offsets.topic.replication.factor': internalReplicationFactor,
@@ -202,14 +202,18 @@ function localClusterConfigs(brokerCount: number): Readonly<Record<string, strin
     'transaction.state.log.min.isr': String(Math.min(2, brokerCount)),
     'share.coordinator.state.topic.replication.factor': internalReplicationFactor,
     'share.coordinator.state.topic.min.isr': String(Math.min(2, brokerCount)),
-    'share.coordinator.state.topic.segment.bytes': '4194304',
-    // Small segments, so that compaction removes old records early.
-    'offsets.topic.segment.bytes': '4194304',
-    // By default, Kafka delays the first rebalance of a group by three seconds to wait for more members. A local
-    // cluster does not need this delay.
-    'group.initial.rebalance.delay.ms': '0',
-    'group.streams.initial.rebalance.delay.ms': '0',
   }
+}
+
+/** Configs that suit a developer's machine. The cluster of a file does not get them, because it must equal its image. */
+const CONVENIENT_CONFIGS = {
+  'share.coordinator.state.topic.segment.bytes': '4194304',
+  // Small segments, so that compaction removes old records early.
+  'offsets.topic.segment.bytes': '4194304',
+  // By default, Kafka delays the first rebalance of a group by three seconds to wait for more members. A local
+  // cluster does not need this delay.
+  'group.initial.rebalance.delay.ms': '0',
+  'group.streams.initial.rebalance.delay.ms': '0',
 }
 
 /**
@@ -283,8 +287,8 @@ export function openLocalCluster(options: {
     release: options.release ?? NEWEST_RELEASE,
     isolation: options.isolation ?? 'thread',
     configs: {
-      ...localClusterConfigs(options.brokers),
-      ...(racks.length === 0 ? {} : RACK_CONFIGS),
+      ...replicationConfigs(options.brokers),
+      ...(deployment?.imageConfigs ?? { ...CONVENIENT_CONFIGS, ...(racks.length > 0 && RACK_CONFIGS) }),
       ...PROFILE_CONFIGS[options.profile],
       ...options.configs,
     },

@@ -12,6 +12,7 @@ import {
   readImageClusterId,
   readImageConfigs,
   readImageServices,
+  readUnsaidConfigs,
 } from './image-defaults.ts'
 import { isConfiguring, isServerStart, programOf } from './known-programs.ts'
 import { isFile, readText } from './local-files.ts'
@@ -27,6 +28,8 @@ const JAAS_OPTION = '-Djava.security.auth.login.config'
 export interface BrokerDefinition {
   readonly name: string
   readonly properties: Marked<string>
+  /** The configs that its image sets although the file does not, where they differ from Kafka's defaults. */
+  readonly imageConfigs?: Readonly<Record<string, string>>
   readonly clusterId?: string | undefined
   /** Null if the broker listens on this machine itself. */
   readonly ports: Marked<PublishedPort> | null
@@ -134,6 +137,10 @@ export function readKafkaService(service: ComposeService, calls: readonly Call[]
   return {
     name: service.name,
     properties,
+    imageConfigs: readUnsaidConfigs(service, {
+      hasOwnFile: text !== undefined,
+      hasVariables: names.length > 0,
+    }),
     clusterId: clusterId?.includes(UNKNOWN) ? undefined : clusterId?.trim() || undefined,
     ports: service.usesHostNetwork ? null : service.ports,
     portCauses: new Map(),

@@ -41,7 +41,10 @@ export async function finishDeployment(
     },
     { refusedTopics: [...refusals.keys()], actualId: cluster.clusterId },
   )
-  return { ...report, leftOut: [...problems, ...report.leftOut] }
+  return {
+    ...report,
+    leftOut: [...problems, ...deployment.compareConfigs(cluster.options.configs), ...report.leftOut],
+  }
 }
 
 /** Returns the report as lines for a terminal. */

@@ -1,6 +1,7 @@
 /** What the known images do with their variables. Sources: the start scripts of each image. */
 import type { ServiceName } from '#broker'
 import type { ComposeService } from './compose-service.ts'
+import { findKafkaVersion } from './service-kinds.ts'
 
 export type ReadVariable = (name: string) => string | undefined
 type Entry = readonly [string, string]
@@ -20,10 +21,46 @@ const CONFLUENT_LOCAL: readonly Entry[] = Object.entries({
   'listener.security.protocol.map': 'CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT',
   listeners: 'PLAINTEXT://localhost:29092,CONTROLLER://localhost:29093,PLAINTEXT_HOST://0.0.0.0:9092',
   'advertised.listeners': 'PLAINTEXT://localhost:29092,PLAINTEXT_HOST://localhost:9092',
+})
+
+/** Kafka's sample `server.properties` has these, and so has `confluent-local`. */
+const SINGLE_REPLICAS = {
   'offsets.topic.replication.factor': '1',
   'transaction.state.log.replication.factor': '1',
   'transaction.state.log.min.isr': '1',
-})
+}
+const SINGLE_SHARE_REPLICAS = {
+  'share.coordinator.state.topic.replication.factor': '1',
+  'share.coordinator.state.topic.min.isr': '1',
+}
+const NO_REBALANCE_DELAY = { 'group.initial.rebalance.delay.ms': '0' }
+
+/**
+ * Returns the configs of an image that differ from the defaults of the newest Kafka, although the file does not name them.
+ * Confluent's images write a file with only the variables. Apache's does so too, but falls back on Kafka's sample file if
+ * there is no variable. The other images edit that sample file, which has no rebalance delay before Kafka 4.0.
+ */
+export function readUnsaidConfigs(
+  service: ComposeService,
+  { hasOwnFile, hasVariables }: { readonly hasOwnFile: boolean; readonly hasVariables: boolean },
+): Record<string, string> {
+  const { image } = service
+  // The tag of Debezium's image is its own version.
+  const isBefore4 =
+    Number.parseInt(findKafkaVersion(service) ?? '4', 10) < 4 ||
+    /debezium\/kafka:([0-2]\.|3\.[01]\b)/.test(image)
+  // Kafka 4.0 has begun to refuse records that are more than an hour ahead (KIP-1030).
+  const ofVersion = isBefore4 ? { 'log.message.timestamp.after.max.ms': '9223372036854775807' } : {}
+  if (image.includes('confluent-local')) return { ...ofVersion, ...SINGLE_REPLICAS, ...NO_REBALANCE_DELAY }
+  const isApache = /(^|\/)apache\/kafka/.test(image)
+  const hasSampleFile = isApache ? !hasVariables : /bitnami|wurstmeister|debezium/.test(image)
+  if (hasOwnFile || !hasSampleFile) return ofVersion
+  return {
+    ...ofVersion,
+    ...SINGLE_REPLICAS,
+    ...(isBefore4 ? !isApache && NO_REBALANCE_DELAY : SINGLE_SHARE_REPLICAS),
+  }
+}
 
 /** Returns the configs that an image sets, unless a variable names them. */
 export function readImageConfigs(service: ComposeService, read: ReadVariable, isBitnami: boolean): Entry[] {

@@ -340,3 +340,49 @@ it.each(['"a\n    image: b', '[a,\n    image: b'])('refuses a value without an e
   fs.writeFileSync(file, `services:\n  kafka:\n    command: ${value}\n`)
   await expect(readDeployment({ kind: 'compose', paths: [file] }, {})).rejects.toThrow('is not valid YAML')
 })
+
+it('speaks only of the services that use Kafka, and starts what they need', async () => {
+  const others = {
+    redis: { image: 'redis:7', environment: { KAFKA_BROKERS: 'kafka:29092' } },
+    grafana: { image: 'grafana/grafana', depends_on: ['kafka'] },
+    web: { build: '.', depends_on: ['db'] },
+    db: { image: 'postgres:16' },
+    mail: { image: 'mailhog/mailhog', profiles: ['debug'] },
+  }
+  const quiet = await read(others)
+  expect([quiet.docker, quiet.leftOut]).toEqual([[], (await read({})).leftOut])
+  const { docker } = await read({
+    ...others,
+    billing: { build: '.', depends_on: ['kafka', 'db'] },
+    feed: { image: 'feed', environment: { BROKERS: 'broker:29092' } },
+  })
+  expect(docker).toEqual([
+    expect.stringMatching(/^billing, feed: .* --no-deps billing feed db$/),
+    expect.stringMatching(/^feed: in BROKERS/),
+  ])
+})
+
+it.each([
+  [['data:/var/lib/kafka/data'], {}, true],
+  [['./kafka:/bitnami'], {}, true],
+  [['state:/mnt/k'], { KAFKA_LOG_DIRS: '/mnt/k/one' }, true],
+  [['./logs:/var/log/kafka/logs', './secrets:/etc/kafka/secrets'], {}, false],
+])('tells whether Docker keeps the data with the volumes %j', async (volumes, environment, isKept) => {
+  expect((await read(withVariables(environment, { volumes }))).hasDataVolume).toBe(isKept)
+})
+
+it.each([
+  ['confluentinc/cp-kafka:7.6.1', undefined, undefined, true],
+  ['confluentinc/confluent-local:8.0.0', '0', '1', false],
+  ['apache/kafka:4.0.0', undefined, undefined, false],
+  ['bitnami/kafka:3.6', '0', '1', true],
+  ['bitnami/kafka:4.0', undefined, '1', false],
+  ['wurstmeister/kafka', '0', '1', true],
+])('takes what %s sets without a variable', async (image, delay, replicas, acceptsFutureRecords) => {
+  const { imageConfigs } = await read({ kafka: { image } })
+  expect([
+    imageConfigs['group.initial.rebalance.delay.ms'],
+    imageConfigs['transaction.state.log.replication.factor'],
+    'log.message.timestamp.after.max.ms' in imageConfigs,
+  ]).toEqual([delay, replicas, acceptsFutureRecords])
+})

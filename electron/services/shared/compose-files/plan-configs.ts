@@ -1,5 +1,5 @@
 /** Selects the configs of another cluster that a local cluster can take. */
-import { checkConfigs, KafkaError } from '#broker'
+import { checkConfigs, KafkaError, type KafkaRelease } from '#broker'
 import { groupBy } from '#broker/base/group-by'
 import { brokerConfigs } from '#broker/config/broker-configs'
 import { findNearestName } from '#contract/logic/nearest-name'
@@ -11,6 +11,8 @@ const REPLICA_CONFIG = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/
 /** Strimzi ignores most of these too. The files of a project must not change who reaches the cluster, or where it writes. */
 const DEPLOYMENT_CONFIG =
   /^(listener|advertised\.|inter\.broker\.listener|controller\.listener|sasl\.|ssl\.|security\.|authorizer\.|super\.users|remote\.log\.|rsm\.|rlmm\.|strimzi\.|inter\.broker\.protocol)|\.(dirs?|path|file)$/
+/** The one config whose default differs from Kafka's. It has no effect until a topic asks for tiered storage. */
+const TIERED_CONFIG = 'remote.log.storage.system.enable'
 const SKIPPED_CONFIGS = [
   [/^confluent\./, 'It belongs to Confluent Platform.'],
   [/^(listener\.name|sasl|ssl)\./, 'No open listener uses it.'],
@@ -65,4 +67,37 @@ export function planConfigs(brokers: readonly BrokerDefinition[], notes: Notes):
   for (const [reason, items] of groupBy(skipped, (item) => item.reason))
     notes.leaveOut(`${items.map(({ name }) => name).join(', ')}: ${reason}`)
   return configs
+}
+
+/**
+ * Names the configs in which a running cluster differs from its files and their image: those of flags, and the replicas
+ * of internal topics, which Loupe lowers to the number of brokers. Redpanda lowers them too.
+ */
+export function compareConfigs(
+  actual: Readonly<Record<string, string>>,
+  planned: Readonly<Record<string, string>>,
+  { release, isRedpanda }: { readonly release: KafkaRelease | undefined; readonly isRedpanda: boolean },
+): string[] {
+  // Share groups are on by default from Kafka 4.2.
+  const hasShareGroups = release === undefined || release >= '4.2'
+  const differences = Object.entries(actual).flatMap(([name, value]) => {
+    const definition = brokerConfigs.get(name)
+    const expected = planned[name] ?? definition?.default
+    if (definition === undefined || definition.isSensitive || DEPLOYMENT_CONFIG.test(name)) return []
+    if (value === expected || (name.startsWith('share.') && (isRedpanda || !hasShareGroups))) return []
+    const isLowered =
+      /^(offsets|transaction|share)\./.test(name) && REPLICA_CONFIG.test(name) && !(name in planned)
+    return isLowered && isRedpanda
+      ? []
+      : [{ isLowered, text: `${name} is ${value} instead of ${expected ?? 'unset'}` }]
+  })
+  const lines = [...groupBy(differences, ({ isLowered }) => isLowered)].map(([isLowered, items]) => {
+    const list = items.map(({ text }) => text).join(', ')
+    return isLowered
+      ? `${list}. With too few brokers, Apache Kafka cannot create these internal topics, and what needs them fails there.`
+      : `${list}, because of the options of this start.`
+  })
+  return (actual[TIERED_CONFIG] ?? 'true') === 'true' && !isRedpanda
+    ? [...lines, `${TIERED_CONFIG} is true instead of false, so that topics can use tiered storage.`]
+    : lines
 }

@@ -25,6 +25,10 @@ const TAKEN: Readonly<Record<ServiceName, RegExp>> = {
 /** Debezium's image reads these without a prefix. */
 const DEBEZIUM_VARIABLE = /^(GROUP_ID|(CONFIG|OFFSET|STATUS)_STORAGE_TOPIC|(KEY|VALUE)_CONVERTER|REST_PORT)$/
 
+/** These never connect to Kafka, although a shared `env_file` or the order of the start can link them to it. */
+const NO_CLIENT_IMAGE =
+  /(^|\/)(redis(-stack)?|valkey|memcached|postgres(ql)?|postgis|timescaledb|mysql|mariadb|mongo(db)?|elasticsearch|kibana|grafana(-oss)?|prometheus|nginx)([:@]|$)/
+
 /** The services that Loupe runs in place of containers. */
 export interface ServicePlan {
   readonly ports: Partial<Record<ServiceName, number>>
@@ -147,6 +151,19 @@ function takeExports(
   environment.replace([...[...environment.all].filter((entry) => !isSetting(entry)), ...after])
 }
 
+/** `hostNames` are those of the brokers and of the services beside them. */
+export function usesKafka(service: ComposeService, hostNames: readonly string[]): boolean {
+  const { name, image, environment, command, laterCommands, dependencies } = service
+  if (NO_CLIENT_IMAGE.test(image)) return false
+  const texts = [name, image, ...command, ...laterCommands.flat(), ...[...environment.all].flat()]
+  return (
+    texts.some((text) => /kafka|redpanda|bootstrap.?server|schema.?registry/i.test(text)) ||
+    [...dependencies, ...texts.flatMap((text) => text.split(/[^\w.-]+/))].some((word) =>
+      hostNames.includes(word),
+    )
+  )
+}
+
 /** `targets` gives the replacement of each host name. */
 export function findAddressUses(
   services: readonly ComposeService[],
@@ -167,16 +184,27 @@ export function describeDocker(
   {
     files,
     names,
+    neededNames,
     uses,
   }: {
     readonly files: readonly string[]
+    /** The services that use Kafka. */
     readonly names: readonly string[]
+    /** These, and the services that they depend on. */
+    readonly neededNames: readonly string[]
     readonly uses: readonly AddressUse[]
   },
   addresses: Partial<Record<AddressUse['target'], string | undefined>>,
 ): string[] {
   if (names.length === 0) return []
-  const command = ['docker', 'compose', ...files.flatMap((file) => ['-f', file]), 'up', '--no-deps', ...names]
+  const command = [
+    'docker',
+    'compose',
+    ...files.flatMap((file) => ['-f', file]),
+    'up',
+    '--no-deps',
+    ...neededNames,
+  ]
   const changes = uses.map(({ service, variable, address, target }) => {
     const replacement = addresses[target]?.replace(/^https?:\/\//, '') ?? "Loupe's address for containers"
     return `${service}: in ${variable}, replace ${address} with ${replacement}.`

@@ -17,7 +17,7 @@ import { plural } from '#contract/logic/format-number'
 import type { BrokerDefinition } from './broker-definition.ts'
 import { readLoopbackNames, refuse } from './local-files.ts'
 import { Notes } from './notes.ts'
-import { planConfigs } from './plan-configs.ts'
+import { compareConfigs, planConfigs } from './plan-configs.ts'
 import { planListeners } from './plan-listeners.ts'
 import { planSecurityConfigs } from './plan-logins.ts'
 import { describeDocker, type ServicePlan } from './plan-services.ts'
@@ -50,6 +50,10 @@ export interface Deployment extends DeploymentAccess, Omit<ServicePlan, 'ports'>
   readonly security: 'sasl_plaintext' | undefined
   readonly topics: readonly SetupTopic[]
   readonly acls: readonly Acl[]
+  /** True if Docker would keep the brokers' data. */
+  readonly hasDataVolume: boolean
+  /** Returns a sentence for each group of configs in which the running cluster differs from the image. */
+  compareConfigs(actual: Readonly<Record<string, string>>): string[]
   /** The arguments are known after the start. `addresses` are those for containers. */
   describe(
     addresses?: Parameters<typeof describeDocker>[1],
@@ -68,7 +72,7 @@ export async function readDeployment(
       refuse(`A listener binds to an IPv4 address such as 172.17.0.1, not to "${host}".`)
   const notes = new Notes()
   const variables = new Map(Object.entries(environment).map(([name, value = '']) => [name, value]))
-  const { brokers, release, setup, plan, portOwners, docker, reportRest } =
+  const { brokers, release, setup, plan, portOwners, docker, hasDataVolume, reportRest } =
     source.kind === 'compose'
       ? readCompose(source, variables, notes)
       : readProperties(source.paths, variables, notes)
@@ -86,7 +90,7 @@ export async function readDeployment(
       `The ${SERVICES[name].name}, on ${ports[name] ? `port ${ports[name]}` : 'a free port'} and without a login.`,
     )
   }
-  if (source.containers !== undefined || docker.names.length > 0) {
+  if (source.containers !== undefined || docker.hasOthers) {
     const usedPorts = [
       ...portOwners.keys(),
       ...listeners.flatMap((each) => each.brokers?.map(({ port }) => port) ?? []),
@@ -105,7 +109,7 @@ export async function readDeployment(
   const isSecured = hasAuthorizer || listeners.some(({ protocol }) => protocol !== 'PLAINTEXT')
   const securityConfigs = isSecured ? planSecurityConfigs(brokers, notes) : {}
   const configs = { ...planConfigs(brokers, notes), ...securityConfigs }
-  const { clusterId } = first
+  const { clusterId, imageConfigs = {} } = first
   if (brokers.some((each) => each.clusterId !== clusterId))
     notes.leaveOut(`The cluster ids of the brokers differ. All get that of ${first.name}.`)
   if (!isSecured && setup.scramUsers.length > 0) notes.leaveOut('The SCRAM users: no listener has SASL.')
@@ -122,6 +126,14 @@ export async function readDeployment(
     release,
     racks,
     configs,
+    imageConfigs,
+    hasDataVolume,
+    compareConfigs: (actual) =>
+      compareConfigs(
+        actual,
+        { ...imageConfigs, ...configs },
+        { release, isRedpanda: 'loupe.auto.create.topics.wait' in imageConfigs },
+      ),
     security: isSecured ? 'sasl_plaintext' : undefined,
     listeners: renameListeners(listeners, { ownName: isSecured ? 'SASL_PLAINTEXT' : 'PLAINTEXT' }),
     scramUsers,

@@ -6,7 +6,7 @@ import { MAX_LOCAL_BROKERS } from '#contract/local-cluster'
 import { type BrokerDefinition, readKafkaService, readPropertiesFile } from './broker-definition.ts'
 import { readComposeFiles } from './compose-file.ts'
 import type { ComposeService } from './compose-service.ts'
-import { CANNOT_MATTER, formatPorts, reportLeftOver, sortUnused } from './left-over.ts'
+import { CANNOT_MATTER, formatPorts, hasDataMount, reportLeftOver, sortUnused } from './left-over.ts'
 import { refuse } from './local-files.ts'
 import type { Notes } from './notes.ts'
 import {
@@ -15,6 +15,7 @@ import {
   addServicePort,
   findAddressUses,
   type ServicePlan,
+  usesKafka,
 } from './plan-services.ts'
 import { OWN_HOSTS, ServiceSetup, Setup } from './plan-setup.ts'
 import { readRedpandaService } from './redpanda.ts'
@@ -152,7 +153,12 @@ export function readCompose(
     )
   for (const { service } of members.filter((each) => each.service.image !== first.service.image))
     notes.leaveOutOf(service.name, `Its own image. All brokers act as the version of ${first.service.name}.`)
-  const others = having('docker').map(({ service }) => service)
+  const others = having('docker')
+  const users = others.filter((part) => isConcerned(part, parts)).map(({ service }) => service)
+  // `--no-deps` keeps Docker from starting its Kafka, so the command must name the rest of what these services need.
+  const needed = new Set(users)
+  for (const { dependencies } of needed)
+    for (const { service } of others) if (dependencies.includes(service.name)) needed.add(service)
   return {
     brokers,
     release,
@@ -163,7 +169,16 @@ export function readCompose(
         [...ports.all.values()].map(({ host }) => [host ?? 0, name] as const),
       ),
     ),
-    docker: { files, names: others.map(({ name }) => name), uses: findAddressUses(others, targets) },
+    docker: {
+      files,
+      hasOthers: others.length > 0,
+      names: users.map(({ name }) => name),
+      neededNames: [...needed].map(({ name }) => name),
+      uses: findAddressUses(users, targets),
+    },
+    hasDataVolume: members.some(({ service, broker }) =>
+      hasDataMount(service, broker?.properties.all.get('log.dirs') ?? broker?.properties.all.get('log.dir')),
+    ),
     /** Call this after all plans. */
     reportRest: () => {
       const keys = sortUnused([project], (name) => CANNOT_MATTER.key.test(name), notes)
@@ -205,7 +220,8 @@ export function readProperties(
     setup: new Setup(),
     plan: { ports: {} },
     portOwners: new Map(),
-    docker: { files: [...files], names: [], uses: [] },
+    docker: { files: [...files], hasOthers: false, names: [], neededNames: [], uses: [] },
+    hasDataVolume: false,
     reportRest: () => {},
   }
 }
@@ -224,10 +240,18 @@ function readPart(service: ComposeService, serviceNames: readonly string[]) {
   return { service, kind, broker: kind === 'kafka' ? readKafkaService(service, calls) : null }
 }
 
+/** True for the services of which the report speaks: the parts of Kafka, and their clients. */
+function isConcerned({ kind, service }: Part, parts: readonly Part[]): boolean {
+  const hostNames = parts.flatMap((part) =>
+    ['other', 'ui', 'zookeeper'].includes(part.kind) ? [] : part.service.hostNames,
+  )
+  return kind !== 'other' || usesKafka(service, hostNames)
+}
+
 /** Without an active profile that has a broker, Loupe takes the first profile that has one. */
 function selectRunning(all: readonly Part[], chosen: readonly string[], notes: Notes): readonly Part[] {
   const parts = all.filter(({ service }) => service.replicaCount > 0)
-  for (const { service } of all.filter((part) => !parts.includes(part)))
+  for (const { service } of all.filter((part) => !parts.includes(part) && isConcerned(part, all)))
     notes.leaveOutOf(service.name, 'It has 0 replicas, so it does not run.')
   const select = (names: readonly string[]) =>
     parts.filter(
@@ -240,7 +264,9 @@ function selectRunning(all: readonly Part[], chosen: readonly string[], notes: N
     : (parts.find(({ broker }) => broker !== null)?.service.profiles.slice(0, 1) ?? [])
   for (const name of fallback) notes.take(`The profile ${name}, which has the broker.`)
   const selected = select([...chosen, ...fallback])
-  const names = parts.filter((part) => !selected.includes(part)).map(({ service }) => service.name)
+  const names = parts
+    .filter((part) => !selected.includes(part) && isConcerned(part, all))
+    .map(({ service }) => service.name)
   if (names.length > 0)
     notes.leaveOut(`${names.join(', ')}: in a profile that COMPOSE_PROFILES does not name.`)
   return selected

@@ -24,8 +24,16 @@ const KAFKA_NAMES: Readonly<Record<string, string>> = {
   retention_bytes: 'log.retention.bytes',
   group_min_session_timeout_ms: 'group.min.session.timeout.ms',
   group_max_session_timeout_ms: 'group.max.session.timeout.ms',
+  group_initial_rebalance_delay: 'group.initial.rebalance.delay.ms',
+  group_topic_partitions: 'offsets.topic.num.partitions',
   rack: 'broker.rack',
   node_id: 'node.id',
+}
+/** Redpanda's defaults, where clients can tell them from Kafka's. */
+const DEFAULTS = {
+  'loupe.auto.create.topics.wait': 'true',
+  'group.max.session.timeout.ms': '300000',
+  'message.max.bytes': '1048576',
 }
 const TRANSLATED =
   /^(enable_sasl|kafka_enable_authorization|superusers|sasl_mechanisms|(advertised_)?kafka_api|kafka_api_tls|seed_servers|rpk|developer_mode)$/
@@ -63,6 +71,7 @@ export function readRedpandaService(service: ComposeService, calls: readonly Cal
   settings['auto_create_topics_enabled'] ??= mode === 'dev-container'
   if (String(settings['auto_create_topics_enabled']) !== 'true')
     service.problems.add('As in Redpanda without auto_create_topics_enabled, no topic is created on demand.')
+  service.problems.add('Loupe acts as Apache Kafka, with its APIs and the names of its configs.')
   const strictName = Object.keys(settings).find((name) => ACCESS_SETTING.test(name) && !TRANSLATED.test(name))
   if (strictName !== undefined)
     refuse(
@@ -143,6 +152,7 @@ export function readRedpandaService(service: ComposeService, calls: readonly Cal
   return {
     name: service.name,
     properties: marked,
+    imageConfigs: { ...DEFAULTS, 'offsets.topic.num.partitions': mode === 'dev-container' ? '3' : '16' },
     ports: service.usesHostNetwork ? null : service.ports,
     portCauses: new Map(),
     jaasText: '',
