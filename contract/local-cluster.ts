@@ -41,7 +41,7 @@ export const LocalClusterSettings = z.object({
   name: Name,
   brokerCount: z.int().min(1).max(MAX_LOCAL_BROKERS),
   kafkaVersion: KafkaVersion,
-  /** The port of broker 1; the other brokers use the next ports. 0 selects free ports at each start. */
+  /** The port of broker 1; the other brokers use the next ports. 0 selects free ports, which the cluster keeps. */
   port: z.int().min(0).max(65_535),
   /** True for TLS, SASL and ACLs. */
   isSecured: z.boolean(),
@@ -203,6 +203,27 @@ export const BrokerRemoval = z.object({
 })
 export type BrokerRemoval = z.infer<typeof BrokerRemoval>
 
+/** A running cluster of Loupe with some of its ports. The id is null if `loupe cluster` runs it. */
+export const PortOwner = z.object({
+  connectionId: ConnectionId.nullable(),
+  name: z.string(),
+  ports: z.array(z.int()),
+})
+export type PortOwner = z.infer<typeof PortOwner>
+
+/** Why a cluster cannot start beside other clusters of Loupe. */
+export const PortClash = z.object({
+  message: z.string(),
+  owners: z.array(PortOwner),
+  /** True if Loupe has selected all these ports, so that the cluster can take others. */
+  canMove: z.boolean(),
+})
+export type PortClash = z.infer<typeof PortClash>
+
+/** What a start does if another local cluster has one of its ports: stop that cluster, or take other ports for good. */
+export const PortChoice = z.enum(['take', 'move'])
+export type PortChoice = z.infer<typeof PortChoice>
+
 /** State of the local cluster and of each node. */
 export const LocalClusterStatus = z.object({
   connectionId: ConnectionId,
@@ -251,6 +272,12 @@ export const LocalClusterStatus = z.object({
   rackDelayMs: z.number(),
   /** When the nodes last began to be short of processor time, or null. */
   shortageAtMs: z.number().nullable(),
+  /** True while the cluster runs, and while it is stopped only for an operation such as a snapshot. */
+  isActive: z.boolean().optional(),
+  /** Set after the creation or a refused start, for as long as another cluster has the ports. */
+  portClash: PortClash.optional(),
+  /** Set if the cluster runs on other ports than before. */
+  portNotice: z.string().optional(),
   /** What the last start has made of the Compose file, as sentences. */
   report: z.record(z.enum(['taken', 'leftOut', 'docker']), z.array(z.string()).readonly()).optional(),
 })
@@ -350,13 +377,16 @@ export const localCluster = {
     output: z.object({}),
   }),
   start: mutation({
-    doc: 'Starts all stopped nodes; resolves when every node accepts requests.',
+    doc: 'Starts all stopped nodes; resolves when every node accepts requests. Without `onPortClash`, it fails if another local cluster has one of the ports.',
     effect: 'cluster-change',
-    input: OfCluster.extend({ brokerCount: z.number().int().min(1).max(MAX_LOCAL_BROKERS).optional() }),
+    input: OfCluster.extend({
+      brokerCount: z.number().int().min(1).max(MAX_LOCAL_BROKERS).optional(),
+      onPortClash: PortChoice.optional(),
+    }),
     output: LocalClusterStatus,
   }),
   stop: mutation({
-    doc: 'Stops every node cleanly, without data loss.',
+    doc: 'Stops every node cleanly, without data loss. The cluster stays stopped at the next start of the app.',
     effect: 'cluster-change',
     input: OfCluster,
     output: LocalClusterStatus,

@@ -13,6 +13,7 @@ import { type RunningWorker, startWorker } from '../cluster/start-worker.ts'
 import type { WorkerEntry } from '../cluster/worker-entries.ts'
 import { basicAuthorization, type HttpEndpoint } from '../http/http-client.ts'
 import { CONTAINER_PORT_OFFSET, openPortRelay } from '../http/port-relay.ts'
+import { isPortInUse } from '../ports/claim-port.ts'
 import { listenOnFirstFreePort } from '../ports/free-ports.ts'
 import type { ServiceSecurity } from './service-guard.ts'
 
@@ -64,8 +65,10 @@ export interface OpenService {
 export interface HostOptions {
   /** 0 selects any free port. Null selects the service's default port, or the next free one. */
   readonly port: number | null
-  /** Ports that other services will open, which the port for containers leaves free. */
+  /** Ports that other services will open, which the search for a free port skips. */
   readonly reservedPorts?: readonly number[] | undefined
+  /** The ports of the last run. If they are free, they win over the default port and over 0. */
+  readonly kept?: { readonly port: number | undefined; readonly containerPort: number | undefined }
   /**
    * If true, the thread starts at once and owns the port. The service then also responds while this thread is blocked,
    * for example by a test that runs `curl` with `execSync`.
@@ -111,9 +114,8 @@ export async function hostService<Settings extends ServiceSettings>(
   const { containers } = settings
   const openContainerRelay = (bindHost: string) => {
     const listenOn = (relayPort: number) => openPortRelay(relayPort, async () => port, bindHost)
-    return options.port === 0
-      ? listenOn(0)
-      : listenOnFirstFreePort(definition.defaultPort + CONTAINER_PORT_OFFSET, listenOn, options.reservedPorts)
+    const firstPort = options.port === 0 ? 0 : definition.defaultPort + CONTAINER_PORT_OFFSET
+    return listenOnSelectedPort(listenOn, { ...options, firstPort, keptPort: options.kept?.containerPort })
   }
   const containerRelay =
     containers &&
@@ -170,12 +172,16 @@ class ServiceHost<Settings extends ServiceSettings> {
 
   /** Returns the port of the service. */
   async open(): Promise<number> {
-    const { port, isEager } = this.#options
+    const { port, isEager, kept, reservedPorts } = this.#options
     const listenOn = (candidatePort: number): Promise<{ readonly port: number }> =>
       isEager ? this.#startThread(candidatePort) : this.#openRelay(candidatePort)
-    const listener = await (port === null
-      ? listenOnFirstFreePort(this.#definition.defaultPort, listenOn)
-      : listenOn(port))
+    const listener = await (port
+      ? listenOn(port)
+      : listenOnSelectedPort(listenOn, {
+          firstPort: port ?? this.#definition.defaultPort,
+          keptPort: kept?.port,
+          reservedPorts,
+        }))
     await this.#resumeStoredWork()
     return listener.port
   }
@@ -258,6 +264,23 @@ class ServiceHost<Settings extends ServiceSettings> {
   #report(event: string, error: unknown): void {
     this.#options.onError(`The ${this.#definition.name} ${event}: ${describeError(error)}`)
   }
+}
+
+/** Tries `keptPort`, and then `firstPort` and higher ports. A `firstPort` of 0 selects any free port. */
+async function listenOnSelectedPort<Server>(
+  listenOn: (port: number) => Promise<Server>,
+  ports: Pick<HostOptions, 'reservedPorts'> & {
+    readonly firstPort: number
+    readonly keptPort: number | undefined
+  },
+): Promise<Server> {
+  const { firstPort, keptPort, reservedPorts } = ports
+  try {
+    if (keptPort !== undefined) return await listenOn(keptPort)
+  } catch (error) {
+    if (!isPortInUse(error)) throw error
+  }
+  return firstPort === 0 ? listenOn(0) : listenOnFirstFreePort(firstPort, listenOn, reservedPorts)
 }
 
 function createEndpoint(port: number, { security }: ServiceSettings): HttpEndpoint {

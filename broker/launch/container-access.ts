@@ -8,7 +8,7 @@ import { additionalClientListeners, type ListenerSettings } from '../cluster/nod
 import { CONTAINER_PORT_OFFSET } from '../http/port-relay.ts'
 
 /** The name of the listener for containers. */
-const CONTAINER_LISTENER = 'CONTAINERS'
+export const CONTAINER_LISTENER = 'CONTAINERS'
 
 const DEFAULT_CONTAINER_HOST = 'host.docker.internal'
 

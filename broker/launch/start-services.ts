@@ -19,7 +19,7 @@ import {
 import type { ServiceAccess } from '../ecosystem/threads/run-service.ts'
 import { createNodeDisk } from '../node/system/node-disk.ts'
 import { observeRegistry, setLabRegistry } from './cluster-lab.ts'
-import { containerHostsOf } from './container-access.ts'
+import { CONTAINER_LISTENER, containerHostsOf } from './container-access.ts'
 import { internalAccessOf } from './internal-access.ts'
 
 /** The services of a cluster. The keys are also the names of their URLs in the JSON line and in the library. */
@@ -64,11 +64,14 @@ export async function startServices(
     portOffset = 0,
     restProxy,
     deployment,
+    keptPorts = {},
     ...options
   }: HostOptions & {
     readonly names: readonly ServiceName[]
     /** Is added to the default port of each service. */
     readonly portOffset?: number | undefined
+    /** The ports of the last run, by `NAME` and `NAME/CONTAINERS`. */
+    readonly keptPorts?: Readonly<Record<string, number>> | undefined
     readonly connect?: ConnectOptions | undefined
     readonly ksql?: KsqlOptions | undefined
     readonly restProxy?: RestProxyOptions | undefined
@@ -79,7 +82,9 @@ export async function startServices(
   },
 ): Promise<ClusterServices> {
   const services = new Map<ServiceName, HostedService>()
-  const reservedPorts = Object.values(deployment?.servicePorts ?? {})
+  const filePorts = Object.values(deployment?.servicePorts ?? {})
+  const reservedPorts = [...filePorts, ...(options.reservedPorts ?? [])]
+  const findKept = (key: string) => (filePorts.includes(keptPorts[key] ?? 0) ? undefined : keptPorts[key])
   const stop = async () => {
     for (const service of [...services.values()].toReversed()) await service.stop()
   }
@@ -106,9 +111,16 @@ export async function startServices(
       const onThread =
         name === 'schemaRegistry' ? (worker: RunningWorker) => observeRegistry(cluster, worker) : undefined
       const port = deployment === undefined ? options.port : (deployment.servicePorts[name] ?? 0)
+      const kept = { port: findKept(name), containerPort: findKept(`${name}/${CONTAINER_LISTENER}`) }
       services.set(
         name,
-        await hostService<ServiceAccess>(definition, settings, { ...options, port, reservedPorts, onThread }),
+        await hostService<ServiceAccess>(definition, settings, {
+          ...options,
+          port,
+          reservedPorts,
+          kept,
+          onThread,
+        }),
       )
     }
   } catch (error) {

@@ -71,7 +71,7 @@ export async function findPortRange(
   if (firstPort === 0) return 0
   for (const port of portsToTry(firstPort, { port: firstPort, brokerCount: count })) {
     const results = await Promise.all(
-      Array.from({ length: count }, (_, index) => isFree({ host, port: port + index })),
+      Array.from({ length: count }, (_, index) => isPortFree({ host, port: port + index })),
     ) // at most 9 brokers
     if (!results.includes(false)) return port
   }
@@ -95,7 +95,8 @@ export async function listenOnFirstFreePort<Server>(
   return listenOn(0)
 }
 
-async function isFree(address: PortAddress): Promise<boolean> {
+/** True if Loupe could open the port now. */
+export async function isPortFree(address: PortAddress): Promise<boolean> {
   const opened = await claimPort(address, () => listenWith(net.createServer(), address)).catch(() => null) // a port that fails to open is not free
   await opened?.close()
   return opened !== null

@@ -72,7 +72,9 @@ test('creates a cluster, returns it to a snapshot, breaks it and deletes it', as
   await expect(clusters.getByRole('radio')).toHaveCount(1)
 })
 
-test('starts the cluster of a Compose file, and says what it left out', async ({ loupe: { page } }) => {
+test('starts the cluster of a Compose file, says what it left out, and hands its port over', async ({
+  loupe: { page },
+}) => {
   const [port] = await findFreePorts('127.0.0.1', 1)
   const file = test.info().outputPath('shop', 'compose.yaml')
   fs.mkdirSync(path.dirname(file), { recursive: true })
@@ -100,4 +102,21 @@ test('starts the cluster of a Compose file, and says what it left out', async ({
   await withKafkaClient(`localhost:${port}`, async (client) =>
     expect((await client.metadata()).topics.get('orders')?.partitions).toHaveLength(2),
   )
+
+  const name = 'prod.eu-west-1.billing.customer-account-service-integration'
+  await click(page, 'From a Compose file…')
+  await page.getByLabel('Compose file or its folder').fill(file)
+  await page.getByLabel('Name').fill(name)
+  await page.keyboard.press('Enter')
+  await expect(page.getByText(`The port ${port} belongs to shop.`)).toHaveCount(1)
+  await saveScreenshotVariants(page, 'local-clusters-port')
+  await click(page, 'Stop it, and start this cluster')
+  await expect(page.getByRole('radio', { name: /Running.*prod/ })).toBeChecked(START)
+  await page.getByRole('radio', { name: /Stopped.*shop/ }).click()
+  await saveScreenshot(page, 'local-clusters-stopped')
+  await click(page, 'Start cluster')
+  await expect(page.getByText(`The port ${port} belongs to ${name}.`)).toHaveCount(1)
+  await saveScreenshot(page, 'local-clusters-refused')
+  await goTo(page, 'Overview')
+  await saveScreenshot(page, 'local-clusters-stopped-overview')
 })

@@ -22,6 +22,7 @@ import {
 } from '#broker'
 import { DIALECTS } from '#broker/ecosystem/rest-proxy/index'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
+import { resolveProjectDirectory } from '../platform/project-clusters.ts'
 import type { ServerSettings } from '../services/config-files/server-resources.ts'
 import type { DeploymentSource } from '../services/shared/compose-files/read-deployment.ts'
 import { toConnectOptions } from './connect-flags.ts'
@@ -77,7 +78,8 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
                     resource gives defaults for --brokers, --kafka-version and --config; see docs/guides/config-as-code.md
   --compose FILE    start the cluster of a Compose file: its brokers, ports, listeners, users, configs, topics and services; see
                     docs/guides/replace-docker-kafka.md. Repeat the flag for overrides. The cluster is ephemeral unless you
-                    give --data-dir; --port 0 picks free ports instead of those of the file
+                    give --keep-data or --data-dir; --port 0 picks free ports instead of those of the file
+  --keep-data       keep the data and the ports of this project for its next start, in "projects" of the app's data directory
   --compose-service NAME    in a file with several clusters, a broker of the one to start (default: the first)
   --server-properties FILE  the same for a broker's own file; repeat the flag for more brokers
   --bind IP         the listeners of these files bind to this address instead of 127.0.0.1, and advertise the files' host
@@ -156,6 +158,8 @@ export interface ClusterSettings {
   readonly source: DeploymentSource | undefined
   /** The path of an exact copy. */
   readonly from: string | undefined
+  /** True with `--keep-data`. `dataDir` is then the project's. */
+  readonly isProject: boolean
   readonly isForTests: boolean
   readonly demo: boolean
   readonly keepRequests: boolean | undefined
@@ -178,6 +182,7 @@ export function parseClusterFlags(
     compose: { type: 'string', multiple: true },
     'server-properties': { type: 'string', multiple: true },
     'compose-service': { type: 'string' },
+    'keep-data': { type: 'boolean', default: false },
     bind: { type: 'string' },
     from: { type: 'string' },
     brokers: { type: 'string' },
@@ -241,7 +246,17 @@ export function parseClusterFlags(
   const source = parseSourceOptions(values, containers)
   const isEphemeral =
     values.ephemeral || from !== undefined || (hasSource && values['data-dir'] === undefined)
-  const dataDir = isEphemeral ? null : parseDataDirectoryOption(values['data-dir'], defaultDataDirectory)
+  const isProject = values['keep-data']
+  const file = source?.paths[0]
+  if (isProject && (file === undefined || values.ephemeral || (from ?? values['data-dir']) !== undefined))
+    throw new UsageError(
+      '--keep-data requires --compose or --server-properties, and cannot be combined with --data-dir, --ephemeral, --for-tests or --from.',
+    )
+  const ownDir = isEphemeral ? null : parseDataDirectoryOption(values['data-dir'], defaultDataDirectory)
+  const dataDir =
+    isProject && file !== undefined
+      ? resolveProjectDirectory(defaultDataDirectory(), { file, service: source?.service })
+      : ownDir
   const connectFlags = {
     folders: values['connect-folder'],
     pluginFolder: values['connect-plugins'],
@@ -282,6 +297,7 @@ export function parseClusterFlags(
     restProxy: values['no-rest-proxy']
       ? null
       : { dialect: parseChoiceOption(values['rest-proxy-dialect'], 'rest-proxy-dialect', DIALECTS) },
+    isProject,
     isForTests: values['for-tests'],
     demo: values.demo,
     keepRequests: values['keep-requests'],

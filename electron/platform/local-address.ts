@@ -2,6 +2,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
+import { PortOwner } from '#contract/local-cluster'
+import { listProjectDirectories } from './project-clusters.ts'
 
 const ADDRESS_FILE_NAME = 'local-address.json'
 const LocalAddress = z.object({
@@ -18,6 +20,10 @@ const LocalAddress = z.object({
   lab: z.object({ port: z.number(), token: z.string() }).optional(),
   /** The endpoint at which the running app serves commands. */
   app: z.object({ port: z.number(), token: z.string(), version: z.string() }).optional(),
+  /** The open ports. Set only by `loupe cluster`. */
+  ports: z.array(z.int()).optional(),
+  /** The running clusters of the app. */
+  owners: z.array(PortOwner).optional(),
   /** Set only by an app that is older than the `loupe` command. */
   sqlPort: z.unknown().optional(),
 })
@@ -44,6 +50,23 @@ export function createLocalAddressWriter(dataDirectory: string): (address: Local
       // Ignore the error. The app works without the file, but commands then need `--bootstrap`.
     }
   }
+}
+
+/** A running cluster of `loupe cluster --keep-data`. */
+export interface ProjectCluster {
+  readonly name: string
+  readonly address: LocalAddress
+}
+
+export function listProjectClusters(dataDirectory: string): ProjectCluster[] {
+  return listProjectDirectories(dataDirectory).flatMap(({ name, directory }) => {
+    const address = readLocalAddress(directory)
+    return address === null ? [] : [{ name, address }]
+  })
+}
+
+export function toPortOwner({ name, address }: ProjectCluster): PortOwner {
+  return { connectionId: null, name, ports: address.ports ?? [] }
 }
 
 /** Reads the address file. Returns null if the file is missing, or if the process that wrote it has exited. */

@@ -41,13 +41,13 @@ import { lockDataDirectory, resolveClusterDirectory } from '../platform/data-dir
 import { onInputEnd, onStopRequest } from '../platform/lifetime.ts'
 import type { LocalAddress } from '../platform/local-address.ts'
 import { readVersion } from '../platform/version.ts'
+import { listPortUses } from '../services/local-cluster/kept-ports.ts'
 import type { Deployment } from '../services/shared/compose-files/read-deployment.ts'
 import { attachAuditor } from '../wiring/attach-auditor.ts'
 import { withSavedRemoteTier } from './saved-remote-tier.ts'
 import { openStartFiles } from './start-files.ts'
 
-const FILE_PORT_ADVICE =
-  'Stop the containers of the file, or a local cluster of the app. Or pass --port 0, which picks free ports.'
+const FILE_PORT_ADVICE = 'Stop the containers of the file, or pass --port 0, which picks free ports.'
 
 async function main(): Promise<void> {
   const flags = parseClusterFlags(process.argv.slice(2), process.env)
@@ -66,6 +66,10 @@ async function main(): Promise<void> {
   const releaseDataDirectory = dataDir === null ? () => {} : lockDataDirectory(dataDir)
   let writeAddress: ((address: LocalAddress | null) => void) | null = null
   const cluster = openCluster({ ...settings, configs }, deployment)
+  const keptPorts = settings.isProject ? (await loadPorts()).openProjectPorts(settings) : undefined
+  await keptPorts?.assignToNodes(cluster, deployment)
+  /** Names the cluster of Loupe that has a port. The system's error would blame another program. */
+  const findOwner = async () => (await loadPorts()).describePortOwner(settings, deployment)
   const hint = evenQuorumHint(cluster.options.controllerCount)
   if (hint !== null) process.stderr.write(`loupe: ${hint}\n`)
   for (const warning of exposureWarnings(cluster)) process.stderr.write(`loupe: ${warning}\n`)
@@ -105,7 +109,7 @@ async function main(): Promise<void> {
       ? FILE_PORT_ADVICE
       : `Choose another port with ${portFlags}; 0 picks free ports.`
     const hint = error.code === 'ADDRESS_IN_USE' ? `. ${advice}` : ''
-    process.stderr.write(`loupe: ${error.message}${hint}\n`)
+    printProblems((hint !== '' && (await findOwner())) || error.message + hint)
     return stop(1)
   }
   if (settings.controlPort !== null) {
@@ -130,9 +134,13 @@ async function main(): Promise<void> {
     connect: { ...deployment?.connect, ...settings.connect },
     deployment,
     port: settings.isForTests ? 0 : null,
+    ...keptPorts?.planServices(),
     onError: printServiceError,
-  }).catch((error: unknown) => {
-    printProblems(deployment && isPortInUse(error) ? `${describeError(error)}. ${FILE_PORT_ADVICE}` : error)
+  }).catch(async (error: unknown) => {
+    const isFilePort = deployment && isPortInUse(error)
+    printProblems(
+      isFilePort ? ((await findOwner()) ?? `${describeError(error)}. ${FILE_PORT_ADVICE}`) : error,
+    )
     return null
   })
   if (services === null) return stop(1)
@@ -157,7 +165,17 @@ async function main(): Promise<void> {
     if (!isStopping) printProblems(error)
     return stop(1)
   }
+  const running = { cluster, services, deployment }
+  const portNotice = keptPorts?.store(running)
+  if (portNotice) printProblems(portNotice)
+  if (settings.isProject)
+    printProblems(`The data of this project is in ${dataDir}. To start afresh, delete that folder.`)
+  else if (dataDir === null && !settings.isForTests && deployment?.hasDataVolume)
+    printProblems(
+      'The file has a volume for its data, but this cluster deletes its data when it stops. To keep it, add --keep-data.',
+    )
   writeAddress?.({
+    ports: listPortUses(running).map(({ port }) => port),
     bootstrapServers: cluster.bootstrapServers,
     schemaRegistry: services.urls.schemaRegistry ?? null,
     connect: services.urls.connect,
@@ -180,6 +198,11 @@ function readFiles({ apply, source, from, isForTests = false }: Partial<ClusterS
     printProblems(error)
     return process.exit(1)
   })
+}
+
+/** The stores and their schemas would slow every start. */
+function loadPorts() {
+  return import('./project-ports.ts')
 }
 
 function printProblems(error: unknown): void {

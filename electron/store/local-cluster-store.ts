@@ -1,6 +1,6 @@
 /**
  * The folder `clusters` of the data directory. Each added local cluster has a subfolder, named by its id, with its
- * settings, data and snapshots. The cluster `local` has only its snapshots here.
+ * settings, data and snapshots. The cluster `local` has only its state and its snapshots here.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -10,6 +10,7 @@ import type { Logger } from '#broker/base/logger'
 import { LocalClusterSettings, MAX_LOCAL_CLUSTERS, Racks } from '#contract/local-cluster'
 import { DEFAULT_REMOTE_TIER, RemoteTier } from '#contract/remote-tier'
 import { ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { type ClusterStateStore, openClusterState } from './cluster-state.ts'
 import { JsonStore } from './json-store.ts'
 
 const DELETED_SUFFIX = '.deleted'
@@ -22,7 +23,7 @@ const StoredCluster = z.object({
   }),
   /** Selects the colour and the default ports. The cluster `local` has the slot 0. */
   slot: z.int().min(1).max(MAX_LOCAL_CLUSTERS),
-  /** True from a start until the user stops the cluster. */
+  /** Versions up to 0.5.0 have no `state.json`, and keep this here. It applies until that file exists. */
   startsWithApp: z.boolean(),
 })
 export type StoredCluster = z.infer<typeof StoredCluster>
@@ -67,6 +68,15 @@ export class LocalClusterStore {
       migrations: [],
       logger: this.#logger,
     })
+  }
+
+  /**
+   * `file` is null for `local`. Versions up to 0.5.0 did not store that the user had stopped it to free its ports, so it
+   * does not count as up at first.
+   */
+  openState(id: ConnectionId, file: StoredCluster | null): ClusterStateStore {
+    const initial = { startsWithApp: file?.startsWithApp ?? true, wasUp: file?.startsWithApp ?? false }
+    return openClusterState(path.join(this.#root, id), initial, this.#logger)
   }
 
   /** Removes a cluster in one step. `deleteRemoved` frees its space. */

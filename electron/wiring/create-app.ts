@@ -6,7 +6,7 @@ import type { AppServices } from '#contract'
 import type { Settings } from '#contract/settings'
 import { openCommandHost } from '../host/command-host.ts'
 import { createLocalAddressWriter } from '../platform/local-address.ts'
-import type { ClusterHost } from '../services/local-cluster/cluster-host.ts'
+import type { LocalClusters } from '../services/local-cluster/local-clusters.ts'
 import { createFurtherServices } from './further-services.ts'
 import { guardServices } from './guard-services.ts'
 import { mapMethods } from './map-methods.ts'
@@ -59,7 +59,7 @@ export async function createApp(options: AppOptions): Promise<App> {
   })
   return {
     services,
-    openCommandEndpoint: () => openCommandEndpoint(context, clusters.get().host, services),
+    openCommandEndpoint: () => openCommandEndpoint(context, clusters, services),
     flushActivity: () => core.activity.close(),
     startLocalCluster: async ({ hasWindow = false } = {}) => {
       void clusters.deleteLeftovers()
@@ -79,22 +79,24 @@ export async function createApp(options: AppOptions): Promise<App> {
 
 async function openCommandEndpoint(
   { platform, logger, resources }: AppContext,
-  clusterHost: ClusterHost,
+  clusters: LocalClusters,
   services: AppServices,
 ): Promise<void> {
   try {
     const host = await openCommandHost(services, logger.child('commands'))
     resources.defer(() => host.close())
     const writeAddress = createLocalAddressWriter(platform.dataDirectory)
+    const clusterHost = clusters.get().host
     const updateAddress = () =>
       writeAddress({
         bootstrapServers: clusterHost.bootstrapServers,
         schemaRegistry: clusterHost.schemaRegistry,
+        owners: clusters.listPortOwners(),
         app: { port: host.port, token: host.token, version: platform.version },
       })
     updateAddress()
     resources.defer(() => writeAddress(null))
-    resources.defer(clusterHost.onChange(updateAddress))
+    resources.defer(clusters.onChange(updateAddress))
   } catch (error) {
     logger.warn('could not open the port for commands', { error: describeError(error) })
   }

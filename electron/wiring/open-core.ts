@@ -17,6 +17,7 @@ import type { removeDemo } from '../../resources/demo/remove-demo.ts'
 import { toAppConnectOptions } from '../flags/connect-flags.ts'
 import { toKsqlOptions } from '../flags/ksql-flags.ts'
 import { resolveClusterDirectory } from '../platform/data-directory.ts'
+import { listProjectClusters, toPortOwner } from '../platform/local-address.ts'
 import type { Platform } from '../platform/platform.ts'
 import { ActivityLog } from '../services/activity/activity.ts'
 import { ActivityInbox } from '../services/activity/activity-inbox.ts'
@@ -142,6 +143,7 @@ function createLocalClusters(context: AppContext, stores: HostParts): LocalClust
       dataDirectory: resolveClusterDirectory(platform.dataDirectory),
     },
     createHost: (id, place) => createClusterHost(context, stores, { id, ...place }),
+    listOutsideOwners: () => listProjectClusters(platform.dataDirectory).map(toPortOwner),
     connections: () => stores.core().connections,
   })
   resources.defer(() => clusters.dispose())

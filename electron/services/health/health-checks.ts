@@ -245,14 +245,14 @@ function checkTiers({ listSamples, connectionId }: CheckCall): CheckResult {
   }
 }
 
-/** Another cluster counts only if it has run since the app started, so that one can be put aside. */
+/** Another cluster counts only if it has failed. Stopping one is ordinary, and a mirror reports its stopped side itself. */
 function checkLocalClusters({ listLocalClusters, connectionId, viewId }: CheckCall): CheckResult {
   const clusters = isLocalId(connectionId)
     ? listLocalClusters().filter((each) => viewId === connectionId || each.connectionId === connectionId)
     : []
   return {
-    items: clusters.flatMap(({ connectionId: id, state, readyMs, settings, error }) => {
-      const isDown = state === 'failed' || (state === 'stopped' && (id === connectionId || readyMs !== null))
+    items: clusters.flatMap(({ connectionId: id, state, settings, error }) => {
+      const isDown = state === 'failed' || (state === 'stopped' && id === connectionId)
       return isDown
         ? {
             id: `cluster-${id}`,

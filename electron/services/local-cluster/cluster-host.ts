@@ -25,15 +25,18 @@ import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
 import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
 import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { AppError } from '#contract/errors'
+import type { PortClash, PortOwner } from '#contract/local-cluster'
 import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
 import type { Deployment } from '../shared/compose-files/read-deployment.ts'
 import { ClusterRest, type RestOptions } from './cluster-rest.ts'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
 import { createEmptyStatus, type HostStatus, toClusterStatus } from './cluster-status.ts'
-import { followComposeFile, withPortAdvice } from './compose-cluster.ts'
+import { followComposeFile, readComposePorts, withPortAdvice } from './compose-cluster.ts'
 import { HostedDemo, type HostedDemoOptions } from './hosted-demo.ts'
 import { HostedServices, type HostedServicesOptions } from './hosted-services.ts'
+import { type KeptPorts, listFilePorts, listPortUses } from './kept-ports.ts'
 import { NodeActions } from './node-actions.ts'
+import { findPortClash, type WantedPorts } from './port-clash.ts'
 import { TrafficLog } from './traffic.ts'
 import { withClusterErrors } from './with-cluster-errors.ts'
 
@@ -44,6 +47,10 @@ export interface ClusterHostOptions extends HostedDemoOptions, HostedServicesOpt
   readonly settings: ClusterSettingsStore
   /** If true, the start fails if a port is in use. Default: the cluster moves to higher ports. */
   readonly isPortStrict?: boolean
+  /** Default: the cluster selects its ports anew at each start. */
+  readonly keptPorts?: KeptPorts
+  /** The other running clusters of Loupe, with their open ports. */
+  readonly listPortOwners?: () => readonly PortOwner[]
   readonly onPortsChanged?: ((portChange: PortChange) => void) | undefined
   readonly passwordStore?: PasswordStore
   /** Returns the static broker configs. */
@@ -76,6 +83,10 @@ export class ClusterHost {
   #startDurationMs: number | null = null
   /** The last queued operation, such as a start, stop or reset. These operations run one after another. */
   #lastOperation: Promise<unknown> = Promise.resolve()
+  #operationCount = 0
+  /** What the cluster needs for a start. Null unless another cluster had one of these ports at the last check. */
+  #blockedPorts: WantedPorts | null = null
+  #portNotice: string | undefined
   /** Resolves when `startAfter` has succeeded or failed. Null at all other times. */
   pendingStart: Promise<void> | null = null
 
@@ -93,7 +104,11 @@ export class ClusterHost {
       cluster: () => this.#cluster,
       isDataInUse: () => this.#isDataInUse,
       onNodeStarted: () => this.demo.start(),
-      onChange: () => this.#notify(),
+      onChange: () => {
+        // An added broker has ports too.
+        if (this.#operationCount === 0 && this.#cluster?.state === 'running') this.#storePorts(this.#cluster)
+        this.#notify()
+      },
     })
   }
 
@@ -186,7 +201,58 @@ export class ClusterHost {
     return { sasl: { mechanism: 'PLAIN', username, password }, tls }
   }
 
+  get openPorts(): number[] {
+    const cluster = this.#cluster
+    const services = this.services.running
+    if (cluster === null || (cluster.state === 'stopped' && services === null)) return []
+    return listPortUses({ cluster, services, deployment: this.#deployment }).map(({ port }) => port)
+  }
+
+  /** Reads the Compose file again. The status shows the result. @throws AppError with code `invalid-input`. */
+  async checkPorts(): Promise<PortClash | undefined> {
+    return this.#checkPorts(await readComposePorts(this.#options.settings.read()))
+  }
+
+  #checkPorts(filePorts: readonly number[], brokerCount?: number): PortClash | undefined {
+    const { settings, keptPorts, isPortStrict } = this.#options
+    const { port, brokerCount: usualCount } = settings.read()
+    const kept = keptPorts?.all ?? {}
+    const range = Array.from(
+      { length: port === 0 ? 0 : (brokerCount ?? usualCount) },
+      (_, index) => port + index,
+    )
+    this.#blockedPorts = {
+      fixed: [...filePorts, ...(isPortStrict ? range : [])],
+      selected: [...Object.values(kept), ...('broker-1' in kept ? [] : range)],
+    }
+    const clash = this.#findPortClash()
+    if (clash === undefined) this.#blockedPorts = null
+    return clash
+  }
+
+  #findPortClash(): PortClash | undefined {
+    if (this.#blockedPorts === null) return undefined
+    return findPortClash(this.#blockedPorts, this.#options.listPortOwners?.() ?? [])
+  }
+
+  #storePorts(cluster: LocalCluster, givenUp?: readonly number[]): string | null {
+    const running = { cluster, services: this.services.running, deployment: this.#deployment }
+    return this.#options.keptPorts?.store(running, givenUp) ?? null
+  }
+
   status(): HostStatus {
+    const status = this.#readStatus()
+    const isDown = status.state === 'stopped' || status.state === 'failed'
+    const portClash = this.#findPortClash()
+    return {
+      ...status,
+      isActive: !isDown || this.#operationCount > 0,
+      ...(portClash && { portClash }),
+      ...(!isDown && this.#portNotice !== undefined && { portNotice: this.#portNotice }),
+    }
+  }
+
+  #readStatus(): HostStatus {
     const demo = this.demo.status()
     if (this.#cluster === null) {
       return {
@@ -214,17 +280,20 @@ export class ClusterHost {
     return () => void this.#listeners.delete(listener)
   }
 
-  /** Resolves when every node accepts requests. @throws AppError with code `cluster-error`. */
-  start(brokerCount?: number): Promise<void> {
-    return this.#enqueue(() => this.#start(brokerCount ?? this.#options.settings.read().brokerCount))
+  /**
+   * Resolves when every node accepts requests. With `mayMove`, the cluster gives up the ports that Loupe has selected for
+   * it, if another cluster has them. @throws AppError with code `cluster-error`.
+   */
+  start(brokerCount?: number, { mayMove = false } = {}): Promise<void> {
+    return this.#enqueue(() => this.#start(brokerCount ?? this.#options.settings.read().brokerCount, mayMove))
   }
 
-  /** Like `start`, but no node starts before `whenAllowed` resolves. Until then, the cluster counts as starting. */
+  /** Like `start` with `mayMove`, but no node starts before `whenAllowed` resolves. Until then, the cluster counts as starting. */
   startAfter(whenAllowed: Promise<void>): Promise<void> {
     const operation = this.#enqueue(async () => {
       try {
         await whenAllowed
-        if (!this.#isDisposed) await this.#start(this.#options.settings.read().brokerCount)
+        if (!this.#isDisposed) await this.#start(this.#options.settings.read().brokerCount, true)
       } finally {
         this.pendingStart = null
       }
@@ -233,7 +302,7 @@ export class ClusterHost {
     return operation
   }
 
-  async #start(brokerCount: number): Promise<void> {
+  async #start(brokerCount: number, mayMove = false): Promise<void> {
     this.#error = null
     const { port, kafkaVersion, containerBindHost } = this.#options.settings.read()
     if (this.#cluster?.state === 'stopped') {
@@ -243,7 +312,7 @@ export class ClusterHost {
       if (!isSame || containerBindHost !== null || this.#deployment !== undefined) await this.#closeCluster()
     }
     this.#cluster ??= await this.#openCluster(brokerCount)
-    await this.#startAll(this.#cluster)
+    await this.#startAll(this.#cluster, mayMove)
     this.demo.start()
   }
 
@@ -278,6 +347,8 @@ export class ClusterHost {
   /** @throws AppError with code `cluster-error`. */
   stop(): Promise<void> {
     return this.#enqueue(async () => {
+      this.#error = null
+      this.#blockedPorts = null
       await this.#stopDemoAndServices()
       await this.#cluster?.stop()
     })
@@ -405,7 +476,7 @@ export class ClusterHost {
       reportsKills: true,
       keepRequests: true,
       racks: racks.length > 0 ? racks : deployment?.racks,
-      configs: { ...SHORT_INTERVAL_CONFIGS, ...deployment?.configs, ...this.#options.readConfigs?.() },
+      configs: { ...(deployment?.configs ?? SHORT_INTERVAL_CONFIGS), ...this.#options.readConfigs?.() },
       security: isSecured ? 'sasl_ssl' : deployment?.security,
       containers: deployment === undefined && containers,
       deployment,
@@ -418,8 +489,16 @@ export class ClusterHost {
     return cluster
   }
 
-  async #startAll(cluster: LocalCluster): Promise<void> {
+  async #startAll(cluster: LocalCluster, mayMove = false): Promise<void> {
     const isFullStart = cluster.state === 'stopped' || cluster.state === 'failed'
+    const { keptPorts } = this.#options
+    const clash = isFullStart
+      ? this.#checkPorts(listFilePorts(this.#deployment), cluster.options.brokerCount)
+      : undefined
+    if (clash !== undefined && !(mayMove && clash.canMove))
+      throw new AppError('cluster-error', clash.message, { detail: { isPortClash: true } })
+    this.#blockedPorts = null
+    if (isFullStart) await keptPorts?.assignToNodes(cluster, this.#deployment)
     // A broker that is cut off from the controller cannot start.
     if (isFullStart && cluster.faults.groups.length > 0) cluster.cutOff([])
     try {
@@ -430,7 +509,15 @@ export class ClusterHost {
       throw this.#deployment === undefined ? error : withPortAdvice(error)
     }
     if (isFullStart) this.#startDurationMs = cluster.readyMs
-    await this.services.start(cluster, this.#deployment)
+    await this.services.start(cluster, this.#deployment, keptPorts).catch(async (error: unknown) => {
+      await this.#closeCluster() // brokers without the file's registry would look like a successful start
+      throw error
+    })
+    const moved = this.#storePorts(
+      cluster,
+      clash?.owners.flatMap(({ ports }) => ports),
+    )
+    if (isFullStart) this.#portNotice = [clash?.message, moved].filter(Boolean).join(' ') || undefined
     if (this.#deployment === undefined || (!isFullStart && this.#report !== undefined)) return
     const { finishDeployment } = await import('../shared/compose-files/finish-deployment.ts')
     this.#report = await finishDeployment(cluster, this.services.running, this.#deployment)
@@ -450,6 +537,7 @@ export class ClusterHost {
 
   #enqueue(task: () => Promise<void>): Promise<void> {
     this.rest.wake()
+    this.#operationCount += 1
     const operation = this.#lastOperation
       .catch(() => {}) // the caller of the earlier operation handles the error
       .then(() => {
@@ -457,10 +545,14 @@ export class ClusterHost {
         return withClusterErrors(task)
       })
       .catch((error: unknown) => {
-        this.#error = describeError(error)
+        // The status shows a clash only while it lasts.
+        if (!(error instanceof AppError && error.detail['isPortClash'])) this.#error = describeError(error)
         throw error
       })
-      .finally(() => this.#notify())
+      .finally(() => {
+        this.#operationCount -= 1
+        this.#notify()
+      })
     this.#lastOperation = operation
     operation.catch(() => {}) // the caller handles the error
     return operation

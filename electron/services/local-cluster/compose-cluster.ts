@@ -7,6 +7,7 @@ import { AppError } from '#contract/errors'
 import type { LocalClusterSettings } from '#contract/local-cluster'
 import { resolvePath } from '../shared/compose-files/local-files.ts'
 import type { ClusterSettingsStore } from './cluster-settings.ts'
+import { listFilePorts } from './kept-ports.ts'
 
 /** Returns the settings that a new cluster takes from the file. @throws AppError with code `invalid-input`. */
 export async function readComposeSettings(name: string) {
@@ -35,6 +36,11 @@ export async function followComposeFile(store: ClusterSettingsStore, containerBi
   return deployment
 }
 
+/** Returns the ports that the file of a cluster publishes now. @throws AppError with code `invalid-input`. */
+export async function readComposePorts({ composeFile }: LocalClusterSettings): Promise<number[]> {
+  return composeFile === undefined ? [] : listFilePorts(await read({ composeFile, containerBindHost: null }))
+}
+
 /** @throws AppError with code `invalid-input` if a Compose file gives the setting. */
 export function requireOwnSetting({ composeFile }: LocalClusterSettings, what: string): void {
   if (composeFile !== undefined)
@@ -44,13 +50,13 @@ export function requireOwnSetting({ composeFile }: LocalClusterSettings, what: s
     )
 }
 
-/** Adds the likely causes to the error of a port that is in use. The cluster `local` has Kafka's usual ports. */
+/** Adds the likely causes to the error of a port that is in use. */
 export function withPortAdvice(cause: unknown): unknown {
   if (!isPortInUse(cause) && !(cause instanceof NodeStartError && cause.code === 'ADDRESS_IN_USE'))
     return cause
   return new AppError(
     'cluster-error',
-    `${describeError(cause)}. The Compose file needs this port. Stop its containers, or the local cluster that has the port, and start again.`,
+    `${describeError(cause)}. The Compose file needs this port. Stop its containers, and start again.`,
     { cause },
   )
 }

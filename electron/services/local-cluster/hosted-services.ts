@@ -10,6 +10,7 @@ import {
 import { describeError, type Logger } from '#broker/base/logger'
 import type { Deployment } from '../shared/compose-files/read-deployment.ts'
 import { withPortAdvice } from './compose-cluster.ts'
+import type { KeptPorts } from './kept-ports.ts'
 
 export interface HostedServicesOptions {
   readonly logger: Logger
@@ -56,7 +57,11 @@ export class HostedServices {
    * Logs a failure instead of throwing, because the cluster is useful without its services.
    * @throws AppError with code `cluster-error` if a port of the deployment is in use: its application would reach another server.
    */
-  async start(cluster: LocalCluster, deployment?: Deployment): Promise<void> {
+  async start(
+    cluster: LocalCluster,
+    deployment: Deployment | undefined,
+    ports: KeptPorts | undefined,
+  ): Promise<void> {
     const { serviceNames: names = [], connect, ksql, logger, servicePortOffset: portOffset } = this.#options
     const onError = (error: string) => logger.error('a service of the local cluster failed', { error })
 
@@ -69,6 +74,7 @@ export class HostedServices {
         deployment,
         port: null,
         portOffset,
+        ...ports?.planServices(),
         onError,
       })
     } catch (error) {

@@ -57,12 +57,8 @@ export function createLocalClusterService(
       await clusters.remove(cluster)
       return {}
     },
-    start: onCluster(({ host }, { brokerCount }) => host.start(brokerCount)),
-    stop: onCluster(async (cluster) => {
-      cluster.rollingRestarts.cancel()
-      await cluster.host.stop()
-      clusters.setStartsWithApp(cluster, false)
-    }),
+    start: onCluster((cluster, input) => clusters.start(cluster, input)),
+    stop: onCluster((cluster) => clusters.stop(cluster)),
     node: onCluster(({ host }, { nodeId, action }) => host.actions.act(nodeId, action)),
     freeze: onCluster(({ host }, { nodeId, seconds }) => host.actions.freeze(nodeId, seconds)),
     rollingRestart: onCluster(({ rollingRestarts }) => rollingRestarts.start()),

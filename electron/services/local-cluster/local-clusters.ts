@@ -14,15 +14,19 @@ import {
   type LocalClusterStatus,
   MAX_LOCAL_CLUSTERS,
   type NewLocalCluster,
+  type PortChoice,
+  type PortOwner,
 } from '#contract/local-cluster'
 import { DEFAULT_REMOTE_TIER } from '#contract/remote-tier'
 import { ConnectionId, LOCAL_CONNECTION_ID, withoutVariant } from '#contract/values'
+import type { ClusterStateStore } from '../../store/cluster-state.ts'
 import type { JsonStore } from '../../store/json-store.ts'
 import type { LocalClusterStore, StoredCluster } from '../../store/local-cluster-store.ts'
 import type { LocalConnection } from '../shared/cluster/local-connection.ts'
 import type { ClusterHost, ClusterHostOptions } from './cluster-host.ts'
 import { type ClusterSettingsStore, checkSettings, sharePorts } from './cluster-settings.ts'
 import { readComposeSettings, requireOwnSetting } from './compose-cluster.ts'
+import { KeptPorts } from './kept-ports.ts'
 import { countOutOfSync, RollingRestartManager } from './rolling-restart.ts'
 import { SnapshotFolder } from './snapshot-folder.ts'
 
@@ -33,6 +37,8 @@ export interface ManagedCluster {
   readonly id: ConnectionId
   readonly slot: number
   readonly settings: ClusterSettingsStore
+  readonly state: ClusterStateStore
+  readonly ports: KeptPorts
   readonly host: ClusterHost
   readonly rollingRestarts: RollingRestartManager
   readonly snapshots: SnapshotFolder
@@ -44,7 +50,7 @@ export interface ManagedCluster {
 /** The options of a host that differ between clusters. */
 export type HostPlace = Pick<
   ClusterHostOptions,
-  'settings' | 'dataDirectory' | 'isPortStrict' | 'servicePortOffset'
+  'settings' | 'dataDirectory' | 'isPortStrict' | 'servicePortOffset' | 'keptPorts' | 'listPortOwners'
 >
 
 export interface LocalClustersOptions {
@@ -53,6 +59,8 @@ export interface LocalClustersOptions {
   readonly store: LocalClusterStore
   readonly defaultCluster: Pick<HostPlace, 'settings' | 'dataDirectory'>
   readonly createHost: (id: ConnectionId, place: HostPlace) => ClusterHost
+  /** The clusters that `loupe cluster` runs with the app's data directory. */
+  readonly listOutsideOwners: () => readonly PortOwner[]
   readonly connections: () => {
     client(id: ConnectionId): KafkaClient
     profiles(): readonly { readonly id: ConnectionId; readonly name: string }[]
@@ -104,9 +112,29 @@ export class LocalClusters {
     return this.list().map(({ id, slot, settings, host }) => ({ id, slot, name: settings.read().name, host }))
   }
 
-  statusOf({ id, settings, host, rollingRestarts, snapshotJobId }: ManagedCluster): LocalClusterStatus {
+  statusOf({
+    id,
+    settings,
+    state,
+    host,
+    rollingRestarts,
+    snapshotJobId,
+  }: ManagedCluster): LocalClusterStatus {
     const rollingRestart = rollingRestarts.latestRestart
-    return { ...host.status(), connectionId: id, settings: settings.read(), rollingRestart, snapshotJobId }
+    const status = host.status()
+    // A cluster that ran has lost its ports, so its applications can reach other data.
+    const failure =
+      state.read().startsWithApp &&
+      status.portClash &&
+      ({ state: 'failed', error: status.portClash.message } as const)
+    return {
+      ...status,
+      ...failure,
+      connectionId: id,
+      settings: settings.read(),
+      rollingRestart,
+      snapshotJobId,
+    }
   }
 
   /** Calls the listener when a cluster is added or removed, and when its status changes. */
@@ -140,6 +168,7 @@ export class LocalClusters {
       throw error
     }
     const cluster = this.#add(id, file)
+    await cluster.host.checkPorts().catch(() => {}) // the start reports a file that has changed meanwhile
     this.notify(id)
     return cluster
   }
@@ -176,16 +205,39 @@ export class LocalClusters {
     await store.deleteRemoved()
   }
 
-  setStartsWithApp({ file }: ManagedCluster, startsWithApp: boolean): void {
-    try {
-      if (file !== null && file.value.startsWithApp !== startsWithApp)
-        file.save({ ...file.value, startsWithApp })
-    } catch (error) {
-      // A full disk must not keep the user from stopping a cluster.
-      this.#options.logger.warn('could not store the state of a local cluster', {
-        error: describeError(error),
-      })
-    }
+  /** @throws AppError with code `cluster-error`. */
+  async start(
+    { host }: ManagedCluster,
+    {
+      brokerCount,
+      onPortClash,
+    }: { readonly brokerCount?: number | undefined; readonly onPortClash?: PortChoice | undefined },
+  ): Promise<void> {
+    const owners = (onPortClash === 'take' && (await host.checkPorts())?.owners) || []
+    // If a cluster outside the app has one of the ports, the start fails anyway, so the others keep running.
+    if (owners.every(({ connectionId }) => connectionId !== null))
+      for (const { connectionId } of owners)
+        if (connectionId !== null) await this.stop(this.get(connectionId))
+    await host.start(brokerCount, { mayMove: onPortClash === 'move' })
+  }
+
+  /** The cluster stays stopped, also at the next start of the app. @throws AppError with code `cluster-error`. */
+  async stop({ id, host, state, rollingRestarts }: ManagedCluster): Promise<void> {
+    rollingRestarts.cancel()
+    await host.stop()
+    state.update({ startsWithApp: false })
+    this.notify(id)
+  }
+
+  /** The running clusters of the app. */
+  listPortOwners(): PortOwner[] {
+    return this.list()
+      .map(({ id, settings, host }) => ({
+        connectionId: id,
+        name: settings.read().name,
+        ports: host.openPorts,
+      }))
+      .filter(({ ports }) => ports.length > 0)
   }
 
   setSnapshotJob(cluster: ManagedCluster, jobId: string): void {
@@ -193,15 +245,17 @@ export class LocalClusters {
     this.notify(cluster.id)
   }
 
-  /** Starts `local`, and the clusters that ran when the app closed. The status of a cluster shows why it did not start. */
+  /** Starts the clusters that ran when the app closed. The status of a cluster shows why it did not start. */
   async startWithApp(whenAllowed?: Promise<void>): Promise<void> {
-    for (const { id, file, host } of this.list())
-      if (!this.#isDisposed && (file?.value.startsWithApp ?? true))
-        await (whenAllowed ? host.startAfter(whenAllowed) : host.start()).catch((error: unknown) =>
-          this.#options.logger.error('the local cluster did not start', {
-            id,
-            error: describeError(error),
-          }),
+    // Those that were up come first, so that each port serves the same data as before.
+    const rankOf = ({ state }: ManagedCluster) => (state.read().wasUp ? 0 : 1)
+    for (const { id, state, host } of this.list().sort((a, b) => rankOf(a) - rankOf(b)))
+      if (!this.#isDisposed && state.read().startsWithApp)
+        await (whenAllowed ? host.startAfter(whenAllowed) : host.start(undefined, { mayMove: true })).catch(
+          (error: unknown) => {
+            state.update({ wasUp: false })
+            this.#options.logger.error('the local cluster did not start', { id, error: describeError(error) })
+          },
         )
   }
 
@@ -238,7 +292,20 @@ export class LocalClusters {
             isPortStrict: true,
             servicePortOffset: slot * PORTS_PER_SLOT,
           }
-    const host = createHost(id, place)
+    const state = store.openState(id, file?.value ?? null)
+    const ports = new KeptPorts({
+      state,
+      readRequestedPort: () => place.settings.read().port,
+      listReserved: () => this.list().flatMap((each) => Object.values(each.ports.all)),
+    })
+    const host = createHost(id, {
+      ...place,
+      keptPorts: ports,
+      listPortOwners: () => [
+        ...this.listPortOwners().filter(({ connectionId }) => connectionId !== id),
+        ...this.#options.listOutsideOwners(),
+      ],
+    })
     const rollingRestarts = new RollingRestartManager({
       clock,
       host,
@@ -252,14 +319,18 @@ export class LocalClusters {
     for (const source of [host, rollingRestarts]) source.onChange(() => this.notify(id))
     let hadAddress = false
     host.onChange(() => {
-      if (host.bootstrapServers !== '' && !hadAddress) this.setStartsWithApp(cluster, true)
-      hadAddress = host.bootstrapServers !== ''
+      const isUp = host.bootstrapServers !== ''
+      if (isUp !== hadAddress && !this.#isDisposed)
+        state.update({ wasUp: isUp, ...(isUp && { startsWithApp: true }) })
+      hadAddress = isUp
     })
     const snapshots = new SnapshotFolder(store.folderOf(id, 'snapshots'))
-    const cluster = {
+    const cluster: ManagedCluster = {
       id,
       slot,
       settings: place.settings,
+      state,
+      ports,
       host,
       rollingRestarts,
       snapshots,
@@ -297,7 +368,7 @@ export class LocalClusters {
     return slot
   }
 
-  /** Returns 0, which selects any free ports at each start, if `local` does so or if no range is free. */
+  /** Returns 0, which selects any free ports, if `local` does so or if no range is free. */
   async #findPort(brokerCount: number): Promise<number> {
     const { port: defaultPort } = this.get().settings.read()
     if (defaultPort === 0) return 0

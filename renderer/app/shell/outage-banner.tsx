@@ -27,7 +27,7 @@ export interface OutageBannerProps {
 export function OutageBanner({ outage, onDiagnose }: OutageBannerProps) {
   const { name, profile } = useConnection()
   return (
-    <Notice role="alert">
+    <Notice role="alert" tone={outage.isStopped && outage.reason === null ? 'neutral' : 'notice'}>
       <Unplug size={15} aria-hidden="true" />
       <strong className="nowrap">
         <OutageText name={name} outage={outage} />

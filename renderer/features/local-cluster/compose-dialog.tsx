@@ -67,8 +67,7 @@ export function ComposeDialog({ onClose }: { readonly onClose: () => void }) {
       />
       <p className="secondary">
         The cluster gets the brokers, ports, users, configs and topics of the file, which Loupe reads at each
-        start. It runs no command of the file. Stop the file’s Kafka containers first, and Local cluster if it
-        has the same ports.
+        start. It runs no command of the file. Stop the file’s Kafka containers first.
       </p>
     </ConfirmDialog>
   )

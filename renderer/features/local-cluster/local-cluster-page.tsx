@@ -1,6 +1,7 @@
 import { Code, Ellipsis, Play } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { ClusterEvent } from '#contract/cluster-map'
+import { AppError } from '#contract/errors'
 import { type LocalClusterStatus, MAX_LOCAL_BROKERS } from '#contract/local-cluster'
 import { formatBytes, formatRate } from '#contract/logic/format-bytes'
 import { plural } from '#contract/logic/format-number'
@@ -36,6 +37,7 @@ import { FailureView } from './failure-view.tsx'
 import { LogTail } from './log-tail.tsx'
 import { clusterStateText, clusterStatusBadge, describeStartButton } from './node-status.ts'
 import { NodeTable } from './node-table.tsx'
+import { PortNotice } from './port-notice.tsx'
 import { useClusterActions } from './queries.ts'
 import { RackStrip } from './rack-strip.tsx'
 import { RacksDialog } from './racks-dialog.tsx'
@@ -100,7 +102,8 @@ function ClusterPage() {
   }, [status])
   const [dialog, setDialog] = useState<DialogName | null>(null)
   const failedAction = [actions.start, actions.stop, actions.node, actions.demo, actions.setBrokerCount].find(
-    ({ isError }) => isError,
+    // `PortNotice` shows a clash, for as long as it lasts.
+    ({ error }) => error !== null && !(error instanceof AppError && error.detail['isPortClash']),
   )
   return (
     <Page
@@ -130,11 +133,13 @@ function ClusterPage() {
           <span className="fill">{errorMessage(failedAction.error)}</span>
         </Notice>
       )}
-      {typeof status?.error === 'string' && status.error !== failedAction?.error?.message && (
-        <Notice tone="bad" role="alert">
-          {status.error}
-        </Notice>
-      )}
+      {typeof status?.error === 'string' &&
+        ![failedAction?.error?.message, status.portClash?.message].includes(status.error) && (
+          <Notice tone="bad" role="alert">
+            {status.error}
+          </Notice>
+        )}
+      {status !== undefined && <PortNotice status={status} />}
       {status !== undefined && <SnapshotJobStrip status={status} />}
       {status !== undefined && <CopyStrip status={status} />}
       <ClusterBanners status={status} />

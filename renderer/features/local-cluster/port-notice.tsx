@@ -1,0 +1,38 @@
+import { useMutation } from '@tanstack/react-query'
+import type { LocalClusterStatus, PortChoice } from '#contract/local-cluster'
+import { useClient } from '../../bridge/client-context.tsx'
+import { Button } from '../../ui/button.tsx'
+import { Notice } from '../../ui/notice.tsx'
+
+/** Names the cluster that has the ports, and hands them over. Also says if the cluster runs on other ports than before. */
+export function PortNotice({ status }: { readonly status: LocalClusterStatus }) {
+  const { connectionId, portClash, portNotice } = status
+  const client = useClient()
+  // The page shows an error from the status.
+  const start = useMutation({
+    mutationFn: (onPortClash: PortChoice) => client.localCluster.start({ connectionId, onPortClash }),
+  })
+  if (portClash === undefined)
+    return portNotice === undefined ? null : <Notice role="status">{portNotice}</Notice>
+  const { message, owners, canMove } = portClash
+  const button = (choice: PortChoice, label: string) => (
+    <Button
+      isSmall
+      isBusy={start.isPending && start.variables === choice}
+      onClick={() => start.mutate(choice)}
+    >
+      {label}
+    </Button>
+  )
+  return (
+    <Notice tone={status.state === 'failed' ? 'bad' : 'neutral'} role="alert">
+      <span className="fill">{message}</span>
+      {canMove && button('move', 'Start on other ports')}
+      {owners.every((owner) => owner.connectionId !== null) &&
+        button(
+          'take',
+          owners.length > 1 ? 'Stop them, and start this cluster' : 'Stop it, and start this cluster',
+        )}
+    </Notice>
+  )
+}
