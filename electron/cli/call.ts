@@ -2,7 +2,7 @@
 import type { AppClient } from '#contract'
 import type { ConnectionProfile } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
-import type { LocalAddress } from '../platform/local-address.ts'
+import type { LocalAddress, ProjectCluster } from '../platform/local-address.ts'
 import type { CHANGE_FLAGS, DATA_DIRECTORY_FLAGS, Flags, FlagValues, FORMAT_FLAGS } from './flags.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -18,6 +18,8 @@ export interface Backend {
   readonly isApp: boolean
   /** The address of the local cluster, if the app or `loupe cluster` runs it. */
   readonly localAddress: LocalAddress | null
+  /** The running clusters of `loupe cluster --keep-data`. */
+  readonly projects: readonly ProjectCluster[]
   /** True if a saved password of this connection is in the keychain, which only the app can read. */
   needsKeychain(connectionId: string): boolean
   /** Returns a warning if a change is missing from the activity log. */

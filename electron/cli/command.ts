@@ -4,7 +4,14 @@ import { parseDataDirectoryOption } from '../flags/options.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
 import { openBackend } from './backend.ts'
 import type { BackendCall, BackendUse, Call, ChangeCall, ClusterCall } from './call.ts'
-import { CHANGE_FLAGS, CONNECTION_FLAGS, DATA_DIRECTORY_FLAGS, type Flags, FORMAT_FLAGS } from './flags.ts'
+import {
+  CHANGE_FLAGS,
+  CONNECTION_FLAGS,
+  DATA_DIRECTORY_FLAGS,
+  type Flags,
+  type FlagValues,
+  FORMAT_FLAGS,
+} from './flags.ts'
 import { reportCaveats } from './output.ts'
 import { printLoginPrompts } from './print-login-prompts.ts'
 import { addStartHint, selectConnection } from './select-connection.ts'
@@ -37,6 +44,11 @@ interface Definition<F extends Flags, C> extends Description {
   readonly flags: F
   /** False for a command that only reads the schema registry. */
   readonly needsBrokers?: boolean
+  /** Returns the connection for a command whose arguments can name it. */
+  readonly nameConnection?: (
+    args: readonly string[],
+    flags: FlagValues<typeof CONNECTION_FLAGS>,
+  ) => string | undefined
   run(call: C): Promise<number | void>
 }
 
@@ -82,7 +94,12 @@ export function clusterCommand<F extends Flags>(
     flags: { ...definition.flags, ...CONNECTION_FLAGS },
     run: async (call) => {
       // The cast is safe, because the flags of this command include `CONNECTION_FLAGS`.
-      const connection = await selectConnection(call as BackendCall<typeof CONNECTION_FLAGS>, definition)
+      const { flags, ...rest } = call as BackendCall<typeof CONNECTION_FLAGS>
+      const name = definition.nameConnection?.(call.args, flags) ?? flags.connection
+      const connection = await selectConnection(
+        { ...rest, flags: { ...flags, connection: name } },
+        definition,
+      )
       // A command is a new question, so it must not get what the app remembers.
       if (call.backend.isApp) await call.client.access.refresh({ connectionId: connection.id }, call.options)
       try {

@@ -161,7 +161,10 @@ export const ADDRESS_FLAGS = {
 }
 
 export const CONNECTION_FLAGS = {
-  connection: { ...textFlag('NAME', 'a saved connection (default: the local cluster)'), short: 'c' },
+  connection: {
+    ...textFlag('NAME', 'a saved connection (default: the local cluster that runs)'),
+    short: 'c',
+  },
   ...ADDRESS_FLAGS,
 }
 

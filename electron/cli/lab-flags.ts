@@ -11,8 +11,14 @@ export const LAB_FLAGS = {
 }
 
 export function labOfCall(
-  { backend, connectionId, options, flags }: ClusterCall<typeof LAB_FLAGS>,
+  { backend, connection: { bootstrapServers }, connectionId, options, flags }: ClusterCall<typeof LAB_FLAGS>,
   confirmation?: string,
 ): ReachedLab {
-  return reachLab(backend, { connectionId, options, confirmation, controlPort: flags['control-port'] })
+  return reachLab(backend, {
+    connectionId,
+    bootstrapServers,
+    options,
+    confirmation,
+    controlPort: flags['control-port'],
+  })
 }

@@ -27,18 +27,21 @@ interface LabAddress {
   readonly connectionId: ConnectionId
   readonly options: { readonly signal: AbortSignal }
   readonly controlPort?: number | undefined
+  readonly bootstrapServers?: string
   readonly confirmation?: string | undefined
 }
 
 export function reachLab(
   backend: Backend,
-  { connectionId, options, controlPort, confirmation }: LabAddress,
+  { connectionId, options, controlPort, confirmation, bootstrapServers }: LabAddress,
 ): ReachedLab {
   if (controlPort !== undefined)
     return reachControlPort({ port: controlPort, token: process.env['LOUPE_CONTROL_TOKEN'] }, options)
-  const lab = backend.localAddress?.lab
-  if (lab !== undefined && withoutVariant(connectionId) === LOCAL_CONNECTION_ID)
-    return reachControlPort(lab, options)
+  const address =
+    withoutVariant(connectionId) === LOCAL_CONNECTION_ID
+      ? backend.localAddress
+      : backend.projects.find((each) => each.address.bootstrapServers === bootstrapServers)?.address
+  if (address?.lab !== undefined) return reachControlPort(address.lab, options)
   const { clients } = backend.client
   const change = { connectionId, confirmation }
   return {

@@ -18,7 +18,12 @@ it.each([
     ]
     const connections = { list: async () => profiles, attach: async (input: unknown) => input }
     // The cast is safe, because `findConnection` uses only these members.
-    const backend = { client: { connections }, isApp: false, localAddress: null } as unknown as Backend
+    const backend = {
+      client: { connections },
+      isApp: false,
+      localAddress: null,
+      projects: [],
+    } as unknown as Backend
     expect(await findConnection(backend, LOCAL_CONNECTION_ID)).toMatchObject({ isLocal })
   },
 )

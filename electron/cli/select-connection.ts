@@ -17,9 +17,9 @@ import { listLocalActions } from '#contract/logic/local-actions'
 import { findNearestName } from '#contract/logic/nearest-name'
 import { GOOGLE_LOGIN, toAzureLogin } from '#contract/logic/token-presets'
 import { RegistryUrlInput } from '#contract/registry-url'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../flags/options.ts'
-import type { LocalAddress } from '../platform/local-address.ts'
+import type { LocalAddress, ProjectCluster } from '../platform/local-address.ts'
 import { addStrimziCredentials } from '../services/connections/kubernetes/add-strimzi-credentials.ts'
 import type { Backend, BackendCall, Call } from './call.ts'
 import type { ADDRESS_FLAGS, CONNECTION_FLAGS } from './flags.ts'
@@ -64,12 +64,49 @@ export async function selectConnection(
       !(await isProtectedElsewhere(backend, address.bootstrapServers))
     if (!isLocal) return backend.client.connections.attach(address)
   }
-  const connection = await findConnection(backend, flags.connection ?? LOCAL_CONNECTION_ID)
+  const name = address === null ? flags.connection : LOCAL_CONNECTION_ID
+  const connection = await (name === undefined ? findRunningCluster(call) : findConnection(backend, name))
   if (backend.needsKeychain(connection.id))
     terminal.note(
       `Only the app can read the keychain. If ${connection.name} needs a password, open the app first.`,
     )
   return connection
+}
+
+/**
+ * Returns the only local cluster that runs, or else `local`. A cluster that is stopped
+ * only for a snapshot counts as running, so that a command never goes to another cluster by bad timing.
+ */
+export async function findRunningCluster({
+  backend,
+  terminal,
+}: Pick<BackendCall<typeof CONNECTION_FLAGS>, 'backend' | 'terminal'>): Promise<ConnectionProfile> {
+  const { client, isApp, localAddress, projects } = backend
+  const profiles = isApp ? (await client.connections.list({})).filter(({ id }) => isLocalId(id)) : []
+  if (profiles.length <= 1 && projects.length === 0) return findConnection(backend, LOCAL_CONNECTION_ID)
+  const running: (ProjectCluster | { id: string; name: string })[] = [...projects]
+  for (const { id, name } of profiles)
+    if ((await client.localCluster.status({ connectionId: id })).isActive) running.push({ id, name })
+  if (!isApp && localAddress !== null) running.push({ id: LOCAL_CONNECTION_ID, name: 'Local cluster' })
+  const [first, second] = running
+  if (first !== undefined && second === undefined) {
+    terminal.note(`Using ${first.name}, the local cluster that runs.`)
+    return 'id' in first ? findConnection(backend, first.id) : attachProject(backend, first)
+  }
+  if (second !== undefined && !running.some((each) => 'id' in each && each.id === LOCAL_CONNECTION_ID)) {
+    const sentence = `Several local clusters run: ${running.map(({ name }) => name).join(', ')}. Choose one with --connection.`
+    // Without the app, `local` is only a guess at an address, which one of the projects may have.
+    if (!isApp) throw new UsageError(sentence)
+    terminal.note(sentence)
+  }
+  return findConnection(backend, LOCAL_CONNECTION_ID)
+}
+
+async function attachProject(
+  { client }: Backend,
+  { name, address }: ProjectCluster,
+): Promise<ConnectionProfile> {
+  return { ...(await client.connections.attach(toLocalSettings(address))), name }
 }
 
 /** Adds how to start a server to the error of one that does not answer. Returns any other error as it is. */
@@ -99,6 +136,12 @@ export function addStartHint(
 
 /** Finds a saved connection by name or id. The local cluster is reachable even if `loupe cluster` runs it. */
 export async function findConnection(backend: Backend, name: string): Promise<ConnectionProfile> {
+  const [project, namesake] = backend.projects.filter((each) => each.name === name)
+  if (project !== undefined) {
+    const profiles = await backend.client.connections.list({})
+    if (namesake === undefined && !profiles.some((saved) => saved.name === name || saved.id === name))
+      return attachProject(backend, project)
+  }
   const profile = await findSavedConnection(backend, name)
   if (profile.id !== LOCAL_CONNECTION_ID || backend.isApp) return profile
   // The default address is a guess. It can be the forwarded port of a saved connection to production.

@@ -239,6 +239,15 @@ it('starts with the app only if it ran, with its security, Connect and streaming
   expect((await loupe.run(['topics', 'list', '--connection', 'staging'])).stdout).toContain('orders')
 })
 
+it('fails a check against a stopped cluster, and warns of it nowhere else', async () => {
+  expect(await loupe.run(['local-clusters', 'stop', 'Local cluster', '--yes'])).toMatchObject({ status: 0 })
+  for (const check of [['clients', '--check'], ['health']])
+    expect(await loupe.run([...check, '--connection', 'local'])).toMatchObject({ status: 1 })
+  expect((await app.services.health.services(of, context)).items).toEqual([])
+  expect(await loupe.run(['local-clusters', 'delete', '--yes'])).toMatchObject({ status: 1 })
+  expect((await loupe.run(['local-clusters', 'start', '--yes'])).stdout).toMatch(/Local cluster +running/)
+})
+
 it('deletes a cluster with its data, snapshots, passwords and connection', async () => {
   const readSecrets = () => fs.readFileSync(path.join(loupe.dataDirectory, 'secrets.json'), 'utf8')
   expect(readSecrets()).toContain(of.connectionId)

@@ -2,6 +2,7 @@
 import type { Application, Finding } from '#broker/applications/model/application'
 import { describeLibrary } from '#broker/applications/model/describe-fault'
 import { AclFileKind } from '#contract/clients'
+import { AppError } from '#contract/errors'
 import { UsageError } from '../../flags/options.ts'
 import { CHECK_FLAGS, readCheck } from '../check-findings.ts'
 import { type CommandGroup, clusterCommand, readCommand } from '../command.ts'
@@ -22,6 +23,13 @@ const list = readCommand({
   },
   run: async (call) => {
     const check = await readCheck(call.flags)
+    const { name, bootstrapServers } = call.connection
+    if (
+      (call.flags.check || check.isRequested) &&
+      bootstrapServers === '' &&
+      call.flags['control-port'] === undefined
+    )
+      throw new AppError('not-connected', `${name} is not running, so nothing was checked.`)
     const { clients, findings, gaps, isObserved = true } = await labOfCall(call).clients.list()
     const rows = clients.filter(({ isOwn }) => !isOwn).map((each) => toRow(each, isObserved))
     await printObject(

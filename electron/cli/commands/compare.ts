@@ -3,7 +3,6 @@ import { countOf } from '#broker/base/count-of'
 import { MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
 import { BootstrapServers, type ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
 import type { BackendCall } from '../call.ts'
 import { backendCommand } from '../command.ts'
@@ -12,7 +11,7 @@ import { copyExactly, EXACT_FLAGS, listExactFlags, openCopy, startAgain } from '
 import { CHANGE_FLAGS, FORMAT_FLAGS, integerFlag, NO_LOGIN_FLAGS, switchFlag } from '../flags.ts'
 import { printRows } from '../output.ts'
 import { planPromotion } from '../plan-promotion.ts'
-import { selectConnection } from '../select-connection.ts'
+import { findRunningCluster, selectConnection } from '../select-connection.ts'
 import { EXIT_CODES } from '../terminal.ts'
 import { confirmAndApply, PASSWORD_FLAGS, refuseProblems, scopeFlag } from './config-files.ts'
 
@@ -176,8 +175,9 @@ async function selectSides(call: BackendCall<typeof FLAGS>) {
 
 async function selectSide(
   call: BackendCall<typeof FLAGS>,
-  text: string = LOCAL_CONNECTION_ID,
+  text: string | undefined,
 ): Promise<ConnectionProfile> {
+  if (text === undefined) return findRunningCluster(call)
   const isAddress =
     /:\d+$/.test(text) &&
     BootstrapServers.safeParse(text).success &&

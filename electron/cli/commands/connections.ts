@@ -15,7 +15,7 @@ import {
 } from '../flags.ts'
 import { readKubernetesScope } from '../kubernetes-flags.ts'
 import { printRows, reportWarnings } from '../output.ts'
-import { findConnection, findSavedConnection, readAddress } from '../select-connection.ts'
+import { findConnection, findRunningCluster, findSavedConnection, readAddress } from '../select-connection.ts'
 
 const GUARDS = { allow: 'open', confirm: 'ask', 'type-name': 'typed', 'read-only': 'readOnly' } as const
 const GUARD_NAMES = { open: 'allow', ask: 'confirm', typed: 'type-name', readOnly: 'read-only' } as const
@@ -95,7 +95,10 @@ const test = backendCommand({
   flags: { ...ADDRESS_FLAGS, ...FORMAT_FLAGS },
   run: async (call) => {
     const settings =
-      (await readAddress(call)) ?? (await findConnection(call.backend, call.args[0] ?? LOCAL_CONNECTION_ID))
+      (await readAddress(call)) ??
+      (await (call.args[0] === undefined
+        ? findRunningCluster(call)
+        : findConnection(call.backend, call.args[0])))
     if (settings.bootstrapServers === '')
       throw new AppError('not-connected', 'The local cluster is not running.')
     const steps = []

@@ -2,14 +2,17 @@
 import path from 'node:path'
 import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker/base/kafka-releases'
 import { AppError } from '#contract/errors'
-import type { LocalClusterStatus } from '#contract/local-cluster'
-import { isLocalId } from '#contract/values'
+import type { LocalClusterStatus, PortClash } from '#contract/local-cluster'
+import { formatShellCommand } from '#contract/logic/shell-command'
+import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { UsageError } from '../../flags/options.ts'
 import type { BackendCall, ChangeCall } from '../call.ts'
 import { backendCommand, type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
 import { choiceFlag, FORMAT_FLAGS, integerFlag, switchFlag, textFlag } from '../flags.ts'
 import { printRows } from '../output.ts'
 
+type ConnectionFlags = { readonly connection: string | undefined; readonly bootstrap: string | undefined }
 type AppCall = BackendCall<typeof FORMAT_FLAGS>
 
 export const localClusters: CommandGroup = {
@@ -55,27 +58,59 @@ export const localClusters: CommandGroup = {
           secure: isSecured,
         } = call.flags
         const localCluster = serviceOf(call)
-        await printClusters(call, [
-          await localCluster.create({
-            name: call.args[0] ?? '',
-            brokerCount,
-            port,
-            kafkaVersion,
-            isSecured,
-            ...(call.flags.compose !== undefined && { composeFile: path.resolve(call.flags.compose) }),
-          }),
-        ])
+        const status = await localCluster.create({
+          name: call.args[0] ?? '',
+          brokerCount,
+          port,
+          kafkaVersion,
+          isSecured,
+          ...(call.flags.compose !== undefined && { composeFile: path.resolve(call.flags.compose) }),
+        })
+        await printClusters(call, [status])
+        if (status.portClash) call.terminal.note(describeClash(status.settings.name, status.portClash))
       },
     }),
-    clusterAction('local-clusters start', { summary: 'start a local cluster' }, async (call) =>
-      printClusters(call, [await call.client.localCluster.start({ connectionId: call.connectionId })]),
-    ),
-    clusterAction('local-clusters stop', { summary: 'stop a local cluster' }, async (call) =>
-      printClusters(call, [await call.client.localCluster.stop({ connectionId: call.connectionId })]),
+    changeCommand({
+      usage: 'start [cluster]',
+      summary: 'start a local cluster (default: Local cluster)',
+      examples: ['local-clusters start standby', 'local-clusters start shop --take-ports'],
+      flags: { 'take-ports': switchFlag('stop the local clusters that have its ports') },
+      nameConnection: nameClusterOrFirst,
+      run: async (call) => {
+        const { connectionId, connection, flags, terminal } = call
+        const localCluster = serviceOf(call)
+        await localCluster.status({ connectionId }, call.options)
+        const plan = {
+          rows: [{ action: 'start a local cluster', object: connection.name }],
+          notes: flags['take-ports'] ? ['This stops the local clusters that have its ports.'] : [],
+          objectName: connection.name,
+          isRoutine: true,
+        }
+        if ((await confirmPlan(call, plan)) === null) return
+        const start = localCluster.start({ connectionId, onPortClash: flags['take-ports'] ? 'take' : 'move' })
+        const status = await start.catch(async (cause: unknown) => {
+          const { portClash } = await localCluster.status({ connectionId })
+          if (portClash === undefined) throw cause
+          throw new AppError('cluster-error', describeClash(connection.name, portClash), { cause })
+        })
+        await printClusters(call, [status])
+        if (status.portNotice !== undefined) terminal.note(status.portNotice)
+      },
+    }),
+    clusterAction(
+      'local-clusters stop [cluster]',
+      { summary: 'stop a local cluster', nameConnection: nameCluster },
+      async (call) =>
+        printClusters(call, [await call.client.localCluster.stop({ connectionId: call.connectionId })]),
     ),
     clusterAction(
-      'local-clusters delete',
-      { summary: 'delete a local cluster with its data and snapshots', isPermanent: true, endsUses: true },
+      'local-clusters delete [cluster]',
+      {
+        summary: 'delete a local cluster with its data and snapshots',
+        isPermanent: true,
+        endsUses: true,
+        nameConnection: nameClusterOrFirst,
+      },
       ({ client, connectionId, connection }) =>
         client.localCluster.remove({ connectionId, confirmation: connection.name }),
     ),
@@ -130,13 +165,22 @@ function clusterAction(
     summary,
     isPermanent = false,
     endsUses = false,
-  }: { readonly summary: string; readonly isPermanent?: boolean; readonly endsUses?: boolean },
+    ...naming
+  }: {
+    readonly summary: string
+    readonly isPermanent?: boolean
+    readonly endsUses?: boolean
+    readonly nameConnection?: typeof nameCluster
+  },
   act: (call: ChangeCall) => Promise<unknown>,
 ) {
   return changeCommand({
     usage: words.replace(/^\S+ /, ''),
     summary,
-    examples: [`${words.replace('<name>', 'before-upgrade')} --connection standby`],
+    examples: [
+      words.replace('<name>', 'before-upgrade --connection standby').replace('[cluster]', 'standby'),
+    ],
+    ...naming,
     flags: {},
     run: async (call) => {
       const {
@@ -147,7 +191,7 @@ function clusterAction(
       await serviceOf(call).status({ connectionId }, call.options)
       const uses = endsUses ? await client.connections.uses({ connectionId }, call.options) : []
       const plan = {
-        rows: [{ action: summary, object: call.args[0] ?? name }],
+        rows: [{ action: summary, object: naming.nameConnection ? name : (call.args[0] ?? name) }],
         notes: [...uses.map((use) => `This stops: ${use}`), ...(isPermanent ? ['There is no undo.'] : [])],
         objectName: name,
         isRoutine: !isPermanent,
@@ -155,6 +199,24 @@ function clusterAction(
       if ((await confirmPlan(call, plan)) !== null) await act(call)
     },
   })
+}
+
+/** @throws UsageError. */
+function nameCluster([name]: readonly string[], { connection: flag }: ConnectionFlags): string | undefined {
+  if (name !== undefined && flag !== undefined && name !== flag)
+    throw new UsageError('Name the cluster either as an argument or with --connection.')
+  return name ?? flag
+}
+
+/** The cluster that happens to run is no default for a start, nor for a deletion. */
+function nameClusterOrFirst(args: readonly string[], flags: ConnectionFlags): string | undefined {
+  return nameCluster(args, flags) ?? (flags.bootstrap === undefined ? LOCAL_CONNECTION_ID : undefined)
+}
+
+function describeClash(name: string, { message, owners }: PortClash): string {
+  if (owners.some(({ connectionId }) => connectionId === null)) return `${message} Stop that command first.`
+  const command = formatShellCommand(['loupe', 'local-clusters', 'start', name, '--take-ports'])
+  return `${message} To stop ${owners.map((owner) => owner.name).join(' and ')} and start ${name}: ${command}`
 }
 
 function serviceOf({ backend, client }: AppCall) {
