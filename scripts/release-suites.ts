@@ -211,6 +211,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   'local-clusters': {
     files: [
       ...app('experiments', 'local-clusters'),
+      'e2e/wire/working-days.test.ts',
       ...inFolder('electron/services/local-cluster', 'cluster-host'),
       ...specs('bad-input', 'cluster-changes', 'failure-lab', 'faults', 'killed-broker', 'outage'),
     ],

@@ -19,7 +19,6 @@ const JAVA = ['-Xmx512m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', 
 export const REQUIRES_APACHE_KAFKA = skipUnless(CLASSPATH !== '', 'LOUPE_KAFKA_CLASSPATH is not set')
 
 export async function startApacheListeners(): Promise<Listeners> {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-kafka-'))
   const [open = '', secured = '', controller = ''] = await findFreeAddresses(3)
   const configs = {
     'node.id': 1,
@@ -34,17 +33,23 @@ export async function startApacheListeners(): Promise<Listeners> {
       'org.apache.kafka.common.security.scram.ScramLoginModule required;',
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'super.users': 'User:ANONYMOUS',
-    'log.dirs': path.join(folder, 'data').replaceAll('\\', '/'),
     'offsets.topic.replication.factor': 1,
     'offsets.topic.num.partitions': 2,
     'transaction.state.log.replication.factor': 1,
     'transaction.state.log.num.partitions': 2,
     'transaction.state.log.min.isr': 1,
   }
+  const stop = await startApacheBroker(configs, open)
+  return { open, secured, stop }
+}
+
+/** Resolves when the broker answers at `open`. Returns a function that stops it and deletes its data. */
+export async function startApacheBroker(configs: Readonly<Record<string, string | number>>, open: string) {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-kafka-'))
   const file = path.join(folder, 'server.properties')
   fs.writeFileSync(
     file,
-    Object.entries(configs)
+    Object.entries({ ...configs, 'log.dirs': path.join(folder, 'data').replaceAll('\\', '/') })
       .map((entry) => `${entry.join('=')}\n`)
       .join(''),
   )
@@ -76,7 +81,7 @@ export async function startApacheListeners(): Promise<Listeners> {
     await stop()
     throw new AppError('internal', `Apache Kafka has exited with the code ${broker.exitCode}`)
   }
-  return { open, secured, stop }
+  return stop
 }
 
 async function findFreeAddresses(count: number): Promise<string[]> {
