@@ -118,5 +118,6 @@ test('starts the cluster of a Compose file, says what it left out, and hands its
   await expect(page.getByText(`The port ${port} belongs to ${name}.`)).toHaveCount(1)
   await saveScreenshot(page, 'local-clusters-refused')
   await goTo(page, 'Overview')
+  await expect(page.getByRole('button', { name: 'Stop it, and start this cluster' })).toBeVisible()
   await saveScreenshot(page, 'local-clusters-stopped-overview')
 })

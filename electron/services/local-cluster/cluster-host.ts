@@ -495,8 +495,10 @@ export class ClusterHost {
     const clash = isFullStart
       ? this.#checkPorts(listFilePorts(this.#deployment), cluster.options.brokerCount)
       : undefined
-    if (clash !== undefined && !(mayMove && clash.canMove))
+    if (clash !== undefined && !(mayMove && clash.canMove)) {
+      await this.#closeCluster() // the start of a single node would pass this check by
       throw new AppError('cluster-error', clash.message, { detail: { isPortClash: true } })
+    }
     this.#blockedPorts = null
     if (isFullStart) await keptPorts?.assignToNodes(cluster, this.#deployment)
     // A broker that is cut off from the controller cannot start.

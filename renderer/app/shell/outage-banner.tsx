@@ -8,7 +8,8 @@ import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import { useConnect } from '../../domain/connection/use-connection-actions.ts'
 import type { Outage } from '../../domain/connection/use-outage.ts'
-import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
+import { useLocalCluster, useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
+import { PortNotice } from '../../domain/local-cluster/port-notice.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { nowMs } from '../../lib/now.ts'
 import { Button } from '../../ui/button.tsx'
@@ -26,6 +27,8 @@ export interface OutageBannerProps {
 /** Reports that the cluster does not respond. The pages continue to show the data that they loaded last. */
 export function OutageBanner({ outage, onDiagnose }: OutageBannerProps) {
   const { name, profile } = useConnection()
+  const status = useLocalCluster()
+  if (outage.isStopped && status?.portClash) return <PortNotice status={status} isNamed />
   return (
     <Notice role="alert" tone={outage.isStopped && outage.reason === null ? 'neutral' : 'notice'}>
       <Unplug size={15} aria-hidden="true" />

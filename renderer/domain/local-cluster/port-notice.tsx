@@ -5,7 +5,14 @@ import { Button } from '../../ui/button.tsx'
 import { Notice } from '../../ui/notice.tsx'
 
 /** Names the cluster that has the ports, and hands them over. Also says if the cluster runs on other ports than before. */
-export function PortNotice({ status }: { readonly status: LocalClusterStatus }) {
+export function PortNotice({
+  status,
+  isNamed = false,
+}: {
+  readonly status: LocalClusterStatus
+  /** True on pages that do not show the state of the cluster. */
+  readonly isNamed?: boolean
+}) {
   const { connectionId, portClash, portNotice } = status
   const client = useClient()
   // The page shows an error from the status.
@@ -25,8 +32,11 @@ export function PortNotice({ status }: { readonly status: LocalClusterStatus }) 
     </Button>
   )
   return (
-    <Notice tone={status.state === 'failed' ? 'bad' : 'neutral'} role="alert">
-      <span className="fill">{message}</span>
+    <Notice tone={status.state === 'failed' ? 'bad' : 'notice'} role="alert">
+      <span className="fill">
+        {isNamed && <strong>{status.settings.name} is not running. </strong>}
+        {message}
+      </span>
       {canMove && button('move', 'Start on other ports')}
       {owners.every((owner) => owner.connectionId !== null) &&
         button(
