@@ -3,6 +3,7 @@
  * consumers and admin methods all share one `ClientCore`. Callers must retry failed requests themselves; `ClientCore`
  * retries only metadata requests.
  */
+import { setMaxListeners } from 'node:events'
 import { type Logger, silentLogger } from '../base/logger.ts'
 import type { ApiCodec } from '../wire/codec.ts'
 import { type FindCoordinatorRequestInput, findCoordinator } from '../wire/generated/find-coordinator.ts'
@@ -94,12 +95,15 @@ export class ClientCore {
   /** Creates the `CallScope` (deadline and abort signal) for one client call. */
   scope(options: CallOptions = {}, defaultTimeoutMs = DEFAULT_CALL_TIMEOUT_MS): CallScope {
     const closeSignal = this.#closeController.signal
+    const signal = options.signal === undefined ? closeSignal : AbortSignal.any([closeSignal, options.signal])
+    // Each request in flight listens until its response. Node 20 takes more than ten listeners for a leak, and prints a warning.
+    setMaxListeners(0, signal)
     return new CallScope({
       clock: this.runtime.clock,
       timeoutMs: options.timeoutMs ?? defaultTimeoutMs,
       linkPace: this.linkPace,
       isSentOnce: options.isSentOnce,
-      signal: options.signal === undefined ? closeSignal : AbortSignal.any([closeSignal, options.signal]),
+      signal,
     })
   }
 
