@@ -339,7 +339,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: null,
-    text: 'The local cluster uses `group.initial.rebalance.delay.ms=0`, `group.streams.initial.rebalance.delay.ms=0`, 4 MiB segments for `__consumer_offsets`, and a replication factor of up to three for internal topics, limited by the number of brokers.',
+    text: 'The local cluster uses `group.initial.rebalance.delay.ms=0`, `group.streams.initial.rebalance.delay.ms=0`, 4 MiB segments for `__consumer_offsets`, and a replication factor of up to three for internal topics, limited by the number of brokers. The cluster of a Compose file [follows its image](config-files.md#what-a-file-leaves-unsaid) instead.',
   },
   {
     apiKey: null,

@@ -238,7 +238,7 @@ it.each(listSeeds(2))(
     const desk = new Desk(firstPort)
     const steps: string[] = []
     onTestFinished(async ({ task }) => {
-      if (task.result?.state === 'fail') console.error(steps.join('\n'))
+      if (task.result?.state === 'fail') process.stderr.write(`${steps.join('\n')}\n`)
       await desk.closeApp('SIGKILL')
       desk.loupe.remove()
     })
