@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
-import { buildSearchPattern, findSearchAnchor } from './escaped-text.ts'
+import { compileSpellingSearch, findSearchAnchor } from './escaped-text.ts'
 
 const PIECES = [
   'ab',
@@ -25,9 +25,7 @@ const PIECES = [
 ]
 
 const finds = (text: string, stored: string) => {
-  const source = buildSearchPattern(text, false)
-  // Pattern cost: the texts of this test are short, or do not repeat.
-  const isFound = source === null ? stored.includes(text) : new RegExp(source, 'iu').test(stored)
+  const isFound = (compileSpellingSearch(text, false)?.(stored) ?? stored.indexOf(text)) >= 0
   return isFound && stored.includes(findSearchAnchor(text))
 }
 
@@ -68,7 +66,18 @@ it('finds a stack trace of the greatest length that a filter takes', () => {
   expect(finds(trace.replaceAll('\n\t', '     '), JSON.stringify(trace))).toBe(true)
 })
 
-it.each([180, 450])('finds a Cyrillic sentence that is repeated %i times', (count) => {
-  const text = 'Привет мир '.repeat(count)
-  expect(finds(text, JSON.stringify(text))).toBe(true)
-})
+it.each(['Привет мир ', '注文', '😀é', 'a/"'])(
+  'finds 10,000 characters of %s, also with escapes and after a false start',
+  (words) => {
+    const text = `${words.repeat(9_999 / words.length)}y`
+    const python = JSON.stringify(words + text).replaceAll(
+      /[^ -~]/g,
+      (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    )
+    const search = compileSpellingSearch(text, false) ?? expect.fail('no search')
+    expect(search(words + text)).toBe(words.length)
+    expect(search(python)).toBeGreaterThan(0)
+    expect(search(JSON.stringify(python))).toBeGreaterThan(0)
+    expect(search(`${text.slice(0, -1)}z`)).toBe(-1)
+  },
+)

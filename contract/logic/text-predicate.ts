@@ -1,7 +1,7 @@
 import { AppError } from '../errors.ts'
 import type { RecordFilter } from '../record-filter.ts'
 import { compareValues, JSON_NUMBER_PATTERN } from './compare-values.ts'
-import { buildSearchPattern } from './escaped-text.ts'
+import { compileSpellingSearch } from './escaped-text.ts'
 import { parseDurationValue, parseRecordDuration, SECONDS_PATTERN } from './filter/duration-value.ts'
 import { compileTimeComparison } from './filter/time-value.ts'
 import { listByteTexts } from './hex-text.ts'
@@ -53,12 +53,11 @@ export function compileTextPredicate(
     case 'exists':
       return () => true
     case 'contains': {
-      const source = buildSearchPattern(value, isCaseSensitive)
-      const escapedPattern = source === null ? null : parsePattern(source, isCaseSensitive)
+      const searchSpellings = compileSpellingSearch(value, isCaseSensitive)
       const otherTexts = [...byteTexts, ...byteTexts.map((bytes) => JSON.stringify(bytes).slice(1, -1))]
       return (text) =>
         normalizeCase(text).includes(searchText) ||
-        escapedPattern?.test(text) === true ||
+        (searchSpellings !== null && searchSpellings(text) >= 0) ||
         otherTexts.some((otherText) => text.includes(otherText))
     }
     case 'equals':

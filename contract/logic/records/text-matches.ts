@@ -1,5 +1,5 @@
 /** Finds a search text in a key, value or header, to show where it is. */
-import { buildSearchPattern } from '../escaped-text.ts'
+import { buildSearchPatterns } from '../escaped-text.ts'
 
 /** The range of a match in a text: `start` is inclusive, `end` is exclusive. */
 export interface Match {
@@ -7,9 +7,11 @@ export interface Match {
   readonly end: number
 }
 
-/** Returns the source of a pattern that finds the text in each spelling in which a search finds it. */
+/** Returns the source of a pattern that finds the text in each spelling in which a search finds it. Of a very long text, it finds the beginning. */
 export function toSearchSource(text: string, isCaseSensitive: boolean): string {
-  return buildSearchPattern(text, isCaseSensitive) ?? text.replace(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`)
+  return (
+    buildSearchPatterns(text, isCaseSensitive)[0] ?? text.replace(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`)
+  )
 }
 
 /** Returns the first `limit` matches that are not empty, and none if the source is no valid pattern. */

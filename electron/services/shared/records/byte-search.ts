@@ -1,5 +1,5 @@
 /** Searches for a text in UTF-8 bytes. */
-import { buildSearchPattern, findSearchAnchor } from '#contract/logic/escaped-text'
+import { compileSpellingSearch, findSearchAnchor } from '#contract/logic/escaped-text'
 import { foldCase } from '#contract/logic/letter-case'
 
 /** Returns the position of the first match, or -1. */
@@ -14,13 +14,11 @@ const FIRST_CHUNK_BYTES = 1024
 const MIN_SKIPPING_LENGTH = 8
 const PAIR_COUNT = 8_192
 
-/** Returns a function that searches for `text`, in all the spellings of `buildSearchPattern`. */
+/** Returns a function that searches for `text`, in all the spellings of `buildSearchPatterns`. */
 export function compileByteSearch(text: string, isCaseSensitive: boolean): ByteSearch {
   const search = compileLiteralSearch(text, isCaseSensitive)
-  const patternSource = buildSearchPattern(text, isCaseSensitive)
-  if (patternSource === null) return search
-  // Pattern cost: the source lists the spellings of each character, and every repetition has a limit.
-  const pattern = new RegExp(patternSource, isCaseSensitive ? 'u' : 'iu')
+  const searchSpellings = compileSpellingSearch(text, isCaseSensitive)
+  if (searchSpellings === null) return search
   const searchAnchor = compileLiteralSearch(findSearchAnchor(text), isCaseSensitive)
   const hasGaps = /\s|":/.test(text)
   return (bytes) => {
@@ -28,7 +26,7 @@ export function compileByteSearch(text: string, isCaseSensitive: boolean): ByteS
     const position = search(bytes)
     if (position >= 0 || !(hasGaps || bytes.includes('\\'))) return position
     const haystack = bytes.toString('utf8')
-    const index = haystack.search(pattern)
+    const index = searchSpellings(haystack)
     return index < 0 ? index : Buffer.byteLength(haystack.slice(0, index))
   }
 }
