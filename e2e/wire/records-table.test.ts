@@ -273,6 +273,25 @@ it('writes the SQL of a dotted name and of JSON in a string', async () => {
   expect(await queryOffsets(sql.text.replace('SELECT *', 'SELECT _offset')), sql.text).toEqual([0])
 })
 
+it.each([true, false])(
+  'writes the SQL of a field in the row of a change event (envelope: %s)',
+  async (isWrapped) => {
+    const topic = `changes-${isWrapped}`
+    await app.createTopic(topic)
+    const toValue = (op: string, before: unknown, after: unknown) => {
+      const payload = { before, after, source: { table: 'cities' }, op }
+      return JSON.stringify(isWrapped ? { schema: { type: 'struct' }, payload } : payload)
+    }
+    const [oslo, bern] = ['Oslo', 'Bern'].map((city, value) => ({ city, value }))
+    await app.produce(topic, [toValue('c', null, oslo), toValue('u', oslo, bern), toValue('d', bern, null)])
+    const { rows, input } = await scan(topic, [fieldCondition(['city'], 'Bern')])
+    const seen = new FieldCatalog().observe(rows, { addedFields: [], maxCharacters: 1e9, canWiden: true })
+    const fields = new Map(listTableFields(seen.fields, [], []).map((field) => [field.id, field]))
+    const sql = toViewSql(input, fields, { countBy: fieldColumnId(['value']) }) ?? expect.fail()
+    expect((await app.run(sql.text)).rows.map(String), sql.text).toEqual(['1,2'])
+  },
+)
+
 it('leads from a missing header to the headers in the value, and reads a path of jq', async () => {
   await app.createTopic('envelopes')
   await app.produce('envelopes', ['{"headers":{"MT-Id":"a"},"total":3}'])

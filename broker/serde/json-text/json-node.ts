@@ -3,6 +3,7 @@
  * text of numbers and strings, the order of keys, and the position of each value. The UI bundles this file, so it
  * imports nothing but its error.
  */
+import type { PlacedProperty } from '../../base/is-envelope.ts'
 import { PayloadError } from '../payload-error.ts'
 
 interface Range {
@@ -197,4 +198,10 @@ class Parser {
   #fail(message: string): never {
     throw new PayloadError(message, { start: this.#offset, end: this.#offset + 1 })
   }
+}
+
+/** Returns the names of an object with the places of their values, and nothing for any other node. */
+export function listJsonProperties(node: JsonNode): PlacedProperty[] {
+  const entries = node.kind === 'object' ? node.entries : []
+  return entries.map(({ key, value }) => ({ name: key, start: value.start, end: value.end }))
 }

@@ -5,11 +5,12 @@
 
 import { isUtf8 } from 'node:buffer'
 import { int64FromJson } from '../../base/int64.ts'
+import { isEnvelope } from '../../base/is-envelope.ts'
 import { fieldsOf } from '../../base/objects.ts'
 import { formatTime, type TimeType } from '../avro/logical-time.ts'
 import { FieldSelection } from '../field-selection.ts'
 import { CODES } from '../json-text/json-bytes.ts'
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
+import { getJsonProperty, type JsonNode, listJsonProperties, parseJsonNode } from '../json-text/json-node.ts'
 import { JsonSelector } from '../json-text/select-json.ts'
 import { PayloadError } from '../payload-error.ts'
 import { readText } from '../text-decoder.ts'
@@ -116,7 +117,7 @@ export class ConnectEnvelopeCodec {
     const type = toConnectType(JSON.parse(schemaText))
     if (schema.start < payload.start && text.endsWith('}')) {
       const prefixText = text.slice(0, payload.start)
-      const isSchema = schema.kind === 'object' && schemaText.includes('"type"')
+      const isSchema = schema.kind === 'object' && isEnvelope(text, listJsonProperties(root))
       const shortPrefixText = isSchema ? '{"schema":{"type":0},"payload":' : prefixText
       this.#schemas.unshift({ prefix: Buffer.from(prefixText), prefixText, shortPrefixText, type })
       this.#schemas.length = Math.min(this.#schemas.length, MAX_SCHEMAS)

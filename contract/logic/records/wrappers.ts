@@ -2,6 +2,7 @@
  * Recognises what serializers and connectors put around the data that people think of. Paths pass through these wrappers,
  * and the table opens them. The text of a record stays as it is.
  */
+import { isEnvelope } from '#broker/base/is-envelope'
 import { findJsonRoot, type JsonChild, type JsonSpan, listJsonChildren } from '../json-outline.ts'
 
 /** The `op` of Debezium's change events. */
@@ -47,22 +48,24 @@ export function listChildren(text: string, span: JsonSpan): readonly JsonChild[]
 /** Returns the path from an object with these children to the data that it wraps, or null. */
 export function findWrappedPath(text: string, children: readonly JsonChild[]): readonly string[] | null {
   if (children.length === 1) return TELEMETRY_LISTS.find(([name]) => name === children[0]?.name) ?? null
-  if (findPayloadChild(text, children) !== undefined) return ['payload']
-  const findChild = (name: string, type: JsonSpan['type']) =>
-    children.find((child) => child.name === name && child.type === type)
-  const operation = findChild('op', 'string')
-  if (!operation || !OPERATIONS.has(text.slice(operation.start + 1, operation.end - 1))) return null
-  const row = findChild('after', 'object') ?? findChild('before', 'object')
-  return row && findChild('source', 'object') ? [row.name] : null
+  if (isEnvelope(text, children)) return ['payload']
+  if (readOperation(text, children) === undefined) return null
+  const row = findChild(children, 'after', 'object') ?? findChild(children, 'before', 'object')
+  return row ? [row.name] : null
+}
+
+/** Returns the name of the operation if an object with these children is a change event of Debezium. */
+export function readOperation(text: string, children: readonly JsonChild[]): string | undefined {
+  const op = findChild(children, 'op', 'string')
+  return op && findChild(children, 'source', 'object') && OPERATIONS.get(text.slice(op.start + 1, op.end - 1))
 }
 
 /** Returns the parts of Connect's `{"schema": …, "payload": …}`, or null for any other text. */
 export function findEnvelope(text: string): Readonly<Record<'schema' | 'payload', JsonSpan>> | null {
   if (!/^\s*\{\s*"(?:schema|payload)"/.test(text)) return null
   const children = listChildren(text, findJsonRoot(text))
-  const payload = findPayloadChild(text, children)
-  const schema = children.find((child) => child !== payload)
-  return payload && schema ? { schema, payload } : null
+  const [schema, payload] = ['schema', 'payload'].map((name) => children.find((child) => child.name === name))
+  return schema && payload && isEnvelope(text, children) ? { schema, payload } : null
 }
 
 /** Returns the JSON of the payload if the text is an envelope of Connect, and otherwise the text. */
@@ -89,10 +92,10 @@ export function readEmbeddedJson(text: string, { type, start, end }: JsonSpan): 
   }
 }
 
-function findPayloadChild(text: string, children: readonly JsonChild[]): JsonChild | undefined {
-  const schema = children.length === 2 ? children.find(({ name }) => name === 'schema') : undefined
-  const isSchema =
-    schema?.type === 'null' ||
-    (schema?.type === 'object' && text.slice(schema.start, schema.end).includes('"type"'))
-  return isSchema ? children.find(({ name }) => name === 'payload') : undefined
+function findChild(
+  children: readonly JsonChild[],
+  name: string,
+  type: JsonSpan['type'],
+): JsonChild | undefined {
+  return children.find((child) => child.name === name && child.type === type)
 }

@@ -1,5 +1,6 @@
 /** Writes the CREATE statement for a topic, from its newest records or its schemas. */
-import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../serde/json-text/json-node.ts'
+import { isEnvelope } from '../../../base/is-envelope.ts'
+import { listJsonProperties, parseJsonNode } from '../../../serde/json-text/json-node.ts'
 import { inferShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '../../../serde/json-text/shape.ts'
 import { readSchemaFrame } from '../../../serde/schema-frame.ts'
 import { isJson, readText } from '../../../serde/text-decoder.ts'
@@ -105,11 +106,13 @@ export function inferPart(payloads: readonly Buffer[], part: 'key' | 'value'): P
     const nameOf = (key: string) => (/^\w+$/.test(key) ? key.toUpperCase() : key)
     const shape = inferShape(nodes, { nameOf, isRecord: true })
     // JsonConverter repeats the schema in each record.
-    const isEnvelope = nodes.every(isConnectEnvelope)
-    const fields = shape.fields.filter(({ name }) => !isEnvelope || name !== 'SCHEMA')
+    const hasEnvelopes = nodes.every((node, index) =>
+      isEnvelope(objects[index] ?? '', listJsonProperties(node)),
+    )
+    const fields = shape.fields.filter(({ name }) => !hasEnvelopes || name !== 'SCHEMA')
     const type = typeOf({ ...shape, fields }, 0)
     const hints = HINTS.flatMap(([name, hint]) =>
-      isEnvelope && objects.some((text) => name.test(text)) ? hint : [],
+      hasEnvelopes && objects.some((text) => name.test(text)) ? hint : [],
     )
     if (type.kind === 'STRUCT' && type.fields.length > 0)
       return { format: 'JSON', columns: part === 'key' ? [{ name: 'ROWKEY', type }] : type.fields, hints }
@@ -117,11 +120,6 @@ export function inferPart(payloads: readonly Buffer[], part: 'key' | 'value'): P
   const hasSize = (size: number) => payloads.every(({ length }) => length === size)
   const type = texts.length === payloads.length ? STRING : hasSize(4) ? INTEGER : hasSize(8) ? BIGINT : BYTES
   return { format: 'KAFKA', columns: [{ name: part === 'key' ? 'ROWKEY' : 'VALUE', type }] }
-}
-
-function isConnectEnvelope(node: JsonNode): boolean {
-  const schema = getJsonProperty(node, 'schema')
-  return Boolean(schema && getJsonProperty(schema, 'type') && getJsonProperty(node, 'payload'))
 }
 
 /** `twin` is the same place in the other row of a change event. It gives the type if the sample has only nulls. */

@@ -4,7 +4,8 @@
  */
 import { assert } from '#broker/base/assert'
 import { BoundedCache } from '#broker/base/bounded-cache'
-import { getJsonProperty, type JsonNode } from '#broker/serde/json-text/json-node'
+import { isEnvelope } from '#broker/base/is-envelope'
+import { getJsonProperty, type JsonNode, listJsonProperties } from '#broker/serde/json-text/json-node'
 import { MASK, Masker } from '#broker/serde/masker'
 import type { MaskingRules } from '#contract/settings'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded, parseOrNull } from '../embedded-json.ts'
@@ -109,7 +110,7 @@ export class TextMasker {
       assert(/^[\s{}[\]:,]*$/.test(text.slice(position, start)), 'only punctuation lies between two pieces')
       position = end
     }
-    const envelope = top.depth === 0 && top.names === null ? readEnvelope(root) : null
+    const envelope = top.depth === 0 && top.names === null ? readEnvelope(text, root) : null
     const visitScalar = (node: Scalar, scope: Scope, isTypeName: boolean) => {
       const source = valueOf(node)
       if (
@@ -244,9 +245,9 @@ function isConnectSchema(node: JsonNode): boolean {
 }
 
 /** Returns the names in the schema of an envelope of Connect's JsonConverter, or null for other JSON. */
-function readEnvelope(root: JsonNode): SchemaNames | null {
-  const schema = root.kind === 'object' && root.entries.length === 2 && getJsonProperty(root, 'schema')
-  if (!schema || !isConnectSchema(schema) || getJsonProperty(root, 'payload') === undefined) return null
+function readEnvelope(text: string, root: JsonNode): SchemaNames | null {
+  const schema = isEnvelope(text, listJsonProperties(root)) && getJsonProperty(root, 'schema')
+  if (!schema || !isConnectSchema(schema)) return null
   if ((getJsonProperty(schema, 'fields') ?? getJsonProperty(schema, 'optional')) === undefined) return null
   const aliases = new Map<string, string[]>()
   const visit = (node: JsonNode): void => {

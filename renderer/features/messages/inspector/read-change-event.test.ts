@@ -26,7 +26,7 @@ it('finds the placeholder of a TOAST value in text and in bytes', () => {
 })
 
 it('reads the event in an envelope with a schema', () => {
-  const event = readChangeEvent(`{"schema":{},"payload":${toEvent('d', '{"id":1}', 'null')}}`)
+  const event = readChangeEvent(`{"schema":{"type":"struct"},"payload":${toEvent('d', '{"id":1}', 'null')}}`)
   expect(event).toMatchObject({ operation: 'Delete', hasAfter: false, columns: [{ before: '1' }] })
 })
 

@@ -1,6 +1,6 @@
 /** Reads a Debezium change event as the columns of a row. Values stay JSON text, so that no number is rounded. */
-import { findJsonRoot, findJsonValue, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
-import { OPERATIONS } from '#contract/logic/records/wrappers'
+import { ValueView } from '#contract/logic/records/value-view'
+import { openEnvelope, readOperation } from '#contract/logic/records/wrappers'
 
 /** A larger value is not analysed, and further columns are not listed. */
 const MAX_TEXT_CHARACTERS = 1_000_000
@@ -31,23 +31,18 @@ export interface ChangeEvent {
 
 /** `source` must be valid JSON. Returns null if it is no change event. */
 export function readChangeEvent(source: string): ChangeEvent | null {
-  if (source.length > MAX_TEXT_CHARACTERS || findJsonRoot(source).type !== 'object') return null
-  // JsonConverter puts the event into an envelope with its schema.
-  const payload = findJsonValue(source, ['payload'])
-  const text = payload?.type === 'object' ? source.slice(payload.start, payload.end) : source
-  const readText = (...path: string[]) => {
-    const span = findJsonValue(text, path)
-    return span?.type === 'string' ? readJsonScalar(text, span) : null
+  if (source.length > MAX_TEXT_CHARACTERS) return null
+  const event = ValueView.open(openEnvelope(source))
+  const operation = readOperation(event.document, event.children)
+  if (operation === undefined) return null
+  const readRow = (name: string) => {
+    const row = event.children.findLast((child) => child.name === name)
+    return row?.type === 'object' ? new Map(row.children.map((child) => [child.name, child.source])) : null
   }
-  const readRow = (side: string) => {
-    const span = findJsonValue(text, [side])
-    if (span?.type !== 'object') return null
-    const { children } = listJsonChildren(text, span, Number.POSITIVE_INFINITY)
-    return new Map(children.map(({ name, start, end }) => [name, text.slice(start, end)]))
-  }
-  const operation = OPERATIONS.get(readText('op') ?? '')
+  const readText = (...path: string[]) =>
+    event.find(path, { isCaseSensitive: true }).find(({ type }) => type === 'string')?.text
   const table = readText('source', 'table')
-  if (operation === undefined || table === null) return null
+  if (table === undefined) return null
   const [oldRow, newRow] = [readRow('before'), readRow('after')]
   const names = [...new Set([...(newRow?.keys() ?? []), ...(oldRow?.keys() ?? [])])]
   const columns = names.slice(0, MAX_COLUMNS).map((name) => {

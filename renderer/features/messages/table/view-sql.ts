@@ -128,20 +128,16 @@ function toColumn(path: readonly string[], fields: Fields): string | null {
   const storedPath = fields.get(fieldColumnId(path))?.storedPath ?? path
   const wrappers = storedPath.slice(0, -path.length)
   if (wrappers.includes('0')) return null
-  const [name = '', ...names] = storedPath
+  // SQL chooses the row of a change event as a filter does, so the path must not name one of the two.
+  const isInRow = /^(?:after|before)$/.test(wrappers.at(-1) ?? '')
+  const [name = '', ...names] = isInRow ? [...wrappers.slice(0, -1), ...path] : storedPath
   const hasTwin = [...fields.values()].some(
     ({ path: [other = ''], isKnown }) =>
       isKnown && other !== name && other.toLowerCase() === name.toLowerCase(),
   )
   if (hasTwin || UNREACHABLE_FIELD.test(name)) return null
-  const join = (segments: readonly string[]) => segments.map(quoteIdentifier).join('.')
-  if (!/^(?:after|before)$/.test(wrappers.at(-1) ?? ''))
-    return join([RENAMED_FIELD.test(name) ? `value.${name}` : name, ...names])
-  // The row of a deletion is the old one. Without any deletion, SQL does not know the fields of `before`.
-  const event = wrappers.slice(0, -1)
-  const sides = ['after', 'before'].filter((side) => fields.get(fieldColumnId([side]))?.kind === 'object')
-  const [newValue = '', oldValue] = sides.map((side) => join([...event, side, ...path]))
-  return oldValue === undefined ? newValue : `if(${join([...event, 'op'])} = 'd', ${oldValue}, ${newValue})`
+  if (!RENAMED_FIELD.test(name)) return [name, ...names].map(quoteIdentifier).join('.')
+  return isInRow ? null : [`value.${name}`, ...names].map(quoteIdentifier).join('.')
 }
 
 const toTimestamp = (ms: number | string) => `epoch_ms(${BigInt(ms)})`
