@@ -18,7 +18,7 @@ export function readMessageType(
   file: ProtoFile,
   bytes: Buffer,
 ): { readonly type: protobuf.Type; readonly end: number } {
-  const [first] = file.types
+  const first = file.types[0]
   if (bytes[0] === 0 && first instanceof protobuf.Type) return { type: first, end: 1 } // most payloads
   const cursor = new RecordCursor(bytes, 0, bytes.length)
   const count = cursor.readVarint()

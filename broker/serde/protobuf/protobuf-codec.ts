@@ -111,9 +111,17 @@ function containsUnknowns(value: unknown): boolean {
   return Reflect.get(value, '$unknowns') !== undefined || Object.values(value).some(containsUnknowns)
 }
 
+/** protobufjs joins the name anew for each use, and SQL asks for that of every record. */
+const fullNames = new WeakMap<protobuf.Type, string>()
+
 /** The full name without the leading dot that protobufjs adds. */
-function messageFullName({ fullName }: protobuf.Type): string {
-  return fullName.replace(/^\./, '')
+function messageFullName(type: protobuf.Type): string {
+  let name = fullNames.get(type)
+  if (name === undefined) {
+    name = type.fullName.replace(/^\./, '')
+    fullNames.set(type, name)
+  }
+  return name
 }
 
 /** Returns the message type with this full name, or the first one if `name` is undefined. @throws PayloadError. */

@@ -50,7 +50,8 @@ export class RecordLineWriter {
   readonly #fieldReader: FieldReader
   readonly #needsKeys: boolean
   readonly #needsHeaders: boolean
-  readonly #addedSchemaKeys = new Set<string>()
+  /** The names of the messages whose types were added, by schema. Only Protobuf has such names. */
+  readonly #addedMessages = new Map<number | string, Set<string | null>>()
   readonly #addedTypes = new WeakSet<ConnectType | AvroSchema>()
   #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
   #bufferedBytes = 0
@@ -178,11 +179,7 @@ export class RecordLineWriter {
     if (text !== null) {
       // The types of an envelope were added when its schema was new.
       this.#schemaKey = this.#decoder.schemaOf('value')?.payload.key
-      this.#addDeclaredTypes({
-        kind: 'json',
-        text,
-        ...(this.#schemaKey !== undefined && { key: this.#schemaKey }),
-      })
+      this.#addSchemaTypes(this.#schemaKey)
       return Buffer.from(text)
     }
     const decoded = this.#decoder.decode('value')
@@ -213,14 +210,18 @@ export class RecordLineWriter {
       addConnectFields(shape, connectType)
     }
     if (avroSchema !== undefined) this.#addAvroSchema(avroSchema)
+    this.#addSchemaTypes(key)
+  }
+
+  #addSchemaTypes(key: number | string | undefined): void {
     const schema = this.#decoder.schemaOf('value')
     if (key === undefined || schema === null || 'reason' in schema.decoder) return
     if (this.#decoder.mayBeWindowed('value')) return
     const messageName = schema.decoder.codec.messageNameOf?.(schema.payload.bytes) ?? null
-    const schemaAndMessageKey = `${key} ${messageName}`
-    if (!this.#addedSchemaKeys.has(schemaAndMessageKey))
-      addSchemaFields(shape, schema.decoder.schema, messageName)
-    this.#addedSchemaKeys.add(schemaAndMessageKey)
+    const addedNames = this.#addedMessages.get(key)
+    if (addedNames?.has(messageName)) return
+    addSchemaFields(this.#options.content.shape, schema.decoder.schema, messageName)
+    this.#addedMessages.set(key, new Set(addedNames).add(messageName))
   }
 
   #addAvroSchema(schema: AvroSchema): void {
